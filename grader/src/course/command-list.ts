@@ -20,7 +20,7 @@ export const COMMAND_GROUPS: Readonly<Record<string, Readonly<Record<string, str
     audit: "Test a lab's checks",
   },
   'After a deadline': {
-    deadline: 'Collect, grade, release and publish in one go',
+    deadline: 'Collect, grade, release and publish, and say what is next',
     collect: 'Only fetch the submissions',
     grade: 'Only grade them',
     release: 'Only release the scores',
@@ -39,8 +39,8 @@ export const COMMAND_GROUPS: Readonly<Record<string, Readonly<Record<string, str
     approve: 'Record an attempt at approval',
     student: 'Export all data about a student',
   },
-  'Oral exams': {
-    oral: 'Prepare questions, or import outcomes',
+  'Who wrote the code': {
+    oral: 'Prepare oral exams, or import their outcomes',
     similarity: 'Find similar submissions',
   },
   'At the end of a term': {
@@ -50,6 +50,17 @@ export const COMMAND_GROUPS: Readonly<Record<string, Readonly<Record<string, str
   },
   'Working on the tool': { bench: 'Measure its speed, in a checkout' },
 };
+
+/** `--help` begins with these, in the order of a term. */
+export const ORDINARY_TERM: readonly string[] = [
+  'init',
+  'setup',
+  'repositories',
+  'deadline',
+  'report',
+  'oral',
+  'archive',
+];
 
 export const COMMAND_NAMES: readonly string[] = Object.values(COMMAND_GROUPS).flatMap(Object.keys);
 

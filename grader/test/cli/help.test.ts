@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { aboutTool } from '../../src/cli/parsing/about.ts';
 import { REPORT_COMMANDS } from '../../src/cli/staff/term/report.ts';
+import { COMMAND_NAMES } from '../../src/course/command-list.ts';
 import { runCommand } from '../run-command.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..');
@@ -32,4 +34,11 @@ it.each(COMMANDS)('%s --help prints usage, purpose, options and an example', asy
   expect(options.filter((line) => line.startsWith('  --')).length).toBeGreaterThan(0);
   // Every option has a description.
   expect(options.filter((line) => /^ {2}--\S+$/.test(line))).toEqual([]);
+});
+
+it('begins with the commands of an ordinary term, and lists each command once', () => {
+  const help = aboutTool(['--help']);
+  const names = help.match(/(?<=^ {2})\S+/gm);
+  expect(names.slice(0, 7).join(' ')).toBe('init setup repositories deadline report oral archive');
+  expect(names.toSorted()).toEqual(COMMAND_NAMES.toSorted());
 });

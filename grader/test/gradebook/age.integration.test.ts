@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { readLab, skeletonFolder } from '../../src/course/catalogue.ts';
 import { Rational } from '../../src/course/policy/rational.ts';
+import { isUnconfirmed } from '../../src/term/gradebook/age/sources.ts';
 import { listFindings } from '../../src/term/gradebook/attention/list.ts';
 import { offersOf } from '../../src/term/gradebook/remedies/offers.ts';
 import { pointsToReach } from '../../src/term/gradebook/scores/with-points.ts';
@@ -36,18 +37,24 @@ async function collectedEarly(files = ADA) {
 }
 
 describe('a download', () => {
-  it('is newer only with a new upload', async () => {
+  it('is newer only with a new upload, and closes a lab only when staff confirm it', async () => {
     const term = await collectedEarly();
     await term.collect(ADA);
-    expect(outcome(term)).toEqual(OPEN);
+    expect(labsOf(term)[0].whyOpen).toContain('last collected on Fri 7 February');
     await term.collect({ ...ADA, ...BO });
+    expect([outcome(term), labsOf(term)[0].whyOpen]).toEqual([OPEN, 'the last download is not confirmed']);
+    await run(term, 'complete --lab 3 --by ta');
     expect(outcome(term)).toEqual(FAILED);
   });
 
   it('says nothing about the students whom it leaves out', async () => {
     const term = await collectedEarly();
     await term.collect(BO);
-    expect(['ada', 'bo', 'cy'].map((login) => term.lab(login).isFinal)).toEqual([false, true, false]);
+    expect(['ada', 'bo', 'cy'].map((login) => isUnconfirmed(term.lab(login).awaited))).toEqual([
+      false,
+      true,
+      false,
+    ]);
   });
 
   it('is as old as its files, whenever it is unpacked', async () => {
@@ -76,7 +83,7 @@ describe('a download', () => {
     });
     await term.at('2020-02-07T09:00').collect(ADA);
     await term.publish();
-    expect(['12', '19'].map((day) => labsOf(term.at(`2020-02-${day}T09:00`))[0].next.kind)).toEqual([
+    expect(['12', '19'].map((day) => labsOf(term.at(`2020-02-${day}T09:00`))[0].steps[0].kind)).toEqual([
       'wait',
       'download',
     ]);
@@ -86,7 +93,7 @@ describe('a download', () => {
     const term = new DownloadTerm().upload('lab4', '2020-02-20T10:00', 80);
     await term.collect(ADA);
     expect(termOf(term.book()).students.map(({ labs }) => labs[1].isFinal)).toEqual([true, false, false]);
-    expect(labsOf(term)[1].next.kind).toBe('download');
+    expect(labsOf(term)[1].steps[0].kind).toBe('download');
   });
 });
 
@@ -125,15 +132,54 @@ it.each([
   ['a table', (term) => term.write('exemptions.csv', 'lab,login,reason\nlab3,bo,r\n')],
   ['a result', (term) => rmSync(join(term.folder, term.lab('ada').graded.path))],
   ['what was seen', (term) => rmSync(join(term.folder, 'seen.jsonl'))],
-  ['whether work is accepted', (term) => term.at('2020-02-28T00:00')],
+  ['the day', (term) => term.at('2020-02-21T00:00')],
 ])('drops the saved status after a change of %s', async (_, change) => {
   const term = await collectedEarly();
   await run(term.at('2020-02-20T12:00'), 'report');
   const saved = () => savedStatus(term.folder, term.course, () => true)?.status.next.kind;
-  term.at('2020-02-27T23:59');
+  term.at('2020-02-20T23:59');
   expect(saved()).toBe('wait');
   change(term);
   expect(saved()).toBeUndefined();
+});
+
+describe('a grade with an undecided suspicion', () => {
+  const SAME = { ...ADA, 'birchbo_22_2_a.ts': '40' };
+  /** Ada and Bo upload the same files. Version 6 has collected them at `time`, and then the folder is upgraded. */
+  async function inherited(time) {
+    const term = await collectedEarly();
+    await term.at(time).collect(SAME);
+    term.write('seen.jsonl', term.read('seen.jsonl').replaceAll(',"isFileDate":true', ''));
+    term.write('format.json', '{"schema":"lab-private-folder/6"}').at('2020-03-02T12:00');
+    const before = outcome(term);
+    await run(term, 'report');
+    expect(outcome(term)).toEqual(before);
+    return term;
+  }
+
+  it('stays final after the upgrade from version 6, until a request arrives', async () => {
+    const term = await inherited('2020-03-01T12:00');
+    await term.collect(SAME);
+    expect(outcome(term)).toEqual(FAILED);
+    const request = {
+      lab: 'lab3',
+      owner: 'ada',
+      issue: 1,
+      url: 'u',
+      by: 'ada',
+      at: '2020-02-20T10:00:00Z',
+      check: '',
+      reason: 'r',
+    };
+    term.write('regrade-requests.json', JSON.stringify([request]));
+    expect([outcome(term), term.lab('bo').isFinal]).toEqual([OPEN, true]);
+  });
+
+  it('does not become final, and is not held back', async () => {
+    const term = await inherited('2020-02-20T12:00');
+    await run(term, 'complete --lab 3 --by ta');
+    expect([outcome(term), term.held('lab3'), term.lab('cy').isFinal]).toEqual([OPEN, [], true]);
+  });
 });
 
 it('merges times in any order: the last fetch stands, and the first sight of a download', () => {

@@ -1,5 +1,5 @@
 import { closest, distance } from 'fastest-levenshtein';
-import { COMMAND_GROUPS } from '../../course/command-list.ts';
+import { COMMAND_GROUPS, ORDINARY_TERM } from '../../course/command-list.ts';
 import { TOOL } from '../../course/tool.ts';
 import { UsageError } from '../../usage-error.ts';
 
@@ -9,14 +9,18 @@ const INDENT = 14;
 export function aboutTool(args: readonly string[]): string | undefined {
   if (args[0] === '--version') return TOOL.version;
   if (args.length !== 1 || (args[0] !== '--help' && args[0] !== 'help')) return undefined;
+  const purposes = new Map(Object.values(COMMAND_GROUPS).flatMap((commands) => Object.entries(commands)));
+  const format = (title: string, names: readonly string[]): string =>
+    [`${title}:`, ...names.map((name) => `  ${name.padEnd(INDENT)}${purposes.get(name)}`)].join('\n');
   const groups = Object.entries(COMMAND_GROUPS).map(([title, commands]) =>
-    [
-      `${title}:`,
-      ...Object.entries(commands).map(([name, purpose]) => `  ${name.padEnd(INDENT)}${purpose}`),
-    ].join('\n'),
+    format(
+      title,
+      Object.keys(commands).filter((name) => !ORDINARY_TERM.includes(name)),
+    ),
   );
   return [
     'ds-labs <command> [options]',
+    format('An ordinary term', ORDINARY_TERM),
     ...groups,
     'Each command has --help. --version prints the version of the tool.',
   ].join('\n\n');

@@ -34,13 +34,14 @@ export function labId(given: string): string {
   return id;
 }
 
-/** The name in `--by`, or the user's name in git. */
-export function nameOf(by: string | undefined): string {
+/** The name in `--by`, or the user's name in git, or else `otherwise`. */
+export function nameOf(by: string | undefined, otherwise?: string): string {
   if (by !== undefined) return by;
   try {
     const name = execFileSync('git', ['config', 'user.name'], { encoding: 'utf8' }).trim();
     if (name !== '') return name;
   } catch {}
+  if (otherwise !== undefined) return otherwise;
   throw new UsageError('--by requires your name, because git has no user.name.');
 }
 

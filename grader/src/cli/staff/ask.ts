@@ -1,9 +1,9 @@
 import { createInterface } from 'node:readline/promises';
 
-/** Asks yes or no. Without a terminal, the answer is no. */
-export async function askInTerminal(question: string, option = '--yes'): Promise<boolean> {
+/** Asks yes or no. Without a terminal, the answer is no. `option` agrees instead, if any does. */
+export async function askInTerminal(question: string, option: string | null = '--yes'): Promise<boolean> {
   if (!process.stdin.isTTY) {
-    console.log(`${question} Add ${option} to agree without a terminal.`);
+    if (option !== null) console.log(`${question} Add ${option} to agree without a terminal.`);
     return false;
   }
   const terminal = createInterface({ input: process.stdin, output: process.stdout });

@@ -11,7 +11,7 @@ import type { Found } from './plan.ts';
 
 /**
  * Up to when a download shows each owner's work. It doesn't say when it was made, and copying changes the date of a file. So that date
- * is believed only once, and only if the download has an upload that wasn't `known`.
+ * is believed only once, and only if the download has an upload that wasn't `known`. It is enough for a release, but not for a final grade.
  */
 export function seenInDownload(
   book: Book,
@@ -22,9 +22,10 @@ export function seenInDownload(
 ): Seen[] {
   const keys = found.flatMap(({ key, isStarterCode }) => (isStarterCode ? [] : key)).sort();
   const hash = hashJson(keys).slice(0, 12);
-  const given = seenIn(book).lines.flatMap(
-    (line) => (line.lab === lab && line.hash === hash && line.at) || [],
-  );
+  const same = seenIn(book).lines.filter((line) => line.lab === lab && line.hash === hash);
+  const given = same.flatMap((line) => line.at ?? []);
+  // A download that version 6 believed stays believed.
+  const isFileDate = same.every((line) => line.isFileDate) || undefined;
   const isNew = keys.some((key) => !known.some((note) => note.key === key));
   if (given.length === 0 && !isNew) return [];
   const at = given.sort()[0] ?? toUtc(Math.min(Date.now(), dateOfDownload(from)));
@@ -39,7 +40,7 @@ export function seenInDownload(
   );
   return book.work
     .filter((work) => work.lab === lab && (isWhole || found.some(({ author }) => author.work === work)))
-    .map(({ owner }) => ({ lab, what: 'download', owner, at, hash }));
+    .map(({ owner }) => ({ lab, what: 'download', owner, at, hash, isFileDate }));
 }
 
 /** Unpacking gives a folder today's date, but its files keep theirs. */

@@ -9,6 +9,7 @@ import { awaitedBy, knowsItsAge } from './age/sources.ts';
 import { untilFinal } from './age/until-final.ts';
 import { doubtOf } from './attention/doubts.ts';
 import type { Finding } from './attention/finding.ts';
+import { hasOpenCase } from './attention/open-cases.ts';
 import { BLOCKING, findingsOf } from './attention/rules.ts';
 import type { Book, OwnerWork } from './book/book.ts';
 import type { Graded } from './results/results.ts';
@@ -26,6 +27,8 @@ export interface StudentLabEntry extends StudentLab {
   /** The findings that hold the student back. */
   readonly blockers: readonly Finding[];
   readonly awaited: Unseen | undefined;
+  /** Only an open request or suspicion keeps it from being final. */
+  readonly isDisputed: boolean;
   /** All work was seen and graded, and nothing about it needs a decision. */
   readonly isFinal: boolean;
 }
@@ -98,9 +101,15 @@ function studentEntry(book: Book, student: Student): StudentEntry {
       const one = studentLab(book, student.login, lab, known);
       const findings = findingsOf(book, one, BLOCKING);
       const [doubt, awaited] = [doubtOf(book, one, findings), awaitedBy(book, one)];
-      const isFinal = !doubt && !awaited && !findings.some(({ category }) => BLOCKING.includes(category));
+      const isSettled = !doubt && !awaited && !findings.some(({ category }) => BLOCKING.includes(category));
+      const isDisputed = isSettled && hasOpenCase(book, one);
       const blockers = findings.filter(({ isBlocking }) => isBlocking);
-      return { lab, findings, doubt, state: { blockers, awaited, isFinal } };
+      return {
+        lab,
+        findings,
+        doubt,
+        state: { blockers, awaited, isDisputed, isFinal: isSettled && !isDisputed },
+      };
     });
     const doubts = new Map(entries.flatMap(({ lab, doubt }) => (doubt ? [[lab, doubt]] : [])));
     const hasOtherMarks = entries.some(({ findings }) => findings.some(({ isAboutMarks }) => isAboutMarks));
@@ -149,7 +158,7 @@ function studentLabEntry(
   book: Book,
   student: Student,
   one: StudentLab,
-  state: Pick<StudentLabEntry, 'blockers' | 'awaited' | 'isFinal'>,
+  state: Pick<StudentLabEntry, 'blockers' | 'awaited' | 'isDisputed' | 'isFinal'>,
 ): StudentLabEntry {
   const findings = once(() => findingsOf(book, one));
   return {

@@ -2,7 +2,8 @@ import { labName } from '../../course/policy/lab-id.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { seenIn } from '../gradebook/age/sources.ts';
 import type { StudentLabEntry } from '../gradebook/term.ts';
-import { whyAwaited } from '../status/lab-status.ts';
+import { WHY_DISPUTED, whyAwaited } from '../status/lab-plan.ts';
+import type { NextStep } from '../status/next-step.ts';
 import { commandsOf, formatMoment, headlineOf } from '../status/next-step.ts';
 import { STATUS_COLUMNS, statusCells, statusOf, whyNotFinal } from '../status/status.ts';
 import type { View } from './site-view.tsx';
@@ -37,18 +38,30 @@ export function StatusTable({ view }: { readonly view: View }) {
 }
 
 export function WhatIsNext({ view }: { readonly view: View }) {
-  const { labs, next } = statusOf(view.term);
+  const { labs, next, also } = statusOf(view.term);
   const reasons = whyNotFinal(labs);
-  const commands = commandsOf(
-    { ...next, commands: next.commands.filter(([name]) => !view.isServed || name !== 'report') },
-    view.given,
-  );
+  const commands = (step: NextStep): string[] =>
+    commandsOf(
+      { ...step, commands: step.commands.filter(([name]) => !view.isServed || name !== 'report') },
+      view.given,
+    );
   return (
     <>
       <h2>{headlineOf(next, view.term.book.course.timeZone)}</h2>
-      {commands.map((line) => (
+      {commands(next).map((line) => (
         <p>
           <code>{line}</code>
+        </p>
+      ))}
+      {also.map((step) => (
+        <p>
+          Also {step.text}.{' '}
+          {commands(step).map((line, index) => (
+            <>
+              {index > 0 && ' or '}
+              <code>{line}</code>
+            </>
+          ))}
         </p>
       ))}
       {reasons.length > 0 && <p class="soft">{reasons.join(' ')}</p>}
@@ -56,7 +69,7 @@ export function WhatIsNext({ view }: { readonly view: View }) {
   );
 }
 
-/** Why the sources of one student keep the grade from being final. */
+/** Why the labs of one student keep the grade from being final. */
 export function AwaitedWork({
   view,
   labs,
@@ -64,9 +77,12 @@ export function AwaitedWork({
   readonly view: View;
   readonly labs: readonly StudentLabEntry[];
 }) {
-  const reasons = labs.map(({ work: { lab }, awaited }) => ({
+  const { now, course } = view.term.book;
+  const reasons = labs.map(({ work: { lab }, awaited, isDisputed }) => ({
     lab,
-    whyOpen: awaited && whyAwaited(view.term.book, [{ awaited }]),
+    whyOpen: isDisputed
+      ? WHY_DISPUTED
+      : awaited && whyAwaited(Date.parse(now), course.timeZone, [{ awaited }]),
   }));
   return (
     <>

@@ -1,23 +1,31 @@
+import { Temporal } from 'temporal-polyfill';
 import { commandLine } from '../../course/command-line.ts';
 import { localTime } from '../../course/policy/dates.ts';
+import { labNumber } from '../../course/policy/lab-id.ts';
 import { quote, separator } from '../../course/shell-text.ts';
 import { toUtc } from '../../files/times.ts';
 import type { GivenOptions } from '../gradebook/remedies/command.ts';
 
 /** The most urgent first. `update` is what `deadline` does by itself, and `enter` stands for marks, approvals and exams. */
-const KINDS = ['update', 'decide', 'download', 'wait', 'enter', 'done'] as const;
+const KINDS = ['update', 'decide', 'download', 'hand-out', 'wait', 'enter', 'done'] as const;
 
 export interface NextStep {
   readonly kind: (typeof KINDS)[number];
   readonly text: string;
   /** Alternatives, each as a command and its arguments. */
   readonly commands: readonly (readonly [name: string, args?: string])[];
+  /** For `update`: the step of `deadline` that does it. */
+  readonly task?: Task | undefined;
   /** For `wait`: until when, in milliseconds. */
   readonly at?: number;
+  /** For `wait`: why it ends so soon. */
+  readonly because?: string;
 }
 
-export function update(text: string): NextStep {
-  return { kind: 'update', text, commands: [['deadline']] };
+export type Task = 'collect' | 'grade' | 'release' | 'tell' | 'publish';
+
+export function update(text: string, task?: Task): NextStep {
+  return { kind: 'update', text, commands: [['deadline']], task };
 }
 
 export function wait(text: string, at: number): NextStep {
@@ -32,18 +40,59 @@ export function byUrgency(a: NextStep, b: NextStep): number {
   return KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) || (a.at ?? 0) - (b.at ?? 0);
 }
 
+/** The last millisecond of the local day of `at`, or of that many `days` later. */
+export function endOfDay(at: number, timeZone: string, days = 0): number {
+  const day = Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(timeZone).toPlainDate();
+  return day.add({ days: days + 1 }).toZonedDateTime(timeZone).epochMilliseconds - 1;
+}
+
 export function formatMoment(at: number, timeZone: string): string {
   return localTime(toUtc(at), timeZone);
 }
 
-export function headlineOf({ kind, text, at }: NextStep, timeZone: string): string {
-  if (kind === 'done') return text;
-  return at === undefined ? `Next: ${text}` : `Next, after ${formatMoment(at, timeZone)}:`;
+/** `Wed 28 January`. */
+export function formatDay(at: number, timeZone: string): string {
+  return formatMoment(at, timeZone).replace(/ \d{4} .*/, '');
 }
 
+/** When the time after `at` begins: `on Wed 28 January`, or `after Tue 27 January 12:00`. */
+export function formatAfter(at: number, timeZone: string): string {
+  return at === endOfDay(at, timeZone)
+    ? `on ${formatDay(at + 1, timeZone)}`
+    : `after ${formatMoment(at, timeZone).replace(/ \d{4}/, '')}`;
+}
+
+/** A page may be read on any day, so it passes no `now`, and never says "tomorrow". */
+export function headlineOf({ kind, text, at, because }: NextStep, timeZone: string, now?: number): string {
+  if (kind === 'done') return text;
+  if (at === undefined) return `Next: ${text}`;
+  const when = now !== undefined && at === endOfDay(now, timeZone) ? 'tomorrow' : formatAfter(at, timeZone);
+  return `Next, ${when}${because === undefined ? '' : `, because ${because}`}:`;
+}
+
+/** All other commands of a step take both options. */
+const OPTIONS: Readonly<Record<string, readonly ('by' | 'private')[]>> = {
+  handout: [],
+  repositories: ['private'],
+  oral: ['private'],
+};
+
 export function commandsOf({ commands }: NextStep, given: GivenOptions = {}): string[] {
-  const options = (['by', 'private'] as const).flatMap((name) =>
-    given[name] === undefined ? [] : `--${name} ${quote(given[name])}`,
-  );
-  return commands.map(([name, ...args]) => commandLine(name, [...args, ...options].join(' '), separator()));
+  return commands.map(([name, ...args]) => {
+    const options = (OPTIONS[name] ?? (['by', 'private'] as const)).flatMap((option) =>
+      given[option] === undefined ? [] : `--${option} ${quote(given[option])}`,
+    );
+    return commandLine(name, [...args, ...options].join(' '), separator());
+  });
+}
+
+const MAX_NAMES = 8;
+
+export function someNames(names: readonly string[]): string {
+  return `${names.slice(0, MAX_NAMES).join(', ')}${names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : ''}`;
+}
+
+/** `Lab 3`, or `Labs 3, 4`. */
+export function labNames(labs: readonly { readonly lab: string }[]): string {
+  return `Lab${labs.length === 1 ? '' : 's'} ${labs.map(({ lab }) => labNumber(lab)).join(', ')}`;
 }

@@ -6,6 +6,7 @@ import { builtFile } from 'harness/runtime';
 import { hashJson } from '../../course/checks-hash.ts';
 import { textHere } from '../../course/course-here.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
+import { daysLate, lastInstant } from '../../course/policy/lateness.ts';
 import { sha256 } from '../../files/hash.ts';
 import { writeJson } from '../../files/json.ts';
 import { now } from '../../files/times.ts';
@@ -15,13 +16,14 @@ import { resultFilesIn } from '../gradebook/results/result-file.ts';
 import { comparisonPath } from '../gradebook/results/saved-pairs.ts';
 import { isSource, readSeen, SEEN_FILE } from '../gradebook/tables/seen.ts';
 import type { Term } from '../gradebook/term.ts';
-import type { TermStatus } from './status.ts';
+import { endOfDay } from './next-step.ts';
+import type { Plan } from './plan.ts';
 
 const FILE = join('report', 'status.json');
 
 export interface SavedStatus {
-  readonly status: TermStatus;
-  /** The list "Needs attention", and the options that its commands have. */
+  readonly status: Plan;
+  /** The lists "Roster" and "Needs attention", and the options that their commands have. */
   readonly attention: { readonly lines: readonly string[]; readonly options: string };
 }
 
@@ -51,7 +53,9 @@ export function filesStamp(folder: string, course: DatedCourse): string {
     ]);
   return hashJson([
     [process.version, versionOf(builtFile('cli.cjs')), course, textHere(), tables],
-    resultFilesIn(join(folder, 'results')).map((path) => path + versionOf(path)),
+    ['results', 'oral']
+      .flatMap((name) => resultFilesIn(join(folder, name)))
+      .map((path) => path + versionOf(path)),
     course.labs.map(({ id }) => [
       existsSync(join(folder, 'results', id)) && checksHere(id),
       versionOf(join(folder, comparisonPath(id))),
@@ -77,13 +81,28 @@ function timesStamp(folder: string, time: string, moments: readonly number[]): s
   ]);
 }
 
+/** While work is accepted, a plan holds only for today, and until the next late day of any student begins. */
+function endsOfDays({ book: { course, now: time }, students }: Term): number[] {
+  const { graceMinutes } = course.slipDays;
+  const lateDays = students
+    .flatMap(({ grades }) => grades.labs.map(({ dueDates }) => dueDates.deadline))
+    .map((due) => lastInstant(due, graceMinutes, daysLate(due, time, graceMinutes)).epochMilliseconds);
+  return [...lateDays, ...[-1, 0].map((days) => endOfDay(Date.parse(time), course.timeZone, days))];
+}
+
 /** Call it after the report is written, within the same `changeFolder`. */
-export function saveStatus({ book, students }: Term, files: string, saved: SavedStatus): void {
+export function saveStatus(term: Term, files: string, saved: SavedStatus): void {
+  const { book, students } = term;
   const { course, folder } = book;
   const all = students.flatMap(({ grades }) => grades.labs.flatMap((one) => checkpointsOf(course, one)));
-  const moments = [...new Set([...course.labs.map(({ id }) => dueAt(course, id)), ...all])].sort(
-    (a, b) => a - b,
-  );
+  const isOver = all.every((at) => at < Date.parse(book.now));
+  const moments = [
+    ...new Set([
+      ...course.labs.map(({ id }) => dueAt(course, id)),
+      ...all,
+      ...(isOver ? [] : endsOfDays(term)),
+    ]),
+  ].sort((a, b) => a - b);
   const stamped: Stamped = { ...saved, files, moments, times: timesStamp(folder, book.now, moments) };
   writeJson(join(folder, FILE), stamped);
 }
@@ -92,7 +111,7 @@ export function saveStatus({ book, students }: Term, files: string, saved: Saved
 export function savedStatus(
   folder: string,
   course: DatedCourse,
-  isWanted: (status: TermStatus) => boolean,
+  isWanted: (status: Plan) => boolean,
 ): SavedStatus | undefined {
   try {
     const saved: Stamped = JSON.parse(readFileSync(join(folder, FILE), 'utf8'));

@@ -22,7 +22,7 @@ interface CanvasOptions {
   readonly only?: readonly string[] | undefined;
 }
 
-interface CanvasFile {
+export interface CanvasFile {
   /** Writes the file to import, and prints what it contains. Returns the number of released scores that it can't contain. */
   write(term: Term): number;
   /** Throws `UsageError` if the export is invalid or has no column to fill. */

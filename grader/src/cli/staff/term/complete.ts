@@ -22,7 +22,7 @@ import { BY, LAB, labIds, nameOf, PRIVATE } from '../../parsing/options.ts';
 export const COMPLETE_COMMAND: Command = command({
   name: 'complete',
   purpose:
-    'Says that no more work will come, so that grades become final without collecting again. A later extension, resit or submission opens them again.',
+    'Says that no more work will come, or that the last download has all of it, so that grades become final. A later extension, resit or submission opens them again.',
   example: '--lab 3',
   options: () => ({
     lab: { ...LAB, demandOption: true },

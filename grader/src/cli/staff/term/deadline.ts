@@ -17,13 +17,13 @@ import {
 } from '../../../term/gradebook/actions/release.ts';
 import { dueAt } from '../../../term/gradebook/age/moments.ts';
 import { isPastTerm } from '../../../term/gradebook/age/results.ts';
-import { awaitedBy, seenIn } from '../../../term/gradebook/age/sources.ts';
+import { awaitedBy, isUnconfirmed, seenIn } from '../../../term/gradebook/age/sources.ts';
 import { canBeSettled } from '../../../term/gradebook/attention/finding.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
 import { openBook, readBook } from '../../../term/gradebook/book/book.ts';
-import { PrivateFolderError } from '../../../term/gradebook/folder/folder-errors.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import type { GivenOptions } from '../../../term/gradebook/remedies/command.ts';
+import { recordCompletion } from '../../../term/gradebook/remedies/completion.ts';
 import { rememberResults } from '../../../term/gradebook/results/results.ts';
 import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
 import { changeFolder } from '../../../term/gradebook/tables/change.ts';
@@ -32,14 +32,19 @@ import type { Term } from '../../../term/gradebook/term.ts';
 import { labsOf, termOf } from '../../../term/gradebook/term.ts';
 import { batch } from '../../../term/grading/batch.ts';
 import { recordChecks, rowsToGrade } from '../../../term/grading/outdated.ts';
-import { isOnGitHub } from '../../../term/status/published.ts';
+import type { Task } from '../../../term/status/next-step.ts';
+import { formatMoment } from '../../../term/status/next-step.ts';
+import type { Plan } from '../../../term/status/plan.ts';
+import { labsWith } from '../../../term/status/plan.ts';
+import { isOnGitHub, untold } from '../../../term/status/published.ts';
+import type { SavedStatus } from '../../../term/status/saved.ts';
 import { savedStatus } from '../../../term/status/saved.ts';
-import type { TermStatus } from '../../../term/status/status.ts';
 import { statusOf } from '../../../term/status/status.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { nameOf } from '../../parsing/options.ts';
 import { askInTerminal } from '../ask.ts';
-import { attentionLines, ignoredUploadLines } from './attention.ts';
+import { ignoredUploadLines } from './attention.ts';
+import type { CanvasFile } from './canvas.ts';
 import { canvasForDeadline } from './canvas.ts';
 import type { Changes } from './changes.ts';
 import { changesIn } from './changes.ts';
@@ -53,6 +58,7 @@ import {
   printStatus,
   printTable,
   printWhoCanSubmit,
+  problemLines,
   updateReport,
 } from './status.ts';
 
@@ -69,7 +75,7 @@ interface DeadlineOptions extends PlatformOptions, GivenOptions {
 type Ask = typeof askInTerminal;
 
 /**
- * `npm run deadline`: collects, grades, releases and publishes. Each step does only what is left, so the command can be run on any day.
+ * `npm run deadline`: carries out the plan of `term/status/plan.ts`. Each step does only what is left, so it can be run on any day.
  * Returns the exit code: 1 if something needs attention.
  */
 export async function deadlineCommand(
@@ -92,8 +98,13 @@ class DeadlineRun {
   readonly #ask: Ask;
   readonly #by: string;
   readonly #named: readonly string[] | undefined;
+  /** The named labs, or else all that are due. Final ones too, because requests and pushes can still come. */
+  readonly #labs: readonly string[];
+  readonly #canvas: CanvasFile | undefined;
   readonly #begun = Date.now();
   readonly #results = rememberResults();
+  readonly #released: string[] = [];
+  #problemCount = 0;
 
   constructor(folder: string, policy: Policy, options: DeadlineOptions, platforms: Platforms, ask: Ask) {
     this.#folder = folder;
@@ -101,104 +112,54 @@ class DeadlineRun {
     this.#options = options;
     this.#platforms = platforms;
     this.#ask = ask;
-    this.#by = nameOf(options.by);
+    this.#by = nameOf(options.by, options.yes ? 'deadline --yes' : undefined);
     this.#named = options.labs?.map((number) => `lab${number}`);
+    this.#labs = this.#named ?? policy.course.labs.map(({ id }) => id).filter((id) => this.#isDue(id));
+    this.#canvas = canvasForDeadline(options, policy.course, this.#labs);
   }
 
   async run(): Promise<number> {
-    const [folder, options, named, { course }] = [this.#folder, this.#options, this.#named, this.#policy];
-    const labs = named ?? course.labs.map(({ id }) => id).filter((id) => this.#isDue(id));
-    const canvas = canvasForDeadline(options, course, labs);
-    const before = this.#open();
-    const needsReview = await this.#platforms.collect(
-      before,
-      named ?? this.#unfinished(before, labs),
-      named !== undefined,
+    await this.#collect();
+    const unchanged = this.#unchangedStatus();
+    if (unchanged !== undefined) return this.#repeatReport(unchanged);
+    await this.#grade();
+    const term = await this.#release();
+    if (term !== undefined) await this.#publish(term);
+    return this.#report();
+  }
+
+  async #collect(): Promise<void> {
+    const { from, yes } = this.#options;
+    if (await this.#platforms.collect(this.#open(), this.#labs, this.#named !== undefined))
+      this.#problemCount++;
+    this.#problemCount += await this.#platforms.review(
+      this.#open(),
+      this.#named ?? this.#policy.course.labs.map(({ id }) => id),
+      (question) => this.#agrees(question),
     );
-
-    const saved =
-      named || canvas
-        ? undefined
-        : savedStatus(
-            folder,
-            course,
-            ({ next, labs: all }) => next.kind !== 'update' && !all.some(({ canGrade }) => canGrade),
-          );
-    if (saved?.attention.options === optionsKey(options)) {
-      this.#show(saved.status, saved.attention.lines);
-      console.log(NO_CHANGES);
-      printNext(saved.status.next, course, options, join(folder, 'report'));
-      return Number(needsReview || saved.status.next.kind === 'decide');
-    }
-
-    await this.#grade(labs);
-    const term = this.#term();
-    const listed = findingsAbout(term, named);
-    this.#show(statusOf(term), [
-      ...(options.from === undefined ? [] : ignoredUploadLines(listed)),
-      ...attentionLines(term.book, listed, options),
-    ]);
-    const ready =
-      named ??
-      statusOf(term).labs.flatMap(({ lab, isEarly, lacksWork }) => (isEarly || lacksWork ? [] : lab));
-    const empty = (named ?? []).filter((lab) => !hasResults(term.book, labsOf(term.students, [lab])));
-    for (const lab of empty) console.log(`${lab} has no results to release.`);
-    const released = await this.#release(term, ready);
-    const problemCount =
-      released === undefined
-        ? 1
-        : (canvas?.write(released) ?? 0) +
-          (await this.#platforms.publish(released, labs, named !== undefined));
-    if (
-      released &&
-      released !== term &&
-      canvas === undefined &&
-      !ready.every((lab) => isOnGitHub(term.book, lab))
-    )
-      console.log(`Hand out the scores with \`${commandLine('canvas')}\` or \`${commandLine('moodle')}\`.`);
-
-    const after = updateReport(folder, this.#policy, options, this.#results);
-    const { next } = statusOf(after);
-    if (canvas === undefined) printNext(next, course, options, join(folder, 'report'));
-    else printStatus(after, options, join(folder, 'report'));
-    const isOpen =
-      after.book.warnings().length > 0 ||
-      findingsAbout(after, named).some(canBeSettled) ||
-      (!named && next.kind === 'decide');
-    return Number(needsReview || isOpen || problemCount + empty.length > 0);
+    if (from !== undefined && !yes) for (const lab of this.#labs) await this.#confirmDownload(lab);
   }
 
-  #isDue(lab: string): boolean {
-    return dueAt(this.#policy.course, lab) < this.#begun;
-  }
-
-  /** Before grading, a choice may name work that has no result yet. */
-  #open(): Book {
-    return openBook(this.#folder, this.#policy.course, { withChoices: false, results: this.#results });
-  }
-
-  #term(): Term {
-    return termOf(readBook(this.#folder, this.#policy.course, { results: this.#results }));
-  }
-
-  /** One student who can still submit shows that a lab isn't final. Only the other labs take all grades. */
-  #unfinished(book: Book, labs: readonly string[]): readonly string[] {
-    const isRunning = (lab: string): boolean =>
-      book.students.slice(0, 1).some(({ login }) => awaitedBy(book, studentLab(book, login, lab)));
-    if (labs.every(isRunning)) return labs;
-    try {
-      const status = savedStatus(this.#folder, book.course, () => true)?.status ?? statusOf(this.#term());
-      return status.labs.flatMap(({ lab, isFinished }) => (labs.includes(lab) && !isFinished ? lab : []));
-    } catch (error) {
-      // Collecting may bring the work that a choice names. Any other error comes again.
-      if (error instanceof PrivateFolderError) return labs;
-      throw error;
-    }
-  }
-
-  async #grade(due: readonly string[]): Promise<void> {
+  /** Copying changes the date of a file, so only a person knows when it was downloaded. */
+  async #confirmDownload(lab: string): Promise<void> {
     const book = this.#open();
-    const labs = due.filter((lab) => book.work.some((one) => one.lab === lab && one.pushes.length > 0));
+    const closed = book.students.flatMap(({ login }) => {
+      const one = studentLab(book, login, lab);
+      const awaited = awaitedBy(book, one);
+      return awaited && isUnconfirmed(awaited) ? { one, until: awaited.until } : [];
+    });
+    if (closed.length === 0) return;
+    const end = formatMoment(Math.max(...closed.map(({ until }) => until)), book.course.timeZone);
+    if (!(await this.#ask(`Did you download ${labName(lab)} after ${end}?`, null))) return;
+    const own = closed.map(({ one }) => one);
+    changeFolder(this.#folder, () => recordCompletion(this.#open(), own, { by: this.#by, at: now() }, false));
+  }
+
+  async #grade(): Promise<void> {
+    const book = this.#open();
+    const labs = this.#labs.filter((lab) =>
+      book.work.some((one) => one.lab === lab && one.pushes.length > 0),
+    );
     if (labs.length === 0) return;
     if (isPastTerm(book.course))
       console.log(
@@ -224,26 +185,59 @@ class DeadlineRun {
     });
   }
 
-  #show(status: TermStatus, attention: readonly string[]): void {
-    printTable(this.#folder, this.#policy.course, status, this.#begun);
-    for (const line of attention) console.log(line);
-  }
+  /** Shows the plan, and asks before students learn anything new. Returns the term afterwards, or undefined if staff didn't agree. */
+  async #release(): Promise<Term | undefined> {
+    const term = this.#term();
+    const plan = statusOf(term);
+    const listed = findingsAbout(term, this.#named);
+    this.#show(plan, [
+      ...(this.#options.from === undefined ? [] : ignoredUploadLines(listed)),
+      ...problemLines(term.book, listed, this.#options),
+    ]);
+    const empty = (this.#named ?? []).filter((lab) => !hasResults(term.book, labsOf(term.students, [lab])));
+    for (const lab of empty) console.log(`${lab} has no results to release.`);
+    this.#problemCount += empty.length;
 
-  /** Returns the term afterwards, or undefined if staff didn't agree. */
-  async #release(term: Term, labs: readonly string[]): Promise<Term | undefined> {
+    const planned = (task: Task): string[] => labsWith(plan, task).filter((lab) => this.#labs.includes(lab));
+    const labs = this.#named ?? planned('release');
     const changes = changesIn(term, labs);
-    if (changes.count === 0) {
+    // A release tells its students anyway.
+    const toTell = planned('tell').flatMap((lab) => (changes.labs.includes(lab) ? [] : untold(term, lab)));
+    const verdictCount = new Set(toTell.map(({ login }) => login)).size;
+    if (changes.count + verdictCount === 0) {
       console.log(NO_CHANGES);
       return term;
     }
-    console.log('\n— Changes');
-    printColumns(changes.rows);
-    console.log('');
-    for (const lab of this.#named ?? []) printWhoCanSubmit(term.book, lab);
-    if (!(await this.#isAgreed(changes))) {
-      console.log('Not released.');
+    if (!(await this.#propose(term, changes, verdictCount))) {
+      console.log(changes.count > 0 ? 'Not released.' : 'Nothing was published.');
+      this.#problemCount++;
       return undefined;
     }
+    if (verdictCount > 0)
+      console.log(`Telling ${counted(verdictCount, 'student')} whether they pass so far.`);
+    return changes.count === 0 ? term : this.#record(term, labs, changes);
+  }
+
+  async #propose({ book }: Term, { labs, count, rows }: Changes, verdictCount: number): Promise<boolean> {
+    const verdicts = `${counted(verdictCount, 'student')} whether they pass so far`;
+    console.log('');
+    if (count === 0) return this.#agrees(`Tell ${verdicts}?`);
+    console.log('— Changes');
+    printColumns(rows);
+    console.log('');
+    for (const lab of this.#named ?? []) printWhoCanSubmit(book, lab);
+    for (const { id, deadline } of book.course.labs) {
+      if (this.#options.early || !labs.includes(id) || this.#isDue(id)) continue;
+      const question = `${labName(id)} is not due until ${plainTime(deadline)}, and a release can't be undone. Release it early?`;
+      if (!(await this.#ask(question, '--early'))) return false;
+    }
+    const scores = counted(count, 'score');
+    return this.#agrees(
+      verdictCount === 0 ? `Release and publish ${scores}?` : `Release ${scores}, and tell ${verdicts}?`,
+    );
+  }
+
+  #record(term: Term, labs: readonly string[], changes: Changes): Term {
     return changeFolder(this.#folder, () => {
       if (changesIn(this.#term(), labs).key !== changes.key)
         throw new UsageError(
@@ -251,6 +245,7 @@ class DeadlineRun {
         );
       for (const lab of changes.labs) {
         release(this.#term().book, { lab, by: this.#by, at: now(), reveal: wasRevealed(term, lab) });
+        this.#released.push(lab);
         const { ready, heldBack } = readiness(term, lab);
         const newCount = unreleased(term, lab).length;
         console.log(
@@ -261,14 +256,64 @@ class DeadlineRun {
     });
   }
 
-  async #isAgreed({ labs, count }: Changes): Promise<boolean> {
-    const { yes, early } = this.#options;
-    for (const { id, deadline } of this.#policy.course.labs) {
-      if (early || !labs.includes(id) || this.#isDue(id)) continue;
-      const question = `${labName(id)} is not due until ${plainTime(deadline)}, and a release can't be undone. Release it early?`;
-      if (!(await this.#ask(question, '--early'))) return false;
-    }
-    return yes || this.#ask(`Release and publish ${counted(count, 'score')}?`);
+  async #publish(term: Term): Promise<void> {
+    this.#problemCount += this.#canvas?.write(term) ?? 0;
+    this.#problemCount += await this.#platforms.publish(term, this.#labs, this.#named !== undefined);
+    if (this.#canvas === undefined && !this.#released.every((lab) => isOnGitHub(term.book, lab)))
+      console.log(`Hand out the scores with \`${commandLine('canvas')}\` or \`${commandLine('moodle')}\`.`);
+  }
+
+  #report(): number {
+    const term = updateReport(this.#folder, this.#policy, this.#options, this.#results);
+    const plan = statusOf(term);
+    const report = join(this.#folder, 'report');
+    if (this.#canvas === undefined) printNext(plan, this.#policy.course, this.#options, report);
+    else printStatus(term, this.#options, report);
+    const isOpen =
+      term.book.warnings().length > 0 ||
+      findingsAbout(term, this.#named).some(canBeSettled) ||
+      (!this.#named && plan.next.kind === 'decide');
+    return Number(isOpen || this.#problemCount > 0);
+  }
+
+  /** The last run's status, if collecting changed no fact, and its plan leaves nothing for this command. */
+  #unchangedStatus(): SavedStatus | undefined {
+    if (this.#named || this.#canvas) return undefined;
+    const saved = savedStatus(
+      this.#folder,
+      this.#policy.course,
+      ({ next, labs }) => next.kind !== 'update' && !labs.some(({ canGrade }) => canGrade),
+    );
+    return saved?.attention.options === optionsKey(this.#options) ? saved : undefined;
+  }
+
+  #repeatReport({ status, attention }: SavedStatus): number {
+    this.#show(status, attention.lines);
+    console.log(NO_CHANGES);
+    printNext(status, this.#policy.course, this.#options, join(this.#folder, 'report'));
+    return Number(status.next.kind === 'decide' || this.#problemCount > 0);
+  }
+
+  #show(plan: Plan, problems: readonly string[]): void {
+    printTable(this.#folder, this.#policy.course, plan, this.#begun);
+    for (const line of problems) console.log(line);
+  }
+
+  async #agrees(question: string): Promise<boolean> {
+    return this.#options.yes || this.#ask(question);
+  }
+
+  #isDue(lab: string): boolean {
+    return dueAt(this.#policy.course, lab) < this.#begun;
+  }
+
+  /** Before grading, a choice may name work that has no result yet. */
+  #open(): Book {
+    return openBook(this.#folder, this.#policy.course, { withChoices: false, results: this.#results });
+  }
+
+  #term(): Term {
+    return termOf(readBook(this.#folder, this.#policy.course, { results: this.#results }));
   }
 }
 

@@ -9,10 +9,13 @@ import type { Repositories } from '../../../platforms/github/client.ts';
 import { collectLabs } from '../../../platforms/github/collect.ts';
 import { locate } from '../../../platforms/github/locate.ts';
 import type { Access, Organization, OrganizationOptions } from '../../../platforms/github/organization.ts';
-import { connect, findOrganization } from '../../../platforms/github/organization.ts';
+import { connect, findOrganization, targetsOf } from '../../../platforms/github/organization.ts';
 import { publishLabs } from '../../../platforms/github/publish.ts';
+import { reviewAccess } from '../../../platforms/github/roster/access.ts';
+import { ofThisTerm } from '../../../platforms/github/tenure.ts';
 import { isUnderway, sourcesOf } from '../../../term/gradebook/age/sources.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
+import { recordSeen } from '../../../term/gradebook/tables/seen.ts';
 import type { OwnerEntry, Term } from '../../../term/gradebook/term.ts';
 import { once } from '../../../term/lookup.ts';
 import { isOnGitHub, isUnpublished } from '../../../term/status/published.ts';
@@ -49,8 +52,6 @@ export class Platforms {
       await collectDownload(this.#folder, book.course, labs.map(labNumber), { from, times });
       return false;
     }
-    // Even before any lab is due.
-    if (this.#options.org !== undefined) await this.#gitHub();
     const pushed: Lab[] = [];
     for (const lab of labs)
       if (await this.#isPushed(book, lab, areNamed)) pushed.push(readLab(labNumber(lab)));
@@ -58,6 +59,27 @@ export class Platforms {
       pushed.length > 0 &&
       collectLabs(...(await this.#gitHub()), this.#folder, book.course, pushed, { isQuiet: !areNamed })
     );
+  }
+
+  /** Notes which later labs are handed out, and compares access with the roster. Returns the number of problems. */
+  async review(
+    book: Book,
+    labs: readonly string[],
+    agree: (question: string) => Promise<boolean>,
+  ): Promise<number> {
+    const { from, org } = this.#options;
+    if (from !== undefined || (org === undefined && !labs.some((lab) => isOnGitHub(book, lab)))) return 0;
+    const [access, organization, repositories] = await this.#gitHub();
+    const current = ofThisTerm(repositories, book);
+    const found = book.course.labs
+      .filter(({ id }) => sourcesOf(book, id).length === 0)
+      .filter(({ id }) => targetsOf(book, [id], organization.names).some(({ name }) => current.has(name)));
+    if (found.length > 0)
+      recordSeen(
+        this.#folder,
+        found.map(({ id }) => ({ lab: id, what: 'handout' })),
+      );
+    return reviewAccess(access, organization, repositories, this.#folder, book.course, agree);
   }
 
   /** Unless the labs `areNamed`, only pages that are out of date are written. Returns the number of problems. */

@@ -25,17 +25,19 @@ import { readSeen } from '../../../term/gradebook/tables/seen.ts';
 import type { Term } from '../../../term/gradebook/term.ts';
 import { groupBy } from '../../../term/lookup.ts';
 import { writeTermReport } from '../../../term/report/report.ts';
-import type { NextStep } from '../../../term/status/next-step.ts';
-import { commandsOf, formatMoment, headlineOf, update } from '../../../term/status/next-step.ts';
-import { filesStamp, savedStatus, saveStatus } from '../../../term/status/saved.ts';
-import type { TermStatus } from '../../../term/status/status.ts';
 import {
-  STATUS_COLUMNS,
+  commandsOf,
+  formatDay,
+  formatMoment,
+  headlineOf,
   someNames,
-  statusCells,
-  statusOf,
-  whyNotFinal,
-} from '../../../term/status/status.ts';
+  update,
+} from '../../../term/status/next-step.ts';
+import type { Plan } from '../../../term/status/plan.ts';
+import { rosterGaps, rosterLines } from '../../../term/status/roster-gaps.ts';
+import { filesStamp, savedStatus, saveStatus } from '../../../term/status/saved.ts';
+import { STATUS_COLUMNS, statusCells, statusOf, whyNotFinal } from '../../../term/status/status.ts';
+import { paragraph, terminalOf } from '../../../terminal-text.ts';
 import { attentionLines } from './attention.ts';
 
 /** Writes the report in the private folder, and saves the status with it. */
@@ -50,10 +52,14 @@ export function updateReport(
     const { term } = writeTermReport(readBook(folder, course, { results }), text, undefined, {
       repositoryUrl: repositoryUrls(folder),
     });
-    const lines = attentionLines(term.book, findingsAbout(term), given);
+    const lines = problemLines(term.book, findingsAbout(term), given);
     saveStatus(term, files, { status: statusOf(term), attention: { lines, options: optionsKey(given) } });
     return term;
   });
+}
+
+export function problemLines(book: Book, listed: readonly ListedFinding[], given: GivenOptions): string[] {
+  return [...rosterLines(rosterGaps(book, given)), ...attentionLines(book, listed, given)];
 }
 
 /** Equal if printed commands look the same. */
@@ -81,14 +87,10 @@ export function findingsAbout(term: Term, named?: readonly string[]): ListedFind
 }
 
 /** `since`: when the command began. */
-export function printTable(
-  folder: string,
-  { timeZone }: DatedCourse,
-  { labs }: TermStatus,
-  since: number,
-): void {
+export function printTable(folder: string, { timeZone }: DatedCourse, { labs }: Plan, since: number): void {
   const seen = readSeen(folder);
-  const format = (at: number): string => (at > since - 1000 ? 'just now' : formatMoment(at, timeZone));
+  const format = (at: number): string =>
+    at > since - 1000 ? 'just now' : formatDay(at, timeZone).replace(/^\w+ (\d+ \w{3}).*/, '$1');
   console.log('');
   printColumns([
     ['', ...STATUS_COLUMNS],
@@ -96,28 +98,50 @@ export function printTable(
   ]);
 }
 
+/** Wraps the text in a terminal. A log keeps whole lines, which are easier to search. */
+function printWrapped(text: string, first: string): void {
+  const [start, rest] = [plainText(first), plainText(text)];
+  console.log(
+    process.stdout.isTTY
+      ? paragraph(terminalOf(process.stdout), rest, ' '.repeat(start.length), start)
+      : (start + rest).trimEnd(),
+  );
+}
+
 export function printColumns(rows: readonly (readonly string[])[]): void {
   const widths = (rows[0] ?? []).map((_, index) => Math.max(...rows.map((row) => row[index]?.length ?? 0)));
-  for (const row of rows)
-    console.log(
-      plainText(`  ${row.map((cell, index) => cell.padEnd(widths[index] ?? 0)).join('  ')}`.trimEnd()),
-    );
+  for (const row of rows) {
+    const cells = row.slice(0, -1).map((cell, index) => `${cell.padEnd(widths[index] ?? 0)}  `);
+    printWrapped(row.at(-1) ?? '', `  ${cells.join('')}`);
+  }
 }
 
 /** `report`: the folder of a report that is up to date, if there is one. */
-export function printNext(next: NextStep, { timeZone }: Course, given: GivenOptions, report?: string): void {
-  const end =
-    next.kind !== 'done' ? '' : report === undefined ? '.' : `: ${join(report, 'csv', 'grades.csv')}`;
-  console.log(`\n${plainText(headlineOf(next, timeZone))}${end}`);
+export function printNext(
+  { next, also }: Pick<Plan, 'next' | 'also'>,
+  { timeZone }: Course,
+  given: GivenOptions,
+  report?: string,
+): void {
+  if (also.length > 0) console.log('\n— Also to do');
+  for (const step of also) {
+    printWrapped(`${step.text.replace(/^./, (first) => first.toUpperCase())}:`, '  ');
+    for (const line of commandsOf(step, given)) console.log(`    ${line}`);
+  }
+  const headline = headlineOf(next, timeZone, Date.now());
+  console.log('');
+  if (next.kind !== 'done') printWrapped(headline, '');
+  else
+    console.log(report === undefined ? `${headline}.` : `${headline}: ${join(report, 'csv', 'grades.csv')}`);
   for (const line of commandsOf(next, given)) console.log(`  ${line}`);
 }
 
 /** Ends a command that shows or exports grades. */
 export function printStatus(term: Term, given: GivenOptions, report?: string): void {
-  const { labs, next } = statusOf(term);
-  const reasons = whyNotFinal(labs);
+  const plan = statusOf(term);
+  const reasons = whyNotFinal(plan.labs);
   if (reasons.length > 0) console.log(`\n${reasons.join('\n')}`);
-  printNext(next, term.book.course, given, report);
+  printNext(plan, term.book.course, given, report);
 }
 
 /** Ends a command that doesn't compute all grades. `deadline` does, and can be run on any day. */
@@ -127,7 +151,7 @@ export function printNextStep(given: GivenOptions): void {
   if (!hasDates(course) || isArchive(folder)) return;
   const saved = savedStatus(folder, course, ({ next }) => next.kind === 'done');
   printNext(
-    saved?.status.next ?? update("bring grades and students' pages up to date"),
+    saved?.status ?? { next: update("bring grades and students' pages up to date"), also: [] },
     course,
     given,
     join(folder, 'report'),

@@ -6,6 +6,11 @@ import { readOccasion } from '../saved-packet.ts';
 import { draftsOf } from './drafts.ts';
 import type { Examinee } from './queue.ts';
 
+export function isPrepared(book: Book, { labs }: Pick<Examinee, 'labs'>): boolean {
+  const folder = join(book.folder, 'oral');
+  return labs.every((own) => isCurrent(readOccasion(packetFile(folder, own)), book, own));
+}
+
 /** What the queue says about a student's next exam. */
 export function formatReadiness(book: Book, { entry, attempts, labs, isPassed }: Examinee): string {
   try {
@@ -17,10 +22,7 @@ export function formatReadiness(book: Book, { entry, attempts, labs, isPassed }:
       );
     if (begun.length > 0) return `interrupted or in progress (${begun.map(({ by }) => by).join(', ')})`;
     if (isPassed || labs.length === 0) return '';
-    const folder = join(book.folder, 'oral');
-    return labs.every((own) => isCurrent(readOccasion(packetFile(folder, own)), book, own))
-      ? 'prepared'
-      : 'not prepared';
+    return isPrepared(book, { labs }) ? 'prepared' : 'not prepared';
   } catch (error) {
     // One unreadable file must not stop the exams of the others.
     if (error instanceof UsageError) return error.message;

@@ -108,7 +108,14 @@ export function awaitedBy(book: Book, one: StudentLab): Unseen | undefined {
   }));
   if (sourcesOf(book, work.lab).length === 0 && isUncollected(book, one))
     return { source: undefined, until, seenAt: 0 };
-  return all.find(({ seenAt }) => seenAt <= until);
+  const isProven = (source: Source): boolean =>
+    lines.some(({ what, at = '', isFileDate }) => what === source && !isFileDate && Date.parse(at) > until);
+  return all.find(({ source }) => !isProven(source));
+}
+
+/** Only the date of a file says that a download was made after the end, so staff have to confirm it. */
+export function isUnconfirmed({ seenAt, until }: Unseen): boolean {
+  return seenAt > until;
 }
 
 function ownSources(book: Book, work: OwnerWork): readonly Source[] {
@@ -120,7 +127,7 @@ function ownSources(book: Book, work: OwnerWork): readonly Source[] {
   );
 }
 
-function lastAccepted({ windows }: LabAssessment): number {
+export function lastAccepted({ windows }: LabAssessment): number {
   return Math.max(...windows.map(({ end }) => end.epochMilliseconds));
 }
 

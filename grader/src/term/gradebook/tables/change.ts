@@ -4,7 +4,14 @@ import { writeJson } from '../../../files/json.ts';
 import { withLockSync } from '../../../files/lock.ts';
 import { writeFile } from '../../../files/write.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { FORMAT, FORMAT_FILE, hasCurrentFormat, isArchive } from '../folder/folder-format.ts';
+import {
+  FORMAT,
+  FORMAT_FILE,
+  formatVersionOf,
+  hasCurrentFormat,
+  isArchive,
+} from '../folder/folder-format.ts';
+import { inheritedLines } from '../folder/inherited.ts';
 import { migrateResults } from '../results/migrate.ts';
 import { DECIDED_TABLES } from './decided.ts';
 import { LOG_FILE } from './decision-log.ts';
@@ -68,6 +75,7 @@ export function upgradeFolder(folder: string): void {
 function upgrade(folder: string): void {
   keepReleasedCourse(folder);
   migrateResults(folder);
+  if (formatVersionOf(folder) === 6) addLines(join(folder, 'seen.jsonl'), inheritedLines(folder));
   writeJson(join(folder, FORMAT_FILE), FORMAT);
 }
 

@@ -13,13 +13,18 @@ export const SEEN_FILE = 'seen.jsonl';
 
 const Line = z.strictObject({
   lab: z.string(),
-  /** `github` and `download` are sources of work. `checks`: the lab was graded. `pages`: a release was published. `notices`: so were verdicts and costs. */
-  what: z.enum(['github', 'download', 'checks', 'pages', 'notices']),
+  /**
+   * `github` and `download` are sources of work. `checks`: the lab was graded. `pages`: a release was published. `notices`: so were verdicts and costs.
+   * `handout`: the lab has repositories that the tool didn't create. `inherited`: see `folder/inherited.ts`.
+   */
+  what: z.enum(['github', 'download', 'checks', 'pages', 'notices', 'handout', 'inherited']),
   /** Without an owner, the line only says that the lab has this source. */
   owner: z.string().optional(),
   at: z.iso.datetime().optional(),
   /** Identifies the download, or what the pages show. */
   hash: z.string().optional(),
+  /** `at` is only the date of a file, so it makes no grade final. */
+  isFileDate: z.literal(true).optional(),
 });
 export type Seen = z.infer<typeof Line>;
 export type Source = 'github' | 'download';
@@ -62,7 +67,10 @@ export function recordSeen(folder: string, lines: readonly Seen[]): void {
 
 export function formatSeen(lines: readonly Seen[]): string {
   return lines
-    .map(({ lab, what, owner, at, hash }) => `${JSON.stringify({ lab, what, owner, at, hash })}\n`)
+    .map(
+      ({ lab, what, owner, at, hash, isFileDate }) =>
+        `${JSON.stringify({ lab, what, owner, at, hash, isFileDate })}\n`,
+    )
     .join('');
 }
 

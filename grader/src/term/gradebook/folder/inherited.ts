@@ -1,0 +1,62 @@
+/**
+ * Version 6 called grades final despite open requests, suspicions and missing logins. They stay so until a new fact arrives.
+ * So the upgrade notes in `seen.jsonl` which facts each lab had, and until when it was collected.
+ */
+
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import * as z from 'zod';
+import { sha256 } from '../../../files/hash.ts';
+import { parseValidJson } from '../../../files/json.ts';
+import { readInput } from '../../../files/limits.ts';
+import { listFiles } from '../../../files/list.ts';
+import { comparisonPath } from '../results/saved-pairs.ts';
+
+const Collection = z.object({ lab: z.string(), what: z.enum(['github', 'download']), at: z.iso.datetime() });
+const Requests = z.array(z.object({ lab: z.string(), url: z.string() }));
+
+export function stampOf(fact: string): string {
+  return sha256(fact).slice(0, 12);
+}
+
+/** Each changes with the facts behind it. */
+export function stampsOf(
+  folder: string,
+  lab: string,
+): Record<'identical' | 'similar' | 'complete' | 'term', string> {
+  const results = listFiles(join(folder, 'results', lab)).filter((name) => name.endsWith('.json'));
+  const completions = textOf(folder, 'confirmations.csv').match(/no-more-work[^,;"\r\n]*/g) ?? [];
+  return {
+    identical: stampOf(`identical ${results}`),
+    similar: stampOf(`similar ${textOf(folder, comparisonPath(lab))}`),
+    complete: stampOf(`complete ${completions.sort()}`),
+    term: stampOf(
+      ['roster.csv', 'marks.csv', 'adjustments.csv']
+        .map((name) => textOf(folder, name).replaceAll('\r', ''))
+        .join(),
+    ),
+  };
+}
+
+/** The lines for a folder of version 6. The readers of these files report any damage. */
+export function inheritedLines(folder: string): string[] {
+  const seen = textOf(folder, 'seen.jsonl');
+  const results = join(folder, 'results');
+  if (seen.trim() === '' || !existsSync(results)) return [];
+  const collections = seen.split('\n').flatMap((line) => parseValidJson(line, Collection) ?? []);
+  const requests = parseValidJson(textOf(folder, 'regrade-requests.json'), Requests) ?? [];
+  const labs = readdirSync(results).filter((name) => /^lab\d+$/.test(name));
+  return labs.map((lab) => {
+    const times = collections.flatMap((one) => (one.lab === lab ? one.at : [])).sort();
+    const stamps = [
+      ...Object.values(stampsOf(folder, lab)),
+      ...requests.flatMap((one) => (one.lab === lab ? stampOf(one.url) : [])),
+    ];
+    return JSON.stringify({ lab, what: 'inherited', at: times.at(-1), hash: stamps.join(' ') });
+  });
+}
+
+function textOf(folder: string, name: string): string {
+  const path = join(folder, name);
+  return existsSync(path) ? readInput(path, name.endsWith('.json') ? 'pairs' : 'log').toString() : '';
+}

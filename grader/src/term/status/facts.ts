@@ -1,0 +1,210 @@
+/** Reduces a term to the plain values that the plan depends on. Times are in milliseconds. */
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { hasOralExam } from '../../course/policy/course.ts';
+import { isPractice } from '../../course/policy/lab-grade.ts';
+import { lastInstant } from '../../course/policy/lateness.ts';
+import { needsOralExam } from '../../course/policy/outlook.ts';
+import { UsageError } from '../../usage-error.ts';
+import { examinedLabs, examineeOf } from '../exam/room/queue.ts';
+import { isPrepared } from '../exam/room/readiness.ts';
+import { unreleased } from '../gradebook/actions/release.ts';
+import { checkpointsOf, dueAt, freeUntil } from '../gradebook/age/moments.ts';
+import type { Unseen } from '../gradebook/age/sources.ts';
+import { isUnderway, knowsItsAge, seenIn, sourcesOf } from '../gradebook/age/sources.ts';
+import { canBeSettled } from '../gradebook/attention/finding.ts';
+import type { FindingKind } from '../gradebook/attention/kinds.ts';
+import { wasFinalTerm } from '../gradebook/attention/open-cases.ts';
+import type { Book } from '../gradebook/book/book.ts';
+import { isArchive } from '../gradebook/folder/folder-format.ts';
+import type { Source } from '../gradebook/tables/seen.ts';
+import { readUploads } from '../gradebook/tables/uploads.ts';
+import type { LabEntry, StudentEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
+import { labsOf } from '../gradebook/term.ts';
+import { canRepair } from './notices.ts';
+import { isUnpublished, untold } from './published.ts';
+import { rosterGaps } from './roster-gaps.ts';
+
+export interface TermFacts {
+  readonly now: number;
+  readonly timeZone: string;
+  readonly isArchive: boolean;
+  readonly usesGitHub: boolean;
+  readonly hasEarlyVerdict: boolean;
+  readonly hasWarnings: boolean;
+  /** The gaps of the roster that keep the term from being final. */
+  readonly gapCount: number;
+  readonly labs: readonly LabFacts[];
+  readonly students: readonly StudentFacts[];
+}
+
+export interface StudentFacts {
+  readonly login: string;
+  /** What the grade lacks besides the work in labs. Undefined if it is final. */
+  readonly lacks: 'approval' | 'marks' | 'exam' | 'score' | undefined;
+  readonly needsQuestions: boolean;
+}
+
+export interface LabFacts {
+  readonly lab: string;
+  readonly dueAt: number;
+  /** Without the grace minutes. */
+  readonly deadline: number;
+  readonly freeUntil: number;
+  readonly isPractice: boolean;
+  readonly isReleased: boolean;
+  /** As far as the tool knows. */
+  readonly isHandedOut: boolean;
+  readonly isUnderway: boolean;
+  readonly sources: readonly Source[];
+  /** An earlier download came with `--times`. */
+  readonly hadTimes: boolean;
+  readonly untoldCount: number;
+  readonly unreleasedCount: number;
+  readonly unpublishedCount: number;
+  readonly entries: readonly EntryFacts[];
+}
+
+/** One student in one lab. */
+export interface EntryFacts {
+  readonly login: string;
+  readonly owner: string;
+  /** With the student's extension. */
+  readonly dueAt: number;
+  readonly checkpoints: readonly number[];
+  readonly awaited: Unseen | undefined;
+  readonly hasWork: boolean;
+  readonly hasFailedFetch: boolean;
+  readonly isUngraded: boolean;
+  /** Grading again may settle something, such as a provisional result. */
+  readonly canGrade: boolean;
+  /** By more than a missing result. */
+  readonly isHeldBack: boolean;
+  readonly needsDecision: boolean;
+  readonly needsApproval: boolean;
+  readonly canRepair: boolean;
+  readonly isReleased: boolean;
+  readonly isDisputed: boolean;
+  readonly isFinal: boolean;
+}
+
+/** `deadline` settles these without staff. */
+const UNGRADED: readonly FindingKind[] = ['not-graded', 'punctual-not-graded', 'other-conditions'];
+
+export function factsOf(term: Term): TermFacts {
+  const { book } = term;
+  const { course, folder } = book;
+  const now = Date.parse(book.now);
+  const labs = term.labs.map((lab) => labFacts(term, lab));
+  const gaps = rosterGaps(book).filter(({ keepsOpen }) => keepsOpen);
+  const isExamNear =
+    (course.oralExamRequired === true || hasOralExam(course)) &&
+    examinedLabs(term).every((lab) => dueAt(course, lab) < now);
+  return {
+    now,
+    timeZone: course.timeZone,
+    isArchive: isArchive(folder),
+    usesGitHub:
+      existsSync(join(folder, 'github.json')) || labs.some(({ sources }) => sources.includes('github')),
+    hasEarlyVerdict: course.earlyVerdict === true,
+    hasWarnings: book.warnings().length > 0,
+    gapCount:
+      gaps.length === 0 ||
+      wasFinalTerm(
+        book,
+        term.students.flatMap((one) => one.labs),
+      )
+        ? 0
+        : gaps.length,
+    labs,
+    students: term.students.map((entry) => ({
+      login: entry.student.login,
+      lacks: missingPart(book, entry),
+      needsQuestions: isExamNear && needsQuestions(term, entry),
+    })),
+  };
+}
+
+function missingPart({ course }: Book, { isFinal, grades }: StudentEntry): StudentFacts['lacks'] {
+  if (isFinal) return undefined;
+  if (grades.labs.some(({ isWaiting }) => isWaiting)) return 'approval';
+  if (grades.labPartPassed !== undefined) return 'marks';
+  return needsOralExam(course, grades) ? 'exam' : 'score';
+}
+
+function needsQuestions(term: Term, entry: StudentEntry): boolean {
+  if (entry.isFinal || entry.grades.labPartPassed === false) return false;
+  const examinee = examineeOf(term, entry);
+  try {
+    return !examinee.isPassed && !isPrepared(term.book, examinee);
+  } catch (error) {
+    // `oral` names the damaged packet.
+    if (error instanceof UsageError) return true;
+    throw error;
+  }
+}
+
+function labFacts(term: Term, { id, deadline, release, owners }: LabEntry): LabFacts {
+  const { book } = term;
+  const { course } = book;
+  const own = labsOf(term.students, [id]);
+  const sources = sourcesOf(book, id);
+  // Earlier releases didn't record what they published, and collecting comes first.
+  const knowsPages = knowsItsAge(book) || own.every(({ awaited }) => awaited === undefined);
+  return {
+    lab: id,
+    dueAt: dueAt(course, id),
+    deadline: lastInstant({ local: deadline, timeZone: course.timeZone }, 0).epochMilliseconds,
+    freeUntil: freeUntil(course, id),
+    isPractice: isPractice(course, id),
+    isReleased: release !== undefined,
+    isHandedOut:
+      sources.length > 0 ||
+      isUnderway(book, id) ||
+      seenIn(book)
+        .of(id, '')
+        .some(({ what }) => what === 'handout'),
+    isUnderway: isUnderway(book, id),
+    sources,
+    hadTimes:
+      sources.includes('download') &&
+      readUploads(book.folder).uploads.some(({ lab, times }) => lab === id && times.length > 0),
+    untoldCount: untold(term, id).length,
+    unreleasedCount: unreleased(term, id).length,
+    unpublishedCount: knowsPages ? owners.filter((one) => isUnpublished(term, one)).length : 0,
+    entries: own.map((one) => entryFacts(book, one)),
+  };
+}
+
+function entryFacts(book: Book, one: StudentLabEntry): EntryFacts {
+  const { course } = book;
+  const { login, work, assessment, findings, awaited, isDisputed, isFinal } = one;
+  const [search] = book.searchesOf(work.lab, work.owner);
+  const forStaff = findings.filter(({ kind }) => !UNGRADED.includes(kind));
+  const due = lastInstant(assessment.dueDates.deadline, course.slipDays.graceMinutes).epochMilliseconds;
+  return {
+    login,
+    owner: work.owner,
+    dueAt: due,
+    checkpoints: checkpointsOf(course, assessment),
+    awaited,
+    hasWork: work.pushes.length + work.graded.length > 0,
+    hasFailedFetch:
+      knowsItsAge(book) &&
+      search?.repository !== undefined &&
+      search.findings.some(({ kind }) => kind === 'unfetchable' || kind === 'missing-repository'),
+    isUngraded: forStaff.length < findings.length,
+    canGrade: findings.some(({ remedies }) =>
+      remedies?.some(({ type }) => type === 'grade' || type === 'grade-lab'),
+    ),
+    isHeldBack: forStaff.some(({ isBlocking }) => isBlocking),
+    needsDecision:
+      isDisputed || forStaff.some((found) => canBeSettled(found) && found.category !== 'changed'),
+    needsApproval: assessment.isWaiting,
+    canRepair: awaited !== undefined && due < Date.parse(book.now) && canRepair(book, one),
+    isReleased: one.release !== undefined,
+    isDisputed,
+    isFinal,
+  };
+}
