@@ -103,16 +103,19 @@ export function repairsOf(course: DatedCourse, record: StudentRecord, lab: strin
   const { graceMinutes } = course.slipDays;
   const tryAt = repairAt(course, record, lab);
   const last = lastPushed(record.work.get(lab)?.submissions ?? [], cutoff)?.push.at;
+  // An extension can be granted after a failure, and then a repair is on time.
+  const firstDay = dueDates.extension ? 0 : 1;
   const repairs = new Map<number, Repair>();
-  for (let day = Math.max(1, last ? daysLate(deadline, last, graceMinutes) : 0); ; day++) {
+  for (let day = Math.max(firstDay, last ? daysLate(deadline, last, graceMinutes) : 0); ; day++) {
     const end = lastInstant(deadline, graceMinutes, day);
     const repair = end.epochMilliseconds < cutoff.epochMilliseconds && tryAt(end);
     if (!repair) break;
     repairs.set(end.epochMilliseconds, repair);
   }
   for (const { end, resit } of windows) {
-    const isLate = resit !== undefined || !isBy(end.toString(), lastInstant(deadline, graceMinutes));
-    const repair = isLate && tryAt(end);
+    const isAhead =
+      resit !== undefined || firstDay === 0 || !isBy(end.toString(), lastInstant(deadline, graceMinutes));
+    const repair = isAhead && tryAt(end);
     if (repair) repairs.set(end.epochMilliseconds, repair);
   }
   return [...repairs.values()].sort((a, b) => Temporal.Instant.compare(a.by, b.by));

@@ -65,6 +65,10 @@ function passingRules(course: Course): string[] {
     rules.push(
       `Your lab grade is the weighted mean of the labs that have a weight. It must be ${markText(passMarkOf(course))}.`,
     );
+  if (course.earlyVerdict)
+    rules.push(
+      'From your deadline on, your feedback says whether your work passes so far. Your score and the hidden checks follow later.',
+    );
   if (required.length < course.labs.length)
     rules.push(
       "A practice lab gets a score, but doesn't affect your grade. The rules for late work don't apply to it.",

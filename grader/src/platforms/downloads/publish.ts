@@ -10,6 +10,7 @@ import { changeFolder } from '../../term/gradebook/tables/change.ts';
 import { readUploads, type Uploads } from '../../term/gradebook/tables/uploads.ts';
 import type { LabEntry, Term } from '../../term/gradebook/term.ts';
 import { groupBy } from '../../term/lookup.ts';
+import { noticeOf } from '../../term/status/notices.ts';
 import { recordPublished } from '../../term/status/published.ts';
 import { htmlFile } from '../feedback/html-file.tsx';
 import { labPages, type Medium, SCORES } from '../feedback/lab-pages.ts';
@@ -77,7 +78,10 @@ function studentPages(term: Term, lab: LabEntry, { uploads }: Uploads, out: stri
       if (scores !== undefined) pages.set(SCORES, scores);
       if (
         pages.has(`${lab.id}.md`) ||
-        (pages.size > 0 && member.labs.some((one) => one.work.lab === lab.id && one.score.released))
+        (pages.size > 0 &&
+          member.labs.some(
+            (one) => one.work.lab === lab.id && (one.score.released || noticeOf(term.book, one)),
+          ))
       )
         students.set(member.student.login, pages);
     }

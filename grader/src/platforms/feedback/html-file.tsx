@@ -9,8 +9,8 @@ table{border-collapse:collapse;display:block;overflow:auto}td,th{border:1px soli
 pre{background:#f5f6f8;padding:16px;overflow:auto;font-size:14px}img{max-width:100%}hr{margin:40px 0}`;
 
 /** The page of a lab, its pictures and any personal scores, as one file that loads nothing. HTML in the pages stays text. */
-export function htmlFile(lab: string, pages: ReadonlyMap<string, string>): string {
-  const html = [`${lab}.md`, SCORES]
+export function htmlFile(lab: string | undefined, pages: ReadonlyMap<string, string>): string {
+  const html = (lab === undefined ? [SCORES] : [`${lab}.md`, SCORES])
     .flatMap((path) => pages.get(path) ?? [])
     .map((page) => micromark(page, { extensions: [gfm()], htmlExtensions: [gfmHtml()] }))
     .join('<hr>')
@@ -20,7 +20,8 @@ export function htmlFile(lab: string, pages: ReadonlyMap<string, string>): strin
         ? path
         : `data:image/svg+xml;base64,${Buffer.from(picture).toString('base64')}`;
     });
-  return renderFile(`Feedback on ${labName(lab)}`, <main dangerouslySetInnerHTML={{ __html: html }} />, {
+  const title = lab === undefined ? 'Feedback' : `Feedback on ${labName(lab)}`;
+  return renderFile(title, <main dangerouslySetInnerHTML={{ __html: html }} />, {
     style: STYLE,
   });
 }

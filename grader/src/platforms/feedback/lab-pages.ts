@@ -2,8 +2,10 @@ import { Temporal } from 'temporal-polyfill';
 import { FULL_POINTS } from '../../course/catalogue.ts';
 import { dayCount, localTime, plainTime } from '../../course/policy/dates.ts';
 import { labName } from '../../course/policy/lab-id.ts';
+import { lateRuleOf } from '../../course/policy/late-rule.ts';
 import { tooLateText } from '../../course/policy/late-text.ts';
 import { markText, passes, passMarkOf } from '../../course/policy/pass-mark.ts';
+import { isLostToDays } from '../../course/policy/repairs.ts';
 import { explain } from '../../feedback/explanation/explanation.ts';
 import { markdown } from '../../feedback/formats/markdown.ts';
 import { escapeInline } from '../../feedback/formats/markdown-text.ts';
@@ -17,6 +19,8 @@ import { formatScore, pointsOf, releasedVerdict } from '../../term/gradebook/sco
 import { VERDICT_TEXTS } from '../../term/gradebook/scores/verdict.ts';
 import type { ReleasedScore } from '../../term/gradebook/tables/releases.ts';
 import type { LabEntry, OwnerEntry, Term } from '../../term/gradebook/term.ts';
+import { knownTo, noticeOf } from '../../term/status/notices.ts';
+import { homeOf } from '../../term/status/published.ts';
 import {
   changesOf,
   isCurrent,
@@ -26,6 +30,8 @@ import {
   releasedLab,
   releasedWork,
 } from './released-lab.ts';
+import { LOST_TO_DAYS } from './standing-section.ts';
+import { verdictText } from './verdict-text.ts';
 
 export const SCORES = 'scores.md';
 
@@ -34,9 +40,41 @@ export type Medium =
   | { readonly type: 'github'; readonly repositoryUrl: string }
   | { readonly type: 'folder'; readonly isTimeKnown: (at: string) => boolean };
 
-/** The lab whose repositories get all personal scores. */
-export function personalLab({ labs }: Term): LabEntry | undefined {
-  return labs.find(({ work }) => work === 'individual');
+/** Where the readers of a lab's page find their personal pages. */
+function personalPlace(book: Book, { members }: OwnerEntry, medium: Medium): string {
+  if (medium.type === 'folder') return 'your personal feedback file';
+  const lab = common(members.map((one) => homeOf(book, one)?.lab ?? ''));
+  if (lab === '') return 'the personal page that staff send you';
+  return `\`${SCORES}\` in your ${lab === undefined ? 'first individual repository' : `repository for ${labName(lab)}`}`;
+}
+
+/** The page of a lab until its release. It has a verdict only if all members have the same. */
+export function verdictPage(
+  { book }: Term,
+  lab: LabEntry,
+  owner: OwnerEntry,
+  medium: Medium,
+): string | undefined {
+  if (!book.course.earlyVerdict || owner.labs.some(({ release }) => release)) return undefined;
+  if (!owner.labs.some((one) => noticeOf(book, one))) return undefined;
+  const verdict = common(
+    owner.labs.map((one) => {
+      const notice = noticeOf(book, one);
+      return notice ? verdictText(book, one, notice) : '';
+    }),
+  );
+  return `${[
+    `# ${titleOf(lab)}`,
+    ...(verdict ? [verdict] : []),
+    ...lostToDays(book, lab, owner),
+    `See ${personalPlace(book, owner, medium)} for where you stand, and what late work costs.`,
+  ].join('\n\n')}\n`;
+}
+
+function lostToDays(book: Book, lab: LabEntry, { members }: OwnerEntry): string[] {
+  const isLost =
+    lab.work === 'individual' && members.some((one) => isLostToDays(book.course, knownTo(book, one).grade));
+  return isLost ? [LOST_TO_DAYS] : [];
 }
 
 /** The result of a lab, for all members of a group: it must not show the slip days, extensions or adjustments of one of them. */
@@ -75,7 +113,7 @@ export function labPages(
   const blocks = [
     `# ${titleOf(lab)}`,
     `Due ${plainTime(lab.deadline)}. ${submitted}`,
-    ...describeScore(term, released, result, medium),
+    ...describeScore(book, lab, owner, released, result, medium),
   ];
   if (result !== undefined) {
     const after = (check: CheckResult, others: readonly CheckResult[]) => {
@@ -117,32 +155,38 @@ function missingText({ course }: Book, released: readonly ReleasedLab[]): string
 
 /** The released score if all members have the same, and the points of the checks if they differ from it. */
 function describeScore(
-  term: Term,
+  book: Book,
+  lab: LabEntry,
+  owner: OwnerEntry,
   released: readonly ReleasedLab[],
   result: Result | undefined,
   medium: Medium,
 ): string[] {
-  const headline = common(released.map((one) => headlineOf(term.book, one)));
+  const headline = common(released.map((one) => headlineOf(book, one)));
   const approval = common(released.map(approvalText));
-  const shown = [...(headline ? [`**${headline}**`] : []), ...(approval ? [approval] : [])];
+  const shown = [
+    ...(headline ? [`**${headline}**`] : []),
+    ...lostToDays(book, lab, owner),
+    ...(approval ? [approval] : []),
+  ];
   if (result !== undefined)
     shown.push(...explainLimit(released, result), ...[formatReview(result)].filter((text) => text !== ''));
   const isShared = headline !== undefined && approval !== undefined;
-  if (approval === undefined && medium.type === 'github' && personalLab(term) === undefined)
-    shown.push('Ask an assistant about your approval and your remaining attempts.');
-  if (isShared && released.every(({ score }) => score.points === result?.points.toString())) return shown;
-  const own = medium.type === 'github' ? personalLab(term) : undefined;
-  const where =
-    medium.type === 'folder'
-      ? "the end of your personal feedback file, or the course's gradebook,"
-      : own === undefined
-        ? "the course's gradebook"
-        : `\`${SCORES}\`, in your repository for ${labName(own.id)}`;
+  const where = personalPlace(book, owner, medium);
+  if (isShared && released.every(({ score }) => score.points === result?.points.toString())) {
+    if (owner.labs.every((one) => noticeOf(book, one)?.state === 'failed'))
+      return [...shown, `See ${where} for what a repair costs.`];
+    // All groups read this sentence, so it tells nothing about a member.
+    const hasDayCosts = lab.work === 'group' && lateRuleOf(book.course, lab.id)?.cost !== undefined;
+    return hasDayCosts
+      ? [...shown, `Passing the labs also depends on your own late days: see ${where}.`]
+      : shown;
+  }
   const checks =
     result === undefined
       ? ''
       : `The checks add up to ${result.pointsBeforeLimit ?? result.points}, before any ${result.limit ? 'limit, ' : ''}adjustments and late days. `;
-  return [...shown, `${checks}See ${where}${own ? ',' : ''} for ${headline ? 'details' : 'your score'}.`];
+  return [...shown, `${checks}See ${where} for ${headline ? 'details' : 'your score'}.`];
 }
 
 /** A lift for only some members is personal. */

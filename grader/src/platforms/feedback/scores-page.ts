@@ -4,6 +4,7 @@ import type { LabAssessment } from '../../course/policy/grades.ts';
 import { isPractice } from '../../course/policy/lab-grade.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { tooLateText } from '../../course/policy/late-text.ts';
+import { requiredExam } from '../../course/policy/outlook.ts';
 import { escapeInline } from '../../feedback/formats/markdown-text.ts';
 import { counted } from '../../plain-text.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
@@ -12,19 +13,31 @@ import { formatScore, releasedVerdict } from '../../term/gradebook/scores/score.
 import { reasonForStudent } from '../../term/gradebook/tables/adjustment-rows.ts';
 import { decisiveExam } from '../../term/gradebook/tables/attempts.ts';
 import type { StudentEntry } from '../../term/gradebook/term.ts';
+import { noticeOf } from '../../term/status/notices.ts';
 import { labGradeSection } from './lab-grade-section.ts';
 import { changesOf, isCurrent, isHeld, type ReleasedLab, releasedLab } from './released-lab.ts';
+import { standingSection } from './standing-section.ts';
 
-/** All released scores of a student, with slip days, adjustments and the lab grade. No one else may read it. `published` is its last version. */
+/** A student's verdicts, costs, deadlines and released scores. No one else may read it. `published` is its last version. */
 export function scoresPage(book: Book, student: StudentEntry, published: string): string | undefined {
   const released = student.labs.flatMap((one) => releasedLab(one) ?? []);
-  if (released.every(isHeld)) return undefined;
+  const hasNotices = student.labs.some((one) => noticeOf(book, one));
+  // A page from before the first release must lose a notice that no longer applies.
+  if (released.every(isHeld) && !hasNotices && (released.length > 0 || published === '')) return undefined;
+  return `${[
+    '# All scores and late days',
+    ...standingSection(book, student),
+    ...(released.length === 0 ? [] : [releasedSection(book, student, released, published)]),
+  ].join('\n\n')}\n`;
+}
+
+function releasedSection(
+  book: Book,
+  student: StudentEntry,
+  released: readonly ReleasedLab[],
+  published: string,
+): string {
   const { free } = book.course.slipDays;
-  const used = released.reduce((days, { score, lab }) => {
-    const { ledger } = lab.assessment.line;
-    const charged = score.days ?? 0;
-    return days + (charged === ledger.days ? ledger.free : charged);
-  }, 0);
   const changes = released.flatMap((one) =>
     changesOf(book, one, formatScore).map((line) => `- ${labName(one.release.lab)}, ${line}`),
   );
@@ -35,12 +48,9 @@ export function scoresPage(book: Book, student: StudentEntry, published: string)
       : [labName(lab)];
   });
   const exam = decisiveExam(book.adjustments.filter(({ login }) => login === student.student.login));
-  return `${[
-    '# All scores and late days',
+  return [
+    '## Released scores',
     '',
-    ...(free === 0
-      ? []
-      : [`${Math.min(used, free)} of ${counted(free, 'free slip day')} used in the labs below.`, '']),
     `| Lab | Score | Submitted | ${free === 0 ? 'Late' : 'Slip'} days | Adjustments |`,
     '| --- | --- | --- | --- | --- |',
     ...released.map((one) => rowOf(book.course, one, published)),
@@ -52,9 +62,12 @@ export function scoresPage(book: Book, student: StudentEntry, published: string)
       ]),
     ),
     ...(exam === undefined ? [] : ['', `Oral exam: ${exam.outcome}. ${escapeInline(exam.comment)}`.trim()]),
+    ...(requiredExam(book.course, student.grades) === 'missed'
+      ? ['', "Your absence from the oral exam is final, so you don't pass the labs."]
+      : []),
     ...labGradeSection(book.course, new Map(released.map(({ release, score }) => [release.lab, score]))),
     ...(changes.length === 0 ? [] : ['', '## Changes since the first release', '', ...changes]),
-  ].join('\n')}\n`;
+  ].join('\n');
 }
 
 function submittedText(

@@ -1,6 +1,7 @@
 import { rulesPage } from '../../feedback/formats/rules-page.ts';
 import type { Term } from '../../term/gradebook/term.ts';
-import { labPages, personalLab, SCORES, titleOf } from '../feedback/lab-pages.ts';
+import { homeOf } from '../../term/status/published.ts';
+import { labPages, type Medium, SCORES, titleOf, verdictPage } from '../feedback/lab-pages.ts';
 import { scoresPage } from '../feedback/scores-page.ts';
 
 const INTRODUCTION = `# Feedback
@@ -12,7 +13,7 @@ const RULES = 'rules.md';
 /** The text of a page that is already published. */
 export type Published = (path: string) => string | undefined;
 
-/** The pages to add or replace in one repository, by path. They show only what was released. */
+/** The pages to add or replace in one repository, by path. */
 export function feedbackPages(
   term: Term,
   labs: readonly string[],
@@ -24,9 +25,11 @@ export function feedbackPages(
   for (const lab of term.labs.filter(({ id }) => labs.includes(id))) {
     const entry = lab.owners.find((one) => one.work.owner === owner);
     if (entry === undefined) continue;
-    for (const [path, text] of labPages(term, lab, entry, { type: 'github', repositoryUrl }))
-      pages.set(path, text);
-    const [student] = lab === personalLab(term) ? entry.members : [];
+    const medium: Medium = { type: 'github', repositoryUrl };
+    const verdict = verdictPage(term, lab, entry, medium);
+    if (verdict !== undefined) pages.set(`${lab.id}.md`, verdict);
+    for (const [path, text] of labPages(term, lab, entry, medium)) pages.set(path, text);
+    const student = entry.members.find((one) => homeOf(term.book, one) === entry.work);
     const scores = student && scoresPage(term.book, student, published(SCORES) ?? '');
     if (scores !== undefined) pages.set(SCORES, scores);
   }

@@ -1,9 +1,10 @@
+import { join } from 'node:path';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { GitError } from '../../git.ts';
 import { counted } from '../../plain-text.ts';
 import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
-import { recordPublished } from '../../term/status/published.ts';
-import { personalLab } from '../feedback/lab-pages.ts';
+import { homeOf, recordPublished } from '../../term/status/published.ts';
+import { PERSONAL_FOLDER, writePersonalFiles } from '../feedback/personal-files.ts';
 import { Refused } from './api.ts';
 import type { Repositories, Repository } from './client.ts';
 import { FEEDBACK_BRANCHES, pushPages } from './feedback-branch.ts';
@@ -15,7 +16,7 @@ import { ofThisTerm } from './tenure.ts';
 
 const MAX_NAMED = 10;
 
-/** Publishes the released results of some labs, answers regrade requests, and prints what happened. Returns the number of problems. */
+/** Publishes the pages of some labs, answers regrade requests, and prints what happened. Returns the number of problems. */
 export async function publishLabs(
   { github, token }: Access,
   organization: Organization,
@@ -26,7 +27,7 @@ export async function publishLabs(
 ): Promise<number> {
   const published: OwnerEntry[] = [];
   const { organization: org, names } = organization;
-  const wanted = [...labs, personalLab(term)?.id];
+  const homes = new Set(term.students.map((one) => homeOf(term.book, one)));
   const branches: (string | undefined)[] = [];
   let [answerCount, problemCount] = [0, 0];
   // As when collecting, a repository may be found under a new name.
@@ -43,7 +44,7 @@ export async function publishLabs(
     };
     const readers = new Set(all.flatMap(({ work }) => work.members));
     const owners = all
-      .filter((one) => wanted.includes(one.work.lab) && isWanted(one))
+      .filter((one) => (labs.includes(one.work.lab) || homes.has(one.work)) && isWanted(one))
       .filter(({ work }) => {
         const others = [...readers].filter((login) => !work.members.includes(login));
         if (others.length > 0)
@@ -86,25 +87,29 @@ export async function publishLabs(
     console.log(
       `In ${otherCount} of them, the results are on the branch ${other}, because ${usual} has other contents`,
     );
-  printUnreached(term, new Set([...found.values()].flat()));
+  writeUnreached(term, [...found.values()].flat());
   const open = term.book.regradeRequests.filter(({ lab }) => labs.includes(lab));
   if (open.length > 0) console.log(`${answerCount} of ${counted(open.length, 'regrade request')} answered`);
   return problemCount;
 }
 
-/** Collecting a later lab doesn't look for the repositories that get the personal scores. */
-function printUnreached(term: Term, reached: ReadonlySet<OwnerEntry>): void {
-  const lab = personalLab(term);
-  const logins = (lab?.owners ?? [])
-    .filter((one) => !reached.has(one))
-    .flatMap(({ members }) => members)
-    .filter(({ labs }) => labs.some(({ release }) => release !== undefined))
-    .map(({ student }) => student.login);
-  if (lab === undefined || logins.length === 0) return;
-  const more = logins.length > MAX_NAMED ? ` and ${logins.length - MAX_NAMED} more` : '';
-  console.log(
-    `scores.md is not published to ${logins.slice(0, MAX_NAMED).join(', ')}${more}: found no repository for ${lab.id}. To look for it, run \`npm run collect -- --lab ${labNumber(lab.id)}\`.`,
+/** A personal page never goes to a group's repository. Collecting a later lab doesn't look for the student's own. */
+function writeUnreached({ book, students }: Term, found: readonly OwnerEntry[]): void {
+  const reached = new Set(
+    found.flatMap(({ work, members }) => members.filter((one) => homeOf(book, one) === work)),
   );
+  const logins = writePersonalFiles(
+    book,
+    students.filter((one) => !reached.has(one)),
+  );
+  if (logins.length === 0) return;
+  const more = logins.length > MAX_NAMED ? ` and ${logins.length - MAX_NAMED} more` : '';
+  const lab = book.course.labs.find(({ work }) => work === 'individual');
+  const why = lab
+    ? `found no repository for ${lab.id}. To look for it, run \`npm run collect -- --lab ${labNumber(lab.id)}\``
+    : 'the course has only group repositories';
+  console.log(`scores.md is not published to ${logins.slice(0, MAX_NAMED).join(', ')}${more}: ${why}.`);
+  console.log(`Send them their new pages from ${join(book.folder, PERSONAL_FOLDER)}.`);
 }
 
 /** The work of all labs in each repository. If its name doesn't contain the lab, different students can use it for different labs. */

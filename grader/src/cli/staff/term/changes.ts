@@ -3,6 +3,7 @@
 import { hashJson } from '../../../course/checks-hash.ts';
 import { localTime } from '../../../course/policy/dates.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
+import { isLostToDays } from '../../../course/policy/repairs.ts';
 import { counted } from '../../../plain-text.ts';
 import { readiness, unreleased } from '../../../term/gradebook/actions/release.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
@@ -29,7 +30,9 @@ export function changesIn(term: Term, ids: readonly string[]): Changes {
     labs: labs.map(({ lab }) => lab.id),
     count: all.length,
     rows: labs.flatMap(({ lab, own }) =>
-      lab.release === undefined ? [firstRelease(term, lab.id, own)] : own.map((one) => rowOf(term.book, one)),
+      lab.release === undefined
+        ? [firstRelease(term, lab.id, own), ...own.flatMap((one) => lostRow(term.book, one))]
+        : own.map((one) => rowOf(term.book, one)),
     ),
     key: hashJson(all.map(({ login, score, graded }) => [login, score.current, graded?.digest])),
   };
@@ -45,10 +48,19 @@ function firstRelease(term: Term, lab: string, own: readonly StudentLabEntry[]):
   ];
 }
 
+const LOST = 'fails the labs because of late days';
+
+function lostRow({ course }: Book, { login, work, grades, score }: StudentLabEntry): string[][] {
+  return isLostToDays(course, grades.grade)
+    ? [[login, labName(work.lab), `${formatScore(score.current)}; ${LOST}`]]
+    : [];
+}
+
 function rowOf(
   { course }: Book,
   {
     login,
+    grades,
     assessment: {
       lab,
       counted: { submission },
@@ -61,10 +73,11 @@ function rowOf(
     released?.verdict && current.verdict && hasPassed(released) !== hasPassed(current)
       ? `, now ${hasPassed(current) ? '' : 'not '}passed`
       : '';
+  const lost = isLostToDays(course, grades.grade) ? `${hasPassed(current) ? ', but' : ';'} ${LOST}` : '';
   const work = submission?.at === undefined ? '' : ` (work of ${localTime(submission.at, course.timeZone)})`;
   return [
     login,
     labName(lab),
-    `${released ? formatScore(released) : 'held back'} → ${formatScore(current)}${turn}${work}`,
+    `${released ? formatScore(released) : 'held back'} → ${formatScore(current)}${turn}${lost}${work}`,
   ];
 }

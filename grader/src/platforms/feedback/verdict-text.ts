@@ -1,0 +1,66 @@
+/** The sentences about work that has no released score. They name no deadline or cost, so a group may read them. */
+
+import type { DatedCourse } from '../../course/policy/course.ts';
+import { labName } from '../../course/policy/lab-id.ts';
+import { markText, passMarkOf } from '../../course/policy/pass-mark.ts';
+import { toUtc } from '../../files/times.ts';
+import { endedPublicly } from '../../judging/result/audience.ts';
+import type { CheckResult, Result } from '../../judging/result/schema.ts';
+import { counted } from '../../plain-text.ts';
+import { freeUntil } from '../../term/gradebook/age/moments.ts';
+import { hasRepository } from '../../term/gradebook/age/sources.ts';
+import type { Book } from '../../term/gradebook/book/book.ts';
+import type { StudentLabEntry } from '../../term/gradebook/term.ts';
+import type { Notice } from '../../term/status/notices.ts';
+import { shortTime } from './repair-table.ts';
+
+const VERBS = {
+  passes: 'passes so far',
+  enough: 'has enough points so far',
+  fails: "doesn't pass",
+  failed: "doesn't pass",
+} as const;
+
+export function verdictText(
+  book: Book,
+  { work, release }: StudentLabEntry,
+  { state, submission }: Notice,
+): string {
+  const { course } = book;
+  const bold = (text: string): string => `**${labName(work.lab)}: ${text}.**`;
+  if (state === 'open' || state === 'held') return bold('no result yet');
+  const need = `You need ${markText(passMarkOf(course, work.lab))} points.`;
+  const at = submission?.first.at;
+  if (at === undefined && state === 'failed') return `${bold('not passed')} ${need}`;
+  if (at === undefined && state === 'fails')
+    return `${bold("no submission counts, so it doesn't pass")} ${need}`;
+  // Canvas doesn't tell when work was uploaded.
+  const name =
+    at === undefined || !hasRepository(book, work)
+      ? 'your work'
+      : `your ${course.counts === 'best' ? 'work up to the ' : ''}push of ${dayOf(course, at)}`;
+  const headline = bold(`${name} ${VERBS[state]}`);
+  if (state === 'failed') return `${headline} ${need}`;
+  const free = freeUntil(course, work.lab);
+  const isFirst = release === undefined && book.releases.every(({ lab }) => lab !== work.lab);
+  const when = isFirst ? `from ${dayOf(course, toUtc(free + 1))}` : 'with the next release';
+  const result = work.resultOf(submission)?.result;
+  const details = state === 'fails' && result ? [need, publicText(result)] : [];
+  return [headline, ...details, `Your score and the hidden checks follow ${when}.`].join(' ');
+}
+
+function dayOf(course: DatedCourse, at: string): string {
+  return shortTime(course, at).slice(0, -' 00:00'.length);
+}
+
+/** Only what she sees on her own machine. Secret seeds change verdicts, and hidden checks can change deductions. */
+function publicText(result: Result): string {
+  const checks = result.checks.filter(
+    ({ hidden, part }) => !hidden && !result.parts.some(({ id, bonus }) => id === part && bonus),
+  );
+  const passed = checks.filter((check) => check.verdict === 'pass' || !endedPublicly(check, result));
+  const sum = (some: readonly CheckResult[]): number => some.reduce((total, { points }) => total + points, 0);
+  if (result.deductions === undefined) return `It has ${sum(passed)} of the ${sum(checks)} public points.`;
+  const limit = result.limit ? `, and the safety limit of ${result.limit.points} points applies` : '';
+  return `It fails ${checks.length - passed.length} of the ${counted(checks.length, 'public check')}${limit}.`;
+}

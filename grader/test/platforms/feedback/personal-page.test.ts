@@ -1,0 +1,177 @@
+import { afterEach, expect, it, vi } from 'vitest';
+import { changesIn } from '../../../src/cli/staff/term/changes.ts';
+import { publishToFolder } from '../../../src/platforms/downloads/publish.ts';
+import { writePersonalFiles } from '../../../src/platforms/feedback/personal-files.ts';
+import { feedbackPages } from '../../../src/platforms/github/feedback-pages.ts';
+import { release } from '../../../src/term/gradebook/actions/release.ts';
+import { termOf } from '../../../src/term/gradebook/term.ts';
+import { canRepair } from '../../../src/term/status/notices.ts';
+import { isUnpublished, recordPublished, untold } from '../../../src/term/status/published.ts';
+import { COURSE, Uploads } from '../../gradebook/doubt.ts';
+import { ROSTER, resultFiles, resultOf, writeInto } from '../../gradebook/folders.ts';
+import { oslo } from '../../gradebook/records.ts';
+
+afterEach(() => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+});
+
+const RULES = {
+  ...{ earlyVerdict: true, passAt: undefined, passAbove: 60, letters: undefined },
+  slipDays: { free: 5, pointsPerExtraDay: 5, mode: 'lab-grade' },
+};
+const EXTENSION = 'lab,login,until,reason\nlab3,ada,2020-02-16T23:59,Ill\n';
+const { checks } = resultOf({ points: 20 });
+
+/** The morning after the deadline of Lab 3. All results have the same public checks. */
+class Class extends Uploads {
+  constructor(settings = {}, files = {}) {
+    super({ ...RULES, ...settings }, files);
+    this.at('2020-02-07T08:00');
+  }
+
+  get term() {
+    return termOf(this.book());
+  }
+
+  push(day: string, points: number, owner = 'ada', more = {}) {
+    const at = oslo(`2020-02-${day}T07:00`);
+    writeInto(
+      this.folder,
+      resultFiles({ owner, points, at, commit: day.repeat(20), more: { checks, ...more } }),
+    );
+    return this;
+  }
+
+  release() {
+    release(this.book(), { lab: 'lab3', by: 'ta', at: new Date().toISOString(), reveal: false });
+    return this;
+  }
+
+  pages(owner = 'ada') {
+    return Object.fromEntries(feedbackPages(this.term, ['lab3', 'lab4'], owner, ''));
+  }
+}
+
+it('tells a student that she fails, what a repair costs and until when, in the same words on any day', () => {
+  const one = new Class().push('05', 40);
+  const pages = one.pages();
+  expect(pages['scores.md']).toMatchInlineSnapshot(`
+    "# All scores and late days
+
+    **Lab 3: your work doesn't pass.** You need more than 60 points. It has 20 of the 20 public points. Your score and the hidden checks follow from Wed 12 February.
+
+    You can repair it until Tue 18 February 23:59. You have 5 free slip days for the whole term.
+
+    | if you submit by | it costs |
+    | --- | --- |
+    | Fri 7 February 23:59 | 1 slip day, and one more for each further day |
+    | Tue 11 February 23:59 | all 5 slip days |
+    | later | also 5 points of your lab grade for each day |
+
+    After Tue 18 February 23:59, a repair costs so much that you can't pass the labs, even with full points. Talk to us before then.
+
+    ## Your deadlines
+
+    - Lab 3: Thu 6 February 2020 23:59
+    - Lab 4: Thu 20 February 2020 23:59
+
+    You have 5 free slip days for the whole term.
+    "
+  `);
+  expect(pages['lab3.md']).toMatch(/doesn't pass.*scores\.md/s);
+  expect(one.at('2020-02-19T12:00').pages()).toEqual(pages);
+  expect(one.at('2020-02-06T23:59').pages()).toEqual({});
+});
+
+it.each(['last', 'best'])(
+  'shows one bit of hidden points, and none without the setting, if the %s push counts',
+  (counts) => {
+    const pages = (earlyVerdict: boolean, first: number, second: number) =>
+      new Class({ counts, earlyVerdict }).push('05', first).push('13', second).at('2020-02-14T08:00').pages();
+    expect(pages(true, 20, 61)['scores.md']).toContain('passes so far');
+    expect(pages(true, 20, 61)).toEqual(pages(true, 61, 100));
+    expect(pages(true, 20, 45)).toEqual(pages(true, counts === 'best' ? 55 : 21, 60));
+    expect(pages(false, 20, 45)['scores.md']).toMatch(/no result yet.*it costs/s);
+    expect(pages(false, 20, 45)).toEqual(pages(false, 100, 61));
+  },
+);
+
+it("doesn't show that a public check failed with a secret seed", () => {
+  const failed = (seed: number) => ({
+    checks: [{ ...checks[0], verdict: 'fail', earned: 0, failure: { ...checks[1].failure, seed } }],
+  });
+  expect(new Class().push('05', 0, 'ada', failed(17)).pages()).toEqual(new Class().push('05', 40).pages());
+  expect(new Class().push('05', 0, 'ada', failed(3)).pages()['scores.md']).toContain('0 of the 20 public');
+});
+
+it('says only that there is no result to a student who is held back', () => {
+  const one = new Class().push('05', 40);
+  one.decide('misconduct', 'lab3', '');
+  expect(one.pages()['scores.md']).toContain('late days\n\n**Lab 3: no result yet.**\n\n## Your deadlines');
+  expect(untold(one.term, 'lab3')).toEqual([]);
+});
+
+it('publishes again only after a new fact', () => {
+  const one = new Class().push('05', 40);
+  const state = ({ term }: Class) => [
+    untold(term, 'lab3').length,
+    isUnpublished(term, term.labs[0].owners[0]),
+  ];
+  const publish = ({ term }: Class) => recordPublished(term, term.labs[0].owners);
+  expect(state(one)).toEqual([1, true]);
+  publish(one);
+  expect(state(one.at('2020-02-10T08:00'))).toEqual([0, false]);
+  expect(state(one.push('09', 90))).toEqual([1, true]);
+  publish(one);
+  expect(state(one.write('extensions.csv', EXTENSION))).toEqual([0, true]);
+});
+
+it('can be repaired until the day that the page names', () => {
+  const one = new Class().push('05', 40);
+  const canAt = (time: string) => canRepair(one.at(time).book(), one.ada().labs[0]);
+  expect([canAt('2020-02-18T23:59'), canAt('2020-02-19T00:00')]).toEqual([true, false]);
+  one.push('07', 61);
+  expect(canAt('2020-02-08T12:00')).toBe(false);
+});
+
+it('tells staff and the student when late days fail the labs', () => {
+  const changes = ({ term }: Class) => changesIn(term, ['lab3']).rows.join('\n');
+  const repaired = (day: string) =>
+    new Class().push('05', 40).release().push(day, 100).at('2020-02-20T08:00');
+  expect(changes(repaired('18'))).not.toContain('late days');
+  expect(changes(repaired('19'))).toContain('now passed, but fails the labs because of late days');
+  expect(changes(new Class().push('19', 100).at('2020-02-20T08:00'))).toMatch(/ada.*fails the labs/);
+  const pages = repaired('19').release().pages();
+  for (const path of ['lab3.md', 'scores.md']) expect(pages[path]).toContain("you don't pass the labs");
+});
+
+const inGroup = (...kinds: string[]) =>
+  new Class(
+    { labs: COURSE.labs.map((lab, index) => ({ ...lab, work: kinds[index] })) },
+    { 'roster.csv': ROSTER, 'groups.csv': 'lab,group,login\nlab3,north,ada\nlab3,north,bob\n' },
+  ).push('05', 40, 'north');
+
+it('shows an extension only to its student, and gives her no verdict while it runs', () => {
+  const one = inGroup('group', 'individual').write('extensions.csv', EXTENSION);
+  expect(one.pages()['scores.md']).toMatch(/no result yet.*16 February.*17 February 23:59 \| 1 slip day/s);
+  expect(one.pages('bob')['scores.md']).toContain("doesn't pass");
+  expect(one.pages('bob')['scores.md']).not.toMatch(/16 February|extension/);
+  expect(one.pages('north')['lab3.md']).not.toMatch(/pass|February|extension|slip/);
+});
+
+it('gives a group its verdict, and writes personal pages to files if there is no individual lab', () => {
+  const one = inGroup('group', 'group');
+  expect(Object.keys(one.pages('north')).sort()).toEqual(['README.md', 'lab3.md', 'rules.md']);
+  expect(one.pages('north')['lab3.md']).toMatch(/doesn't pass.*staff send you/s);
+  const write = ({ term }: Class) => writePersonalFiles(term.book, term.students.slice(0, 2));
+  expect([write(one), write(one)]).toEqual([['ada', 'bob'], []]);
+  expect(one.read('feedback/personal/bob.html')).toContain('all 5 slip days');
+});
+
+it('writes the verdict to her file in a course without GitHub', () => {
+  vi.spyOn(console, 'log').mockImplementation(() => {});
+  const one = new Class().push('05', 90);
+  publishToFolder(one.term, ['lab3']);
+  expect(one.read('feedback/lab3/students/ada/lab3.html')).toContain('passes so far');
+});
