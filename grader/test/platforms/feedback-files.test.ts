@@ -44,7 +44,10 @@ it.each(['this', 'an earlier'])(
     await term.collect({ 'alderada_11_3_a.pdf': '', 'birchbo_22_2_a.ts': '70' });
     expect(term.lab('ada').blockers).not.toEqual([]);
     await term.run('publish', '--lab', '3');
-    expect(term.files('feedback')).toEqual(before);
+    expect(term.files('feedback')).toEqual({
+      ...before,
+      'lab3/canvas.zip': expect.not.stringContaining('feedback_11_'),
+    });
   },
 );
 

@@ -43,11 +43,7 @@ export async function openZip(bytes: Uint8Array, maxFiles = Infinity): Promise<A
   const files: PackedFile[] = [];
   // Names are checked for each upload, so that one of them can't spoil the whole download.
   for await (const entry of reader.getEntriesGenerator({ filenameValidation: 'tolerant' })) {
-    // The hashes of collected uploads depend on this decoding.
-    const name = Buffer.from(entry.rawFilename).toString(
-      entry.bitFlag?.languageEncodingFlag ? 'utf8' : 'latin1',
-    );
-    const path = name.replaceAll('\\', '/');
+    const path = nameOf(entry).replaceAll('\\', '/');
     if (entry.directory || isSkipped(path)) continue;
     files.push({
       path,
@@ -57,6 +53,20 @@ export async function openZip(bytes: Uint8Array, maxFiles = Infinity): Promise<A
     requireAtMost(maxFiles, files);
   }
   return archiveOf(files);
+}
+
+/** The reader recognizes UTF-8 without its flag. An archive doesn't name any other encoding, so its bytes have to tell. */
+function nameOf({
+  filename,
+  filenameUTF8,
+  rawFilename,
+}: Pick<FileEntry, 'filename' | 'filenameUTF8' | 'rawFilename'>): string {
+  if (filenameUTF8) return filename;
+  // The code pages of DOS have their letters here, and Latin-1 has none.
+  if (!rawFilename.some((byte) => byte >= 0x80 && byte <= 0xa5))
+    return Buffer.from(rawFilename).toString('latin1');
+  // The reader takes page 437, which has currency signs where Western Europe's have these letters.
+  return filename.replaceAll('¢', 'ø').replaceAll('¥', 'Ø');
 }
 
 /** The reader verifies the checksum, and stops at the size that the archive states. */

@@ -132,14 +132,18 @@ function knownRow(
   const { hash, key, given, upload } = found;
   const same = own.filter((row) => {
     if (row.repository.includes(`/${hash.slice(0, 12)}`)) return true;
-    if (isFlatCopy(book, found, row)) return true;
+    if (isFlatCopy(book, found, row) || isRecodedCopy(book, found, row)) return true;
     const note = noteFor(row);
     return note
       ? note.key === key
       : isUpload(row) && hashOfFolder(join(book.folder, row.repository), upload) === hash;
   });
   // Canvas gives new ids to the files of each upload.
-  if (upload.platform === 'Canvas') return same.find((row) => (noteFor(row)?.key ?? key) === key);
+  if (upload.platform === 'Canvas')
+    return (
+      same.find((row) => (noteFor(row)?.key ?? key) === key) ??
+      same.find((row) => noteFor(row)?.fileId === lastFileId(upload) && isRecodedCopy(book, found, row))
+    );
   const last = own.at(-1);
   const only = given.length === 1 ? given[0] : undefined;
   const isOld = only !== undefined && only < (last?.submittedAt ?? '');
@@ -181,6 +185,19 @@ function isFlatCopy(book: Book, { upload, files }: Found, row: SubmissionLine): 
   );
 }
 
+const NOT_ASCII = /\P{ASCII}+/gu;
+
+/** Whether a row has the files of an upload, with names that may have been read in another encoding. */
+function isRecodedCopy(book: Book, { upload, files }: Found, row: SubmissionLine): boolean {
+  const listOf = (all: Found['files']): string =>
+    String(all.map(({ path, hash }) => `${path.replace(NOT_ASCII, '?')} ${hash}`).sort());
+  return (
+    files.length > 0 &&
+    [...upload.files, ...files].some(({ path }) => path.match(NOT_ASCII)) &&
+    listOf(filesOf(book, row)) === listOf(files)
+  );
+}
+
 /** Whether a row has this very upload, from a version that restored fewer names or unpacked fewer archives. */
 function isEarlierReading(
   book: Book,
@@ -210,6 +227,7 @@ function noteOf(
   const { logins, unassigned, rows } = author;
   // Without the worksheet, nothing new is known about a draft.
   const isDraft = rows.length === 0 ? (old?.isDraft ?? false) : rows.some((row) => row.isDraft);
+  const lastFile = upload.files.find(({ fileId }) => Number(fileId) === lastFileId(upload));
   return {
     lab,
     repository,
@@ -221,6 +239,7 @@ function noteOf(
     at,
     isTimeAssumed,
     fileId: lastFileId(upload),
+    canvas: lastFile && { userId: upload.id, file: lastFile.file },
     isLate: upload.isLate,
     isDraft,
     problem,

@@ -1,4 +1,4 @@
-/** Publishing without GitHub: one HTML file for each student, and the same in the layout of Moodle's feedback files. */
+/** Publishing without GitHub: one HTML file for each student, and the same in the forms that Canvas and Moodle take. */
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,8 +15,11 @@ import { recordPublished } from '../../term/status/published.ts';
 import { htmlFile } from '../feedback/html-file.tsx';
 import { labPages, type Medium, SCORES } from '../feedback/lab-pages.ts';
 import { scoresPage } from '../feedback/scores-page.ts';
+import { canvasFeedback } from './canvas-feedback.ts';
 
 type Pages = ReadonlyMap<string, string>;
+
+const CANVAS_ZIP = 'canvas.zip';
 
 /** Writes the released results of some labs to `feedback/` in the private folder, and prints where they are. */
 export function publishToFolder(term: Term, labs: readonly string[]): void {
@@ -34,6 +37,7 @@ export function publishToFolder(term: Term, labs: readonly string[]): void {
       continue;
     }
     const { folders, reached } = moodleFolders(term, lab, uploads, students);
+    const canvas = canvasFeedback(term, lab, uploads.uploads, students);
     const filesIn = (parent: string, all: ReadonlyMap<string, Pages>): [string, string][] =>
       [...all].map(([name, pages]) => [`${parent}/${name}/${lab.id}.html`, htmlFile(lab.id, pages)]);
     const kept = [...students].flatMap(([login, pages]) =>
@@ -41,22 +45,37 @@ export function publishToFolder(term: Term, labs: readonly string[]): void {
     );
     changeFolder(folder, () =>
       writeFolder(out, (to) =>
-        writeTree(to, [...kept, ...filesIn('students', students), ...filesIn('moodle', folders)]),
+        writeTree(to, [
+          ...kept,
+          ...filesIn('students', students),
+          ...filesIn('moodle', folders),
+          ...(canvas ? [[CANVAS_ZIP, canvas.zip] as const] : []),
+        ]),
       ),
     );
     recordPublished(term, owners);
     console.log(
       `${lab.id}: the pages of ${counted(students.size, 'student')} are in ${join(out, 'students')}`,
     );
-    if (folders.size === 0) continue;
-    console.log(
-      `For Moodle, zip the folders in ${join(out, 'moodle')}, and choose "Upload multiple feedback files in a zip".`,
-    );
-    const missed = [...students.keys()].filter((login) => !reached.has(login));
-    if (missed.length > 0)
+    if (canvas === undefined && folders.size === 0) continue;
+    if (canvas !== undefined)
+      console.log(`In Canvas's assignment, choose "Re-Upload Submissions" with ${join(out, CANVAS_ZIP)}`);
+    if (folders.size > 0)
       console.log(
-        `That zip lacks the personal scores of ${counted(missed.length, 'student')} without a personal folder in Moodle. Send them their file from students/.`,
+        `For Moodle, zip the folders in ${join(out, 'moodle')}, and choose "Upload multiple feedback files in a zip".`,
       );
+    const missed = [...students.keys()].filter((login) => !reached.has(login) && !canvas?.reached.has(login));
+    if (missed.length === 0) continue;
+    const who = missed.length === students.size ? 'all students' : missed.join(', ');
+    const why =
+      canvas === undefined
+        ? 'no personal folder in Moodle'
+        : lab.work === 'individual'
+          ? 'held back, or no file of their own in Canvas'
+          : 'a group reads the same comments';
+    console.log(
+      `That zip lacks the personal scores of ${who} (${why}). Send them their file from students/.`,
+    );
   }
 }
 

@@ -1,10 +1,12 @@
 /** Rules about work from a download of Canvas or Moodle: whose it is, when it came, and whether it is whole. */
 
+import { join } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
 import { isChosen } from '../../../course/policy/choice.ts';
 import { localTime } from '../../../course/policy/dates.ts';
 import { lastInstant } from '../../../course/policy/lateness.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
+import { listFiles } from '../../../files/list.ts';
 import { counted } from '../../../plain-text.ts';
 import { groupBy } from '../../lookup.ts';
 import { sameName } from '../../names.ts';
@@ -216,12 +218,17 @@ export function doubtfulUploads({ work, graded, assessment }: StudentLab, book: 
   const { isDraft, problem, authors, unassigned } = upload.note;
   const remedies = [{ type: 'confirm' } as const, ...choices(uploads.filter((one) => one !== upload))];
   const found: Found[] = [];
-  const add = (kind: FindingKind, text: string): void => {
-    found.push({ kind, subject: upload.id, text: `${nameOf(upload)} ${text}`, remedies });
+  const add = (kind: FindingKind, text: string, ...more: Remedy[]): void => {
+    found.push({
+      kind,
+      subject: upload.id,
+      text: `${nameOf(upload)} ${text}`,
+      remedies: [...remedies, ...more],
+    });
   };
   if (isDraft) add('draft-upload', 'is a draft in Moodle, and was not submitted');
   if (problem !== undefined && graded.result.points < graded.result.of && !unreadableReason(graded))
-    add('incomplete-upload', `is incomplete: ${problem}`);
+    add('incomplete-upload', `is incomplete: ${problem}`, unpackedCopy(upload));
   const enrolled = authors.filter((login) => book.enrollment.byLogin.has(login));
   if (unassigned === undefined && enrolled.length > 0 && !enrolled.some((one) => isMember(book, work, one)))
     add('foreign-upload', 'comes from a student who is not in this group');
@@ -240,10 +247,29 @@ export function unreadableWork({ work, graded, assessment }: StudentLab, book: B
   if (isChosen(assessment.choice, own)) return [];
   const upload = uploadsOf(book, work).find(({ id }) => id === graded.key);
   const text = upload
-    ? `${nameOf(upload)} has no code that can be graded${upload.note.problem ? `: ${upload.note.problem}` : ''}`
+    ? `${nameOf(upload)} has no code that can be graded${whyNoCode(book, upload.note)}`
     : `${commit === undefined ? 'upload' : 'commit'} ${(commit ?? graded.key).slice(0, 12)} can't be read (${reason})`;
   const offered = work.submissions.filter((one) => one === own || !assessment.counted.tooLate.includes(one));
-  return [
-    { kind: 'unreadable', subject: graded.key, text, remedies: choicesOf(...offered.slice(-MAX_CHOICES)) },
-  ];
+  const remedies = [...choicesOf(...offered.slice(-MAX_CHOICES)), ...(upload ? [unpackedCopy(upload)] : [])];
+  return [{ kind: 'unreadable', subject: graded.key, text, remedies }];
+}
+
+const MAX_FILE_NAMES = 3;
+
+function whyNoCode({ folder }: Book, { problem, repository }: UploadNote): string {
+  if (problem !== undefined) return `: ${problem}`;
+  const files = listFiles(join(folder, repository));
+  const more = files.length > MAX_FILE_NAMES ? ` and ${files.length - MAX_FILE_NAMES} more` : '';
+  return files.length === 0 ? '' : `: it has ${files.slice(0, MAX_FILE_NAMES).join(', ')}${more}`;
+}
+
+/** With the time of the upload, the copy takes its place. */
+function unpackedCopy({ row }: Upload): Remedy {
+  return {
+    type: 'submission',
+    repository: '',
+    commit: '',
+    at: row.submittedAt,
+    label: 'Add an unpacked copy',
+  };
 }
