@@ -336,7 +336,7 @@ export const generalCommands = (
       sandbox: SANDBOX,
       json: flag('Print the results as JSON'),
       student: text('batch: grade only the work of this student or group'),
-      shard: text('batch: grade only part i of n, such as 2/5'),
+      shard: text('batch: grade part i of n of what deadline would, such as 2/5'),
       jobs: integer(
         'jobs',
         1,

@@ -1,12 +1,15 @@
 /** The longer search of a batch, with a judge that reads its outcomes from the submission's text. */
+
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { readLab, skeletonFolder } from '../../src/course/catalogue.ts';
+import { TOOL } from '../../src/course/tool.ts';
 import { forStudent } from '../../src/judging/result/audience.ts';
 import { readPolicy } from '../../src/term/gradebook/tables/policy.ts';
 import { batch } from '../../src/term/grading/batch.ts';
 import { merge } from '../../src/term/grading/merge.ts';
+import { rowsToGrade } from '../../src/term/grading/outdated.ts';
 import { groupFailures } from '../../src/term/pages/failures.ts';
 import { folderWith, writeInto } from '../gradebook/folders.ts';
 import { oslo } from '../gradebook/records.ts';
@@ -128,4 +131,24 @@ it('gives the same results in shards', async () => {
   expect(findingsIn(folder, 'not-searched')).toEqual([]);
   expect(findingsIn(folder, 'hidden-violation')).toHaveLength(1);
   expect(readFileSync(join(folder, resultsOf(folder, 'ada')[0].path), 'utf8')).not.toContain('the run');
+});
+
+it('grades in shards what deadline would, which keeps and searches results of another Node', async () => {
+  const folder = termWith(['ada first', 'ada second', 'ada last'], { searchFactor: 1 });
+  const needed = () => rowsToGrade(termIn(folder).book, ['lab4'], 'bubblewrap');
+  const out = scratchFolder();
+  expect(needed().size).toBe(1);
+  const node = vi.spyOn(TOOL, 'node', 'get').mockReturnValue('v99.0.0');
+  await grade(folder, { shard: '1/1', out });
+  node.mockRestore();
+  merge([out], { private: folder });
+  expect(needed().size).toBe(0);
+  writeInto(folder, course({ searchFactor: 3 }));
+  await grade(folder, { only: needed() });
+  expect(resultsOf(folder, 'ada').map(({ result }) => result.tool.node)).toEqual(['v99.0.0']);
+  expect(searches).toEqual(['last 3 2']);
+
+  writeInto(folder, { 'seeds.json': '{ "lab4": [8] }' });
+  await grade(folder);
+  expect(console.log).toHaveBeenCalledWith('Grading 1 submission again, because the seeds changed.');
 });

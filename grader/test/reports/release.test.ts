@@ -162,7 +162,6 @@ describe('release holds back students', () => {
     ['checks', { grading: cleo && { ...cleo, hashes: { ...cleo.hashes, checks: 'd' } } }],
     ['tool', { grading: cleo && { ...cleo, hashes: { ...cleo.hashes, tool: 'd' } } }],
     ['seeds', { grading: cleo && { ...cleo, seeds: [3, 18] } }],
-    ['version of Node', { tool: { name: 'x', version: '0.1.0', node: 'v22.1.0' } }],
   ])('if one submission was graded with other %s', (what, more = {}) => {
     const results = resultFiles(
       { owner: 'ada', commit: 'a'.repeat(40), at },
@@ -172,6 +171,15 @@ describe('release holds back students', () => {
     const folder = folderWith({ 'roster.csv': ROSTER, ...results });
     expect(reasonFor(folder, 'Cleo')).toContain(what);
     expect(releaseLab3(folder).held).toEqual(['cleo']);
+  });
+
+  it('not if one submission was graded on another version of Node', () => {
+    const more = { tool: { name: 'x', version: '0.1.0', node: 'v22.1.0' } };
+    const results = resultFiles(
+      { owner: 'ada', commit: 'a'.repeat(40), at },
+      { owner: 'Cleo', commit: 'c'.repeat(40), at, more },
+    );
+    expect(releaseLab3(folderWith({ 'roster.csv': ROSTER, ...results })).held).toEqual([]);
   });
 
   it('with an unreadable submission, unless staff chose it', () => {

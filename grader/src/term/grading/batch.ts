@@ -4,12 +4,13 @@ import { hasSockets, type Lab, labNumbers } from '../../course/catalogue.ts';
 import { gradingLabs } from '../../course/parse-labs.ts';
 import { type Course, hasDates } from '../../course/policy/course.ts';
 import { passTermsOf } from '../../course/policy/pass-mark.ts';
-import { requireTable } from '../../files/csv.ts';
+import { requireTable, tableFiles } from '../../files/csv.ts';
 import { makeFolder } from '../../files/write.ts';
 import { withSandbox } from '../../jail/open.ts';
 import { checkPermissions } from '../../jail/permissions.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { Result } from '../../judging/result/schema.ts';
+import { counted } from '../../plain-text.ts';
 import { UnavailableSubmission, UnreadableSubmission } from '../../submissions/selection.ts';
 import { UsageError } from '../../usage-error.ts';
 import { findStudent, openBook } from '../gradebook/book/book.ts';
@@ -19,18 +20,19 @@ import { loadResult, readResultFile, withoutTraces } from '../gradebook/results/
 import { parseLabId } from '../gradebook/tables/rows.ts';
 import { drawSeeds, type LabSeeds, readSecrets } from '../gradebook/tables/seeds.ts';
 import { folderName, type SubmissionRow } from '../gradebook/tables/submissions.ts';
+import { groupBy } from '../lookup.ts';
 import { sameName } from '../names.ts';
-import { oncePerCommit, readRow, readRows, resultKey, shardOf } from './batch-rows.ts';
+import { oncePerCommit, readRow, readRows, resultKey, resultPathOf, shardOf } from './batch-rows.ts';
 import { type Batch, rowsToSearch, searchRows } from './batch-search.ts';
-import { Cache } from './cache.ts';
+import { Cache, whyGradeAgain } from './cache.ts';
 import { type Alone, gradeLab } from './grade.ts';
 import { type Provenance, reusedResult, type Terms } from './official-result.ts';
-import { recordChecks } from './outdated.ts';
+import { recordChecks, rowsToGrade } from './outdated.ts';
 import { BatchProgress, type Ended } from './progress.ts';
 import { pseudonyms } from './pseudonyms.ts';
 import { formatKept } from './replacement.ts';
 import { pathOf } from './result-path.ts';
-import { ResultStore } from './result-store.ts';
+import { ResultStore, readExisting } from './result-store.ts';
 import { describeChanges } from './score-changes.ts';
 import { Slots } from './slots.ts';
 import { toolHash } from './tool-hash.ts';
@@ -42,7 +44,7 @@ interface BatchOptions {
   readonly student?: string | undefined;
   /** The output folder; `results/` in the private folder by default. */
   readonly out?: string | undefined;
-  /** Such as `2/5` for the second of five shards. */
+  /** Such as `2/5` for the second of five shards. Together, they grade what `deadline` would. */
   readonly shard?: string | undefined;
   readonly jobs?: number | undefined;
   readonly sandbox: 'bubblewrap' | 'none';
@@ -68,9 +70,10 @@ async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchO
   const isWanted = options.student === undefined ? () => true : isWorkOf(folder, course, options.student);
   const pushes = submitted.filter((row) => labs.has(row.lab) && isWanted(row));
   const all = shardOf(oncePerCommit(pushes), options.shard);
-  const sources = options.only ?? rowsToGradeFirst(folder, course);
+  const only = options.only ?? rowsForShards(folder, course, [...labs.keys()], options);
+  const sources = only ?? rowsToGradeFirst(folder, course);
   const counting = new Set(pushes.filter(({ source }) => sources.has(source)).map(resultKey));
-  const rows = options.only ? all.filter((row) => counting.has(resultKey(row))) : all;
+  const rows = only ? all.filter((row) => counting.has(resultKey(row))) : all;
   const seeds = seedsFor(folder, [...new Set(all.map((row) => row.lab))], options);
   const store = options.out === undefined ? ResultStore.ofTerm(folder) : ResultStore.at(options.out, folder);
   const out = resolve(store.folder);
@@ -122,6 +125,7 @@ async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchO
   left.sort((a, b) => Number(counting.has(resultKey(b))) - Number(counting.has(resultKey(a))));
   if (left.length > 0)
     await inSandbox(left, (sandbox) => {
+      printRegrades(context, left);
       progress.begins(left.length, jobs);
       return gradeEach(sandbox, context, left);
     });
@@ -149,6 +153,28 @@ function isWorkOf(folder: string, course: Course, name: string): (row: Submissio
     work.flatMap(({ lab, owner }) => book.rowsOf(lab, owner)).map(({ source }) => source),
   );
   return ({ source }) => sources.has(source);
+}
+
+/** Undefined for all rows: without a roster and dates, it is unknown which ones can count. */
+function rowsForShards(
+  folder: string,
+  course: Course,
+  labs: readonly string[],
+  { shard, sandbox }: BatchOptions,
+): ReadonlySet<string> | undefined {
+  if (shard === undefined || !hasDates(course) || tableFiles(join(folder, 'roster.csv')).length === 0)
+    return undefined;
+  return rowsToGrade(openBook(folder, course, { withChoices: false }), labs, sandbox);
+}
+
+/** Says why rows that have a result get a new one. */
+function printRegrades({ store, labOf, termsOf }: Batch, rows: readonly SubmissionRow[]): void {
+  const reasons = rows.flatMap((row) => {
+    const old = readExisting(join(store.folder, resultPathOf(row)))?.result;
+    return (old && whyGradeAgain(old, labOf(row), termsOf(labOf(row)))) ?? [];
+  });
+  for (const [reason, same] of groupBy(reasons, (one) => one))
+    console.log(`Grading ${counted(same.length, 'submission')} again, because ${reason}.`);
 }
 
 /** The ungraded rows that count. Grading doesn't need a roster or dates, so there may be none. */

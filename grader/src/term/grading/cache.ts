@@ -11,8 +11,8 @@ import { pathOf, resultPath } from './result-path.ts';
 import { readExisting } from './result-store.ts';
 
 /**
- * Existing results. A result is valid if it is final and the files, checks, harness, grader, seeds, rules and
- * major version of Node have not changed.
+ * Existing results. A result is valid if it is final and the files, checks, harness, grader, seeds and rules have
+ * not changed. It stands in for a new one only on the same major version of Node.
  */
 export class Cache {
   readonly #folder: string;
@@ -28,12 +28,14 @@ export class Cache {
     const path = join(this.#folder, resultPath(lab.manifest.id, owner, commit));
     const file = readExisting(path);
     if (file?.result.grading?.commit !== commit) return undefined;
-    return stands(file.result, lab, owner, terms) && hasTraces(path, file) ? file.result : undefined;
+    const isReusable =
+      file.result.grading.owner === owner && whyGradeAgain(file.result, lab, terms) === undefined;
+    return isReusable && hasTraces(path, file) ? file.result : undefined;
   }
 
   /** Whether grading the same files again would give this result. */
   isValid(result: Result, lab: Lab, terms: Terms): boolean {
-    return stands(result, lab, result.grading?.owner ?? '', terms);
+    return whyInvalid(result, lab, terms) === undefined;
   }
 
   /** The valid result for the same files with the longest search, from any commit of any owner. The same files always get the same result. */
@@ -41,7 +43,9 @@ export class Cache {
     const [best] = (this.#byFiles(lab.manifest.id).get(files) ?? [])
       .flatMap((path) => {
         const file = readExisting(path);
-        const isSame = file?.result.grading?.hashes.files === files && this.isValid(file.result, lab, terms);
+        const isSame =
+          file?.result.grading?.hashes.files === files &&
+          whyGradeAgain(file.result, lab, terms) === undefined;
         return isSame && hasTraces(path, file) ? [{ path, file }] : [];
       })
       .sort((a, b) => searchedSoFar(b.file.result) - searchedSoFar(a.file.result));
@@ -75,21 +79,24 @@ function hasTraces(path: string, { isComplete, digest }: ResultFile): boolean {
   return isComplete || findOriginal(path, digest) !== undefined;
 }
 
-function stands(result: Result, lab: Lab, owner: string, terms: Terms): boolean {
+/** Follows "because". Undefined if the result can stand in for a new one. */
+export function whyGradeAgain(result: Result, lab: Lab, terms: Terms): string | undefined {
+  const [then, now] = [result.tool.node, process.version].map(majorVersion);
+  return whyInvalid(result, lab, terms) ?? (then === now ? undefined : `Node changed from ${then} to ${now}`);
+}
+
+function whyInvalid(result: Result, lab: Lab, terms: Terms): string | undefined {
   const { grading } = result;
-  return (
-    grading !== undefined &&
-    grading.owner === owner &&
-    grading.sandbox === terms.sandbox &&
-    grading.hashes.checks === checksHash(lab) &&
-    grading.hashes.tool === terms.toolHash &&
-    grading.seeds.join() === terms.seeds.join() &&
-    majorVersion(result.tool.node) === majorVersion(process.version) &&
+  if (grading?.sandbox !== terms.sandbox) return 'the last run had another --sandbox';
+  if (grading.hashes.checks !== checksHash(lab)) return 'the checks changed';
+  if (grading.seeds.join() !== terms.seeds.join()) return 'the seeds changed';
+  const hasSameRules =
     result.passAbove === terms.passAbove &&
     result.passAt === terms.passAt &&
     result.needsApproval === terms.needsApproval &&
-    !hasOtherRules(result, terms) &&
-    // After a timeout or a read error, the next result may be different.
-    isFinal(result)
-  );
+    !hasOtherRules(result, terms);
+  if (!hasSameRules) return 'the rules for passing changed';
+  if (grading.hashes.tool !== terms.toolHash) return 'the tool changed';
+  // After a timeout or a read error, the next result may be different.
+  return isFinal(result) ? undefined : 'the last run gave no reliable result';
 }

@@ -8,7 +8,6 @@ import type { Sandbox } from '../../jail/sandbox.ts';
 import { isPastTerm, whyOutdated } from '../gradebook/age/results.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import { neededRows } from '../gradebook/book/pending.ts';
-import { majorVersion } from '../gradebook/results/conditions.ts';
 import type { Graded } from '../gradebook/results/results.ts';
 import type { Seen } from '../gradebook/tables/seen.ts';
 import { readSeen, recordSeen } from '../gradebook/tables/seen.ts';
@@ -35,10 +34,7 @@ export function rowsToGrade(book: Book, labs: readonly string[], sandbox: Sandbo
     const { lab, result, grading } = graded;
     if (grading.sandbox === 'none' && sandbox !== 'none') return false;
     if (result.provisional || whyOutdated(book, graded) !== undefined) return false;
-    return (
-      book.releases.some((one) => one.lab === lab) ||
-      (grading.hashes.tool === tool() && majorVersion(result.tool.node) === majorVersion(process.version))
-    );
+    return book.releases.some((one) => one.lab === lab) || grading.hashes.tool === tool();
   };
   const rows = neededRows(book).filter(
     (row) =>

@@ -15,6 +15,7 @@ import { BLOCKING, findingsOf } from '../../../term/gradebook/attention/rules.ts
 import { openBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
+import { drawSeeds } from '../../../term/gradebook/tables/seeds.ts';
 import { printAttention } from './attention.ts';
 
 /** These blockers are known before grading. */
@@ -47,6 +48,9 @@ export async function collectCommand(
     needsReview = await collectLabs(access, organization, repositories, folder, course, labs);
   } else await collectDownload(folder, course, options.labs, { from, times });
   const book = openBook(folder, course, { withChoices: false });
+  // The work may be graded on other machines, which all need the same seeds.
+  const ungraded = new Set(book.work.flatMap((work) => (work.ungraded.length > 0 ? work.lab : [])));
+  if (ungraded.size > 0) drawSeeds(folder, [...ungraded], { withKey: false });
   // The other findings depend on results, and the new submissions aren't graded yet.
   const anomalies = listFindings(
     book.students

@@ -33,7 +33,7 @@ export function whyOutdated(book: Book, { lab, result, grading }: Graded): strin
     if (today.hash && grading.hashes.checks !== today.hash) return 'graded before the checks changed';
     if (today.seeds && grading.seeds.slice(1).join() !== today.seeds.join())
       return 'graded before the secret seeds changed';
-    // A new version of the tool or of Node is no reason to change released scores.
+    // A new version of the tool is no reason to change released scores.
     if (book.releases.some((one) => one.lab === lab)) return undefined;
   }
   const usual = usualConditions(book, lab);
@@ -43,7 +43,10 @@ export function whyOutdated(book: Book, { lab, result, grading }: Graded): strin
       : differences(conditionsOf(result), {
           ...usual,
           ...(today?.hash && { checks: today.hash, seeds: conditionsOf(result).seeds }),
-        }).join(', ');
+        })
+          // A lab can be graded partly by a workflow, and partly on the machines of several assistants.
+          .filter((name) => name !== 'version of Node')
+          .join(', ');
   return different === '' ? undefined : `graded differently from most submissions (${different})`;
 }
 

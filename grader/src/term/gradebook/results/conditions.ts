@@ -4,7 +4,7 @@ import { searchFactorOf } from '../../../course/policy/search-factor.ts';
 import { isFinal } from '../../../judging/result/final.ts';
 import type { Result } from '../../../judging/result/schema.ts';
 
-/** How a result was graded. Results of one lab are comparable only if all of this is equal. */
+/** How a result was graded. The shards of a run must agree in all of this. */
 export type Conditions = Readonly<
   Record<'checks' | 'tool' | 'version of Node' | 'seeds', string | undefined>
 >;

@@ -33,6 +33,10 @@ interface Secrets {
   readonly pseudonymKey?: string | undefined;
 }
 
+export function drawKey(): string {
+  return randomBytes(KEY_BYTES).toString('hex');
+}
+
 /** Reads seeds.json. Throws `UsageError` if it is invalid. */
 export function readSecrets(privateFolder: string): Secrets {
   // Throws for the folder of a newer release.
@@ -49,13 +53,17 @@ export function readSecrets(privateFolder: string): Secrets {
  * Returns the secret seeds. Missing seeds of `labs`, and the key for pseudonyms, are drawn once and written
  * to seeds.json, so that all submissions and regrades use the same ones.
  */
-export function drawSeeds(privateFolder: string, labs: readonly string[]): LabSeeds {
+export function drawSeeds(
+  privateFolder: string,
+  labs: readonly string[],
+  { withKey = true }: { readonly withKey?: boolean } = {},
+): LabSeeds {
   const known = readSecrets(privateFolder);
   const missing = labs.filter((lab) => known.seeds[lab] === undefined);
-  if (missing.length === 0 && known.pseudonymKey !== undefined) return known.seeds;
+  if (missing.length === 0 && (!withKey || known.pseudonymKey !== undefined)) return known.seeds;
   return changeFolder(privateFolder, () => {
     // Keep seeds that another process has drawn in the meantime.
-    const { seeds: old, pseudonymKey = randomBytes(KEY_BYTES).toString('hex') } = readSecrets(privateFolder);
+    const { seeds: old, pseudonymKey = withKey ? drawKey() : undefined } = readSecrets(privateFolder);
     const drawn = missing
       .filter((lab) => old[lab] === undefined)
       .map((lab) => [lab, Array.from({ length: SECRET_SEEDS }, () => randomInt(2 ** 31 - 1))]);
