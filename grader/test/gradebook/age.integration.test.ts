@@ -149,6 +149,9 @@ describe('a grade with an undecided suspicion', () => {
   async function inherited(time) {
     const term = await collectedEarly();
     await term.at(time).collect(SAME);
+    for (const { path } of ['ada', 'bo'].map((login) => term.lab(login).graded))
+      term.write(path, term.read(path).replace(/"hashes": ?\{/, '$&"code":"same",'));
+    expect(term.lab('ada').findings.map(({ kind }) => kind)).toContain('identical-code');
     term.write('seen.jsonl', term.read('seen.jsonl').replaceAll(',"isFileDate":true', ''));
     term.write('format.json', '{"schema":"lab-private-folder/6"}').at('2020-03-02T12:00');
     const before = outcome(term);

@@ -9,7 +9,7 @@ import { awaitedBy, knowsItsAge } from './age/sources.ts';
 import { untilFinal } from './age/until-final.ts';
 import { doubtOf } from './attention/doubts.ts';
 import type { Finding } from './attention/finding.ts';
-import { hasOpenCase } from './attention/open-cases.ts';
+import { concernsGrade, openCases } from './attention/open-cases.ts';
 import { BLOCKING, findingsOf } from './attention/rules.ts';
 import type { Book, OwnerWork } from './book/book.ts';
 import type { Graded } from './results/results.ts';
@@ -27,7 +27,7 @@ export interface StudentLabEntry extends StudentLab {
   /** The findings that hold the student back. */
   readonly blockers: readonly Finding[];
   readonly awaited: Unseen | undefined;
-  /** Only an open request or suspicion keeps it from being final. */
+  /** All is settled, except for a request or a suspicion. */
   readonly isDisputed: boolean;
   /** All work was seen and graded, and nothing about it needs a decision. */
   readonly isFinal: boolean;
@@ -102,13 +102,14 @@ function studentEntry(book: Book, student: Student): StudentEntry {
       const findings = findingsOf(book, one, BLOCKING);
       const [doubt, awaited] = [doubtOf(book, one, findings), awaitedBy(book, one)];
       const isSettled = !doubt && !awaited && !findings.some(({ category }) => BLOCKING.includes(category));
-      const isDisputed = isSettled && hasOpenCase(book, one);
+      const cases = isSettled ? openCases(book, one) : [];
+      const isFinal = isSettled && !cases.some((found) => concernsGrade(book, one, found));
       const blockers = findings.filter(({ isBlocking }) => isBlocking);
       return {
         lab,
         findings,
         doubt,
-        state: { blockers, awaited, isDisputed, isFinal: isSettled && !isDisputed },
+        state: { blockers, awaited, isDisputed: cases.length > 0, isFinal },
       };
     });
     const doubts = new Map(entries.flatMap(({ lab, doubt }) => (doubt ? [[lab, doubt]] : [])));

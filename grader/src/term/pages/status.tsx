@@ -78,11 +78,12 @@ export function AwaitedWork({
   readonly labs: readonly StudentLabEntry[];
 }) {
   const { now, course } = view.term.book;
-  const reasons = labs.map(({ work: { lab }, awaited, isDisputed }) => ({
+  const reasons = labs.map(({ work: { lab }, awaited, isDisputed, isFinal }) => ({
     lab,
-    whyOpen: isDisputed
-      ? WHY_DISPUTED
-      : awaited && whyAwaited(Date.parse(now), course.timeZone, [{ awaited }]),
+    whyOpen:
+      isDisputed && !isFinal
+        ? WHY_DISPUTED
+        : awaited && whyAwaited(Date.parse(now), course.timeZone, [{ awaited }]),
   }));
   return (
     <>

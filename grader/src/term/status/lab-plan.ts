@@ -178,7 +178,7 @@ function toDownload(
     ...(isClosed || !hasSource ? [['complete', labOption(lab)] as const] : []),
   ];
   if (hasSource) {
-    const text = `get a new download${isClosed ? ', then say that the work is complete' : ''}`;
+    const text = `get a new download${isClosed ? ', and confirm it' : ''}`;
     return [{ kind: 'download', text, commands }];
   }
   const sources = term.labs.flatMap((one) => one.sources);
@@ -194,7 +194,7 @@ function toDownload(
 function toConfirm({ timeZone }: TermFacts, lab: LabFacts, waiting: readonly Waiting[]): NextStep[] {
   const ends = waiting.flatMap(({ awaited }) => (isUnconfirmed(awaited) ? awaited.until : []));
   if (ends.length === 0) return [];
-  const text = `get a new download, or confirm that yours was made after ${formatMoment(Math.max(...ends), timeZone)}`;
+  const text = `confirm a download made ${formatAfter(Math.max(...ends), timeZone).replace(/^on .*/, '$& or later')}`;
   return [{ kind: 'download', text, commands: [withDownload(lab), ['complete', labOption(lab)]] }];
 }
 
@@ -203,7 +203,8 @@ function toProcess(term: TermFacts, lab: LabFacts, lacksWork: boolean): NextStep
   const ungraded = countOwners(lab, (one) => one.isUngraded && (!isEarly || hearsEarly(term, one)));
   const scores = isEarly || lacksWork ? 0 : lab.unreleasedCount;
   const cases = isEarly ? 0 : countOwners(lab, (one) => one.needsDecision);
-  const { untoldCount: verdicts, unpublishedCount: pages } = lab;
+  const verdicts = lab.untoldCount;
+  const pages = lacksWork && !lab.isReleased ? 0 : lab.unpublishedCount;
   return [
     ...(ungraded > 0 ? [update(`grade ${counted(ungraded, 'submission')}`, 'grade')] : []),
     ...(scores > 0 ? [update(`release ${counted(scores, 'score')}`, 'release')] : []),

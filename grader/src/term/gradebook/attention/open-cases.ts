@@ -4,16 +4,33 @@ import { oncePerLab } from '../book/once-per-lab.ts';
 import { formatVersionOf } from '../folder/folder-format.ts';
 import { stampOf, stampsOf } from '../folder/inherited.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
+import type { Finding } from './finding.ts';
 import { findingsOf } from './rules.ts';
 
-/** Whether a request or a suspicion is open. It holds back no score, but its decision may change the grade. */
-export function hasOpenCase(book: Book, one: StudentLab): boolean {
-  return findingsOf(book, one, ['regrade', 'identical', 'similar']).some(
+/** Undecided requests and suspicions. They hold back no score, but keep the term from being final. */
+export function openCases(book: Book, one: StudentLab): Finding[] {
+  return findingsOf(book, one, ['regrade', 'identical', 'similar']).filter(
     ({ category, request }) =>
       !wasFinalWith(book, one, ({ similar, identical }) => {
         if (request !== undefined) return stampOf(request.url);
         return category === 'similar' ? similar : identical;
       }),
+  );
+}
+
+/** A grade rests on the work that counts, so it doesn't wait for a case about a version that was replaced. */
+export function concernsGrade(
+  book: Book,
+  { work, graded }: StudentLab,
+  { category, owners = [] }: Finding,
+): boolean {
+  if (category !== 'identical') return true;
+  const code = graded?.grading.hashes.code;
+  return (
+    code !== undefined &&
+    book.work
+      .filter((other) => other !== work && other.lab === work.lab && owners.includes(other.owner))
+      .some((other) => other.graded.some(({ grading }) => grading.hashes.code === code))
   );
 }
 
