@@ -42,7 +42,9 @@ vi.mock(import('node:fs'), async (original) => {
     return typeof content === 'string' ? text : Buffer.from(text);
   };
   // No term has a power failure, so none waits for the disk.
-  return { ...real, fsyncSync() {}, readFileSync: readFileSync as typeof real.readFileSync };
+  const writeFileSync: typeof real.writeFileSync = (path, content, options) =>
+    real.writeFileSync(path, content, typeof options === 'object' ? { ...options, flush: false } : options);
+  return { ...real, writeFileSync, readFileSync: readFileSync as typeof real.readFileSync };
 });
 // The checkout is that of the term. With later dates, its checks would be those of the next one.
 vi.mock(import('../../src/course/course-here.ts'), async (original) => {

@@ -22,6 +22,8 @@ export const UNSAFE: Record<number, 'public' | 'secret'> = { 6: 'public', 7: 'pu
 /** The contents of `course.json`. */
 export interface Rules extends NaiveCourse {
   safetyLimit: boolean;
+  earlyVerdict?: boolean;
+  oralExamRequired?: boolean;
 }
 
 export interface Student {
@@ -59,6 +61,7 @@ export interface Push {
   readonly comment: number;
   readonly at: number;
   readonly isForced: boolean;
+  readonly by?: Student | undefined;
   /** Tells apart different code with the same points. */
   readonly revision?: number | undefined;
 }
@@ -99,8 +102,8 @@ export interface Repository {
 
 export class World {
   now = FIRST_DUE - 2 * DAY;
-  students: Student[];
-  readonly accounts: readonly Student[];
+  students: Student[] = [];
+  readonly accounts: Student[] = [];
   readonly repositories: Repository[] = [];
   readonly commits = new Map<string, Push & { lab: LabId }>();
   /** All pages and comments, with those who could read them when they were written. */
@@ -112,8 +115,14 @@ export class World {
   constructor(rules: Rules, groups: readonly [string, string] = ['north', 'south']) {
     this.rules = { ...rules };
     const [north, south] = [this.create('lab4', groups[0]), this.create('lab4', groups[1])];
-    this.students = ['ann', 'Bob', 'cyd'].map((login, i) => ({
-      ...{ id: 101 + i, login, githubLogin: login, isKnown: false, confirmed: new Set() },
+    this.enrol('ann', north);
+    this.enrol('Bob', north);
+    this.enrol('cyd', south);
+  }
+
+  enrol(login: string, group: Repository = this.create('lab4', login)): Student {
+    const student: Student = {
+      ...{ id: 101 + this.accounts.length, login, githubLogin: login, isKnown: false, confirmed: new Set() },
       ...{
         formerGroups: [],
         seenWorkingIn: new Set(),
@@ -124,10 +133,12 @@ export class World {
         lifts: [],
         liftable: {},
       },
-      repository: { lab3: this.create('lab3', login), lab4: i < 2 ? north : south },
-    }));
-    this.accounts = this.students;
-    for (const one of this.students) for (const lab of LABS) one.repository[lab].readers.add(one);
+      repository: { lab3: this.create('lab3', login), lab4: group },
+    };
+    for (const lab of LABS) student.repository[lab].readers.add(student);
+    this.students.push(student);
+    this.accounts.push(student);
+    return student;
   }
 
   create(lab: LabId, owner: string): Repository {

@@ -2,7 +2,7 @@
 import { vi } from 'vitest';
 import { editions } from '../editions.ts';
 import { changeStarter, showWorld } from '../fakes.ts';
-import { DAY, type LabId, localTime, MINUTE, required, World } from '../world.ts';
+import { DAY, LABS, type LabId, localTime, MINUTE, required, World } from '../world.ts';
 import { downloadOf, emailOf, NAMES, userIdOf } from './downloads.ts';
 import { Office, type Ran, type Row } from './office.ts';
 import {
@@ -13,6 +13,8 @@ import {
   endOf,
   GROUPS,
   type Login,
+  type Sender,
+  timed,
   type Outage,
   ownerOf,
   STUDENTS,
@@ -37,6 +39,7 @@ export class Play {
   readonly works: Work[] = [];
   readonly extensions: Extension[] = [];
   readonly #outages: Outage[] = [];
+  #movedAt = Infinity;
 
   constructor(
     readonly term: Term,
@@ -47,22 +50,32 @@ export class Play {
     showWorld(this.world);
     const { office } = this;
     office.write('course.json', JSON.stringify(term.rules));
+    office.writeTable('left.csv', 'login', ['dee']);
+    this.#writeRoster();
+  }
+
+  #writeRoster() {
+    const { term, office, marks } = this;
+    const listed: readonly Sender[] = term.hasRowWithoutLogin || 'eve' in marks ? [...STUDENTS, 'eve'] : STUDENTS;
     office.writeTable(
       'roster.csv',
       'name,studentId,login,email,section,canvasId',
-      STUDENTS.map((who) => {
+      listed.map((who) => {
         const canvasId = term.platform === 'canvas' ? userIdOf(term, who) : '';
-        return `${NAMES[who]},s-${who},${who},${emailOf(who)},A,${canvasId}`;
+        return `${NAMES[who]},s-${who},${who in marks ? who : ''},${emailOf(who)},A,${canvasId}`;
       }),
     );
-    office.writeTable('left.csv', 'login', ['dee']);
     if (term.labs.includes('lab4'))
       office.writeTable(
         'groups.csv',
         'lab,group,login',
-        STUDENTS.map((who) => `lab4,${ownerOf(who, 'lab4')},${who}`),
+        STUDENTS.map((who) => `lab4,${this.ownerOf(who, 'lab4')},${who}`),
       );
     this.writeMarks();
+  }
+
+  ownerOf(who: Sender, lab: LabId, at: number = this.world.now): string {
+    return ownerOf(who === 'Bob' && lab === 'lab4' && at >= this.#movedAt ? 'cyd' : who, lab);
   }
 
   setTime(time: number) {
@@ -93,6 +106,11 @@ export class Play {
     }
   }
 
+  /** Lets an event happen in the next minute. */
+  now(lab: LabId, event: Pick<Event, 'kind'> & Record<string, unknown>): Promise<void> {
+    return this.events([{ ...timed(lab, this.world.now + MINUTE), ...event } as Event]);
+  }
+
   async finish() {
     this.setTime(END);
     for (const lab of this.term.labs) {
@@ -120,19 +138,19 @@ export class Play {
   }
 
   writeMarks() {
-    const rows = STUDENTS.map((who) => [who, ...Object.values(this.marks[who])].join());
+    const rows = Object.entries(this.marks).map(([who, own]) => [who, ...Object.values(own)].join());
     this.office.writeTable('marks.csv', 'login,exam,exam resit', rows);
   }
 
   /** The row of a student in the report's `labs.csv`. */
-  lab(who: Login, lab: LabId): Row {
+  lab(who: string, lab: LabId): Row {
     return required(
       this.office.table('report/csv/labs.csv').find((one) => one.login === who && one.lab === lab),
     );
   }
 
   /** The row of a student in the report's `grades.csv`. */
-  grade(who: Login): Row {
+  grade(who: string): Row {
     return required(this.office.table('report/csv/grades.csv').find(({ login }) => login === who));
   }
 
@@ -149,6 +167,22 @@ export class Play {
           'lab,login,until,reason',
           this.extensions.map((one) => `${one.lab},${one.who},${localTime(endOf(one))},ill`),
         );
+      case 'request': {
+        const { requests } = this.repositoryOf(event);
+        return requests.push({
+          ...{ number: requests.length + 1, at: this.world.now, by: this.#accountOf(event.who) },
+          ...{ isOpen: true, isCollected: false, comments: [], answers: [], unnamed: [] },
+        });
+      }
+      case 'move':
+        this.#movedAt = this.world.now;
+        this.repositoryOf({ who: 'Bob', lab: 'lab4' }).readers.add(this.#accountOf('Bob'));
+        return this.#writeRoster();
+      case 'enrolment': {
+        const eve = this.world.enrol('eve');
+        this.marks[eve.login] = { exam: '85', 'exam resit': '' };
+        return this.#writeRoster();
+      }
       case 'checks':
         return editions.checks[event.lab]++;
       case 'starter':
@@ -175,12 +209,18 @@ export class Play {
   }
 
   repositoryOf({ who, lab }: Pick<Work, 'who' | 'lab'>) {
-    const name = `${lab}-${ownerOf(who, lab)}`;
+    const name = `${lab}-${this.ownerOf(who, lab)}`;
     return this.world.repositories.find((one) => one.name === name) ?? this.world.create(lab, who);
   }
 
+  #accountOf(who: Sender) {
+    return this.world.accounts.find(({ login }) => login === who);
+  }
+
   #push(work: Work) {
-    this.repositoryOf(work).pushes.push(this.world.commit(work.lab, work.code, 0, false, work.revision));
+    const { pushes } = this.repositoryOf(work);
+    const push = this.world.commit(work.lab, work.code, 0, false, work.revision);
+    pushes.push({ ...push, by: this.#accountOf(work.who) });
   }
 
   async #decide(decision: Decision, by: string) {
@@ -194,7 +234,7 @@ export class Play {
     const common = ['--student', who, '--lab', lab.slice(3), '--reason', 'Agreed', '--by', by];
     if (decision.kind === 'points') return this.run('adjust', ...common, `--points=${decision.points}`);
     if (decision.kind === 'oral') {
-      const row = `${lab}/${ownerOf(who, lab)}/${who},${decision.outcome},Asked,${by},${localTime(this.world.now)}`;
+      const row = `${lab}/${this.ownerOf(who, lab)}/${who},${decision.outcome},Asked,${by},${localTime(this.world.now)}`;
       return this.run(
         'oral',
         'import',

@@ -23,13 +23,24 @@ export function findingsIn(printed: string): Printed[] {
   });
 }
 
+/** What is left is about the whole term. */
+export const withoutFindings = (printed: string): string =>
+  printed.replace(/— (Needs attention|Changes)\n.*?(\n\n|$)/gs, '');
+
+/** The first date in a text, such as `Thu 6 February 23:59`. Without a time, it is the start of that day. */
+export function timeIn(text: string): number {
+  const [, day, time = '00:00'] = /\b[A-Z]\w\w (\d+ [A-Z]\w+)(?: 2020)?(?: (\d\d:\d\d))?/.exec(text) ?? [];
+  if (day === undefined) throw new Error(`There is no date in: ${text}`);
+  return Date.parse(`${day} 2020 ${time} +0100`);
+}
+
 /** The end of a command's output. Its commands are alternatives. */
 export function nextIn(printed: string) {
   const [, text, lines] =
     /(?:^|\n)(Next.*|All \d+ grades are final.*|The grade is final.*)((?:\n .*)*)\s*$/.exec(printed) ?? [];
   if (text === undefined) throw new Error(`The output ends without a next step:\n${printed}`);
   const commands: string[] = lines.match(/npm run .*/g) ?? [];
-  return { commands, isDone: !text.startsWith('Next'), isWaiting: text.startsWith('Next, after') };
+  return { text: text + lines, commands, isDone: !text.startsWith('Next'), isWaiting: text.startsWith('Next, ') };
 }
 
 /** Splits a command as a shell does, and leaves out `npm run` and `--`. */

@@ -55,9 +55,17 @@ export type Deadline = Timed & { readonly kind: 'deadline' };
 export type Edition = Timed & { readonly kind: 'checks' | 'starter' | 'tool' };
 /** The student's repository can't be fetched for some days. */
 export type Outage = By<'outage', { days: number }>;
-export type Event = Work | Extension | Decision | Mark | Merge | Deadline | Edition | Outage;
+export type Request = By<'request', object>;
+/** Bob moves to Cyd's group and keeps his old access, or Eve sends her login and gets her repositories. */
+export type RosterChange = Timed & { readonly kind: 'move' | 'enrolment' };
+export type Event = Request | RosterChange | Work | Extension | Decision | Mark | Merge | Deadline | Edition | Outage;
 
 export const timeOf = ({ lab, day, minute }: Timed) => DUE[lab] + day * DAY - (719 - minute) * MINUTE;
+/** The inverse of `timeOf`. */
+export function timed(lab: LabId, time: number): Timed {
+  const day = Math.ceil((time - DUE[lab]) / DAY);
+  return { lab, day, minute: (time - timeOf({ lab, day, minute: 0 })) / MINUTE };
+}
 export const endOf = (one: Extension | Resit) =>
   DUE[one.lab] + (one.kind === 'extension' ? one.until : one.day + one.days) * DAY;
 /** All extensions and resits have ended. */
@@ -107,6 +115,8 @@ export interface Term {
   readonly times: 'latest' | 'late' | 'appended' | 'none';
   readonly arrangement: Arrangement;
   readonly mishap?: Mishap;
+  /** Eve is in the roster from the start. */
+  readonly hasRowWithoutLogin?: boolean;
   readonly events: readonly Event[];
 }
 

@@ -2,13 +2,24 @@
 import { expect } from 'vitest';
 import type { Ran } from '../laws/office.ts';
 import { Play } from '../laws/play.ts';
-import { findingsIn, nextIn, optionIn, wordsOf } from '../laws/screen.ts';
-import { END, timeOf } from '../laws/terms.ts';
-import { type LabId, localTime } from '../world.ts';
+import { findingsIn, nextIn, optionIn, timeIn, wordsOf } from '../laws/screen.ts';
+import { END, type Event, timed, timeOf } from '../laws/terms.ts';
+import { DAY, DUE, type LabId, localTime, MINUTE } from '../world.ts';
+import { doChores } from './chores.ts';
+import { studentsWith } from './students.ts';
 import type { LazyTerm, Visit } from './terms.ts';
 
-const MAX_STEPS = 30;
-const DECIDING = ['enter', 'confirm', 'adjust'];
+const MAX_STEPS = 40;
+const DECIDING = ['enter', 'confirm', 'adjust', 'similarity'];
+/** At 8, on the day before the first deadline. */
+const FIRST_MORNING = DUE.lab3 - 2 * DAY + 481 * MINUTE;
+
+export interface Observer {
+  /** Called after each command that writes the report. */
+  readonly onReport?: (assistant: Assistant) => void;
+  /** Called on each morning, when students read their pages. */
+  readonly onMorning?: (assistant: Assistant) => void;
+}
 
 /** A remedy that the assistant has taken. */
 export interface Taken {
@@ -23,13 +34,21 @@ export class Assistant {
   readonly #downloads = new Map<LabId, { options: string[]; visit: number }>();
   #visitCount = 0;
   #hasSource = false;
+  /** When a diligent assistant is needed again. */
+  #neededAt = 0;
+  /** With what students have decided to do so far. */
+  readonly term: LazyTerm & { readonly events: Event[] };
 
-  /** `onReport` is called after each command that writes the report. */
   constructor(
-    readonly term: LazyTerm,
-    readonly onReport: (assistant: Assistant) => void = () => {},
+    term: LazyTerm,
+    readonly observer: Observer = {},
   ) {
-    this.play = new Play(term);
+    this.term = { ...term, events: [...term.events] };
+    this.play = new Play(this.term);
+    if (term.hasNoShow) {
+      this.play.marks.ann.exam = '';
+      this.play.writeMarks();
+    }
   }
 
   /** The report as other programs read it. */
@@ -39,16 +58,39 @@ export class Assistant {
 
   async playTerm() {
     const { play, term } = this;
-    for (const one of [...term.events, ...term.visits].sort((a, b) => timeOf(a) - timeOf(b))) {
-      play.setTime(timeOf(one));
-      await ('kind' in one ? play.events([one]) : this.#visit(one));
+    const readPages = studentsWith(term.habits ?? [], play);
+    for (let morning = FIRST_MORNING; morning < END - DAY; morning += DAY) {
+      play.setTime(morning);
+      if (term.isDiligent && this.#neededAt <= morning) await this.#comeAsTold();
+      play.setTime(morning + 120 * MINUTE);
+      this.observer.onMorning?.(this);
+      term.events.push(...readPages());
+      const today = [...term.events, ...term.visits].filter(
+        (one) => morning <= timeOf(one) && timeOf(one) < morning + DAY,
+      );
+      for (const one of today.sort((a, b) => timeOf(a) - timeOf(b))) {
+        play.setTime(timeOf(one));
+        await ('kind' in one ? play.events([one]) : this.#visit(one));
+        if ('kind' in one && !['work', 'request', 'outage'].includes(one.kind)) this.#neededAt = 0;
+      }
     }
     play.setTime(END);
-    await this.finish();
+    await this.#finish('report');
+    for (const one of readPages().filter(({ kind }) => kind === 'request'))
+      await play.events([{ ...one, ...timed(one.lab, Date.now() + MINUTE) }]);
+    if (play.world.repositories.some(({ requests }) => requests.some(({ isOpen }) => isOpen)))
+      await this.#finish('deadline');
   }
 
-  async finish() {
-    const ran = await this.#visit({ start: 'report', lab: this.term.labs[0], stepCount: MAX_STEPS });
+  async #comeAsTold() {
+    const ran = await this.#visit({ start: 'deadline', lab: this.term.labs[0], stepCount: MAX_STEPS });
+    const { text, isDone, isWaiting } = nextIn(ran.printed);
+    if (isDone) this.#neededAt = Infinity;
+    else if (isWaiting && !text.startsWith('Next, tomorrow')) this.#neededAt = timeIn(text);
+  }
+
+  async #finish(start: Visit['start']) {
+    const ran = await this.#visit({ start, lab: this.term.labs[0], stepCount: MAX_STEPS });
     expect(nextIn(ran.printed).isDone, 'the next steps lead to the end').toBe(true);
     if (!['report', 'deadline'].includes(ran.args[0])) await this.type(['report']);
   }
@@ -64,7 +106,7 @@ export class Assistant {
     );
     // Only `release` is typed without knowing whether it fits.
     if (name !== 'release') expect(ran.exitCode, `${name} is refused`).not.toBe(2);
-    if (name === 'report' || name === 'deadline') this.onReport(this);
+    if (name === 'report' || name === 'deadline') this.observer.onReport?.(this);
     return ran;
   }
 
@@ -74,9 +116,12 @@ export class Assistant {
     if (first === undefined) return undefined;
     let ran = await this.type(first);
     for (let step = 0; step < stepCount && ran.exitCode !== 2; step++) {
-      const args = this.#nextCommand(ran);
+      const hasWorked = ['deadline', 'report'].includes(ran.args[0]) && (await doChores(this, ran.printed));
+      const args = hasWorked ? ['deadline'] : this.#nextCommand(ran);
       if (args === undefined) break;
+      const { printed } = ran;
       ran = await this.type(args);
+      if (!hasWorked && ran.printed === printed) break;
     }
     return ran;
   }
@@ -104,8 +149,10 @@ export class Assistant {
   }
 
   #nextCommand(ran: Ran): string[] | undefined {
-    const { commands, isDone, isWaiting } = nextIn(ran.printed);
+    const { text, commands, isDone, isWaiting } = nextIn(ran.printed);
     if (isDone || isWaiting) return undefined;
+    // These are chores for the end of the term.
+    if (Date.now() < END && /marks\.csv|oral exam|login/.test(text)) return undefined;
     const offered = commands.map(wordsOf);
     // Where the source is not known yet, the screen offers both.
     const first = offered.find((args) => !args.includes(this.term.platform === 'github' ? 'FILE' : '--org'));
@@ -121,7 +168,8 @@ export class Assistant {
   #decide({ args: [name], printed }: Ran): string[] | undefined {
     const remedies = findingsIn(printed)
       .map(({ commands, labels }) =>
-        commands.flatMap((command, i) => {
+        commands.flatMap((offered, i) => {
+ const command = labels[i] === 'Answer the request' ? offered.replace('<points>', '0') : offered;
           const args = wordsOf(command).map((word) => word || 'Asked');
           const isKnown = !/YYYY|<.*>|running-attempt|unfetchable/.test(command);
           return isKnown && DECIDING.includes(args[0]) ? { args, label: labels[i], at: Date.now() } : [];
@@ -155,9 +203,9 @@ export class Assistant {
 export async function assisted<T>(
   term: LazyTerm,
   look: (assistant: Assistant) => T,
-  onReport?: Assistant['onReport'],
+  observer?: Observer,
 ): Promise<Awaited<T>> {
-  const assistant = new Assistant(term, onReport);
+  const assistant = new Assistant(term, observer);
   try {
     await assistant.playTerm();
     return await look(assistant);

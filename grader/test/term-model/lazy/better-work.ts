@@ -13,6 +13,7 @@ export async function betterWorkNeverHurts(given: LazyTerm, choice: number, reac
   const term = {
     ...given,
     visits: [],
+    habits: [],
     picks: [0],
     events: given.events.filter(({ kind }) => kind !== 'points'),
   };

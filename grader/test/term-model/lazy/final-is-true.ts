@@ -5,7 +5,7 @@ import { combinations, naiveFinal } from '../../gradebook/naive.ts';
 import type { Reach } from '../laws/reach.ts';
 import { type Login, STUDENTS, timeOf } from '../laws/terms.ts';
 import type { Assistant } from './assistant.ts';
-import { gradeOf, type Result, resultsOf, takenFor } from './truth.ts';
+import { gradeOf, labPartOf, type Result, resultsOf, takenFor } from './truth.ts';
 
 export function checkFinalGrades(assistant: Assistant, reach: Reach) {
   const { students, isFinal } = assistant.report();
@@ -26,7 +26,7 @@ function checkFailure(assistant: Assistant, who: Login) {
   const { labs, rules } = assistant.term;
   const all = combinations(labs.map((lab) => resultsOf(assistant, who, lab).allowed));
   expect(
-    all.map((results) => gradeOf(rules, results).passed),
+    all.map((results) => labPartOf(assistant, who, gradeOf(rules, results).passed)),
     `${who}'s failed lab part`,
   ).toContain(false);
 }
@@ -47,10 +47,12 @@ function checkGrade(assistant: Assistant, who: Login, reach: Reach) {
     })),
   };
   const describe = (results: readonly Result[]): typeof shown => {
-    const { grade, points, passed, lines } = gradeOf(rules, results);
-    const { final, letter } = naiveFinal(rules, passed, { labs: points, exam: Number(play.marks[who].exam) });
+    const { grade, points, passed: isEnough, lines } = gradeOf(rules, results);
+    const passed = labPartOf(assistant, who, isEnough);
+    const { exam } = play.marks[who];
+    const { final, letter } = naiveFinal(rules, passed, { labs: points, exam: exam === 'absent' ? 0 : Number(exam) });
     return {
-      ...{ labGrade: grade, labPart: passed ? 'passed' : 'not passed', finalGrade: final, letter },
+      ...{ labGrade: grade, labPart: passed === undefined ? 'open' : passed ? 'passed' : 'not passed', finalGrade: final, letter },
       labs: results.map(({ work, days }, i) => ({ score: lines[i].score, days, at: work && timeOf(work) })),
     };
   };
@@ -59,6 +61,7 @@ function checkGrade(assistant: Assistant, who: Login, reach: Reach) {
   const counted = all.find((results) => isDeepStrictEqual(describe(results), shown)) ?? all.at(-1);
   expect(shown, `${who}'s final grade`).toEqual(describe(counted));
   if (counted.some(({ days }) => days > 0)) reach('final with late work');
+  if (rows.some(({ limit }) => limit !== '')) reach('final with the safety limit');
 
   const own = gradeOf(rules, counted);
   for (const [i, lab] of labs.entries())

@@ -1,8 +1,8 @@
 /** Terms that a small sample seldom has. */
 import { COURSE } from '../events.ts';
-import { type Event, GROUPS } from '../laws/terms.ts';
+import { type Event, GROUPS, type Sender } from '../laws/terms.ts';
 import type { LabId } from '../world.ts';
-import type { LazyTerm, Visit } from './terms.ts';
+import { diligent, type LazyTerm, type Visit } from './terms.ts';
 
 /** On GitHub, with the default rules. */
 export function plainTerm(
@@ -58,6 +58,28 @@ export const RARE_TERMS: Record<string, LazyTerm> = {
   ),
   'work during an outage': lab3([work(0, 4), work(2, 1), { ...on(3), kind: 'outage', days: 11 }], 1, 9),
 };
+
+const under = (term: LazyTerm, rules: Partial<LazyTerm['rules']>): LazyTerm => ({ ...term, rules: { ...term.rules, ...rules } });
+const by = (who: Sender, event: Event): Event => ({ ...event, who, minute: 10 }) as Event;
+
+/** In each, somebody is easily forgotten. */
+export const FORGOTTEN: Record<string, LazyTerm> = {
+  'a request after the last release': { ...lab3([work(0, 3)]), habits: [{ who: 'ann', does: 'request', waitDays: 0, code: 0 }] },
+  'a row without a login': { ...lab3([work(0, 1)]), hasRowWithoutLogin: true },
+  'a student who misses both exams': { ...under(lab3([work(0, 1)]), { oralExamRequired: true }), hasNoShow: true },
+  'identical unsafe code': under(lab3([work(0, 6), by('cyd', work(0, 6))]), { safetyLimit: true }),
+  'a late enrolment': lab3([work(0, 1), { ...on(6), kind: 'enrolment' }, by('eve', work(7, 1))]),
+  'a move to another group': plainTerm(['lab4'], [work(0, 1, 'lab4'), { ...on(2, 'lab4'), kind: 'move' }]),
+};
+
+/** Ann's first repair isn't enough, and her second one takes more than her free days. */
+export const TWO_REPAIRS: LazyTerm = diligent({
+  ...under(lab3([work(0, 5), by('Bob', work(0, 1))]), { approval: { attempts: 2 } }),
+  habits: [
+    { who: 'ann', does: 'repair', waitDays: 1, code: 4 },
+    { who: 'ann', does: 'repair', waitDays: 6, code: 1 },
+  ],
+});
 
 const both = plainTerm(['lab3', 'lab4'], [work(0, 5), resit(4), work(4, 1, 'lab4'), work(5, 3)]);
 

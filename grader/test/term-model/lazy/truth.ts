@@ -1,9 +1,9 @@
 /** The results that all work in the world gives, under the decisions so far. This file must not use the tool's code. */
-import { naiveGrade, sum } from '../../gradebook/naive.ts';
+import { combinations, naiveApprovals, naiveGrade, naiveLabPart, naivePasses, sum } from '../../gradebook/naive.ts';
 import { pointsOf } from '../editions.ts';
 import { optionIn } from '../laws/screen.ts';
-import { endOf, type Login, ownerOf, type Resit, timeOf, type Work } from '../laws/terms.ts';
-import { DAY, DUE, LAST_DAY, type LabId, type Rules } from '../world.ts';
+import { endOf, type Login, type Resit, type Sender, timeOf, type Work } from '../laws/terms.ts';
+import { DAY, DUE, LAST_DAY, type LabId, type Rules, UNSAFE } from '../world.ts';
 import type { Assistant, Taken } from './assistant.ts';
 
 export interface Result {
@@ -24,20 +24,20 @@ export function gradeOf(rules: Rules, results: readonly Result[]) {
   return naiveGrade(isSpared ? { ...rules, slipDays: { ...slipDays, passFail: 'ignore' } } : rules, charged);
 }
 
-export function takenFor({ taken }: Assistant, who: Login, lab: LabId): Taken[] {
+export function takenFor({ play, taken }: Assistant, who: Sender, lab: LabId): Taken[] {
   return taken.filter(
     ({ args }) =>
       optionIn(args, '--lab') === lab.slice(3) &&
-      [who, ownerOf(who, lab)].includes(optionIn(args, '--student')),
+      [who, `@${who}`, play.ownerOf(who, lab)].includes(optionIn(args, '--student')),
   );
 }
 
 /** Oldest first, with those that are still to come. A platform forgets an upload when the next one replaces it. */
-function worksOf({ term, play }: Assistant, who: Login, lab: LabId): Work[] {
+export function worksOf({ term, play }: Assistant, who: Login, lab: LabId): Work[] {
   const all = term.events
     .filter(
       (one): one is Work =>
-        one.kind === 'work' && one.lab === lab && ownerOf(one.who, lab) === ownerOf(who, lab),
+        one.kind === 'work' && one.lab === lab && play.ownerOf(one.who, lab, timeOf(one)) === play.ownerOf(who, lab),
     )
     .sort((a, b) => timeOf(a) - timeOf(b));
   return all.filter(
@@ -45,20 +45,65 @@ function worksOf({ term, play }: Assistant, who: Login, lab: LabId): Work[] {
   );
 }
 
-/** The time of the work that staff chose. Only the tool knows the ids of uploads. */
+/** The time of the work that staff chose. */
 function chosenAt(assistant: Assistant, who: Login, lab: LabId): number | undefined {
   const choice = takenFor(assistant, who, lab).findLast(({ args }) => args[1] === 'choice');
   if (choice === undefined || choice.args.includes('--remove')) return undefined;
+  return submittedAt(assistant, who, lab, optionIn(choice.args, '--commit'));
+}
+
+/** Only the tool knows the ids of uploads. */
+function submittedAt(assistant: Assistant, who: Login, lab: LabId, id: string): number {
   const { submissions } = assistant
     .report()
     .labs.find(({ id }) => id === lab)
     .owners.find(({ members }) => members.includes(who));
-  const id = optionIn(choice.args, '--commit');
-  return Date.parse(submissions.find(({ commits }) => commits.some((one) => one.startsWith(id))).at);
+  return Date.parse(submissions.find(({ commits }) => commits.some((one) => one.startsWith(id)))?.at);
 }
 
-function addedPoints({ play, taken }: Assistant, who: Login, lab: LabId): number {
-  const revoked = taken.flatMap(({ args }) => (args.includes('revoke') ? optionIn(args, '--value') : []));
+const revokedIn = (taken: readonly Taken[]): string[] =>
+  taken.flatMap(({ args }) => (args.includes('revoke') ? optionIn(args, '--value') : []));
+
+/** Whether the lab part is passed, with approvals and the oral exam. Undefined while one of them is missing. */
+export function labPartOf({ play, term, taken }: Assistant, who: Login, isEnough: boolean): boolean | undefined {
+  const attempts = play.commands
+    .filter(({ args }) => args[0] === 'approve' && args.includes(who))
+    .filter(({ printed }) => !revokedIn(taken).some((id) => printed.includes(`Recorded as ${id}:`)))
+    .map(({ args }) => ({ lab: `lab${optionIn(args, '--lab')}`, isApproved: !args.includes('--reject') }));
+  const passed = naiveLabPart(isEnough, term.labs.map(naiveApprovals(term.rules, attempts)));
+  if (!term.rules.oralExamRequired || passed === false) return passed;
+  if (play.commands.some(({ args }) => args.includes('oral-absent') && args.includes(who))) return false;
+  return play.recorded.some((one) => one.kind === 'oral' && one.who === who && one.outcome === 'passed')
+    ? passed
+    : undefined;
+}
+
+/** The most points that the safety limit leaves. */
+function limitOf(assistant: Assistant, who: Login, work: Work | undefined): number {
+  const { rules } = assistant.term;
+  if (!rules.safetyLimit || UNSAFE[work?.code] !== 'public') return 100;
+  const isLifted = assistant.play.office
+    .table('adjustments.csv')
+    .filter(({ kind, login, lab }) => kind === 'lift-limit' && login === who && lab === work.lab)
+    .some(({ value }) => submittedAt(assistant, who, work.lab, value) === timeOf(work));
+  let max = 100;
+  while (!isLifted && naivePasses(rules, max, rules.labs.find(({ id }) => id === work.lab).passAt)) max--;
+  return max;
+}
+
+/** A student's own deadline, and the end of her late days. */
+export function datesOf({ play, term }: Assistant, who: Login, lab: LabId): { due: number; cutoff: number } {
+  const due = Math.max(DUE[lab], ...play.extensions.filter((one) => one.who === who && one.lab === lab).map(endOf));
+  return { due, cutoff: Math.min(Math.max(LAST_DAY, due), due + (term.rules.slipDays.maxLateDays ?? 366) * DAY) };
+}
+
+/** Each way in which the work until now can count, with one result for each lab. */
+export function resultsSoFar(assistant: Assistant, who: Login): Result[][] {
+  return combinations(assistant.term.labs.map((lab) => resultsOf(assistant, who, lab, Date.now()).allowed));
+}
+
+export function addedPoints({ play, taken }: Assistant, who: Login, lab: LabId): number {
+  const revoked = revokedIn(taken);
   const recorded = new RegExp(`Recorded as (\\S+): points in ${lab} for ${who}`);
   return sum(
     play.commands.map(({ args, printed }) => {
@@ -75,18 +120,18 @@ export function resultsOf(
   assistant: Assistant,
   who: Login,
   lab: LabId,
+  until = Infinity,
 ): Record<'allowed' | 'rivals', Result[]> {
   const {
     play,
     term: { rules },
   } = assistant;
   const isOwn = (one: { who: Login; lab: LabId }) => one.who === who && one.lab === lab;
-  const due = Math.max(DUE[lab], ...play.extensions.filter(isOwn).map(endOf));
-  const cutoff = Math.min(Math.max(LAST_DAY, due), due + (rules.slipDays.maxLateDays ?? 366) * DAY);
+  const { due, cutoff } = datesOf(assistant, who, lab);
   const daysOf = (work: Work | undefined) => (work ? Math.max(0, Math.ceil((timeOf(work) - due) / DAY)) : 0);
   const resit = play.recorded.find((one): one is Resit => one.kind === 'resit' && isOwn(one));
   const start = Math.min(cutoff, resit ? timeOf(resit) : cutoff);
-  const works = worksOf(assistant, who, lab);
+  const works = worksOf(assistant, who, lab).filter((one) => timeOf(one) <= until);
   const between = (from: number, to: number) =>
     works.filter((one) => from < timeOf(one) && timeOf(one) <= to);
   const [before, accepted, inResit] = [
@@ -100,10 +145,10 @@ export function resultsOf(
   const counted = (some: Work[]) =>
     some.includes(chosen) ? [chosen] : rules.counts === 'best' && some.length > 0 ? some : [some.at(-1)];
   const added = addedPoints(assistant, who, lab);
-  const resultOf = (work: Work | undefined, days = daysOf(work), cap = 100): Result => ({
-    ...{ work, days },
-    points: Math.max(0, Math.min(cap, Math.min(cap, pointsOf(work?.code ?? 0, lab)) + added)),
-  });
+  const resultOf = (work: Work | undefined, days = daysOf(work), cap = 100): Result => {
+    const max = Math.min(cap, limitOf(assistant, who, work));
+    return { work, days, points: Math.max(0, Math.min(max, Math.min(max, pointsOf(work?.code ?? 0, lab)) + added)) };
+  };
   // The late days of the first attempt stay used. A choice of later work leaves those of its best version.
   const usedDays = [...counted(before), ...(chosen && !before.includes(chosen) ? before : [])].map(daysOf);
   const ofResit = (some: Work[], days: number[]) =>

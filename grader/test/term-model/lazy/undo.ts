@@ -118,7 +118,7 @@ async function makeAndUndo(
 }
 
 export function undoRestores(term: LazyTerm, all: readonly Mistake[], reach: Reach) {
-  return assisted({ ...term, visits: [] }, async (assistant) => {
+  return assisted({ ...term, visits: [], habits: [] }, async (assistant) => {
     const { play } = assistant;
     const before = allGrades(play);
     const log = vi.spyOn(console, 'log').mockImplementation(() => {});

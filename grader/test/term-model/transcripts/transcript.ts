@@ -1,4 +1,6 @@
 /** Plays a transcript. A line is a comment (`#`), output (`|`), a command (`$`), or one of the events in `actionsOf`. */
+import { utimesSync } from 'node:fs';
+import { join } from 'node:path';
 import { editions } from '../editions.ts';
 import { changeStarter } from '../fakes.ts';
 import { Play } from '../laws/play.ts';
@@ -34,10 +36,8 @@ function actionsOf(play: Play): [RegExp, Action][] {
   }
 
   function submit(who: Login, lab: LabId, points: string) {
-    play.wait();
-    const minute = (world.now - timeOf({ lab, day: 0, minute: 0 })) / MINUTE;
     const [code, revision] = [POINTS.indexOf(Number(points)), play.works.length + 1];
-    return play.events([{ kind: 'work', form: 'loose', day: 0, who, lab, minute, code, revision }]);
+    return play.now(lab, { kind: 'work', form: 'loose', who, code, revision });
   }
 
   function grades() {
@@ -68,6 +68,8 @@ function actionsOf(play: Play): [RegExp, Action][] {
         return play.events([{ kind: 'outage', day: 0, who, lab, minute, days: Number(days) }]);
       },
     ],
+    [/^(\w+) asks for a regrade of (lab\d)$/, (who, lab) => play.now(lab, { kind: 'request', who })],
+    [/^copy the download of (lab\d)$/, (lab) => utimesSync(join(office.home, `${lab}.zip`), new Date(), new Date())],
     [/^download (lab\d)$/, (lab) => play.source(lab)],
     [
       /^in (\S+), replace (\S+) with (\S+)$/,
