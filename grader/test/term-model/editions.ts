@@ -17,5 +17,8 @@ export function pointsOf(code: number, lab: LabId): number {
 export const starterSuffix = (edition: number) =>
   edition === 0 ? '' : edition === 1 ? '// Ids are numbers.\n' : `export const edition = ${edition};\n`;
 
+/** Whether the test reads the overview that commands write. */
+export const reading = { overview: false };
+
 /** By path, the files of the starter code that staff have changed. */
 export const changedStarterFiles = new Map<string, LabId>();

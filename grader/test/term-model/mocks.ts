@@ -55,7 +55,7 @@ vi.mock(import('../../src/course/course-here.ts'), async (original) => {
   return { ...real, readCourseHere: () => ({ ...course, labs }) };
 });
 
-// For speed, the tool isn't hashed, labs have three checks, each file is parsed once, and the report has only its first page.
+// For speed, the tool isn't hashed, labs have three checks, each file is parsed once, and HTML that no test reads isn't rendered.
 vi.mock('../../src/term/grading/tool-hash.ts', async () => {
   const { editions } = await import('./editions.ts');
   return {
@@ -104,7 +104,28 @@ vi.mock(import('../../src/term/grading/syntax-hash.ts'), async (original) => {
 });
 vi.mock(import('../../src/term/pages/site.ts'), async (original) => {
   const real = await original();
-  const siteOf: typeof real.siteOf = (...args) =>
-    new Map([...real.siteOf(...args)].filter(([path]) => path === 'index.html'));
+  const { reading } = await import('./editions.ts');
+  const siteOf: typeof real.siteOf = (term, policy, options) => {
+    const overview = real.siteOf(term, policy, options).get('index.html');
+    return new Map([['index.html', options?.isServed || reading.overview ? overview : () => '']]);
+  };
   return { ...real, siteOf };
+});
+vi.mock(import('../../src/files/json.ts'), async (original) => {
+  const real = await original();
+  const known = new Map<string, { text: string; schema: unknown; value: unknown }>();
+  const parseJson: typeof real.parseJson = (text, file, schema, options) => {
+    if (!file.includes('results/')) return real.parseJson(text, file, schema, options);
+    if (known.size > 200) known.clear();
+    if (known.get(file)?.text !== text || known.get(file).schema !== schema)
+      known.set(file, { text, schema, value: real.parseJson(text, file, schema, options) });
+    return known.get(file).value as never;
+  };
+  return { ...real, parseJson };
+});
+vi.mock('micromark', () => ({ micromark: (text: string) => text }));
+vi.mock(import('../../../harness/src/load/source/installation.ts'), async (original) => {
+  const real = await original();
+  const [tool, course] = [real.toolRoot(), real.courseRoot()];
+  return { ...real, toolRoot: () => tool, courseRoot: () => course };
 });

@@ -4,11 +4,14 @@ import { rmSync } from 'node:fs';
 import fc from 'fast-check';
 import { afterAll, expect, test, vi } from 'vitest';
 import { comparisonOf, SITUATIONS } from './comparison.ts';
+import { reading } from './editions.ts';
 import { FREQUENCIES, RARE_TERMS, terms } from './events.ts';
 import { showWorld } from './fakes.ts';
 import { play } from './play.ts';
 import { Staff } from './staff.ts';
 import { DAY, DUE, LABS, MINUTE, required, World } from './world.ts';
+
+reading.overview = true;
 
 afterAll(() => {
   vi.useRealTimers();

@@ -2,7 +2,7 @@
 import { strToU8, zipSync } from 'fflate';
 import { starterOf } from '../fakes.ts';
 import { codeText, DAY, DUE, type LabId, localTime, MINUTE } from '../world.ts';
-import { GROUPS, ownerOf, type Sender, STUDENTS, type Term, timeOf, type Work } from './terms.ts';
+import { GROUPS, ownerOf, revisionOf, type Sender, STUDENTS, type Term, timeOf, type Work } from './terms.ts';
 
 type Files = Record<string, Uint8Array>;
 
@@ -47,8 +47,9 @@ function hugeZip(): Uint8Array {
   return bytes;
 }
 
-function filesOf(term: Term, { lab, code, form, revision }: Work): Files {
-  const files = codeOf({ lab, code, revision });
+function filesOf(term: Term, work: Work): Files {
+  const { lab, code, form } = work;
+  const files = codeOf({ lab, code, revision: revisionOf(work) });
   const text = strToU8('text\n');
   switch (form) {
     case 'loose':

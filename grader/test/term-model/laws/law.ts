@@ -1,11 +1,11 @@
-/** `TERM_COUNT` terms are shared among the properties, and `TERM_SEED` chooses others. */
+/** `TERM_COUNT` terms are shared among the properties, and `TERM_SEED` chooses others. Shrinking takes minutes, so it needs `TERM_SHRINK`. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Reach, situationsOf } from './reach.ts';
 import type { Term } from './terms.ts';
 
-const { TERM_COUNT, TERM_SEED } = process.env;
-const PROPERTY_COUNT = 12;
+const { TERM_COUNT, TERM_SEED, TERM_SHRINK } = process.env;
+const PROPERTY_COUNT = 13;
 
 /** Returns a function that declares a law. Each must meet the `common` situations and its own. */
 export function lawsAbout<T extends Term>(
@@ -38,6 +38,7 @@ export function lawsAbout<T extends Term>(
       await fc.assert(property, {
         numRuns: numRuns + rare.length,
         seed,
+        endOnFailure: TERM_SHRINK === undefined,
         examples: [...rare, ...examples].filter((one) => one !== undefined),
       });
       if (mustReachAll) expect(wanted.filter((one) => !reached.has(one))).toEqual([]);

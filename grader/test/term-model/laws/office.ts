@@ -34,6 +34,7 @@ export class Office {
   readonly home = scratchFolder();
   readonly folder = join(this.home, 'private');
   readonly #arrangement: Arrangement;
+  readonly #tables = new Map<string, readonly Row[]>();
 
   constructor(arrangement: Arrangement) {
     this.#arrangement = arrangement;
@@ -61,7 +62,11 @@ export class Office {
 
   has = (file: string) => existsSync(join(this.folder, file));
   read = (file: string) => (this.has(file) ? readFileSync(join(this.folder, file), 'utf8') : '');
-  table = (file: string) => parse<Row>(this.read(file), { bom: true, columns: true });
+  table(file: string): readonly Row[] {
+    const text = this.read(file);
+    if (!this.#tables.has(text)) this.#tables.set(text, parse<Row>(text, { bom: true, columns: true }));
+    return this.#tables.get(text);
+  }
 
   /** Returns the path. */
   write(file: string, content: string | Uint8Array | readonly string[]): string {

@@ -17,6 +17,7 @@ import {
   timed,
   type Outage,
   ownerOf,
+  revisionOf,
   STUDENTS,
   type Term,
   timeOf,
@@ -113,11 +114,12 @@ export class Play {
 
   async finish() {
     this.setTime(END);
-    for (const lab of this.term.labs) {
-      // A download without a new upload doesn't show that it is the last one.
-      if (this.term.platform !== 'github') await this.run('complete', '--lab', lab.slice(3), '--by', 'ta');
-      await this.deadline(lab);
-    }
+    const { labs, platform } = this.term;
+    for (const lab of labs) await this.deadline(lab);
+    if (platform === 'github') return;
+    // Only staff know that a download is the last one.
+    await this.run('complete', '--lab', labs.map((lab) => lab.slice(3)).join(), '--by', 'ta');
+    await this.run('report');
   }
 
   deadline(lab: LabId) {
@@ -219,7 +221,7 @@ export class Play {
 
   #push(work: Work) {
     const { pushes } = this.repositoryOf(work);
-    const push = this.world.commit(work.lab, work.code, 0, false, work.revision);
+    const push = this.world.commit(work.lab, work.code, 0, false, revisionOf(work));
     pushes.push({ ...push, by: this.#accountOf(work.who) });
   }
 

@@ -60,6 +60,10 @@ export type Request = By<'request', object>;
 export type RosterChange = Timed & { readonly kind: 'move' | 'enrolment' };
 export type Event = Request | RosterChange | Work | Extension | Decision | Mark | Merge | Deadline | Edition | Outage;
 
+/** By default, an owner's work with the same points is the same code, but no other owner has it. */
+export const revisionOf = ({ who, lab, revision }: Work): number =>
+  revision ?? 1 + [...STUDENTS, ...GROUPS, 'dee', 'eve'].indexOf(ownerOf(who, lab));
+
 export const timeOf = ({ lab, day, minute }: Timed) => DUE[lab] + day * DAY - (719 - minute) * MINUTE;
 /** The inverse of `timeOf`. */
 export function timed(lab: LabId, time: number): Timed {

@@ -11,6 +11,8 @@ import type { LazyTerm, Visit } from './terms.ts';
 
 const MAX_STEPS = 40;
 const DECIDING = ['enter', 'confirm', 'adjust', 'similarity'];
+/** These wait for the end of the term. */
+const LAST_CHORES = /^Next: .*(marks\.csv|oral exam|roster)/;
 /** At 8, on the day before the first deadline. */
 const FIRST_MORNING = DUE.lab3 - 2 * DAY + 481 * MINUTE;
 
@@ -85,7 +87,7 @@ export class Assistant {
   async #comeAsTold() {
     const ran = await this.#visit({ start: 'deadline', lab: this.term.labs[0], stepCount: MAX_STEPS });
     const { text, isDone, isWaiting } = nextIn(ran.printed);
-    if (isDone) this.#neededAt = Infinity;
+    if (isDone || LAST_CHORES.test(text)) this.#neededAt = Infinity;
     else if (isWaiting && !text.startsWith('Next, tomorrow')) this.#neededAt = timeIn(text);
   }
 
@@ -151,8 +153,7 @@ export class Assistant {
   #nextCommand(ran: Ran): string[] | undefined {
     const { text, commands, isDone, isWaiting } = nextIn(ran.printed);
     if (isDone || isWaiting) return undefined;
-    // These are chores for the end of the term.
-    if (Date.now() < END && /marks\.csv|oral exam|login/.test(text)) return undefined;
+    if (Date.now() < END && LAST_CHORES.test(text)) return undefined;
     const offered = commands.map(wordsOf);
     // Where the source is not known yet, the screen offers both.
     const first = offered.find((args) => !args.includes(this.term.platform === 'github' ? 'FILE' : '--org'));

@@ -7,12 +7,12 @@ import type { Assistant } from './assistant.ts';
 export function waitingForApproval(assistant: Assistant): { who: string; lab: string }[] {
   const { term, play } = assistant;
   if (term.rules.approval === undefined) return [];
-  return assistant.report().students.flatMap(({ login: who, labs }) =>
-    term.labs.flatMap((lab, i) => {
-      const { status, open } = play.lab(who, lab);
-      return labs[i].released?.as?.verdict === 'waiting' && status === 'released' && !open ? { who, lab } : [];
-    }),
-  );
+  const releases = play.office.read('releases.jsonl').split('\n').filter(Boolean).map((line) => JSON.parse(line));
+  return play.office.table('report/csv/labs.csv').flatMap(({ login: who, lab, status, open }) => {
+    const { scores = {} } = releases.findLast((one) => one.lab === lab) ?? {};
+    const { verdict } = scores[who] ?? scores[who.toLowerCase()] ?? {};
+    return verdict === 'waiting' && status === 'released' && open === '' ? { who, lab } : [];
+  });
 }
 
 /** Does what the output of `deadline` or `report` asks for. Returns whether there was something. */
@@ -28,7 +28,7 @@ export async function doChores(assistant: Assistant, printed: string): Promise<b
     const { text } = nextIn(printed);
     const [leave] = /npm run enter -- left .*/.exec(printed) ?? [];
     if (leave) await assistant.type(wordsOf(leave));
-    if (/oral exam/.test(text)) await holdExams(assistant, text);
+    await holdExams(assistant, text);
     if (text.includes('marks.csv') && play.marks.ann.exam === '') {
       play.marks.ann.exam = 'absent';
       play.writeMarks();
@@ -41,7 +41,8 @@ export async function doChores(assistant: Assistant, printed: string): Promise<b
 /** Ann never comes. Her absence is declared final when the screen says how. */
 async function holdExams(assistant: Assistant, text: string): Promise<void> {
   const { play, term } = assistant;
-  for (const who of Object.keys(play.marks).filter((one) => new RegExp(`\\b${one}\\b`).test(text))) {
+  const [, names] = /record the oral exam.*? for ([^;\n]+)/.exec(text) ?? [];
+  for (const who of names?.split(', ') ?? []) {
     if (!play.recorded.some((one) => one.kind === 'oral' && one.who === who))
       await play.now(term.labs[0], { kind: 'oral', who, outcome: who === 'ann' ? 'absent' : 'passed' });
     else if (who === 'ann' && text.includes('oral-absent'))

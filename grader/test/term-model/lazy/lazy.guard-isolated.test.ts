@@ -1,15 +1,17 @@
-/** Laws 7 to 10, which compare the private folder with the world. */
+/** Laws 7 to 12, which compare the private folder with the world. */
 import '../mocks.ts';
 import fc from 'fast-check';
 import { afterAll, vi } from 'vitest';
 import { lawsAbout } from '../laws/law.ts';
 import type { Reach } from '../laws/reach.ts';
-import { type Assistant, assisted } from './assistant.ts';
+import { assisted, type Observer } from './assistant.ts';
 import { betterWorkNeverHurts } from './better-work.ts';
 import { checkFinalGrades } from './final-is-true.ts';
 import { checkNoDecisions, checkNothingIsEarly, checkPublished } from './next-step.ts';
-import { BEST_OF_ITS_LAB, RARE_TERMS, RESIT_OF_PASS_FAIL } from './rare-terms.ts';
-import { lazyTerms, ordinary } from './terms.ts';
+import { BEST_OF_ITS_LAB, FORGOTTEN, TWO_REPAIRS, RARE_TERMS, RESIT_OF_PASS_FAIL } from './rare-terms.ts';
+import { noSurprise } from './no-surprise.ts';
+import { checkNobodyIsForgotten } from './nobody-forgotten.ts';
+import { diligentTerms, lazyTerms, ordinary } from './terms.ts';
 import { ACTIONS, mistakes, undoRestores } from './undo.ts';
 
 afterAll(() => {
@@ -18,20 +20,38 @@ afterAll(() => {
 
 const law = lawsAbout(lazyTerms, 8, ['github', 'canvas', 'moodle', 'two labs']);
 const none = fc.constant(undefined);
-const checkReport = (reach: Reach) => (assistant: Assistant) => {
-  checkFinalGrades(assistant, reach);
-  checkNothingIsEarly(assistant);
-};
+/** Playing takes much longer than looking, so laws 7, 8, 11 and 12 look at the same terms. */
+const observer = (reach: Reach): Observer => ({
+  onReport(assistant) {
+    checkFinalGrades(assistant, reach);
+    checkNothingIsEarly(assistant);
+    checkNobodyIsForgotten(assistant, reach);
+  },
+  onMorning: noSurprise(reach),
+});
 
 law(
-  'final is true, and the next step leads to the end',
+  'final is true, nobody is forgotten, and the next step leads to the end',
   none,
-  (term, _, reach) => assisted(term, checkPublished, checkReport(reach)),
+  (term, _, reach) => assisted(term, checkPublished, observer(reach)),
   [
     ...['extension', 'resit', 'points', 'checks', 'starter', 'tool', 'outage'],
-    ...['not final', 'final with late work'],
+    ...['not final', 'final with late work', 'final with the safety limit'],
+    ...['answered request', 'decided suspicion', 'absent from the exam', 'absent from the oral exam'],
+    ...['left without a login', 'days without a repository', 'access to the old group'],
   ],
-  Object.values(RARE_TERMS).map((term) => [term, undefined]),
+  Object.values({ ...RARE_TERMS, ...FORGOTTEN }).map((term) => [term, undefined]),
+);
+
+lawsAbout(diligentTerms, 2, ['two labs'])(
+  'no surprise',
+  none,
+  (term, _, reach) => assisted(term, checkPublished, observer(reach)),
+  [
+    ...['deadline', 'late push'].flatMap((one) => [`passes after the ${one}`, `fails after the ${one}`]),
+    ...['named cost', 'paid with points', 'missing approval'],
+  ],
+  [[TWO_REPAIRS, undefined]],
 );
 
 law(
@@ -44,7 +64,7 @@ law(
         checkPublished(assistant);
         checkNoDecisions(assistant, reach);
       },
-      checkReport(reach),
+      observer(reach),
     ),
   ['improvement on a slip day', 'confirmed download'],
 );

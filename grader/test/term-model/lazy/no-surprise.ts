@@ -1,25 +1,51 @@
 /** Law 11. Deadlines are at night, work comes around noon, and students read their pages on the next morning. */
 import { expect } from 'vitest';
 import type { Reach } from '../laws/reach.ts';
+import { timeIn } from '../laws/screen.ts';
 import { type Login, STUDENTS, timeOf } from '../laws/terms.ts';
-import type { LabId } from '../world.ts';
+import { DUE, type LabId } from '../world.ts';
 import type { Assistant } from './assistant.ts';
-import { checkCosts } from './named-costs.ts';
-import { verdictOf } from './pages.ts';
+import { checkNamedCosts, checkPaidCost } from './named-costs.ts';
+import { noticeIn, personalPage, verdictOf } from './pages.ts';
 import { datesOf, gradeOf, resultsSoFar, worksOf } from './truth.ts';
 
-export function checkNoSurprise(assistant: Assistant, reach: Reach): void {
-  const { play, term } = assistant;
-  if (!term.isDiligent) return;
-  for (const who of STUDENTS)
-    for (const lab of term.labs) {
-      if (Date.now() < datesOf(assistant, who, lab).due || play.repositoryOf({ who, lab }).isUnreachable) continue;
-      checkVerdict(assistant, who, lab, reach);
-      checkCosts(assistant, who, lab, reach);
+/** Returns the check for each morning of one term. */
+export function noSurprise(reach: Reach): (assistant: Assistant) => void {
+  const yesterday = new Map<Login, string>();
+  return (assistant) => {
+    const { play, term } = assistant;
+    checkGroupPages(assistant);
+    for (const who of term.isDiligent ? STUDENTS : []) {
+      const isFetched = (lab: LabId) => !play.repositoryOf({ who, lab }).isUnreachable;
+      const labs = term.labs.filter((lab) => datesOf(assistant, who, lab).due < Date.now() && isFetched(lab));
+      for (const lab of labs) checkVerdict(assistant, who, lab, reach);
+      if (Date.now() > DUE.lab3) checkDeadlines(assistant, who);
+      // All labs share the slip days, so a doubt about one is a doubt about each cost.
+      const isClear = term.labs.every((lab) => isFetched(lab) && (Date.now() < DUE[lab] || play.lab(who, lab).open === ''));
+      if (isClear) {
+        for (const lab of labs) if (verdictOf(play, who, lab) === false) checkNamedCosts(assistant, who, lab, reach);
+        checkPaidCost(assistant, who, yesterday.get(who) ?? '', reach);
+      }
+      yesterday.set(who, isClear ? personalPage(play, who) : '');
     }
+  };
 }
 
-export function checkVerdict(assistant: Assistant, who: Login, lab: LabId, reach: Reach): void {
+function checkGroupPages({ play }: Assistant): void {
+  for (const { text, place, readers } of play.world.written.splice(0))
+    if (readers.length > 1 && !place.endsWith('rules.md'))
+      expect(text, `${place}, which a group reads`).not.toMatch(/it costs|You have \d+ free|Your deadline/);
+}
+
+function checkDeadlines(assistant: Assistant, who: Login): void {
+  const [, list = ''] = personalPage(assistant.play, who).split('## Your deadlines');
+  const { labs } = assistant.term;
+  expect(list.match(/^- Lab \d: .*/gm)?.slice(0, labs.length).map(timeIn), `the deadlines that ${who} reads`).toEqual(
+    labs.map((lab) => datesOf(assistant, who, lab).due),
+  );
+}
+
+function checkVerdict(assistant: Assistant, who: Login, lab: LabId, reach: Reach): void {
   const { play, term } = assistant;
   const { due, cutoff } = datesOf(assistant, who, lab);
   const times = worksOf(assistant, who, lab).map(timeOf);
