@@ -26,6 +26,9 @@ export function play(world: World, staff: Staff, event: TermEvent): boolean {
   const repository = student.repository[lab];
   const { pushes } = repository;
   const head = required(pushes.at(-1));
+  /** No two owners have the same code, because a suspicion would keep their grades from being final. */
+  const commitOf = (version: number, comment: number, isForced = false) =>
+    world.commit(lab, version, comment, isForced, version && repository.id);
   const newComment = world.commits.size;
 
   /** Without `only`, the points are for all members. */
@@ -58,10 +61,10 @@ export function play(world: World, staff: Staff, event: TermEvent): boolean {
   switch (kind) {
     case 'push':
     case 'force push':
-      pushes.push(world.commit(lab, code, head.comment, kind === 'force push'));
+      pushes.push(commitOf(code, head.comment, kind === 'force push'));
       break;
     case 'comment':
-      pushes.push(world.commit(lab, head.code, newComment));
+      pushes.push(commitOf(head.code, newComment));
       break;
     case 'revert':
     case 'reset': {
@@ -69,18 +72,18 @@ export function play(world: World, staff: Staff, event: TermEvent): boolean {
       if (old === undefined) return false;
       pushes.push(
         kind === 'revert'
-          ? world.commit(lab, old.code, old.comment)
+          ? commitOf(old.code, old.comment)
           : { ...old, at: world.now, isForced: true },
       );
       break;
     }
     case 'other branch':
-      repository.otherBranch = world.commit(lab, code, newComment);
+      repository.otherBranch = commitOf(code, newComment);
       break;
     case 'second repository': {
       if (repository.hasCopy) return false;
       const copy = world.create(lab, `${repository.group ?? login}-1`);
-      copy.pushes.push(world.commit(lab, code, newComment));
+      copy.pushes.push(commitOf(code, newComment));
       copy.readers.add(student);
       repository.hasCopy = true;
       break;

@@ -114,12 +114,11 @@ export class Play {
 
   async finish() {
     this.setTime(END);
-    const { labs, platform } = this.term;
-    for (const lab of labs) await this.deadline(lab);
-    if (platform === 'github') return;
-    // Only staff know that a download is the last one.
-    await this.run('complete', '--lab', labs.map((lab) => lab.slice(3)).join(), '--by', 'ta');
-    await this.run('report');
+    for (const lab of this.term.labs) {
+      // Only staff know that a download is the last one.
+      if (this.term.platform !== 'github') await this.run('complete', '--lab', lab.slice(3), '--by', 'ta');
+      await this.deadline(lab);
+    }
   }
 
   deadline(lab: LabId) {
