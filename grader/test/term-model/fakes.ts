@@ -63,7 +63,12 @@ export const github = {
   collaborators: async (_, name) => [...at(name).readers].map(userOf),
   invitations: async () => [],
   pushes: async (_, { name }) =>
-    at(name).pushes.map(({ commit, at, isForced, by }) => ({ commit, at: utc(at), isForced, actor: by && userOf(by) })),
+    at(name).pushes.map(({ commit, at, isForced, by }) => ({
+      commit,
+      at: utc(at),
+      isForced,
+      actor: by && userOf(by),
+    })),
   workflowRuns: async () => [],
   openIssues: async (_, name) =>
     at(name)

@@ -200,7 +200,9 @@ function needsDecision(rules: Rules, student: Student, lab: LabId, now: number):
 /** Only these students may be held back. */
 export function hasAnomaly(rules: Rules, student: Student, lab: LabId, now: number): boolean {
   if (needsDecision(rules, student, lab, now)) return true;
-  const { isLost, otherBranch, hasCopy = false } = student.repository[lab];
+  const { isLost, otherBranch, hasCopy = false, collected } = student.repository[lab];
+  // GitHub has never shown an account with the roster's login, so the student may be unable to push.
+  if (!student.isKnown && collected.every(({ code }) => code === 0)) return true;
   const hasLeftWork = student.formerGroups.some(
     (old) => old.lab === lab && old !== student.repository[lab] && old.pushes.length > 1,
   );

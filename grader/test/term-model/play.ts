@@ -71,9 +71,7 @@ export function play(world: World, staff: Staff, event: TermEvent): boolean {
       const old = pick(pushes.filter(({ commit }) => commit !== head.commit).reverse());
       if (old === undefined) return false;
       pushes.push(
-        kind === 'revert'
-          ? commitOf(old.code, old.comment)
-          : { ...old, at: world.now, isForced: true },
+        kind === 'revert' ? commitOf(old.code, old.comment) : { ...old, at: world.now, isForced: true },
       );
       break;
     }

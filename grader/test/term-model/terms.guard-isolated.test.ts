@@ -17,7 +17,7 @@ afterAll(() => {
   vi.useRealTimers();
 });
 
-const { TERM_COUNT, TERM_SEED } = process.env;
+const { TERM_COUNT, TERM_SEED, TERM_SHRINK } = process.env;
 const numRuns = Number(TERM_COUNT ?? 24);
 
 test("each student has the model's score in every output, or is held back for an anomaly", {
@@ -57,6 +57,7 @@ test("each student has the model's score in every output, or is held back for an
   });
   await fc.assert(property, {
     numRuns: numRuns + RARE_TERMS.length,
+    endOnFailure: TERM_SHRINK === undefined,
     examples: RARE_TERMS,
     seed: Number(TERM_SEED ?? 1),
   });

@@ -2,7 +2,7 @@
 import { vi } from 'vitest';
 import { editions } from '../editions.ts';
 import { changeStarter, showWorld } from '../fakes.ts';
-import { DAY, LABS, type LabId, localTime, MINUTE, required, World } from '../world.ts';
+import { DAY, type LabId, localTime, MINUTE, required, World } from '../world.ts';
 import { downloadOf, emailOf, NAMES, userIdOf } from './downloads.ts';
 import { Office, type Ran, type Row } from './office.ts';
 import {
@@ -13,13 +13,13 @@ import {
   endOf,
   GROUPS,
   type Login,
-  type Sender,
-  timed,
   type Outage,
   ownerOf,
   revisionOf,
+  type Sender,
   STUDENTS,
   type Term,
+  timed,
   timeOf,
   type Work,
 } from './terms.ts';
@@ -57,7 +57,8 @@ export class Play {
 
   #writeRoster() {
     const { term, office, marks } = this;
-    const listed: readonly Sender[] = term.hasRowWithoutLogin || 'eve' in marks ? [...STUDENTS, 'eve'] : STUDENTS;
+    const listed: readonly Sender[] =
+      term.hasRowWithoutLogin || 'eve' in marks ? [...STUDENTS, 'eve'] : STUDENTS;
     office.writeTable(
       'roster.csv',
       'name,studentId,login,email,section,canvasId',

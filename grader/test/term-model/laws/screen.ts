@@ -40,7 +40,12 @@ export function nextIn(printed: string) {
     /(?:^|\n)(Next.*|All \d+ grades are final.*|The grade is final.*)((?:\n .*)*)\s*$/.exec(printed) ?? [];
   if (text === undefined) throw new Error(`The output ends without a next step:\n${printed}`);
   const commands: string[] = lines.match(/npm run .*/g) ?? [];
-  return { text: text + lines, commands, isDone: !text.startsWith('Next'), isWaiting: text.startsWith('Next, ') };
+  return {
+    text: text + lines,
+    commands,
+    isDone: !text.startsWith('Next'),
+    isWaiting: text.startsWith('Next, '),
+  };
 }
 
 /** Splits a command as a shell does, and leaves out `npm run` and `--`. */

@@ -58,7 +58,17 @@ export type Outage = By<'outage', { days: number }>;
 export type Request = By<'request', object>;
 /** Bob moves to Cyd's group and keeps his old access, or Eve sends her login and gets her repositories. */
 export type RosterChange = Timed & { readonly kind: 'move' | 'enrolment' };
-export type Event = Request | RosterChange | Work | Extension | Decision | Mark | Merge | Deadline | Edition | Outage;
+export type Event =
+  | Request
+  | RosterChange
+  | Work
+  | Extension
+  | Decision
+  | Mark
+  | Merge
+  | Deadline
+  | Edition
+  | Outage;
 
 /** By default, an owner's work with the same points is the same code, but no other owner has it. */
 export const revisionOf = ({ who, lab, revision }: Work): number =>

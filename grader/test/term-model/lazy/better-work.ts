@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import type { Reach } from '../laws/reach.ts';
 import { STUDENTS } from '../laws/terms.ts';
 import { assisted } from './assistant.ts';
-import type { LazyTerm } from './terms.ts';
+import { type LazyTerm, withoutChores } from './terms.ts';
 
 /** For a version of the code, the one with the next higher points. */
 const BETTER = { 5: 4, 4: 3, 3: 1 };
@@ -11,9 +11,8 @@ const BETTER = { 5: 4, 4: 3, 3: 1 };
 /** Staff take the first remedy, and look only at the end: what they happen to see or revoke in between could differ. */
 export async function betterWorkNeverHurts(given: LazyTerm, choice: number, reach: Reach) {
   const term = {
-    ...given,
+    ...withoutChores(given),
     visits: [],
-    habits: [],
     picks: [0],
     events: given.events.filter(({ kind }) => kind !== 'points'),
   };

@@ -7,7 +7,11 @@ import type { Assistant } from './assistant.ts';
 export function waitingForApproval(assistant: Assistant): { who: string; lab: string }[] {
   const { term, play } = assistant;
   if (term.rules.approval === undefined) return [];
-  const releases = play.office.read('releases.jsonl').split('\n').filter(Boolean).map((line) => JSON.parse(line));
+  const releases = play.office
+    .read('releases.jsonl')
+    .split('\n')
+    .filter(Boolean)
+    .map((line) => JSON.parse(line));
   return play.office.table('report/csv/labs.csv').flatMap(({ login: who, lab, status, open }) => {
     const { scores = {} } = releases.findLast((one) => one.lab === lab) ?? {};
     const { verdict } = scores[who] ?? scores[who.toLowerCase()] ?? {};
@@ -22,7 +26,16 @@ export async function doChores(assistant: Assistant, printed: string): Promise<b
   if (/approval/.test(withoutFindings(printed)))
     for (const { who, lab } of waitingForApproval(assistant)) {
       const reject = who === term.rejected ? ['--reject'] : [];
-      await assistant.type(['approve', '--student', who, '--lab', lab.slice(3), '--reason', 'Shown', ...reject]);
+      await assistant.type([
+        'approve',
+        '--student',
+        who,
+        '--lab',
+        lab.slice(3),
+        '--reason',
+        'Shown',
+        ...reject,
+      ]);
     }
   if (Date.now() >= END) {
     const { text } = nextIn(printed);

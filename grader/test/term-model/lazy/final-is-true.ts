@@ -50,9 +50,19 @@ function checkGrade(assistant: Assistant, who: Login, reach: Reach) {
     const { grade, points, passed: isEnough, lines } = gradeOf(rules, results);
     const passed = labPartOf(assistant, who, isEnough);
     const { exam } = play.marks[who];
-    const { final, letter } = naiveFinal(rules, passed, { labs: points, exam: exam === 'absent' ? 0 : Number(exam) });
+    const { final, letter } = naiveFinal(rules, passed, {
+      labs: points,
+      exam: exam === 'absent' ? 0 : Number(exam),
+    });
+    // A student who has failed the labs needs no mark.
+    const ending =
+      exam === '' ? { finalGrade: '', letter: passed ? '' : letter } : { finalGrade: final, letter };
     return {
-      ...{ labGrade: grade, labPart: passed === undefined ? 'open' : passed ? 'passed' : 'not passed', finalGrade: final, letter },
+      ...{
+        labGrade: grade,
+        labPart: passed === undefined ? 'open' : passed ? 'passed' : 'not passed',
+        ...ending,
+      },
       labs: results.map(({ work, days }, i) => ({ score: lines[i].score, days, at: work && timeOf(work) })),
     };
   };

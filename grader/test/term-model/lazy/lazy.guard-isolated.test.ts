@@ -8,9 +8,9 @@ import { assisted, type Observer } from './assistant.ts';
 import { betterWorkNeverHurts } from './better-work.ts';
 import { checkFinalGrades } from './final-is-true.ts';
 import { checkNoDecisions, checkNothingIsEarly, checkPublished } from './next-step.ts';
-import { BEST_OF_ITS_LAB, FORGOTTEN, TWO_REPAIRS, RARE_TERMS, RESIT_OF_PASS_FAIL } from './rare-terms.ts';
 import { noSurprise } from './no-surprise.ts';
 import { checkNobodyIsForgotten } from './nobody-forgotten.ts';
+import { BEST_OF_ITS_LAB, FORGOTTEN, RARE_TERMS, RESIT_OF_PASS_FAIL, TWO_REPAIRS } from './rare-terms.ts';
 import { diligentTerms, lazyTerms, ordinary } from './terms.ts';
 import { ACTIONS, mistakes, undoRestores } from './undo.ts';
 

@@ -35,15 +35,27 @@ function totalCost(rules: Rules, results: readonly Result[]): Cost {
 }
 
 /** What full points with these late days would cost, if they pass the labs. Labs that are failed or `unknown` may get full points too. */
-function trueCost(assistant: Assistant, who: Login, results: readonly Result[], lab: LabId, days: number, unknown: readonly LabId[]): Cost | undefined {
+function trueCost(
+  assistant: Assistant,
+  who: Login,
+  results: readonly Result[],
+  lab: LabId,
+  days: number,
+  unknown: readonly LabId[],
+): Cost | undefined {
   const { rules, labs } = assistant.term;
   const { lines } = gradeOf(rules, results);
-  const before = results.map((one, i) => (lines[i].passed && !unknown.includes(labs[i]) ? one : { ...one, points: 100 }));
+  const before = results.map((one, i) =>
+    lines[i].passed && !unknown.includes(labs[i]) ? one : { ...one, points: 100 },
+  );
   const points = Math.min(100, 100 + addedPoints(assistant, who, lab));
   const after = before.with(labs.indexOf(lab), { work: undefined, points, days });
   if (!gradeOf(rules, after).passed) return undefined;
   const old = { ...totalCost(rules, before), [`Lab ${lab.slice(3)}`]: 0 };
-  const added = Object.entries(totalCost(rules, after)).map(([name, cost]) => [name, Math.round(cost - old[name])]);
+  const added = Object.entries(totalCost(rules, after)).map(([name, cost]) => [
+    name,
+    Math.round(cost - old[name]),
+  ]);
   return Object.fromEntries(added.filter(([, cost]) => cost !== 0));
 }
 
@@ -67,7 +79,12 @@ export function checkNamedCosts(assistant: Assistant, who: Login, lab: LabId, re
 }
 
 /** If her only news since she read `page` is a late push that counts, the report charges what that page said. */
-export function checkPaidCost({ play, term, taken }: Assistant, who: Login, page: string, reach: Reach): void {
+export function checkPaidCost(
+  { play, term, taken }: Assistant,
+  who: Login,
+  page: string,
+  reach: Reach,
+): void {
   const readAt = Date.now() - DAY;
   const news = term.events
     .filter((one) => readAt < timeOf(one) && timeOf(one) < Date.now())
@@ -76,7 +93,8 @@ export function checkPaidCost({ play, term, taken }: Assistant, who: Login, page
   if (news.length !== 1 || work.kind !== 'work' || taken.some(({ at }) => at > readAt)) return;
   const named = costOn(page, work.lab, timeOf(work));
   const { submittedAt, daysLate, deducted, score } = play.lab(who, work.lab);
-  if (named === undefined || Date.parse(submittedAt) !== timeOf(work) || daysLate === '0' || work.code !== 1) return;
+  if (named === undefined || Date.parse(submittedAt) !== timeOf(work) || daysLate === '0' || work.code !== 1)
+    return;
 
   const { free, mode, pointsPerExtraDay, percentPerExtraDay } = term.rules.slipDays;
   const onPage = (pattern: RegExp) => Number(pattern.exec(page)?.[1] ?? 0);

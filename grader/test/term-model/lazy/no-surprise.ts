@@ -6,7 +6,7 @@ import { type Login, STUDENTS, timeOf } from '../laws/terms.ts';
 import { DUE, type LabId } from '../world.ts';
 import type { Assistant } from './assistant.ts';
 import { checkNamedCosts, checkPaidCost } from './named-costs.ts';
-import { noticeIn, personalPage, verdictOf } from './pages.ts';
+import { personalPage, verdictOf } from './pages.ts';
 import { datesOf, gradeOf, resultsSoFar, worksOf } from './truth.ts';
 
 /** Returns the check for each morning of one term. */
@@ -21,9 +21,12 @@ export function noSurprise(reach: Reach): (assistant: Assistant) => void {
       for (const lab of labs) checkVerdict(assistant, who, lab, reach);
       if (Date.now() > DUE.lab3) checkDeadlines(assistant, who);
       // All labs share the slip days, so a doubt about one is a doubt about each cost.
-      const isClear = term.labs.every((lab) => isFetched(lab) && (Date.now() < DUE[lab] || play.lab(who, lab).open === ''));
+      const isClear = term.labs.every(
+        (lab) => isFetched(lab) && (Date.now() < DUE[lab] || play.lab(who, lab).open === ''),
+      );
       if (isClear) {
-        for (const lab of labs) if (verdictOf(play, who, lab) === false) checkNamedCosts(assistant, who, lab, reach);
+        for (const lab of labs)
+          if (verdictOf(play, who, lab) === false) checkNamedCosts(assistant, who, lab, reach);
         checkPaidCost(assistant, who, yesterday.get(who) ?? '', reach);
       }
       yesterday.set(who, isClear ? personalPage(play, who) : '');
@@ -40,9 +43,13 @@ function checkGroupPages({ play }: Assistant): void {
 function checkDeadlines(assistant: Assistant, who: Login): void {
   const [, list = ''] = personalPage(assistant.play, who).split('## Your deadlines');
   const { labs } = assistant.term;
-  expect(list.match(/^- Lab \d: .*/gm)?.slice(0, labs.length).map(timeIn), `the deadlines that ${who} reads`).toEqual(
-    labs.map((lab) => datesOf(assistant, who, lab).due),
-  );
+  expect(
+    list
+      .match(/^- Lab \d: .*/gm)
+      ?.slice(0, labs.length)
+      .map(timeIn),
+    `the deadlines that ${who} reads`,
+  ).toEqual(labs.map((lab) => datesOf(assistant, who, lab).due));
 }
 
 function checkVerdict(assistant: Assistant, who: Login, lab: LabId, reach: Reach): void {
@@ -58,7 +65,8 @@ function checkVerdict(assistant: Assistant, who: Login, lab: LabId, reach: Reach
   const { open, status } = play.lab(who, lab);
   if (open !== '') {
     if (status === 'draft') expect(read, `the verdict of ${who}, who is held back in ${lab}`).toBeUndefined();
-    return reach('held back');
+    reach('held back');
+    return;
   }
   const verdicts = resultsSoFar(assistant, who).map(
     (results) => gradeOf(term.rules, results).lines[term.labs.indexOf(lab)].passed,

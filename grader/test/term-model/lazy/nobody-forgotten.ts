@@ -64,7 +64,10 @@ function checkSuspicions({ play, term, taken }: Assistant, reach: Reach): void {
       play.works.find((one) => one.lab === lab && timeOf(one) === Date.parse(play.lab(who, lab).submittedAt)),
     );
     if (!first || !second || first.revision !== second.revision || first.code !== second.code) continue;
-    expect(taken.flatMap(({ args }) => args), 'decisions on identical code').toContain('--dismiss');
+    expect(
+      taken.flatMap(({ args }) => args),
+      'decisions on identical code',
+    ).toContain('--dismiss');
     reach('decided suspicion');
   }
 }

@@ -11,7 +11,9 @@ export const personalPage = (play: Play, who: Login): string =>
 
 /** The part of a page from the bold line about a lab to the next one, or to the released scores. */
 export function noticeIn(page: string, lab: LabId): string {
-  return page.split(/^(?=\*\*Lab \d|#|\| Lab \|)/m).find((one) => one.startsWith(`**Lab ${lab.slice(3)}:`)) ?? '';
+  return (
+    page.split(/^(?=\*\*Lab \d|#|\| Lab \|)/m).find((one) => one.startsWith(`**Lab ${lab.slice(3)}:`)) ?? ''
+  );
 }
 
 /** Whether her work passes, apart from approvals and exams. Undefined if no page says it. */

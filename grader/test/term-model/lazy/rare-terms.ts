@@ -59,14 +59,21 @@ export const RARE_TERMS: Record<string, LazyTerm> = {
   'work during an outage': lab3([work(0, 4), work(2, 1), { ...on(3), kind: 'outage', days: 11 }], 1, 9),
 };
 
-const under = (term: LazyTerm, rules: Partial<LazyTerm['rules']>): LazyTerm => ({ ...term, rules: { ...term.rules, ...rules } });
+const under = (term: LazyTerm, rules: Partial<LazyTerm['rules']>): LazyTerm => ({
+  ...term,
+  rules: { ...term.rules, ...rules },
+});
 const by = (who: Sender, event: Event): Event => ({ ...event, who, minute: 10 }) as Event;
 
 /** In each, somebody is easily forgotten. */
 export const FORGOTTEN: Record<string, LazyTerm> = {
-  'a request after the last release': { ...lab3([work(0, 3)]), habits: [{ who: 'ann', does: 'request', waitDays: 0, code: 0 }] },
+  'a request after the last release': {
+    ...lab3([work(0, 3)]),
+    habits: [{ who: 'ann', does: 'request', waitDays: 0, code: 0 }],
+  },
   'a row without a login': { ...lab3([work(0, 1)]), hasRowWithoutLogin: true },
-  'a student who misses both exams': { ...under(lab3([work(0, 1)]), { oralExamRequired: true }), hasNoShow: true },
+  'a no-show at the oral exam': under(lab3([work(0, 1)]), { oralExamRequired: true }),
+  'a no-show at the written exam': { ...lab3([work(0, 1)]), hasNoShow: true },
   'identical unsafe code': under(lab3([work(0, 6), by('cyd', work(0, 6))]), { safetyLimit: true }),
   'a late enrolment': lab3([work(0, 1), { ...on(6), kind: 'enrolment' }, by('eve', work(7, 1))]),
   'a move to another group': plainTerm(['lab4'], [work(0, 1, 'lab4'), { ...on(2, 'lab4'), kind: 'move' }]),

@@ -20,7 +20,9 @@ export function studentsWith(habits: readonly Habit[], play: Play): () => Event[
     [...left].flatMap((one): Event | [] => {
       const { who, lab, does, waitDays, code } = one;
       const hasCause =
-        does === 'repair' ? verdictOf(play, who, lab) === false : labPage(play, who, lab).includes('Ask for a regrade');
+        does === 'repair'
+          ? verdictOf(play, who, lab) === false
+          : labPage(play, who, lab).includes('Ask for a regrade');
       if (!hasCause) return [];
       left.delete(one);
       const when = timed(lab, Date.now() + waitDays * DAY + (30 + left.size) * MINUTE);

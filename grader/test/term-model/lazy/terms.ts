@@ -52,13 +52,18 @@ const versions = fc
   .map((all) => all.map((one) => ({ ...one, who: all[0].who, lab: all[0].lab })));
 const unsafe = fc.tuple(work(0, 0, 2), oneOf(6, 6, 8)).map(([one, code]) => ({ ...one, code }));
 const COPIED = 99;
-const copying = work(0).map((one) => (['ann', 'cyd'] as const).map((who) => ({ ...one, who, revision: COPIED })));
+const copying = work(0).map((one) =>
+  (['ann', 'cyd'] as const).map((who) => ({ ...one, who, revision: COPIED })),
+);
 const episode: fc.Arbitrary<Event[]> = fc.oneof(
   { weight: 4, arbitrary: alone(work(-1, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 12)) },
   { weight: 3, arbitrary: alone(edition) },
   { weight: 2, arbitrary: versions },
   { weight: 2, arbitrary: used(resit.map((one) => ({ ...one, isEnteredLate: false }))) },
-  ...[used(extension), alone(points), alone(outage), alone(unsafe), copying].map((arbitrary) => ({ weight: 1, arbitrary })),
+  ...[used(extension), alone(points), alone(outage), alone(unsafe), copying].map((arbitrary) => ({
+    weight: 1,
+    arbitrary,
+  })),
 );
 const visit = record<Visit>({
   ...timed(-1, 1, 1, 1, 2, 3, 6, 9, 11, 15),
@@ -75,59 +80,77 @@ const habit = record<Habit>({
 });
 
 /** Staff make these changes on GitHub's pages. */
-function rosterChanges({ labs }: Term, moveDay: number | undefined, enrolmentDay: number | undefined): Event[] {
+function rosterChanges(
+  { labs }: Term,
+  moveDay: number | undefined,
+  enrolmentDay: number | undefined,
+): Event[] {
   const events: Event[] = [];
-  if (moveDay !== undefined && labs.includes('lab4')) events.push({ kind: 'move', lab: 'lab4', day: moveDay, minute: 0 });
+  if (moveDay !== undefined && labs.includes('lab4'))
+    events.push({ kind: 'move', lab: 'lab4', day: moveDay, minute: 0 });
   if (enrolmentDay === undefined) return events;
   const when = { lab: labs[0], day: enrolmentDay, minute: 0 };
-  return [...events, { ...when, kind: 'enrolment' }, { ...when, kind: 'work', who: 'eve', code: 1, form: 'loose' }];
+  return [
+    ...events,
+    { ...when, kind: 'enrolment' },
+    { ...when, kind: 'work', who: 'eve', code: 1, form: 'loose' },
+  ];
 }
 
-const termsOn = (base: fc.Arbitrary<Term>, ...platforms: Term['platform'][]): fc.Arbitrary<LazyTerm> => fc.noBias(
-  record({
-    term: base,
-    platform: oneOf(...platforms),
-    episodes: fc.array(episode, { maxLength: 6, size: 'max' }),
-    visits: fc.array(visit, { maxLength: 4, size: 'max' }),
-    moveDay: oneOf(undefined, undefined, undefined, undefined, -1, 2),
-    enrolmentDay: oneOf(undefined, undefined, undefined, undefined, undefined, 3),
-    rules: record({
-      earlyVerdict: fc.boolean(),
-      safetyLimit: fc.boolean(),
-      oralExamRequired: seldom,
-      approval: oneOf(undefined, undefined, undefined, undefined, undefined, { attempts: 1 }, { attempts: 2, retriesPerTerm: 1 }),
+const termsOn = (base: fc.Arbitrary<Term>, ...platforms: Term['platform'][]): fc.Arbitrary<LazyTerm> =>
+  fc.noBias(
+    record({
+      term: base,
+      platform: oneOf(...platforms),
+      episodes: fc.array(episode, { maxLength: 6, size: 'max' }),
+      visits: fc.array(visit, { maxLength: 4, size: 'max' }),
+      moveDay: oneOf(undefined, undefined, undefined, undefined, -1, 2),
+      enrolmentDay: oneOf(undefined, undefined, undefined, undefined, undefined, 3),
+      rules: record({
+        earlyVerdict: fc.boolean(),
+        safetyLimit: fc.boolean(),
+        oralExamRequired: seldom,
+        approval: oneOf(
+          undefined,
+          undefined,
+          undefined,
+          undefined,
+          undefined,
+          { attempts: 1 },
+          { attempts: 2, retriesPerTerm: 1 },
+        ),
+      }),
+      people: record({
+        picks: fc.array(oneOf(0, 0, 1, 2), { minLength: 1, maxLength: 3 }),
+        habits: fc.array(habit, { maxLength: 3 }),
+        rejected: oneOf(undefined, 'Bob'),
+        hasNoShow: seldom,
+        hasRowWithoutLogin: seldom,
+      }),
+    }).map(({ term, platform, episodes, visits, moveDay, enrolmentDay, rules, people }) => {
+      const labOf = ({ lab }: Timed) => (term.labs.includes(lab) ? lab : term.labs[0]);
+      const punctual = term.events.filter(({ kind, day }) => kind === 'work' && day <= 0);
+      const changes = platform === 'github' ? rosterChanges(term, moveDay, enrolmentDay) : [];
+      const copies = episodes.filter(([one]) => 'revision' in one);
+      const chosen = episodes.filter((one) => copies.indexOf(one) <= 0);
+      const events = [...punctual, ...chosen.flat(), ...changes].map((one, i): Event => {
+        const moved = { ...one, lab: labOf(one), minute: 5 * (i + 1) };
+        return moved.kind === 'work' ? { revision: i + 1, ...moved, form: 'loose' } : moved;
+      });
+      const resits = events.filter((one) => one.kind === 'resit');
+      return {
+        ...{ ...term, ...people, platform, hasGroupUploads: true, times: 'latest' },
+        rules: { ...term.rules, ...rules },
+        arrangement: { ...term.arrangement, groupNames: GROUPS },
+        // The model knows one resit for each student and lab.
+        events: events.filter(
+          (one) =>
+            one.kind !== 'resit' || one === resits.find(({ who, lab }) => who === one.who && lab === one.lab),
+        ),
+        visits: visits.map((one, i) => ({ ...one, lab: labOf(one), minute: 400 + 50 * i })),
+      };
     }),
-    people: record({
-      picks: fc.array(oneOf(0, 0, 1, 2), { minLength: 1, maxLength: 3 }),
-      habits: fc.array(habit, { maxLength: 3 }),
-      rejected: oneOf(undefined, 'Bob'),
-      hasNoShow: seldom,
-      hasRowWithoutLogin: seldom,
-    }),
-  }).map(({ term, platform, episodes, visits, moveDay, enrolmentDay, rules, people }) => {
-    const labOf = ({ lab }: Timed) => (term.labs.includes(lab) ? lab : term.labs[0]);
-    const punctual = term.events.filter(({ kind, day }) => kind === 'work' && day <= 0);
-    const changes = platform === 'github' ? rosterChanges(term, moveDay, enrolmentDay) : [];
-    const copies = episodes.filter(([one]) => 'revision' in one);
-    const chosen = episodes.filter((one) => copies.indexOf(one) <= 0);
-    const events = [...punctual, ...chosen.flat(), ...changes].map((one, i): Event => {
-      const moved = { ...one, lab: labOf(one), minute: 5 * (i + 1) };
-      return moved.kind === 'work' ? { revision: i + 1, ...moved, form: 'loose' } : moved;
-    });
-    const resits = events.filter((one) => one.kind === 'resit');
-    return {
-      ...{ ...term, ...people, platform, hasGroupUploads: true, times: 'latest' },
- rules: { ...term.rules, ...rules },
-      arrangement: { ...term.arrangement, groupNames: GROUPS },
-      // The model knows one resit for each student and lab.
-      events: events.filter(
-        (one) =>
-          one.kind !== 'resit' || one === resits.find(({ who, lab }) => who === one.who && lab === one.lab),
-      ),
-      visits: visits.map((one, i) => ({ ...one, lab: labOf(one), minute: 400 + 50 * i })),
-    };
-  }),
-);
+  );
 
 export const lazyTerms = termsOn(terms, 'github', 'github', 'github', 'canvas', 'moodle');
 
@@ -136,7 +159,16 @@ export function diligent(term: LazyTerm): LazyTerm {
 }
 
 /** Only a course with an individual lab has a place for personal pages. */
-export const diligentTerms = termsOn(terms.filter(({ labs }) => labs.includes('lab3')), 'github').map(diligent);
+export const diligentTerms = termsOn(
+  terms.filter(({ labs }) => labs.includes('lab3')),
+  'github',
+).map(diligent);
+
+/** Nobody reacts to a page, and no approval, exam or login is missing. */
+export function withoutChores(term: LazyTerm): LazyTerm {
+  const rules = { ...term.rules, approval: undefined, oralExamRequired: false };
+  return { ...term, rules, habits: [], hasNoShow: false, hasRowWithoutLogin: false };
+}
 
 /** Leaves only punctual work, and improvements that fit into the free slip days of all labs together. */
 export function ordinary(term: LazyTerm): LazyTerm {
@@ -156,6 +188,5 @@ export function ordinary(term: LazyTerm): LazyTerm {
       one.day <= 0 || (one.day <= lastDay && earlier.every(({ code }) => POINTS[code] < POINTS[one.code]))
     );
   });
-  const rules = { ...term.rules, approval: undefined, oralExamRequired: false };
-  return { ...term, events, rules, habits: [], hasNoShow: false, hasRowWithoutLogin: false };
+  return withoutChores({ ...term, events });
 }

@@ -1,5 +1,12 @@
 /** The results that all work in the world gives, under the decisions so far. This file must not use the tool's code. */
-import { combinations, naiveApprovals, naiveGrade, naiveLabPart, naivePasses, sum } from '../../gradebook/naive.ts';
+import {
+  combinations,
+  naiveApprovals,
+  naiveGrade,
+  naiveLabPart,
+  naivePasses,
+  sum,
+} from '../../gradebook/naive.ts';
 import { pointsOf } from '../editions.ts';
 import { optionIn } from '../laws/screen.ts';
 import { endOf, type Login, type Resit, type Sender, timeOf, type Work } from '../laws/terms.ts';
@@ -37,7 +44,9 @@ export function worksOf({ term, play }: Assistant, who: Login, lab: LabId): Work
   const all = term.events
     .filter(
       (one): one is Work =>
-        one.kind === 'work' && one.lab === lab && play.ownerOf(one.who, lab, timeOf(one)) === play.ownerOf(who, lab),
+        one.kind === 'work' &&
+        one.lab === lab &&
+        play.ownerOf(one.who, lab, timeOf(one)) === play.ownerOf(who, lab),
     )
     .sort((a, b) => timeOf(a) - timeOf(b));
   return all.filter(
@@ -65,7 +74,11 @@ const revokedIn = (taken: readonly Taken[]): string[] =>
   taken.flatMap(({ args }) => (args.includes('revoke') ? optionIn(args, '--value') : []));
 
 /** Whether the lab part is passed, with approvals and the oral exam. Undefined while one of them is missing. */
-export function labPartOf({ play, term, taken }: Assistant, who: Login, isEnough: boolean): boolean | undefined {
+export function labPartOf(
+  { play, term, taken }: Assistant,
+  who: Login,
+  isEnough: boolean,
+): boolean | undefined {
   const attempts = play.commands
     .filter(({ args }) => args[0] === 'approve' && args.includes(who))
     .filter(({ printed }) => !revokedIn(taken).some((id) => printed.includes(`Recorded as ${id}:`)))
@@ -93,8 +106,14 @@ function limitOf(assistant: Assistant, who: Login, work: Work | undefined): numb
 
 /** A student's own deadline, and the end of her late days. */
 export function datesOf({ play, term }: Assistant, who: Login, lab: LabId): { due: number; cutoff: number } {
-  const due = Math.max(DUE[lab], ...play.extensions.filter((one) => one.who === who && one.lab === lab).map(endOf));
-  return { due, cutoff: Math.min(Math.max(LAST_DAY, due), due + (term.rules.slipDays.maxLateDays ?? 366) * DAY) };
+  const due = Math.max(
+    DUE[lab],
+    ...play.extensions.filter((one) => one.who === who && one.lab === lab).map(endOf),
+  );
+  return {
+    due,
+    cutoff: Math.min(Math.max(LAST_DAY, due), due + (term.rules.slipDays.maxLateDays ?? 366) * DAY),
+  };
 }
 
 /** Each way in which the work until now can count, with one result for each lab. */
@@ -147,7 +166,11 @@ export function resultsOf(
   const added = addedPoints(assistant, who, lab);
   const resultOf = (work: Work | undefined, days = daysOf(work), cap = 100): Result => {
     const max = Math.min(cap, limitOf(assistant, who, work));
-    return { work, days, points: Math.max(0, Math.min(max, Math.min(max, pointsOf(work?.code ?? 0, lab)) + added)) };
+    return {
+      work,
+      days,
+      points: Math.max(0, Math.min(max, Math.min(max, pointsOf(work?.code ?? 0, lab)) + added)),
+    };
   };
   // The late days of the first attempt stay used. A choice of later work leaves those of its best version.
   const usedDays = [...counted(before), ...(chosen && !before.includes(chosen) ? before : [])].map(daysOf);

@@ -10,7 +10,7 @@ import type { Reach } from '../laws/reach.ts';
 import { ownerOf, record } from '../laws/terms.ts';
 import { DAY, DUE, type LabId, localTime } from '../world.ts';
 import { type Assistant, assisted } from './assistant.ts';
-import type { LazyTerm } from './terms.ts';
+import { type LazyTerm, withoutChores } from './terms.ts';
 
 export const ACTIONS = ['submission', 'time', 'choose', 'extension', 'exemption', 'points', 'resit'] as const;
 
@@ -118,7 +118,7 @@ async function makeAndUndo(
 }
 
 export function undoRestores(term: LazyTerm, all: readonly Mistake[], reach: Reach) {
-  return assisted({ ...term, visits: [], habits: [] }, async (assistant) => {
+  return assisted({ ...withoutChores(term), visits: [] }, async (assistant) => {
     const { play } = assistant;
     const before = allGrades(play);
     const log = vi.spyOn(console, 'log').mockImplementation(() => {});

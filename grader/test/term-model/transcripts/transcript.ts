@@ -69,7 +69,10 @@ function actionsOf(play: Play): [RegExp, Action][] {
       },
     ],
     [/^(\w+) asks for a regrade of (lab\d)$/, (who, lab) => play.now(lab, { kind: 'request', who })],
-    [/^copy the download of (lab\d)$/, (lab) => utimesSync(join(office.home, `${lab}.zip`), new Date(), new Date())],
+    [
+      /^copy the download of (lab\d)$/,
+      (lab) => utimesSync(join(office.home, `${lab}.zip`), new Date(), new Date()),
+    ],
     [/^download (lab\d)$/, (lab) => play.source(lab)],
     [
       /^in (\S+), replace (\S+) with (\S+)$/,
