@@ -9,8 +9,10 @@ import { daysLate, lastInstant } from './lateness.ts';
 import { Rational } from './rational.ts';
 import type { Resit } from './resits.ts';
 import { distinctSubmissions, isBy, lastPushed, type Submission } from './submissions.ts';
+import { timeCache } from './time-cache.ts';
 
 const FULL = 100;
+const cached = timeCache<readonly Submission[]>();
 
 /** A push with full points that passes its lab, and with which the labs can be passed. */
 export interface Repair {
@@ -69,7 +71,7 @@ export function repairAt(
   const settled = current.labs.flatMap((line) => (line.passed || line.lab === lab ? line.lab : []));
   const before = atBest(course, current);
   return (by) => {
-    const pushed = supposedPush(by.toString(), FULL);
+    const pushed = cached(`${by.epochMilliseconds}`, () => supposedPush(by.toString(), FULL));
     const submissions = [...(record.work.get(lab)?.submissions ?? []), ...pushed];
     const work = new Map(record.work).set(lab, { submissions, choice: undefined });
     const { labs, grade } = labResultsOf(course, { ...record, work });
@@ -96,6 +98,15 @@ function lossOf({ slipDays }: Course, { work, counted }: LabLine): Rational {
   return slipDays.percentPerExtraDay === undefined ? lost : lost.times(Rational.of(100)).over(work.score);
 }
 
+function hasSameCost(a: Repair, b: Repair): boolean {
+  return (
+    a.resit?.row === b.resit?.row &&
+    a.slipDays === b.slipDays &&
+    a.gradeCost.equals(b.gradeCost) &&
+    [...a.scoreCosts].every(([lab, cost]) => b.scoreCosts.get(lab)?.equals(cost))
+  );
+}
+
 /** The repairs at the end of each late day since the last push, and of each attempt. The last one is the last chance. */
 export function repairsOf(course: DatedCourse, record: StudentRecord, lab: string): Repair[] {
   const { dueDates, windows } = attemptsOf(course, record, lab);
@@ -106,11 +117,14 @@ export function repairsOf(course: DatedCourse, record: StudentRecord, lab: strin
   // An extension can be granted after a failure, and then a repair is on time.
   const firstDay = dueDates.extension ? 0 : 1;
   const repairs = new Map<number, Repair>();
+  const latest = tryAt(cutoff);
   for (let day = Math.max(firstDay, last ? daysLate(deadline, last, graceMinutes) : 0); ; day++) {
     const end = lastInstant(deadline, graceMinutes, day);
     const repair = end.epochMilliseconds < cutoff.epochMilliseconds && tryAt(end);
     if (!repair) break;
     repairs.set(end.epochMilliseconds, repair);
+    // Costs only grow, so the days in between have this one too.
+    if (latest && hasSameCost(repair, latest)) break;
   }
   for (const { end, resit } of windows) {
     const isAhead =

@@ -41,12 +41,14 @@ it('names the cost that a repair has on each day, and the last day that passes, 
         extensions: [extension(lab, dayEnd(extended))],
         adjustments: [adjustment('late-registration', { lab, value: `${forgiven}`, at: '2020-01-01' })],
       };
-      const before = gradesOf(course, recordOf(work, favors));
-      const repairs = repairsOf(course, recordOf(work, favors), lab);
+      const unchanged = recordOf(work, favors);
+      const before = gradesOf(course, unchanged);
+      const repairs = repairsOf(course, unchanged, lab);
       const table = repairTable(course, repairs, 'push');
       for (let day = Math.max(daysIn(index), extended, 1); day < 20; day++) {
         const at = oslo(dayEnd(day));
-        const after = gradesOf(course, recordOf({ ...work, [lab]: [...work[lab], push(100, at)] }, favors));
+        const repaired = recordOf({ [lab]: [...work[lab], push(100, at)] }).work;
+        const after = gradesOf(course, { ...unchanged, work: new Map([...unchanged.work, ...repaired]) });
         expect(repairs.some(({ by }) => isBy(at, by))).toBe(after.grade.passed);
         if (!after.grade.passed) continue;
         const lost = ({ labs }, i: number) => deductionOf(labs[i])?.toNumber() ?? 0;
