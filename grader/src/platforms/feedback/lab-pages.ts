@@ -164,11 +164,8 @@ function describeScore(
 ): string[] {
   const headline = common(released.map((one) => headlineOf(book, one)));
   const approval = common(released.map(approvalText));
-  const shown = [
-    ...(headline ? [`**${headline}**`] : []),
-    ...lostToDays(book, lab, owner),
-    ...(approval ? [approval] : []),
-  ];
+  const bold = [...(headline ? [headline] : []), ...lostToDays(book, lab, owner)].join(' ');
+  const shown = [...(bold ? [`**${bold}**`] : []), ...(approval ? [approval] : [])];
   if (result !== undefined)
     shown.push(...explainLimit(released, result), ...[formatReview(result)].filter((text) => text !== ''));
   const isShared = headline !== undefined && approval !== undefined;

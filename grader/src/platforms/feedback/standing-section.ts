@@ -16,7 +16,7 @@ import { type Known, knownTo, type Notice, noticeOf } from '../../term/status/no
 import { pointsText, repairTable, shortTime } from './repair-table.ts';
 import { verdictText } from './verdict-text.ts';
 
-export const LOST_TO_DAYS = "**With your late days, you don't pass the labs.** Talk to us.";
+export const LOST_TO_DAYS = "With your late days, you don't pass the labs. Talk to us.";
 
 /** Paragraphs of Markdown. They don't depend on today's date, so they stay true until a fact changes. */
 export function standingSection(book: Book, student: StudentEntry): string[] {
@@ -27,9 +27,15 @@ export function standingSection(book: Book, student: StudentEntry): string[] {
     const notice = noticeOf(book, one);
     // More points in a passed lab may outweigh another late day.
     if (notice === undefined) return isLost && one === latest ? repairBlocks(book, known, one) : [];
-    const hasCosts = notice.state === 'open' || notice.state === 'fails' || notice.state === 'failed';
-    return [verdictText(book, one, notice), ...(hasCosts ? repairBlocks(book, known, one, notice) : [])];
+    return [
+      verdictText(book, one, notice),
+      ...(hasCosts(notice) ? repairBlocks(book, known, one, notice) : []),
+    ];
   });
+  if (student.labs.filter((one) => hasCosts(noticeOf(book, one))).length > 1)
+    labs.push(
+      'These costs and dates are for repairing one lab. If you repair several, their late days add up.',
+    );
   const deadlines = student.labs.map(({ assessment: { lab, dueDates, exemption } }) => {
     const due = `${plainTime(dueDates.deadline.local)}${dueDates.extension ? ' (your extension)' : ''}`;
     return `- ${labName(lab)}: ${exemption ? 'exempt' : due}`;
@@ -43,12 +49,16 @@ export function standingSection(book: Book, student: StudentEntry): string[] {
       : []),
   ];
   return [
-    ...(isLost ? [LOST_TO_DAYS] : []),
+    ...(isLost ? [`**${LOST_TO_DAYS}**`] : []),
     ...labs,
     '## Your deadlines',
     deadlines.join('\n'),
     days.join(' '),
   ].filter((text) => text !== '');
+}
+
+function hasCosts(notice: Notice | undefined): boolean {
+  return notice?.state === 'open' || notice?.state === 'fails' || notice?.state === 'failed';
 }
 
 function daysText(course: DatedCourse, grade: LabGrade): string[] {
@@ -66,6 +76,13 @@ function freeDaysText({ slipDays: { free } }: DatedCourse, grade: LabGrade): str
     : [`You have ${counted(left, 'free slip day')}${left < free ? ' left' : ''} for the whole term.`];
 }
 
+function whyNoRepair(course: DatedCourse, { labs }: LabGrade, lab: string): string {
+  if (course.slipDays.maxLateDays === 0) return "Late work isn't accepted.";
+  return labs.some((line) => line.lab === lab && line.isOutOfDays)
+    ? 'Your last submission has too many late days to pass, whatever its points.'
+    : "Later work would cost so much that you can't pass the labs.";
+}
+
 function repairBlocks(
   book: Book,
   { record, grade }: Known,
@@ -80,10 +97,7 @@ function repairBlocks(
   const due = isOpen ? [`Your deadline is ${plainTime(dueDates.deadline.local)}.`] : [];
   if (last === undefined) {
     if (notice === undefined) return [];
-    const why =
-      course.slipDays.maxLateDays === 0
-        ? "Late work isn't accepted."
-        : "Later work can't make you pass the labs.";
+    const why = whyNoRepair(course, grade, lab);
     return [[...due, `${why}${isOpen ? '' : ' Talk to us.'}`].join(' ')];
   }
   const end = shortTime(course, last.by);

@@ -146,6 +146,17 @@ it('tells staff and the student when late days fail the labs', () => {
   for (const path of ['lab3.md', 'scores.md']) expect(pages[path]).toContain("you don't pass the labs");
 });
 
+it('says that late days add up when two labs need a repair', () => {
+  const one = new Class().push('05', 40).upload('lab4', '2020-02-19T12:00', 30).at('2020-02-21T08:00');
+  expect(one.pages()['scores.md']).toContain('late days add up');
+});
+
+it('names late days as the reason when they fail a lab', () => {
+  const labs = [{ ...COURSE.labs[0], grading: 'pass-fail', weight: undefined }, COURSE.labs[1]];
+  const one = new Class({ labs, slipDays: { ...RULES.slipDays, free: 0, passFail: 'fail' } }).push('07', 100);
+  expect(one.pages()['scores.md']).toMatch(/doesn't pass.*too many late days/s);
+});
+
 const inGroup = (...kinds: string[]) =>
   new Class(
     { labs: COURSE.labs.map((lab, index) => ({ ...lab, work: kinds[index] })) },
