@@ -61,6 +61,8 @@ function same(actual: unknown, expected: unknown, what: string) {
 export function comparisonOf(world: World, staff: Staff, reach: Reach) {
   const { rules } = world;
   const released = { lab3: new Map<Student, Score>(), lab4: new Map<Student, Score>() };
+  /** Staff were told to send these students their personal page. */
+  const withFile = new Set<Student>();
   const collectedAt = { lab3: 0, lab4: 0 };
   const repositoriesOf = (labs: readonly LabId[]) =>
     world.repositories.filter(
@@ -143,12 +145,11 @@ export function comparisonOf(world: World, staff: Staff, reach: Reach) {
       own.collected.length === 0 &&
       own.name !== `lab3-${student.login}` &&
       shown.scoresPage !== score.points
-    )
-      ok(
-        new RegExp(`scores\\.md.*\\b${student.login}\\b`).test(run.printed),
-        `${who}: staff are not told of a missing page`,
-      );
-    else same(shown.scoresPage, score.points, `${who}, scores.md`);
+    ) {
+      if (new RegExp(`scores\\.md.*\\b${student.login}\\b`).test(run.printed)) withFile.add(student);
+      ok(withFile.has(student), `${who}: staff are not told of a missing page`);
+      same(shown.personalFile, score.points, `${who}, the file that replaces scores.md`);
+    } else same(shown.scoresPage, score.points, `${who}, scores.md`);
 
     const submission = submissionOf(rules, student, lab);
     if (submission?.isWorse) {
@@ -229,7 +230,7 @@ export function comparisonOf(world: World, staff: Staff, reach: Reach) {
       same(isPassedOnPage, scores.size === 1 && haveAllPassed, `${name}, passed on the page`);
       if (scores.size > 1) reach('different scores in a group');
     }
-    for (const { number, isOpen, comments, answers, unnamed } of requests) {
+    for (const { number, isOpen, comments, answers, unnamed } of requests.filter((one) => !one.isWithdrawn)) {
       const reasons = [...answers, ...unnamed];
       const isDecided = members.some(({ adjustments }) =>
         adjustments.some(({ reason }) => answers.includes(reason)),

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { LABS, type LabId, required, type Student } from './world.ts';
@@ -40,6 +40,7 @@ export function readOutputs(folder: string) {
     const inCanvas = canvas.find((one) => one.ID === String(id));
     const inJson = required(json.students.find((one) => one.login === login));
     const page = repository[lab].pages.get(`${lab}.md`);
+    const file = `feedback/personal/${login}.html`;
     return {
       ...{
         holdReason: required(row.open),
@@ -67,6 +68,7 @@ export function readOutputs(folder: string) {
       labPage: match('\\*\\*(\\S+) of 100 points', page),
       isPassedOnPage: /\*\*\S+ of 100 points: passed/.test(page ?? ''),
       scoresPage: match(`^\\| Lab ${number} \\| (\\S+)`, repository.lab3.pages.get('scores.md')),
+      personalFile: match(`^\\| Lab ${number} \\| (\\S+)`, existsSync(join(folder, file)) ? read(file) : ''),
       labPart: grade.labPart === 'open' ? undefined : grade.labPart === 'passed',
       isFinal: inJson.isFinal,
       isLabFinal: inJson.labs[index].isFinal,

@@ -47,7 +47,10 @@ test("each student has the model's score in every output, or is held back for an
       // All extensions have ended.
       world.now = Math.max(world.now, DUE.lab4 + 13 * DAY);
       await deadlineWithRemedies(LABS);
-      if (play(world, staff, { ...required(earlyPushes[0]), kind: 'lift limit' }))
+      // No grade with an open request is final.
+      const open = world.repositories.flatMap(({ requests }) => requests.filter(({ isOpen }) => isOpen));
+      for (const request of open) Object.assign(request, { isOpen: false, isWithdrawn: true });
+      if (play(world, staff, { ...required(earlyPushes[0]), kind: 'lift limit' }) || open.length > 0)
         await deadlineWithRemedies(LABS);
       checkTerminal();
       reach('term');

@@ -72,6 +72,8 @@ export interface Request {
   readonly by: Student;
   readonly comments: string[];
   isOpen: boolean;
+  /** Its author has closed it. */
+  isWithdrawn?: boolean;
   isCollected: boolean;
   /** The reasons of the decisions that name it. */
   readonly answers: string[];

@@ -13,8 +13,10 @@ export function waitingForApproval(assistant: Assistant): { who: string; lab: st
     .filter(Boolean)
     .map((line) => JSON.parse(line));
   return play.office.table('report/csv/labs.csv').flatMap(({ login: who, lab, status, open }) => {
-    const { scores = {} } = releases.findLast((one) => one.lab === lab) ?? {};
-    const { verdict } = scores[who] ?? scores[who.toLowerCase()] ?? {};
+    const own = releases
+      .filter((one) => one.lab === lab)
+      .map(({ scores }) => scores[who] ?? scores[who.toLowerCase()]);
+    const verdict = own.findLast(Boolean)?.verdict;
     return verdict === 'waiting' && status === 'released' && open === '' ? { who, lab } : [];
   });
 }

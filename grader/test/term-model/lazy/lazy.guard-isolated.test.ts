@@ -10,7 +10,14 @@ import { checkFinalGrades } from './final-is-true.ts';
 import { checkNoDecisions, checkNothingIsEarly, checkPublished } from './next-step.ts';
 import { noSurprise } from './no-surprise.ts';
 import { checkNobodyIsForgotten } from './nobody-forgotten.ts';
-import { BEST_OF_ITS_LAB, FORGOTTEN, RARE_TERMS, RESIT_OF_PASS_FAIL, TWO_REPAIRS } from './rare-terms.ts';
+import {
+  BEST_OF_ITS_LAB,
+  EXTENSION_AFTER_RELEASE,
+  FORGOTTEN,
+  RARE_TERMS,
+  RESIT_OF_PASS_FAIL,
+  TWO_REPAIRS,
+} from './rare-terms.ts';
 import { diligentTerms, lazyTerms, ordinary } from './terms.ts';
 import { ACTIONS, mistakes, undoRestores } from './undo.ts';
 
@@ -51,7 +58,7 @@ lawsAbout(diligentTerms, 2, ['two labs'])(
     ...['deadline', 'late push'].flatMap((one) => [`passes after the ${one}`, `fails after the ${one}`]),
     ...['named cost', 'paid with points', 'missing approval'],
   ],
-  [[TWO_REPAIRS, undefined]],
+  [TWO_REPAIRS, EXTENSION_AFTER_RELEASE].map((term) => [term, undefined]),
 );
 
 law(

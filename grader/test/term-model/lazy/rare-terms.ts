@@ -88,6 +88,13 @@ export const TWO_REPAIRS: LazyTerm = diligent({
   ],
 });
 
+/** The extension would change Ann's released score, so she is held back while it runs. */
+export const EXTENSION_AFTER_RELEASE: LazyTerm = diligent(
+  under(lab3([work(1, 1), { ...on(3), kind: 'extension', until: 13 }]), {
+    slipDays: { free: 0, percentPerExtraDay: 10, maxLateDays: 1 },
+  }),
+);
+
 const both = plainTerm(['lab3', 'lab4'], [work(0, 5), resit(4), work(4, 1, 'lab4'), work(5, 3)]);
 
 /** With more points, the last work could count as late instead of in the resit, and take the slip days of the next lab. */
