@@ -66,7 +66,7 @@ vi.mock('../../src/course/checks-hash.ts', async (original) => {
   const { editions } = await import('./editions.ts');
   return {
     ...(await original<object>()),
-    checksHash: ({ manifest }: Lab) => String(editions.checks[manifest.id]).padEnd(64, 'b'),
+    checksHash: ({ manifest }: Lab) => String(editions.checks[manifest.id] ?? 0).padEnd(64, 'b'),
   };
 });
 vi.mock(import('../../src/course/catalogue.ts'), async (original) => {
@@ -83,7 +83,6 @@ vi.mock(import('../../src/course/catalogue.ts'), async (original) => {
   // The tool remembers the starter code of a lab object, so each edition has its own.
   const labs = new Map<string, Lab>();
   const readLab = (number: number) => {
-    if (number !== 3 && number !== 4) return real.readLab(number);
     const key = `${number} ${editions.starter[`lab${number}`]}`;
     const lab = labs.get(key) ?? shorten(real.readLab(number));
     labs.set(key, lab);

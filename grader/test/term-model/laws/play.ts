@@ -109,8 +109,9 @@ export class Play {
   }
 
   /** Lets an event happen in the next minute. */
-  now(lab: LabId, event: Pick<Event, 'kind'> & Record<string, unknown>): Promise<void> {
-    return this.events([{ ...timed(lab, this.world.now + MINUTE), ...event } as Event]);
+  async now(lab: LabId, event: Pick<Event, 'kind'> & Record<string, unknown>): Promise<void> {
+    this.wait();
+    await this.#happen({ ...timed(lab, this.world.now), ...event } as Event);
   }
 
   async finish() {

@@ -4,7 +4,7 @@ import { afterAll, expect, test, vi } from 'vitest';
 import { replay } from './transcript.ts';
 
 /**
- * Declares a test for each text file in `folder`. Import `../mocks.ts` first. In all transcripts, Lab 3 is due on 6 February 2020, and the
+ * Declares a test for each text file in `folder`. Import `../mocks.ts` first. Except in the default term, Lab 3 is due on 6 February 2020, and the
  * group Lab 4 on the 8th. There are five free slip days, and late work is accepted until the 14th.
  */
 export function testTranscripts(folder: string): void {

@@ -1,6 +1,7 @@
 /** Plays a transcript. A line is a comment (`#`), output (`|`), a command (`$`), or one of the events in `actionsOf`. */
 import { utimesSync } from 'node:fs';
 import { join } from 'node:path';
+import { Temporal } from 'temporal-polyfill';
 import { editions } from '../editions.ts';
 import { changeStarter } from '../fakes.ts';
 import { Play } from '../laws/play.ts';
@@ -8,6 +9,7 @@ import { findingsIn, wordsOf } from '../laws/screen.ts';
 import { type Login, STUDENTS, type Term, timeOf } from '../laws/terms.ts';
 import { plainTerm } from '../lazy/rare-terms.ts';
 import { type LabId, MINUTE, POINTS, required } from '../world.ts';
+import { DefaultTerm, handOut } from './default-term.ts';
 
 /** Returns the output, if it has any. */
 type Action = (...parts: never[]) => unknown;
@@ -26,6 +28,12 @@ function actionsOf(play: Play): [RegExp, Action][] {
       ...wordsOf(command).map((word) => word.replace(/^~/, office.home)),
     );
     return exitCode === 0 ? printed : `${printed}\n(exit code ${exitCode})`;
+  }
+
+  /** Shows the screen only if the command fails. */
+  async function runUnseen() {
+    const printed = await type('npm run deadline -- --org course --yes');
+    return play.commands.at(-1).exitCode === 0 ? undefined : printed;
   }
 
   async function press(label: string) {
@@ -55,7 +63,11 @@ function actionsOf(play: Play): [RegExp, Action][] {
   return [
     [/^\$ (npm run .*)$/, type],
     [/^press "(.*)"$/, press],
-    [/^on (\S+) (\S+)$/, (day, time) => play.setTime(Date.parse(`${day}T${time}+01:00`))],
+    [
+      /^on (\S+) (\S+)$/,
+      (day, time) =>
+        play.setTime(Temporal.ZonedDateTime.from(`${day}T${time}[Europe/Oslo]`).epochMilliseconds),
+    ],
     [/^(\w+) submits (lab\d) with (\d+) points$/, submit],
     [/^the checks of (lab\d) change$/, (lab) => editions.checks[lab]++],
     [/^the starter code of (lab\d) changes$/, changeStarter],
@@ -78,6 +90,14 @@ function actionsOf(play: Play): [RegExp, Action][] {
       /^in (\S+), replace (\S+) with (\S+)$/,
       (file, old, text) => void office.write(file, office.read(file).replace(old, text)),
     ],
+    [/^(lab\d) is handed out$/, (lab) => handOut(play, lab)],
+    [
+      /^(\w+) passes the oral exam on (lab\d)$/,
+      (who, lab) => play.now(lab, { kind: 'oral', who, outcome: 'passed' }),
+    ],
+    [/^staff run deadline$/, runUnseen],
+    [/^add to (\S+): (.*)$/, (file, row) => void office.write(file, `${office.read(file)}${row}\n`)],
+    [/^show (\S+\.csv)$/, (file) => office.read(file).trim()],
     [/^show grades$/, grades],
     [/^show effort$/, () => `runs of the judge: ${judgedCount}, pages pushed: ${world.written.length}`],
     [/^show (\S+) of (\S+)$/, (page, name) => repository(name).pages.get(page) ?? '(no such page)'],
@@ -93,10 +113,15 @@ function steadyLines(output: string): string[] {
     .split('\n');
 }
 
-/** Returns the transcript with today's output. It starts with a line such as `term on github with lab3 lab4`. */
+/** Returns the transcript with today's output. It starts with `default term`, or a line such as `term on github with lab3 lab4`. */
 export async function replay(transcript: string): Promise<string> {
-  const [header, platform, labs] = required(/^term on (\w+) with (.*)$/m.exec(transcript) ?? undefined);
-  const play = new Play({ ...plainTerm(labs.split(' ') as LabId[]), platform: platform as Term['platform'] });
+  const [header, platform, labs] = required(
+    /^(?:default term|term on (\w+) with (.*))$/m.exec(transcript) ?? undefined,
+  );
+  const play =
+    header === 'default term'
+      ? new DefaultTerm()
+      : new Play({ ...plainTerm(labs.split(' ') as LabId[]), platform: platform as Term['platform'] });
   const actions = actionsOf(play);
   const lines: string[] = [];
   try {
