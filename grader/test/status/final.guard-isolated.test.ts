@@ -58,5 +58,5 @@ it('lets only a person confirm the closing download', async () => {
     return play.grade('ann').letter;
   };
   expect([await letterAfter(true), await letterAfter(false)]).toEqual(['', 'A']);
-  expect(ask.mock.calls).toEqual([['Did you download Lab 3 after Fri 14 February 2020 23:59?', null]]);
+  expect(ask.mock.calls).toEqual([['Did you download all of Lab 3 after Fri 14 February 2020 23:59?', null]]);
 });

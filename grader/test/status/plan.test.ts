@@ -82,6 +82,7 @@ function planOn(day: number, given: Given = {}) {
 }
 
 const SILENT = { hasEarlyVerdict: false };
+const UNKNOWN = { term: { usesGitHub: false }, lab: { sources: [], isHandedOut: false, entries: [] } };
 const FAILS = { canRepair: true };
 const REPAIR = 'Next, tomorrow, because 1 student can still repair Lab 1:';
 
@@ -93,6 +94,8 @@ it.each<[string, number, Given, string]>([
     { lab: { dueAt: Date.UTC(2026, 0, 22, 11) } },
     'Next, after Thu 22 January 12:00:',
   ],
+  ['before the source is known', 20, UNKNOWN, 'Next, on Fri 23 January:'],
+  ['when a lab without a source is due', 23, UNKNOWN, 'Next: collect the work (Lab 1)'],
   ['during an extension', 23, { ann: { dueAt: end(25) } }, 'Next, on Mon 26 January:'],
   ['after a failing verdict', 23, { ann: FAILS }, REPAIR],
   [

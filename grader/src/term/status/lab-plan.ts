@@ -55,7 +55,9 @@ export function labPlan(term: TermFacts, lab: LabFacts): LabPlan {
   const isEarly = isEarlyIn(term, lab);
   const steps = [
     ...(isDue ? [...toFetch(term, lab, behind), ...toProcess(term, lab, lacksWork)] : []),
-    ...(isEarly ? [] : [...toDownload(term, lab, behind, lacksWork), ...toConfirm(term, lab, waiting)]),
+    ...(isEarly
+      ? toConnect(term, lab)
+      : [...toDownload(term, lab, behind, lacksWork), ...toConfirm(term, lab, waiting)]),
     ...toWaitFor(term, lab),
   ].sort(byUrgency);
   const ownerCount = countOwners(lab, () => true);
@@ -109,7 +111,7 @@ function checkpointsOf(term: TermFacts, one: EntryFacts): readonly number[] {
 function summaryOf(term: TermFacts, lab: LabFacts, steps: readonly NextStep[]): string {
   if (term.now <= lab.dueAt && lacksRepositories(term, lab)) return 'not handed out';
   // The run that prints the table does these next, so they would hide the state of the lab.
-  const first = steps.find(({ task }) => task !== 'tell' && task !== 'publish') ?? steps[0];
+  const first = steps.find(({ task }) => task !== 'tell' && task !== 'publish');
   if (first === undefined) return lab.entries.some((one) => one.needsApproval) ? 'record approvals' : 'final';
   const { length } = lab.entries.filter((one) => isRepairing(term, one) && !one.isHeldBack);
   if (first.kind !== 'wait' || length === 0) return first.text;
@@ -191,6 +193,18 @@ function toDownload(
   return [{ kind: 'download', text, commands: [...fetch, ...commands] }];
 }
 
+function lacksSource({ usesGitHub, labs }: TermFacts): boolean {
+  return !usesGitHub && labs.every(({ isHandedOut }) => !isHandedOut);
+}
+
+/** Verdicts can't wait for the release, so the term's source is needed right after the first deadline. */
+function toConnect(term: TermFacts, lab: LabFacts): NextStep[] {
+  if (!term.hasEarlyVerdict || term.now <= lab.dueAt || !lacksSource(term)) return [];
+  return [
+    { kind: 'download', text: 'collect the work', commands: [['deadline', '--org NAME'], withDownload(lab)] },
+  ];
+}
+
 function toConfirm({ timeZone }: TermFacts, lab: LabFacts, waiting: readonly Waiting[]): NextStep[] {
   const ends = waiting.flatMap(({ awaited }) => (isUnconfirmed(awaited) ? awaited.until : []));
   if (ends.length === 0) return [];
@@ -217,7 +231,8 @@ function toProcess(term: TermFacts, lab: LabFacts, lacksWork: boolean): NextStep
 function toWaitFor(term: TermFacts, lab: LabFacts): NextStep[] {
   const { now, timeZone } = term;
   if (now <= lab.dueAt) {
-    const willTell = term.hasEarlyVerdict && term.usesGitHub && lab.sources[0] !== 'download';
+    const willTell =
+      term.hasEarlyVerdict && (term.usesGitHub ? lab.sources[0] !== 'download' : lacksSource(term));
     return [wait(`due ${formatDay(lab.deadline, timeZone)}`, willTell ? lab.dueAt : lab.freeUntil)];
   }
   const isEarly = isEarlyIn(term, lab);

@@ -4,6 +4,7 @@ import { readLab } from '../../../course/catalogue.ts';
 import { commandLine } from '../../../course/command-line.ts';
 import { plainTime } from '../../../course/policy/dates.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
+import { isLostToDays } from '../../../course/policy/repairs.ts';
 import { withLock } from '../../../files/lock.ts';
 import { now } from '../../../files/times.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
@@ -17,7 +18,7 @@ import {
 } from '../../../term/gradebook/actions/release.ts';
 import { dueAt } from '../../../term/gradebook/age/moments.ts';
 import { isPastTerm } from '../../../term/gradebook/age/results.ts';
-import { awaitedBy, isUnconfirmed, seenIn } from '../../../term/gradebook/age/sources.ts';
+import { awaitedBy, seenIn } from '../../../term/gradebook/age/sources.ts';
 import { canBeSettled } from '../../../term/gradebook/attention/finding.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
 import { openBook, readBook } from '../../../term/gradebook/book/book.ts';
@@ -32,8 +33,8 @@ import type { Term } from '../../../term/gradebook/term.ts';
 import { labsOf, termOf } from '../../../term/gradebook/term.ts';
 import { batch } from '../../../term/grading/batch.ts';
 import { recordChecks, rowsToGrade } from '../../../term/grading/outdated.ts';
-import type { Task } from '../../../term/status/next-step.ts';
-import { formatMoment } from '../../../term/status/next-step.ts';
+import { formatMoment, someNames } from '../../../term/status/next-step.ts';
+import { knownTo } from '../../../term/status/notices.ts';
 import type { Plan } from '../../../term/status/plan.ts';
 import { labsWith } from '../../../term/status/plan.ts';
 import { isOnGitHub, untold } from '../../../term/status/published.ts';
@@ -146,11 +147,13 @@ class DeadlineRun {
     const closed = book.students.flatMap(({ login }) => {
       const one = studentLab(book, login, lab);
       const awaited = awaitedBy(book, one);
-      return awaited && isUnconfirmed(awaited) ? { one, until: awaited.until } : [];
+      return awaited?.source === 'download' && awaited.until < this.#begun
+        ? { one, until: awaited.until }
+        : [];
     });
     if (closed.length === 0) return;
     const end = formatMoment(Math.max(...closed.map(({ until }) => until)), book.course.timeZone);
-    if (!(await this.#ask(`Did you download ${labName(lab)} after ${end}?`, null))) return;
+    if (!(await this.#ask(`Did you download all of ${labName(lab)} after ${end}?`, null))) return;
     const own = closed.map(({ one }) => one);
     changeFolder(this.#folder, () => recordCompletion(this.#open(), own, { by: this.#by, at: now() }, false));
   }
@@ -198,12 +201,17 @@ class DeadlineRun {
     for (const lab of empty) console.log(`${lab} has no results to release.`);
     this.#problemCount += empty.length;
 
-    const planned = (task: Task): string[] => labsWith(plan, task).filter((lab) => this.#labs.includes(lab));
-    const labs = this.#named ?? planned('release');
+    const labs = this.#named ?? labsWith(plan, 'release').filter((lab) => this.#labs.includes(lab));
     const changes = changesIn(term, labs);
-    // A release tells its students anyway.
-    const toTell = planned('tell').flatMap((lab) => (changes.labs.includes(lab) ? [] : untold(term, lab)));
-    const verdictCount = new Set(toTell.map(({ login }) => login)).size;
+    // A release tells its students anyway. A personal page has the verdicts of all labs, named or not.
+    const verdicts = labsWith(plan, 'tell').flatMap((lab) =>
+      changes.labs.includes(lab) ? [] : untold(term, lab),
+    );
+    const toTell = term.students.filter(({ labs: own }) => own.some((one) => verdicts.includes(one)));
+    const verdictCount = toTell.length;
+    const lost = toTell.filter((one) => isLostToDays(term.book.course, knownTo(term.book, one).grade));
+    if (lost.length > 0)
+      console.log(`\nLate days make ${someNames(lost.map(({ student }) => student.login))} fail the labs.`);
     if (changes.count + verdictCount === 0) {
       console.log(NO_CHANGES);
       return term;

@@ -11,7 +11,7 @@ import {
   hasCurrentFormat,
   isArchive,
 } from '../folder/folder-format.ts';
-import { inheritedLines } from '../folder/inherited.ts';
+import { inheritedLines } from '../results/inherited.ts';
 import { migrateResults } from '../results/migrate.ts';
 import { DECIDED_TABLES } from './decided.ts';
 import { LOG_FILE } from './decision-log.ts';

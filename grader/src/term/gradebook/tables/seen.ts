@@ -15,7 +15,7 @@ const Line = z.strictObject({
   lab: z.string(),
   /**
    * `github` and `download` are sources of work. `checks`: the lab was graded. `pages`: a release was published. `notices`: so were verdicts and costs.
-   * `handout`: the lab has repositories that the tool didn't create. `inherited`: see `folder/inherited.ts`.
+   * `handout`: the lab has repositories that the tool didn't create. `inherited`: see `results/inherited.ts`.
    */
   what: z.enum(['github', 'download', 'checks', 'pages', 'notices', 'handout', 'inherited']),
   /** Without an owner, the line only says that the lab has this source. */

@@ -10,31 +10,22 @@ import { sha256 } from '../../../files/hash.ts';
 import { parseValidJson } from '../../../files/json.ts';
 import { readInput } from '../../../files/limits.ts';
 import { listFiles } from '../../../files/list.ts';
-import { comparisonPath } from '../results/saved-pairs.ts';
+import { comparisonPath } from './saved-pairs.ts';
 
 const Collection = z.object({ lab: z.string(), what: z.enum(['github', 'download']), at: z.iso.datetime() });
 const Requests = z.array(z.object({ lab: z.string(), url: z.string() }));
 
 export function stampOf(fact: string): string {
-  return sha256(fact).slice(0, 12);
+  return sha256(fact.replaceAll('\r', '')).slice(0, 12);
 }
 
 /** Each changes with the facts behind it. */
-export function stampsOf(
-  folder: string,
-  lab: string,
-): Record<'identical' | 'similar' | 'complete' | 'term', string> {
-  const results = listFiles(join(folder, 'results', lab)).filter((name) => name.endsWith('.json'));
+export function stampsOf(folder: string, lab: string): Record<'similar' | 'complete' | 'term', string> {
   const completions = textOf(folder, 'confirmations.csv').match(/no-more-work[^,;"\r\n]*/g) ?? [];
   return {
-    identical: stampOf(`identical ${results}`),
     similar: stampOf(`similar ${textOf(folder, comparisonPath(lab))}`),
     complete: stampOf(`complete ${completions.sort()}`),
-    term: stampOf(
-      ['roster.csv', 'marks.csv', 'adjustments.csv']
-        .map((name) => textOf(folder, name).replaceAll('\r', ''))
-        .join(),
-    ),
+    term: stampOf(['roster.csv', 'marks.csv', 'adjustments.csv'].map((name) => textOf(folder, name)).join()),
   };
 }
 
@@ -50,6 +41,9 @@ export function inheritedLines(folder: string): string[] {
     const times = collections.flatMap((one) => (one.lab === lab ? one.at : [])).sort();
     const stamps = [
       ...Object.values(stampsOf(folder, lab)),
+      ...listFiles(join(results, lab)).flatMap((name) =>
+        name.endsWith('.json') ? stampOf(`results/${lab}/${name}`) : [],
+      ),
       ...requests.flatMap((one) => (one.lab === lab ? stampOf(one.url) : [])),
     ];
     return JSON.stringify({ lab, what: 'inherited', at: times.at(-1), hash: stamps.join(' ') });
