@@ -24,6 +24,8 @@ export interface Repair {
   readonly gradeCost: Rational;
   /** By lab, in the course's unit: all that comes off this push, and what other labs lose with their free days. */
   readonly scoreCosts: ReadonlyMap<string, Rational>;
+  /** The total if the other failed labs are repaired at the same time. */
+  readonly together?: Repair;
 }
 
 /** New code with these points. It is later than any real push of the same time. */
@@ -61,11 +63,44 @@ export function freeDaysUsed({ labs }: LabGrade): number {
   return labs.reduce((days, { ledger }) => days + ledger.free, 0);
 }
 
+/** Those of the `failed` labs whose late days grow along with those of `lab`. A resit has none. */
+export function rivalsOf(
+  course: DatedCourse,
+  record: StudentRecord,
+  lab: string,
+  failed: readonly string[],
+): string[] {
+  const due = lastInstant(attemptsOf(course, record, lab).dueDates.deadline, course.slipDays.graceMinutes);
+  return failed.filter((other) => {
+    const { dueDates, resits } = attemptsOf(course, record, other);
+    return other !== lab && resits.length === 0 && !isBy(dueDates.cutoff.toString(), due);
+  });
+}
+
+/** `grade` with the late days that `labs` have at a time, or when they close. */
+function delayed(
+  course: DatedCourse,
+  record: StudentRecord,
+  grade: LabGrade,
+  labs: readonly string[],
+  by: string,
+): LabGrade {
+  const later = ({ lab, work }: LabLine): Work => {
+    if (!labs.includes(lab) || work.kind !== 'handed-in') return work;
+    const { dueDates, adjustment } = attemptsOf(course, record, lab);
+    const at = isBy(by, dueDates.cutoff) ? by : dueDates.cutoff.toString();
+    const days = daysLate(dueDates.deadline, at, course.slipDays.graceMinutes) - adjustment.forgivenDays;
+    return { ...work, days: Math.max(work.days, days) };
+  };
+  return gradeLabs(course, new Map(grade.labs.map((line) => [line.lab, later(line)])));
+}
+
 /** Returns a function that tries a push at a time. Staff are asked about better work, so an earlier choice doesn't stop it. */
 export function repairAt(
   course: DatedCourse,
   record: StudentRecord,
   lab: string,
+  rivals: readonly string[] = [],
 ): (by: Temporal.Instant) => Repair | undefined {
   const { grade: current } = labResultsOf(course, record);
   const settled = current.labs.flatMap((line) => (line.passed || line.lab === lab ? line.lab : []));
@@ -78,17 +113,28 @@ export function repairAt(
     const own = labs.find((one) => one.counted.submission === pushed[0]);
     const after = atBest(course, grade, (line) => settled.includes(line.lab));
     if (!(own?.passed || own?.isWaiting) || after.passed === false) return undefined;
-    const scoreCosts = after.labs.map((line, index): [string, Rational] => {
-      const old = line.lab === lab ? undefined : before.labs[index];
-      return [line.lab, lossOf(course, line).minus(old ? lossOf(course, old) : Rational.ZERO)];
-    });
-    return {
-      by,
-      resit: own.resit,
-      slipDays: freeDaysUsed(after) - freeDaysUsed(before),
-      gradeCost: after.grade === undefined ? Rational.ZERO : after.slipCost.minus(before.slipCost),
-      scoreCosts: new Map(scoreCosts),
-    };
+    const alone = { by, resit: own.resit, ...costOf(course, lab, before, after) };
+    if (rivals.length === 0 || own.resit) return alone;
+    const all = delayed(course, record, after, rivals, by.toString());
+    if (all.passed === false) return undefined;
+    return { ...alone, together: { ...alone, ...costOf(course, lab, before, all) } };
+  };
+}
+
+function costOf(
+  course: Course,
+  lab: string,
+  before: LabGrade,
+  after: LabGrade,
+): Omit<Repair, 'by' | 'resit'> {
+  const scoreCosts = after.labs.map((line, index): [string, Rational] => {
+    const old = line.lab === lab ? undefined : before.labs[index];
+    return [line.lab, lossOf(course, line).minus(old ? lossOf(course, old) : Rational.ZERO)];
+  });
+  return {
+    slipDays: freeDaysUsed(after) - freeDaysUsed(before),
+    gradeCost: after.grade === undefined ? Rational.ZERO : after.slipCost.minus(before.slipCost),
+    scoreCosts: new Map(scoreCosts),
   };
 }
 
@@ -101,6 +147,7 @@ function lossOf({ slipDays }: Course, { work, counted }: LabLine): Rational {
 function hasSameCost(a: Repair, b: Repair): boolean {
   return (
     a.resit?.row === b.resit?.row &&
+    (!a.together || !b.together || hasSameCost(a.together, b.together)) &&
     a.slipDays === b.slipDays &&
     a.gradeCost.equals(b.gradeCost) &&
     [...a.scoreCosts].every(([lab, cost]) => b.scoreCosts.get(lab)?.equals(cost))
@@ -108,11 +155,16 @@ function hasSameCost(a: Repair, b: Repair): boolean {
 }
 
 /** The repairs at the end of each late day since the last push, and of each attempt. The last one is the last chance. */
-export function repairsOf(course: DatedCourse, record: StudentRecord, lab: string): Repair[] {
+export function repairsOf(
+  course: DatedCourse,
+  record: StudentRecord,
+  lab: string,
+  rivals: readonly string[] = [],
+): Repair[] {
   const { dueDates, windows } = attemptsOf(course, record, lab);
   const { deadline, cutoff } = dueDates;
   const { graceMinutes } = course.slipDays;
-  const tryAt = repairAt(course, record, lab);
+  const tryAt = repairAt(course, record, lab, rivals);
   const last = lastPushed(record.work.get(lab)?.submissions ?? [], cutoff)?.push.at;
   // An extension can be granted after a failure, and then a repair is on time.
   const firstDay = dueDates.extension ? 0 : 1;

@@ -203,7 +203,7 @@ function labNames(labs: readonly CourseLab[]): string {
   return numbers.length === 0 ? `Lab ${last}` : `Labs ${numbers.join(', ')} and ${last}`;
 }
 
-function formatDate(date: string | undefined): string {
+export function formatDate(date: string | undefined): string {
   if (date === undefined) return 'to be announced';
   if (!/^\d{4}-/.test(date)) return date;
   return date.includes('T') ? plainTime(date) : plainTime(date).slice(0, -' 00:00'.length);

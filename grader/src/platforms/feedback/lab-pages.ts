@@ -5,7 +5,6 @@ import { labName } from '../../course/policy/lab-id.ts';
 import { lateRuleOf } from '../../course/policy/late-rule.ts';
 import { tooLateText } from '../../course/policy/late-text.ts';
 import { markText, passes, passMarkOf } from '../../course/policy/pass-mark.ts';
-import { isLostToDays } from '../../course/policy/repairs.ts';
 import { explain } from '../../feedback/explanation/explanation.ts';
 import { markdown } from '../../feedback/formats/markdown.ts';
 import { escapeInline } from '../../feedback/formats/markdown-text.ts';
@@ -41,40 +40,43 @@ export type Medium =
   | { readonly type: 'folder'; readonly isTimeKnown: (at: string) => boolean };
 
 /** Where the readers of a lab's page find their personal pages. */
-function personalPlace(book: Book, { members }: OwnerEntry, medium: Medium): string {
+function personalPlace(book: Book, { members, work }: OwnerEntry, medium: Medium): string {
   if (medium.type === 'folder') return 'your personal feedback file';
   const lab = common(members.map((one) => homeOf(book, one)?.lab ?? ''));
   if (lab === '') return 'the personal page that staff send you';
-  return `\`${SCORES}\` in your ${lab === undefined ? 'first individual repository' : `repository for ${labName(lab)}`}`;
+  if (lab === work.lab) return `[your personal page](${SCORES})`;
+  return `\`${SCORES}\` on the feedback branch of your ${lab === undefined ? 'first individual repository' : `repository for ${labName(lab)}`}`;
 }
 
-/** The page of a lab until its release. It has a verdict only if all members have the same. */
+const VERDICT_PAGE_END = 'for your late days, and how long you can repair a lab.';
+
+/** The page of a lab until `labPages` replaces the `published` one. It has a verdict only if all members have the same. */
 export function verdictPage(
   { book }: Term,
   lab: LabEntry,
   owner: OwnerEntry,
   medium: Medium,
+  published: string | undefined,
 ): string | undefined {
-  if (!book.course.earlyVerdict || owner.labs.some(({ release }) => release)) return undefined;
-  if (!owner.labs.some((one) => noticeOf(book, one))) return undefined;
+  const isDue = book.course.earlyVerdict && owner.labs.some((one) => !one.release && noticeOf(book, one));
+  if (published === undefined ? !isDue : !published.trimEnd().endsWith(VERDICT_PAGE_END)) return undefined;
   const verdict = common(
-    owner.labs.map((one) => {
-      const notice = noticeOf(book, one);
-      return notice ? verdictText(book, one, notice) : '';
+    owner.members.map((member) => {
+      const one = member.labs.find(({ work }) => work.lab === lab.id);
+      const notice = one && noticeOf(book, one);
+      return notice ? verdictText(book, one, notice, knownTo(book, member)) : '';
     }),
   );
   return `${[
     `# ${titleOf(lab)}`,
     ...(verdict ? [verdict] : []),
     ...lostToDays(book, lab, owner),
-    `See ${personalPlace(book, owner, medium)} for where you stand, and what late work costs.`,
+    `See ${personalPlace(book, owner, medium)} ${VERDICT_PAGE_END}`,
   ].join('\n\n')}\n`;
 }
 
 function lostToDays(book: Book, lab: LabEntry, { members }: OwnerEntry): string[] {
-  const isLost =
-    lab.work === 'individual' && members.some((one) => isLostToDays(book.course, knownTo(book, one).grade));
-  return isLost ? [LOST_TO_DAYS] : [];
+  return lab.work === 'individual' ? members.flatMap((one) => LOST_TO_DAYS[knownTo(book, one).lost]) : [];
 }
 
 /** The result of a lab, for all members of a group: it must not show the slip days, extensions or adjustments of one of them. */

@@ -33,6 +33,10 @@ function losses({ slipDays }: DatedCourse, repair: Repair, earlier?: Repair): st
   ];
 }
 
+export function costsPoints(course: DatedCourse, repair: Repair): boolean {
+  return repair.resit?.cap !== undefined || losses(course, repair).length > 0;
+}
+
 function costText(course: DatedCourse, repair: Repair): string {
   const { slipDays, resit } = repair;
   const all = slipDays > 1 && slipDays === course.slipDays.free ? 'all ' : '';
@@ -47,7 +51,8 @@ function costText(course: DatedCourse, repair: Repair): string {
 function increase(course: DatedCourse, before: Repair | undefined, repair: Repair): string {
   if (before === undefined || before.resit || repair.resit) return '';
   if (repair.slipDays === before.slipDays) return losses(course, repair, before).join(' and ');
-  return before.slipDays > 0 && losses(course, repair).length === 0 ? ONE_MORE : '';
+  const isOneMore = before.slipDays > 0 && repair.slipDays === before.slipDays + 1;
+  return isOneMore && losses(course, repair).length === 0 ? ONE_MORE : '';
 }
 
 /** Days on which the cost stays the same or grows evenly share a row. */

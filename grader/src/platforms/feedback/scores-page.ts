@@ -4,9 +4,9 @@ import type { LabAssessment } from '../../course/policy/grades.ts';
 import { isPractice } from '../../course/policy/lab-grade.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { tooLateText } from '../../course/policy/late-text.ts';
-import { requiredExam } from '../../course/policy/outlook.ts';
 import { escapeInline } from '../../feedback/formats/markdown-text.ts';
 import { counted } from '../../plain-text.ts';
+import { runningUntil } from '../../term/gradebook/age/moments.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import { describeLimit } from '../../term/gradebook/scores/limit-text.ts';
 import { formatScore, releasedVerdict } from '../../term/gradebook/scores/score.ts';
@@ -21,7 +21,7 @@ import { standingSection } from './standing-section.ts';
 /** A student's verdicts, costs, deadlines and released scores. No one else may read it. `published` is its last version. */
 export function scoresPage(book: Book, student: StudentEntry, published: string): string | undefined {
   const released = student.labs.flatMap((one) => releasedLab(one) ?? []);
-  const hasNotices = student.labs.some((one) => noticeOf(book, one));
+  const hasNotices = student.labs.some((one) => noticeOf(book, one) || runningUntil(book, one.assessment));
   // A page from before the first release must lose a notice that no longer applies.
   if (released.every(isHeld) && !hasNotices && (released.length > 0 || published === '')) return undefined;
   return `${[
@@ -47,6 +47,9 @@ function releasedSection(
       ? []
       : [labName(lab)];
   });
+  const passed = released.flatMap(({ lab: { score }, release: { lab } }) =>
+    releasedVerdict(book.course, lab, score) === 'passed' ? labName(lab) : [],
+  );
   const exam = decisiveExam(book.adjustments.filter(({ login }) => login === student.student.login));
   return [
     '## Released scores',
@@ -54,6 +57,7 @@ function releasedSection(
     `| Lab | Score | Submitted | ${free === 0 ? 'Late' : 'Slip'} days | Adjustments |`,
     '| --- | --- | --- | --- | --- |',
     ...released.map((one) => rowOf(book.course, one, published)),
+    ...(passed.length === 0 ? [] : ['', `Passed: ${passed.join(', ')}.`]),
     ...(failed.length === 0 ? [] : ['', `Not passed: ${failed.join(', ')}.`]),
     ...student.grades.labs.flatMap(({ lab, resits }) =>
       resits.flatMap(({ until, cap }) => [
@@ -62,9 +66,6 @@ function releasedSection(
       ]),
     ),
     ...(exam === undefined ? [] : ['', `Oral exam: ${exam.outcome}. ${escapeInline(exam.comment)}`.trim()]),
-    ...(requiredExam(book.course, student.grades) === 'missed'
-      ? ['', "Your absence from the oral exam is final, so you don't pass the labs."]
-      : []),
     ...labGradeSection(book.course, new Map(released.map(({ release, score }) => [release.lab, score]))),
     ...(changes.length === 0 ? [] : ['', '## Changes since the first release', '', ...changes]),
   ].join('\n');
@@ -88,7 +89,12 @@ function rowOf(course: DatedCourse, one: ReleasedLab, published: string): string
   if (!isCurrent(one)) return published.split('\n').find((row) => row.startsWith(start)) ?? `${start} | | |`;
   const late = submittedText(course, one.lab.assessment);
   const { days, free, extra } = line.ledger;
-  const charged = days === 0 ? '' : course.slipDays.free === 0 ? days : `${free} free, ${extra} extra`;
+  const charged =
+    days === 0
+      ? ''
+      : course.slipDays.free === 0
+        ? days
+        : `${free} free${extra > 0 ? `, ${extra} extra` : ''}`;
   const reasons = adjustment.rows
     .filter(({ kind }) => kind === 'points')
     .map((row) => `${Number(row.value) > 0 ? '+' : ''}${row.value}: ${escapeInline(reasonForStudent(row))}`);

@@ -1,7 +1,9 @@
 /** The sentences about work that has no released score. They name no deadline or cost, so a group may read them. */
 
+import { commandLine } from '../../course/command-line.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { labName } from '../../course/policy/lab-id.ts';
+import { lateRuleOf } from '../../course/policy/late-rule.ts';
 import { markText, passMarkOf } from '../../course/policy/pass-mark.ts';
 import { toUtc } from '../../files/times.ts';
 import { endedPublicly } from '../../judging/result/audience.ts';
@@ -11,7 +13,7 @@ import { freeUntil } from '../../term/gradebook/age/moments.ts';
 import { hasRepository } from '../../term/gradebook/age/sources.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import type { StudentLabEntry } from '../../term/gradebook/term.ts';
-import type { Notice } from '../../term/status/notices.ts';
+import type { Known, Notice } from '../../term/status/notices.ts';
 import { shortTime } from './repair-table.ts';
 
 const VERBS = {
@@ -23,30 +25,42 @@ const VERBS = {
 
 export function verdictText(
   book: Book,
-  { work, release }: StudentLabEntry,
+  { work, release, assessment }: StudentLabEntry,
   { state, submission }: Notice,
+  known: Known,
 ): string {
   const { course } = book;
   const bold = (text: string): string => `**${labName(work.lab)}: ${text}.**`;
   if (state === 'open' || state === 'held') return bold('no result yet');
-  const need = `You need ${markText(passMarkOf(course, work.lab))} points.`;
+  const need = needText(course, known, work.lab);
   const at = submission?.first.at;
   if (at === undefined && state === 'failed') return `${bold('not passed')} ${need}`;
   if (at === undefined && state === 'fails')
     return `${bold("no submission counts, so it doesn't pass")} ${need}`;
+  const whose = work.members.length > 1 ? "your group's" : 'your';
   // Canvas doesn't tell when work was uploaded.
   const name =
     at === undefined || !hasRepository(book, work)
-      ? 'your work'
-      : `your ${course.counts === 'best' ? 'work up to the ' : ''}push of ${dayOf(course, at)}`;
+      ? `${whose} work`
+      : `${whose} ${course.counts === 'best' || assessment.resits.length > 0 ? 'work up to the ' : ''}push of ${dayOf(course, at)}`;
   const headline = bold(`${name} ${VERBS[state]}`);
   if (state === 'failed') return `${headline} ${need}`;
   const free = freeUntil(course, work.lab);
   const isFirst = release === undefined && book.releases.every(({ lab }) => lab !== work.lab);
   const when = isFirst ? `from ${dayOf(course, toUtc(free + 1))}` : 'with the next release';
   const result = work.resultOf(submission)?.result;
-  const details = state === 'fails' && result ? [need, publicText(result)] : [];
-  return [headline, ...details, `Your score and the hidden checks follow ${when}.`].join(' ');
+  const follows = `Your score and the details follow ${when}.`;
+  if (state !== 'fails') return `${headline} That includes the hidden checks. ${follows}`;
+  const check = `To see the public checks, run \`${commandLine(work.lab, '--check')}\`.`;
+  return [headline, need, ...(result ? [publicText(result), check] : []), follows].join(' ');
+}
+
+/** It depends on the late days, and never on hidden points. */
+function needText(course: DatedCourse, { grade }: Known, lab: string): string {
+  const line = grade.labs.find((one) => one.lab === lab);
+  if (line?.isOutOfDays) return 'It has too many late days to pass, whatever its points.';
+  const isReduced = lateRuleOf(course, lab)?.fails === 'reduced' && (line?.ledger.extra ?? 0) > 0;
+  return `You need ${markText(passMarkOf(course, lab))} points${isReduced ? ' after the deduction for late days' : ''}.`;
 }
 
 function dayOf(course: DatedCourse, at: string): string {

@@ -26,7 +26,7 @@ export function feedbackPages(
     const entry = lab.owners.find((one) => one.work.owner === owner);
     if (entry === undefined) continue;
     const medium: Medium = { type: 'github', repositoryUrl };
-    const verdict = verdictPage(term, lab, entry, medium);
+    const verdict = verdictPage(term, lab, entry, medium, published(`${lab.id}.md`));
     if (verdict !== undefined) pages.set(`${lab.id}.md`, verdict);
     for (const [path, text] of labPages(term, lab, entry, medium)) pages.set(path, text);
     const student = entry.members.find((one) => homeOf(term.book, one) === entry.work);

@@ -7,7 +7,7 @@ import { isPractice, type LabGrade } from '../../course/policy/lab-grade.ts';
 import { lastInstant } from '../../course/policy/lateness.ts';
 import { isLostToDays, repairAt, supposedPush } from '../../course/policy/repairs.ts';
 import { isBy, lastPushed, type Submission } from '../../course/policy/submissions.ts';
-import { dueAt, runningUntil } from '../gradebook/age/moments.ts';
+import { dueAt } from '../gradebook/age/moments.ts';
 import { isUnderway } from '../gradebook/age/sources.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import { oncePerBook } from '../gradebook/book/once-per-lab.ts';
@@ -28,6 +28,21 @@ export interface Notice {
 
 export function isVerdict(notice: Notice | undefined): notice is Notice {
   return notice?.state === 'passes' || notice?.state === 'enough' || notice?.state === 'fails';
+}
+
+export function isFailing(notice: Notice | undefined): boolean {
+  return notice?.state === 'fails' || notice?.state === 'failed';
+}
+
+export function hasCosts(notice: Notice | undefined): boolean {
+  return notice?.state === 'open' || isFailing(notice);
+}
+
+/** Whether she may know that she is held back. A running attempt only delays the release. */
+function isOpenlyHeld({ course, releases }: Book, { blockers, work }: StudentLabEntry): boolean {
+  // Hidden checks can hold a student back, so that shows only once her classmates have results.
+  const hasResults = course.earlyVerdict || releases.some(({ lab }) => lab === work.lab);
+  return hasResults && blockers.some(({ kind }) => kind !== 'running-attempt');
 }
 
 export function isAsReleased({ score, blockers }: StudentLabEntry): boolean {
@@ -51,9 +66,7 @@ export function noticeOf(book: Book, one: StudentLabEntry): Notice | undefined {
   if (!isUnderway(book, lab) || Date.parse(now) <= dueAt(course, lab)) return undefined;
   const due = lastInstant(dueDates.deadline, course.slipDays.graceMinutes);
   if (isBy(now, due)) return { state: 'open' };
-  // Hidden checks can hold a student back, so that shows only once her classmates have results.
-  if (!course.earlyVerdict && !book.releases.some((row) => row.lab === lab)) return { state: 'open' };
-  if (one.blockers.length > 0) return { state: runningUntil(book, assessment) ? 'open' : 'held' };
+  if (isOpenlyHeld(book, one)) return { state: 'held' };
   const submission = lastWork(book, one).at(-1);
   const isUnseen = !submission && awaited !== undefined && awaited.seenAt <= due.epochMilliseconds;
   if (!course.earlyVerdict || isUnseen) return { state: 'open' };
@@ -80,8 +93,8 @@ function hasNewWork({ course }: Book, one: StudentLabEntry): boolean {
 }
 
 /** Unreleased work keeps its time but has no points, so it is treated like any lab that can still get all of them. */
-function knownWork(book: Book, one: StudentLabEntry): readonly Submission[] {
-  if (hasNewWork(book, one))
+function knownWork(book: Book, one: StudentLabEntry, isCharged: boolean): readonly Submission[] {
+  if (isCharged && hasNewWork(book, one))
     return lastWork(book, one).flatMap(({ first }) => (first.at ? supposedPush(first.at, 0) : []));
   const { points, deducted, days = 0 } = one.score.released ?? {};
   const { dueDates, adjustment } = one.assessment;
@@ -97,6 +110,8 @@ function knownWork(book: Book, one: StudentLabEntry): readonly Submission[] {
 export interface Known {
   readonly record: StudentRecord;
   readonly grade: LabGrade;
+  /** Whether late days fail the labs. `perhaps` if that depends on which submission will count. */
+  readonly lost: 'no' | 'perhaps' | 'yes';
 }
 
 const knownIn = oncePerBook(() => new WeakMap<StudentEntry, Known>());
@@ -106,17 +121,32 @@ export function knownTo(book: Book, student: StudentEntry): Known {
   if (cached !== undefined) return cached;
   const all = book.recordOf(student.student.login);
   const drafts = student.labs.filter((one) => !isAsReleased(one));
-  const work = new Map<string, LabSubmissions>(all.work);
-  for (const one of drafts) work.set(one.work.lab, { submissions: knownWork(book, one), choice: undefined });
   // A repair must overcome the adjustments that a verdict includes.
   const secret = drafts.flatMap((one) => (noticeOf(book, one)?.state === 'fails' ? [] : one.work.lab));
   const adjustments = all.adjustments.filter(
     ({ lab = '', kind }) => !secret.includes(lab) || (kind !== 'points' && kind !== 'misconduct'),
   );
-  const record = { ...all, work, adjustments };
-  const known = { record, grade: labResultsOf(book.course, record).grade };
+  const charging = (isCharged: (one: StudentLabEntry) => boolean): Known => {
+    const work = new Map<string, LabSubmissions>(all.work);
+    for (const one of drafts)
+      work.set(one.work.lab, { submissions: knownWork(book, one, isCharged(one)), choice: undefined });
+    const record = { ...all, work, adjustments };
+    const { grade } = labResultsOf(book.course, record);
+    return { record, grade, lost: isLostToDays(book.course, grade) ? 'yes' : 'no' };
+  };
+  const isDecided = (one: StudentLabEntry): boolean =>
+    isVerdict(noticeOf(book, one)) &&
+    (book.course.counts !== 'best' || one.assessment.submissions.length < 2);
+  const likely = charging((one) => !isOpenlyHeld(book, one));
+  const isUnsure = likely.lost === 'yes' && charging(isDecided).lost === 'no';
+  const known: Known = isUnsure ? { ...likely, lost: 'perhaps' } : likely;
   knownIn(book).set(student, known);
   return known;
+}
+
+/** Whether she passes the labs, with nothing but released scores. */
+export function hasPassedLabs(book: Book, { labs, grades }: StudentEntry): boolean {
+  return labs.every((one) => isAsReleased(one) || !isRequired(book, one)) && grades.labPartPassed === true;
 }
 
 /** For staff: whether she fails as things stand, and a further push can still pass this lab and the labs. */

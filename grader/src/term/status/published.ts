@@ -1,7 +1,6 @@
 /** Whether students' pages show the last release, and today's verdicts and costs. */
 
 import { hashJson } from '../../course/checks-hash.ts';
-import { isLostToDays } from '../../course/policy/repairs.ts';
 import { hasRepository, seenIn, sourcesOf } from '../gradebook/age/sources.ts';
 import { answersTo, requestsOf } from '../gradebook/book/answers.ts';
 import type { Book, OwnerWork } from '../gradebook/book/book.ts';
@@ -13,7 +12,7 @@ import { recordSeen } from '../gradebook/tables/seen.ts';
 import { isUpload } from '../gradebook/tables/submissions.ts';
 import type { OwnerEntry, StudentEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 import { byLogin } from '../lookup.ts';
-import { isAsReleased, isVerdict, knownTo, noticeOf } from './notices.ts';
+import { hasCosts, hasPassedLabs, isAsReleased, isVerdict, knownTo, noticeOf } from './notices.ts';
 
 const rulesOf = oncePerBook(({ course: { $schema: _, ...rules } }) => hashJson(rules));
 const adjustmentsOf = oncePerBook(({ adjustments }) => byLogin(adjustments));
@@ -88,16 +87,26 @@ function noticesHash(book: Book, entry: OwnerEntry): string {
     const isPushed = isOnGitHub(book, work.lab);
     const isPersonal = !isPushed || !home || home === work || !hasRepository(book, home);
     const own = member.labs.filter((one) => one.work === work);
-    const { grade } = knownTo(book, member);
-    const shared = [own.map((one) => noticeKey(book, one)), isLostToDays(book.course, grade)];
+    const { grade, record, lost } = knownTo(book, member);
+    const shared = [own.map((one) => noticeKey(book, one)), lost];
     // Staff send files by hand, so other labs outdate one only while it has costs.
     if (!isPersonal || !(isPushed || own.some((one) => noticeOf(book, one)))) return shared;
     const labs = member.labs.map((one) => {
       const { dueDates, resits, adjustment, exemption } = one.assessment;
       const terms = [dueDates.deadline.local, adjustment.forgivenDays, exemption !== undefined];
-      return [noticeKey(book, one), terms, resits.map(({ row }) => row.value), one.score.released];
+      const rows = hasCosts(noticeOf(book, one)) ? adjustment.rows : [];
+      const adjusted = rows
+        .map(({ id }) => id)
+        .filter((id) => record.adjustments.some((row) => row.id === id));
+      return [
+        noticeKey(book, one),
+        terms,
+        adjusted.sort(),
+        resits.map(({ row }) => row.value),
+        one.score.released,
+      ];
     });
-    return [shared, labs, grade.labs.map(({ ledger }) => ledger.days)];
+    return [shared, labs, hasPassedLabs(book, member), grade.labs.map(({ ledger }) => ledger.days)];
   });
   const repository = book.searchesOf(work.lab, work.owner)[0]?.repository?.name;
   return verdictsHash(book, entry) + hashJson([rulesOf(book), repository, facts]).slice(0, 8);

@@ -10,6 +10,7 @@ import { isUnpublished, recordPublished, untold } from '../../../src/term/status
 import { COURSE, Uploads } from '../../gradebook/doubt.ts';
 import { ROSTER, resultFiles, resultOf, writeInto } from '../../gradebook/folders.ts';
 import { oslo } from '../../gradebook/records.ts';
+import { namedCost } from './named-cost.ts';
 
 afterEach(() => {
   vi.useRealTimers();
@@ -43,13 +44,15 @@ class Class extends Uploads {
     return this;
   }
 
-  release() {
-    release(this.book(), { lab: 'lab3', by: 'ta', at: new Date().toISOString(), reveal: false });
+  release(lab = 'lab3') {
+    release(this.book(), { lab, by: 'ta', at: new Date().toISOString(), reveal: false });
     return this;
   }
 
-  pages(owner = 'ada') {
-    return Object.fromEntries(feedbackPages(this.term, ['lab3', 'lab4'], owner, ''));
+  pages(owner = 'ada', published = {}) {
+    return Object.fromEntries(
+      feedbackPages(this.term, ['lab3', 'lab4'], owner, '', (path) => published[path]),
+    );
   }
 }
 
@@ -59,9 +62,9 @@ it('tells a student that she fails, what a repair costs and until when, in the s
   expect(pages['scores.md']).toMatchInlineSnapshot(`
     "# All scores and late days
 
-    **Lab 3: your work doesn't pass.** You need more than 60 points. It has 20 of the 20 public points. Your score and the hidden checks follow from Wed 12 February.
+    **Lab 3: your work doesn't pass.** You need more than 60 points. It has 20 of the 20 public points. To see the public checks, run \`npm run lab3 -- --check\`. Your score and the details follow from Wed 12 February.
 
-    You can repair it until Tue 18 February 23:59. You have 5 free slip days for the whole term.
+    A repair by Tue 11 February 23:59 costs no points. You can repair it until Tue 18 February 23:59. You have 5 free slip days for the whole term.
 
     | if you submit by | it costs |
     | --- | --- |
@@ -75,8 +78,6 @@ it('tells a student that she fails, what a repair costs and until when, in the s
 
     - Lab 3: Thu 6 February 2020 23:59
     - Lab 4: Thu 20 February 2020 23:59
-
-    You have 5 free slip days for the whole term.
     "
   `);
   expect(pages['lab3.md']).toMatch(/doesn't pass.*scores\.md/s);
@@ -146,15 +147,72 @@ it('tells staff and the student when late days fail the labs', () => {
   for (const path of ['lab3.md', 'scores.md']) expect(pages[path]).toContain("you don't pass the labs");
 });
 
-it('says that late days add up when two labs need a repair', () => {
-  const one = new Class().push('05', 40).upload('lab4', '2020-02-19T12:00', 30).at('2020-02-21T08:00');
-  expect(one.pages()['scores.md']).toContain('late days add up');
+it('names the last day and the total cost of repairing two labs', () => {
+  const labs = [COURSE.labs[0], { ...COURSE.labs[1], deadline: '2020-02-08T23:59' }];
+  const failed = () => new Class({ labs }).push('05', 40).upload('lab4', '2020-02-08T12:00', 30);
+  const page = failed().at('2020-02-09T08:00').pages()['scores.md'];
+  expect(page.match(/(?<=repair it until )[^.]*/g)).toEqual(Array(2).fill('Thu 13 February 23:59'));
+  const repaired = (day: string) =>
+    failed().push(day, 100).upload('lab4', `2020-02-${day}T12:00`, 100).at('2020-02-15T08:00').ada().grades
+      .grade;
+  expect([repaired('13').passed, repaired('14').passed]).toEqual([true, false]);
+  expect(namedCost(page.split('Lab 3 and Lab 4 together')[1], '2020-02-13T12:00')).toEqual({
+    'slip days': 5,
+    'lab grade': repaired('13').slipCost.toNumber(),
+  });
+});
+
+it("doesn't fail a student with late days that may never be charged", () => {
+  const worse = (settings = {}) =>
+    new Class(settings).push('05', 90).push('20', 70).at('2020-02-20T08:00').pages()['scores.md'];
+  expect(worse()).toMatch(/days\n\n\*\*Lab 3: no result yet.*You have 5 free slip days/s);
+  for (const page of [worse({ counts: 'best' }), worse({ earlyVerdict: false })]) {
+    expect(page).toContain('If your last submissions count');
+    expect(page).not.toContain("you don't pass");
+  }
+});
+
+it('publishes again when an adjustment changes the last day', () => {
+  const one = new Class().push('05', 40);
+  const [before, { term }] = [one.pages(), one];
+  recordPublished(term, term.labs[0].owners);
+  one.decide('points', 'lab3', '-30');
+  expect(one.pages()).not.toEqual(before);
+  const { term: adjusted } = one;
+  expect(isUnpublished(adjusted, adjusted.labs[0].owners[0])).toBe(true);
+});
+
+it('gives verdicts during a resit, and names its end', () => {
+  const inResit = (one: Class) => {
+    one.at('2020-03-01T08:00').decide('resit', 'lab3', '2020-03-15T23:59');
+    return one.upload('lab3', '2020-03-02T12:00', 50).at('2020-03-03T08:00');
+  };
+  const one = inResit(new Class().push('05', 40).release());
+  expect(one.pages()['scores.md']).toMatch(/Lab 3: your work doesn't pass.*until Sun 15 March/s);
+  expect(one.upload('lab3', '2020-03-03T07:00', 90).pages()['scores.md']).toContain('passes so far');
+  expect(inResit(new Class({ earlyVerdict: false })).pages()['scores.md']).toContain(
+    'deadline is Sun 15 March',
+  );
+});
+
+it('says what a late pass uses, and that the labs are passed only once all are released', () => {
+  const one = new Class().push('08', 90).upload('lab4', '2020-02-19T12:00', 90).at('2020-02-28T08:00');
+  expect(one.pages()['scores.md']).toContain('Lab 3 counts as 2 days late, and uses 2 free slip days.');
+  expect(one.release().pages()['scores.md']).not.toContain('passed the labs');
+  expect(one.release('lab4').pages()['scores.md']).toContain('days\n\n**You have passed the labs.**');
+});
+
+it('shows an extension that is granted after a pass', () => {
+  const one = new Class().push('05', 90).release().write('extensions.csv', EXTENSION);
+  one.decide('points', 'lab3', '+5');
+  expect(one.pages()['scores.md']).toContain('16 February 2020 23:59 (your extension)');
 });
 
 it('names late days as the reason when they fail a lab', () => {
   const labs = [{ ...COURSE.labs[0], grading: 'pass-fail', weight: undefined }, COURSE.labs[1]];
   const one = new Class({ labs, slipDays: { ...RULES.slipDays, free: 0, passFail: 'fail' } }).push('07', 100);
   expect(one.pages()['scores.md']).toMatch(/doesn't pass.*too many late days/s);
+  expect(Object.values(one.pages()).join()).not.toMatch(/doesn't pass.*You need/);
 });
 
 const inGroup = (...kinds: string[]) =>
@@ -171,10 +229,27 @@ it('shows an extension only to its student, and gives her no verdict while it ru
   expect(one.pages('north')['lab3.md']).not.toMatch(/pass|February|extension|slip/);
 });
 
+it('withdraws an outdated verdict from the page of a lab, but never a released result', () => {
+  const group = inGroup('group', 'individual');
+  const told = group.pages('north');
+  group.push('07', 90, 'north').write('extensions.csv', EXTENSION).release();
+  expect(group.pages('north', told)['lab3.md']).not.toContain('pass');
+
+  const exempt = new Class().push('05', 40);
+  const failed = exempt.pages();
+  exempt.write('exemptions.csv', 'lab,login,reason\nlab3,ada,Ill\n');
+  expect(exempt.pages('ada', failed)['lab3.md']).not.toContain('pass');
+
+  const held = new Class().push('05', 40).release();
+  const released = held.pages();
+  held.decide('misconduct', 'lab3', '');
+  expect(held.pages('ada', released)['lab3.md']).toBeUndefined();
+});
+
 it('gives a group its verdict, and writes personal pages to files if there is no individual lab', () => {
   const one = inGroup('group', 'group');
   expect(Object.keys(one.pages('north')).sort()).toEqual(['README.md', 'lab3.md', 'rules.md']);
-  expect(one.pages('north')['lab3.md']).toMatch(/doesn't pass.*staff send you/s);
+  expect(one.pages('north')['lab3.md']).toMatch(/group's work doesn't pass.*staff send you/s);
   const write = ({ term }: Class) => writePersonalFiles(term.book, term.students.slice(0, 2));
   expect([write(one), write(one)]).toEqual([['ada', 'bob'], []]);
   expect(one.read('feedback/personal/bob.html')).toContain('all 5 slip days');

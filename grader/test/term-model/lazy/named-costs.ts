@@ -34,6 +34,9 @@ function totalCost(rules: Rules, results: readonly Result[]): Cost {
   };
 }
 
+const hasResit = ({ play }: Assistant, who: Login, lab: LabId): boolean =>
+  play.recorded.some((one) => one.kind === 'resit' && one.who === who && one.lab === lab);
+
 /** What full points with these late days would cost, if they pass the labs. Labs that are failed or `unknown` may get full points too. */
 function trueCost(
   assistant: Assistant,
@@ -50,7 +53,18 @@ function trueCost(
   );
   const points = Math.min(100, 100 + addedPoints(assistant, who, lab));
   const after = before.with(labs.indexOf(lab), { work: undefined, points, days });
-  if (!gradeOf(rules, after).passed) return undefined;
+  const { due } = datesOf(assistant, who, lab);
+  // She must repair her other failed labs too, and their late days grow meanwhile.
+  const together = after.map((one, i) => {
+    const other = datesOf(assistant, who, labs[i]);
+    const isFailed = /^.*(doesn't pass|not passed)/.test(
+      noticeIn(personalPage(assistant.play, who), labs[i]),
+    );
+    if (!isFailed || labs[i] === lab || other.cutoff <= due || hasResit(assistant, who, labs[i])) return one;
+    const late = Math.ceil((Math.min(due + days * DAY, other.cutoff) - other.due) / DAY);
+    return { ...one, days: Math.max(one.days, late) };
+  });
+  if (!gradeOf(rules, together).passed) return undefined;
   const old = { ...totalCost(rules, before), [`Lab ${lab.slice(3)}`]: 0 };
   const added = Object.entries(totalCost(rules, after)).map(([name, cost]) => [
     name,
@@ -62,8 +76,7 @@ function trueCost(
 /** For a student who reads that she fails: compares each late day that is left with the rules. A resit has no late days. */
 export function checkNamedCosts(assistant: Assistant, who: Login, lab: LabId, reach: Reach): void {
   const { play, term } = assistant;
-  const hasResit = play.recorded.some((one) => one.kind === 'resit' && one.who === who && one.lab === lab);
-  if (hasResit || labPartOf(assistant, who, true) === false) return;
+  if (hasResit(assistant, who, lab) || labPartOf(assistant, who, true) === false) return;
   const { due, cutoff } = datesOf(assistant, who, lab);
   const unreleased = term.labs.filter((one) => play.lab(who, one).status !== 'released');
   const all = resultsSoFar(assistant, who);

@@ -63,7 +63,7 @@ function checkVerdict(assistant: Assistant, who: Login, lab: LabId, reach: Reach
 
   const read = verdictOf(play, who, lab);
   const { open, status } = play.lab(who, lab);
-  if (open !== '') {
+  if (open !== '' && !/^the resit runs until [^;]*$/.test(open)) {
     if (status === 'draft') expect(read, `the verdict of ${who}, who is held back in ${lab}`).toBeUndefined();
     reach('held back');
     return;
