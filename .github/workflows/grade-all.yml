@@ -1,5 +1,5 @@
 # Grades what `deadline` would, in shards on machines of their own. Collect, and push the private folder first.
-# This repository must be private: its artifacts have the results, and an error in its logs can name a student.
+# Logs name no student. This repository must be private, because its artifacts have the results.
 # The secret LABS_PRIVATE_TOKEN is a token that may read the contents of private-repository.
 name: Grade all
 on:
@@ -73,10 +73,12 @@ jobs:
       - run: npm run grade -- doctor
         working-directory: staff
       # 1 says that somebody has to look at some results, which is no reason to throw the others away.
+      # Errors can name students, so they go to the artifact. Only missing seeds are also in the log.
       - run: |
           mkdir -p ../results
-          npm run --silent grade -- batch --lab "$LABS" --shard "$SHARD" --pseudonyms --out ../results || [ $? -eq 1 ] ||
-            { echo '::error::Grading failed. The reason is above.'; exit 1; }
+          npm run --silent grade -- batch --lab "$LABS" --shard "$SHARD" --pseudonyms --out ../results 2> ../results/errors.log || [ $? -eq 1 ] ||
+            { grep -o 'seeds.json has no secret seeds.*' ../results/errors.log || true
+              echo '::error::Grading failed. See errors.log in the artifact of this shard.'; exit 1; }
         working-directory: staff
       - uses: actions/upload-artifact@v6
         if: always()
@@ -108,8 +110,8 @@ jobs:
           # A single artifact is unpacked without a folder of its own.
           set -- shards/results-*
           [ -d "$1" ] || set -- shards
-          npm run --silent grade -- merge "$@" --out results ||
-            { echo '::error::The results were not merged. The reason is above.'; exit 1; }
+          npm run --silent grade -- merge "$@" --out results 2> results/errors.log ||
+            { echo '::error::The results were not merged. The reason may name students, so it is in errors.log of the artifact "results".'; exit 1; }
       - uses: actions/upload-artifact@v6
         if: always()
         with:

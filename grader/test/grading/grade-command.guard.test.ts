@@ -226,7 +226,7 @@ describe('a batch', { tags: ['jail'] }, () => {
     const key = 'ab'.repeat(32);
     writeFileSync(join(folder, 'seeds.json'), '{"lab3":[7]}');
     expect((await grade(...args, '2/2', '--pseudonyms', '--out', 'shard')).stdout).toMatch(
-      /lab3 {2}s-[0-9a-f]{8} /,
+      /no key for pseudonyms.*grade -- seeds/s,
     );
     writeFileSync(join(folder, 'seeds.json'), JSON.stringify({ lab3: [7], pseudonyms: key }));
     expect((await grade(...args, '3/2')).stderr).toMatch(/--shard requires .*2\/5/);

@@ -152,3 +152,13 @@ it('grades in shards what deadline would, which keeps and searches results of an
   await grade(folder);
   expect(console.log).toHaveBeenCalledWith('Grading 1 submission again, because the seeds changed.');
 });
+
+it('grades all rows of a shard despite an invalid table, and prints no name or random pseudonym', async () => {
+  const folder = termWith(['ada first', 'ada last']);
+  writeInto(folder, { 'groups.csv': 'lab,group,login\n4,north,ada\n4,south,ada\n' });
+  vi.mocked(console.log).mockClear();
+  expect(await grade(folder, { shard: '1/1', out: scratchFolder(), pseudonyms: true })).toBe(0);
+  const printed = vi.mocked(console.log).mock.calls.join('\n');
+  expect(printed).toMatch(/has errors.*no key for pseudonyms.*2 submissions/s);
+  expect(printed).not.toMatch(/\bada\b|\bs-[0-9a-f]{8}/);
+});

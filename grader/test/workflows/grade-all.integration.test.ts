@@ -12,22 +12,18 @@ const { run } = scriptsIn(join(toolRoot(), '.github/workflows/grade-all.yml')).f
 );
 
 it.each([
-  [['shards/lab3/a/1.json', 'shards/pseudonyms.csv'], 'shards'],
-  [
-    ['shards/results-1/pseudonyms.csv', 'shards/results-2/pseudonyms.csv'],
-    'shards/results-1 shards/results-2',
-  ],
+  [['shards/lab3/a/1.json', 'shards/errors.log'], 'shards'],
+  [['shards/results-1/errors.log', 'shards/results-2/errors.log'], 'shards/results-1 shards/results-2'],
 ])('the merge finds the artifacts in %j, and says in the log if it fails', async (paths, folders) => {
   const cwd = folderWith({
     ...Object.fromEntries(paths.map((path) => [path, ''])),
-    npm: '#!/bin/sh\necho "$@"\necho why >&2\nexit 2\n',
+    npm: '#!/bin/sh\necho "$@"\nexit 2\n',
   });
   chmodSync(join(cwd, 'npm'), 0o755);
-  const { stdout, stderr, exitCode } = await execa('bash', ['-e', '-c', run], {
+  const { stdout, exitCode } = await execa('bash', ['-e', '-c', run], {
     cwd,
     env: { PATH: `${cwd}:${process.env.PATH}` },
     reject: false,
   });
-  expect(stderr).toBe('why');
   expect([exitCode, stdout]).toEqual([1, expect.stringMatching(`merge ${folders} --out results\n::error::`)]);
 });

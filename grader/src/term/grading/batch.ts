@@ -155,7 +155,7 @@ function isWorkOf(folder: string, course: Course, name: string): (row: Submissio
   return ({ source }) => sources.has(source);
 }
 
-/** Undefined for all rows: without a roster and dates, it is unknown which ones can count. */
+/** Undefined for all rows: without dates, a roster and valid tables, it is unknown which ones can count. */
 function rowsForShards(
   folder: string,
   course: Course,
@@ -164,7 +164,16 @@ function rowsForShards(
 ): ReadonlySet<string> | undefined {
   if (shard === undefined || !hasDates(course) || tableFiles(join(folder, 'roster.csv')).length === 0)
     return undefined;
-  return rowsToGrade(openBook(folder, course, { withChoices: false }), labs, sandbox);
+  try {
+    return rowsToGrade(openBook(folder, course, { withChoices: false }), labs, sandbox);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    // The errors can name students, and others may read a shard's log.
+    console.log(
+      'Grading all submissions, because the private folder has errors. To see them:  npm run report',
+    );
+    return undefined;
+  }
 }
 
 /** Says why rows that have a result get a new one. */

@@ -2,7 +2,7 @@ import { createHmac } from 'node:crypto';
 import { join } from 'node:path';
 import { formatCsv, readTableFile } from '../../files/csv.ts';
 import { writeFile } from '../../files/write.ts';
-import { drawKey, readSecrets } from '../gradebook/tables/seeds.ts';
+import { readSecrets } from '../gradebook/tables/seeds.ts';
 import type { SubmissionRow } from '../gradebook/tables/submissions.ts';
 
 /** Maps pseudonyms to owners. It is stored next to the results. */
@@ -14,8 +14,14 @@ export function pseudonyms(
   rows: readonly SubmissionRow[],
   out: string,
 ): (owner: string) => string {
-  // Each shard writes its own list, so a stored key only keeps the names the same from run to run.
-  const { pseudonymKey = drawKey() } = readSecrets(folder);
+  const { pseudonymKey } = readSecrets(folder);
+  // A key that is drawn here would differ between shards.
+  if (pseudonymKey === undefined) {
+    console.log(
+      'Names are hidden, because seeds.json has no key for pseudonyms. To draw it:  npm run grade -- seeds',
+    );
+    return () => '(hidden)';
+  }
   const of = (owner: string) =>
     `s-${createHmac('sha256', Buffer.from(pseudonymKey, 'hex'))
       .update(owner.toLowerCase())

@@ -33,7 +33,7 @@ interface Secrets {
   readonly pseudonymKey?: string | undefined;
 }
 
-export function drawKey(): string {
+function drawKey(): string {
   return randomBytes(KEY_BYTES).toString('hex');
 }
 
