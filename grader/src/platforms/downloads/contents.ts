@@ -28,7 +28,6 @@ const MAX_ARCHIVE_BYTES = 500 * 2 ** 20;
 /** Even the list of an archive's files takes memory. */
 const MAX_LISTED_FILES = 50_000;
 const ARCHIVE_EXTENSION = /\.(zip|tar\.gz|tgz)$/i;
-const OTHER_ARCHIVE_EXTENSION = /\.(7z|rar|zipx|tar|gz|t?bz2?|t?xz|zst)$/i;
 const MAX_PATH_BYTES = 600;
 /** Canvas adds `-1` to `-7`, and then a UUID, before all extensions. */
 const CANVAS_SUFFIX =
@@ -76,9 +75,6 @@ export async function readContents(download: Archive, upload: Upload, limits = L
     upload.files.filter((one) => !isArchive(one)),
     left,
   );
-  for (const { file } of upload.files)
-    if (!ARCHIVE_EXTENSION.test(file) && OTHER_ARCHIVE_EXTENSION.test(file))
-      problems.add(`${file} can't be unpacked (only .zip and .tar.gz can)`);
   const files = await orNothing('its files are damaged in the download', async () =>
     (await download.read(loose)).map(([, bytes], index) => [loose[index]?.file ?? '', bytes]),
   );

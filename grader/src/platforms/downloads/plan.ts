@@ -49,7 +49,7 @@ export function plan(
       const isKept = old !== undefined && found.given.length === 0;
       planned.push({
         found,
-        note: noteOf(lab, found, repository, isKept ? old : time, old),
+        note: noteOf(lab, found, repository, isKept ? old : time, old, old !== undefined),
         line: undefined,
       });
       continue;
@@ -109,7 +109,7 @@ function planOwned(
     : time;
   return {
     found,
-    note: noteOf(lab, found, repository, kept, old),
+    note: noteOf(lab, found, repository, kept, old, row !== undefined),
     line: {
       lab,
       owner,
@@ -217,17 +217,25 @@ function lastFileId({ files }: Upload): number | undefined {
   return files.reduce((max, { fileId }) => Math.max(max, Number(fileId)), 0) || undefined;
 }
 
+const OTHER_ARCHIVE_EXTENSION = /\.(7z|rar|zipx|tar|(?<!\.tar\.)gz|t?bz2?|t?xz|zst)$/i;
+
 function noteOf(
   lab: string,
   { key, uploader, problem, upload, author }: Found,
   repository: string,
   { times, at, isTimeAssumed }: Pick<UploadNote, 'times' | 'at' | 'isTimeAssumed'>,
   old: UploadNote | undefined,
+  isKnown: boolean,
 ): UploadNote {
   const { logins, unassigned, rows } = author;
   // Without the worksheet, nothing new is known about a draft.
   const isDraft = rows.length === 0 ? (old?.isDraft ?? false) : rows.some((row) => row.isDraft);
   const lastFile = upload.files.find(({ fileId }) => Number(fileId) === lastFileId(upload));
+  // An archive in an upload that was accepted with it is no new fact, and must not reopen a grade.
+  const packed = upload.files
+    .filter(({ file }) => OTHER_ARCHIVE_EXTENSION.test(file))
+    .map(({ file }) => `${file} can't be unpacked (only .zip and .tar.gz can)`)
+    .filter((text) => !isKnown || old?.problem?.includes(text));
   return {
     lab,
     repository,
@@ -242,6 +250,10 @@ function noteOf(
     canvas: lastFile && { userId: upload.id, file: lastFile.file },
     isLate: upload.isLate,
     isDraft,
-    problem,
+    problem:
+      packed
+        .sort()
+        .concat(problem ?? [])
+        .join('; ') || undefined,
   };
 }

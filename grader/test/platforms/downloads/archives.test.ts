@@ -49,3 +49,14 @@ it('draws the seeds that shards need when it collects work', async () => {
   await term.collect({ 'alderada_11_1_a.ts': '80' });
   expect(Object.keys(JSON.parse(term.read('seeds.json')))).toEqual(['lab3']);
 });
+
+it('finds no new problem in an upload that an earlier version accepted with its archive', async () => {
+  const term = new DownloadTerm();
+  const files = { 'alderada_11_1_a.ts': '80', 'alderada_11_2_logs.gz': 'logs' };
+  await term.collect(files);
+  await term.collect(files);
+  expect(term.outcome()[0]).toBe('incomplete-upload');
+  term.write('uploads.json', term.read('uploads.json').replace(/,\s*"problem": ?"[^"]*"/, ''));
+  await term.collect(files);
+  expect(term.outcome()[0]).toBe(80);
+});
