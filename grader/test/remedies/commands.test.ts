@@ -101,6 +101,25 @@ it('dismisses a suspicion for one side after the misconduct of the other, until 
   expect(offers().map(({ logins }) => logins)).toEqual([['ada'], ['ada']]);
 });
 
+it('closes an open case with the decision on misconduct, until that is undone', () => {
+  const folder = termWith(CASES.misconduct);
+  const [read, author] = [() => termIn(folder).book, { by: 'ta', at: NOW }];
+  const edits = perform(
+    folder,
+    read,
+    { type: 'misconduct', lab: 'lab3', name: 'ada', values: TYPED },
+    author,
+  );
+  expect(findingsIn(folder)).toEqual([]);
+  undo(folder, read, edits, author);
+  expect(findingsIn(folder, 'misconduct')).toHaveLength(1);
+});
+
+it('offers points for the earlier work of a student whose new group has none', () => {
+  const offers = findingsIn(termWith(CASES['group-changed']), 'group-changed').flatMap(offersOf);
+  expect(offers.map(({ label }) => label)).toContain('Give points for the work in north');
+});
+
 it('offers no release for a changed score while the student is held back', () => {
   const folder = termWith({ ...CASES['changed-score'], ...CASES['running-attempt'] });
   expect(findingsIn(folder, 'changed-score').map(offersOf)).toEqual([[]]);

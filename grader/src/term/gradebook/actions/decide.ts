@@ -84,6 +84,12 @@ export function decide(
       ),
       notes,
     });
+    if (change.kind === 'misconduct' && change.value !== '')
+      return record(
+        undefined,
+        [],
+        logins.flatMap((login) => closeCases(book, { ...change, login })),
+      );
     if (!isPoints) return record();
     if (request === 'none') return record(NO_REQUEST);
     const work = logins.flatMap((login) => book.workOf(login)).find(({ lab }) => lab === change.lab);
@@ -134,6 +140,13 @@ function isInForce(
     subject !== NO_REQUEST &&
     same.some((row) => subjectOf(row) === subject && row.reason === reason.trim())
   );
+}
+
+/** A score for misconduct decides the open cases of its lab. A case without a lab may be about more. */
+function closeCases({ adjustments }: Book, decision: NewAdjustment): NewAdjustment[] {
+  return inForce(adjustments.filter(({ login }) => login === decision.login))
+    .filter(({ kind, lab, value }) => kind === 'misconduct' && lab === decision.lab && value === '')
+    .map(({ id }) => ({ ...decision, kind: 'revoke', value: id, reason: 'The case is decided' }));
 }
 
 /** An answer replaces the same adjustment without a request, so that its points count once. */

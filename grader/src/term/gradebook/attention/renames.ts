@@ -6,13 +6,30 @@ import { groupsLeft, joinedAfter } from '../book/membership.ts';
 import { oncePerLab } from '../book/once-per-lab.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { loginsOf } from '../tables/enrollment.ts';
+import { forLogin } from '../tables/releases.ts';
 import type { Found } from './finding.ts';
 import type { Remedy } from './remedy.ts';
 
-export function changedGroups({ login, assessment, work: { lab, owner } }: StudentLab, book: Book): Found[] {
-  const found = groupsLeft(book, lab, owner, login).map((other): Found => {
+export function changedGroups(
+  { login, assessment, release, work: { lab, owner, pushes } }: StudentLab,
+  book: Book,
+): Found[] {
+  const hasWork = pushes.length + assessment.submissions.length > 0;
+  const found = groupsLeft(book, lab, owner, login).flatMap((other): Found | [] => {
+    // These points would add to later work of the new group, which therefore needs another decision.
+    const reason = `For the work in ${other}`;
+    if (!hasWork && assessment.adjustment.rows.some((row) => row.kind === 'points' && row.reason === reason))
+      return [];
     const text = `the group of ${login} has changed, so the work of ${other} no longer counts`;
     const remedies: Remedy[] = book.isOwner(lab, other) ? [] : [{ type: 'rename', old: other, new: owner }];
+    // Points that were released have their own finding, which offers to keep them.
+    if (!hasWork && forLogin(release?.scores, login)?.points === undefined)
+      remedies.push({
+        type: 'points',
+        request: 'none',
+        reason,
+        label: `Give points for the work in ${other}`,
+      });
     return { kind: 'group-changed', subject: `${other} ${owner}`, text, remedies };
   });
   if (!joinedAfter(book, lab, owner, login, assessment.counted.submission?.first.at)) return found;
