@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { GitError } from '../../git.ts';
 import { counted } from '../../plain-text.ts';
+import { strayAccess } from '../../term/gradebook/book/access.ts';
 import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
 import { homeOf, recordPublished } from '../../term/status/published.ts';
 import { PERSONAL_FOLDER, writePersonalFiles } from '../feedback/personal-files.ts';
@@ -28,6 +29,7 @@ export async function publishLabs(
   const published: OwnerEntry[] = [];
   const { organization: org, names } = organization;
   const homes = new Set(term.students.map((one) => homeOf(term.book, one)));
+  const stray = strayAccess(term.book);
   const branches: (string | undefined)[] = [];
   let [answerCount, problemCount] = [0, 0];
   // As when collecting, a repository may be found under a new name.
@@ -55,6 +57,13 @@ export async function publishLabs(
       });
     const [first] = owners;
     if (first === undefined) continue;
+    const outsiders = stray.flatMap((one) => (one.repository === repository.name ? one.holder.login : []));
+    if (outsiders.length > 0 && owners.some(({ work }) => homes.has(work))) {
+      report(
+        `not published, because ${outsiders.join(', ')} could read scores.md; remove that access, and run \`npm run deadline\``,
+      );
+      continue;
+    }
     try {
       const own = owners.map(({ work }) => work.lab);
       branches.push(

@@ -18,7 +18,8 @@ import type { Repositories, Repository } from './client.ts';
 import { gitAccess } from './git-access.ts';
 import type { Access, Target } from './organization.ts';
 import { unprotected } from './preflight.ts';
-import { findMembers, withStart } from './tenure.ts';
+import { withFirstAccess } from './roster/starts.ts';
+import { findMembers } from './tenure.ts';
 
 /** What a command did with a repository, or would do. */
 export interface RepositoryChanges {
@@ -116,7 +117,11 @@ async function claim(
     const startsNow = (one: Member): boolean =>
       own.includes(one) &&
       (one.isUnproven ?? accessOf(book, work, book.enrollment.loginNow(one.login)) === 'none');
-    const started = members.map((one) => (startsNow(one) ? withStart(book, work.lab, one, book.now) : one));
+    const started = await Promise.all(
+      members.map((one) =>
+        startsNow(one) ? withFirstAccess(github, org, repository, book, work.lab, one) : one,
+      ),
+    );
     if (!isDryRun) record(work.lab, owner, repository, started);
   }
   return true;
@@ -150,7 +155,7 @@ async function createEmpty({ github, org }: Job, name: string): Promise<Reposito
   }
 }
 
-/** Invites the members who have neither access nor an invitation that is still valid. */
+/** Invites the members who have neither write access nor an invitation that is still valid. */
 async function grantAccess(
   { github, org, isDryRun, students, book, existing, recordGrant }: Job,
   repository: Repository,
@@ -169,7 +174,10 @@ async function grantAccess(
   const changes: string[] = [];
   const problems: string[] = [];
   for (const login of members) {
-    if (present.delete(login)) continue;
+    const isReadOnly = accepted.some(
+      (user) => sameName(user.login, login) && user.permissions?.push === false,
+    );
+    if (present.delete(login) && !isReadOnly) continue;
     const expired = invitations.find(({ invitee }) => invitee && sameName(invitee.login, login));
     const again = expired ? ' again (the invitation expired)' : '';
     if (isDryRun) {
@@ -180,7 +188,8 @@ async function grantAccess(
       if (expired?.id !== undefined) await github.deleteInvitation(org, name, expired.id);
       if (await github.invite(org, name, login)) {
         changes.push(`${login} invited${again}`);
-        if (collaborators !== undefined || !existing.has(name)) recordGrant(repository, login);
+        if (!isReadOnly && (collaborators !== undefined || !existing.has(name)))
+          recordGrant(repository, login);
       } else problems.push(`GitHub has no account ${login}: correct roster.csv`);
     } catch (error) {
       if (!(error instanceof Refused)) throw error;

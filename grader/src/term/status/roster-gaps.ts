@@ -105,6 +105,7 @@ function missingRepositories(book: Book, lab: string): Gap[] {
   const late = open.flatMap(({ login, work }): Gap | [] => {
     const start = lateStart(book, lab, login);
     if (start === undefined || book.rowsOf(lab, work.owner).length > 0) return [];
+    if (isConfirmed(book, login, lab, 'late-repository')) return [];
     return {
       kind: 'late-start',
       text: `${login} had no repository for ${labName(lab)} until ${dayCount(start.days)} after the deadline.`,
@@ -121,11 +122,11 @@ function missingRepositories(book: Book, lab: string): Gap[] {
 }
 
 function strayHolders(book: Book): Gap[] {
-  return strayAccess(book).map(({ repository, holder: { login, grantedAt } }) => ({
+  return strayAccess(book).map(({ repository, holder: { login, grantedAt }, hasMovedOn }) => ({
     kind: 'stray-access',
     text: `${login} has access to ${repository}, which is not theirs.`,
     remedy: grantedAt
-      ? 'Correct the roster or groups.csv, or agree when `deadline` offers to withdraw it.'
+      ? `Correct the roster or groups.csv, or agree when \`${hasMovedOn ? 'deadline' : 'repositories create'}\` offers to withdraw it.`
       : 'Correct the roster or groups.csv, or remove the access on GitHub.',
   }));
 }

@@ -2,12 +2,14 @@ import { Temporal } from 'temporal-polyfill';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { repositoriesCommand } from '../../../src/cli/staff/term/repositories.ts';
 import { connect } from '../../../src/platforms/github/organization.ts';
+import { publishLabs } from '../../../src/platforms/github/publish.ts';
 import { reviewAccess } from '../../../src/platforms/github/roster/access.ts';
 import { findMembers } from '../../../src/platforms/github/tenure.ts';
 import { openAnomalies } from '../../../src/term/gradebook/actions/confirm.ts';
 import { readBook } from '../../../src/term/gradebook/book/book.ts';
 import { perform, undo } from '../../../src/term/gradebook/remedies/actions.ts';
 import { storeCollected } from '../../../src/term/gradebook/tables/collected.ts';
+import { termOf } from '../../../src/term/gradebook/term.ts';
 import { rosterGaps } from '../../../src/term/status/roster-gaps.ts';
 import { folderWith, resultFiles, writeInto } from '../../gradebook/folders.ts';
 import { course2020, daysAfter } from '../../gradebook/records.ts';
@@ -28,17 +30,17 @@ const inNorth = () => [...server.repository('lab3-north').members];
 const groups = (...rows: string[]) =>
   writeInto(folder, { 'groups.csv': `lab,group,login\n${rows.map((row) => `3,${row}\n`).join('')}` });
 
-function create(lab = 3) {
+function create(lab = 3, more = {}) {
   const options = { what: 'create' as const, dryRun: false, org: 'course', labs: [lab], private: folder };
   const files = async () => new Map([['README.md', Buffer.from('Labs')]]);
-  return repositoriesCommand(course2020, options, files, variables());
+  return repositoriesCommand(course2020, { ...options, ...more }, files, variables());
 }
 
-async function review(answer: boolean) {
+async function review(answer: boolean, isAttended = false) {
   const access = connect(variables());
   const all = await access.github.repositories('course');
   server.requests.length = 0;
-  return reviewAccess(access, ORGANIZATION, all, folder, course2020, () => answer);
+  return reviewAccess(access, ORGANIZATION, all, folder, course2020, () => answer, { isAttended });
 }
 
 function pushed(...pushes: [login: string, days: number][]) {
@@ -91,14 +93,38 @@ describe('access that no longer fits', () => {
     expect([inNorth(), gaps()]).toEqual([['ann', 'bob'], ['stray-access']]);
   });
 
+  it('stays after a mistake in a table if no person answers, until the student has left', async () => {
+    await create();
+    groups('north,ann');
+    for (const row of ['bob,Bob', ',Bob', 'bobby,Bob', '']) {
+      writeInto(folder, { 'roster.csv': `login,name\nann,Ann\n${row}\n` });
+      await review(true);
+      expect(inNorth()).toEqual(['ann', 'bob']);
+      expect(gaps()).toContain('stray-access');
+    }
+    writeInto(folder, { 'left.csv': 'login\nbob\n' });
+    await review(true);
+    expect(inNorth()).toEqual(['ann']);
+  });
+
+  it('keeps a personal page from being published', async () => {
+    await create(1);
+    server.invite('lab1-ann', 'bob', 'accepted');
+    await review(true);
+    const access = connect(variables());
+    const all = await access.github.repositories('course');
+    expect(await publishLabs(access, ORGANIZATION, all, termOf(book()), ['lab1'])).toBe(1);
+    expect(printed).toMatch(/lab1-ann: not published, because bob .*\n0 repositories updated, 1 unchanged/);
+  });
+
   it('includes the stranger behind a mistyped login, but no renamed account or group', async () => {
     await create();
     server.renameUser('ann', 'anna');
     writeInto(folder, { 'roster.csv': 'login\nanna\nbobby\n', 'renames.csv': 'old,new\nbob,bobby\n' });
-    await review(true);
+    await review(true, true);
     expect([inNorth(), gaps()]).toEqual([['anna'], ['no-access']]);
     groups('west,anna', 'west,bobby');
-    await review(true);
+    await review(true, true);
     expect([inNorth(), gaps()]).toEqual([['anna'], ['no-repository']]);
   });
 });
@@ -109,6 +135,37 @@ describe('handing out a lab', () => {
     expect(server.repositories.size).toBe(0);
     groups();
     expect([await create(4), gaps()]).toEqual([0, ['no-group']]);
+  });
+
+  it('misses groups also if labs share repositories, and only warns in a dry run', async () => {
+    await create(1, { names: '{owner}' });
+    await expect(create(4, { names: '{owner}' })).rejects.toThrow('groups.csv');
+    await create(4, { names: '{owner}', dryRun: true });
+    expect(printed).toContain('you must agree');
+  });
+
+  it('invites a member who can only read', async () => {
+    const body = [{ ...server.user('bob'), permissions: { push: false, admin: false } }];
+    server.replies.set('/repos/course/lab3-north/collaborators', [{ body }]);
+    await create();
+    expect(inNorth()).toContain('bob');
+  });
+
+  it('notices access that staff gave late, and never moves the start of one who had access', async () => {
+    server.rules.uninvitable = { bob: 422 };
+    await create();
+    server.rules.uninvitable = {};
+    server.invite('lab3-north', 'bob', 'accepted');
+    pushed(['teacher', -10], ['bob', 3]);
+    writeInto(folder, resultFiles({ owner: 'north', at: day(3) }));
+    setNow(day(4));
+    await review(true);
+    expect([found('ann'), found('bob')]).toEqual([[], ['late-repository']]);
+    server.repository('lab3-north').members.clear();
+    await review(true);
+    await create();
+    const starts = book().searches[0]?.members?.map(({ startedAt }) => startedAt && Date.parse(startedAt));
+    expect(starts).toEqual([undefined, Date.parse(day(3))]);
   });
 
   it('invites students if the token cannot list collaborators', async () => {
@@ -126,7 +183,7 @@ describe('handing out a lab', () => {
     server.rules.uninvitable = {};
     setNow(day(3));
     await create();
-    expect(gaps()).toEqual(['late-start']);
+    expect([gaps(), found('bob')]).toEqual([['late-start'], ['late-repository']]);
     writeInto(folder, resultFiles({ owner: 'north', at: day(4) }));
     expect([found('ann'), found('bob')]).toEqual([[], ['late-repository']]);
     writeInto(folder, {

@@ -9,7 +9,7 @@ import { toUtc } from '../../../files/times.ts';
 import { counted, plainText } from '../../../plain-text.ts';
 import { findAccounts } from '../../../platforms/github/accounts.ts';
 import { Refused } from '../../../platforms/github/api.ts';
-import type { Repositories, Repository } from '../../../platforms/github/client.ts';
+import type { Repository } from '../../../platforms/github/client.ts';
 import { currentTargets } from '../../../platforms/github/current-targets.ts';
 import { followRenames } from '../../../platforms/github/locate.ts';
 import {
@@ -17,7 +17,6 @@ import {
   connect,
   type OrganizationOptions,
   rememberOrganization,
-  type Target,
 } from '../../../platforms/github/organization.ts';
 import { preflight, quotaNote } from '../../../platforms/github/preflight.ts';
 import {
@@ -89,7 +88,13 @@ export async function repositoriesCommand(
     storeCollected(folder, { accounts, searches: followRenames(book.collected.searches, existing) });
   const current = openBook(folder, course);
   const targets = await currentTargets(access.github, organization, existing, current, accounts, ids);
-  if (what === 'create') await checkGroups(current, targets, existing, isDryRun ? undefined : ask);
+  // A repository without the lab in its name may exist only for an earlier lab.
+  const isHandedOut = (lab: string): boolean =>
+    organization.names.includes('{lab}')
+      ? targets.some((one) => one.labs.includes(lab) && existing.has(one.name))
+      : current.searches.some((one) => one.lab === lab && one.repository);
+  if (what === 'create')
+    for (const lab of ids) if (!isHandedOut(lab)) await checkGroups(current, lab, isDryRun, ask);
   if (checked !== undefined && targets.some(({ name }) => !existing.has(name)))
     console.log(quotaNote(checked.plan, Math.max(1, students.size)));
   // An assignment that can't be handed out must not leave an empty repository behind.
@@ -148,7 +153,7 @@ export async function repositoriesCommand(
   if (what === 'update') return Number(problemCount > 0);
   if (!isDryRun) {
     const all = await access.github.repositories(org);
-    problemCount += await reviewAccess(access, organization, all, folder, course, ask);
+    problemCount += await reviewAccess(access, organization, all, folder, course, ask, { isAttended: true });
   }
   const gaps = rosterGaps(openBook(folder, course), options);
   for (const line of rosterLines(gaps)) console.log(line);
@@ -156,25 +161,18 @@ export async function repositoriesCommand(
 }
 
 /** Throws `UsageError` before a group lab is first handed out to single students, unless that seems to be meant. */
-async function checkGroups(
-  book: Book,
-  targets: readonly Target[],
-  existing: Repositories,
-  ask: Ask | undefined,
-): Promise<void> {
-  for (const lab of new Set(targets.flatMap(({ labs }) => labs))) {
-    const [gap] = missingGroups(book, lab);
-    const isNew = !targets.some(({ labs, name }) => labs.includes(lab) && existing.has(name));
-    if (gap === undefined || !isNew || book.groups.some((one) => one.lab === lab)) continue;
-    const question = `${gap.text} Give each student a repository of their own?`;
-    // Without a terminal, only a course that has no groups at all goes on.
-    if (ask === undefined && book.groups.length === 0)
-      console.log(`Without groups, each student gets a repository of their own for ${labName(lab)}.`);
-    else if (!(await ask?.(question)))
-      throw new UsageError(
-        `${gap.text} Nothing was created.\nAdd rows for ${lab} to groups.csv, or set its "work" to "individual" in course.json.`,
-      );
-  }
+async function checkGroups(book: Book, lab: string, isDryRun: boolean, ask: Ask | undefined): Promise<void> {
+  const [gap] = missingGroups(book, lab);
+  if (gap === undefined || book.groups.some((one) => one.lab === lab)) return;
+  // Without a terminal, only a course that has no groups at all goes on.
+  if (ask === undefined && book.groups.length === 0)
+    console.log(`Without groups, each student gets a repository of their own for ${labName(lab)}.`);
+  else if (isDryRun)
+    console.log(`${gap.text} Without --dry-run, you must agree in a terminal that students work alone.`);
+  else if (!(await ask?.(`${gap.text} Give each student a repository of their own?`)))
+    throw new UsageError(
+      `${gap.text} Nothing was created.\nAdd rows for ${lab} to groups.csv, or set its "work" to "individual" in course.json.`,
+    );
 }
 
 /** The command continues with the other repositories. Repeating it does only what is left. */

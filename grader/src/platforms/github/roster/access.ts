@@ -1,4 +1,5 @@
 /** Records who has access to the term's repositories, and withdraws what the tool gave and no longer fits. */
+
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { plainText } from '../../../plain-text.ts';
 import { isAccountOf, ownersOfRepository, strayAccess } from '../../../term/gradebook/book/access.ts';
@@ -8,6 +9,7 @@ import {
   isSameRepository,
   type RepositoryAccess,
   readCollected,
+  type Search,
   storeCollected,
 } from '../../../term/gradebook/tables/collected.ts';
 import { sameName } from '../../../term/names.ts';
@@ -16,6 +18,7 @@ import { Refused, unless } from '../api.ts';
 import type { GitHub, Repositories, Repository, User } from '../client.ts';
 import { followRenames } from '../locate.ts';
 import type { Access, Organization } from '../organization.ts';
+import { followAccess } from './starts.ts';
 
 /** A base permission can open each repository to the whole class. A few names show that. */
 const MAX_OUTSIDERS = 5;
@@ -29,6 +32,8 @@ export async function reviewAccess(
   course: DatedCourse,
   /** Undefined if staff can't be asked. */
   agree: ((question: string) => boolean | Promise<boolean>) | undefined,
+  /** Whether a person answers. `--yes` must not turn a mistake in a table into lost access. */
+  { isAttended = false }: { readonly isAttended?: boolean } = {},
 ): Promise<number> {
   const open = (): Book => openBook(folder, course, { withChoices: false });
   const before = open();
@@ -41,7 +46,8 @@ export async function reviewAccess(
   });
   const unread = await recordAccess(github, org, repositories, open());
   const ours = strayAccess(open()).filter(
-    ({ repository, holder }) => holder.grantedAt !== undefined && !unread.includes(repository),
+    ({ repository, holder, hasMovedOn }) =>
+      holder.grantedAt !== undefined && (hasMovedOn || isAttended) && !unread.includes(repository),
   );
   if (ours.length === 0 || agree === undefined) return 0;
   console.log('\nThis access no longer fits the roster or groups.csv:');
@@ -49,13 +55,18 @@ export async function reviewAccess(
   if (!(await agree('Withdraw it? GitHub also deletes their forks of these repositories.'))) return 0;
   let refusedCount = 0;
   for (const { repository, holder } of ours) {
+    const found = repositories.get(repository);
+    if (found === undefined) continue;
     try {
-      await recordAuthor(github, org, repositories.get(repository), open(), holder);
+      await recordAuthor(github, org, found, open(), holder);
       await withdraw(github, org, repository, holder);
       const access = (readCollected(folder).access ?? [])
         .filter(({ name, isUnlisted }) => name === repository && !isUnlisted)
         .map((one) => ({ ...one, holders: one.holders.filter((other) => !isSameUser(other, holder)) }));
-      storeCollected(folder, { access });
+      storeCollected(folder, {
+        access,
+        searches: await followAccess(github, org, found, open(), [holder], []),
+      });
       console.log(plainText(`${repository}: removed ${holder.login}`));
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
@@ -70,10 +81,10 @@ export async function reviewAccess(
 export function recordGrant({ folder, now }: Book, { name, id }: Repository, login: string): void {
   const { accounts, access } = readCollected(folder);
   const user = { login, id: accounts.find((one) => sameName(one.renamedTo ?? one.login, login))?.id };
-  const old = access?.find((one) => isSameRepository(one, { name, id }))?.holders ?? [];
+  const old = access?.find((one) => isSameRepository(one, { name, id }));
   const holder: Holder = { ...user, state: 'invited', grantedAt: now };
-  const holders = [...old.filter((one) => !isSameUser(one, user)), holder];
-  storeCollected(folder, { access: [{ name, id, holders }] });
+  const holders = [...(old?.holders ?? []).filter((one) => !isSameUser(one, user)), holder];
+  storeCollected(folder, { access: [{ name, id, holders, isUnlisted: old ? old.isUnlisted : true }] });
 }
 
 /** Returns the names of the repositories that GitHub didn't show. Their records stay as they were. */
@@ -87,6 +98,7 @@ async function recordAccess(
   const used = [...book.searches.flatMap(({ repository }) => repository ?? []), ...stored];
   const listed = [...repositories.values()].filter((one) => used.some((own) => isSameRepository(own, one)));
   const access: RepositoryAccess[] = [];
+  const searches: Search[] = [];
   const unread: string[] = [];
   for (const repository of listed) {
     const { name, id } = repository;
@@ -94,10 +106,13 @@ async function recordAccess(
     const found = await unless([403, 404], holdersOf(github, org, book, name, old?.holders ?? []));
     if (found === undefined) unread.push(name);
     else if (old || !found.isBlank) access.push({ name, id, holders: found.holders });
+    if (found && old && !old.isUnlisted)
+      searches.push(...(await followAccess(github, org, repository, book, old.holders, found.holders)));
   }
   // A repository that is not listed was deleted, or is hidden from this token. Its grants must outlast the latter.
   const unlisted = stored.filter((one) => !listed.some((other) => isSameRepository(one, other)));
   storeCollected(book.folder, {
+    searches,
     access: [...access, ...unlisted.map((one) => ({ ...one, isUnlisted: true as const }))],
   });
   if (unread.length > 0)
@@ -153,11 +168,11 @@ async function holdersOf(
 async function recordAuthor(
   github: GitHub,
   org: string,
-  repository: Repository | undefined,
+  repository: Repository,
   book: Book,
   holder: Holder,
 ): Promise<void> {
-  if (repository === undefined || holder.state !== 'accepted') return;
+  if (holder.state !== 'accepted') return;
   // The first push is the starter code.
   const pushes = (await github.pushes(org, repository))?.slice(1);
   if (pushes?.every(({ actor }) => actor !== undefined && !isEverStudent(book, actor))) return;

@@ -92,14 +92,13 @@ export function missingAccess({ login, work, release, assessment }: StudentLab, 
 export function lateRepository({ login, work, assessment }: StudentLab, book: Book): Found[] {
   const start = lateStart(book, work.lab, login);
   if (start === undefined || assessment.resit !== undefined) return [];
-  const { counted, dueDates, resits } = assessment;
+  const { counted, resits } = assessment;
   const times = counted.submission
     ? [counted.submission.first.at]
     : work.pushes.map((one) => one.submittedAt);
   const isCharged = times.length > 0 && times.every((at = '') => Date.parse(at) >= Date.parse(start.at));
-  const isShutOut =
-    times.length + resits.length === 0 && !isBy(start.at, dueDates.cutoff) && start.at < book.course.lastDay;
-  if (!isCharged && !isShutOut) return [];
+  const hasNoWork = times.length + resits.length === 0 && start.at < book.course.lastDay;
+  if (!isCharged && !hasNoWork) return [];
   const text = `${login} had no repository until ${dayCount(start.days)} after the deadline`;
   const remedies: Remedy[] = [
     { type: 'extension', reason: 'Joined late' },

@@ -52,6 +52,8 @@ export function accessOf(book: Book, work: Owner, login: string): Holder['state'
 export interface StrayAccess {
   readonly repository: string;
   readonly holder: Holder;
+  /** The holder has left, or has another repository instead. Otherwise, a table may just have a mistake. */
+  readonly hasMovedOn: boolean;
 }
 
 /** Access and invitations to repositories that aren't the holder's own. */
@@ -60,18 +62,34 @@ export function strayAccess(book: Book): StrayAccess[] {
     const owners = ownersOfRepository(book, name);
     return holders
       .filter((one) => one.state !== 'expired' && !owners.some((login) => isAccountOf(book, one, login)))
-      .filter((one) => owners.length > 0 || (one.grantedAt !== undefined && hasMovedOn(book, one, name)))
-      .map((holder) => ({ repository: name, holder }));
+      .flatMap((holder) => {
+        const work = workInstead(book, holder, name);
+        const isWaiting = work.some((one) => repositoryOf(book, one) === undefined);
+        // A repository also loses its owner while a group is being renamed.
+        if (owners.length === 0 && (holder.grantedAt === undefined || isWaiting)) return [];
+        const hasMovedOn =
+          work.length > 0
+            ? work.every((one) => hasRepositoryForLab(book, one))
+            : [...book.enrollment.left].some((login) => isAccountOf(book, holder, login));
+        return { repository: name, holder, hasMovedOn };
+      });
   });
 }
 
-/** A repository also loses its owner while a group is being renamed. Its members keep it until they have another. */
-function hasMovedOn(book: Book, holder: Holder, name: string): boolean {
+/** The holder's own work in the labs of a repository. */
+function workInstead(book: Book, holder: Holder, name: string): Owner[] {
   const labs = book.searches.flatMap(({ lab, repository }) => (repository?.name === name ? lab : []));
   return book.students
     .filter(({ login }) => isAccountOf(book, holder, login))
     .flatMap(({ login }) => book.workOf(login))
-    .every((work) => !labs.includes(work.lab) || repositoryOf(book, work) !== undefined);
+    .filter(({ lab }) => labs.includes(lab));
+}
+
+/** A personal repository for several labs doesn't count: it is also found for a student whose row in groups.csv is lost. */
+function hasRepositoryForLab(book: Book, work: Owner): boolean {
+  const uses = indexOf(book).uses.get(repositoryOf(book, work) ?? '');
+  const isPersonal = sameName(work.owner, work.members.join());
+  return uses?.every((use) => !isPersonal || use.work.lab === work.lab) ?? false;
 }
 
 const membershipsIn = oncePerLab(({ searches, enrollment }, lab) =>

@@ -42,6 +42,8 @@ const Member = z.object({
   isUnproven: z.literal(true).optional(),
   /** When the student got the repository, if the lab was already due. */
   startedAt: Time.optional(),
+  /** The student has lost access before, so getting it again is no start. */
+  hadAccess: z.literal(true).optional(),
 });
 export type Member = z.infer<typeof Member>;
 
@@ -92,7 +94,7 @@ const RepositoryAccess = z.object({
   name: z.string(),
   id: z.int().optional(),
   holders: z.array(Holder),
-  /** GitHub didn't list the repository last time. */
+  /** GitHub didn't list the repository last time, or hasn't shown its holders yet. */
   isUnlisted: z.literal(true).optional(),
 });
 export type RepositoryAccess = z.infer<typeof RepositoryAccess>;
