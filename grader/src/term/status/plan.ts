@@ -59,9 +59,9 @@ export function planOf(term: TermFacts): Plan {
     ...merged(labs),
     ...(term.hasWarnings ? [decision('correct the files that need attention')] : []),
     ...(hasRepairs ? [] : handOuts.filter(({ kind }) => kind === 'hand-out')),
-    ...(isFinal ? [] : [toFinish(term)]),
+    ...toFinish(term),
   ].sort(byUrgency);
-  const [next = done(term)] = steps;
+  const [next = isFinal ? done(term) : decision('decide the open cases')] = steps;
   const chores = [
     ...handOuts,
     ...toUnblock(term),
@@ -174,27 +174,24 @@ function toPrepare({ students }: TermFacts): NextStep[] {
   return length === 0 ? [] : [{ kind: 'enter', text, commands: [['oral']] }];
 }
 
-const TO_ENTER = {
-  approval: 'record the approvals',
-  marks: 'fill in marks.csv (points, or `absent`)',
-  exam: 'record the oral exam or a final absence',
-  score: 'replace an exemption with a carried-over score',
-} as const;
+/** In the order in which a term gets to them. */
+const TO_ENTER = [
+  ['approval', 'record the approvals'],
+  ['exam', 'record the oral exam or a final absence'],
+  ['score', 'replace an exemption with a carried-over score'],
+  ['marks', 'fill in marks.csv (0 to 100, or `absent`)'],
+] as const;
+
+const FINAL_ABSENCE = ['adjust', '--student LOGIN --kind oral-absent --value final --reason TEXT'] as const;
 
 /** What remains when the labs are final. */
-function toFinish({ students, gapCount }: TermFacts): NextStep {
-  const open = students.flatMap(({ login, lacks }) => (lacks === undefined ? [] : { login, lacks }));
-  const text = [
-    ...(gapCount > 0 ? [`fix ${counted(gapCount, 'problem')} of the roster`] : []),
-    ...[...groupBy(open, ({ lacks }) => TO_ENTER[lacks])].map(
-      ([what, who]) => `${what} for ${someNames(who.map(({ login }) => login))}`,
-    ),
-  ].join('; ');
-  const { commands } = open.every(({ lacks }) => lacks === 'marks') ? update(text) : decision(text);
-  const absence = ['adjust', '--student LOGIN --kind oral-absent --value final --reason TEXT'] as const;
-  return {
-    kind: 'enter',
-    text,
-    commands: open.some(({ lacks }) => lacks === 'exam') ? [...commands, absence] : commands,
-  };
+function toFinish({ students, gapCount }: TermFacts): NextStep[] {
+  const entries = TO_ENTER.flatMap(([what, job]): NextStep[] => {
+    const logins = students.flatMap(({ login, lacks }) => (lacks === what ? login : []));
+    if (logins.length === 0) return [];
+    const step = (what === 'marks' ? update : decision)(`${job} for ${someNames(logins)}`);
+    return [what === 'exam' ? { ...step, commands: [...step.commands, FINAL_ABSENCE] } : step];
+  });
+  const roster = gapCount > 0 ? [update(`fix ${counted(gapCount, 'problem')} of the roster`)] : [];
+  return [...roster, ...entries].map((step) => ({ ...step, kind: 'enter' }));
 }

@@ -170,7 +170,9 @@ export class Assistant {
     const remedies = findingsIn(printed)
       .map(({ commands, labels }) =>
         commands.flatMap((offered, i) => {
-          const command = labels[i] === 'Answer the request' ? offered.replace('<points>', '0') : offered;
+          const command = labels[i]?.startsWith('Answer the request')
+            ? offered.replace('<points>', '0')
+            : offered;
           const args = wordsOf(command).map((word) => word || 'Asked');
           const isKnown = !/YYYY|<.*>|running-attempt|unfetchable/.test(command);
           return isKnown && DECIDING.includes(args[0]) ? { args, label: labels[i], at: Date.now() } : [];

@@ -1,6 +1,7 @@
 import type { AdjustmentKind } from '../../../course/policy/adjustments.ts';
-import { ADJUSTMENT_KINDS } from '../../../course/policy/adjustments.ts';
+import { ADJUSTMENT_KINDS, isFinalAbsence } from '../../../course/policy/adjustments.ts';
 import { gradesOf } from '../../../course/policy/grades.ts';
+import { requiredExam } from '../../../course/policy/outlook.ts';
 import { now } from '../../../files/times.ts';
 import { plainText } from '../../../plain-text.ts';
 import { membersOf } from '../../../term/gradebook/actions/adjust.ts';
@@ -78,6 +79,11 @@ export const ADJUST_COMMAND: Command = command({
       console.log(
         `Recorded as ${row.id}: ${row.kind}${id === undefined ? '' : ` in ${id}`} for ${row.login}${effect}`,
       );
+      if (
+        isFinalAbsence(row) &&
+        requiredExam(course, gradesOf(course, after.recordOf(row.login))) === 'missed'
+      )
+        console.log(`The oral exam is required, so ${row.login} doesn't pass the labs.`);
     }
     for (const note of [...notes, ...limitWarnings(after, rows)]) console.log(plainText(note));
     return 0;

@@ -9,6 +9,7 @@ import { readiness, unreleased } from '../../../term/gradebook/actions/release.t
 import type { Book } from '../../../term/gradebook/book/book.ts';
 import { formatScore } from '../../../term/gradebook/scores/score.ts';
 import type { ReleasedScore } from '../../../term/gradebook/tables/releases.ts';
+import { forLogin } from '../../../term/gradebook/tables/releases.ts';
 import type { StudentLabEntry, Term } from '../../../term/gradebook/term.ts';
 
 export interface Changes {
@@ -61,6 +62,8 @@ function rowOf(
   {
     login,
     grades,
+    graded,
+    release,
     assessment: {
       lab,
       counted: { submission },
@@ -74,7 +77,11 @@ function rowOf(
       ? `, now ${hasPassed(current) ? '' : 'not '}passed`
       : '';
   const lost = isLostToDays(course, grades.grade) ? `${hasPassed(current) ? ', but' : ';'} ${LOST}` : '';
-  const work = submission?.at === undefined ? '' : ` (work of ${localTime(submission.at, course.timeZone)})`;
+  const isSameResult = forLogin(release?.results, login) === graded?.digest;
+  const work =
+    submission?.at === undefined || isSameResult
+      ? ''
+      : ` (work of ${localTime(submission.at, course.timeZone)})`;
   return [
     login,
     labName(lab),

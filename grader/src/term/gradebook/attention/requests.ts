@@ -20,7 +20,13 @@ export function openRequests({ work, graded }: StudentLab, book: Book): Found[] 
       kind: 'regrade-request',
       subject: url,
       text: `regrade request of ${by} for “${check?.title ?? named}”${where}: ${reason} ${url}`,
-      remedies: [{ type: 'points', request: String(request.issue), label: 'Answer the request' }],
+      remedies: [
+        {
+          type: 'points',
+          request: String(request.issue),
+          label: 'Answer the request with added points, or 0',
+        },
+      ],
       request: { ...request, result: check },
     };
   });
