@@ -123,8 +123,3 @@ vi.mock(import('../../src/files/json.ts'), async (original) => {
   return { ...real, parseJson };
 });
 vi.mock('micromark', () => ({ micromark: (text: string) => text }));
-vi.mock(import('../../../harness/src/load/source/installation.ts'), async (original) => {
-  const real = await original();
-  const [tool, course] = [real.toolRoot(), real.courseRoot()];
-  return { ...real, toolRoot: () => tool, courseRoot: () => course };
-});

@@ -1,11 +1,14 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
+let foundTool: string | undefined;
+
 /** The folder of the tool: a checkout, an installed package, a student's repository, or the copy in a jail. */
 export function toolRoot(): string {
-  const root = nearestWith(['dist/student.js', 'harness/src/student.ts'], import.meta.dirname);
-  if (root === undefined) throw new Error(`dist/ not found above ${import.meta.dirname}: reinstall the tool`);
-  return root;
+  foundTool ??= nearestWith(['dist/student.js', 'harness/src/student.ts'], import.meta.dirname);
+  if (foundTool === undefined)
+    throw new Error(`dist/ not found above ${import.meta.dirname}: reinstall the tool`);
+  return foundTool;
 }
 
 /** The folder of the course. Unless another one was entered, it is the folder of the tool. */

@@ -19,12 +19,12 @@ import {
   rememberOrganization,
 } from '../../../platforms/github/organization.ts';
 import { preflight, quotaNote } from '../../../platforms/github/preflight.ts';
+import { recordGrant, reviewAccess } from '../../../platforms/github/roster/access.ts';
 import {
   createRepository,
   type RepositoryChanges,
   updateRepository,
-} from '../../../platforms/github/repositories.ts';
-import { recordGrant, reviewAccess } from '../../../platforms/github/roster/access.ts';
+} from '../../../platforms/github/roster/repositories.ts';
 import { ofThisTerm } from '../../../platforms/github/tenure.ts';
 import { keepStarterCode } from '../../../submissions/starter-history.ts';
 import { type Book, openBook, readBook } from '../../../term/gradebook/book/book.ts';

@@ -1,25 +1,25 @@
 import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { writeRepository } from '../../authoring/handout/repository.ts';
-import { updateHandout } from '../../authoring/handout/update.ts';
-import type { Tree } from '../../course/assignment-manifest.ts';
-import { GitError, git, line } from '../../git.ts';
-import { counted, plainText } from '../../plain-text.ts';
-import { accessOf } from '../../term/gradebook/book/access.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
-import { commandOf, type GivenOptions } from '../../term/gradebook/remedies/command.ts';
-import type { Member } from '../../term/gradebook/tables/collected.ts';
-import { NameMap, sameName } from '../../term/names.ts';
-import { UsageError } from '../../usage-error.ts';
-import { isEverStudent, studentLogin } from './accounts.ts';
-import { Refused, unless } from './api.ts';
-import type { Repositories, Repository } from './client.ts';
-import { gitAccess } from './git-access.ts';
-import type { Access, Target } from './organization.ts';
-import { unprotected } from './preflight.ts';
-import { withFirstAccess } from './roster/starts.ts';
-import { findMembers } from './tenure.ts';
+import { writeRepository } from '../../../authoring/handout/repository.ts';
+import { updateHandout } from '../../../authoring/handout/update.ts';
+import type { Tree } from '../../../course/assignment-manifest.ts';
+import { GitError, git, line } from '../../../git.ts';
+import { counted, plainText } from '../../../plain-text.ts';
+import { accessOf } from '../../../term/gradebook/book/access.ts';
+import type { Book } from '../../../term/gradebook/book/book.ts';
+import { commandOf, type GivenOptions } from '../../../term/gradebook/remedies/command.ts';
+import type { Member } from '../../../term/gradebook/tables/collected.ts';
+import { NameMap, sameName } from '../../../term/names.ts';
+import { UsageError } from '../../../usage-error.ts';
+import { isEverStudent, studentLogin } from '../accounts.ts';
+import { Refused, unless } from '../api.ts';
+import type { Repositories, Repository } from '../client.ts';
+import { gitAccess } from '../git-access.ts';
+import type { Access, Target } from '../organization.ts';
+import { unprotected } from '../preflight.ts';
+import { findMembers } from '../tenure.ts';
+import { withFirstAccess } from './starts.ts';
 
 /** What a command did with a repository, or would do. */
 export interface RepositoryChanges {
