@@ -132,6 +132,12 @@ it('asks to hand out the next lab, without hiding the next run', () => {
   expect(planOn(20, { lab2 })).toMatchObject({ next: { kind: 'wait' }, also: [] });
 });
 
+it('lists the other jobs of the end of term beside the next one', () => {
+  const students = [{ login: 'ann', lacks: 'approval', needsQuestions: false }];
+  const { also } = planOn(51, { term: { gapCount: 1, students } });
+  expect(also.map(({ text }) => text)).toEqual(['record the approvals for ann']);
+});
+
 it('lists held students, approvals and exams while it waits', () => {
   const { next, also } = planOn(23, {
     ann: { needsApproval: true, isHeldBack: true, needsDecision: true },

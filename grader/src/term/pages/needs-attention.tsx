@@ -145,14 +145,15 @@ function Remedies({ view, finding, isAboutOne, hasPreviews }: RemediesProps) {
       />
     );
   };
-  const folded = buttons.length > MAX_OFFERS ? buttons.filter(({ name }) => name !== '') : [];
+  const isLong = buttons.length > MAX_OFFERS;
+  const folded = buttons.filter(({ name, type }) => (isLong ? name !== '' : type === 'misconduct'));
   return (
     <>
       <div class="remedies">
         {buttons.filter((offer) => !folded.includes(offer)).map(form)}
         {folded.length > 0 && (
           <details>
-            <summary>Settle them one by one</summary>
+            <summary>{isLong ? 'Settle them one by one' : 'Record misconduct'}</summary>
             {folded.map(form)}
           </details>
         )}

@@ -65,7 +65,7 @@ export function planOf(term: TermFacts): Plan {
   const chores = [
     ...handOuts,
     ...toUnblock(term),
-    ...(next.kind === 'enter' ? [] : toApprove(term)),
+    ...(next.kind === 'enter' ? steps.filter(({ kind }) => kind === 'enter') : toApprove(term)),
     ...toPrepare(term),
   ];
   const also = [...chores.filter((one) => one !== next), ...reminder(term, next, steps)];

@@ -34,9 +34,12 @@ export function checkPublished(assistant: Assistant) {
     }
 }
 
-/** Feedback names hidden checks. */
+/** Feedback names hidden checks. Only `release`, which says so, may publish it early. */
 export function checkNothingIsEarly({ play, term }: Assistant) {
-  for (const lab of term.labs.filter((one) => Date.now() < DUE[one]))
+  const ordered = play.commands.flatMap(({ args, printed }) =>
+    args[0] === 'release' && printed.includes('Feedback names hidden checks') ? `lab${args[2]}` : [],
+  );
+  for (const lab of term.labs.filter((one) => Date.now() < DUE[one] && !ordered.includes(one)))
     expect(play.office.read('releases.jsonl'), 'a release before the deadline').not.toContain(
       `"lab":"${lab}"`,
     );
