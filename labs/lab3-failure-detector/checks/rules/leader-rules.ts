@@ -115,7 +115,7 @@ interface Trial {
   readonly hasExtraCall: boolean;
 }
 
-/** Blames a wrong announcement on the leader detector if it goes wrong without the node too. Parts 2 and 3 then name the same requirement. */
+/** Blames a wrong announcement on the leader detector if it goes wrong without the node too. Stages 2 and 3 then name the same requirement. */
 function inLeaderDetector(describe: (trial: Trial) => string | false): Rule<History>['check'] {
   return (step, history) => {
     if (step.event.type === 'deliver') return undefined;
@@ -155,7 +155,7 @@ function tryLeaderDetector(step: ObservedStep, history: History): Trial | undefi
       hasExtraCall,
     };
   } catch {
-    // The node did not throw, so this error is not the cause. The checks of Part 2 report it.
+    // The node did not throw, so this error is not the cause. The checks of stage 2 report it.
     return undefined;
   }
 }
