@@ -1,7 +1,8 @@
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { labNumbers, readLab, skeletonFolder } from '../../src/course/catalogue.ts';
+import { writeFile } from '../../src/files/write.ts';
 import { replaceIn, solutionOf } from '../cli/submissions.ts';
 import { cloneOf, root, writeAssignment } from '../handout/handout.ts';
 import { scratchFolder } from '../scratch-folder.ts';
@@ -27,8 +28,7 @@ beforeAll(async () => {
   for (const check of ['pn-agreement', 'ex-two-proposers'])
     await runDocumented(`npm run lab4 -- --check --only ${check}`, clone);
   for (const { text } of readPages('docs/for-students'))
-    for (const [, code = '', path = ''] of text.matchAll(EXAMPLE_FILE))
-      writeFileSync(join(clone, path), code);
+    for (const [, code = '', path = ''] of text.matchAll(EXAMPLE_FILE)) writeFile(join(clone, path), code);
 });
 
 it('a student can run the documented commands in order, and export a run without other output', async () => {

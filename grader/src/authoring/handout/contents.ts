@@ -24,6 +24,7 @@ import { stagedText } from './staged-text.ts';
 import { toolFiles } from './tool-files.ts';
 
 const GUIDES = 'docs/for-students';
+const TUTORIAL = `${GUIDES}/tutorial.md`;
 
 /** Creates the files of the assignment repository for `labs` of the course `root`. The same input gives the same bytes. */
 export async function handoutTree(root: string, labs: readonly Lab[]): Promise<Tree> {
@@ -60,9 +61,14 @@ export async function handoutTree(root: string, labs: readonly Lab[]): Promise<T
   const { compilerOptions } = JSON.parse(text('tsconfig.json'));
   set(
     'tsconfig.json',
-    formatJson({ compilerOptions, include: ['labs/**/*.ts', 'skeletons/**/*.ts', '*.ts'] }),
+    formatJson({
+      compilerOptions,
+      include: ['labs/**/*.ts', 'skeletons/**/*.ts', 'tutorial/**/*.ts', '*.ts'],
+    }),
   );
   set('README.md', fillReadme(text('README.md'), labs));
+  // Any lab's command runs the tutorial, and this repository may not have Lab 1.
+  if (tree.has(TUTORIAL)) set(TUTORIAL, text(TUTORIAL).replace(/\blab1(?= --)/g, manifests[0]?.id ?? 'lab1'));
   const given = manifests.flatMap((lab) => lab.given.map((path) => `skeletons/${lab.folder}/${path}`));
   const settings = editorSettings({
     paths: [...tree.keys(), MANIFEST],

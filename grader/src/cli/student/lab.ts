@@ -19,6 +19,7 @@ import { checkOf, checkOnce, commandFor, formatOf, openFailure, sourceOf } from 
 import { describeLab } from './describe.ts';
 import { showExample } from './example.ts';
 import { findNamed } from './failure-names.ts';
+import { isPracticeFolder, practiceLab } from './practice.ts';
 import { atEachChange, watchChecks } from './watch.ts';
 
 const CHECK = ['check'];
@@ -124,12 +125,16 @@ export function labCommands(): Command[] {
 }
 
 /** Returns the exit code. */
-async function labCommand(lab: Lab, course: Course, options: LabOptions): Promise<number> {
+async function labCommand(named: Lab, course: Course, options: LabOptions): Promise<number> {
   const [mode, other] = MODES.filter((name) => options[name] !== undefined && options[name] !== false);
   if (other !== undefined) throw new UsageError(`--${mode} and --${other} exclude each other.`);
   const pageless = WITHOUT_PAGE.find((name) => options[name]);
   if (options.open && pageless) throw new UsageError(`--open and --${pageless} exclude each other.`);
-  const folder = submissionFolder(lab, options);
+  const folder = submissionFolder(named, options);
+  const isPractice = options.impl !== undefined && isPracticeFolder(folder, named);
+  if (isPractice && mode !== 'test' && mode !== 'cluster')
+    throw new UsageError(`${options.impl} has a practice node, which runs only with --test or --cluster.`);
+  const lab = isPractice ? practiceLab(named) : named;
   if (mode === 'example') return showExample(lab, options.example ?? '');
   if (mode === 'test') {
     const { runOwnTests } = await import('../../feedback/own-tests/run-tests.ts');
