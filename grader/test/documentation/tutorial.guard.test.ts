@@ -59,8 +59,9 @@ it('the tutorial prints what it shows in a repository with only Lab 4, and leave
     const { stdout, stderr, exitCode } = await commandWith({ BROWSER: 'none' }, clone, ...args);
     exitCodes.push(exitCode);
     if (args.includes('--open')) {
-      const [picture = ''] = /\S+\.html/.exec(`${stdout}\n${stderr}`) ?? [];
-      expect(readFileSync(join(clone, picture), 'utf8')).toContain('node 2 has not reported 42 points');
+      const picture = readFileSync(join(clone, '.lab/lab4-test-loss.html'), 'utf8');
+      expect(stderr).toContain('lab4-test-loss.html');
+      expect(picture).toContain('node 2 has not reported 42 points');
     } else expect(`${stdout}${stderr}\n`).toBe(shown);
   }
   expect(exitCodes).toEqual([1, 1, 0]);
@@ -74,6 +75,15 @@ it('a practice node gets no score', async () => {
   expect(await command(clone, 'lab4', '--check', '--impl', folder)).toMatchObject({
     exitCode: 2,
     stderr: expect.stringContaining('runs only with --test or --cluster'),
+  });
+});
+
+it('the tutorial names the file that its folder lacks', async () => {
+  const folder = join(scratchFolder(), 'tutorial');
+  writeFile(join(folder, 'node.ts'), '');
+  expect(await command(clone, 'lab4', '--cluster', '--impl', folder)).toMatchObject({
+    exitCode: 2,
+    stderr: expect.stringContaining('practice-node.ts'),
   });
 });
 

@@ -133,7 +133,7 @@ async function labCommand(named: Lab, course: Course, options: LabOptions): Prom
   const folder = submissionFolder(named, options);
   const isPractice = options.impl !== undefined && isPracticeFolder(folder, named);
   if (isPractice && mode !== 'test' && mode !== 'cluster')
-    throw new UsageError(`${options.impl} has a practice node, which runs only with --test or --cluster.`);
+    throw new UsageError(`${options.impl} is for practice, so it runs only with --test or --cluster.`);
   const lab = isPractice ? practiceLab(named) : named;
   if (mode === 'example') return showExample(lab, options.example ?? '');
   if (mode === 'test') {

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { LabManifest } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
 
@@ -11,7 +11,9 @@ const CLUSTER =
 /** Whether a folder has a node that belongs to no lab, as in the tutorial. Any file of the lab makes it a submission instead. */
 export function isPracticeFolder(folder: string, { manifest }: Lab): boolean {
   const has = (path: string): boolean => existsSync(join(folder, path));
-  return has(FILE) && !Object.values(manifest.exports).some(has);
+  // The name counts too, so that a misnamed file is reported as such.
+  const isForPractice = has(FILE) || basename(folder) === 'tutorial';
+  return isForPractice && !Object.values(manifest.exports).some(has);
 }
 
 /** A lab without checks or rules, to run a practice node. It keeps the id of `lab`, whose command the student has typed. */
