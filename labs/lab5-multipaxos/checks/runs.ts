@@ -67,6 +67,7 @@ export interface Setting {
   readonly delay?: number;
   readonly isLossless?: boolean;
   readonly maxSteps?: number;
+  readonly shownSteps?: number;
   /** The check comes after the stage of the disk, or belongs to it. */
   readonly hasDisk?: boolean;
   /** The check plays other nodes, so the run can't break a guarantee. */
@@ -122,7 +123,7 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
     },
     monitors: [outcomes, untilExcused, ...(monitor === undefined ? [] : [monitor])],
     situations,
-    shownSteps: 24,
+    shownSteps: setting.shownSteps ?? 24,
     ...(setting.maxSteps === undefined ? {} : { maxSteps: setting.maxSteps }),
     ...(schedule === undefined ? { nodes: count } : { schedule }),
     ...(isLossless === undefined ? {} : { isLossless }),

@@ -1,4 +1,4 @@
-/** What an author writes about the examples of requirements. */
+/** What an author writes about the examples of requirements, and the pictures of stages. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SourceFile } from 'harness/runtime';
@@ -16,6 +16,9 @@ const Names = z.record(z.string(), z.string().min(1)).default({});
 const Words = z.strictObject({ keys: Names, timers: Names, messages: Names });
 export type Words = z.infer<typeof Words>;
 
+/** The key steps by their numbers, each with a note or `""`. */
+const Steps = z.record(z.string().regex(/^[1-9]\d*$/), z.string());
+
 const Entry = z.strictObject({
   requirements: z.tuple([z.string()], z.string()),
   title: z.string().min(1),
@@ -25,12 +28,17 @@ const Entry = z.strictObject({
   /** A public check, or a scenario in `example/`. The default is the check in `shown-by.json`. */
   check: z.string().optional(),
   seed: z.int().optional(),
-  /** The key steps by their numbers, each with a note or `""`. The default is those of a report. */
-  steps: z.record(z.string().regex(/^[1-9]\d*$/), z.string()).optional(),
+  /** The default is those of a report. */
+  steps: Steps.optional(),
 });
 export type Entry = z.infer<typeof Entry>;
 
-const Plan = z.strictObject({ words: Words.prefault({}), examples: z.array(Entry) });
+const Plan = z.strictObject({
+  words: Words.prefault({}),
+  /** By stage. */
+  pictures: z.record(z.string(), Steps).default({}),
+  examples: z.array(Entry).default([]),
+});
 export type Plan = z.infer<typeof Plan>;
 
 export function planFile(lab: Lab): string {
@@ -38,7 +46,7 @@ export function planFile(lab: Lab): string {
 }
 
 export function readPlan(lab: Lab): Plan {
-  if (!existsSync(planFile(lab))) return Plan.parse({ examples: [] });
+  if (!existsSync(planFile(lab))) return Plan.parse({});
   const plan = readJson(planFile(lab), Plan, {
     advice: `${manualPage('for-lab-authors.md')} describes its format.`,
   });

@@ -46,9 +46,7 @@ export async function playExamples(
   runs: Readonly<Record<string, SavedRun>>,
 ): Promise<Played[]> {
   if (entries.length === 0) return [];
-  const bundle = async (files: readonly SourceFile[]): Promise<string> =>
-    (await bundleSubmission(files, exportsFor(lab.manifest, 'simulated'))).code;
-  const reference = await bundle(readReference(lab));
+  const reference = await bundle(lab, readReference(lab));
   const trials = await Promise.all(
     entries.map(async (entry) => {
       const hash = sha256(JSON.stringify([entry.bug, entry.check, entry.seed])).slice(0, 12);
@@ -57,12 +55,12 @@ export async function playExamples(
       const check = saved?.check ?? checkOf(lab, entry);
       const scored = lab.expected.find(({ id }) => id === check);
       if (scored?.hidden) throw invalid(lab, entry, `${check} is hidden. Set "check" to a public check.`);
-      const code = await bundle(buggyFiles(lab, entry));
+      const code = await bundle(lab, buggyFiles(lab, entry));
       const control = scored ? undefined : { code: reference, check, replay: AS_WRITTEN };
       return { entry, hash, check, code, control, replay: control?.replay ?? saved?.replay };
     }),
   );
-  const failures = await judge(lab, [
+  const outcomes = await judge(lab, [
     ...trials.filter(({ replay }) => replay),
     ...trials.flatMap(({ control }) => control ?? []),
   ]);
@@ -70,10 +68,10 @@ export async function playExamples(
   for (const trial of trials) {
     const { entry, hash, check, control } = trial;
     const { failure, replay } =
-      control || failures.get(trial)
-        ? { ...trial, failure: failures.get(trial) }
+      control || outcomes.get(trial)?.failure
+        ? { ...trial, failure: outcomes.get(trial)?.failure }
         : await search(lab, trial, entry.seed);
-    const unfair = control && failures.get(control);
+    const unfair = control && outcomes.get(control)?.failure;
     if (unfair)
       throw invalid(
         lab,
@@ -93,6 +91,18 @@ export async function playExamples(
   return played;
 }
 
+/** Plays scenarios with the reference solution. The outcome of one that passes has its trace. */
+export async function playCorrectRuns(lab: Lab, checks: readonly string[]): Promise<(Outcome | undefined)[]> {
+  if (checks.length === 0) return [];
+  const code = await bundle(lab, readReference(lab));
+  const trials = checks.map((check) => ({ code, check, replay: AS_WRITTEN }));
+  return [...(await judge(lab, trials, { tracesReplays: true })).values()];
+}
+
+async function bundle(lab: Lab, files: readonly SourceFile[]): Promise<string> {
+  return (await bundleSubmission(files, exportsFor(lab.manifest, 'simulated'))).code;
+}
+
 function checkOf(lab: Lab, entry: Entry): string {
   const shownBy = readRemembered(lab);
   const check = entry.check ?? shownBy[`mutant/${entry.bug}`] ?? shownBy[`design/${entry.bug}`];
@@ -105,7 +115,8 @@ async function search(
   { code, check }: Trial,
   seed: number = lab.manifest.seed,
 ): Promise<{ readonly failure: Failure | undefined; readonly replay?: Replay }> {
-  const [found] = (await judge(lab, [{ code, check }], seed)).values();
+  const [first] = (await judge(lab, [{ code, check }], { seeds: [seed] })).values();
+  const found = first?.failure;
   if (found === undefined || lab.expected.find(({ id }) => id === check)?.kind === 'exploration')
     return { failure: found };
   const { values, drawn = values, lost, stopAtViolation } = found.replay ?? { ...AS_WRITTEN, values: [] };
@@ -115,22 +126,23 @@ async function search(
     lost: found.guarantee?.kind === 'safety' && !stopAtViolation ? lost : [],
     stopAtViolation: false,
   };
-  const [failure] = (await judge(lab, [{ code, check, replay }], seed)).values();
-  return { failure, replay };
+  const [again] = (await judge(lab, [{ code, check, replay }], { seeds: [seed] })).values();
+  return { failure: again?.failure, replay };
 }
 
 async function judge(
   lab: Lab,
   trials: readonly Trial[],
-  seed: number = lab.manifest.seed,
-): Promise<ReadonlyMap<Trial, Failure | undefined>> {
+  options: Partial<Pick<Job, 'seeds' | 'tracesReplays'>> = {},
+): Promise<ReadonlyMap<Trial, Outcome | undefined>> {
   if (trials[0] === undefined) return new Map();
   const scenarios: Job['checks'] = JSON.parse(builtPart(lab.manifest.folder, 'example') ?? '[]');
   const checks = [...lab.checks, ...scenarios];
   const ids = trials.map(({ check }, i) => `${i}/${check}`);
   const job = createJob({ ...lab, checks }, 'simulated', trials[0].code, {
     ids,
-    seeds: [seed],
+    seeds: [lab.manifest.seed],
+    ...options,
     others: Object.fromEntries(trials.map(({ code }, i) => [i, code])),
     replays: Object.fromEntries(trials.flatMap(({ replay }, i) => (replay ? [[ids[i], [replay]]] : []))),
   });
@@ -143,5 +155,5 @@ async function judge(
   const open = outcomes.find(({ verdict }) => verdict === 'inconclusive');
   if (open !== undefined)
     throw new UsageError(`${planFile(lab)}: run ${open.id} was inconclusive: ${open.reason}`);
-  return new Map(trials.map((trial, i) => [trial, outcomes.find(({ id }) => id === ids[i])?.failure]));
+  return new Map(trials.map((trial, i) => [trial, outcomes.find(({ id }) => id === ids[i])]));
 }

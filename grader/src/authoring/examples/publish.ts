@@ -47,6 +47,25 @@ export function publish(lab: Lab, words: Words, played: Played): RuleExample {
     ].find(({ length }) => length <= MAX_STEPS) ?? keys;
   const part = withRecentSlots({ ...whole, steps: whole.steps.filter(({ step }) => kept.includes(step)) });
 
+  return {
+    requirements: entry.requirements.map((id) => ({ id, stage: firstStageOf(lab, id) })),
+    title: entry.title,
+    text: entry.text,
+    // Without its run, a failure is described by its end, not by its first wrong step.
+    harm: sentenceOf({ ...failure, counterexample: [], run: undefined }),
+    keySteps,
+    ...publicRun(lab, words, part, (problem) => invalid(lab, entry, problem), failure),
+  };
+}
+
+/** A run in the handout's words. Throws the error of `reject` if a name of the solution has none. */
+export function publicRun(
+  lab: Lab,
+  words: Words,
+  part: Trace,
+  reject: (problem: string) => Error,
+  failure?: Failure,
+): Pick<RuleExample, 'background' | 'messages' | 'trace'> {
   const missing = new Set<string>();
   const say = (kind: keyof Words, name: string): string => {
     const word = wordFor(words[kind], name);
@@ -56,7 +75,7 @@ export function publish(lab: Lab, words: Words, played: Played): RuleExample {
   const messages: RuleExample['messages'] = [];
   const background = new Set<string>();
   const trace = mapMessages(
-    inWords(part, say, failure.guarantee?.kind !== 'safety'),
+    inWords(part, say, failure !== undefined && failure.guarantee?.kind !== 'safety'),
     (message, isBetweenNodes) => {
       const own = typeOf(message);
       const given =
@@ -65,25 +84,16 @@ export function publish(lab: Lab, words: Words, played: Played): RuleExample {
           : undefined;
       const label = given ?? filledIn(say('messages', own), message);
       const type = given === undefined ? say('messages', own).replace(/ ?[({].*/, '') : own;
-      if (failure.run?.evidence?.background?.includes(own)) background.add(type);
+      if (failure?.run?.evidence?.background?.includes(own)) background.add(type);
       const index = messages.findIndex((one) => one.label === label);
       return index < 0 ? messages.push({ type, label }) - 1 : index;
     },
   );
   if (missing.size > 0)
-    throw invalid(
-      lab,
-      entry,
+    throw reject(
       `the run has names of the solution. With the handout's words for them, add ${[...missing].join(', ')}.`,
     );
-  return {
-    requirements: entry.requirements.map((id) => ({ id, stage: firstStageOf(lab, id) })),
-    title: entry.title,
-    text: entry.text,
-    // Without its run, a failure is described by its end, not by its first wrong step.
-    harm: sentenceOf({ ...failure, counterexample: [], run: undefined }),
-    ...{ keySteps, background: [...background], messages, trace },
-  };
+  return { background: [...background], messages, trace };
 }
 
 /** In the numbers of the whole run. */

@@ -1,4 +1,4 @@
-/** Generates `labs/<lab>/examples.json`, and the private list of the runs that it was recorded from. */
+/** Generates `labs/<lab>/examples.json`, the private list of the runs that it was recorded from, and the pictures of stages. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatEffect, formatMessage, formatStep, type JsonValue } from 'harness/trace';
@@ -18,18 +18,24 @@ import { readJson } from '../../files/json.ts';
 import { terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { Outdated } from '../lab/skeletons.ts';
+import { numberedSteps } from './numbered-steps.ts';
+import { drawPictures } from './pictures.ts';
 import { planFile, readPlan } from './plan.ts';
 import { type Played, playExamples, SavedRun } from './play.ts';
 import { publish, wholeTrace } from './publish.ts';
 
-/** Records the examples again, and returns the files that differ. With `only`, it records and prints those of these requirements. */
+/** Records the examples again, and returns the files that differ. With `only`, it records and prints those of these requirements or stages. */
 export async function outdatedRuleExamples(
   root: string,
   lab: Lab,
   only?: readonly string[],
 ): Promise<Outdated[]> {
-  const { words, examples: entries } = readPlan(lab);
-  const unknown = only?.find((id) => !entries.some(({ requirements }) => requirements.includes(id)));
+  const plan = readPlan(lab);
+  const { words, examples: entries } = plan;
+  const unknown = only?.find(
+    (id) =>
+      !Object.hasOwn(plan.pictures, id) && !entries.some(({ requirements }) => requirements.includes(id)),
+  );
   if (unknown !== undefined)
     throw new UsageError(`${planFile(lab)} has no example for "${unknown}". Add it there.`);
   const runsPath = `solutions-private/${lab.manifest.folder}/example/runs.json`;
@@ -43,7 +49,7 @@ export async function outdatedRuleExamples(
   const saved = new Map<string, SavedRun | undefined>(Object.entries(runs));
   for (const played of await playExamples(lab, chosen, runs)) {
     const [id] = played.entry.requirements;
-    if (only) console.log(`All steps of ${id}:\n${numberedSteps(lab, played)}\n`);
+    if (only) console.log(`All steps of ${id}:\n${numberedSteps(lab, wholeTrace(played.failure))}\n`);
     const example = publish(lab, words, played);
     if (only) console.log(`${exampleText(examplePage(lab, example), terminalOf(process.stdout))}\n`);
     const before = examples.get(id);
@@ -62,6 +68,7 @@ export async function outdatedRuleExamples(
       text: ids.length === 0 ? undefined : formatRuleExamples(ids.flatMap((id) => examples.get(id) ?? [])),
     },
     { path: runsPath, text: lines.length === 0 ? undefined : `{\n${lines.join(',\n')}\n}\n` },
+    ...(await drawPictures(root, lab, plan, only)),
   ].filter(
     ({ path, text }) =>
       text !== (existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : undefined),
@@ -71,18 +78,4 @@ export async function outdatedRuleExamples(
 function keyEvents({ trace, keySteps }: RuleExample): string {
   const steps = trace.steps.filter(({ step }) => keySteps.some((key) => key.step === step));
   return steps.map(({ time, node, event }) => `${time} ${node} ${event.type}`).join();
-}
-
-/** For an author who chooses the key steps. */
-function numberedSteps({ manifest }: Lab, { failure }: Played): string {
-  const format = (message: JsonValue): string => labelIn(manifest.id, message) ?? formatMessage(message);
-  const lines = wholeTrace(failure).steps.map((one) => {
-    const effects = one.effects.map((effect) => {
-      if (effect.type === 'send')
-        return `${format(effect.message)} to ${effect.to}${effect.fate === 'sent' ? '' : ` (${effect.fate})`}`;
-      return effect.type === 'put' ? `put ${effect.key}` : formatEffect(effect, format);
-    });
-    return `${String(one.step).padStart(4)}  ${one.time} ms  ${[formatStep(one, format), ...effects].join('; ')}`;
-  });
-  return lines.join('\n');
 }

@@ -7,7 +7,7 @@ import { idsOf, type RuleExample } from '../../course/rule-examples.ts';
 import type { Explanation } from '../explanation/explanation.ts';
 import { keyPicture } from '../picture/picture.ts';
 import type { Picture } from '../picture/row.ts';
-import { type Key, labelOf } from '../picture/run.ts';
+import { type Key, labelOf, type MessageLabels } from '../picture/run.ts';
 import type { PageData } from '../viewer/failure-page/page-data.ts';
 
 export type ExamplePage = PageData &
@@ -17,20 +17,9 @@ export function examplePage(
   { manifest, requirements }: Pick<Lab, 'manifest' | 'requirements'>,
   example: RuleExample,
 ): ExamplePage {
-  const { title, text, harm, keySteps, background, messages } = example;
+  const { title, text, harm } = example;
   const ids = idsOf(example);
-  const trace = mapMessages(example.trace, (index) => messages[Number(index)] ?? null);
-  const labels = Object.fromEntries(messages.map((message) => [JSON.stringify(message), message.label]));
-  // The picture is about the end of the story.
-  const keys = keySteps.toReversed().map(
-    ({ step, role, note }): Key => ({
-      step,
-      note,
-      isWrong: role !== undefined,
-      isBlamed: role === 'wrong',
-    }),
-  );
-  const picture = keyPicture({ trace, keys, background, format: (message) => labelOf(message, labels) });
+  const { trace, labels, keys, picture } = exampleRun(example);
   const wrong = trace.steps.find(({ step }) => step === keys.find(({ isBlamed }) => isBlamed)?.step);
   return {
     ...{ trace, labels, title, description: text },
@@ -48,6 +37,32 @@ export function examplePage(
     keys,
     wrong: wrong?.node === undefined ? undefined : { step: wrong.step, node: wrong.node, text: '' },
   };
+}
+
+interface ExampleRun {
+  readonly trace: Trace;
+  readonly labels: MessageLabels;
+  readonly keys: readonly Key[];
+  readonly picture: Picture;
+}
+
+export function exampleRun(
+  example: Pick<RuleExample, 'trace' | 'keySteps' | 'background' | 'messages'>,
+): ExampleRun {
+  const { keySteps, background, messages } = example;
+  const trace = mapMessages(example.trace, (index) => messages[Number(index)] ?? null);
+  const labels = Object.fromEntries(messages.map((message) => [JSON.stringify(message), message.label]));
+  // The picture is about the end of the story.
+  const keys = keySteps.toReversed().map(
+    ({ step, role, note }): Key => ({
+      step,
+      note,
+      isWrong: role !== undefined,
+      isBlamed: role === 'wrong',
+    }),
+  );
+  const picture = keyPicture({ trace, keys, background, format: (message) => labelOf(message, labels) });
+  return { trace, labels, keys, picture };
 }
 
 /** Replaces each message, request and indication of a run. */

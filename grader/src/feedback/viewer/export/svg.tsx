@@ -9,7 +9,7 @@ import { THEME } from '../page/theme.ts';
 const WIDTH = 1100;
 
 /** A standalone file with its styles, and without scripts. */
-export function pictureSvg(picture: Picture): string {
-  const svg = renderToString(<PictureView layout={layOut(picture, WIDTH)} />);
+export function pictureSvg(picture: Picture, maxWidth: number = WIDTH): string {
+  const svg = renderToString(<PictureView layout={layOut(picture, maxWidth)} />);
   return svg.replace(/^<svg[^>]*>/, (tag) => `${tag}<style>${THEME}${PICTURE_STYLE}</style>`);
 }
