@@ -78,6 +78,14 @@ export type { UdpPeer } from './sockets/udp-peer.ts';
 export type { AttackOptions, OwnScenarioOptions } from './checks/own-scenario.ts';
 export type { Arbitraries, Property } from './checks/property.ts';
 export type { LoadDefinition } from './cluster/definition.ts';
+export type {
+  ClusterView,
+  ConsoleAnswer,
+  ConsoleWord,
+  LabConsole,
+  NodeFacts,
+  TypedJson,
+} from './cluster/lab-console.ts';
 export type { FactObserver } from './explore/checked-guarantee.ts';
 export type { Stages as StagedSearch } from './explore/explore.ts';
 export type { Envelope } from './explore/networks/envelopes.ts';

@@ -9,5 +9,9 @@ export default defineCluster<Lab3>({
   nodes: 3,
   node: (student, env) => new student.LeaderNode(env, DELTA),
   monitors: (nodes) => [leaderRules(nodes, DELTA)],
-  example: 'kill 2',
+  console: (cluster) => ({
+    indications: { trust: ['leader'] },
+    leaderOf: (id) => cluster.last(id, 'trust')?.leader,
+  }),
+  example: 'kill leader',
 });

@@ -1,6 +1,7 @@
 import { defineCluster, type Env } from 'harness/author';
 import { LOAD } from '../bank-common/clients.ts';
-import type { Lab6 } from './checks/interface.ts';
+import { BANK_CONSOLE } from '../bank-common/console.ts';
+import { type Lab6, majorityOf } from './checks/interface.ts';
 import { RaftRules } from './checks/rules.ts';
 import { Bank } from './checks/support/bank.ts';
 
@@ -16,6 +17,26 @@ export default defineCluster<Lab6>({
   // A real process can be held up for any time.
   monitors: (nodes) => [new RaftRules(nodes, ({ id }) => id !== 'adopts-term')],
   load: { node, ...LOAD },
-  example:
-    'request 0 {"type": "request", "clientId": 1, "clientSeq": 1, "account": "ann", "transaction": {"type": "deposit", "amount": 50}}',
+  console: ({ nodes }) => {
+    const observer = new RaftRules(nodes, () => false);
+    const { history } = observer;
+    return {
+      ...BANK_CONSOLE,
+      indications: {
+        ...BANK_CONSOLE.indications,
+        leader: ['term'],
+        apply: ['index', 'command', 'result'],
+        restore: ['index'],
+      },
+      observe: (step) => observer.step(step),
+      leaderOf: (id) => {
+        const { isLeader, term, followedTerm } = history.of(id);
+        if (isLeader) return id;
+        return followedTerm === term ? history.inTerm(term).leader : undefined;
+      },
+      statusOf: (id) => `term ${history.of(id).term}  applied ${history.of(id).applied}`,
+      quorumOf: majorityOf,
+    };
+  },
+  example: 'deposit ann 50',
 });

@@ -1,18 +1,20 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { SourceMap } from '../load/source-map.ts';
 import { submissionFrames } from '../load/stack.ts';
-import type { NodeId } from '../node/node.ts';
-import { typeOf } from '../sim/traces/causal-past.ts';
+import type { Message, NodeId } from '../node/node.ts';
 import { formatMessage, formatPrint } from '../sim/traces/format-trace.ts';
-import type { JsonValue } from '../sim/traces/trace.ts';
-import { waitOnce } from '../system/machine-load.ts';
-import { COMMANDS, type Command, CommandError, parseCommand } from './command.ts';
+import { fromJson, type JsonValue, toJson } from '../sim/traces/trace.ts';
+import { Client } from './client.ts';
+import { ClusterState, formatNodes } from './cluster-state.ts';
+import { type Command, complete, formatHelp, parseCommand } from './command.ts';
 import { loadDefinition } from './definition.ts';
 import { MergedRun, type ReportedStep } from './merged-run.ts';
+import { CommandError } from './mistakes.ts';
 import { NodeProcesses } from './node-processes.ts';
 import type { ClusterJob, ClusterRecording, NodeRecord } from './records.ts';
+import { Terminal } from './terminal.ts';
 
 /** How often to check that the parent process still exists. */
 const PARENT_CHECK_MS = 1000;
@@ -22,6 +24,8 @@ const FIRST_CLIENT = 100;
 const FIRST_RETRY_MS = 2000;
 /** A script must end, even if what it waits for never happens. */
 const MAX_WAIT_MS = 120_000;
+/** The wait for an answer or a leader. A person can try again, but a script that gives up ends. */
+const PATIENCE_MS = { person: 10_000, script: 30_000 };
 
 type Request = Pick<Command & { readonly type: 'request' }, 'nodes' | 'request'> & {
   readonly client: number;
@@ -34,30 +38,48 @@ type Request = Pick<Command & { readonly type: 'request' }, 'nodes' | 'request'>
 export class Coordinator {
   readonly #job: ClusterJob;
   readonly #processes: NodeProcesses;
-  /** The last indication of each node and type. */
-  readonly #indications = new Map<NodeId, Map<string, JsonValue>>();
+  readonly #state: ClusterState;
+  readonly #client: Client;
+  readonly #patienceMs: number;
   readonly #map: SourceMap;
   readonly #run: MergedRun;
   readonly #print: (line: string) => void;
   readonly #startTime = performance.timeOrigin + performance.now();
-  #waiting: (() => void) | undefined;
+  /** Indications would bury the answers to a lab's words, so these hide them. Commands with JSON show them again. */
+  #isQuiet: boolean;
+  #isBusy = false;
+  #hasHiddenPrints = false;
   #nextClient = FIRST_CLIENT;
   #lastRequest: Request | undefined;
   #hasReportedViolation = false;
   #hasFailed = false;
 
-  constructor(job: ClusterJob, author: object, print: (line: string) => void) {
+  constructor(job: ClusterJob, author: object, print: (line: string) => void, isInteractive: boolean) {
     const definition = loadDefinition(job.definition, author);
     this.#job = job;
     this.#print = print;
     this.#map = new SourceMap(job.map);
     this.#processes = new NodeProcesses(job, job.nodes ?? definition.nodes, 'trace', {
-      onStep: (node, step, life) => this.#run.add({ node, life, step }),
+      onStep: (node, step, life) => {
+        this.#state.setFacts(node, step.facts ?? {});
+        this.#run.add({ node, life, step });
+      },
       onError: (node, error) => this.#printError(node, error),
-      onEnd: (node) => this.#run.crash(node, performance.timeOrigin + performance.now()),
+      onEnd: (node) => {
+        this.#run.crash(node, performance.timeOrigin + performance.now());
+        this.#state.addCrash(node);
+      },
     });
     const { ids } = this;
-    this.#run = new MergedRun(ids, definition.monitors?.(ids) ?? [], this.#startTime);
+    this.#state = new ClusterState(ids, (id) => this.#processes.isUp(id), definition.console);
+    this.#client = new Client(this.#state, (id, client, request) =>
+      this.#request({ nodes: [id], client, request }),
+    );
+    this.#patienceMs = isInteractive ? PATIENCE_MS.person : PATIENCE_MS.script;
+    const { words, observe } = this.#state.lab;
+    this.#isQuiet = isInteractive && words !== undefined;
+    const monitors = definition.monitors?.(ids, this.#state) ?? [];
+    this.#run = new MergedRun(ids, [...monitors, { step: (step) => void observe?.(step) }], this.#startTime);
     this.#run.onStep = (reported, time) => this.#printStep(reported, time);
     if (definition.example !== undefined) this.#print(`Try:  ${definition.example}`);
   }
@@ -71,29 +93,61 @@ export class Coordinator {
     await this.#processes.start(this.ids);
   }
 
-  /** Executes a command. Returns `false` after the last one. */
-  async execute(command: Command): Promise<boolean> {
+  complete(line: string, history: readonly string[]): [string[], string] {
+    return complete(line, this.ids, this.#state.lab, history);
+  }
+
+  /** Executes a line. Returns `false` after the last one. The signal ends any waiting. Throws `CommandError`. */
+  async execute(line: string, signal: AbortSignal): Promise<boolean> {
+    const command = parseCommand(line, this.ids, this.#state.lab);
+    this.#isBusy = true;
+    try {
+      return command === undefined || (await this.#execute(command, signal));
+    } finally {
+      this.#isBusy = false;
+    }
+  }
+
+  async #execute(command: Command, signal: AbortSignal): Promise<boolean> {
     switch (command.type) {
+      case 'word':
+        this.#isQuiet = true;
+        this.#lastRequest = undefined;
+        this.#print(await this.#client.ask(command.word, command.args, this.#patienceMs, signal));
+        return true;
+      case 'status':
+        this.#print(this.#state.formatStatus());
+        return true;
       case 'kill':
-        await Promise.all(command.nodes.map((id) => this.#kill(id)));
+        await this.#kill(command.nodes);
+        return true;
+      case 'kill-leader':
+        await this.#killLeader(signal);
         return true;
       case 'start':
-        await this.#processes.start(command.nodes);
+        await this.#restart(command.nodes);
         return true;
-      case 'request':
+      case 'request': {
+        const refusal = this.#state.lab.refusal?.(command.request);
+        if (refusal !== undefined) throw new CommandError(refusal);
+        this.#isQuiet = false;
         this.#lastRequest = { ...command, client: this.#nextClient++ };
         this.#request(this.#lastRequest);
         for (const id of command.nodes)
           if (!this.#processes.isUp(id)) this.#print(`node ${id} is down: the request is lost`);
         return true;
+      }
       case 'until':
-        await this.#until(command);
+        this.#isQuiet = false;
+        await this.#until(command, signal);
         return true;
       case 'wait':
-        await new Promise((done) => setTimeout(done, command.ms));
+        await sleep(command.ms, undefined, { signal }).catch((error) => {
+          if (!signal.aborted) throw error;
+        });
         return true;
       case 'help':
-        this.#print(COMMANDS);
+        this.#print(formatHelp(this.#state.lab));
         return true;
       case 'stop':
         return false;
@@ -116,9 +170,34 @@ export class Coordinator {
     return first === undefined && !this.#hasFailed;
   }
 
-  async #kill(id: NodeId): Promise<void> {
-    if (await this.#processes.kill(id)) this.#print(`${this.#clock()}  node ${id} was killed`);
-    this.#indications.delete(id);
+  async #kill(ids: readonly NodeId[]): Promise<void> {
+    const up = ids.filter(this.#state.isUp);
+    await Promise.all(up.map((id) => this.#processes.kill(id)));
+    if (up.length === 0) this.#print(`${formatNodes(ids, 'is', 'are')} already down`);
+    else if (this.#isQuiet) this.#print(`${formatNodes(up, 'was', 'were')} killed`);
+    else for (const id of up) this.#print(`${this.#clock()}  node ${id} was killed`);
+  }
+
+  /** Waits for the end of an election first. */
+  async #killLeader(signal: AbortSignal): Promise<void> {
+    const state = this.#state;
+    let leader: NodeId | undefined;
+    const isSettled = (): boolean => {
+      leader ??= state.leader;
+      return leader !== undefined || state.outage !== undefined;
+    };
+    await state.waitFor(isSettled, this.#patienceMs, signal);
+    if (signal.aborted) return;
+    if (leader === undefined)
+      throw new CommandError(`No node leads${state.outage ? `: ${state.outage}` : '. Try: status'}`);
+    await this.#kill([leader]);
+  }
+
+  async #restart(ids: readonly NodeId[]): Promise<void> {
+    const down = ids.filter((id) => !this.#state.isUp(id));
+    if (down.length === 0) this.#print(`${formatNodes(ids, 'is', 'are')} already up`);
+    else if (this.#isQuiet) this.#print(formatNodes(down, 'restarts', 'restart'));
+    await this.#processes.start(down);
   }
 
   #request({ nodes, client, request }: Request): void {
@@ -129,8 +208,14 @@ export class Coordinator {
    * Waits for an indication, and repeats the last request with exponential back-off: it may have reached a node that was not the leader.
    * Throws `CommandError` after `MAX_WAIT_MS`.
    */
-  async #until({ nodes, each, indication }: Command & { readonly type: 'until' }): Promise<void> {
-    const last = (id: NodeId) => this.#indications.get(id)?.get(indication.type);
+  async #until(
+    { nodes, each, indication }: Command & { readonly type: 'until' },
+    signal: AbortSignal,
+  ): Promise<void> {
+    const last = (id: NodeId) => {
+      const known = this.#state.last(id, indication.type);
+      return known && toJson(known);
+    };
     const holds = () => {
       const found = nodes.map((id) => hasFields(last(id), indication));
       return each ? found.every(Boolean) : found.some(Boolean);
@@ -144,17 +229,9 @@ export class Coordinator {
       }, ms);
     };
     repeatAfter(FIRST_RETRY_MS);
-    let cancelLimit = (): void => {};
-    const hasHappened = await new Promise<boolean>((done) => {
-      this.#waiting = () => {
-        if (holds()) done(true);
-      };
-      cancelLimit = waitOnce(MAX_WAIT_MS, () => done(false));
-    });
-    this.#waiting = undefined;
+    const hasHappened = await this.#state.waitFor(holds, MAX_WAIT_MS, signal);
     clearTimeout(retry);
-    cancelLimit();
-    if (hasHappened) return;
+    if (hasHappened || signal.aborted) return;
     const lines = nodes.map((id) => {
       const known = last(id);
       return `  node ${id}: ${known === undefined ? `no ${indication.type} yet` : formatMessage(known)}`;
@@ -172,23 +249,32 @@ export class Coordinator {
 
   #printStep({ node, step }: ReportedStep, time: number): void {
     const at = seconds(time);
-    if (step.event.type === 'start' && step.event.again) this.#print(`${at}  node ${node} restarts`);
+    if (step.event.type === 'start' && step.event.again && !this.#isQuiet)
+      this.#print(`${at}  node ${node} restarts`);
+    const indications: Message[] = [];
     for (const effect of step.effects) {
-      if (effect.type === 'log') this.#print(`${at}  node ${node} prints "${formatPrint(effect.text)}"`);
+      if (effect.type === 'log')
+        this.#printOutput(`${at}  node ${node} prints "${formatPrint(effect.text)}"`);
       if (effect.type !== 'emit') continue;
-      const { indication } = effect;
-      this.#print(`${at}  node ${node}: ${formatMessage(indication)}`);
-      const own = this.#indications.get(node) ?? new Map<string, JsonValue>();
-      this.#indications.set(node, own.set(typeOf(indication), indication));
-      // After each indication, since one step may have several of the same type.
-      this.#waiting?.();
+      if (!this.#isQuiet) this.#print(`${at}  node ${node}: ${formatMessage(effect.indication)}`);
+      indications.push(fromJson(effect.indication) as Message);
     }
+    this.#state.addStep(node, indications);
     const { firstViolation } = this.#run;
     if (firstViolation !== undefined && !this.#hasReportedViolation) {
       this.#hasReportedViolation = true;
       this.#print(
         `${at}  First wrong step: at step ${firstViolation.step}, node ${firstViolation.node} ${firstViolation.violation.text}`,
       );
+    }
+  }
+
+  /** A print on each heartbeat would push the last answer off the screen. */
+  #printOutput(line: string): void {
+    if (!this.#isQuiet || this.#isBusy) this.#print(line);
+    else if (!this.#hasHiddenPrints) {
+      this.#hasHiddenPrints = true;
+      this.#print("Your nodes' prints show only while a command runs, such as: wait 1000");
     }
   }
 
@@ -217,37 +303,35 @@ function seconds(ms: number): string {
 
 /** Runs a cluster with the commands on standard input, until they end or Ctrl+C. Returns the exit code. */
 export async function runCluster(job: ClusterJob, author: object): Promise<number> {
-  const print = (line: string) => process.stdout.write(`${line}\n`);
-  const cluster = new Coordinator(job, author, print);
-  const lines = createInterface({ input: process.stdin });
+  const isInteractive = process.stdin.isTTY === true;
   // Read from now on, so that lines typed during the start are not lost.
-  const commands = lines[Symbol.asyncIterator]();
-  const interrupted = new Promise<undefined>((done) => {
-    process.once('SIGINT', () => done(undefined));
-    // When the parent process is gone, no more commands will arrive.
-    const parent = process.ppid;
-    setInterval(() => {
-      if (process.ppid !== parent) done(undefined);
-    }, PARENT_CHECK_MS).unref();
-  });
+  const terminal = new Terminal(
+    process.stdin,
+    process.stdout,
+    isInteractive && process.stdout.isTTY === true,
+  );
+  if (isInteractive) terminal.print('Type help for the commands, and stop to exit. Tab completes a word.');
+  const cluster = new Coordinator(job, author, (line) => terminal.print(line), isInteractive);
+  terminal.complete = (line, history) => cluster.complete(line, history);
+  process.once('SIGINT', () => terminal.close());
+  // When the parent process is gone, no more commands will arrive.
+  const parent = process.ppid;
+  setInterval(() => {
+    if (process.ppid !== parent) terminal.close();
+  }, PARENT_CHECK_MS).unref();
   await cluster.start();
-  for (;;) {
-    const line = await Promise.race([commands.next(), interrupted]);
-    if (line === undefined || line.done === true) break;
+  for (let next = await terminal.read(); next !== undefined; next = await terminal.read()) {
     try {
-      const command = parseCommand(line.value, cluster.ids);
-      if (command === undefined) continue;
-      const shouldContinue = await Promise.race([cluster.execute(command), interrupted]);
-      if (shouldContinue !== true) break;
+      if (!(await cluster.execute(next.line, next.signal))) break;
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
-      print(error.message);
-      if (!process.stdin.isTTY) {
+      terminal.print(error.message);
+      if (!isInteractive) {
         await cluster.stop();
         return 2;
       }
     }
   }
-  lines.close();
+  terminal.close();
   return (await cluster.stop()) ? 0 : 1;
 }

@@ -2,18 +2,21 @@ import { type BundledFile, loadBundledFile } from '../checks/load-checks.ts';
 import type { Env, Message, NodeId } from '../node/node.ts';
 import type { Monitor } from '../sim/monitors/monitor.ts';
 import type { JsonValue } from '../sim/traces/trace.ts';
+import type { ClusterView, LabConsole, NodeFacts } from './lab-console.ts';
 
 /** How a lab runs as real processes. `S` are the exports of the submission that it uses. */
 export interface ClusterDefinition<S> {
   /** The default number of nodes. Their ids count from 0. */
   readonly nodes: number;
-  /** Makes a node in its own process. */
-  readonly node: (student: S, env: Env) => object;
+  /** Makes a node in its own process. What the lab writes to `facts` reaches the `ClusterView` with the next step. */
+  readonly node: (student: S, env: Env, facts: NodeFacts) => object;
   /** Monitors of the run. Clocks and links are real, so leave out rules about times. */
-  readonly monitors?: (nodes: readonly NodeId[]) => readonly Monitor[];
+  readonly monitors?: (nodes: readonly NodeId[], cluster: ClusterView) => readonly Monitor[];
+  /** The lab's words, and what `status` shows. */
+  readonly console?: (cluster: ClusterView) => LabConsole;
   /** How `--load` measures the lab. */
   readonly load?: LoadDefinition<S>;
-  /** A command to start with, such as `request 0 {"type": "propose", "value": "a"}`. */
+  /** A command to start with, such as `propose tea`. */
   readonly example?: string;
 }
 

@@ -15,6 +15,7 @@ import { toJson } from '../sim/traces/trace.ts';
 import { readLines, writeRecord } from '../system/json-lines.ts';
 import { loadDefinition } from './definition.ts';
 import { FileStore } from './file-store.ts';
+import type { NodeFacts } from './lab-console.ts';
 import { Mesh } from './mesh.ts';
 import { NodeCommand, NodeJob, type NodeRecord, type NodeStep, parseEvent } from './records.ts';
 
@@ -46,6 +47,7 @@ class NodeProcess {
   /** Identifies this process: each life of a node numbers its messages from 0. */
   readonly #life = randomInt(2 ** 31);
   readonly #startTime = performance.now();
+  readonly #facts: NodeFacts = {};
   #node: NodeHandlers | undefined;
 
   constructor(job: NodeJob, author: object) {
@@ -60,12 +62,15 @@ class NodeProcess {
       now: () => Math.floor(performance.now() - this.#startTime),
       random: () => randomInt(2 ** 32) / 2 ** 32,
       stored: (key) => this.#store.get(key),
+      // A measurement makes longer logs than any check, and must not require a submission to compact them.
+      ...(job.purpose === 'load' && { maxBytes: Number.POSITIVE_INFINITY }),
     });
     const definition = loadDefinition(job.definition, author);
     const factory = loadFactory(job.submission, job.exports, { locked: true, promises: false });
     const print = makeConsole((args) => this.#recorder.log(formatLine(args)));
     const make = job.purpose === 'load' ? (definition.load?.node ?? definition.node) : definition.node;
-    this.#make = () => make(exportsObject(factory(print), job.exports), this.#recorder.env) as NodeHandlers;
+    this.#make = () =>
+      make(exportsObject(factory(print), job.exports), this.#recorder.env, this.#facts) as NodeHandlers;
   }
 
   async listen(): Promise<void> {
@@ -73,6 +78,10 @@ class NodeProcess {
   }
 
   execute(command: NodeCommand): void {
+    if (command.type === 'kill') {
+      process.kill(process.pid, 'SIGKILL');
+      return;
+    }
     if (command.type === 'request') {
       this.#handle(command);
       return;
@@ -104,7 +113,7 @@ class NodeProcess {
 
   #reportStep(event: NodeStep['event'], effects: NodeStep['effects']): void {
     const at = performance.timeOrigin + performance.now();
-    if (this.#job.purpose === 'trace') report({ type: 'step', at, event, effects });
+    if (this.#job.purpose === 'trace') report({ type: 'step', at, event, effects, facts: this.#facts });
     else {
       const emitted = effects.filter(({ type }) => type === 'emit');
       if (emitted.length > 0 || event.type === 'start')

@@ -1,11 +1,13 @@
 import { randomBytes } from 'node:crypto';
 import type { NodeId } from '../node/node.ts';
 import { Child } from '../system/child.ts';
-import { formatSilence } from '../system/machine-load.ts';
-import { CommandError } from './command.ts';
+import { formatSilence, waitPatiently } from '../system/machine-load.ts';
+import { CommandError } from './mistakes.ts';
 import { type ClusterJob, type NodeCommand, type NodeJob, NodeRecord, type NodeStep } from './records.ts';
 
 const START_GUARD_MS = 100_000;
+/** How long a node that is to be killed may take to finish its step. */
+const LAST_STEP_MS = 2000;
 
 /** Called for the nodes' processes. */
 export interface NodeEvents {
@@ -77,13 +79,17 @@ export class NodeProcesses {
     for (const one of spawned) if (one.status === 'rejected') throw one.reason;
   }
 
-  /** `kill -9`. Returns whether the node was up. */
-  async kill(id: NodeId): Promise<boolean> {
+  /**
+   * `kill -9`, between two steps. A node reports a step before it carries it out, so after a kill in between, the monitors would blame
+   * it for losing what it never got to sync.
+   */
+  async kill(id: NodeId): Promise<void> {
     const member = this.#members[id];
-    if (member?.process === undefined) return false;
-    member.process.stop();
+    if (member?.process === undefined) return;
+    this.send(id, { type: 'kill' });
+    const cancel = waitPatiently(LAST_STEP_MS, () => member.process?.stop());
     await member.ended;
-    return true;
+    cancel();
   }
 
   async killAll(): Promise<void> {

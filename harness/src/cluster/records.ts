@@ -59,6 +59,7 @@ export const NodeCommand = z.discriminatedUnion('type', [
   /** The ports of all nodes that listen. The first of these commands starts the node. */
   z.object({ type: z.literal('peers'), ports: z.array(z.tuple([NodeId, z.int()])) }),
   z.object({ type: z.literal('request'), client: NodeId, request: JsonValue }),
+  z.object({ type: z.literal('kill') }),
 ]);
 export type NodeCommand = z.infer<typeof NodeCommand>;
 
@@ -88,6 +89,7 @@ export const NodeRecord = z.discriminatedUnion('type', [
     at: z.number(),
     event: ReportedEvent,
     effects: z.array(ReportedEffect),
+    facts: z.record(z.string(), JsonValue).optional(),
   }),
   z.object({ type: z.literal('threw'), call: z.string(), message: z.string(), stack: z.string() }),
 ]);
@@ -120,5 +122,6 @@ export function parseEffect(effect: NodeStep['effects'][number]): Effect {
 }
 
 function parseMessage(json: JsonValue): Message {
-  return toMessage(fromJson(json));
+  // Its sender has checked the size.
+  return toMessage(fromJson(json), 'message', Number.POSITIVE_INFINITY);
 }

@@ -34,6 +34,8 @@ export interface World {
   readonly stored: (key: string) => Value;
   /** The limit of effects in one handler, and of lines that it may print. Default 10,000. */
   readonly maxEffects?: number;
+  /** The limit for a message or a stored value. Default 64 KiB. */
+  readonly maxBytes?: number;
   /** Called from within the handler at each effect except prints, to record the stack. */
   readonly onEffect?: (() => void) | undefined;
 }
@@ -48,6 +50,7 @@ export class EffectRecorder {
   readonly #nodes: readonly NodeId[];
   readonly #stored: (key: string) => Value;
   readonly #maxEffects: number;
+  readonly #maxBytes: number | undefined;
   readonly #puts = new Map<string, Value>();
   readonly #onEffect: (() => void) | undefined;
   #effects: Effect[] = [];
@@ -59,6 +62,7 @@ export class EffectRecorder {
     this.#nodes = world.nodes.toSorted((a, b) => a - b);
     this.#stored = world.stored;
     this.#maxEffects = world.maxEffects ?? MAX_EFFECTS;
+    this.#maxBytes = world.maxBytes;
     this.#onEffect = world.onEffect;
     this.env = deeplyFrozen({
       id: world.id,
@@ -139,7 +143,7 @@ export class EffectRecorder {
   #put(key: string, value: Value): void {
     this.#checkRoom('env.storage.put()', 1);
     checkText('env.storage.put()', 'key', key);
-    const copy = toValue(value);
+    const copy = toValue(value, 'value', this.#maxBytes);
     this.#puts.set(key, copy);
     this.#add({ type: 'put', key, value: copy });
   }
@@ -155,12 +159,12 @@ export class EffectRecorder {
       const rule = `there is no node ${shown(to)}.`;
       throw new EnvError('env.send()', rule, `Send to one of env.nodes: ${this.#nodes.join(', ')}.`);
     }
-    this.#add({ type: 'send', to, message: toMessage(message) });
+    this.#add({ type: 'send', to, message: toMessage(message, 'message', this.#maxBytes) });
   }
 
   #broadcast(message: Message): void {
     this.#checkRoom('env.broadcast()', this.#nodes.length);
-    const copy = toMessage(message);
+    const copy = toMessage(message, 'message', this.#maxBytes);
     for (const to of this.#nodes) this.#add({ type: 'send', to, message: copy });
   }
 

@@ -1,8 +1,8 @@
 /** A cluster of real processes: the coordinator or, with the argument `node`, one of its nodes. */
 
-import { CommandError } from '../cluster/command.ts';
 import { runCluster } from '../cluster/coordinator.ts';
 import { measureLoad } from '../cluster/load.ts';
+import { CommandError } from '../cluster/mistakes.ts';
 import { runNode } from '../cluster/node-process.ts';
 import { ClusterJob } from '../cluster/records.ts';
 import { lineReader, RECORD_FD } from '../system/json-lines.ts';

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { CommandError, parseCommand } from '../../src/cluster/command.ts';
+import { complete, parseCommand } from '../../src/cluster/command.ts';
+import { CommandError } from '../../src/cluster/mistakes.ts';
+import { SHOP } from './shop.ts';
 
 const NODES = [0, 1, 2];
 
@@ -26,8 +28,8 @@ describe('a cluster command', () => {
 
   it.each([
     ['kill 7', 'Unknown node "7". The nodes are 0, 1, 2'],
-    ['kill', 'Unknown node "". The nodes are 0, 1, 2'],
-    ['destroy 1', 'Unknown command "destroy". Use one of: kill, start, request, until, wait, stop, help'],
+    ['kill', 'The node is missing. Use one of: 0, 1, 2, all'],
+    ['destroy 1', 'Unknown command "destroy". Type help for a list.'],
     ['request 0 propose', 'Invalid JSON: "propose". Write for example {"type": "propose", "value": "a"}'],
     [
       'until 0 {"value": 1}',
@@ -36,5 +38,43 @@ describe('a cluster command', () => {
     ['wait long', '`wait` requires a number of ms: "long"'],
   ])('is rejected: %s', (line, message) => {
     expect(() => parseCommand(line, NODES)).toThrow(new CommandError(message));
+  });
+});
+
+describe("with a lab's words", () => {
+  it.each([
+    ['odrer tea 2', 'Did you mean: order tea 2'],
+    ['order tea 5o', 'Did you mean: order tea 50'],
+    ['order 5 tea', 'Did you mean: order tea 5'],
+    ['order tea 1.5', 'For example: order tea 2'],
+    ['order tea', 'takes ITEM COUNT'],
+    ['order tea 99999999999999999', 'too large'],
+    ['constructor', 'Unknown command'],
+    ['kill2', 'Did you mean: kill 2'],
+    ['kill node 2', 'Did you mean 2?'],
+    ['kill laeder', 'Did you mean leader?'],
+    ["until 0 {type: 'sold',", 'Did you mean: {"type": "sold"}'],
+    ['until 0 {"type": "solt"}', 'Did you mean "sold"?'],
+    ['request 0 {"type": "ordr"}', 'Did you mean "order"?'],
+    ['request 0 {"type": "order"}', 'Add for example "seq": 1'],
+    ['request 0 {"type": "order", "seq": "1"}', 'Expected a number in "seq"'],
+    ['request 0 {"type": "order", "seq": 1, "cart": {"item": "a", "cuont": 1}}', 'Did you mean "count"?'],
+  ])('a mistake gets advice: %s', (line, advice) => {
+    expect(() => parseCommand(line, NODES, SHOP)).toThrow(advice);
+  });
+
+  it('JSON may have any values, and fields of its own', () => {
+    const request = { type: 'order', seq: 1, cart: { item: '', count: -1 }, note: 1 };
+    expect(parseCommand(`request 0 ${JSON.stringify(request)}`, NODES, SHOP)).toMatchObject({ request });
+  });
+
+  it.each([
+    ['or', ['order ']],
+    ['sta', ['status ', 'start ']],
+    ['kill l', ['leader ']],
+    ['order m', ['milk ']],
+    ['order milk ', []],
+  ])('"%s" is completed', (line, expected) => {
+    expect(complete(line, NODES, SHOP, ['order milk 1'])[0]).toEqual(expected);
   });
 });

@@ -3,14 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { deleteFolder } from 'harness/files';
-import {
-  builtFile,
-  bundleSubmission,
-  CLUSTER_COMMANDS,
-  type ClusterJob,
-  ClusterRecording,
-  Measurement,
-} from 'harness/runtime';
+import { builtFile, bundleSubmission, type ClusterJob, ClusterRecording, Measurement } from 'harness/runtime';
 import * as z from 'zod';
 import type { Lab } from '../../course/catalogue.ts';
 import { commandLine } from '../../course/command-line.ts';
@@ -61,7 +54,6 @@ export async function runAsCluster(
     output: join('.lab', `${load ? 'load' : 'cluster'}-${manifest.id}.json`),
     load,
   };
-  if (process.stdin.isTTY && !load) console.log(`${CLUSTER_COMMANDS}\n`);
   try {
     const exitCode = await coordinate(job);
     if (load && exitCode !== 0) return exitCode;

@@ -1,0 +1,58 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { Client } from '../../src/cluster/client.ts';
+import { ClusterState } from '../../src/cluster/cluster-state.ts';
+import type { Message } from '../../src/node/node.ts';
+import { SHOP } from './shop.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+const SOLD = { type: 'sold' };
+const redirectTo = (to: number) => ({ type: 'elsewhere', to });
+
+/** Returns a function that sends an order to nodes that behave like this. */
+function clientOf(nodes: readonly (Message | 'silent' | 'down')[]): () => Promise<string> {
+  const state = new ClusterState(
+    [0, 1, 2],
+    (id) => (nodes[id] ?? 'down') !== 'down',
+    () => SHOP,
+  );
+  const client = new Client(state, (id, _, { seq }) => {
+    const reaction = nodes[id];
+    if (typeof reaction === 'object') setTimeout(() => state.addStep(id, [{ seq, ...reaction }]), 1);
+  });
+  return async () => {
+    const answer = client
+      .ask(SHOP.words.order, ['tea', '1'], 10_000, new AbortController().signal)
+      .catch(String);
+    await vi.runAllTimersAsync();
+    return (await answer).replace(/, \d+ ms/, '');
+  };
+}
+
+it('numbers requests, follows a redirect, and stays with the node that answers', async () => {
+  const order = clientOf([SOLD, SOLD, redirectTo(1)]);
+  expect(await order()).toBe('sold 1   (node 2 redirected; node 1)');
+  expect(await order()).toBe('sold 2   (node 1)');
+});
+
+it('repeats the same request at the next node, and ignores answers to others', async () => {
+  expect(await clientOf(['down', SOLD, { ...SOLD, seq: 7 }])()).toBe(
+    "sold 1   (node 2 didn't answer; node 1)",
+  );
+});
+
+it.each([
+  [['down', 'down', 'down'], /^Not sent: nodes 0, 1 and 2 are down/],
+  [['down', 'down', 'silent'], /^No answer: only 1 of 3 nodes is up/],
+  [
+    [redirectTo(2), redirectTo(2), 'down'],
+    /^CommandError.* nodes 0 and 1 redirected to node 2, which is down/,
+  ],
+  [
+    [redirectTo(-1), 'down', 'silent'],
+    /node 0 named no leader;\s+node 2 got the request, but emitted no answer/,
+  ],
+] as const)('says why no answer comes from %j', async (nodes, reason) => {
+  expect(await clientOf(nodes)()).toMatch(reason);
+});
