@@ -15,7 +15,7 @@ export interface Searched {
 /** Formats the extent of a search, to follow "no violation in". */
 export function formatSearched({ stage, ended, worlds, depth, isFirstStage }: Searched): string {
   const found = formatCount(worlds, 'world');
-  const start = isFirstStage ? '' : ' from the goal of the previous stage';
+  const start = isFirstStage ? '' : ' from the goal of the previous search';
   if (typeof stage.search === 'object') {
     const { walks, length, seed } = stage.search;
     return `the ${found} of ${formatCount(walks, 'random walk')} with at most ${length} steps${start} (seed ${seed})`;
