@@ -83,7 +83,7 @@ it('the tutorial names the file that its folder lacks', async () => {
   writeFile(join(folder, 'node.ts'), '');
   expect(await command(clone, 'lab4', '--cluster', '--impl', folder)).toMatchObject({
     exitCode: 2,
-    stderr: expect.stringContaining('practice-node.ts'),
+    stderr: expect.stringMatching(/practice-node\.ts is missing\n.* --test --impl /),
   });
 });
 

@@ -6,7 +6,6 @@ import { deleteFolder } from 'harness/files';
 import { builtFile, bundleSubmission, type ClusterJob, ClusterRecording, Measurement } from 'harness/runtime';
 import * as z from 'zod';
 import type { Lab } from '../../course/catalogue.ts';
-import { commandLine } from '../../course/command-line.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { messageLabels, messagesIn } from '../../feedback/explanation/message-labels.ts';
 import { writePicturePage } from '../../feedback/viewer/failure-page/write.ts';
@@ -32,6 +31,7 @@ export async function runAsCluster(
     load,
     open,
   }: { readonly nodes?: number | undefined; readonly load: boolean; readonly open?: boolean },
+  checkCommand: string,
 ): Promise<number> {
   const { manifest, cluster } = lab;
   if (cluster === undefined) throw new UsageError(`${manifest.id} can't run as a cluster.`);
@@ -39,7 +39,7 @@ export async function runAsCluster(
   const [problem] = bundle.problems;
   if (problem !== undefined) {
     throw new UsageError(
-      `${shownPath(folder, problem.path)}:${problem.line} ${plainText(problem.message)}\nFix it first:  ${commandLine(manifest.id, '--check')}`,
+      `${shownPath(folder, problem.path)}:${problem.line} ${plainText(problem.message)}\nFix it first:  ${checkCommand}`,
     );
   }
   const home = mkdtempSync(join(tmpdir(), 'lab-cluster-'));

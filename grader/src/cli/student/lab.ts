@@ -142,7 +142,10 @@ async function labCommand(named: Lab, course: Course, options: LabOptions): Prom
     return runOwnTests(lab, course, { ...options, folder, command, source: sourceOf(folder, lab) });
   }
   if (mode === 'quiz') return (await import('./quiz.ts')).quiz(lab, folder, options.seed);
-  if (mode === 'cluster') return (await import('./cluster.ts')).runAsCluster(lab, folder, options);
+  if (mode === 'cluster') {
+    const checkCommand = commandFor(lab, options, isPractice ? '--test' : '--check');
+    return (await import('./cluster.ts')).runAsCluster(lab, folder, options, checkCommand);
+  }
   if (mode === 'serve') return (await import('./serve.ts')).serve(lab, folder, options.serve ?? []);
   if (mode === 'explore') return explore(lab, course, folder, options);
   if (options.replay !== undefined && options.export !== undefined) {
