@@ -228,7 +228,9 @@ export const generalCommands = (
       check: flag('Only list files that are out of date'),
       lab: text('Only these labs, such as 1,2 (default: all with a solution)'),
       example: {
-        ...text('only record the examples of these requirements, such as 4.7,4.9, and print their steps'),
+        ...text(
+          'only record the examples of these requirements or stages, such as 4.7,retries, and print their steps',
+        ),
         needs: ['lab'],
       },
     }),

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { courseRoot } from 'harness/runtime';
 import { expect, it } from 'vitest';
-import { stagedText } from '../../src/authoring/handout/staged-text.ts';
+import { droppedPictures, stagedText } from '../../src/authoring/handout/staged-text.ts';
 import { prebuiltFiles } from '../../src/course/built-labs.ts';
 import { readLab, readLabOf } from '../../src/course/catalogue.ts';
 import { requireValidPoints } from '../../src/course/points.ts';
-import { checksIn, sum } from '../../src/course/stages.ts';
+import { checksIn, sum, withStages } from '../../src/course/stages.ts';
 
 const lab5With = (stages) => readLabOf({ labs: [{ id: 'lab5', stages }] }, 5);
 const pointsOf = (lab) =>
@@ -24,11 +24,45 @@ it("a dropped stage is in neither the checks, the handout nor the students' copy
   expect(pointsOf(lab)).toEqual([18, 9, 15, 8, 34, 11, 5]);
   expect(lab.manifest.parts.map(({ id }) => id)).not.toContain('reconfiguration');
   const handout = stagedText(handoutOf(lab), readLab(5), lab);
-  expect(handout).toMatch(/^\| The disk .* 34 \|$/m);
+  expect(handout).toMatch(/^\| 5\. The disk .* 34 \|$/m);
   expect(handout).not.toMatch(/reconfigur(e|ation)/i);
   expect(JSON.parse(prebuiltFiles([lab])[0][1]).expected).toEqual(
     lab.expected.filter(({ hidden }) => !hidden),
   );
+});
+
+it.each([3, 4, 5, 6].map(readLab))(
+  '$manifest.id loses just the rows, sections and pictures of dropped stages',
+  (whole) => {
+    const { stages, folder } = whole.manifest;
+    const sectionsOf = (text) => text.split(/^(?=## )/m).filter((one) => one.startsWith('## Stage'));
+    for (let count = 1; count < stages.length; count++) {
+      const dropped = stages.slice(count).map(({ id }) => id);
+      const lab = withStages(whole, Object.fromEntries(dropped.map((id) => [id, 0])));
+      const handout = stagedText(handoutOf(whole), whole, lab);
+      expect(sectionsOf(handout)).toEqual(sectionsOf(handoutOf(whole)).slice(0, count));
+      expect(handout.split('\n## ')[0].match(/ \d+ \|$/gm)).toHaveLength(count);
+      expect(droppedPictures(handout, whole, lab)).toEqual(
+        dropped.map((id) => `labs/${folder}/pictures/${id}.svg`),
+      );
+    }
+  },
+);
+
+it('the demonstration names dropped stages, unless they are optional', () => {
+  const textWith = (stages) => stagedText('## Demonstration\n\nRun it.\n', readLab(5), lab5With(stages));
+  expect(textWith({ reconfiguration: 0 })).toBe('## Demonstration\n\nRun it.\n');
+  expect(textWith({ 'catching-up': 0, forgetting: 0, reconfiguration: 0 })).toMatch(
+    /leaves out \*Catching up\* and \*Forgetting\*\. .*\n\nRun it/,
+  );
+});
+
+it('a handout that is ordered by topic loses the requirements of a dropped stage, and keeps what it shows', () => {
+  const [whole, lab] = [readLab(5), lab5With({ reconfiguration: 0 })];
+  const kept = '## The replica\n\n![](pictures/reconfiguration.svg)\n\n- **5.1** Stays.\n';
+  const handout = `${kept}- **5.40** Goes,\n  in two lines.\n\n## Moving\n\nText.\n\n- **5.39** Goes.\n\n## Hints\n`;
+  expect(stagedText(handout, whole, lab)).toBe(`${kept}\n## Hints\n`);
+  expect(droppedPictures(kept, whole, lab)).toEqual([]);
 });
 
 it('any points of stages are scaled to 100', () => {

@@ -15,6 +15,7 @@ import { writeRepository } from '../../src/authoring/handout/repository.ts';
 import { handoutCommand } from '../../src/cli/staff/authoring/handout.ts';
 import { listedLabNumbers, readLab } from '../../src/course/catalogue.ts';
 import { readCourseHere } from '../../src/course/course-here.ts';
+import { withStages } from '../../src/course/stages.ts';
 import { listFiles } from '../../src/files/list.ts';
 import { Result } from '../../src/judging/result/schema.ts';
 import { runCommand } from '../run-command.ts';
@@ -94,8 +95,11 @@ describe('npm run handout', () => {
     expect(sources).toEqual(['node/node.ts', 'node/not-implemented.ts', 'student.ts']);
   });
 
-  it('includes only the chosen labs', async () => {
-    const tree = await handoutTree(root, [readLab(3)]);
+  it('includes only the chosen labs and stages', async () => {
+    const tree = await handoutTree(root, [withStages(readLab(3), { 'leader-node': 0 })]);
+    expect([...tree.keys()].filter((path) => /^labs.*svg$/.test(path))).toEqual([
+      'labs/lab3-failure-detector/pictures/failure-detector.svg',
+    ]);
     const text = (path: string) => tree.get(path)?.toString('utf8') ?? '';
     const labs = new Set([...tree.keys()].flatMap((path) => /lab\d-[a-z-]+/.exec(path)?.[0] ?? []));
     expect([...labs]).toEqual(['lab3-failure-detector']);

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { courseRoot } from 'harness/runtime';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { drawPictures } from '../../src/authoring/examples/pictures.ts';
 import { type Entry, readPlan } from '../../src/authoring/examples/plan.ts';
 import { type Played, playExamples } from '../../src/authoring/examples/play.ts';
 import { publish } from '../../src/authoring/examples/publish.ts';
@@ -15,7 +16,7 @@ describe.each(labNumbers())('the examples of the requirements of Lab %i', (numbe
   const lab = readLab(number);
   const examples = readRuleExamples(lab);
 
-  it('are what `npm run skeletons` records', async () => {
+  it('are what `npm run skeletons` records, and so are the pictures of its stages', async () => {
     expect((await outdatedRuleExamples(courseRoot(), lab)).map(({ path }) => path)).toEqual([]);
   });
 
@@ -47,6 +48,18 @@ it('leaves out the examples of a dropped stage', () => {
   const ids = readRuleExamples(withStages(readLab(4), { restarts: 0 })).flatMap(idsOf);
   expect(ids).toContain('4.24');
   expect(ids).not.toContain('4.26');
+});
+
+it.each([
+  ['no such stage', { retry: { 1: '' } }],
+  ['no step 999', { retries: { 999: '' } }],
+  [
+    'only 15 fit',
+    { retries: Object.fromEntries(Array.from({ length: 28 }, (_, i) => [i + 1, `note ${i}`])) },
+  ],
+])('rejects a picture with "%s"', async (message, pictures) => {
+  const lab = readLab(4);
+  await expect(drawPictures(courseRoot(), lab, { ...readPlan(lab), pictures })).rejects.toThrow(message);
 });
 
 describe('an example with only a bug and its sentences', () => {

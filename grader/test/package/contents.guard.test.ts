@@ -27,7 +27,8 @@ it('the package passes the leak scan', () => {
 
 it("has no files that the scan can't read, except the students' pictures", () => {
   const isOpaque = (path) => /\.(map|png|svg|pdf|gz|tgz|zip|bundle)$/.test(path);
-  expect(paths.filter((path) => isOpaque(path) && !path.startsWith('docs/for-students/'))).toEqual([]);
+  const isForStudents = (path) => /^docs\/for-students\/|^labs\/[^/]+\/pictures\/[^/]+\.svg$/.test(path);
+  expect(paths.filter((path) => isOpaque(path) && !isForStudents(path))).toEqual([]);
 });
 
 it('has the command, the entry points, the public labs and the templates', () => {

@@ -140,6 +140,25 @@ it('keeps the edits of the checkout that a course came from, also in a file that
   expect(read(course, 'labs/lab7-own/lab.ts')).toBe('own');
 });
 
+it("brings a rewritten handout with its pictures, and shows the course's edit of the old one as a conflict", async () => {
+  const [staff] = checkouts();
+  const pictures = `labs/${LAB}/pictures`;
+  writeInto(staff, { [HANDOUT]: '# Lab 3\n\n## The rules by topic\n\nAsk an assistant.\n' });
+  rmSync(join(staff, pictures), { recursive: true });
+  release(staff);
+  const course = await courseOf(staff);
+  edit(course, HANDOUT, 'an assistant', 'Kari in room 12');
+  for (const path of [HANDOUT, pictures])
+    cpSync(join(toolRoot(), path), join(staff, path), { recursive: true });
+  commit(staff);
+
+  expect(await update(course, staff)).toBe(1);
+  expect(printed()).toMatch(/conflict: labs\S+README\.md.*their scores: none/s);
+  expect(read(course, HANDOUT)).toMatch(/<<<<<<< course.*Kari in room 12.*=======.*>>>>>>> tool/s);
+  expect(read(course, HANDOUT)).toContain('## Stage 1');
+  expect(read(course, `${pictures}/leader-node.svg`)).toBe(read(staff, `${pictures}/leader-node.svg`));
+});
+
 it('refuses only the uncommitted edits that it would touch', async () => {
   const [staff] = checkouts();
   const course = await courseOf(staff);

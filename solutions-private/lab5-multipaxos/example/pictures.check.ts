@@ -2,7 +2,7 @@
 import { labTest, type NodeId } from 'harness/author';
 import { change, deposit } from '../../../labs/bank-common/transactions.ts';
 import { request, type Value } from '../../../labs/lab5-multipaxos/checks/interface.ts';
-import { MS, type Setting, send } from '../../../labs/lab5-multipaxos/checks/runs.ts';
+import { fixed, MS, runBank, type Setting, send } from '../../../labs/lab5-multipaxos/checks/runs.ts';
 import { expectOneBank } from '../../../labs/lab5-multipaxos/checks/support/expectations.ts';
 import { Script } from '../../../labs/lab5-multipaxos/checks/support/script.ts';
 
@@ -27,14 +27,17 @@ function lead(script: Script, leader: NodeId): void {
   script.bank.run.runFor(ROUND_MS);
 }
 
-function submit({ bank }: Script, to: NodeId, val: Value): void {
+function submit({ bank }: Pick<Script, 'bank'>, to: NodeId, val: Value): void {
   send(bank, to, val);
   bank.run.runFor(ROUND_MS);
 }
 
-picture('one-leader', (script) => {
-  submit(script, 0, five);
-  submit(script, 0, seven);
+labTest('picture-one-leader', () => {
+  const bank = runBank({ delay: 1, shownSteps: Number.POSITIVE_INFINITY }, fixed(0));
+  bank.run.start();
+  bank.run.runFor(ROUND_MS);
+  submit({ bank }, 0, five);
+  submit({ bank }, 0, seven);
 });
 
 picture('new-leader', (script) => {

@@ -39,10 +39,9 @@ labTest('picture-sessions', () => {
 });
 
 labTest('picture-snapshots', () => {
-  const raft = new Script({ snapshotEvery: 2, shownSteps: Number.POSITIVE_INFINITY });
+  const raft = new Script({ snapshotEvery: 2 });
   raft.elect(0, [1, 2]);
   raft.deposit(0, [1], 5);
   raft.deposit(0, [1], 7);
   raft.heartbeat(0, [1, 2]);
-  raft.deposit(0, [1, 2], 1);
 });

@@ -1,7 +1,6 @@
 /** Generates `labs/<lab>/examples.json`, the private list of the runs that it was recorded from, and the pictures of stages. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { formatEffect, formatMessage, formatStep, type JsonValue } from 'harness/trace';
 import * as z from 'zod';
 import type { Lab } from '../../course/catalogue.ts';
 import {
@@ -13,7 +12,6 @@ import {
 } from '../../course/rule-examples.ts';
 import { examplePage } from '../../feedback/examples/example-page.ts';
 import { exampleText } from '../../feedback/examples/example-text.ts';
-import { labelIn } from '../../feedback/explanation/message-labels.ts';
 import { readJson } from '../../files/json.ts';
 import { terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -21,7 +19,7 @@ import type { Outdated } from '../lab/skeletons.ts';
 import { numberedSteps } from './numbered-steps.ts';
 import { drawPictures } from './pictures.ts';
 import { planFile, readPlan } from './plan.ts';
-import { type Played, playExamples, SavedRun } from './play.ts';
+import { playExamples, SavedRun } from './play.ts';
 import { publish, wholeTrace } from './publish.ts';
 
 /** Records the examples again, and returns the files that differ. With `only`, it records and prints those of these requirements or stages. */

@@ -20,7 +20,7 @@ import { folderFiles } from './folder-files.ts';
 import { importedPackages } from './imports.ts';
 import { labFiles } from './lab-files.ts';
 import { handoutPackages, nearestLock } from './packages.ts';
-import { stagedText } from './staged-text.ts';
+import { droppedPictures, stagedText } from './staged-text.ts';
 import { toolFiles } from './tool-files.ts';
 
 const GUIDES = 'docs/for-students';
@@ -45,6 +45,7 @@ export async function handoutTree(root: string, labs: readonly Lab[]): Promise<T
     ];
     // Without the hidden checks, only the authors know the points of a stage.
     if (lab.staff || lab.hash !== whole.hash) set(path, stagedText(text(path), whole, lab));
+    for (const picture of droppedPictures(text(path), whole, lab)) tree.delete(picture);
     if (tree.has(ruleExamplesPath(lab)))
       set(ruleExamplesPath(lab), formatRuleExamples(readRuleExamples(lab, root)));
   }
