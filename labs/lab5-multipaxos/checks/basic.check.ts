@@ -1,9 +1,9 @@
 import { checksOf } from 'harness/author';
-import { loseOnce } from '../../bank-common/lose-once.ts';
-import { change, deposits } from '../../bank-common/transactions.ts';
+import { change, deposits, overdrafts } from '../../bank-common/transactions.ts';
 import { ALPHA, type Lab5 } from './interface.ts';
 import { fixed, runBank, SOON, serve } from './runs.ts';
 import { expectAnswer, expectCaughtUp, expectReads, expectServed } from './support/expectations.ts';
+import { withOneLoss } from './support/one-loss.ts';
 
 checksOf<Lab5>('bank')(
   'rp-lost-once',
@@ -16,14 +16,9 @@ checksOf<Lab5>('bank')(
     isBasic: true,
   },
   () => {
-    for (const type of ['prepare', 'promise', 'accept', 'learn']) {
-      const bank = runBank({ nodes: 3 }, fixed(2));
-      const { run } = bank;
-      // Without node 0, each quorum needs the messages between the other two.
-      loseOnce(run, [1, 2], type);
-      run.start(1, 2);
-      expectServed(bank, `After one ${type} was lost`, serve(run, [deposits(2)]), 5 * SOON);
-    }
+    withOneLoss((bank, type) =>
+      expectServed(bank, `After one ${type} was lost`, serve(bank.run, [overdrafts(2)]), 5 * SOON),
+    );
   },
 );
 

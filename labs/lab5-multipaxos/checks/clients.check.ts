@@ -1,10 +1,11 @@
 import { checksOf, type NodeId, requirement } from 'harness/author';
 import { formatRequest } from '../../bank-common/format-order.ts';
-import { balance, deposit, refused, withdrawal } from '../../bank-common/transactions.ts';
+import { balance, deposit, deposits, refused, withdrawal } from '../../bank-common/transactions.ts';
 import { expectFields } from '../../paxos-common/expect-fields.ts';
 import { type Lab5, request, type Value } from './interface.ts';
-import { answers, type Bank, SOON, send, waitFor } from './runs.ts';
+import { answers, type Bank, SOON, send, serve, waitFor } from './runs.ts';
 import { expectAnswer, expectOneBank, expectProgress, mustServe } from './support/expectations.ts';
+import { withOneLoss } from './support/one-loss.ts';
 import { Script } from './support/script.ts';
 
 const check = checksOf<Lab5>('bank');
@@ -140,6 +141,11 @@ check(
     // A refused request stays refused, even if the money is there by now.
     const early = request(100, 1, 'a', withdrawal(1));
     decideAfter([early, other], early);
+    // A retry can give a request a second slot too. The progress of these runs has its own check.
+    withOneLoss((bank) => {
+      const clients = serve(bank.run, [deposits(2)]);
+      waitFor(bank, () => clients.finished === true, SOON);
+    });
   },
 );
 

@@ -1,5 +1,5 @@
 import { checksOf, expect, requirement } from 'harness/author';
-import { deposit, deposits, refused } from '../../bank-common/transactions.ts';
+import { deposit, deposits, overdrafts, refused } from '../../bank-common/transactions.ts';
 import type { Lab5 } from './interface.ts';
 import { answers, ask, fixed, MS, runBank, serve, trusting, waitFor } from './runs.ts';
 import { expectAnswer, expectBounded, expectServed } from './support/expectations.ts';
@@ -94,7 +94,7 @@ check(
     for (const [i, next] of [2, 1].entries()) {
       leader = next;
       run.runFor(5 * MS);
-      const clients = serve(run, [deposits(10), deposits(10)], { firstId: 100 + 10 * i });
+      const clients = serve(run, [overdrafts(10), overdrafts(10)], { firstId: 100 + 10 * i });
       expectServed(bank, `While node ${next} leads`, clients, 100 * MS);
       run.runFor(20 * MS);
       requirement('5.48', () =>

@@ -70,7 +70,7 @@ check(
   {
     title: 'All replicas execute the log, even if there are only one or two',
     points: 1,
-    requires: ['5.24', '5.35'],
+    requires: ['5.24'],
     stage,
   },
   () => {

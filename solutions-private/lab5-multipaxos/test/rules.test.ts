@@ -361,3 +361,22 @@ describe('a violation', () => {
     expect(run.violations).toMatchObject([{ rule: 'result', effect: 0, field: 'result' }]);
   });
 });
+
+it.each([
+  ['proposes it again', [first], []],
+  ['has a full window', [other, other, other, other], []],
+  ['proposes only another one', [other], ['answers-again']],
+])('judges a leader that leaves a repeated request unanswered, and %s', (_, values, broken) => {
+  const run = new Run();
+  const accept = (slot: number, val: typeof first) => send(0, { type: 'accept', from: 2, slot, rnd: 2, val });
+  const result = { ok: true, balance: 1, reason: '' };
+  run.lead();
+  for (const from of [0, 1]) run.step(2, deliver(from, { type: 'promise', to: 2, from, rnd: 2, slots: [] }));
+  run.ask(1);
+  run.step(2, TICK, [accept(1, first)]);
+  run.decide(1, first);
+  run.step(2, TICK, [apply(1, first, 1), emit({ type: 'reply', clientId: 100, clientSeq: 1, result })]);
+  run.ask(1);
+  for (const [i, val] of values.entries()) run.step(2, TICK, [accept(i + 2, val)]);
+  expect(run.wait(2)).toEqual(broken);
+});

@@ -156,7 +156,14 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
         return undefined;
       const text = `did not answer ${formatRequest(history.requestOf(clientId, clientSeq))}, which it had executed`;
       const named = [node.executedIn.get(log.session(clientId)?.slot ?? 0)];
-      const isEndedBy = inRound(history, () => isServed(history, clientId, clientSeq));
+      // Before the stage of repeated requests, a leader treats it as a new one. The answer then needs the network.
+      const mayAwaitSlot = (): boolean => {
+        if (node.lastProposed >= node.executed + ALPHA) return true;
+        for (let slot = node.executed + 1; slot <= node.lastProposed; slot++)
+          if (node.proposed.get(slot)?.val.clientId === clientId) return true;
+        return false;
+      };
+      const isEndedBy = inRound(history, () => isServed(history, clientId, clientSeq) || mayAwaitSlot());
       return { text, isEndedBy, handlers: [], due: 'reply', named };
     }),
   },
