@@ -1,4 +1,5 @@
 import type { Message, NodeId } from '../node/node.ts';
+import { waitOnce } from '../system/machine-load.ts';
 import { type ClusterState, formatNodes } from './cluster-state.ts';
 import type { ConsoleWord, TypedJson } from './lab-console.ts';
 import { CommandError } from './mistakes.ts';
@@ -19,6 +20,8 @@ export class Client {
   readonly #send: Send;
   #requestCount = 0;
   #server: NodeId | undefined;
+  /** The last request as JSON, if it got no answer. Typing it again is a retry, which must not take effect twice. */
+  #unanswered: string | undefined;
 
   constructor(state: ClusterState, send: Send) {
     this.#state = state;
@@ -28,7 +31,11 @@ export class Client {
   /** Returns the answer, or why there can't be one. Throws `CommandError` if one is due, but doesn't come within `maxMs`. */
   async ask(word: ConsoleWord, args: readonly string[], maxMs: number, signal: AbortSignal): Promise<string> {
     const state = this.#state;
-    const request = word.request(args, CLIENT, ++this.#requestCount);
+    const isRetry =
+      this.#unanswered !== undefined &&
+      this.#unanswered === JSON.stringify(word.request(args, CLIENT, this.#requestCount));
+    if (!isRetry) this.#requestCount++;
+    const request = word.request(args, CLIENT, this.#requestCount);
     const refusal = state.lab.refusal?.(request);
     if (refusal !== undefined) throw new CommandError(refusal);
     const running = state.members.find(state.isUp);
@@ -40,11 +47,12 @@ export class Client {
     const isAnswered = (): boolean => pending.answer !== undefined;
     pending.start(first);
     await state.waitFor(() => isAnswered() || state.outage !== undefined, maxMs, signal);
-    if (state.outage !== undefined) await state.waitFor(isAnswered, OUTAGE_MS, signal);
+    if (state.outage !== undefined) await state.waitFor(isAnswered, OUTAGE_MS, signal, waitOnce);
     pending.stop();
 
     const { answer, reactions } = pending;
     this.#server = answer?.node;
+    this.#unanswered = answer === undefined ? JSON.stringify(request) : undefined;
     if (answer !== undefined) {
       const reaction = reactions.get(first) === undefined ? "didn't answer" : 'redirected';
       const detour = answer.node === first ? '' : `node ${first} ${reaction}; `;

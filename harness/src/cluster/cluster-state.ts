@@ -1,5 +1,5 @@
 import type { Message, NodeId } from '../node/node.ts';
-import { waitPatiently } from '../system/machine-load.ts';
+import { type waitOnce, waitPatiently } from '../system/machine-load.ts';
 import type { ClusterView, LabConsole, NodeFacts } from './lab-console.ts';
 
 /** Gets each indication, and `undefined` after any other change of a node. */
@@ -78,8 +78,13 @@ export class ClusterState implements ClusterView {
     this.addStep(node, []);
   }
 
-  /** Returns whether the condition came to hold within `ms`, and before the signal. A busy machine gets more time. */
-  async waitFor(holds: () => boolean, ms: number, signal: AbortSignal): Promise<boolean> {
+  /** Returns whether the condition came to hold within `ms`, and before the signal. By default, a busy machine gets more time. */
+  async waitFor(
+    holds: () => boolean,
+    ms: number,
+    signal: AbortSignal,
+    wait: typeof waitOnce = waitPatiently,
+  ): Promise<boolean> {
     if (holds() || signal.aborted) return holds();
     return new Promise((resolve) => {
       const end = (): void => {
@@ -91,7 +96,7 @@ export class ClusterState implements ClusterView {
       const check = (): void => {
         if (holds()) end();
       };
-      const cancelLimit = waitPatiently(ms, end);
+      const cancelLimit = wait(ms, end);
       this.listeners.add(check);
       signal.addEventListener('abort', end);
     });

@@ -51,6 +51,7 @@ export function parseCommand(
   line: string,
   nodes: readonly NodeId[],
   lab: LabConsole = {},
+  warn: (text: string) => void = () => {},
 ): Command | undefined {
   // A line that is copied from a handout may have its prompt.
   const text = line.replace(/^\s*>/, '').trim();
@@ -66,14 +67,14 @@ export function parseCommand(
     case 'start':
       return { type: name, nodes: nodesOf(rest) };
     case 'request':
-      return { type: name, nodes: nodesOf(target), request: parseRequest(json, lab) };
+      return { type: name, nodes: nodesOf(target), request: parseRequest(json, lab, warn) };
     case 'until': {
       const each = target !== 'any';
       return {
         type: name,
         nodes: each ? nodesOf(target) : nodes,
         each,
-        indication: parseIndication(json, lab),
+        indication: parseIndication(json, lab, warn),
       };
     }
     case 'wait':

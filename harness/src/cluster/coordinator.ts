@@ -6,6 +6,7 @@ import { submissionFrames } from '../load/stack.ts';
 import type { Message, NodeId } from '../node/node.ts';
 import { formatMessage, formatPrint } from '../sim/traces/format-trace.ts';
 import { fromJson, type JsonValue, toJson } from '../sim/traces/trace.ts';
+import { waitOnce } from '../system/machine-load.ts';
 import { Client } from './client.ts';
 import { ClusterState, formatNodes } from './cluster-state.ts';
 import { type Command, complete, formatHelp, parseCommand } from './command.ts';
@@ -99,7 +100,7 @@ export class Coordinator {
 
   /** Executes a line. Returns `false` after the last one. The signal ends any waiting. Throws `CommandError`. */
   async execute(line: string, signal: AbortSignal): Promise<boolean> {
-    const command = parseCommand(line, this.ids, this.#state.lab);
+    const command = parseCommand(line, this.ids, this.#state.lab, this.#print);
     this.#isBusy = true;
     try {
       return command === undefined || (await this.#execute(command, signal));
@@ -174,8 +175,14 @@ export class Coordinator {
     const up = ids.filter(this.#state.isUp);
     await Promise.all(up.map((id) => this.#processes.kill(id)));
     if (up.length === 0) this.#print(`${formatNodes(ids, 'is', 'are')} already down`);
-    else if (this.#isQuiet) this.#print(`${formatNodes(up, 'was', 'were')} killed`);
+    else if (this.#isQuiet) this.#print(`${formatNodes(this.#shown(up), 'was', 'were')} killed`);
     else for (const id of up) this.#print(`${this.#clock()}  node ${id} was killed`);
+  }
+
+  /** Like `status`, leaves out the nodes that serve no clients, unless there are only such nodes. */
+  #shown(ids: readonly NodeId[]): readonly NodeId[] {
+    const members = ids.filter((id) => this.#state.members.includes(id));
+    return members.length > 0 ? members : ids;
   }
 
   /** Waits for the end of an election first. */
@@ -196,7 +203,7 @@ export class Coordinator {
   async #restart(ids: readonly NodeId[]): Promise<void> {
     const down = ids.filter((id) => !this.#state.isUp(id));
     if (down.length === 0) this.#print(`${formatNodes(ids, 'is', 'are')} already up`);
-    else if (this.#isQuiet) this.#print(formatNodes(down, 'restarts', 'restart'));
+    else if (this.#isQuiet) this.#print(formatNodes(this.#shown(down), 'restarts', 'restart'));
     await this.#processes.start(down);
   }
 
@@ -229,7 +236,7 @@ export class Coordinator {
       }, ms);
     };
     repeatAfter(FIRST_RETRY_MS);
-    const hasHappened = await this.#state.waitFor(holds, MAX_WAIT_MS, signal);
+    const hasHappened = await this.#state.waitFor(holds, MAX_WAIT_MS, signal, waitOnce);
     clearTimeout(retry);
     if (hasHappened || signal.aborted) return;
     const lines = nodes.map((id) => {

@@ -8,10 +8,17 @@ import { splitArguments } from './words.ts';
 const EXAMPLE = '{"type": "propose", "value": "a"}';
 
 /** Throws `CommandError`. */
-export function parseRequest(text: string, { words = {} }: LabConsole): TypedJson {
+export function parseRequest(
+  text: string,
+  { words = {} }: LabConsole,
+  warn: (text: string) => void,
+): TypedJson {
   const examples = Object.values(words).map((word) => word.request(splitArguments(word, word.example), 1, 1));
   const request = parseTyped(text, examples.length > 0 ? JSON.stringify(examples[0]) : EXAMPLE);
-  if (examples.length > 0) checkForm('request', request, examples);
+  const names = [...examples.map(({ type }) => type), ...Object.keys(words)];
+  if (similarName(request.type, names) !== undefined) checkForm('request', request, examples);
+  else if (names.length > 0)
+    warn(`This lab has no request "${request.type}". It is sent, but your nodes need not handle it.`);
   try {
     toMessage(fromJson(request), 'the request');
   } catch (error) {
@@ -20,20 +27,32 @@ export function parseRequest(text: string, { words = {} }: LabConsole): TypedJso
   return request;
 }
 
-/** Throws `CommandError`. Nodes may emit types and fields of their own, so only near misses are rejected. */
-export function parseIndication(text: string, { indications = {} }: LabConsole): TypedJson {
+/** Throws `CommandError`. Nodes may emit types and fields of their own, so a near miss only gets a warning. */
+export function parseIndication(
+  text: string,
+  { indications = {} }: LabConsole,
+  warn: (text: string) => void,
+): TypedJson {
   const fields = new Map(Object.entries(indications));
   const types = [...fields.keys()];
   const indication = parseTyped(text, types.length > 0 ? `{"type": "${types[0]}"}` : EXAMPLE);
-  rejectNearMiss('type', indication.type, types);
-  for (const field of Object.keys(indication))
-    rejectNearMiss('field', field, fields.get(indication.type) ?? []);
+  const known = ['type', ...(fields.get(indication.type) ?? [])];
+  const doubts = [
+    nearMiss('type', indication.type, types),
+    ...Object.keys(indication).map((field) => nearMiss('field', field, known)),
+  ];
+  for (const doubt of doubts) if (doubt !== undefined) warn(`${doubt} Ctrl+C stops the wait.`);
   return indication;
 }
 
-function rejectNearMiss(what: string, typed: string, names: readonly string[]): void {
+function nearMiss(what: string, typed: string, names: readonly string[]): string | undefined {
   const meant = names.includes(typed) ? undefined : similarName(typed, names);
-  if (meant !== undefined) throw new CommandError(`Unknown ${what} "${typed}". Did you mean "${meant}"?`);
+  return meant && `Unknown ${what} "${typed}". Did you mean "${meant}"?`;
+}
+
+function rejectNearMiss(what: string, typed: string, names: readonly string[]): void {
+  const text = nearMiss(what, typed, names);
+  if (text !== undefined) throw new CommandError(text);
 }
 
 function parseTyped(text: string, example: string): TypedJson {

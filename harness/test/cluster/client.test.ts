@@ -42,6 +42,14 @@ it('repeats the same request at the next node, and ignores answers to others', a
   );
 });
 
+it('keeps the number of an unanswered request that is typed again', async () => {
+  const nodes: (Message | 'silent' | 'down')[] = ['down', 'down', 'silent'];
+  const order = clientOf(nodes);
+  await order();
+  nodes.fill(SOLD);
+  expect(await order()).toBe('sold 1   (node 2)');
+});
+
 it.each([
   [['down', 'down', 'down'], /^Not sent: nodes 0, 1 and 2 are down/],
   [['down', 'down', 'silent'], /^No answer: only 1 of 3 nodes is up/],

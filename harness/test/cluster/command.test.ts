@@ -54,13 +54,21 @@ describe("with a lab's words", () => {
     ['kill node 2', 'Did you mean 2?'],
     ['kill laeder', 'Did you mean leader?'],
     ["until 0 {type: 'sold',", 'Did you mean: {"type": "sold"}'],
-    ['until 0 {"type": "solt"}', 'Did you mean "sold"?'],
     ['request 0 {"type": "ordr"}', 'Did you mean "order"?'],
     ['request 0 {"type": "order"}', 'Add for example "seq": 1'],
     ['request 0 {"type": "order", "seq": "1"}', 'Expected a number in "seq"'],
     ['request 0 {"type": "order", "seq": 1, "cart": {"item": "a", "cuont": 1}}', 'Did you mean "count"?'],
   ])('a mistake gets advice: %s', (line, advice) => {
     expect(() => parseCommand(line, NODES, SHOP)).toThrow(advice);
+  });
+
+  it.each([
+    ['until 0 {"type": "solt"}', 'Did you mean "sold"?'],
+    ['request 0 {"type": "dump"}', 'no request "dump"'],
+  ])("a type that may be the student's own only gets a warning: %s", (line, warning) => {
+    const warnings: string[] = [];
+    parseCommand(line, NODES, SHOP, (text) => warnings.push(text));
+    expect(warnings).toEqual([expect.stringContaining(warning)]);
   });
 
   it('JSON may have any values, and fields of its own', () => {
