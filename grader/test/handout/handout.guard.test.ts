@@ -13,9 +13,8 @@ import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { handoutTree } from '../../src/authoring/handout/contents.ts';
 import { writeRepository } from '../../src/authoring/handout/repository.ts';
 import { handoutCommand } from '../../src/cli/staff/authoring/handout.ts';
-import { listedLabNumbers, readLab } from '../../src/course/catalogue.ts';
+import { listedLabNumbers, readLab, readLabOf } from '../../src/course/catalogue.ts';
 import { readCourseHere } from '../../src/course/course-here.ts';
-import { withStages } from '../../src/course/stages.ts';
 import { listFiles } from '../../src/files/list.ts';
 import { Result } from '../../src/judging/result/schema.ts';
 import { runCommand } from '../run-command.ts';
@@ -96,7 +95,8 @@ describe('npm run handout', () => {
   });
 
   it('includes only the chosen labs and stages', async () => {
-    const tree = await handoutTree(root, [withStages(readLab(3), { 'leader-node': 0 })]);
+    const lab = readLabOf({ labs: [{ id: 'lab3', stages: { 'leader-node': 0 } }] }, 3);
+    const tree = await handoutTree(root, [lab]);
     expect([...tree.keys()].filter((path) => /^labs.*svg$/.test(path))).toEqual([
       'labs/lab3-failure-detector/pictures/failure-detector.svg',
     ]);
