@@ -61,7 +61,7 @@ export function simulate<S>(options: ScenarioOptions<S>): Scenario {
   const situations =
     run.countsSituations && options.situations ? new SituationWatch(options.situations()) : undefined;
   const watching = guarantees.length === 0 ? monitors : [watcher, ...monitors];
-  const count = schedule?.nodes ?? options.nodes ?? 1;
+  const count = schedule?.ids ?? schedule?.nodes ?? options.nodes ?? 1;
   const nodes = typeof count === 'number' ? Array.from({ length: count }, (_, i) => i) : count;
   const seed = schedule?.seed ?? options.seed ?? 0;
   const simulation = new Simulation({
@@ -69,7 +69,7 @@ export function simulate<S>(options: ScenarioOptions<S>): Scenario {
     make: (env) => options.node(run.makeSubmission() as S, env) as NodeHandlers,
     seed,
     conditions: schedule?.conditions ?? { ...STABLE, ...options.conditions },
-    clockRates: schedule?.clockRates ?? {},
+    clockRates: Object.fromEntries(schedule?.clockRates.map((rate, i) => [nodes[i], rate]) ?? []),
     tracing: options.traced === true ? 'steps' : run.tracing,
     detailedSteps: run.detailedSteps,
     onCall: (call) => {

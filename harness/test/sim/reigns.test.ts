@@ -37,6 +37,14 @@ describe('reigns', () => {
     );
   });
 
+  it('leave out an optional field, also when they shrink', () => {
+    const wider = new Reigns({ maxLength: 6, draw: (dice) => ({ extra: dice.pick(undefined, 1, 2, 3) }) });
+    expect(wider.fits(sample()[0])).toBe(true);
+    const isShort = fc.property(wider, (all) => all.length < 4);
+    const [all = []] = fc.check(isShort, { seed: 1 }).counterexample ?? [];
+    expect(all.map(Object.keys)).toEqual(Array(4).fill(['order', 'seed']));
+  });
+
   it('shrink to the reigns, nodes and faults that matter', () => {
     const hasOneLoss = fc.property(arbitrary, (all) => all.filter(({ isLossy }) => isLossy).length < 2);
     for (const seed of [1, 2, 3]) {

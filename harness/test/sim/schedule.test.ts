@@ -57,11 +57,32 @@ describe('a schedule', () => {
     const run = simulate(nodes, (env) => ({ onRequest: () => env.emit({ type: 'reply' }) }), {
       seed,
       conditions,
+      ...(schedule.ids && { nodes: schedule.ids }),
     });
     plan(schedule, run);
     return startAll(run);
   };
   const upNodes = (run: ReturnType<typeof start>) => run.ids.filter((id) => run.isUp(id));
+
+  it('finds nodes by their positions, and records their ids', () => {
+    const schedule = createSchedule(
+      [
+        { type: 'partition', at: 10, for: 5000, groups: [[0], [1, 2]] },
+        { type: 'cut', at: 20, for: 5000, from: 1, to: 2 },
+        { type: 'crash', at: 30, for: 5000, node: 2, afterEffects: null },
+      ],
+      { ids: [2, 7, 30] },
+    );
+    const run = start(schedule);
+    run.runUntil(1000);
+    expect(traceOf(run).steps.slice(3)).toMatchObject([
+      { event: { change: { groups: [[2], [7, 30]] } } },
+      { event: { change: { from: 7, to: 30 } } },
+      { node: 30, event: { type: 'crash' } },
+    ]);
+    stabilize(schedule, run);
+    expect(upNodes(run)).toEqual([2, 7, 30]);
+  });
 
   it('begins and ends each fault on time, and records both in the trace', () => {
     const run = start(

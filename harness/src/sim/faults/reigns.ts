@@ -21,7 +21,10 @@ export interface ReignsOptions<Fields> {
   readonly nodes?: readonly number[];
   /** The most reigns in a run. */
   readonly maxLength: number;
-  /** Draws the fields of one reign, as plain JSON. Shrinking tries the first option of each choice, so that one should do least. */
+  /**
+   * Draws the fields of one reign, as plain JSON. Shrinking tries the first option of each choice, so that one should do least. If that
+   * option is `undefined`, saved runs without the field still replay.
+   */
   readonly draw: (dice: ReignDice) => Fields;
 }
 
@@ -135,9 +138,11 @@ export class Reigns<Fields extends object = object> extends fc.Arbitrary<readonl
     function* values(): Generator<Value<readonly (Reign & Fields)[]>> {
       for (const offset of changes.keys()) {
         const kind = (start + offset) % changes.length;
-        for (const list of changes[kind]?.() ?? [])
+        for (const changed of changes[kind]?.() ?? []) {
+          const list = changed.map(withoutUndefined);
           if (list.length > 0 && !isDeepStrictEqual(list, all))
             yield new fc.Value(list as readonly (Reign & Fields)[], kind);
+        }
       }
     }
     return new fc.Stream(values());
@@ -147,7 +152,11 @@ export class Reigns<Fields extends object = object> extends fc.Arbitrary<readonl
     const run: Run = { nodeCount, styles: new Map(), numbersInCode: this.#numbersInCode };
     return Array.from({ length: length - from }, (_, i) => {
       const dice = new ReignDice(numbers, run, from + i);
-      return { order: dice.shuffle(dice.ids), seed: dice.below(2 ** 31), ...this.#options.draw(dice) };
+      return withoutUndefined({
+        order: dice.shuffle(dice.ids),
+        seed: dice.below(2 ** 31),
+        ...this.#options.draw(dice),
+      });
     });
   }
 }
@@ -163,13 +172,19 @@ export function nodeCountOf(all: readonly Pick<Reign, 'order'>[]): number {
   return all[0]?.order.length ?? Math.min(...NODE_COUNTS);
 }
 
+/** Only plain JSON can be saved. */
+function withoutUndefined<R extends Reign>(reign: R): R {
+  return Object.fromEntries(Object.entries(reign).filter(([, value]) => value !== undefined)) as R;
+}
+
 function isOwn(field: string): boolean {
   return field !== 'order' && field !== 'seed';
 }
 
 /** The kinds of change that make a list smaller, those that save most first. */
 function smallerLists(all: List, plain: object, nodeCounts: readonly number[]): (() => readonly List[])[] {
-  const fields = Object.entries(plain).filter(([name]) => isOwn(name));
+  const names = [...new Set([plain, ...all].flatMap(Object.keys))].filter(isOwn);
+  const fields = names.map((name): [string, unknown] => [name, Reflect.get(plain, name)]);
   const changed = (change: (name: string, value: unknown, plain: unknown) => unknown) => (): List[] =>
     all.flatMap((reign, i) =>
       fields.map(([name, value]) =>

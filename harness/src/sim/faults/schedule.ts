@@ -1,9 +1,10 @@
+import type { NodeId } from '../../node/node.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { Conditions } from '../network/network.ts';
 import type { LinkFault } from '../network/network-change.ts';
 import type { AdversaryPlan } from './adversary-plan.ts';
 
-/** One fault, as data. `at` and `for` are virtual ms; nodes are numbers from 0. All faults end when the network becomes stable. */
+/** One fault, as data. `at` and `for` are virtual ms; nodes are positions from 0. All faults end when the network becomes stable. */
 export type Fault =
   /** `for` is `null` when the node never restarts; with `afterEffects` it crashes within its next handler. */
   | {
@@ -23,8 +24,10 @@ export type Fault =
  */
 export interface Schedule {
   readonly kind: 'schedule';
-  /** How many nodes, with the ids from 0. */
+  /** How many nodes. */
   readonly nodes: number;
+  /** Their ids, ascending. By default, these are their positions. */
+  readonly ids?: readonly NodeId[];
   /** The seed of all random numbers of the network and the nodes. */
   readonly seed: number;
   readonly conditions: Conditions;
@@ -49,9 +52,9 @@ export function stabilize(schedule: Schedule, run: Simulation): void {
   run.network.conditions = STABLE;
   run.network.heal();
   run.recordNetworkChange({ type: 'stable' });
-  for (const id of run.ids) {
+  for (const [position, id] of run.ids.entries()) {
     run.resume(id);
-    const crashes = schedule.faults.filter((fault) => fault.type === 'crash' && fault.node === id);
+    const crashes = schedule.faults.filter((fault) => fault.type === 'crash' && fault.node === position);
     if (run.isUp(id) || crashes.some((fault) => fault.for !== null)) run.start(id);
   }
 }
@@ -65,12 +68,12 @@ function begin(fault: Fault, run: Simulation, stableAt: number): void {
   };
   switch (fault.type) {
     case 'crash':
-      run.crash(fault.node, fault.afterEffects ?? undefined);
-      if (fault.for !== null) end(() => run.start(fault.node));
+      run.crash(idAt(run, fault.node), fault.afterEffects ?? undefined);
+      if (fault.for !== null) end(() => run.start(idAt(run, fault.node)));
       break;
     case 'pause':
-      run.pause(fault.node);
-      end(() => run.resume(fault.node));
+      run.pause(idAt(run, fault.node));
+      end(() => run.resume(idAt(run, fault.node)));
       break;
     default: {
       const { at: _at, for: _for, ...linkFault } = fault;
@@ -81,13 +84,14 @@ function begin(fault: Fault, run: Simulation, stableAt: number): void {
 
 function beginLinkFault(fault: LinkFault, run: Simulation, end: (action: () => void) => void): void {
   const { network } = run;
-  run.recordNetworkChange(fault);
+  const change = withIds(fault, run);
+  run.recordNetworkChange(change);
   if (fault.type === 'slow') {
     const { from, to, ms } = fault;
     network.slow(from, to, ms);
     end(() => {
       network.slow(from, to, -ms);
-      run.recordNetworkChange(fault, true);
+      run.recordNetworkChange(change, true);
     });
     return;
   }
@@ -95,8 +99,20 @@ function beginLinkFault(fault: LinkFault, run: Simulation, end: (action: () => v
   for (const [from, to] of links) network.cut(from, to);
   end(() => {
     for (const [from, to] of links) network.restore(from, to);
-    run.recordNetworkChange(fault, true);
+    run.recordNetworkChange(change, true);
   });
+}
+
+function idAt({ ids }: Simulation, position: number): NodeId {
+  return ids[position] ?? position;
+}
+
+/** The network knows nodes by their positions, and a trace by their ids. */
+function withIds(fault: LinkFault, run: Simulation): LinkFault {
+  const id = (position: number): NodeId => idAt(run, position);
+  if ('groups' in fault) return { ...fault, groups: fault.groups.map((group) => group.map(id)) };
+  if ('from' in fault) return { ...fault, from: id(fault.from), to: id(fault.to) };
+  return 'node' in fault ? { ...fault, node: id(fault.node) } : fault;
 }
 
 type Cut = Exclude<LinkFault, { type: 'slow' }>;
