@@ -6,6 +6,7 @@ import { audit } from '../../src/authoring/audit/audit.ts';
 import { classFaults } from '../../src/authoring/audit/classes.ts';
 import { auditFaults } from '../../src/authoring/audit/faults.ts';
 import { measureMarks } from '../../src/authoring/audit/lines.ts';
+import { reachFaults, reachSummary } from '../../src/authoring/audit/reach.ts';
 import { requirementFaults } from '../../src/authoring/audit/requirements.ts';
 import { soak } from '../../src/authoring/audit/soak.ts';
 import { stageFaults, untestedStages } from '../../src/authoring/audit/stages.ts';
@@ -17,6 +18,7 @@ import { Result } from '../../src/judging/result/schema.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { HANG_MS } from './guard-lab.ts';
+import { reportFaults } from './report-faults.ts';
 
 /** Tests the checks of a lab. `mutantNames` are also checked with the command that students use. */
 export function auditLab(number: number, mutantNames: readonly string[]): void {
@@ -36,6 +38,9 @@ export function auditLab(number: number, mutantNames: readonly string[]): void {
       expect(auditFaults(audited, 60)).toEqual([]);
       expect(classFaults(lab, audited, 60)).toEqual([]);
       expect([...stageFaults(lab, audited), ...untestedStages(lab, audited)]).toEqual([]);
+      expect(reachFaults(audited)).toEqual([]);
+      // Labs 4 to 6 play reigns.
+      if (number >= 4) expect(reachSummary(audited)).not.toEqual([]);
       expect(requirementFaults(lab, audited)).toEqual([]);
       expect(audited.filter(({ kind }) => kind === 'variant').length).toBeGreaterThanOrEqual(2);
       expect(audited.filter(({ kind }) => kind === 'trivial').length).toBeGreaterThanOrEqual(4);
@@ -49,16 +54,14 @@ export function auditLab(number: number, mutantNames: readonly string[]): void {
         includes: ({ kind }) => kind !== 'design',
       });
       expect(falsePositives).toEqual([]);
+      expect(implementations).toBeGreaterThanOrEqual(3);
       expect(runs).toBeGreaterThanOrEqual(implementations * checks.length);
     });
 
     const mistakes = readMistakes(lab).filter(({ reported }) => reported === undefined);
     if (mistakes.length > 0)
       it('show the faulty lines of mistakes, in short reports', { timeout: HANG_MS }, async () => {
-        const counts = await measureMarks(lab, mistakes);
-        expect.soft(counts.rightMarkCount, 'right marks').toBeGreaterThanOrEqual(0.9 * counts.markCount);
-        expect.soft(counts.shownCount / counts.reportCount, 'shown faults').toBeGreaterThanOrEqual(0.5);
-        expect(counts.tooLong).toEqual([]);
+        expect(reportFaults(await measureMarks(lab, mistakes))).toEqual([]);
       });
 
     for (const name of mutantNames) {
@@ -79,14 +82,9 @@ export function auditLab(number: number, mutantNames: readonly string[]): void {
         );
         failures.push(...(result.deductions ?? []).flatMap(({ failure }) => failure ?? []));
         expect(failures.map(({ kind }) => kind)).not.toContain('check');
-        const steps = failures.map(({ run: simulated }) => simulated?.trace?.steps.length ?? 0);
         expect(
           failures.every(({ counterexample, wire = [] }) => counterexample.length + wire.length > 0),
         ).toBe(true);
-        expect(Math.min(...steps)).toBeLessThanOrEqual(25);
-        // From Lab 5 on, some checks run whole replicas with clients. The run of a guarantee goes on to the harm.
-        const untilWrongStep = steps.filter((_, i) => failures[i].guarantee === undefined);
-        if (number < 5) expect(Math.max(...untilWrongStep)).toBeLessThanOrEqual(25);
         const places = failures.flatMap(({ run: simulated, place, lastCall, suspects = [] }) => [
           ...suspects,
           ...(simulated?.firstViolation?.places ?? []),

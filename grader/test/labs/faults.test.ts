@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Audited } from '../../src/authoring/audit/audit.ts';
 import { auditFaults as faultsOf } from '../../src/authoring/audit/faults.ts';
+import { reachFaults } from '../../src/authoring/audit/reach.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 
 const auditFaults = (audited: readonly Audited[]) => faultsOf(audited, 60);
@@ -50,13 +51,26 @@ describe('an audit reports', () => {
     const [check] = lab.expected;
     if (check === undefined) throw new Error('no checks');
     const outcome = { id: check.id, verdict: 'fail', runs: 1, ms: 1, output: '' } as const;
-    const caught = { check, outcome, steps: 26 };
-    expect(auditFaults([one({ caught })])).toEqual([
-      `the mutant x: the counterexample of ${check.id} has 26 steps, more than 25`,
+    const faultsWith = (lineCount: number, more = {}) => {
+      const failure = { counterexample: Array(lineCount).fill('call()'), ...more };
+      return auditFaults([one({ caught: { check, outcome: { ...outcome, failure } } })]);
+    };
+    expect(faultsWith(25)).toEqual([]);
+    expect(faultsWith(26)).toEqual([
+      `the mutant x: the counterexample of ${check.id} has 26 lines, more than 25`,
     ]);
-    const failure = { kind: 'check', message: 'TypeError', frames: [], counterexample: [] } as const;
-    expect(auditFaults([one({ caught: { ...caught, steps: 1, outcome: { ...outcome, failure } } })])).toEqual(
-      [`the mutant x: the check ${check.id} itself fails: TypeError`],
-    );
+    expect(faultsWith(26, { run: { trace: { steps: [] } } })).toEqual([]);
+    expect(faultsWith(1, { kind: 'check', message: 'TypeError' })).toEqual([
+      `the mutant x: the check ${check.id} itself fails: TypeError`,
+    ]);
+  });
+
+  it('a correct solution with which few reigns decide something', () => {
+    const faultsWith = (decisive: number) => {
+      const outcomes = new Map([['c', { verdict: 'pass', reigns: { played: 100, decisive } }]]);
+      return reachFaults([one({ kind: 'variant', outcomes })]);
+    };
+    expect(faultsWith(9)).toEqual([expect.stringContaining('only 9 % of the reigns of c')]);
+    expect(faultsWith(10)).toEqual([]);
   });
 });

@@ -5,11 +5,12 @@ import { readMistakes } from '../../bench/lines/mistakes.ts';
 import { baseOf, changedLines, countMarks, judgeReport } from '../../src/authoring/audit/lines.ts';
 import { mutated } from '../../src/authoring/lab/mutants.ts';
 import { privateFolder, readLab } from '../../src/course/catalogue.ts';
+import { reportFaults } from './report-faults.ts';
 
 test.each([3, 4, 5, 6])('the mistakes of Lab %i apply, at the lines that they name', (number) => {
   const lab = readLab(number);
   const mistakes = readMistakes(lab);
-  expect(mistakes).not.toEqual([]);
+  expect(mistakes.filter(({ kind, reported }) => kind === 'slip' && reported === undefined)).not.toEqual([]);
   expect(new Set(mistakes.map(({ name }) => name)).size).toBe(mistakes.length);
   for (const mistake of mistakes) {
     const [before = [], after = []] = [baseOf(lab, mistake), mutated(baseOf(lab, mistake), mistake)].map(
@@ -50,6 +51,17 @@ test('counts shown faults, right marks and long reports', () => {
       { name: 'c', text: '', isShown: false, marks: [] },
     ]),
   ).toEqual({ reportCount: 3, shownCount: 1, markCount: 4, rightMarkCount: 2, tooLong: ['b'] });
+});
+
+test.each([
+  [{}, []],
+  [{ shownCount: 9 }, ['only 9 of 20 reports show the fault']],
+  [{ rightMarkCount: 8 }, ['only 8 of 10 marks are right']],
+  [{ markCount: 0, rightMarkCount: 0 }, ['only 0 of 0 marks are right']],
+  [{ tooLong: ['a'] }, ['the report of a is too long']],
+])('reports at their floors, changed by %j, have the faults %j', (change, faults) => {
+  const counts = { reportCount: 20, shownCount: 10, markCount: 10, rightMarkCount: 9, tooLong: [] };
+  expect(reportFaults({ ...counts, ...change })).toEqual(faults);
 });
 
 test.each([

@@ -101,6 +101,7 @@ describe('the pages of a report, in a browser', () => {
     const right = await page.$$eval('main *', (all) =>
       Math.max(...all.map((one) => one.getBoundingClientRect().right)),
     );
+    expect(right).toBeGreaterThan(0);
     expect(right).toBeLessThanOrEqual(A4_WIDTH + 1);
     await page.close();
     expect(browserErrors).toEqual([]);

@@ -11,7 +11,6 @@ import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
 import { canLimit } from '../../judging/points/limit.ts';
 import { readReference } from '../lab/mutants.ts';
 import { placeOf } from '../lab/private-part.ts';
-import { type Caught, describeCatch } from './caught.ts';
 import { type Filter, type Implementation, implementations } from './implementations.ts';
 import { bundled, type Entry, judgeMany, type Outcomes } from './judge-many.ts';
 import { earnMinPoints } from './min-points.ts';
@@ -39,7 +38,7 @@ export interface Audited extends Implementation {
   /** Errors of the structure check, which is not run on mutants. */
   readonly refused: readonly string[];
   /** For a mutant: the first check that failed or saw a wrong step. */
-  readonly caught?: Caught;
+  readonly caught?: { readonly check: ExpectedCheck; readonly outcome: Outcome };
   /** For a mutant: the id of a public check that fails or sees a wrong step, even if a hidden one was first. */
   readonly publicCatch?: string | undefined;
 }
@@ -208,5 +207,5 @@ async function inspect(
   const check = explained?.checks[0];
   const outcome = check && explained?.outcomes.get(check.id);
   if (check === undefined || outcome === undefined) return { refused: [] };
-  return { refused: [], caught: describeCatch(check, outcome) };
+  return { refused: [], caught: { check, outcome } };
 }

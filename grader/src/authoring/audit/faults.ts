@@ -4,10 +4,8 @@ import type { Audited } from './audit.ts';
 import { isCorrect } from './implementations.ts';
 
 const MAX_SKELETON_POINTS = 5;
-/** Nobody reads a longer counterexample. */
-const MAX_STEPS = 25;
-/** The run of a broken guarantee goes on after the wrong step, often through another election. */
-const MAX_STEPS_TO_HARM = 60;
+/** Nobody reads a longer list of calls. A simulated run needs no limit, because its report selects the steps. */
+const MAX_LINES = 25;
 
 /** Lists the problems that an audit found in a lab's checks. A submission passes with more than `passAbove` points. */
 export function auditFaults(audited: readonly Audited[], passAbove: number): string[] {
@@ -41,10 +39,11 @@ export function auditFaults(audited: readonly Audited[], passAbove: number): str
       return [`${subject}: the check ${broken.id} itself fails: ${broken.failure?.message}`];
     if (kind === 'design') return [];
     if (!seen.some((outcome) => hasFinding(outcome, 'wrong-step'))) return [`${subject} passes all checks`];
-    const maxSteps = caught?.outcome.failure?.guarantee === undefined ? MAX_STEPS : MAX_STEPS_TO_HARM;
-    if (caught === undefined || caught.steps <= maxSteps) return [];
-    return [
-      `${subject}: the counterexample of ${caught.check.id} has ${caught.steps} steps, more than ${maxSteps}`,
-    ];
+    const failure = caught?.outcome.failure;
+    if (failure === undefined || failure.run?.trace !== undefined) return [];
+    const { length } = failure.counterexample;
+    return length <= MAX_LINES
+      ? []
+      : [`${subject}: the counterexample of ${caught?.check.id} has ${length} lines, more than ${MAX_LINES}`];
   });
 }

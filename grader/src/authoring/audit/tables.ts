@@ -58,36 +58,26 @@ export function classSummary(audited: readonly Audited[]): string[] {
   ];
 }
 
-/** One line per mutant: the check that catches it, its cost, and the length of the counterexample. */
+/** One line per mutant: the check that catches it, and its cost. */
 export function mutantTable(mutants: readonly Audited[], { colour }: Terminal): string {
   const hasClasses = mutants.some((one) => one.class !== undefined);
-  const head = [
-    'mutant',
-    ...(hasClasses ? ['class', 'points'] : []),
-    'caught by',
-    'where',
-    'runs',
-    'ms',
-    'steps',
-  ].map((title) => colour.bold(title));
+  const head = ['mutant', ...(hasClasses ? ['class', 'points'] : []), 'caught by', 'where', 'runs', 'ms'].map(
+    (title) => colour.bold(title),
+  );
   const rows = mutants.map((one) => {
     const { name, caught, publicCatch } = one;
     const start = hasClasses ? [name, one.class ?? '', formatPoints(one)] : [name];
     if (caught === undefined) return [...start, colour.red('not caught')];
-    const { check, outcome, steps } = caught;
+    const { check, outcome } = caught;
     const also = publicCatch === undefined ? '' : `, and public (${publicCatch})`;
     const where = check.hidden ? `hidden${also}` : 'public';
-    return [...start, check.id, where, outcome.runs, outcome.ms, steps];
+    return [...start, check.id, where, outcome.runs, outcome.ms];
   });
   return table([head, ...rows]);
 }
 
 export function mutantSummary(mutants: readonly Audited[]): string {
   const caught = mutants.flatMap((one) => one.caught ?? []);
-  const steps = caught.map((one) => one.steps).sort((a, b) => a - b);
   const publicCount = mutants.filter(({ publicCatch }) => publicCatch !== undefined).length;
-  return [
-    `${caught.length} of ${counted(mutants.length, 'mutant')} caught, ${publicCount} of them by public checks`,
-    `counterexamples: median ${steps[steps.length >> 1] ?? 0} steps, longest ${steps.at(-1) ?? 0}`,
-  ].join('\n');
+  return `${caught.length} of ${counted(mutants.length, 'mutant')} caught, ${publicCount} of them by public checks`;
 }
