@@ -219,7 +219,8 @@ export async function searchAgain(
   const seedsOf = planSearch(gone, scored, job.seeds[0] ?? 0);
   const ids = Object.keys(seedsOf);
   const stopAt = Object.fromEntries(ids.map((id) => [id, 'failure' as const]));
-  const found = await runChecks({ ...job, ids, seedsOf, stopAt, deep: false }, { ...supervisor, workers: 1 });
+  const search = { ...job, ids, seedsOf, stopAt, deep: false, stopsAtFailedSeed: true };
+  const found = await runChecks(search, { ...supervisor, workers: 1 });
   const end = found.outcomes.findIndex(({ verdict }) => verdict === 'fail');
   const outcomes = found.outcomes.slice(0, end < 0 ? undefined : end + 1);
   const searched = outcomes.map(({ id }) => id);
@@ -231,10 +232,10 @@ export async function searchAgain(
   };
 }
 
-/** Runs the random checks of `job` with `seeds` new seeds. Each check stops at its first failure. */
+/** Runs the random checks of `job` with `seeds` new seeds. Each check stops at the first seed that fails. */
 export async function tryFresh(job: Job, supervisor: SupervisorOptions, seeds: number): Promise<Extra> {
   if (seeds === 0 || job.ids.length === 0) return NOTHING;
   const fresh = Array.from({ length: seeds }, () => randomInt(2 ** 31));
-  const { outcomes } = await runChecks({ ...job, seeds: fresh }, supervisor);
+  const { outcomes } = await runChecks({ ...job, seeds: fresh, stopsAtFailedSeed: true }, supervisor);
   return { seeds, replayed: 0, outcomes: outcomes.map((outcome) => ({ outcome, saved: false })) };
 }

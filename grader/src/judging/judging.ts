@@ -16,6 +16,7 @@ import type { Judged } from './judges.ts';
 import type { LastChecks } from './last-checks.ts';
 import { latenessNow } from './lateness-now.ts';
 import type { JudgingOptions } from './options.ts';
+import { isUnsafe } from './points/limit.ts';
 import { nextFailure } from './points/next-failure.ts';
 import { type Score, score, withRequirements } from './points/score.ts';
 import { Gate, type Progress } from './progress-gate.ts';
@@ -163,8 +164,8 @@ async function withNextShrunk(judged: Judged, result: Result): Promise<Judged> {
   const outcome = judged.outcomes.findLast(({ id }) => id === next?.check.id);
   if (outcome === undefined || next?.failure.run?.isUnshrunk !== true) return judged;
   const shrunk = await judged.rerun?.(outcome.id, { defersSearch: outcome.needsSearch !== undefined });
-  // A busy machine must not cost a verdict that is already known.
-  if (shrunk?.verdict !== outcome.verdict) return judged;
+  // A busy machine must not cost a verdict that is already known, nor a stall of the usual runs the harm of a further round.
+  if (shrunk?.verdict !== outcome.verdict || isUnsafe(shrunk) !== isUnsafe(outcome)) return judged;
   return { ...judged, outcomes: judged.outcomes.map((one) => (one === outcome ? shrunk : one)) };
 }
 

@@ -2,7 +2,7 @@
 import { hasFinding, type Job, type Judgement, type Outcome } from 'harness/runtime';
 import type { ExpectedCheck, JudgedLab } from '../course/catalogue.ts';
 import { DEFAULT_SEARCH_FACTOR } from '../course/policy/search-factor.ts';
-import { canLimit, isDangerous, isLimiting, isUnsafe } from './points/limit.ts';
+import { canLimit, includesSafety, isDangerous, isLimiting, isUnsafe } from './points/limit.ts';
 import { positionOf } from './points/next-failure.ts';
 import { merge } from './public-first.ts';
 
@@ -11,7 +11,7 @@ export type Run = (changes: Partial<Job>, amend?: (outcome: Outcome) => Outcome)
 
 type Lab = Pick<JudgedLab, 'manifest'>;
 
-/** The steps of all public checks, with their searches. So `--check` takes at most three times as long as for the reference of Labs 4 to 6. */
+/** The steps of all public checks, with their searches. So `--check` takes at most three times as long as for the reference of Labs 4 to 6, unless runs get stuck. */
 const MAX_STEPS = 700_000;
 /** Code with many timers uses that up in its usual runs. */
 const MIN_SEARCH_STEPS = 150_000;
@@ -86,10 +86,9 @@ function isSuspicious(lab: Lab, seen: readonly { check: ExpectedCheck; outcome: 
   return (
     !seen.some(({ check, outcome }) => isLimiting(lab, check, outcome)) &&
     seen.some(({ check, outcome }) => {
-      const wrong = canLimit(lab, check) ? [outcome.failure ?? [], outcome.wrongSteps ?? []].flat() : [];
-      return (
-        wrong.some((failure) => isDangerous(lab, failure)) || (isUnsafe(outcome) && !isStuck(check.part))
-      );
+      const shown = [outcome.failure ?? [], outcome.wrongSteps ?? []].flat();
+      const hasDanger = includesSafety(lab, outcome.endangered) || shown.some((one) => isDangerous(lab, one));
+      return (canLimit(lab, check) && hasDanger) || (isUnsafe(outcome) && !isStuck(check.part));
     })
   );
 }

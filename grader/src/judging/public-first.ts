@@ -1,9 +1,14 @@
 import type { Outcome } from 'harness/runtime';
 import type { ExpectedCheck } from '../course/catalogue.ts';
+import { isUnsafe } from './points/limit.ts';
+import type { CheckFailure } from './result/schema.ts';
 
 /** What outcomes have in common before and after their places are found. */
-interface Tally extends Pick<Outcome, 'id' | 'verdict' | 'runs' | 'ms' | 'steps' | 'cause' | 'reason'> {
-  readonly failure?: { readonly seed?: number | undefined } | undefined;
+interface Tally
+  extends Pick<Outcome, 'id' | 'verdict' | 'runs' | 'ms' | 'steps' | 'cause' | 'reason' | 'needsSearch'> {
+  readonly failure?:
+    | (Pick<CheckFailure, 'seed' | 'guarantee' | 'cause'> & { readonly run?: unknown })
+    | undefined;
   readonly wrongSteps?: readonly { readonly seed?: number | undefined }[] | undefined;
 }
 
@@ -27,7 +32,7 @@ export interface Phase {
 
 /**
  * Runs the public checks with the public seed, and then everything else in other processes. Only the first phase can limit a score, as in
- * `--check`. So no secret run replaces a public failure, and a failure that ends its process still gets the right seed.
+ * `--check`. So a failure that ends its process still gets the right seed. Of the secret runs, only harm replaces a public failure.
  */
 export async function publicFirst<R extends Report>(
   checks: readonly ExpectedCheck[],
@@ -48,14 +53,22 @@ export async function publicFirst<R extends Report>(
     return { ...report, outcomes: report.outcomes.map(phase.amend) };
   };
 
-  /** Checks that passed with the public seed, and have more seeds to run. */
-  const passed = new Map<string, Tally>();
+  /** A basic scenario must keep its public failure, which limits the score. A search that is still put off is not needed. */
+  const mayHideHarm = (outcome: Tally): boolean =>
+    outcome.failure?.run !== undefined &&
+    outcome.failure.cause === undefined &&
+    !isUnsafe(outcome) &&
+    outcome.needsSearch !== true &&
+    !checks.some(({ id, isBasic }) => id === outcome.id && isBasic);
+  /** The public outcomes of the checks that have more seeds to run. */
+  const open = new Map<string, Tally>();
   const amendPublic = <O extends Tally>(outcome: O): O => {
     const seeded = withSeed(outcome, publicSeed);
-    passed.delete(outcome.id);
-    if (outcome.verdict !== 'pass' || !isRandom(outcome.id) || secretSeeds.length === 0) return seeded;
-    passed.set(outcome.id, seeded);
-    // If the jail is stopped now, the check must not count as passed.
+    open.delete(outcome.id);
+    const goesOn = outcome.verdict === 'pass' || mayHideHarm(outcome);
+    if (!goesOn || !isRandom(outcome.id) || secretSeeds.length === 0) return seeded;
+    open.set(outcome.id, seeded);
+    // If the jail is stopped now, the check must run again.
     return { ...outcome, verdict: 'inconclusive', cause: 'not-run', reason: 'not run with all seeds' };
   };
   const publicIds = checks.filter(({ hidden }) => !hidden).map(({ id }) => id);
@@ -70,15 +83,15 @@ export async function publicFirst<R extends Report>(
           amend: amendPublic,
         });
 
-  const ids = checks.filter(({ id, hidden }) => hidden || passed.has(id)).map(({ id }) => id);
+  const ids = checks.filter(({ id, hidden }) => hidden || open.has(id)).map(({ id }) => id);
   const hasBrokenDown = first?.declared === undefined && first?.outcomes.length === 0;
   if (first !== undefined && (ids.length === 0 || hasBrokenDown)) return first;
   const second = await runPhase({
     isPublic: false,
     ids,
     seeds: [publicSeed, ...secretSeeds],
-    seedsOf: Object.fromEntries([...passed.keys()].map((id) => [id, secretSeeds])),
-    amend: (outcome) => addRuns(passed.get(outcome.id), withSeed(outcome, secretSeeds[0])),
+    seedsOf: Object.fromEntries([...open.keys()].map((id) => [id, secretSeeds])),
+    amend: (outcome) => addRuns(open.get(outcome.id), withSeed(outcome, secretSeeds[0])),
   });
   if (first === undefined) return second;
   // Only the second phase may know the hidden check files.
@@ -91,15 +104,18 @@ export function merge<R extends Report>(first: R, second: R): R {
   return { ...first, ...second, outcomes: [...latest.values()], starts: first.starts + second.starts };
 }
 
-/** The outcome of a check that passed `first`, and then ran with more seeds. */
+/** The outcome of a check that showed no harm in `first`, and then ran with more seeds. */
 function addRuns<O extends Tally>(first: Tally | undefined, second: O): O {
   if (first === undefined) return second;
   const wrongSteps = [...(first.wrongSteps ?? []), ...(second.wrongSteps ?? [])];
+  const hasEnded = second.verdict !== 'inconclusive' || second.cause === 'search';
+  // Both are outcomes of the same judge.
+  const shown = first.verdict === 'fail' && hasEnded && !isUnsafe(second) ? (first as O) : second;
   return {
-    ...second,
+    ...shown,
     runs: first.runs + second.runs,
     ms: first.ms + second.ms,
     ...(first.steps !== undefined && { steps: first.steps + (second.steps ?? 0) }),
-    ...(second.verdict === 'pass' && wrongSteps.length > 0 && { wrongSteps }),
+    ...(shown.verdict === 'pass' && wrongSteps.length > 0 && { wrongSteps }),
   };
 }

@@ -50,6 +50,10 @@ async function judge(usual, further = {}) {
 
 it.each([
   ['a dangerous step in a scripted check', { basic: DANGEROUS }],
+  [
+    'a dangerous step in a check that reports a stall',
+    { late: { verdict: 'fail', endangered: ['agreement'] } },
+  ],
   ['harm in an optional part', { 'extra-random': UNSAFE }],
 ])('searches the checks that can limit the score after %s', async (_, usual) => {
   expect((await judge(usual)).jobs).toMatchObject([{ ids: ['early', 'late'], seeksOnlyHarm: true }]);

@@ -36,6 +36,22 @@ describe('official grading', () => {
     ]);
   });
 
+  const STUCK = { verdict: 'fail', failure: { run: {}, guarantee: { kind: 'progress' } } };
+  const UNSAFE = { verdict: 'fail', failure: { run: {}, guarantee: { kind: 'safety' } } };
+  it.each([
+    ['secret harm instead of a public stall', 0, UNSAFE, SECRET_SEED],
+    ['a public stall instead of a secret one', 0, STUCK, PUBLIC_SEED],
+    ['a public stall although secret runs pass', 0, { verdict: 'pass' }, PUBLIC_SEED],
+    ['the public stall of a basic scenario, which limits the score', 1, UNSAFE, PUBLIC_SEED],
+  ])('reports %s', async (_, index, secret, seed) => {
+    const { outcomes } = await publicFirst([checks[index]], SEEDS, async ({ ids, isPublic }) => ({
+      outcomes: ids.map((id) => ({ id, runs: 1, ms: 0, ...(isPublic ? STUCK : secret) })),
+      declared: ids,
+      starts: 1,
+    }));
+    expect(outcomes).toMatchObject([{ verdict: 'fail', failure: { seed } }]);
+  });
+
   it('reports a pass only after all seeds', async () => {
     const verdicts: string[] = [];
     await publicFirst(checks.slice(0, 1), SEEDS, async (phase) => {

@@ -20,6 +20,8 @@ export interface RunReporter {
 /** What the simulations of a run showed, besides a failure. */
 export interface RunSummary {
   readonly steps: number;
+  /** Those of them in which the check waited in vain for progress. */
+  readonly stuckSteps?: number;
   /** The first wrong step of each simulation. */
   readonly wrongSteps: readonly FirstViolation[];
   readonly leads: readonly Lead[];
@@ -113,6 +115,7 @@ export class CallLog {
       this.#simulations.reduce((total, one) => total + count(one), 0);
     return {
       steps: sum(({ simulation }) => simulation.steps),
+      stuckSteps: sum(({ findings }) => findings.stuckSteps),
       reigns: {
         played: sum(({ findings }) => findings.reignStarts.length),
         decisive: sum(({ findings }) => findings.decisiveReignCount),

@@ -94,8 +94,8 @@ export class Trials {
       } catch (error) {
         if (error instanceof LinearizabilityUnknown) return end('cut', 1, []);
         if (!(error instanceof RunFailed)) throw error;
-        const { failure, steps, leads } = error;
-        return { ...end('fail', steps, leads, failure.run?.firstViolation?.rule), failure };
+        const { failure, steps, summary } = error;
+        return { ...end('fail', steps, summary.leads, failure.run?.firstViolation?.rule), failure };
       } finally {
         subject.console.take();
       }

@@ -1,32 +1,34 @@
+/** A stall hides no harm: it ends no search, its wait costs no budget, and any harm is reported instead of it. */
 import { type Failure, isUnsafe } from '../run/failure.ts';
 import type { Candidate, HarmSearch } from './harm-search.ts';
 import type { Runs } from './runs.ts';
 import type { FailedRun } from './shrink-failure.ts';
 
-/** The steps for searching on from wrong steps, and for searching on after a failure that broke no safety guarantee. */
+/** The steps for searching on from wrong steps. */
 const MAX_EXTRA_STEPS = 80_000;
 /** A run counts as at least so many steps, because starting it takes time too. */
 const MIN_RUN_STEPS = 100;
 const BRANCHES_PER_RUN = 2;
-const GRAVITY = { inOptionalPart: 0, other: 1, unsafe: 2 };
+const GRAVITY = { inOptionalPart: 0, other: 1, unsafeInOptionalPart: 2, unsafe: 3 };
 
 /**
- * Runs a property with an adversary or with reigns. Returns the run that broke a safety guarantee, otherwise the first one that failed: a run without
- * progress must not hide an unsafe one. If the search `isDeferred`, the usage says whether it could find more.
+ * Runs all samples, and the branches of `search` if runs can be continued in other ways. Returns the gravest failure. If the search
+ * `isDeferred`, it returns the first one, and the usage says whether it could find more.
  */
 export async function findHarm(
   runs: Runs,
   samples: readonly (readonly unknown[])[],
-  search: HarmSearch,
+  search: HarmSearch | undefined,
   isDeferred: boolean,
 ): Promise<FailedRun | undefined> {
   let stepsLeft = isDeferred ? 0 : MAX_EXTRA_STEPS;
   let found: FailedRun | undefined;
+  const rest = search === undefined ? samples.slice((await runs.whilePassing(samples)).length) : samples;
   function* candidates(): Generator<Candidate> {
-    for (const [i, sample] of samples.entries()) {
+    for (const [i, sample] of rest.entries()) {
       yield { values: sample, knownSteps: 0 };
-      for (let count = 0; stepsLeft > 0 && (count < BRANCHES_PER_RUN || i === samples.length - 1); count++) {
-        const branch = search.next();
+      for (let count = 0; stepsLeft > 0 && (count < BRANCHES_PER_RUN || i === rest.length - 1); count++) {
+        const branch = search?.next();
         if (branch === undefined) break;
         yield branch;
       }
@@ -34,21 +36,18 @@ export async function findHarm(
   }
   for (const candidate of candidates()) {
     const { values, knownSteps } = candidate;
-    const { steps, leads, failure } = await runs.attempt(values);
-    if (knownSteps > 0 || found !== undefined) stepsLeft -= Math.max(steps, MIN_RUN_STEPS);
-    search.add(candidate, leads);
+    const { steps, stuckSteps = 0, leads, failure } = await runs.attempt(values);
+    if (knownSteps > 0) stepsLeft -= Math.max(steps - stuckSteps, MIN_RUN_STEPS);
+    search?.add(candidate, leads);
     if (failure === undefined) continue;
     if (found === undefined || gravityOf(failure) > gravityOf(found.failure)) {
       found = { values, failure };
       runs.usage.stepsToFailure = runs.usage.steps;
     }
-    if (isFinal(failure) || stepsLeft <= 0) break;
+    if (isFinal(failure) || isDeferred) break;
   }
-  if (isDeferred) {
-    const isOpen =
-      found === undefined ? search.next() !== undefined : gravityOf(found.failure) !== GRAVITY.unsafe;
-    runs.usage.needsSearch ||= isOpen;
-  }
+  if (isDeferred)
+    runs.usage.needsSearch ||= found === undefined ? search?.next() !== undefined : !isFinal(found.failure);
   return found;
 }
 
@@ -57,11 +56,11 @@ export async function findHarmInRound(
   runs: Runs,
   samples: readonly (readonly unknown[])[],
   search: HarmSearch | undefined,
-  maxSteps: number = Number.POSITIVE_INFINITY,
+  isSpent: () => boolean,
 ): Promise<FailedRun | undefined> {
   let found: FailedRun | undefined;
   for (const [i, sample] of samples.entries()) {
-    if (runs.usage.steps >= maxSteps) break;
+    if (isSpent()) break;
     const candidate = (i % 2 === 1 && search?.next()) || { values: sample, knownSteps: 0 };
     const { leads, failure } = await runs.attempt(candidate.values);
     search?.add(candidate, leads);
@@ -84,6 +83,7 @@ export function isFinal(failure: Failure): boolean {
 }
 
 function gravityOf(failure: Failure): number {
-  if (failure.guarantee?.part !== undefined) return GRAVITY.inOptionalPart;
+  if (failure.guarantee?.part !== undefined)
+    return isUnsafe(failure) ? GRAVITY.unsafeInOptionalPart : GRAVITY.inOptionalPart;
   return isUnsafe(failure) ? GRAVITY.unsafe : GRAVITY.other;
 }

@@ -177,6 +177,7 @@ async function runCheck(
       ...(usage.stepsToFailure ? { stepsToFailure: usage.stepsToFailure } : {}),
       ...(usage.isOutdated && { isOutdated: true }),
       ...(usage.needsSearch !== undefined && { needsSearch: usage.needsSearch }),
+      ...(usage.endangered && { endangered: usage.endangered }),
       ...(usage.reigns && { reigns: usage.reigns }),
       ...(usage.situations && { situations: usage.situations }),
       ...(isTruncated ? { printed } : {}),

@@ -50,7 +50,7 @@ const Plan = z.object({
   seeds: z.array(z.int()).min(1),
   /** Other seeds for single checks, by id. */
   seedsOf: z.record(z.string(), z.array(z.int()).min(1)).optional(),
-  /** By id: the `extraRounds` of a check end after so many steps. */
+  /** By id: the `extraRounds` of a check end after so many `newSteps`. */
   maxStepsOf: z.record(z.string(), z.int()).optional(),
   /** Runs to repeat instead of random ones, by check id or `name/check`. */
   replays: z.record(z.string(), z.array(Replay)).optional(),
@@ -72,6 +72,8 @@ const Effort = z.object({
   extraRounds: z.int().nonnegative().optional(),
   /** Make only these rounds, and report nothing but a broken safety guarantee. */
   seeksOnlyHarm: z.boolean().optional(),
+  /** For unscored runs: after any failure, a property tries no further seed. */
+  stopsAtFailedSeed: z.boolean().optional(),
   /** The maximum number of runs of a property for each seed. */
   maxRuns: z.int().positive().optional(),
   /** Replace each adversary by faults that are drawn before the run, to compare the two. */
@@ -141,8 +143,10 @@ export const Outcome = z.object({
   output: z.string(),
   /** An inconclusive check has one too if it was stopped. */
   failure: Failure.optional(),
-  /** Simulated steps without those for shrinking, so they don't depend on what is explained. */
+  /** Simulated steps without those for shrinking or of waiting in vain, so they depend neither on what is explained nor on stalls. */
   newSteps: z.int().optional(),
+  /** The ids of the guarantees that wrong steps can lead to break, also in runs that are not reported. */
+  endangered: z.array(z.string()).readonly().optional(),
   /** Simulated steps until the failure was first seen. */
   stepsToFailure: z.int().optional(),
   /** Of a check that passed: runs with a wrong step that did no harm, one for each requirement. */

@@ -12,7 +12,7 @@ import { Runs, type Usage } from './runs.ts';
 import { findFailure } from './shrink-failure.ts';
 
 export interface BodyOptions extends PropertyOptions {
-  /** A property is run with each seed, until one fails. */
+  /** A property is run with each seed, until one shows harm. */
   readonly seeds: readonly number[];
   /** Runs to repeat instead of random ones. */
   readonly replays?: readonly Replay[] | undefined;
@@ -45,10 +45,9 @@ export async function runBody(
     for (const replay of replays)
       await (options.runsOnce === true ? runOnce(runs, replay) : runReplay(runs, replay, options));
   } else if (typeof body === 'object') {
-    for (const seed of body.seed === undefined ? options.seeds : [body.seed]) {
-      const failure = await runProperty(body, runs, options, seed);
-      if (failure !== undefined) throw new RunFailed(failure);
-    }
+    const seeds = body.seed === undefined ? options.seeds : [body.seed];
+    const failure = await runProperty(body, runs, options, seeds);
+    if (failure !== undefined) throw new RunFailed(failure);
   } else {
     // A submission that failed once will probably fail again, and would then run twice.
     const { failure } = await (subject.hasFailed ? runs.logged([]) : runs.attempt([]));

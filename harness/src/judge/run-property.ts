@@ -18,7 +18,7 @@ import { shrinkValues } from './shrink-values.ts';
 type Values = readonly unknown[];
 
 export interface PropertyOptions extends Effort {
-  /** The further rounds end when the check has made so many steps. */
+  /** The further rounds end when the check has made so many `newSteps`. */
   readonly maxSteps?: number | undefined;
 }
 
@@ -30,15 +30,26 @@ interface Round {
 
 type Found = FailedRun & { readonly round: Round };
 
-/** Returns the gravest failure with this seed, with the smallest values found. */
-export function runProperty(
+/** Returns the gravest failure with any of the seeds, with the smallest values found. The usage has its seed. */
+export async function runProperty(
   body: Property<unknown>,
   runs: Runs,
   options: PropertyOptions,
-  seed: number,
+  seeds: readonly number[],
 ): Promise<Failure | undefined> {
-  runs.usage.seed = seed;
-  return new PropertyRun(body, runs, options, seed).failure();
+  const { maxSteps = Number.POSITIVE_INFINITY, defersSearch, stopsAtFailedSeed } = options;
+  const isSpent = (): boolean => (runs.usage.newSteps ?? 0) >= maxSteps;
+  let gravest: (Found & { readonly seed: number }) | undefined;
+  for (const seed of seeds) {
+    runs.usage.seed = seed;
+    const found = await new PropertyRun(body, runs, options, seed).search(isSpent);
+    if (found === undefined) continue;
+    gravest = graver(gravest, { ...found, seed });
+    if (isFinal(found.failure) || defersSearch || stopsAtFailedSeed) break;
+  }
+  if (gravest === undefined) return undefined;
+  runs.usage.seed = gravest.seed;
+  return new PropertyRun(body, runs, options, gravest.seed).failureOf(gravest);
 }
 
 /** Returns a run that breaks a safety guarantee, if one of the first `maxSteps` steps does. */
@@ -48,7 +59,8 @@ export function searchForHarm(
   seed: number,
   maxSteps: number,
 ): Promise<FailedRun | undefined> {
-  return new PropertyRun(body, runs, { seeksOnlyHarm: true, extraRounds: 1, maxSteps }, seed).search();
+  const run = new PropertyRun(body, runs, { seeksOnlyHarm: true, extraRounds: 1 }, seed);
+  return run.search(() => runs.usage.steps >= maxSteps);
 }
 
 class PropertyRun {
@@ -67,24 +79,22 @@ class PropertyRun {
     this.#reigns = this.#arbitraries.find((one) => one instanceof Reigns);
   }
 
-  async failure(): Promise<Failure | undefined> {
-    const found = await this.search();
-    if (found === undefined) return undefined;
+  async failureOf(found: Found): Promise<Failure> {
     const plain = isUnsafe(found.failure) ? await this.#withoutFeature(found) : undefined;
     if (plain === undefined) return this.#explain(found);
     return { ...(await this.#explain({ ...found, ...plain })), isWithoutPart: true };
   }
 
-  async search(): Promise<Found | undefined> {
-    const { extraRounds = 0, seeksOnlyHarm = false, maxSteps = Number.POSITIVE_INFINITY } = this.options;
+  async search(isSpent: () => boolean): Promise<Found | undefined> {
+    const { extraRounds = 0, seeksOnlyHarm = false } = this.options;
     let found = seeksOnlyHarm ? undefined : await this.#usualRuns();
     if (found !== undefined && isFinal(found.failure)) return found;
     // It knows nothing of the usual runs, so the rounds are the same with and without these.
     const search = this.#newSearch();
-    for (let index = 1; index <= extraRounds && this.runs.usage.steps < maxSteps; index++) {
+    for (let index = 1; index <= extraRounds && !isSpent(); index++) {
       const round = this.#draw(index);
       const steering = this.#isSteered(round.samples) ? search : undefined;
-      const failed = await findHarmInRound(this.runs, round.samples, steering, maxSteps);
+      const failed = await findHarmInRound(this.runs, round.samples, steering, isSpent);
       if (failed === undefined || (seeksOnlyHarm && !isUnsafe(failed.failure))) continue;
       found = graver(found, { ...failed, round });
       if (isFinal(failed.failure)) break;
@@ -94,10 +104,12 @@ class PropertyRun {
 
   async #usualRuns(): Promise<Found | undefined> {
     const round = this.#draw(0);
-    const failed = await (this.#isSteered(round.samples)
-      ? findHarm(this.runs, round.samples, this.#newSearch(), this.options.defersSearch === true)
-      : firstFailure(this.runs, round.samples));
+    const failed = await this.#findHarm(round.samples, this.options.defersSearch === true);
     return failed && { ...failed, round };
+  }
+
+  #findHarm(samples: readonly Values[], isDeferred: boolean): Promise<FailedRun | undefined> {
+    return findHarm(this.runs, samples, this.#isSteered(samples) ? this.#newSearch() : undefined, isDeferred);
   }
 
   /** Tries the run with the harm, and then the others of its round, without the feature of an optional part. */
@@ -107,9 +119,7 @@ class PropertyRun {
       this.#arbitraries.map((one, i) => (one instanceof OptionalFeature ? one.unused : sample[i])),
     );
     const output = this.runs.subject.console.take();
-    const failed = await (this.#isSteered(samples)
-      ? findHarm(this.runs, samples, this.#newSearch(), false)
-      : findHarmInRound(this.runs, samples, undefined));
+    const failed = await this.#findHarm(samples, false);
     if (failed !== undefined && isUnsafe(failed.failure) && failed.failure.guarantee?.part === undefined)
       return failed;
     this.runs.subject.console.restore(output);
@@ -165,13 +175,4 @@ class PropertyRun {
 
 function withPlainSchedule(values: Values): unknown[] {
   return values.map((value) => (isSchedule(value) ? withoutAdversary(value) : value));
-}
-
-async function firstFailure(runs: Runs, samples: readonly Values[]): Promise<FailedRun | undefined> {
-  const passed = await runs.whilePassing(samples);
-  for (const values of samples.slice(passed.length)) {
-    const { failure } = await runs.logged(values);
-    if (failure !== undefined) return { values, failure };
-  }
-  return undefined;
 }

@@ -11,8 +11,10 @@ export interface Usage {
   runs: number;
   steps: number;
   worlds: number;
-  /** The steps of new runs, without those that shrink or repeat one. */
+  /** The steps of new runs, without those that shrink or repeat one, or wait in vain. Budgets of searches count these. */
   newSteps?: number;
+  /** The ids of the guarantees that the wrong steps of its runs can lead to break. */
+  endangered?: readonly string[];
   /** The steps until the failure was first seen. */
   stepsToFailure?: number;
   /** Of the runs that passed. */
@@ -46,6 +48,7 @@ export class Runs {
   /** By requirement: the run that broke it soonest, of the first seed that broke it. */
   readonly wrongRuns = new Map<string, WrongRun>();
   readonly #body: RunnableBody;
+  #hasJustFailed = false;
 
   constructor(body: RunnableBody, subject: Subject, usage: Usage) {
     this.#body = body;
@@ -66,8 +69,9 @@ export class Runs {
     } catch (error) {
       if (!(error instanceof RunFailed)) throw error;
       this.usage.stepsToFailure ??= this.usage.steps;
-      this.usage.newSteps = (this.usage.newSteps ?? 0) + error.steps;
-      return { steps: error.steps, wrongSteps: [], leads: error.leads, failure: error.failure };
+      this.#hasJustFailed = true;
+      this.#count(error.summary);
+      return { ...error.summary, failure: error.failure };
     }
   }
 
@@ -80,12 +84,13 @@ export class Runs {
       this.usage.steps += summary.steps;
       this.#note(samples[i] ?? [], summary);
     }
+    this.#hasJustFailed = passed.length < samples.length;
     return passed;
   }
 
-  /** Makes a new run that will probably pass. */
+  /** Makes a new run that will probably end like the last one. A failure needs a log. */
   async attempt(values: Values): ReturnType<Runs['logged']> {
-    const [passed] = await this.whilePassing([values]);
+    const [passed] = this.#hasJustFailed ? [] : await this.whilePassing([values]);
     return passed ?? this.logged(values);
   }
 
@@ -107,8 +112,17 @@ export class Runs {
     return typeof body === 'object' ? (student) => body.run(student, ...values) : body;
   }
 
-  #note(values: Values, { steps, wrongSteps, reigns, situations }: RunSummary): void {
-    this.usage.newSteps = (this.usage.newSteps ?? 0) + steps;
+  #count({ steps, stuckSteps = 0, wrongSteps }: RunSummary): void {
+    const { newSteps = 0, endangered = [] } = this.usage;
+    this.usage.newSteps = newSteps + steps - stuckSteps;
+    const ids = wrongSteps.flatMap(({ violation }) => violation.explains ?? []);
+    if (ids.length > 0) this.usage.endangered = [...new Set([...endangered, ...ids])];
+  }
+
+  #note(values: Values, summary: RunSummary): void {
+    const { wrongSteps, reigns, situations } = summary;
+    this.#hasJustFailed = false;
+    this.#count(summary);
     const { seed, reigns: { played = 0, decisive = 0 } = {} } = this.usage;
     if (reigns?.played)
       this.usage.reigns = { played: played + reigns.played, decisive: decisive + reigns.decisive };

@@ -21,7 +21,7 @@ export class RunFailed extends Error {
     readonly failure: Failure,
     /** The number of simulated steps, of all simulations. */
     readonly steps = failure.run?.steps ?? 0,
-    readonly leads: RunSummary['leads'] = [],
+    readonly summary: RunSummary = { steps, wrongSteps: [], leads: [] },
   ) {
     super(failure.message);
   }
@@ -78,7 +78,7 @@ export class Subject {
     }
     if (failure?.undecided === true) throw new LinearizabilityUnknown(failure.message);
     const { summary } = log;
-    if (failure !== undefined) throw new RunFailed(failure, summary.steps, summary.leads);
+    if (failure !== undefined) throw new RunFailed(failure, summary.steps, summary);
     return { ...summary, report: () => log.report({}) };
   }
 

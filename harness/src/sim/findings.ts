@@ -33,6 +33,8 @@ export class Findings {
   /** The step after which each reign began. */
   readonly reignStarts: number[] = [];
   decisiveReignCount = 0;
+  /** The steps in which the check waited in vain for progress. */
+  stuckSteps = 0;
   /** The wrong step at which the check ended the run. */
   fatal: FirstViolation | undefined;
   /** What the check has measured the size of. */

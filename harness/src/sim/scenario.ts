@@ -314,14 +314,17 @@ export class Scenario {
     { within, stays = 0, every = Math.floor(within / 100) }: TimeLimit,
   ): void {
     const startTime = this.time;
+    const startSteps = this.#simulation.steps;
     let since: number | undefined;
     for (;;) {
       const mistake = holds();
       since = mistake === true ? (since ?? this.time) : undefined;
       if (since !== undefined && this.time - since >= stays) return;
       const left = startTime + within + (since === undefined ? 0 : stays) - this.time;
-      if (mistake !== true && left <= 0)
+      if (mistake !== true && left <= 0) {
+        this.#findings.stuckSteps = this.#simulation.steps - startSteps;
         throw new PropertyViolation(property, `${this.time - startTime} ms later: ${mistake}`, true, mistake);
+      }
       this.runFor(Math.max(1, Math.min(every, left)));
     }
   }

@@ -65,14 +65,15 @@ export function isLimiting(lab: Pick<Lab, 'manifest'>, check: ExpectedCheck, out
 
 /** Whether the first wrong step of a run can lead to harm, although this run shows none. */
 export function isDangerous(
-  { manifest }: Pick<Lab, 'manifest'>,
+  lab: Pick<Lab, 'manifest'>,
   { guarantee, run }: Pick<CheckFailure, 'guarantee'> & WithWrongStep,
 ): boolean {
-  const explains = run?.firstViolation?.explains ?? [];
-  return (
-    guarantee?.kind !== 'safety' &&
-    manifest.guarantees?.some(({ id, kind }) => kind === 'safety' && explains.includes(id)) === true
-  );
+  return guarantee?.kind !== 'safety' && includesSafety(lab, run?.firstViolation?.explains);
+}
+
+/** Whether one of these guarantees is about safety. */
+export function includesSafety({ manifest }: Pick<Lab, 'manifest'>, ids: readonly string[] = []): boolean {
+  return manifest.guarantees?.some(({ id, kind }) => kind === 'safety' && ids.includes(id)) === true;
 }
 
 interface Parts {
