@@ -39,7 +39,9 @@ export async function runBody(
         : await runExploration(body, subject, options.deep === true, usage);
     return [];
   }
-  const runs = new Runs(body, subject, usage);
+  // Rounds without a budget, as in `--deep` and the longer search of grading, wait every stall out.
+  const mayHurry = !options.extraRounds || options.maxSteps !== undefined;
+  const runs = new Runs(body, subject, usage, mayHurry);
   if (typeof body === 'object' && replays?.some(({ values }) => !fits(body, values))) usage.isOutdated = true;
   if (replays !== undefined && usage.isOutdated !== true) {
     for (const replay of replays)

@@ -1,7 +1,7 @@
 import type { RunSummary } from '../checks/call-log.ts';
 import { PLAIN, type RunOptions } from '../checks/current-run.ts';
 import type { Body } from '../checks/lab-test.ts';
-import type { Failure } from '../run/failure.ts';
+import { type Failure, isUnsafe } from '../run/failure.ts';
 import { RunFailed, type Subject, type SubjectBody } from '../run/subject.ts';
 import { sumSituations } from '../sim/monitors/situations.ts';
 import type { Run } from './shrink-failure.ts';
@@ -48,9 +48,12 @@ export class Runs {
   /** By requirement: the run that broke it soonest, of the first seed that broke it. */
   readonly wrongRuns = new Map<string, WrongRun>();
   readonly #body: RunnableBody;
+  readonly #mayHurry: boolean;
   #hasJustFailed = false;
+  #hasStalled = false;
 
-  constructor(body: RunnableBody, subject: Subject, usage: Usage) {
+  constructor(body: RunnableBody, subject: Subject, usage: Usage, mayHurry = false) {
+    this.#mayHurry = mayHurry;
     this.#body = body;
     this.subject = subject;
     this.usage = usage;
@@ -70,6 +73,7 @@ export class Runs {
       if (!(error instanceof RunFailed)) throw error;
       this.usage.stepsToFailure ??= this.usage.steps;
       this.#hasJustFailed = true;
+      this.#hasStalled ||= isStall(error.failure) && error.failure.guarantee?.part === undefined;
       this.#count(error.summary);
       return { ...error.summary, failure: error.failure };
     }
@@ -90,8 +94,24 @@ export class Runs {
 
   /** Makes a new run that will probably end like the last one. A failure needs a log. */
   async attempt(values: Values): ReturnType<Runs['logged']> {
+    if (this.#mayHurry && this.#hasStalled) return this.#hurried(values);
     const [passed] = this.#hasJustFailed ? [] : await this.whilePassing([values]);
     return passed ?? this.logged(values);
+  }
+
+  /** Another stall is no news, so it is neither waited out nor returned. Any other failure is repeated in full. */
+  async #hurried(values: Values): ReturnType<Runs['logged']> {
+    let summary: RunSummary;
+    try {
+      summary = await this.#run(values, { ...PLAIN, isTrial: true, isHurried: true });
+    } catch (error) {
+      if (!(error instanceof RunFailed)) throw error;
+      if (!isStall(error.failure)) return this.logged(values);
+      summary = error.summary;
+    }
+    this.usage.runs++;
+    this.#count(summary);
+    return summary;
   }
 
   async #run(values: Values, options: RunOptions): Promise<RunSummary> {
@@ -135,4 +155,8 @@ export class Runs {
         this.wrongRuns.set(requirement, { values, rule, step, seed });
     }
   }
+}
+
+function isStall(failure: Failure): boolean {
+  return failure.liveness === true && !isUnsafe(failure);
 }

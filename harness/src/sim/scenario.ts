@@ -44,7 +44,11 @@ interface ScenarioEnd {
   readonly stopAtViolation: boolean;
   readonly rule?: string | undefined;
   readonly lastStep?: number | undefined;
+  readonly isHurried?: boolean;
 }
+
+/** A hurried calm ending fails when it has lacked the same thing for this share of its time. */
+const HURRIED_SHARE = 0.1;
 
 /** Without an adversary, each of a check's own moves is made so often, at random times. */
 const BLIND_MOVE_COUNT = 10;
@@ -347,12 +351,18 @@ export class Scenario {
             clients.finished,
       )
       .concat(ending.goals);
+    const startSteps = this.#simulation.steps;
+    let lack = { mistake: '', since: this.time };
     const isCalm: Holds = () => {
       for (const goal of goals) {
         const mistake = goal();
         if (mistake === true) continue;
-        if (this.time >= deadline) ending.onStuck?.();
-        return mistake;
+        if (mistake !== lack.mistake) lack = { mistake, since: this.time };
+        const givesUp = this.#end.isHurried && this.time - lack.since > ending.within * HURRIED_SHARE;
+        if (givesUp || this.time >= deadline) ending.onStuck?.();
+        if (!givesUp) return mistake;
+        this.#findings.stuckSteps = this.#simulation.steps - startSteps;
+        throw new PropertyViolation(property, mistake, true);
       }
       return true;
     };

@@ -31,7 +31,7 @@ const checks = `
       const run = simulate({ maxSteps: 100_000, node: (student, env) => new student.Subject(env), monitors: [ruleMonitor({}, () => {}, rules)] });
       run.start();
       run.expectNow(harm, () => stuck.has(key) || 'two values');
-      run.expectEventually(PROGRESS, () => 'never', { within });
+      run.expectCalm(PROGRESS, { goals: [() => 'never'], within });
     }, { runs: 10 });
   }
   labTest('plain', stuckFirst({ stalls: 9 }));
@@ -63,4 +63,11 @@ it('finds the harm of further rounds, with a budget that one stall would use up'
 it('stops at a stall if the search is put off, and says so', async () => {
   const { outcomes } = await judge({ ids: ['plain'], seeds: [1, 2], defersSearch: true });
   expect(outcomes).toMatchObject([{ runs: 1, needsSearch: true }]);
+});
+
+it('waits out only the first stall, except in rounds without a budget', async () => {
+  const stepsWith = async (job: Partial<Job>): Promise<number | undefined> =>
+    (await judge({ ids: ['safe'], ...job })).outcome('safe')?.steps;
+  expect(await stepsWith({})).toBeLessThan(250);
+  expect(await stepsWith({ extraRounds: 1, seeksOnlyHarm: true })).toBeGreaterThan(1000);
 });
