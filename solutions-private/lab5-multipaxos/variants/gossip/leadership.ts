@@ -115,6 +115,7 @@ export class Leadership {
     proposer.crnd = id + Math.floor((this.highest - id) / nodes.length) * nodes.length;
     proposer.increaseCrnd();
     this.term = { proposer, learner: new Learner(id, nodeCount), bound: [] };
+    this.term.learner.forget(executed);
     this.hearOfRound(proposer.crnd);
 
     this.persistence.savePrepared(proposer.crnd);
