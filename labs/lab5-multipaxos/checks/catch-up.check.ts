@@ -1,4 +1,4 @@
-import { checksOf } from 'harness/author';
+import { checksOf, property } from 'harness/author';
 import { deposit, deposits, refused } from '../../bank-common/transactions.ts';
 import { type Lab5, request } from './interface.ts';
 import { ask, fixed, MS, runBank, SOON, serve, trusting } from './runs.ts';
@@ -9,6 +9,8 @@ import {
   expectReads,
   expectServed,
 } from './support/expectations.ts';
+import { outages } from './support/outages/outage.ts';
+import { playOutages } from './support/outages/play.ts';
 import { Script } from './support/script.ts';
 
 const check = checksOf<Lab5>('bank');
@@ -38,7 +40,7 @@ check(
   'rp-catches-up',
   {
     title: 'A replica that was cut off or down catches up, and can lead',
-    points: 2,
+    points: 1,
     stage: 'catching-up',
     requires: ['5.35'],
     hint: 'The others have the log. A message holds 64 KiB, so send it in parts.',
@@ -65,6 +67,18 @@ check(
       expectReads(bank, 'When node 0 leads', SOON);
     }
   },
+);
+
+check(
+  'rp-outages',
+  {
+    title: 'After an outage, all replicas catch up, even if no client waits',
+    points: 1,
+    stage: 'catching-up',
+    requires: ['5.31', '5.35'],
+    hint: 'A new leader must finish the reported slots, even if its first messages are lost.',
+  },
+  property([outages('fixed-replicas')], (_student, all) => playOutages(all, 'fixed-replicas'), { runs: 24 }),
 );
 
 check(

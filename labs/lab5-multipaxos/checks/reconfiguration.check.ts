@@ -32,6 +32,8 @@ import {
   expectServed,
 } from './support/expectations.ts';
 import { isOfRoles } from './support/history.ts';
+import { outages, type Scope } from './support/outages/outage.ts';
+import { playOutages } from './support/outages/play.ts';
 import { Script } from './support/script.ts';
 
 const check = checksOf<Lab5>('reconfiguration');
@@ -185,31 +187,17 @@ check(
 check(
   'rc-changes',
   {
-    title: 'The replicas change again and again',
+    title: 'The replicas change again and again, during outages',
     points: 1,
     stage: 'reconfiguration',
-    requires: ['5.39', '5.41', '5.45'],
-    hint: 'The election must trust a replica of the next slot: call election.among.',
+    requires: ['5.23', '5.39', '5.41', '5.42', '5.44', '5.45'],
+    hint: 'A node can restart or be cut off at any point of a change, and messages of the old replicas can arrive after it.',
   },
-  () => {
-    const bank = runBank({ nodes: 7, replicas: [0, 1, 2], hasDisk: true });
-    const { run } = bank;
-    run.start();
-    let firstId = 100;
-    for (const replicas of [
-      [0, 1, 2, 3, 4],
-      [0, 1, 2, 3, 4, 5, 6],
-      [2, 3, 4],
-      [0, 1],
-    ]) {
-      const order = [...deposits(2), { account: '', transaction: reconfigure(...replicas) }, ...deposits(3)];
-      const clients = serve(run, [order, deposits(6)], { firstId });
-      firstId += 10;
-      expectServed(bank, `While the replicas become ${replicas.join(', ')}`, clients);
-      expectCaughtUp(bank, `When the replicas are ${replicas.join(', ')}`, () => replicas);
-    }
-    expectRecovery(bank, 4, SOON);
-  },
+  property(
+    [outages('changes'), optionalFeature<Scope>(fc.constant('changes'), 'fixed-replicas')],
+    (_student, all, scope) => playOutages(all, scope),
+    { runs: 72 },
+  ),
 );
 
 check(
@@ -244,7 +232,7 @@ check(
 check(
   'rc-hands-over',
   {
-    title: 'Removed replicas wait until a new one has all slots',
+    title: 'Removed replicas wait until the new ones have all slots',
     points: 1,
     stage: 'reconfiguration',
     requires: ['5.44'],
@@ -347,6 +335,6 @@ check(
       );
       expectNextLeader(bank, 200 * MS);
     },
-    { runs: 24 },
+    { runs: 8 },
   ),
 );

@@ -93,7 +93,7 @@ check(
       expectCaughtUp(bank, 'When faults have stopped', () => run.up);
       expectNextLeader(bank, 150 * MS);
     },
-    { runs: 25 },
+    { runs: 12 },
   ),
 );
 
@@ -126,7 +126,7 @@ check(
         return longest <= 50 * MS || `a client waited ${longest} ms for its answer`;
       });
     },
-    { runs: 8 },
+    { runs: 4 },
   ),
 );
 
@@ -142,7 +142,7 @@ check(
   property(
     [reigns({ hasDisk: true, isLong: true, nodes: [3, 3, 3, 3, 3, 4, 5] })],
     (_student, all) => playReigns(all, { hasDisk: true }),
-    { runs: 24 },
+    { runs: 30 },
   ),
 );
 

@@ -54,6 +54,8 @@ export function fixed(leader: NodeId): Elections {
 export interface Bank extends BankRun {
   readonly facts: Facts;
   readonly outcomes: Outcomes;
+  /** The last slot with a request that had been executed when this node began to lead, or 0 if it doesn't lead. Its phase 1 must find it. */
+  inheritedBy(id: NodeId): number;
   /** What a failure counts as: the guarantee, with the part that pays for it. See `excusesTransfer`. */
   claimOf(guarantee: Guarantee): Claim;
 }
@@ -81,6 +83,8 @@ export interface Setting {
    * one off. A failure after it costs the points of that part, so that attempting it can't fail the lab.
    */
   readonly excusesTransfer?: boolean;
+  /** The check draws its faults without a schedule. */
+  readonly isRandom?: boolean;
   readonly monitor?: Monitor;
 }
 
@@ -92,7 +96,7 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
   const leaders = new Map<NodeId, Leaders>();
   const { schedule, delay, isLossless, hasDisk, isForged, isSteady, excusesTransfer, monitor } = setting;
   // After random crashes and late messages, the rule can't tell which position a state answers.
-  const isRandom = schedule !== undefined || excusesTransfer === true;
+  const isRandom = setting.isRandom ?? (schedule !== undefined || excusesTransfer === true);
   const except = [
     ...(isRandom ? ['keeps-log'] : []),
     ...(hasDisk ? [] : DISK),
@@ -118,11 +122,11 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
   const run = simulate<Lab5>({
     node: (student, env) => {
       const election = elections(env);
-      leaders.set(env.id, new Leaders(election));
+      leaders.set(env.id, new Leaders(election, outcomes));
       return new student.Replica(env, facade(election, METHODS), MS, replicas);
     },
     monitors: [outcomes, untilExcused, ...(monitor === undefined ? [] : [monitor])],
-    situations,
+    situations: () => situations(rules.facts, outcomes),
     shownSteps: setting.shownSteps ?? 24,
     ...(setting.maxSteps === undefined ? {} : { maxSteps: setting.maxSteps }),
     ...(schedule === undefined ? { nodes: count } : { schedule }),
@@ -148,6 +152,7 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
     outcomes,
     model: replicatedBank,
     limits: { progress: SOON, clients: SOON },
+    inheritedBy: (id) => (leaders.get(id)?.now === id ? (leaders.get(id)?.sinceSlot ?? 0) : 0),
     claimOf: (guarantee) => (isExcused() ? excused(guarantee) : guarantee),
   };
 }

@@ -1,9 +1,10 @@
-import { checksOf } from 'harness/author';
-import { balance, change, deposit, overdrafts } from '../../bank-common/transactions.ts';
-import { DURABILITY } from '../guarantees.ts';
+import { checksOf, property } from 'harness/author';
+import { change, deposit, overdrafts } from '../../bank-common/transactions.ts';
 import { ALPHA, type Lab5, request } from './interface.ts';
-import { ask, fixed, MS, runBank, SOON, send, serve, waitFor } from './runs.ts';
+import { ask, fixed, MS, runBank, send, serve } from './runs.ts';
 import { expectAnswer, expectCaughtUp, expectServed } from './support/expectations.ts';
+import { outages } from './support/outages/outage.ts';
+import { playOutages } from './support/outages/play.ts';
 import { Script } from './support/script.ts';
 
 const check = checksOf<Lab5>('reconfiguration');
@@ -52,61 +53,9 @@ check(
     points: 1,
     stage: 'reconfiguration',
     requires: ['5.38'],
-    hint: 'Split the state into parts of less than 64 KiB.',
+    hint: 'Split the state into parts of less than 64 KiB. Parts can get lost, and those of different states can arrive in turns.',
   },
-  () => {
-    const script = new Script({ nodes: 2, replicas: [0], hasDisk: true });
-    const { bank } = script;
-    const { run } = bank;
-    const accounts = Array.from({ length: 700 }, (_, i) => String(i).padEnd(100, '.'));
-    script.trust(0);
-    for (const [i, account] of accounts.entries())
-      expectAnswer(bank, 'In a reliable network', 0, request(100, i + 1, account, deposit(1)));
-    run.runFor(10 * MS);
-    // The messages to the new replica arrive twice, and overtake each other.
-    let count = script.sent.length;
-    run.drop('the first copy of every message from node 0 to node 1', (from, to) => from === 0 && to === 1);
-    expectAnswer(bank, 'When the only replica is replaced', 0, change(1));
-    const hasJoined = (): boolean => {
-      const sent = script.sent.slice(count).filter(({ from, to }) => from === 0 && to === 1);
-      // Equal messages count once. Otherwise, a transfer that answers each acknowledgment would double at each round trip.
-      const textOf = (message: unknown): string =>
-        JSON.stringify(message, (_, value) => (typeof value === 'bigint' ? `${value}n` : value));
-      const fresh = [...new Map(sent.map((one) => [textOf(one.message), one])).values()];
-      count = script.sent.length;
-      script.deliver([...fresh.slice(0, 1), ...fresh.slice(1).reverse()].flatMap((one) => [one, one]));
-      return bank.outcomes.executed(1) >= accounts.length;
-    };
-    waitFor(bank, hasJoined, SOON);
-    run.dropNothing();
-    const expectAccounts = (when: string, firstId: number): void => {
-      const some = accounts.filter((_, i) => i % 100 === 0 || i === accounts.length - 1);
-      expectServed(
-        bank,
-        when,
-        serve(run, [[...overdrafts(ALPHA), ...some.map((account) => ({ account, transaction: balance }))]], {
-          firstId,
-        }),
-        3 * SOON,
-      );
-      for (const { input, output } of bank.outcomes.history.filter(
-        ({ client, input }) => client === firstId && some.includes(input.account),
-      )) {
-        run.expectNow(
-          DURABILITY,
-          () =>
-            output?.balance === 1 ||
-            `a deposit of 1 to account number ${accounts.indexOf(input.account)} was answered, but after the state transfer its balance is ${output?.balance}`,
-        );
-      }
-    };
-    expectAccounts('When the only replica is replaced', 200);
-    run.runFor(5 * MS);
-    run.crash(0);
-    script.restart(1);
-    script.trust(1);
-    expectAccounts('After a crash of the new replica', 201);
-  },
+  property([outages('large-state')], (_student, all) => playOutages(all, 'large-state'), { runs: 3 }),
 );
 
 check(

@@ -30,7 +30,7 @@ class Run {
   readonly violations: Violation[] = [];
   private leader = 2;
   private readonly election = new ScriptedElection({ setTimer() {} } as unknown as Env, () => this.leader, 1);
-  private readonly leaders = new Leaders(this.election);
+  private readonly leaders = new Leaders(this.election, { lastRequested: 0 });
   private readonly rules = multiPaxosRules({
     nodes: [0, 1, 2],
     replicas: [0, 1, 2],

@@ -263,8 +263,10 @@ export const RETRY_RULES: readonly Rule<RunHistory>[] = [
       const { ms } = history.options;
       if (ms === undefined || history.now.event.type !== 'timer') return undefined;
       if (history.idleMsAfter(time) <= MAX_WAIT * ms) return undefined;
-      const text = `has not sent a prepare or accept for more than ${MAX_WAIT * ms} ms, although it leads and client ${history.waitingClient()?.[0]} waits`;
-      const named = [history.now.node.requestedIn.get(history.waitingClient()?.join('/') ?? '')];
+      const text = `has not sent a prepare or accept for more than ${MAX_WAIT * ms} ms, although it leads and ${history.openWork()}`;
+      const { node } = history.now;
+      const request = node.requestedIn.get(history.waitingClient()?.join('/') ?? '');
+      const named = [request ?? node.proposed.get(node.executed + 1)?.step];
       return { text, handlers: [], liveness: true, due: 'prepare', named };
     },
   },

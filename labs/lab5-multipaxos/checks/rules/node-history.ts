@@ -74,7 +74,7 @@ export class NodeHistory {
 
   readonly duties: OpenDuties = new Map();
   lastStepTime = 0;
-  /** How long it has led without an attempt while a client waits, in ms. */
+  /** How long it has led without an attempt while it has work left, in ms. */
   idleMs = 0;
 
   /** The steps in which the promises of these nodes for a round arrived. */

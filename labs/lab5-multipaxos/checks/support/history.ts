@@ -210,10 +210,20 @@ export class RunHistory {
     return undefined;
   }
 
-  /** For how long the leader has made no attempt although a client waits, at the end of the current step. */
+  /** What a leader still has to finish after the current step, if anything. */
+  openWork(): string | undefined {
+    const { node, executed } = this.now;
+    const waiting = node.waiting.size > 0 ? this.waitingClient() : undefined;
+    if (waiting !== undefined) return `client ${waiting[0]} waits`;
+    return node.proposed.get(executed + 1)?.rnd === node.crnd
+      ? `slot ${executed + 1} is still open`
+      : undefined;
+  }
+
+  /** For how long the leader has made no attempt although it has work left, at the end of the current step. */
   idleMsAfter(time: number): number {
     const { id, node, event, leader, sent, emitted } = this.now;
-    if (leader !== id || node.waiting.size === 0 || this.waitingClient() === undefined) return 0;
+    if (leader !== id || this.openWork() === undefined) return 0;
     const isActive =
       sent.some(({ message }) => message.type === 'prepare' || message.type === 'accept') ||
       emitted.some(({ indication }) => indication.type === 'apply' || indication.type === 'state');

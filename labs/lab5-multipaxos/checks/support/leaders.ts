@@ -3,11 +3,17 @@ import type { LeaderElection, LeaderObserver } from '../interface.ts';
 
 /** The leaders that an election trusts. It may change them several times within one handler of a node. */
 export class Leaders implements LeaderObserver {
+  /** The last slot with a request that any node had executed at the last change. */
+  sinceSlot: number;
   private readonly election: LeaderElection;
   private recent: ReadonlySet<NodeId>;
   private hasChanged = false;
 
-  constructor(election: LeaderElection) {
+  constructor(
+    election: LeaderElection,
+    private readonly outcomes: { readonly lastRequested: number },
+  ) {
+    this.sinceSlot = outcomes.lastRequested;
     this.election = election;
     this.recent = new Set([election.leader()]);
     election.subscribe(this);
@@ -16,6 +22,7 @@ export class Leaders implements LeaderObserver {
   onTrust(leader: NodeId): void {
     this.recent = new Set([...this.recent, leader]);
     this.hasChanged = true;
+    this.sinceSlot = this.outcomes.lastRequested;
   }
 
   get now(): NodeId {

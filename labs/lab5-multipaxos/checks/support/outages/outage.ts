@@ -1,0 +1,187 @@
+/** What is drawn for a run with outages. Each reign pairs a change of the replicas with faults that begin at one of its slots. */
+import { type Dice, type fc, type NodeId, type Reign, type ReignDice, reigns } from 'harness/author';
+import type { WorkloadFields } from '../../../../bank-common/workload.ts';
+import { ALPHA, quorumOf } from '../../interface.ts';
+
+/**
+ * `minority` are as many followers as a quorum can spare. `old` are the replicas that leave, and `new` those that join; if there are
+ * none, those that stay. `same` are the nodes that were cut off in the reign before.
+ */
+export type Group =
+  | 'none'
+  | 'leader'
+  | 'minority'
+  | 'old'
+  | 'new'
+  | 'one-new'
+  | 'other-new'
+  | 'any'
+  | 'same'
+  | 'all';
+
+export type Change = 'grows' | 'shrinks' | 'swaps-one' | 'replaces';
+
+interface OutageFields extends WorkloadFields {
+  /** How many nodes are no replicas at first. Only the first reign's number counts. */
+  readonly spares: number;
+  /** Before the reign, the replicas must recover without a client, and get the time to forget their log. */
+  readonly rests: boolean;
+  readonly hasNewLeader: boolean;
+  /** First, only the minority votes for a request. Then it is cut off, and the others fill that slot in a higher round. */
+  readonly outvotes: boolean;
+  /** These requests to reconfigure arrive at once. */
+  readonly changes: readonly Change[];
+  /** The faults begin when so many more slots are executed. */
+  readonly afterSlots: number;
+  /** These nodes reach only each other, and elect a leader of their own. */
+  readonly cut: Group;
+  /** Which other messages are lost. `news` are those of the student's own types. With `some` and `parts`, others arrive twice or late. */
+  readonly loses: 'none' | 'prepare' | 'accept' | 'news' | 'some' | 'parts';
+  /** Each of these nodes restarts when it has executed so many more slots, or in a handler that stores something, or else in the end. */
+  readonly restarts: Group;
+  readonly restartsAfter: number;
+  readonly crashesInHandler: boolean;
+  /** How long the faults last, in units of `ms`, and whether the leaders get a request in each. */
+  readonly ticks: number;
+  readonly isBusy: boolean;
+  /** Afterwards, the missing messages arrive after all, or copies of old ones do. */
+  readonly late: 'none' | 'missing' | 'copies';
+  /** After the last reign, the nodes that were cut off crash for good, as far as a majority is left. */
+  readonly staysDown: boolean;
+  /** At the very end, the leader crashes just after an answer, and the next one's first messages of this type are lost. */
+  readonly failover: 'none' | 'prepare' | 'accept';
+}
+
+export type Outage = Reign & OutageFields;
+
+/** What the runs of a check may use: only the required parts, changes of the replicas, or these with a state of several parts. */
+export type Scope = 'fixed-replicas' | 'changes' | 'large-state';
+
+export function outages(scope: Scope): fc.Arbitrary<readonly Outage[]> {
+  return reigns(
+    {
+      'fixed-replicas': { nodes: [3, 3, 3, 4, 5], maxLength: 3, draw: drawOutage },
+      changes: { nodes: [4, 5, 5, 5, 6], maxLength: 3, draw: drawChange },
+      // A large state takes long to build, so more reigns share it.
+      'large-state': { nodes: [4], maxLength: 9, draw: drawTransfer },
+    }[scope],
+  );
+}
+
+function drawOutage(dice: ReignDice): OutageFields {
+  return {
+    spares: 0,
+    rests: dice.chance(0.5),
+    hasNewLeader: dice.chance(0.5),
+    outvotes: dice.chance(0.25),
+    changes: [],
+    requests: dice.pick(1, 1, 0, 2, ALPHA + 1),
+    burst: dice.chance(0.06) ? dice.size() : 0,
+    hasOneClient: dice.style('clients', false, true),
+    reads: dice.chance(0.3),
+    repeats: dice.chance(0.4),
+    afterSlots: dice.pick(0, 0, 1),
+    cut: dice.pick('none', 'leader', 'minority', 'minority', 'any', 'same'),
+    loses: dice.chance(0.4) ? dice.pick('prepare', 'accept', 'news', 'news', 'some') : 'none',
+    restarts: dice.chance(0.6) ? dice.pick('all', 'leader', 'any') : 'none',
+    restartsAfter: dice.pick(1, ALPHA, ALPHA, 99),
+    crashesInHandler: dice.chance(0.25),
+    ticks: dice.pick(0, 1, 2, 2, 3),
+    isBusy: dice.chance(0.2),
+    late: dice.pick('none', 'none', 'none', 'missing', 'copies'),
+    staysDown: dice.chance(0.5),
+    failover: dice.pick('none', 'prepare', 'accept'),
+  };
+}
+
+function drawChange(dice: ReignDice): OutageFields {
+  const outage = drawOutage(dice);
+  const change = (): Change => dice.pick('grows', 'shrinks', 'swaps-one', 'replaces', 'replaces');
+  const drawn: OutageFields = {
+    ...outage,
+    spares: dice.pick(0, 0, 1, 2, 2, 2, 3, 3),
+    rests: dice.chance(0.7),
+    outvotes: dice.chance(0.1),
+    changes: dice.chance(0.25) ? [change(), change()] : [change()],
+    requests: dice.chance(0.6) ? outage.requests : 0,
+    burst: dice.chance(0.2) ? outage.burst : 0,
+    afterSlots: dice.pick(0, 0, 1, ALPHA - 1, ALPHA, ALPHA),
+    cut: dice.pick(outage.cut, outage.cut, 'none', 'new', 'new', 'one-new', 'other-new'),
+    restarts: dice.pick(outage.restarts, outage.restarts, outage.restarts, 'old', 'new'),
+    failover: dice.chance(0.3) ? outage.failover : 'none',
+  };
+  // Without spares, the quorum shrinks, which is where late votes matter. Further faults would only keep them from arriving.
+  return dice.index === 0 && drawn.spares === 0 && dice.chance(0.8)
+    ? { ...drawn, rests: false, outvotes: true, late: 'missing', loses: 'none' }
+    : drawn;
+}
+
+/** One replica builds the state. Later, most changes leave a quorum, so that the state changes while it is sent. */
+function drawTransfer(dice: ReignDice): OutageFields {
+  return {
+    ...drawOutage(dice),
+    spares: dice.ids.length - 1,
+    rests: true,
+    outvotes: false,
+    changes: [
+      dice.index === 0 ? dice.pick('grows', 'replaces') : dice.pick('grows', 'swaps-one', 'swaps-one'),
+    ],
+    burst: 0,
+    afterSlots: 0,
+    cut: 'none',
+    loses: dice.chance(0.9) ? 'parts' : 'none',
+    restarts: dice.pick('none', 'none', 'new', 'all'),
+    ticks: dice.pick(2, 4, 4),
+    isBusy: dice.chance(0.8),
+  };
+}
+
+/**
+ * `current` begins with the leader. The replicas at its end know least, and stay, so that old and new quorums often don't overlap. A set
+ * without spares can only shrink, and one of a single replica can't.
+ */
+export function nextReplicas(
+  change: Change,
+  current: readonly NodeId[],
+  spares: readonly NodeId[],
+  dice: Dice,
+): readonly NodeId[] {
+  const added = spares.slice(0, dice.pick(1, 2, 2, 3));
+  const kept = (dice.chance(0.4) ? current : [...current.slice(1), ...current.slice(0, 1)]).toReversed();
+  const shrunk = kept.slice(0, Math.min(current.length - 1, dice.pick(3, 3, 3, 2, 2, 1, 4)));
+  const next = {
+    grows: [...current, ...added],
+    shrinks: shrunk.length > 0 ? shrunk : added,
+    'swaps-one': [...kept.slice(0, -1), ...added.slice(0, 1)],
+    replaces: added,
+  }[spares.length > 0 ? change : 'shrinks'];
+  // A list may name a node twice.
+  return dice.chance(0.15) ? [...next, ...next.slice(0, 2)] : next;
+}
+
+/** `current` begins with the leader, `all` are in a random order, and `cut` are the nodes that the reign before cut off. */
+export function groupsOf(
+  current: readonly NodeId[],
+  next: readonly NodeId[],
+  all: readonly NodeId[],
+  cut: readonly NodeId[],
+): Readonly<Record<Group, readonly NodeId[]>> {
+  const only = (set: readonly NodeId[], other: readonly NodeId[]): readonly NodeId[] => {
+    const members = all.filter((id) => set.includes(id));
+    const own = members.filter((id) => !other.includes(id));
+    return own.length > 0 ? own : members;
+  };
+  const joining = only(next, current);
+  return {
+    none: [],
+    leader: current.slice(0, 1),
+    minority: current.slice(quorumOf(current.length)),
+    old: only(current, next),
+    new: joining,
+    'one-new': joining.slice(0, 1),
+    'other-new': joining.slice(1),
+    any: all.slice(0, all.length / 2),
+    same: cut,
+    all,
+  };
+}

@@ -1,0 +1,282 @@
+/**
+ * Runs for catching up and reconfiguration. `outage.ts` draws them, and this file plays them with the elections of `ranked-leaders.ts`
+ * on the `network.ts`. Progress is due only when the faults have stopped: between some reigns, and in the end.
+ */
+
+import { diceOf, formatNodes, type NodeId, nodeCountOf, recordSent, type SentMessage } from 'harness/author';
+import { bankByAccount } from '../../../../bank-common/bank-model.ts';
+import { expectCalmBank, expectOneBank } from '../../../../bank-common/expectations.ts';
+import { formatRequest } from '../../../../bank-common/format-order.ts';
+import { deposit, reconfigure } from '../../../../bank-common/transactions.ts';
+import { LAST_WORKLOAD, Workload } from '../../../../bank-common/workload.ts';
+import { isOfRoles } from '../../../../paxos-common/messages.ts';
+import { MAX_STEPS } from '../../../../paxos-common/reigns/director.ts';
+import { ALPHA, quorumOf, request, type Transaction, type Value } from '../../interface.ts';
+import { type Bank, MS, runBank, SOON, send, waitFor } from '../../runs.ts';
+import { expectCalm } from '../calm.ts';
+import { OutageNetwork } from './network.ts';
+import { groupsOf, nextReplicas, type Outage, type Scope } from './outage.ts';
+import { RankedLeaders } from './ranked-leaders.ts';
+
+/** Enough for both phases of a round, in ms. */
+const ROUND = 8;
+/** With names of 100 characters, so many accounts take more than 64 KiB. */
+const LARGE_COUNT = 660;
+const WATCHED_EVERY = 220;
+
+export function playOutages(drawn: readonly Outage[], scope: Scope): void {
+  const reconfigures = scope !== 'fixed-replicas';
+  const all = reconfigures ? drawn : drawn.map((one) => ({ ...one, spares: 0, changes: [] }));
+  const [first, last] = [all[0], all.at(-1)];
+  if (first === undefined || last === undefined) throw new Error('playOutages() requires a reign');
+  const player = new Player(first, reconfigures);
+  const { run, outcomes } = player.bank;
+  run.start();
+  if (scope === 'large-state') player.fill();
+  run.playReigns(all, (outage) => {
+    const before = outcomes.last;
+    player.play(outage);
+    return outcomes.last > before;
+  });
+  player.end(last);
+}
+
+class Player {
+  readonly bank: Bank;
+  private readonly leaders = new RankedLeaders((id) =>
+    this.ranking.filter((other) => this.apart.includes(other) === this.apart.includes(id)),
+  );
+  private readonly network: OutageNetwork;
+  private readonly workload: Workload;
+  /** These get a deposit again and again. With a large state, they are spread over its parts. */
+  private readonly accounts = ['a'];
+  /** The first replicas, and all that were asked for since. */
+  private readonly sets: (readonly NodeId[])[];
+  private readonly changes: Value[] = [];
+  private ranking: readonly NodeId[];
+  /** The nodes that the last reign cut off, and those of which the elections know that now. */
+  private cut: readonly NodeId[] = [];
+  private apart: readonly NodeId[] = [];
+  private nextClient = 1000;
+
+  constructor(first: Outage, reconfigures: boolean) {
+    const nodes = nodeCountOf([first]);
+    const replicas = first.order.slice(0, Math.max(1, nodes - first.spares)).toSorted();
+    const sent: SentMessage[] = [];
+    const setting = {
+      nodes,
+      replicas,
+      delay: 1,
+      hasDisk: true,
+      isRandom: true,
+      excusesTransfer: !reconfigures,
+    };
+    this.sets = [replicas];
+    this.ranking = first.order;
+    const bank = runBank(
+      { ...setting, maxSteps: MAX_STEPS, monitor: recordSent(sent) },
+      this.leaders.election,
+    );
+    this.bank = { ...bank, model: bankByAccount };
+    this.network = new OutageNetwork(bank.run, sent);
+    this.workload = new Workload(bank.outcomes, (to, val) => send(bank, to, val), true);
+  }
+
+  /** Makes the state large. */
+  fill(): void {
+    const client = this.nextClient++;
+    this.expectDeposits(this.accounts);
+    for (let seq = 1; seq <= LARGE_COUNT; seq++) {
+      const isWatched = seq % WATCHED_EVERY === 0;
+      const account = `x${seq}`.padEnd(isWatched ? 0 : 100, '.');
+      if (isWatched) this.accounts.push(account);
+      this.expectAnswers([request(client, seq, account, deposit(1))]);
+    }
+  }
+
+  play(outage: Outage): void {
+    const { run, outcomes } = this.bank;
+    const dice = diceOf(outage.seed, 'outage');
+    const staysCut = outage.cut === 'same' && this.cut.length > 0;
+    if (!staysCut) this.heal();
+    if (outage.hasNewLeader) this.rank(outage.order);
+    if (!staysCut && outage.rests) this.rest();
+    waitFor(this.bank, () => this.leader() !== undefined, 3 * MS);
+    run.runFor(ROUND);
+    const leader = this.leader();
+    if (leader === undefined) return;
+
+    const current = [leader, ...outage.order.filter((id) => id !== leader && this.replicas.includes(id))];
+    const spares = outage.order.filter((id) => !current.includes(id));
+    const sets = outage.changes.map((change) => nextReplicas(change, current, spares, dice));
+    const groups = groupsOf(current, sets.at(-1) ?? current, dice.shuffle(run.ids), this.cut);
+    const outvotes = outage.outvotes && groups.minority.length > 0;
+    this.cut = groups[outvotes ? 'minority' : outage.cut];
+    const outvoted = outvotes ? this.outvote(leader, sets.length > 0 ? 1 : ALPHA) : [];
+    const slot = outcomes.last + outage.afterSlots;
+    const isAtOnce = outvotes || staysCut || outage.afterSlots === 0;
+    const hasCome = (): boolean => isAtOnce || outcomes.last >= slot;
+    this.network.disturb(
+      this.cut,
+      outage.loses,
+      { text: isAtOnce ? '' : ` (once slot ${slot} is executed)`, hasCome },
+      diceOf(outage.seed, 'losses'),
+    );
+    this.leaders.update(run);
+    // The last of several requests is repeated. It gets an earlier slot, and a later leader may find it in its old one too.
+    for (const val of outvoted.slice(1).slice(-1)) send(this.bank, leader, val);
+
+    const restarting = new Set(groups[outage.restarts]);
+    if (outage.crashesInHandler)
+      for (const id of restarting)
+        run.crash(id, { atWrite: 1 + dice.below(4), afterEffects: dice.pick(1, 2, 3, 4, 6, 99) });
+    const restartSlot = outcomes.last + outage.restartsAfter;
+    const hasArrived = (id: NodeId): boolean =>
+      outage.crashesInHandler ? !run.up.includes(id) : outcomes.executed(id) >= restartSlot;
+    const pass = (ms: number, isDone = (): boolean => false): void => {
+      for (let left = ms; left > 0 && !isDone(); left--) {
+        run.runFor(1);
+        for (const id of restarting) if (hasArrived(id) && restarting.delete(id)) this.restart(id);
+        if (this.apart !== this.cut && hasCome()) this.separate(this.cut);
+      }
+    };
+
+    this.workload.serve({ ...outage, requests: 0 }, leader, dice, (isAnswered) => pass(MS / 2, isAnswered));
+    this.sets.push(...sets);
+    for (const set of sets) this.changes.push(this.ask(leader, '', reconfigure(...set)));
+    this.workload.serve({ ...outage, burst: 0 }, leader, dice, () => pass(1));
+    pass(2 * ROUND);
+    for (let tick = 0; tick < outage.ticks; tick++) {
+      pass(MS);
+      for (const id of outage.isBusy ? this.believers : [])
+        for (const account of this.accounts) this.ask(id, account, deposit(1));
+    }
+    this.workload.probe(outage, this.believers, dice, () => pass(ROUND));
+    for (const id of restarting) this.restart(id);
+    if (outage.late !== 'none') this.network.dropNothing();
+    if (outage.late === 'missing') this.network.deliverMissing();
+    if (outage.late === 'copies') this.network.deliverCopies(dice);
+  }
+
+  /** The replicas must recover without a client. Then another leader shows whether they have kept everything. */
+  end(last: Outage): void {
+    const { run } = this.bank;
+    const dice = diceOf(last.seed, 'ending');
+    for (const id of last.staysDown ? this.cut : []) if (this.canSpare(id)) run.crash(id);
+    this.ranking = this.ranking.filter((id) => run.up.includes(id));
+    this.heal();
+    expectCalm(this.bank, { stays: 0 });
+    if (last.late !== 'none') this.network.deliverCopies(dice);
+    if (last.restarts !== 'none') for (const id of run.up) this.restart(id);
+    this.rank(this.ranking.toReversed());
+    for (const change of last.repeats ? this.changes.slice(0, 1) : [])
+      if (this.bank.outcomes.answerTo(change)) for (const id of this.believers) send(this.bank, id, change);
+    this.expectDeposits([...this.accounts, 'b', 'c']);
+    this.workload.probe({ ...LAST_WORKLOAD, repeats: true }, this.believers, dice, () => run.runFor(ROUND));
+    expectCalm(this.bank, { stays: 0 });
+    if (last.failover !== 'none') this.failOver(last.failover);
+    expectOneBank(this.bank);
+  }
+
+  private failOver(lostType: string): void {
+    const { run, outcomes } = this.bank;
+    const leader = this.leader();
+    if (leader === undefined || !this.canSpare(leader)) return;
+    this.network.drop('every message of your own types', (_from, _to, message) => !isOfRoles(message));
+    const val = this.ask(leader, 'a', deposit(1));
+    waitFor(this.bank, () => outcomes.answerTo(val) !== undefined);
+    run.crash(leader);
+    this.network.drop(`every ${lostType}`, (_from, _to, { type }) => type === lostType);
+    this.rank(this.ranking.filter((id) => id !== leader));
+    run.runFor(MS);
+    this.heal();
+    expectCalm(this.bank, { stays: 0 });
+  }
+
+  private get replicas(): readonly NodeId[] {
+    return this.bank.facts.replicasOf(this.bank.outcomes.last + 1);
+  }
+
+  private get believers(): readonly NodeId[] {
+    return this.leaders.believers(this.bank.run);
+  }
+
+  private leader(): NodeId | undefined {
+    return this.believers.find((id) => this.replicas.includes(id) && !this.apart.includes(id));
+  }
+
+  private rest(): void {
+    expectCalm(this.bank, { stays: 0 });
+    this.expectDeposits(this.accounts);
+    this.bank.run.runFor(2 * MS);
+  }
+
+  private expectDeposits(accounts: readonly string[]): void {
+    const deposits = accounts.map((account) => request(this.nextClient++, 1, account, deposit(1)));
+    this.expectAnswers(deposits);
+  }
+
+  /** Only the nodes that will be cut off vote for so many requests, and the leader starts a new round without their learns. */
+  private outvote(leader: NodeId, count: number): readonly Value[] {
+    const { ranking, cut } = this;
+    this.network.drop(
+      `every message, except accepts to ${formatNodes(cut.toSorted())}`,
+      (_from, to, { type }) => type !== 'accept' || !cut.includes(to),
+    );
+    const values = Array.from({ length: count }, () => this.ask(leader, 'a', deposit(1)));
+    this.bank.run.runFor(ROUND);
+    this.rank([]);
+    this.ranking = ranking;
+    return values;
+  }
+
+  /** Whether each set of replicas keeps a majority without this node. */
+  private canSpare(id: NodeId): boolean {
+    const left = this.bank.run.up.filter((other) => other !== id);
+    return this.sets.every(
+      (set) => left.filter((one) => set.includes(one)).length >= quorumOf(new Set(set).size),
+    );
+  }
+
+  private expectAnswers(values: readonly Value[]): void {
+    const { run, outcomes } = this.bank;
+    const open = (): readonly Value[] => values.filter((val) => outcomes.answerTo(val) === undefined);
+    const askAll = (): void => {
+      for (const val of open()) for (const id of this.believers) send(this.bank, id, val);
+    };
+    askAll();
+    if (waitFor(this.bank, () => open().length === 0)) return;
+    const holds = (): true | string => {
+      askAll();
+      run.runFor(ROUND);
+      return open().length === 0 || `no leader has answered ${formatRequest(open()[0])}`;
+    };
+    expectCalmBank(this.bank, { goals: [holds], within: 5 * SOON, every: 2 * MS });
+  }
+
+  private ask(id: NodeId, account: string, transaction: Transaction): Value {
+    const val = request(this.nextClient++, 1, account, transaction);
+    send(this.bank, id, val);
+    return val;
+  }
+
+  private rank(ranking: readonly NodeId[]): void {
+    this.ranking = ranking;
+    this.leaders.update(this.bank.run);
+  }
+
+  private separate(ids: readonly NodeId[]): void {
+    this.apart = ids;
+    this.leaders.update(this.bank.run);
+  }
+
+  private heal(): void {
+    this.network.dropNothing();
+    this.separate([]);
+  }
+
+  private restart(id: NodeId): void {
+    this.bank.run.crash(id);
+    this.bank.run.restart(id);
+  }
+}
