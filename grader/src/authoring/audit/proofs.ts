@@ -1,10 +1,9 @@
-import { hasFinding } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
 import { readScenarioFile } from '../../feedback/own-tests/scenario-file.ts';
 import type { BlindBug } from '../lab/blind-bugs.ts';
 import { bundled, judgeMany } from './judge-many.ts';
 
-/** Each proof must break a safety guarantee with its bug, and pass without it. */
+/** Each proof must break a guarantee with its bug, and pass without it. */
 export async function proofFaults(lab: Lab, bugs: readonly BlindBug[]): Promise<string[]> {
   const proven = [];
   for (const bug of bugs) proven.push({ bug, file: await readScenarioFile(bug.proof) });
@@ -26,8 +25,8 @@ export async function proofFaults(lab: Lab, bugs: readonly BlindBug[]): Promise<
       return all.every((one) => one?.verdict === 'pass')
         ? []
         : [`the proof of ${name} fails without the bug too`];
-    return all.some((one) => one && hasFinding(one, 'unsafe'))
+    return all.some((one) => one?.failure?.guarantee !== undefined)
       ? []
-      : [`the proof of ${name} breaks no safety guarantee`];
+      : [`the proof of ${name} breaks no guarantee`];
   });
 }

@@ -1,8 +1,13 @@
 /** How often the random runs reach each situation that a lab lists. A bug that needs one which they never reach would pass. */
+
 import { type SituationCount, sumSituations } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
+import { counted } from '../../plain-text.ts';
 import { table } from '../../terminal-text.ts';
 import type { Audited } from './audit.ts';
+
+/** Other code makes other runs of the same faults, so a situation that the reference reaches once may not occur with it. */
+const MIN_RUNS = 3;
 
 /** With the reference, in the public checks that draw their runs. */
 export function situationsOf(lab: Lab, audited: readonly Audited[]): readonly SituationCount[] {
@@ -25,8 +30,10 @@ export function situationFaults(lab: Lab, counts: readonly SituationCount[]): st
     ...(lab.requirements.some(({ id }) => id === requirement)
       ? []
       : [`the situation “${title}” is about ${requirement}, which is not in the handout`]),
-    ...(count > 0
+    ...(count >= MIN_RUNS
       ? []
-      : [`no public run reaches the situation “${title}” (${requirement}), so a bug there would pass`]),
+      : [
+          `the situation “${title}” (${requirement}) occurs in ${counted(count, 'public run')}, so a bug there could pass; it needs ${MIN_RUNS}`,
+        ]),
   ]);
 }

@@ -8,14 +8,14 @@ import { placeOf, readEntries } from './private-part.ts';
 
 const Entry = Design.pick({ name: true, title: true, base: true, changes: true });
 
-/** An unsafe solution that was written without reading the checks. It stays even if it passes them. */
+/** An unsafe or stuck solution that was written without reading the checks. It stays even if it passes them. */
 export interface BlindBug {
   readonly name: string;
   readonly title: string;
   readonly files: readonly SourceFile[];
   /** The correct solution that it changes. */
   readonly baseFiles: readonly SourceFile[];
-  /** The file with a scenario in which it breaks a safety guarantee. */
+  /** The file with a scenario in which it breaks a guarantee. */
   readonly proof: string;
 }
 
