@@ -139,7 +139,7 @@ export class Reigns<Fields extends object = object> extends fc.Arbitrary<readonl
       for (const offset of changes.keys()) {
         const kind = (start + offset) % changes.length;
         for (const changed of changes[kind]?.() ?? []) {
-          const list = changed.map(withoutUndefined);
+          const list: List = changed.map(withoutUndefined);
           if (list.length > 0 && !isDeepStrictEqual(list, all))
             yield new fc.Value(list as readonly (Reign & Fields)[], kind);
         }
