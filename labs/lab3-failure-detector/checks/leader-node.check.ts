@@ -1,7 +1,7 @@
 import { checksOf, expect, fc, formatNodes, property, schedules } from 'harness/author';
 import { AGREEMENT, COMPLETENESS } from '../guarantees.ts';
 import type { Lab3 } from './interface.ts';
-import { announced, DELTA, runLeaders } from './runs.ts';
+import { announced, DELTA, runLeaders, withGaps } from './runs.ts';
 import {
   allTrust,
   allTrustHighest,
@@ -249,19 +249,25 @@ check(
   },
   property(
     [
-      schedules({
-        nodes: [2, 5],
-        faults: ['loss', 'delay', 'crash', 'restart', 'partition', 'one-way'],
-        stableWithin: 20 * DELTA,
-      }),
-      fc.integer({ min: 4, max: 8 }),
+      withGaps(
+        schedules({
+          nodes: [2, 5],
+          faults: ['loss', 'duplication', 'delay', 'crash', 'restart', 'partition', 'one-way'],
+          stableWithin: 20 * DELTA,
+        }),
+      ),
+      // A slow leader takes many steps, which are much the same in each run. So most runs have none.
+      fc.oneof(
+        { weight: 5, arbitrary: fc.constant(0) },
+        { weight: 1, arbitrary: fc.integer({ min: 4, max: 8 }) },
+      ),
     ],
     (_student, schedule, slowness) => {
       const run = runLeaders({ schedule });
       run.play();
       expectAgreement(run, 'after the faults stopped');
-      expectAdaptiveTimeouts(run, slowness * DELTA);
+      if (slowness > 0) expectAdaptiveTimeouts(run, slowness * DELTA);
     },
-    { runs: 30 },
+    { runs: 80 },
   ),
 );

@@ -1,8 +1,17 @@
-import { type Env, formatValue, type NodeId, type Scenario, type Schedule, simulate } from 'harness/author';
+import {
+  type Env,
+  fc,
+  formatValue,
+  type NodeId,
+  type Scenario,
+  type Schedule,
+  simulate,
+} from 'harness/author';
 import { AGREEMENT } from '../guarantees.ts';
 import type { Lab3, SuspectRestorer } from './interface.ts';
 import { detectorRules, leaderRules } from './rules.ts';
 import { Outputs } from './support/outputs.ts';
+import { situations } from './support/situations.ts';
 import { formatTrust, TRUST_VIEW } from './support/view.ts';
 
 /** The default `delta`, in virtual ms. */
@@ -49,13 +58,28 @@ export function runLeaders({ delta = DELTA, ...setting }: Setting): Run {
       return new student.LeaderNode(env, delta);
     },
     guarantees: [AGREEMENT],
+    situations: () => ('schedule' in setting ? situations(nodesOf(setting), setting.schedule) : []),
     monitors: [{ view: { statusOf, ...TRUST_VIEW }, step }, outputs],
   });
   return Object.assign(run, { outputs });
 }
 
+/**
+ * Gives half of the schedules ids with gaps, for up to five nodes. All ids have two digits, because smaller checks already find code that
+ * sorts them as text.
+ */
+export function withGaps(schedules: fc.Arbitrary<Schedule>): fc.Arbitrary<Schedule> {
+  const ids = fc.uniqueArray(fc.integer({ min: 10, max: 99 }), { minLength: 5, maxLength: 5 });
+  return fc
+    .tuple(fc.option(fc.noShrink(ids), { freq: 2 }), schedules)
+    .map(([drawn, schedule]) =>
+      drawn === null ? schedule : { ...schedule, ids: drawn.slice(0, schedule.nodes).sort((a, b) => a - b) },
+    );
+}
+
 function nodesOf(setting: Setting): readonly NodeId[] {
-  return 'nodes' in setting ? setting.nodes : Array.from({ length: setting.schedule.nodes }, (_, id) => id);
+  if ('nodes' in setting) return setting.nodes;
+  return setting.schedule.ids ?? Array.from({ length: setting.schedule.nodes }, (_, id) => id);
 }
 
 function emitCalls(env: Env): SuspectRestorer {

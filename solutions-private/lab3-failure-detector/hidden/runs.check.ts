@@ -1,6 +1,11 @@
 import { checksOf, fc, type Message, property, schedules } from 'harness/author';
 import type { Lab3 } from '../../../labs/lab3-failure-detector/checks/interface.ts';
-import { DELTA, runDetectors, runLeaders } from '../../../labs/lab3-failure-detector/checks/runs.ts';
+import {
+  DELTA,
+  runDetectors,
+  runLeaders,
+  withGaps,
+} from '../../../labs/lab3-failure-detector/checks/runs.ts';
 import { REPLY, REQUEST } from '../../../labs/lab3-failure-detector/checks/support/history.ts';
 import {
   expectAgreement,
@@ -148,7 +153,7 @@ leaderNode(
     hint: 'The faults include crashes in the middle of a handler, drifting clocks and slow links.',
   },
   property(
-    [allFaults, slowness],
+    [withGaps(allFaults), slowness],
     (_student, schedule, slow) => {
       const run = runLeaders({ schedule });
       run.play();
