@@ -3,6 +3,7 @@ import { progress } from '../guarantees.ts';
 import type { Lab4 } from './interface.ts';
 import { COUNT_ITSELF } from './rules/node-rules.ts';
 import { allDecided, draws, MS, propose, runPaxos, SOON, trusting } from './runs.ts';
+import { failovers, playFailover } from './support/fault-runs.ts';
 import { sentIn } from './support/messages.ts';
 
 const check = checksOf<Lab4>('node');
@@ -282,23 +283,8 @@ check(
     hint: 'The value of the crashed leader may already be chosen.',
   },
   property(
-    [draws, fc.nat(32), fc.nat(6)],
-    (_student, draw, at, afterEffects) => {
-      const run = runPaxos(draw, {
-        stage: 'catch-up',
-        nodes: 3,
-        elections: trusting(() => Math.max(...run.up)),
-      });
-      run.start();
-      if (at === 0) run.crash(2, { afterEffects });
-      propose(run, draw);
-      run.runFor(at);
-      run.crash(2, { afterEffects });
-      run.runFor(2 * MS);
-      run.expectEventually(progress('the other nodes decide'), () => allDecided(run, [0, 1]), {
-        within: SOON,
-      });
-    },
+    [failovers, fc.nat(32), fc.nat(6)],
+    (_student, draw, at, afterEffects) => playFailover(draw, at, afterEffects),
     { runs: 30 },
   ),
 );

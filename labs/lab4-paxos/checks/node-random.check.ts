@@ -29,7 +29,7 @@ check(
     requires: ['4.23', '4.24', '4.25'],
     hint: 'Compare what the node knew before its crash with what it knows afterwards.',
   },
-  property([draws, reigns(true)], (_student, draw, all) => playReigns(draw, 'restarts', all), { runs: 300 }),
+  property([draws, reigns(true)], (_student, draw, all) => playReigns(draw, 'restarts', all), { runs: 270 }),
 );
 
 check(

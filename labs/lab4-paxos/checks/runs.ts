@@ -119,7 +119,7 @@ export function runPaxos(
       return new student.PaxosNode(env, facade(election, METHODS), MS);
     },
     guarantees: safetyOf(nodeCount, forgedValues),
-    situations,
+    situations: () => situations(nodeCount, (id) => elected.get(id)?.leader() === id),
     monitors: [
       paxosRules(
         {

@@ -1,5 +1,5 @@
 import type { Message, NodeId, ObservedStep } from 'harness/author';
-import { contains, isDecide, isHeartbeat, isOfRoles, type Sent, sentIn } from '../support/messages.ts';
+import { contains, isDecide, isHeartbeat, isOfOwnType, type Sent, sentIn } from '../support/messages.ts';
 import type { History, NodeHistory } from './history.ts';
 
 /** The longest time between two attempts, in multiples of `ms`. The handout says 20; the rest is `MAX_GAP`. */
@@ -53,7 +53,7 @@ export function ignoredQuestion(
   { node, event, effects }: ObservedStep,
   history: History,
 ): { readonly from: NodeId; readonly message: Message } | undefined {
-  if (event.type !== 'deliver' || isHeartbeat(event.message) || isOfRoles(event.message)) return undefined;
+  if (event.type !== 'deliver' || !isOfOwnType(event.message)) return undefined;
   if (history.of(node).decision === undefined || history.of(event.from).hasEverDecided) return undefined;
   return sentIn(effects).some(({ to }) => to === event.from) ? undefined : event;
 }

@@ -1,9 +1,11 @@
-import type { NodeId, ObservedStep, Scenario, Schedule } from 'harness/author';
+import { fc, type NodeId, type ObservedStep, type Scenario, type Schedule } from 'harness/author';
 import { SteeredLeaders } from '../../../paxos-common/steered-leaders.ts';
 import { progress } from '../../guarantees.ts';
 import {
   allDecided,
   type Draw,
+  decisions,
+  draws,
   heartbeats,
   MS,
   propose,
@@ -12,6 +14,7 @@ import {
   SOON,
   trusting,
 } from '../runs.ts';
+import { isOfOwnType } from './messages.ts';
 
 /** A new leader causes steps, at which the adversary can change the leader again. Without a limit, that may never end. */
 export const MAX_LEADER_CHANGES = 10;
@@ -75,6 +78,53 @@ export function playWithHeartbeats(draw: Draw, schedule: Schedule): void {
   ending.expect(run);
 }
 
+interface Failover extends Draw {
+  readonly nodes?: number;
+  /** The next leader has no client value, and at first can't find out the decision. */
+  readonly isUninformed?: boolean;
+}
+
+export const failovers: fc.Arbitrary<Failover> = fc
+  .tuple(draws, fc.constantFrom(3, 4), fc.boolean())
+  .map(([draw, nodes, isUninformed]) => ({ ...draw, nodes, isUninformed }));
+
+/** The leader crashes in its first handler after `at` ms. */
+export function playFailover(draw: Failover, at: number, afterEffects: number): void {
+  const { nodes = 3, isUninformed = false } = draw;
+  const [next, first] = [nodes - 2, nodes - 1];
+  const ending = new Ending(draw);
+  const run = runPaxos(draw, {
+    stage: 'catch-up',
+    nodes,
+    elections: trusting(() => Math.max(...run.up)),
+    onStep: ending.onStep,
+  });
+  if (isUninformed)
+    run.drop(
+      `every learn to node ${next}, and your own types of message from and to it`,
+      (from, to, message) =>
+        isOfOwnType(message) ? from === next || to === next : message.type === 'learn' && to === next,
+    );
+  run.start();
+  // At its start, a node knows only the nodes before it. Saved runs without `nodes` keep that leader.
+  if (draw.nodes !== undefined) for (const id of run.ids) run.fireTimer(id, 'timeout');
+  if (at === 0) run.crash(first, { afterEffects });
+  propose(run, draw, isUninformed ? [first] : run.ids);
+  run.runFor(at);
+  run.crash(first, { afterEffects });
+  run.runFor(2 * MS);
+  if (isUninformed) {
+    run.crash(first);
+    run.runFor(20 * MS);
+    run.dropNothing();
+    ending.expectCatchUp(run);
+    propose(run, draw, run.up);
+  }
+  run.expectEventually(progress('the other nodes decide'), () => allDecided(run, run.ids.slice(0, -1)), {
+    within: SOON,
+  });
+}
+
 /** A node that has heard of no value or round since it started needn't ask (4.22). It gets a closing request once the others have decided. */
 class Ending {
   readonly withoutValue = new Set<NodeId>();
@@ -94,6 +144,12 @@ class Ending {
     )
       this.#involved.add(node);
   };
+
+  /** A decision spreads without a further request, if all nodes know that there may be one. */
+  expectCatchUp(run: Scenario): void {
+    const isDecided = run.up.some((id) => decisions(run, id).length > 0);
+    if (isDecided && run.up.every((id) => this.#involved.has(id))) expectTermination(run);
+  }
 
   expect(run: Scenario, leader: NodeId = Math.max(...run.up), edition = 0): void {
     // The leader may have lost its value in a crash.

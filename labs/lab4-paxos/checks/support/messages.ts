@@ -1,5 +1,5 @@
 import type { Effect, Message, NodeId, ObservedStep, Value } from 'harness/author';
-import { roundOf } from '../../../paxos-common/messages.ts';
+import { isOfRoles, roundOf } from '../../../paxos-common/messages.ts';
 
 export { isOfRoles, roundOf } from '../../../paxos-common/messages.ts';
 
@@ -16,6 +16,11 @@ export function keyOf(message: Message): string {
 
 export function isHeartbeat({ type }: Message): boolean {
   return type === 'heartbeat-request' || type === 'heartbeat-reply';
+}
+
+/** Whether the student has added the type of this message. */
+export function isOfOwnType(message: Message): boolean {
+  return !isOfRoles(message) && !isHeartbeat(message);
 }
 
 /** The last result of `allSentIn`: many rules ask for the same step. */

@@ -12,15 +12,23 @@ import { drawReign, isTidy, lastReign, type PaxosReign } from '../../../paxos-co
 import type { RuleGroup } from '../rules.ts';
 import { type Draw, decisions, MS, propose, runPaxos } from '../runs.ts';
 import { expectTermination } from './fault-runs.ts';
+import { Interludes } from './interludes.ts';
+
+/** A reign, and what follows it. */
+interface Lab4Reign extends PaxosReign {
+  readonly interlude?: 'questions' | 'leader-without-value' | undefined;
+}
 
 /** The early rounds leave votes on minorities, and the later ones mostly reach a quorum. A node that decides stops, so few nodes learn. */
-export function reigns(hasDisk: boolean): fc.Arbitrary<readonly PaxosReign[]> {
+export function reigns(hasDisk: boolean): fc.Arbitrary<readonly Lab4Reign[]> {
   return reignsOf({
     maxLength: 5,
     draw: (dice) => {
       const isEarly = dice.index < dice.style('minorities', 0, 1, 2, 2, 3, 3);
       const strays = (probability: number): boolean => dice.chance(isTidy(dice) ? 0.05 : probability);
-      const voters = isEarly ? 'too-few' : 'quorum';
+      // Each quorum hears of a vote by half of the nodes, so rival values need fewer voters.
+      const minority = dice.ids.length % 2 === 0 ? dice.pick('too-few', 'one', 'one') : 'too-few';
+      const voters = isEarly ? minority : 'quorum';
       const reign = drawReign(dice, hasDisk, {
         start: strays(0.45) ? dice.pick('returns', 'returns', 'stays', 'next-round') : 'highest-round',
         voters: strays(0.4) ? dice.pick('too-few', 'quorum', 'one', 'none') : voters,
@@ -29,13 +37,20 @@ export function reigns(hasDisk: boolean): fc.Arbitrary<readonly PaxosReign[]> {
       });
       // Undecided nodes send their own messages when a timer fires.
       const isAsking = reign.news !== 'none' && reign.timeouts === 0 && dice.chance(0.7);
-      return isAsking ? { ...reign, timeouts: 1 } : reign;
+      // After the first reign, a quorum may know no value. After later ones, the votes may differ.
+      const interlude: Lab4Reign['interlude'] = dice.index === 0 ? 'leader-without-value' : 'questions';
+      return {
+        ...reign,
+        timeouts: isAsking ? 1 : reign.timeouts,
+        lags: isEarly && dice.chance(0.5),
+        interlude: dice.chance(isEarly ? (dice.index === 1 ? 0.2 : 0.8) : 0.05) ? interlude : undefined,
+      };
     },
   });
 }
 
 /** Plays the reigns. Nodes that do nothing are safe, so a leader has to decide in the end. */
-export function playReigns(draw: Draw, stage: RuleGroup, all: readonly PaxosReign[]): void {
+export function playReigns(draw: Draw, stage: RuleGroup, all: readonly Lab4Reign[]): void {
   const sent: SentMessage[] = [];
   const recorder = recordSent(sent);
   const leaders = new ManualLeaders();
@@ -60,8 +75,9 @@ export function playReigns(draw: Draw, stage: RuleGroup, all: readonly PaxosReig
   const decidedCount = (): number => run.ids.filter((id) => decisions(run, id).length > 0).length;
   const canLead = (id: NodeId): boolean => decisions(run, id).length === 0;
   const director = new Director({ run, sent, leaders, ms: MS, canLead, onLead });
+  const interludes = new Interludes(run, sent, leaders);
   run.start();
-  run.playReigns<PaxosReign>(
+  run.playReigns<Lab4Reign>(
     [...all, { ...lastReign(all), voters: 'quorum', learners: 'leader' }],
     (reign) => {
       const [before, since] = [decidedCount(), sent.length];
@@ -76,9 +92,12 @@ export function playReigns(draw: Draw, stage: RuleGroup, all: readonly PaxosReig
             cast.voters.every(hasVoted),
         );
       });
+      if (reign.interlude === 'questions' && decidedCount() === 0) interludes.ask();
+      if (reign.interlude === 'leader-without-value') interludes.leadWithoutValue([...withoutValue]);
       return decidedCount() > before;
     },
   );
+  for (const { from, to, message } of interludes.lateAnswers) run.redeliver(from, to, message);
   if (decidedCount() > 0) return;
   run.dropNothing();
   const leader = run.ids.find((id) => leaders.trustsItself(id)) ?? 0;
