@@ -29,6 +29,15 @@ const SENTENCES: Record<string, [RegExp, (context: Context, ...words: string[]) 
     /^, which supplied (.*)$/,
     ({ seen, link }, name) => seen.some((one) => isNamed(one, name) && one.step >= link.step),
   ],
+  unstored: [
+    /^, whose write had no put after it$/,
+    ({ steps, step }) =>
+      steps
+        .slice(step.step)
+        .filter(({ node }) => node === step.node)
+        .find(({ event, effects }) => event.type === 'crash' || effects.some(({ type }) => type === 'put'))
+        ?.event.type === 'crash',
+  ],
   unsynced: [
     /^, whose put was lost in the crash$/,
     ({ steps, step }) => {

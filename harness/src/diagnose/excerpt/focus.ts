@@ -10,6 +10,7 @@ import { lastName, nameOfRoutine } from '../graph/syntax.ts';
 import { isInside, type Site } from '../sites.ts';
 import { guardOf, isConstant, isDecision, skippedBy } from './conditions.ts';
 import { growingWrite } from './growth.ts';
+import { putsOf, unstoredWrites } from './stored.ts';
 import { causesOf, stackOf, trailOf } from './trail.ts';
 
 export interface Focus {
@@ -18,6 +19,8 @@ export interface Focus {
   readonly kind: 'value' | 'action' | 'stop';
   /** The condition in the same call that let it run. */
   readonly guard?: Evaluation | undefined;
+  /** The write that needed a put. */
+  readonly unstored?: Evaluation;
 }
 
 /** The most telling first. */
@@ -33,7 +36,7 @@ export function focusOf(run: RecordedRun): Focus | undefined {
   if (run.run === undefined) return atResult(graph.recorder.calls.at(-1)?.step ?? 0, run);
   const grown = wrong === undefined ? growingWrite(run) : undefined;
   if (grown !== undefined) return { at: grown, kind: 'action' };
-  const { due, field, liveness } = wrong?.violation ?? {};
+  const { due, field, liveness, isUnstored } = wrong?.violation ?? {};
   if (wrong === undefined ? run.isStall : liveness && field === undefined) {
     const step = stuckStep(keys)?.step;
     if (step !== undefined) return atOmission(step, due, run);
@@ -53,7 +56,21 @@ export function focusOf(run: RecordedRun): Focus | undefined {
     return due === undefined && effects.some(isOutput) ? undefined : atOmission(key.step, due, run);
   // The check itself sent what a function returned.
   if (asked.during === undefined) return atResult(key.step, run, field);
-  return atField(payloadOf(asked.effect), field, run) ?? atEffect(asked, queuedBy(asked.during, run), run);
+  const named = isUnstored ? atMissingPut(asked.during, run) : atField(payloadOf(asked.effect), field, run);
+  return named ?? atEffect(asked, queuedBy(asked.during, run), run);
+}
+
+/** For an effect that needed a put: the condition that skipped one after the last write, or else that write. */
+function atMissingPut(effect: Evaluation, run: RecordedRun): Focus | undefined {
+  const { graph } = run;
+  const unstored = unstoredWrites(effect, run).at(-1);
+  if (unstored === undefined) return undefined;
+  const ways = putsOf(graph).flatMap(stackOf);
+  const stop = graph
+    .evaluationsIn(effect.call.step)
+    .filter((one) => one.begin > unstored.end && one.end < effect.begin && isDecision(one, run))
+    .find((one) => skippedBy(one, graph).some((code) => ways.some(({ site }) => isInside(site.node, code))));
+  return { at: stop ?? unstored, kind: stop ? 'stop' : 'action', unstored };
 }
 
 /** The turn of a line that is nearest to the failure. */

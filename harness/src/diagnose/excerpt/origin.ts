@@ -1,22 +1,25 @@
 /** Finds the second place of an excerpt: the write that made a value of the first. */
 
+import { isCollection } from '../graph/brief.ts';
 import type { Graph } from '../graph/graph.ts';
 import type { RecordedRun } from '../graph/record.ts';
 import type { Evaluation } from '../graph/recorder.ts';
 import { lastName, nameOfRoutine } from '../graph/syntax.ts';
-import { GONE, parametersOf } from '../graph/writes.ts';
+import { GONE, parametersOf, type Write } from '../graph/writes.ts';
 import type { Focus } from './focus.ts';
+import { unstoredWrites } from './stored.ts';
 import { causesOf, isComputation, passedRead, stackOf, trailOf } from './trail.ts';
 
 export interface Origin {
   readonly at: Evaluation;
   /** The value as the first place read it. */
   readonly read: Evaluation;
-  /** It is a `put` that a crash lost. */
-  readonly isLost?: boolean;
+  /** What `at` is, unless it made the value. */
+  readonly kind?: 'lost-put' | 'unstored' | 'removal';
 }
 
-export function originOf({ at, kind, guard }: Focus, run: RecordedRun): Origin | undefined {
+export function originOf({ at, kind, guard, unstored }: Focus, run: RecordedRun): Origin | undefined {
+  if (unstored !== undefined) return { at: unstored, read: at, kind: 'unstored' };
   const { graph } = run;
   const hasThrown = at.end === Number.POSITIVE_INFINITY;
   const passed = hasThrown ? graph.readsOf(at)[0] : kind === 'value' ? passedRead(at, graph) : undefined;
@@ -25,7 +28,9 @@ export function originOf({ at, kind, guard }: Focus, run: RecordedRun): Origin |
   const reads = graph.readsOf(deciding);
   const [formula] = reads.flatMap((read) => formulaOf(read, kind, run) ?? []);
   const [removal] = reads.flatMap((read) => removalOf(read, run) ?? []);
-  return restoredFor(deciding, run) ?? formula ?? removal;
+  return (
+    restoredFor(deciding, run) ?? formula ?? removal ?? (kind === 'value' ? cutBehind(at, run) : undefined)
+  );
 }
 
 /** For a wrong value that the first place only passed on: the line that computed it, or else its last write. */
@@ -33,7 +38,7 @@ function makerOf(read: Evaluation, run: RecordedRun): Origin | undefined {
   const { graph } = run;
   const trail = trailOf(read, graph).slice(1);
   const [lost] = trail.flatMap((one) => lostPut(one, run) ?? []);
-  if (lost !== undefined) return { at: lost, read, isLost: true };
+  if (lost !== undefined) return { at: lost, read, kind: 'lost-put' };
   const end = trail.at(-1);
   const write = trail.find((one) => graph.writes.ofState.has(one));
   // The rules have seen the messages that a node got, and found nothing wrong.
@@ -69,6 +74,31 @@ function removalOf(read: Evaluation, { graph }: RecordedRun): Origin | undefined
   return at && { at, read };
 }
 
+/** For a wrong number that fell with the size of a collection: the write that removed entries or replaced the collection. */
+function cutBehind(wrong: Evaluation, { graph }: RecordedRun): Origin | undefined {
+  const wasLarger = (then: Evaluation, now: Evaluation): boolean =>
+    then.site === now.site &&
+    typeof then.value === 'number' &&
+    typeof now.value === 'number' &&
+    then.value > now.value;
+  const isEarlier = ({ call, end }: Evaluation): boolean =>
+    call.run === wrong.call.run && call.node === wrong.call.node && end < wrong.begin;
+  const larger = graph.recorder.evaluations.findLast((one) => wasLarger(one, wrong) && isEarlier(one));
+  if (larger === undefined) return undefined;
+  for (const size of graph.readsOf(wrong)) {
+    const read = size.parts?.[0];
+    const old = graph.readsOf(larger).find((one) => wasLarger(one, size))?.parts?.[0]?.value;
+    if (read === undefined || !isCollection(old)) continue;
+    const cut = [...graph.writes.ofState.values()]
+      .filter(({ by }) => by.end > larger.end && isEarlier(by))
+      .find(({ holder, key, value, by }) =>
+        value === GONE ? holder === old : graph.writes.last(holder, key, by.begin)?.value === old,
+      );
+    if (cut !== undefined) return { at: cut.by, read, kind: 'removal' };
+  }
+  return undefined;
+}
+
 /** The nearest value behind an expression that is not the same since a restart. */
 function restoredFor(deciding: Evaluation, run: RecordedRun): Origin | undefined {
   const { graph, steps } = run;
@@ -79,20 +109,32 @@ function restoredFor(deciding: Evaluation, run: RecordedRun): Origin | undefined
     const event = at.call.run && steps[at.call.step - 1]?.event;
     if (event?.type !== 'start' || !event.again) continue;
     const lost = lostPut(at, run);
-    if (lost !== undefined) return { at: lost, read, isLost: true };
-    if (!isInConstructor(at, graph) && changesValue(at, graph)) return { at, read };
+    if (lost !== undefined) return { at: lost, read, kind: 'lost-put' };
+    const { value } = graph.writes.ofState.get(at) ?? {};
+    if (isInConstructor(at, graph) || Object(value) === value) continue;
+    const history = writesBeforeCrash(at, graph);
+    // A step that the crash cut short is recorded to its end, so its write may not have happened.
+    const earlier = history.findLast(({ by }) => !steps[by.call.step - 1]?.undone);
+    if ([earlier, history.at(-1)].some((one) => Object.is(value, one?.value))) continue;
+    const isUnstored =
+      earlier !== undefined && isLoaded(at, graph) && unstoredWrites(at, run).includes(earlier.by);
+    return isUnstored ? { at: earlier.by, read, kind: 'unstored' } : { at, read };
   }
   return undefined;
 }
 
-/** Whether a write in a restart gave a field another value than it had before the crash. */
-function changesValue(write: Evaluation, { writes }: Graph): boolean {
+/** For a write in a restart: the earlier ones of its node to the same field. */
+function writesBeforeCrash(write: Evaluation, { writes }: Graph): readonly Write[] {
   const { run, node, step } = write.call;
-  const own = writes.ofState.get(write);
-  const earlier = [...writes.ofState.values()].findLast(
-    ({ key, by: { call } }) => key === own?.key && call.run === run && call.node === node && call.step < step,
+  const field = writes.ofState.get(write)?.key;
+  return [...writes.ofState.values()].filter(
+    ({ key, by: { call } }) => key === field && call.run === run && call.node === node && call.step < step,
   );
-  return Object(own?.value) !== own?.value && !Object.is(own?.value, earlier?.value);
+}
+
+/** Whether a write in a restart took its value from an earlier put. */
+function isLoaded(write: Evaluation, graph: Graph): boolean {
+  return trailOf(write, graph).some(({ call }) => call.step < write.call.step);
 }
 
 function isInConstructor(one: Evaluation, { sites }: Graph): boolean {

@@ -79,18 +79,19 @@ export class Quoter {
     };
   }
 
-  second({ at, read, isLost }: Origin): Quote {
+  second({ at, read, kind }: Origin): Quote {
     const { graph, steps, isTimed } = this.#run;
     const step = at.call.run === this.#run.run ? steps[at.call.step - 1] : undefined;
     const where = step === undefined || step.node === read.call.node ? '' : ` on node ${step.node}`;
     const when = step !== undefined && isTimed && step.step !== read.call.step ? ` at ${step.time} ms` : '';
     const name = this.#words.nameOf(read.site);
     const isWrite = graph.originsOf(read)[0] === at && isWriteOf(at, read, graph);
-    const verb = graph.writes.ofState.get(at)?.value === GONE ? 'changed' : 'wrote';
-    const fact = isLost
-      ? `whose put${where}${when} was lost in the crash`
-      : `which ${isWrite ? verb : 'supplied'} ${name}${where}${when}`;
-    return this.#quote([at], [at.site.line], 1, `, ${fact}`);
+    const isRemoval = kind === 'removal' || (isWrite && graph.writes.ofState.get(at)?.value === GONE);
+    const verb = isRemoval ? 'changed' : isWrite ? 'wrote' : 'supplied';
+    const quote = (fact: string): Quote => this.#quote([at], [at.site.line], 1, `, ${fact}`);
+    if (kind === 'lost-put') return quote(`whose put${where}${when} was lost in the crash`);
+    if (kind === 'unstored') return quote(`whose write${when} had no put after it`);
+    return quote(`which ${verb} ${name}${where}${when}`);
   }
 
   #quote(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answers, chainOf, nodeWith } from '../diagnose-text.ts';
+import { answers, chainOf, nodeWith, once } from '../diagnose-text.ts';
 
 it.each([
   [
@@ -58,3 +58,60 @@ describe('after a crash', () => {
     );
   });
 });
+
+describe('a missing put', () => {
+  const nodeThat = (write: string, save = '') =>
+    nodeWith(`onStart() { this.vote = this.env.storage.get('vote') ?? 0; this.log = []; }
+      onRequest(client, { n }) { if (n === 1) this.begin(); else this.answer(n); }
+      answer(n) {
+        if (this.vote !== 1) return;
+        this.note(n);
+        ${save}
+        this.unrelated = n;
+        this.env.emit({ type: 'is' });
+      }
+      note(n) { ${write} }
+      begin() { this.vote = 1; this.save(); }
+      save() { this.put('vote', this.vote); this.put('log', this.log); this.env.storage.sync(); }
+      put(key, value) { this.env.storage.put(key, value); }`);
+  const stores = () => once(answers([1, 2], 'none', { isUnstored: true }));
+
+  it.each(['this.vote = n;', 'this.log.push(n);', 'const { log } = this; log.push(n);'])(
+    'shows the write `%s`',
+    async (write) => {
+      expect(await chainOf(nodeThat(write), stores())).toMatch(/^in note\n11 │ .*$/);
+    },
+  );
+
+  it('shows the condition that skipped it', async () => {
+    const text = nodeThat('this.vote = n;', 'this.save();').replace(
+      'save() {',
+      '$& if (this.vote > 1) return;',
+    );
+    expect(await chainOf(text, stores())).toMatch(/^in save\n.*\nin note, whose write had no put after it/);
+  });
+
+  it('shows the write that a restart undid, unless a put followed', async () => {
+    const after = (save: string) =>
+      chainOf(nodeThat('this.vote = n;', save), once(answers([1, 2, 'restart', 3], 'none', {})));
+    expect(await after('')).toContain('in note, whose write at 20 ms had no put after it');
+    expect(await after("this.put('other', n); this.env.storage.sync();")).toContain(
+      'in onStart, which wrote',
+    );
+  });
+});
+
+it.each(['this.log = this.log.slice(0, 0);', 'this.log.length = 0;', 'this.log.splice(0);'])(
+  'a wrong number that fell with the size of a list shows `%s`',
+  async (cut) => {
+    const text = nodeWith(`log = [];
+      onRequest(client, { n }) {
+        if (n === 3) this.cut();
+        this.log.push(n);
+        this.env.emit({ type: 'is', value: this.log.length + 1 });
+      }
+      cut() { ${cut} }`);
+    expect(await chainOf(text, once(answers([1, 2, 3], 'none')))).toContain('in cut, which changed this.log');
+    expect(await chainOf(text, once(answers([1, 3, 4], 'none')))).not.toContain('in cut');
+  },
+);

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { answers, chainOf, diagnoseText, nodeWith } from '../diagnose-text.ts';
+import { answers, chainOf, diagnoseText, nodeWith, once } from '../diagnose-text.ts';
 
 /** Ways to write the same node. The first of each list is the plain one. */
 const SPELLINGS = {
@@ -38,12 +38,6 @@ function nodeIn({ state, write, send, call }: Spelling): string {
     bound = this.tell.bind(this);
     table = { ask: this.answer.bind(this), 'quoted': () => this.answer() };`;
   return nodeWith(members.replaceAll('READ', state.read).replace('TARGET', state.target));
-}
-
-/** Only the recorded run fails, which saves the search for a repair. */
-function once(check: () => void): () => void {
-  const checks = [check];
-  return () => checks.pop()?.();
 }
 
 it.each([

@@ -68,7 +68,7 @@ export const COMMIT_RULES: readonly RaftRule[] = [
       if (index === undefined || !act.node.unsynced.has(commandName(toValue(act.indication?.command))))
         return undefined;
       const position = act.history.countedCopy(act.node, index);
-      return position && `counted its own copy of ${formatPosition(position)} ${unstored(act)}`;
+      return position && unstored(act, `counted its own copy of ${formatPosition(position)}`);
     }),
   },
   {

@@ -109,7 +109,7 @@ export const ELECTION_RULES: readonly RaftRule[] = [
     check: figure2('State: update stable storage before responding', ({ node, message, step, to = -1 }) => {
       if (message?.type !== 'vote' || !message.voteGranted || !node.unsynced.has(voteName(message.term, to)))
         return undefined;
-      return `sent its vote for node ${to} in term ${message.term} ${unstored({ node, step })}`;
+      return unstored({ node, step }, `sent its vote for node ${to} in term ${message.term}`);
     }),
   },
   {

@@ -114,7 +114,7 @@ export const LOG_RULES: readonly RaftRule[] = [
       if (message?.type !== 'append-reply' || !message.success) return undefined;
       const position = history.entries.at(history.inTerm(message.term).end, message.matchIndex);
       return position && node.unsynced.has(keyOf(position))
-        ? `confirmed ${formatPosition(position)} ${unstored({ node, step })}`
+        ? unstored({ node, step }, `confirmed ${formatPosition(position)}`)
         : undefined;
     }),
   },

@@ -55,8 +55,8 @@ export function forgotten({ crashedIn }: NodeFacts, { text, field, named = [] }:
 }
 
 /** Says why something that a node relies on is not on its disk. */
-export function unstored({ node, step }: Pick<Act, 'node' | 'step'>): string {
+export function unstored({ node, step }: Pick<Act, 'node' | 'step'>, deed: string): Details {
   return node.hasUnsyncedPut || step.effects.some(({ type }) => type === 'put')
-    ? 'before it synced'
-    : 'without putting it into the storage';
+    ? { text: `${deed} before it synced` }
+    : { text: `${deed} without putting it into the storage`, isUnstored: true };
 }
