@@ -29,6 +29,10 @@ const SENTENCES: Record<string, [RegExp, (context: Context, ...words: string[]) 
     /^, which supplied (.*)$/,
     ({ seen, link }, name) => seen.some((one) => isNamed(one, name) && one.step >= link.step),
   ],
+  answered: [
+    /^, which answered$/,
+    ({ step: { event, effects } }) => effects.some(({ type, to }) => type === 'send' && to === event.from),
+  ],
   unstored: [
     /^, whose write had no put after it$/,
     ({ steps, step }) =>

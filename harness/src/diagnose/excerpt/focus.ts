@@ -9,6 +9,7 @@ import { type Asked, type Evaluation, labelOf, payloadOf } from '../graph/record
 import { lastName, nameOfRoutine } from '../graph/syntax.ts';
 import { isInside, type Site } from '../sites.ts';
 import { guardOf, isConstant, isDecision, skippedBy } from './conditions.ts';
+import { exchangeAt } from './exchange.ts';
 import { growingWrite } from './growth.ts';
 import { putsOf, unstoredWrites } from './stored.ts';
 import { causesOf, stackOf, trailOf } from './trail.ts';
@@ -19,8 +20,8 @@ export interface Focus {
   readonly kind: 'value' | 'action' | 'stop';
   /** The condition in the same call that let it run. */
   readonly guard?: Evaluation | undefined;
-  /** The write that needed a put. */
-  readonly unstored?: Evaluation;
+  /** The second place, if it is not the origin of a value. */
+  readonly second?: { readonly at: Evaluation; readonly kind: 'unstored' | 'answer' };
 }
 
 /** The most telling first. */
@@ -45,8 +46,11 @@ export function focusOf(run: RecordedRun): Focus | undefined {
   }
   const [key] = BLAMED.flatMap((role) => keys.filter((one) => one.role === role));
   if (key === undefined) return undefined;
-  // Messages that go back and forth are stopped at whichever step reaches the limit.
-  if (key.role === 'threw' && !run.hasThrown) return undefined;
+  // Messages that go back and forth are stopped at whichever step reaches the limit, so both sides are shown.
+  if (key.role === 'threw' && !run.hasThrown) {
+    const answers = exchangeAt(key.step, run);
+    return answers && { at: answers[0], kind: 'action', second: { at: answers[1], kind: 'answer' } };
+  }
   // Without a rule, harm can come from any earlier step, unless this one answered a request by itself.
   if (key.role === 'harm' && run.steps[key.step - 1]?.event.type !== 'request') return undefined;
   const effects = graph.effectsIn(key.step);
@@ -70,7 +74,7 @@ function atMissingPut(effect: Evaluation, run: RecordedRun): Focus | undefined {
     .evaluationsIn(effect.call.step)
     .filter((one) => one.begin > unstored.end && one.end < effect.begin && isDecision(one, run))
     .find((one) => skippedBy(one, graph).some((code) => ways.some(({ site }) => isInside(site.node, code))));
-  return { at: stop ?? unstored, kind: stop ? 'stop' : 'action', unstored };
+  return { at: stop ?? unstored, kind: stop ? 'stop' : 'action', second: { at: unstored, kind: 'unstored' } };
 }
 
 /** The turn of a line that is nearest to the failure. */

@@ -15,11 +15,11 @@ export interface Origin {
   /** The value as the first place read it. */
   readonly read: Evaluation;
   /** What `at` is, unless it made the value. */
-  readonly kind?: 'lost-put' | 'unstored' | 'removal';
+  readonly kind?: 'lost-put' | 'unstored' | 'removal' | 'answer';
 }
 
-export function originOf({ at, kind, guard, unstored }: Focus, run: RecordedRun): Origin | undefined {
-  if (unstored !== undefined) return { at: unstored, read: at, kind: 'unstored' };
+export function originOf({ at, kind, guard, second }: Focus, run: RecordedRun): Origin | undefined {
+  if (second !== undefined) return { ...second, read: at };
   const { graph } = run;
   const hasThrown = at.end === Number.POSITIVE_INFINITY;
   const passed = hasThrown ? graph.readsOf(at)[0] : kind === 'value' ? passedRead(at, graph) : undefined;

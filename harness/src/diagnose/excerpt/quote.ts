@@ -90,6 +90,7 @@ export class Quoter {
     const verb = isRemoval ? 'changed' : isWrite ? 'wrote' : 'supplied';
     const quote = (fact: string): Quote => this.#quote([at], [at.site.line], 1, `, ${fact}`);
     if (kind === 'lost-put') return quote(`whose put${where}${when} was lost in the crash`);
+    if (kind === 'answer') return quote(`which answered${where}${when}`);
     if (kind === 'unstored') return quote(`whose write${when} had no put after it`);
     return quote(`which ${verb} ${name}${where}${when}`);
   }

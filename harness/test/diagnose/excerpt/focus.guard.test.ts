@@ -4,7 +4,7 @@ import { exploration, explore } from '../../../src/checks/exploration.ts';
 import { Trials } from '../../../src/diagnose/trials.ts';
 import { indications } from '../../../src/explore/worlds/observer.ts';
 import { runExploration } from '../../../src/judge/run-exploration.ts';
-import { answers, bundle, chainOf, load, nodeWith } from '../diagnose-text.ts';
+import { answers, bundle, chainOf, load, nodeWith, once, start } from '../diagnose-text.ts';
 
 describe('a wrong indication', () => {
   const text = nodeWith(`onRequest(client, { n }) {
@@ -37,6 +37,20 @@ it('a message from an outbox shows the code that chose it', async () => {
       for (const { message } of this.outbox.splice(0)) this.env.emit(message);
     }`);
   expect(await chainOf(text, answers([7], 'none', {}))).toMatch(/^in answer\n.*n > 0.* │ n = 7/s);
+});
+
+it('messages that go back and forth show both answers', async () => {
+  const text = nodeWith(`onStart() { if (this.env.id === 0) this.post(1, 'ping'); }
+    onMessage(from, { type }) { type === 'ping' ? this.onPing(from) : this.onPong(from); }
+    onPing(from) { if (from === 0) this.post(from, 'pong'); }
+    onPong(from) { if (from === 1) this.post(from, 'ping'); }
+    post(to, type) { this.env.send(to, { type }); }`);
+  const chain = await chainOf(
+    text,
+    once(() => start(2).runFor(5000)),
+  );
+  expect(chain.match(/^in \w+/gm).sort()).toEqual(['in onPing', 'in onPong']);
+  expect(chain).toContain('which answered on node');
 });
 
 it('a wrong field of a node shows its write', async () => {
