@@ -55,7 +55,15 @@ check(
     requires: ['5.38'],
     hint: 'Split the state into parts of less than 64 KiB. Parts can get lost, and those of different states can arrive in turns.',
   },
-  property([outages('large-state')], (_student, all) => playOutages(all, 'large-state'), { runs: 3 }),
+  property(
+    [outages('large-state')],
+    (_student, all) => {
+      // Code that can't hand over a small state fails sooner, and gets a shorter report.
+      playOutages(all.slice(0, 1), 'changes');
+      playOutages(all, 'large-state');
+    },
+    { runs: 3 },
+  ),
 );
 
 check(
