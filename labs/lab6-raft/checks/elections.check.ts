@@ -1,7 +1,7 @@
 import { adversaries, checksOf, expect, nodeCountOf, property, requirement } from 'harness/author';
 import { MS } from '../../bank-common/clients.ts';
 import type { Lab6 } from './interface.ts';
-import { Raft } from './runs.ts';
+import { MAX_TIMEOUT, Raft } from './runs.ts';
 import { attack } from './support/attack.ts';
 import { expectCalm } from './support/calm.ts';
 import { electSoon, expectLeader } from './support/expectations.ts';
@@ -9,6 +9,27 @@ import { play, reigns } from './support/reigns.ts';
 
 const check = checksOf<Lab6>('raft');
 const stage = 'elections';
+/** So many equal timeouts are no accident, even if a node counts them in whole heartbeats. */
+const MAX_EQUAL_TIMEOUTS = 20;
+
+/** Two nodes that keep the same timeout can split the vote forever, but they too rarely draw the same one for a run to show that. */
+function expectNewTimeouts(): void {
+  const { run, history } = new Raft({ nodes: 2 });
+  run.crash(1);
+  const starts: number[] = [];
+  const timeouts = (): Set<number> => new Set(starts.slice(1).map((time, i) => time - (starts[i] ?? 0)));
+  while (starts.length <= MAX_EQUAL_TIMEOUTS && timeouts().size < 2) {
+    const { term } = history.of(0);
+    for (let time = 0; time <= MAX_TIMEOUT && history.of(0).term === term; time++) run.runFor(1);
+    // With pre-vote, a node on its own starts no election.
+    if (history.of(0).term === term) return;
+    starts.push(run.time);
+  }
+  const mistake = `node 0 waited ${[...timeouts()][0]} ms, ${MAX_EQUAL_TIMEOUTS} times in a row`;
+  requirement('6.2', () =>
+    run.expectNow('Each election has a new timeout', () => timeouts().size > 1 || mistake),
+  );
+}
 
 check(
   'el-first-leader',
@@ -122,11 +143,10 @@ check(
 check(
   'el-split-votes',
   {
-    title: 'Votes of different terms don’t add up',
+    title: 'Each election starts with no votes and a new timeout',
     points: 1,
     stage,
-    requires: ['6.4'],
-    hint: 'Each election starts without votes.',
+    requires: ['6.2', '6.4'],
   },
   () => {
     const raft = new Raft({ nodes: 5 });
@@ -142,6 +162,7 @@ check(
     }
     run.heal();
     expectLeader(raft, 'When the network has healed');
+    expectNewTimeouts();
   },
 );
 

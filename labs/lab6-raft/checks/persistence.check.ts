@@ -1,8 +1,8 @@
-import { adversaries, checksOf, nodeCountOf, property } from 'harness/author';
+import { checksOf, nodeCountOf, property } from 'harness/author';
 import { MS } from '../../bank-common/clients.ts';
 import type { Lab6 } from './interface.ts';
 import { Raft } from './runs.ts';
-import { attack } from './support/attack.ts';
+import { attack, attacks } from './support/attack.ts';
 import { expectCalm } from './support/calm.ts';
 import { campaign, holdCampaign } from './support/campaigns.ts';
 import {
@@ -180,7 +180,7 @@ check(
     requires: ['6.24', '6.25', '6.26', '6.27'],
   },
   property(
-    [adversaries({ nodes: [3, 3], duration: 4 * MS, timeout: MS })],
+    [attacks(4 * MS)],
     (_student, schedule) => {
       const raft = new Raft({ schedule, hasDisk: true });
       attack(raft);

@@ -311,9 +311,9 @@ check(
     hint: 'Of two different logs, one is always at least as up-to-date as the other.',
   },
   property(
-    [reigns({ nodes: 3, maxRequests: 3 }), fc.nat(2)],
+    [reigns({ nodes: [3, 3, 4], maxRequests: 3, bursts: 'half', hasLags: true }), fc.nat(2)],
     (_student, all, down) => {
-      const raft = new Raft({ delay: 1 });
+      const raft = new Raft({ nodes: nodeCountOf(all), delay: 1 });
       play(raft, all);
       raft.run.crash(down);
       expectCalm(raft);
@@ -346,6 +346,6 @@ check(
       expectCalm(raft);
       expectAgreement(raft, 'When faults have stopped');
     },
-    { runs: 40 },
+    { runs: 30 },
   ),
 );

@@ -1,11 +1,11 @@
-import { adversaries, checksOf, expect, nodeCountOf, property, requirement } from 'harness/author';
+import { checksOf, expect, nodeCountOf, property, requirement } from 'harness/author';
 import { MS, serve } from '../../bank-common/clients.ts';
 import { balance, deposit, orders, withdrawal } from '../../bank-common/transactions.ts';
 import { type Result, request, type Value } from '../../bank-common/types.ts';
 import { fieldsOf, toResult } from '../../bank-common/values.ts';
 import type { Lab6 } from './interface.ts';
 import { MAX_TIMEOUT, Raft } from './runs.ts';
-import { attack } from './support/attack.ts';
+import { attack, attacks } from './support/attack.ts';
 import { expectCalm } from './support/calm.ts';
 import { campaign } from './support/campaigns.ts';
 import {
@@ -253,7 +253,7 @@ check(
     requires: ['6.9', '6.28', '6.29', '6.30'],
   },
   property(
-    [adversaries({ nodes: [3, 3], duration: 5 * MS, timeout: MS }), orders(3, 5)],
+    [attacks(5 * MS), orders(3, 5)],
     (_student, schedule, wanted) => {
       const raft = new Raft({ schedule, hasDisk: true });
       serve(raft.run, wanted, { retryAfter: MS / 2, giveUpAfter: 3 * MS, pause: MS / 2 });

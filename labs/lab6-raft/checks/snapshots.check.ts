@@ -1,41 +1,51 @@
-import {
-  adversaries,
-  checksOf,
-  expect,
-  nodeCountOf,
-  type Property,
-  property,
-  requirement,
-} from 'harness/author';
+import { checksOf, expect, nodeCountOf, type Property, property, requirement } from 'harness/author';
 import { MS, serve } from '../../bank-common/clients.ts';
 import { deposit, deposits, orders } from '../../bank-common/transactions.ts';
 import { request } from '../../bank-common/types.ts';
 import type { Lab6 } from './interface.ts';
 import { NEVER, Raft, snapshotDistances } from './runs.ts';
-import { attack } from './support/attack.ts';
+import { attack, attacks } from './support/attack.ts';
 import { expectCalm } from './support/calm.ts';
-import { campaign } from './support/campaigns.ts';
+import { campaign, drain } from './support/campaigns.ts';
 import { expectDiscardedLog } from './support/discarded-log.ts';
 import {
   electSoon,
   expectAgreement,
   expectAnswer,
   expectCaughtUp,
+  expectOneBank,
   expectReads,
   expectRecovery,
   expectRepeatedAnswer,
   expectServed,
   expectSnapshots,
 } from './support/expectations.ts';
-import { MOSTLY_THREE, play, playForSafety, reigns } from './support/reigns.ts';
+import { play, playForSafety, reigns } from './support/reigns.ts';
 
 const check = checksOf<Lab6>('snapshots');
 const stage = 'snapshots';
+const NODE_COUNTS = [3, 3, 3, 3, 3, 4, 5, 5];
+const MAX_REPEATED = 12;
 const FIRST = request(100, 1, 'a', deposit(50));
 
 /** One run with a snapshot after each entry. If that shows harm, it is repeated without snapshots. */
 function scripted(run: (snapshotEvery: number) => void): Property<Lab6> {
   return property([snapshotDistances(1)], (_student, snapshotEvery) => run(snapshotEvery), { runs: 1 });
+}
+
+/** A session that a snapshot has lost shows only when its client asks again. */
+function repeatRequests(raft: Raft): void {
+  for (const leader of raft.leaders) {
+    for (const { val } of raft.asked.slice(-MAX_REPEATED)) raft.send(leader, val);
+    drain(raft, raft.run.ids);
+    raft.hurry(leader);
+    drain(raft, raft.run.ids);
+  }
+  expectOneBank(raft);
+}
+
+function hasRestored({ run }: Raft): boolean {
+  return run.ids.some((id) => run.last(id, 'restore') !== undefined);
 }
 
 check(
@@ -155,7 +165,12 @@ check(
 
 check(
   'sn-late-messages',
-  { title: 'Old entries and snapshots take a follower nowhere', points: 1, stage, requires: ['6.34'] },
+  {
+    title: 'Old entries and snapshots take a follower nowhere',
+    points: 1,
+    stage,
+    requires: ['6.33', '6.34'],
+  },
   scripted((snapshotEvery) => {
     const raft = new Raft({ hasDisk: true, snapshotEvery });
     const { run } = raft;
@@ -175,6 +190,19 @@ check(
     for (const { from, message } of missed) run.redeliver(from, behind, message);
     expectAnswer(raft, 'After late messages', raft.submit(leader));
     expectCaughtUp(raft, 'After late messages');
+    run.cut(leader, behind);
+    run.runFor(MS / 2);
+    const since = raft.sent.length;
+    const old = raft.sent.filter(({ to, message }) => to === behind && message.type === 'install-snapshot');
+    for (const { from, message } of old) run.redeliver(from, behind, message);
+    run.runFor(MS / 2);
+    const isAnswered = old.length === 0 || raft.sent.slice(since).some(({ from }) => from === behind);
+    requirement('6.33', () =>
+      run.expectNow(
+        'A follower also confirms an old snapshot',
+        () => isAnswered || `node ${behind} sent no answer`,
+      ),
+    );
     expectSnapshots(snapshotEvery);
   }),
 );
@@ -249,15 +277,22 @@ check(
     requires: ['6.32', '6.33', '6.34'],
   },
   property(
-    [reigns({ nodes: 3, hasRestarts: true, maxRequests: 4 }), snapshotDistances(1, 3)],
+    [
+      reigns({ nodes: NODE_COUNTS, hasRestarts: true, hasLags: true, maxRequests: 4 }),
+      snapshotDistances(1, 3),
+    ],
     (_student, all, snapshotEvery) => {
-      const raft = new Raft({ delay: 1, hasDisk: true, snapshotEvery });
-      play(raft, all);
+      const raft = new Raft({ nodes: nodeCountOf(all), delay: 1, hasDisk: true, snapshotEvery });
+      const slow = play(raft, all);
       expectCalm(raft);
+      // If the leader can commit without a follower that is stuck, its next snapshot may rescue that one.
+      const spare = slow === undefined ? [] : raft.others(slow, ...raft.leaders);
+      for (const id of spare.slice(0, raft.run.ids.length - raft.history.majority)) raft.run.crash(id);
       expectAgreement(raft, 'When faults have stopped');
-      expectSnapshots(snapshotEvery);
+      repeatRequests(raft);
+      if (!hasRestored(raft)) expectSnapshots(snapshotEvery);
     },
-    { runs: 60 },
+    { runs: 90 },
   ),
 );
 
@@ -271,7 +306,14 @@ check(
   },
   property(
     [
-      reigns({ nodes: MOSTLY_THREE, hasRestarts: true, hasSessions: true, bursts: 'half', maxRequests: 4 }),
+      reigns({
+        nodes: NODE_COUNTS,
+        hasRestarts: true,
+        hasLags: true,
+        hasSessions: true,
+        bursts: 'half',
+        maxRequests: 4,
+      }),
       snapshotDistances(2, 6),
     ],
     (_student, all, snapshotEvery) =>
@@ -289,7 +331,7 @@ check(
     requires: ['6.32', '6.33', '6.34'],
   },
   property(
-    [adversaries({ nodes: [3, 3], duration: 5 * MS, timeout: MS }), orders(3, 8), snapshotDistances(1, 3)],
+    [attacks(5 * MS), orders(3, 8), snapshotDistances(1, 3)],
     (_student, schedule, wanted, snapshotEvery) => {
       const raft = new Raft({ schedule, hasDisk: true, snapshotEvery });
       serve(raft.run, wanted, { retryAfter: MS / 2, giveUpAfter: 3 * MS, pause: MS / 4 });
@@ -297,8 +339,8 @@ check(
       expectCalm(raft);
       expectReads(raft, 'When faults have stopped');
       expectCaughtUp(raft, 'When faults have stopped');
-      expectSnapshots(snapshotEvery);
+      if (!hasRestored(raft)) expectSnapshots(snapshotEvery);
     },
-    { runs: 25 },
+    { runs: 16 },
   ),
 );

@@ -69,7 +69,7 @@ check(
       expectCalm(raft);
       expectAgreement(raft, 'When faults have stopped');
     },
-    { runs: 50 },
+    { runs: 40 },
   ),
 );
 

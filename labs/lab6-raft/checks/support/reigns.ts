@@ -28,9 +28,10 @@ import {
 } from './campaigns.ts';
 import { isAhead, START } from './entries.ts';
 import { expectCommit, expectOneBank } from './expectations.ts';
+import { Lag, type LagFields } from './lag.ts';
 
 /** The first suitable node in `order` is the candidate. The next ones are its voters. Its followers are these, or any nodes. */
-export interface Reign extends AnyReign, WorkloadFields {
+export interface Reign extends AnyReign, WorkloadFields, LagFields {
   /** The last leader goes on, if it still believes that it leads. */
   readonly stays: boolean;
   /** Before the reign, so many nodes campaign at once. */
@@ -66,6 +67,8 @@ export interface ReignOptions {
   /** Clients read, and repeat their requests. */
   readonly hasSessions?: boolean;
   readonly bursts?: Bursts;
+  /** In most reigns, followers fall behind and catch up. */
+  readonly hasLags?: boolean;
 }
 
 /** For `nodes`, where a bug needs many reigns in a row: that is less likely with more nodes. */
@@ -81,10 +84,11 @@ export function reigns({
   maxRequests = 2,
   hasSessions = false,
   bursts = 'never',
+  hasLags = false,
 }: ReignOptions = {}): fc.Arbitrary<readonly Reign[]> {
   return reignsOf<Omit<Reign, keyof AnyReign>>({
     ...(nodes !== undefined && { nodes: [nodes].flat() }),
-    maxLength: hasSessions ? 6 : bursts === 'never' ? 12 : 5,
+    maxLength: hasLags ? 5 : hasSessions ? 6 : bursts === 'never' ? 12 : 5,
     draw: (dice) => {
       const { ids } = dice;
       // Bare majorities hide less than full ones.
@@ -126,13 +130,17 @@ export function reigns({
         oldAnswers: dice.fault('answers', 0.9),
         crashes: hasRestarts && dice.fault('crashes', 0.4),
         restarts: hasRestarts && dice.chance(dice.style('restarts', 0.15, 0.5)) ? some() : [],
+        ...(hasLags && {
+          lagTurns: dice.chance(0.7) ? dice.pick(1, 2, 2, 2, 3, 5) : undefined,
+          lagCrashes: (hasRestarts && dice.chance(0.6)) || undefined,
+        }),
       };
     },
   });
 }
 
-/** Plays the reigns. Afterwards, the network is reliable. */
-export function play(raft: Raft, all: readonly Reign[]): void {
+/** Plays the reigns. Afterwards, the network is reliable. Returns the follower that was catching up in the last one, if any. */
+export function play(raft: Raft, all: readonly Reign[]): NodeId | undefined {
   const { run, history, outcomes } = raft;
   const workload = new Workload(outcomes, (to, val) => raft.send(to, val), true);
   /** The logs of the leaders so far, which nobody may have confirmed. */
@@ -142,9 +150,16 @@ export function play(raft: Raft, all: readonly Reign[]): void {
   const bare = history.majority - 1;
   const hasRequests = all.some(({ requests }) => requests > 0);
   let last: NodeId | undefined;
+  let slow: NodeId | undefined;
   run.playReigns(all, (reign) => {
-    const { order } = reign;
     const dice = diceOf(reign.seed, 'reign');
+    // What a slow follower has lost or mixed up shows when it takes over, and the last leader can't help.
+    const rank = (id: NodeId): number => Number(id === last) - Number(id === slow);
+    const order =
+      slow !== undefined && dice.chance(0.6)
+        ? reign.order.toSorted((a, b) => rank(a) - rank(b))
+        : reign.order;
+    slow = undefined;
     const applied = outcomes.last;
     if (reign.contenders > 0)
       contest(raft, order.slice(-reign.contenders), reign.restarts, diceOf(reign.seed, 'contest'));
@@ -166,8 +181,13 @@ export function play(raft: Raft, all: readonly Reign[]): void {
     const victims = reign.crashes ? [dice.pick(candidate, ...voters, ...others.slice(0, 1))] : [];
     for (const id of victims) run.crash(id, { atWrite: 1 + dice.below(4), afterEffects: 1 + dice.below(5) });
     const isElected = campaign(raft, candidate, voters, reign.late.slice(1));
-    if (isElected) {
-      const { ledTerm: term } = history.of(candidate);
+    const { ledTerm: term } = history.of(candidate);
+    if (isElected && reign.lagTurns) {
+      const lag = new Lag(raft, workload, candidate, others, reign);
+      lag.play();
+      slow = lag.slow;
+      ownEnds.set(candidate, history.inTerm(term).end);
+    } else if (isElected) {
       // Otherwise, the burst gets only as far as the other requests.
       if (reign.calmBeats > 0 || (reign.burst > 0 && dice.chance(0.7)))
         leadCalmly(raft, workload, candidate, others, reign);
@@ -178,8 +198,8 @@ export function play(raft: Raft, all: readonly Reign[]): void {
         candidate,
         reign.requests > 0 ? { index: index + reign.requests, term } : history.inTerm(term).end,
       );
-      last = candidate;
     }
+    if (isElected) last = candidate;
     const restarting = order.filter((id) => reign.restarts.includes(id) || victims.includes(id));
     for (const id of restarting) run.crash(id);
     for (const id of restarting) run.restart(id);
@@ -187,6 +207,7 @@ export function play(raft: Raft, all: readonly Reign[]): void {
     return hasRequests ? outcomes.last > applied : isElected;
   });
   run.dropNothing();
+  return slow;
 }
 
 /**
