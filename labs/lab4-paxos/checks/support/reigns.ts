@@ -39,8 +39,11 @@ export function reigns(hasDisk: boolean): fc.Arbitrary<readonly Lab4Reign[]> {
       const isAsking = reign.news !== 'none' && reign.timeouts === 0 && dice.chance(0.7);
       // After the first reign, a quorum may know no value. After later ones, the votes may differ.
       const interlude: Lab4Reign['interlude'] = dice.index === 0 ? 'leader-without-value' : 'questions';
+      // Late accepts test what a leader's own acceptor remembers only if that node restarts.
+      const isExposed = hasDisk && reign.oldAccepts === 'before' && reign.restarts === 'none';
       return {
         ...reign,
+        restarts: isExposed ? 'leader' : reign.restarts,
         timeouts: isAsking ? 1 : reign.timeouts,
         lags: isEarly && dice.chance(0.5),
         interlude: dice.chance(isEarly ? (dice.index === 1 ? 0.2 : 0.8) : 0.05) ? interlude : undefined,
