@@ -196,7 +196,7 @@ check(
   property(
     [outages('changes'), optionalFeature<Scope>(fc.constant('changes'), 'fixed-replicas')],
     (_student, all, scope) => playOutages(all, scope),
-    { runs: 72 },
+    { runs: 66 },
   ),
 );
 

@@ -51,6 +51,8 @@ export interface Facts {
   round(node: NodeId): number;
   /** All proposals of a node since it started, in order. */
   proposals(node: NodeId): readonly Proposal[];
+  /** The last slot that a node executed or loaded since it started. */
+  executed(node: NodeId): number;
   replicasOf(slot: number): readonly NodeId[];
 }
 
@@ -89,6 +91,7 @@ export function multiPaxosRules(
     facts: {
       round: (id) => history.node(id).crnd,
       proposals: (id) => history.node(id).proposals,
+      executed: (id) => history.node(id).executed,
       replicasOf: (slot) => history.log.replicasOf(slot),
     },
   };

@@ -4,7 +4,7 @@ import type { Message, NodeId, ObservedStep, Situation } from 'harness/author';
 import { MS } from '../../../bank-common/clients.ts';
 import { ALPHA } from '../interface.ts';
 import type { Facts } from '../rules.ts';
-import { isLarge } from './outages/network.ts';
+import { LARGE } from './outages/network.ts';
 import type { Outcomes } from './outcomes.ts';
 
 /** The last change that some node has executed. */
@@ -108,7 +108,9 @@ function losesPart(): Situation['isReachedBy'] {
   const arrived = new Set<Message>();
   return ({ time, event, effects }) => {
     if (event.type === 'deliver') arrived.add(event.message);
-    const large = effects.filter((one) => one.type === 'send').filter(({ message }) => isLarge(message));
+    const large = effects
+      .filter((one) => one.type === 'send')
+      .filter(({ message }) => JSON.stringify(message).length > LARGE);
     for (const to of new Set(large.map((one) => one.to)))
       transfers.push({ time, parts: large.filter((one) => one.to === to).map((one) => one.message) });
     return transfers.some(

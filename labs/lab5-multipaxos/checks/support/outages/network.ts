@@ -34,10 +34,10 @@ const LOSSES: Readonly<Record<Outage['loses'], readonly string[]>> = {
 };
 
 /** In characters of JSON. A message with more is a part of a large state or log. */
-const LARGE = 3000;
+export const LARGE = 3000;
 
-export function isLarge(message: Message): boolean {
-  return JSON.stringify(message, (_, value) => (typeof value === 'bigint' ? 0 : value)).length > LARGE;
+function textOf(message: Message): string {
+  return JSON.stringify(message, (_, value) => (typeof value === 'bigint' ? 0 : value));
 }
 
 export class OutageNetwork {
@@ -49,6 +49,12 @@ export class OutageNetwork {
     private readonly run: Scenario,
     private readonly sent: readonly SentMessage[],
   ) {}
+
+  /** The node whose message of the student's own types was lost last, if there is one. */
+  get interrupted(): readonly NodeId[] {
+    const last = this.missing.findLast(({ message }) => !isOfRoles(message));
+    return last === undefined ? [] : [last.from];
+  }
 
   drop(messages: string, matches: ByMessage<boolean>): void {
     this.route(messages, (from, to, message) => (matches(from, to, message) ? LOST : ON_TIME));
@@ -72,13 +78,22 @@ export class OutageNetwork {
     ];
     this.dropNothing();
     if (lost.length === 0) return;
+    // Equal parts share their fate for a while, or a few repetitions would complete a state before it has changed.
+    const fates = new Map<string, readonly number[]>();
+    const fateOfPart = (text: string): readonly number[] => {
+      if (text.length <= LARGE) return ON_TIME;
+      const key = `${Math.floor(this.run.time / MS)} ${text}`;
+      const fate = fates.get(key) ?? dice.pick(ON_TIME, [3], [MS + 2], [1, 1], LOST, LOST);
+      fates.set(key, fate);
+      return fate;
+    };
     this.route(`${lost.join(', and ')}${start.text}`, (from, to, message) => {
       if (!start.hasCome()) return ON_TIME;
       if (cut.includes(from) !== cut.includes(to) || message.type === loses) return LOST;
       if (isOfRoles(message)) return loses === 'some' && dice.chance(0.05) ? LOST : ON_TIME;
       // Less than one copy on average, or messages that each get an answer would multiply.
       if (loses === 'some') return dice.pick(ON_TIME, ON_TIME, ON_TIME, [3], [MS + 1], [1, 1], LOST, LOST);
-      if (loses === 'parts' && isLarge(message)) return dice.pick(ON_TIME, [3], [MS + 2], [1, 1], LOST, LOST);
+      if (loses === 'parts') return fateOfPart(textOf(message));
       return loses === 'news' ? LOST : ON_TIME;
     });
   }

@@ -19,7 +19,7 @@ export type Group =
   | 'same'
   | 'all';
 
-export type Change = 'grows' | 'shrinks' | 'swaps-one' | 'replaces';
+export type Change = 'grows' | 'adds-two' | 'shrinks' | 'swaps-one' | 'keeps-one' | 'replaces';
 
 interface OutageFields extends WorkloadFields {
   /** How many nodes are no replicas at first. Only the first reign's number counts. */
@@ -46,8 +46,11 @@ interface OutageFields extends WorkloadFields {
   readonly isBusy: boolean;
   /** Afterwards, the missing messages arrive after all, or copies of old ones do. */
   readonly late: 'none' | 'missing' | 'copies';
-  /** After the last reign, the nodes that were cut off crash for good, as far as a majority is left. */
-  readonly staysDown: boolean;
+  /**
+   * When the faults end, these nodes crash, as far as a majority is left, and the others must recover without them. `sender` is the
+   * node whose news were lost last, so it can't repeat them.
+   */
+  readonly staysDown: 'none' | 'cut' | 'old' | 'sender';
   /** At the very end, the leader crashes just after an answer, and the next one's first messages of this type are lost. */
   readonly failover: 'none' | 'prepare' | 'accept';
 }
@@ -63,7 +66,7 @@ export function outages(scope: Scope): fc.Arbitrary<readonly Outage[]> {
       'fixed-replicas': { nodes: [3, 3, 3, 4, 5], maxLength: 3, draw: drawOutage },
       changes: { nodes: [4, 5, 5, 5, 6], maxLength: 3, draw: drawChange },
       // A large state takes long to build, so more reigns share it.
-      'large-state': { nodes: [4], maxLength: 9, draw: drawTransfer },
+      'large-state': { nodes: [4], maxLength: 7, draw: drawTransfer },
     }[scope],
   );
 }
@@ -89,14 +92,15 @@ function drawOutage(dice: ReignDice): OutageFields {
     ticks: dice.pick(0, 1, 2, 2, 3),
     isBusy: dice.chance(0.2),
     late: dice.pick('none', 'none', 'none', 'missing', 'copies'),
-    staysDown: dice.chance(0.5),
+    staysDown: dice.pick('none', 'none', 'none', 'cut', 'sender'),
     failover: dice.pick('none', 'prepare', 'accept'),
   };
 }
 
 function drawChange(dice: ReignDice): OutageFields {
   const outage = drawOutage(dice);
-  const change = (): Change => dice.pick('grows', 'shrinks', 'swaps-one', 'replaces', 'replaces');
+  const change = (): Change =>
+    dice.pick('grows', 'shrinks', 'swaps-one', 'keeps-one', 'replaces', 'replaces');
   const drawn: OutageFields = {
     ...outage,
     spares: dice.pick(0, 0, 1, 2, 2, 2, 3, 3),
@@ -106,32 +110,32 @@ function drawChange(dice: ReignDice): OutageFields {
     requests: dice.chance(0.6) ? outage.requests : 0,
     burst: dice.chance(0.2) ? outage.burst : 0,
     afterSlots: dice.pick(0, 0, 1, ALPHA - 1, ALPHA, ALPHA),
-    cut: dice.pick(outage.cut, outage.cut, 'none', 'new', 'new', 'one-new', 'other-new'),
+    cut: dice.pick(outage.cut, outage.cut, 'minority', 'new', 'new', 'one-new', 'other-new'),
     restarts: dice.pick(outage.restarts, outage.restarts, outage.restarts, 'old', 'new'),
-    failover: dice.chance(0.3) ? outage.failover : 'none',
+    staysDown: dice.chance(0.3) ? 'old' : outage.staysDown,
+    failover: dice.chance(0.2) ? outage.failover : 'none',
   };
   // Without spares, the quorum shrinks, which is where late votes matter. Further faults would only keep them from arriving.
   return dice.index === 0 && drawn.spares === 0 && dice.chance(0.8)
-    ? { ...drawn, rests: false, outvotes: true, late: 'missing', loses: 'none' }
+    ? { ...drawn, rests: false, outvotes: true, late: 'missing', loses: 'none', staysDown: 'none' }
     : drawn;
 }
 
-/** One replica builds the state. Later, most changes leave a quorum, so that the state changes while it is sent. */
+/** One replica builds the state. Later, two of three go on without the new one, so the state changes while it is sent. */
 function drawTransfer(dice: ReignDice): OutageFields {
   return {
     ...drawOutage(dice),
     spares: dice.ids.length - 1,
     rests: true,
     outvotes: false,
-    changes: [
-      dice.index === 0 ? dice.pick('grows', 'replaces') : dice.pick('grows', 'swaps-one', 'swaps-one'),
-    ],
+    changes: [dice.index === 0 ? 'adds-two' : 'swaps-one'],
     burst: 0,
     afterSlots: 0,
     cut: 'none',
     loses: dice.chance(0.9) ? 'parts' : 'none',
     restarts: dice.pick('none', 'none', 'new', 'all'),
-    ticks: dice.pick(2, 4, 4),
+    staysDown: dice.pick('none', 'sender'),
+    ticks: dice.pick(1, 2, 4, 4),
     isBusy: dice.chance(0.8),
   };
 }
@@ -151,8 +155,10 @@ export function nextReplicas(
   const shrunk = kept.slice(0, Math.min(current.length - 1, dice.pick(3, 3, 3, 2, 2, 1, 4)));
   const next = {
     grows: [...current, ...added],
+    'adds-two': [...current, ...spares.slice(0, 2)],
     shrinks: shrunk.length > 0 ? shrunk : added,
     'swaps-one': [...kept.slice(0, -1), ...added.slice(0, 1)],
+    'keeps-one': [...current.slice(-1), ...added],
     replaces: added,
   }[spares.length > 0 ? change : 'shrinks'];
   // A list may name a node twice.

@@ -1,19 +1,28 @@
 /**
  * Runs for catching up and reconfiguration. `outage.ts` draws them, and this file plays them with the elections of `ranked-leaders.ts`
- * on the `network.ts`. Progress is due only when the faults have stopped: between some reigns, and in the end.
+ * on the `network.ts`. Progress is due only when the faults have stopped, and the replicas of `needed.ts` are up.
  */
 
-import { diceOf, formatNodes, type NodeId, nodeCountOf, recordSent, type SentMessage } from 'harness/author';
+import {
+  type Dice,
+  diceOf,
+  formatNodes,
+  type NodeId,
+  nodeCountOf,
+  recordSent,
+  type SentMessage,
+} from 'harness/author';
 import { bankByAccount } from '../../../../bank-common/bank-model.ts';
 import { expectCalmBank, expectOneBank } from '../../../../bank-common/expectations.ts';
 import { formatRequest } from '../../../../bank-common/format-order.ts';
-import { deposit, reconfigure } from '../../../../bank-common/transactions.ts';
+import { deposit, reconfigure, withdrawal } from '../../../../bank-common/transactions.ts';
 import { LAST_WORKLOAD, Workload } from '../../../../bank-common/workload.ts';
 import { isOfRoles } from '../../../../paxos-common/messages.ts';
 import { MAX_STEPS } from '../../../../paxos-common/reigns/director.ts';
-import { ALPHA, quorumOf, request, type Transaction, type Value } from '../../interface.ts';
+import { ALPHA, request, type Transaction, type Value } from '../../interface.ts';
 import { type Bank, MS, runBank, SOON, send, waitFor } from '../../runs.ts';
 import { expectCalm } from '../calm.ts';
+import { NeededReplicas } from './needed.ts';
 import { OutageNetwork } from './network.ts';
 import { groupsOf, nextReplicas, type Outage, type Scope } from './outage.ts';
 import { RankedLeaders } from './ranked-leaders.ts';
@@ -23,6 +32,8 @@ const ROUND = 8;
 /** With names of 100 characters, so many accounts take more than 64 KiB. */
 const LARGE_COUNT = 660;
 const WATCHED_EVERY = 220;
+/** An account that is often emptied, or refuses a withdrawal. */
+const SMALL = 'd';
 
 export function playOutages(drawn: readonly Outage[], scope: Scope): void {
   const reconfigures = scope !== 'fixed-replicas';
@@ -50,9 +61,9 @@ class Player {
   private readonly workload: Workload;
   /** These get a deposit again and again. With a large state, they are spread over its parts. */
   private readonly accounts = ['a'];
-  /** The first replicas, and all that were asked for since. */
-  private readonly sets: (readonly NodeId[])[];
-  private readonly changes: Value[] = [];
+  private readonly needed: NeededReplicas;
+  /** The ending repeats these requests, which must get their first answers. */
+  private readonly repeated: Value[] = [];
   private ranking: readonly NodeId[];
   /** The nodes that the last reign cut off, and those of which the elections know that now. */
   private cut: readonly NodeId[] = [];
@@ -71,13 +82,13 @@ class Player {
       isRandom: true,
       excusesTransfer: !reconfigures,
     };
-    this.sets = [replicas];
     this.ranking = first.order;
     const bank = runBank(
       { ...setting, maxSteps: MAX_STEPS, monitor: recordSent(sent) },
       this.leaders.election,
     );
     this.bank = { ...bank, model: bankByAccount };
+    this.needed = new NeededReplicas(bank);
     this.network = new OutageNetwork(bank.run, sent);
     this.workload = new Workload(bank.outcomes, (to, val) => send(bank, to, val), true);
   }
@@ -100,7 +111,7 @@ class Player {
     const staysCut = outage.cut === 'same' && this.cut.length > 0;
     if (!staysCut) this.heal();
     if (outage.hasNewLeader) this.rank(outage.order);
-    if (!staysCut && outage.rests) this.rest();
+    if (!staysCut && outage.rests) this.rest(dice);
     waitFor(this.bank, () => this.leader() !== undefined, 3 * MS);
     run.runFor(ROUND);
     const leader = this.leader();
@@ -142,8 +153,7 @@ class Player {
     };
 
     this.workload.serve({ ...outage, requests: 0 }, leader, dice, (isAnswered) => pass(MS / 2, isAnswered));
-    this.sets.push(...sets);
-    for (const set of sets) this.changes.push(this.ask(leader, '', reconfigure(...set)));
+    for (const set of sets) this.needed.changes.push(this.ask(leader, '', reconfigure(...set)));
     this.workload.serve({ ...outage, burst: 0 }, leader, dice, () => pass(1));
     pass(2 * ROUND);
     for (let tick = 0; tick < outage.ticks; tick++) {
@@ -153,6 +163,10 @@ class Player {
     }
     this.workload.probe(outage, this.believers, dice, () => pass(ROUND));
     for (const id of restarting) this.restart(id);
+    if (outage.staysDown === 'old') this.needed.waitForDisks();
+    this.recoverWithout(
+      { none: [], cut: this.cut, old: groups.old, sender: this.network.interrupted }[outage.staysDown],
+    );
     if (outage.late !== 'none') this.network.dropNothing();
     if (outage.late === 'missing') this.network.deliverMissing();
     if (outage.late === 'copies') this.network.deliverCopies(dice);
@@ -160,18 +174,16 @@ class Player {
 
   /** The replicas must recover without a client. Then another leader shows whether they have kept everything. */
   end(last: Outage): void {
-    const { run } = this.bank;
+    const { run, outcomes } = this.bank;
     const dice = diceOf(last.seed, 'ending');
-    for (const id of last.staysDown ? this.cut : []) if (this.canSpare(id)) run.crash(id);
-    this.ranking = this.ranking.filter((id) => run.up.includes(id));
     this.heal();
     expectCalm(this.bank, { stays: 0 });
     if (last.late !== 'none') this.network.deliverCopies(dice);
     if (last.restarts !== 'none') for (const id of run.up) this.restart(id);
     this.rank(this.ranking.toReversed());
-    for (const change of last.repeats ? this.changes.slice(0, 1) : [])
-      if (this.bank.outcomes.answerTo(change)) for (const id of this.believers) send(this.bank, id, change);
-    this.expectDeposits([...this.accounts, 'b', 'c']);
+    this.expectDeposits([...this.accounts, 'b', 'c', SMALL]);
+    for (const val of [...this.repeated, ...this.needed.changes])
+      if (outcomes.answerTo(val)) for (const id of this.believers) send(this.bank, id, val);
     this.workload.probe({ ...LAST_WORKLOAD, repeats: true }, this.believers, dice, () => run.runFor(ROUND));
     expectCalm(this.bank, { stays: 0 });
     if (last.failover !== 'none') this.failOver(last.failover);
@@ -181,7 +193,7 @@ class Player {
   private failOver(lostType: string): void {
     const { run, outcomes } = this.bank;
     const leader = this.leader();
-    if (leader === undefined || !this.canSpare(leader)) return;
+    if (leader === undefined || !this.needed.canSpare(leader)) return;
     this.network.drop('every message of your own types', (_from, _to, message) => !isOfRoles(message));
     const val = this.ask(leader, 'a', deposit(1));
     waitFor(this.bank, () => outcomes.answerTo(val) !== undefined);
@@ -205,10 +217,26 @@ class Player {
     return this.believers.find((id) => this.replicas.includes(id) && !this.apart.includes(id));
   }
 
-  private rest(): void {
+  private rest(dice: Dice): void {
+    expectCalm(this.bank, { stays: 0 });
+    this.expectDeposits(this.accounts.slice(1));
+    const val = request(this.nextClient++, 1, SMALL, dice.pick(deposit(1), withdrawal(1)));
+    this.repeated.push(val);
+    this.expectAnswers([val]);
+    this.needed.waitForDisks();
+  }
+
+  private recoverWithout(ids: readonly NodeId[]): void {
+    const { run } = this.bank;
+    for (const id of ids) if (this.needed.canSpare(id)) run.crash(id);
+    const down = run.ids.filter((id) => !run.up.includes(id));
+    if (down.length === 0) return;
+    this.ranking = this.ranking.filter((id) => !down.includes(id));
+    this.heal();
     expectCalm(this.bank, { stays: 0 });
     this.expectDeposits(this.accounts);
-    this.bank.run.runFor(2 * MS);
+    run.start(...down);
+    this.rank([...this.ranking, ...down]);
   }
 
   private expectDeposits(accounts: readonly string[]): void {
@@ -228,14 +256,6 @@ class Player {
     this.rank([]);
     this.ranking = ranking;
     return values;
-  }
-
-  /** Whether each set of replicas keeps a majority without this node. */
-  private canSpare(id: NodeId): boolean {
-    const left = this.bank.run.up.filter((other) => other !== id);
-    return this.sets.every(
-      (set) => left.filter((one) => set.includes(one)).length >= quorumOf(new Set(set).size),
-    );
   }
 
   private expectAnswers(values: readonly Value[]): void {
