@@ -164,7 +164,7 @@ async function withNextShrunk(judged: Judged, result: Result): Promise<Judged> {
   const outcome = judged.outcomes.findLast(({ id }) => id === next?.check.id);
   if (outcome === undefined || next?.failure.run?.isUnshrunk !== true) return judged;
   const shrunk = await judged.rerun?.(outcome.id, { defersSearch: outcome.needsSearch !== undefined });
-  // A busy machine must not cost a verdict that is already known, nor a stall of the usual runs the harm of a further round.
+  // Keep the known outcome if the rerun has another verdict, as on a busy machine, or misses the harm of a further round.
   if (shrunk?.verdict !== outcome.verdict || isUnsafe(shrunk) !== isUnsafe(outcome)) return judged;
   return { ...judged, outcomes: judged.outcomes.map((one) => (one === outcome ? shrunk : one)) };
 }

@@ -5,7 +5,10 @@ import type { CheckFailure } from './result/schema.ts';
 
 /** What outcomes have in common before and after their places are found. */
 interface Tally
-  extends Pick<Outcome, 'id' | 'verdict' | 'runs' | 'ms' | 'steps' | 'cause' | 'reason' | 'needsSearch'> {
+  extends Pick<
+    Outcome,
+    'id' | 'verdict' | 'runs' | 'ms' | 'steps' | 'cause' | 'reason' | 'needsSearch' | 'failsWithoutPart'
+  > {
   readonly failure?:
     | (Pick<CheckFailure, 'seed' | 'guarantee' | 'cause'> & { readonly run?: unknown })
     | undefined;
@@ -113,6 +116,7 @@ function addRuns<O extends Tally>(first: Tally | undefined, second: O): O {
   const shown = first.verdict === 'fail' && hasEnded && !isUnsafe(second) ? (first as O) : second;
   return {
     ...shown,
+    ...(first.failsWithoutPart && { failsWithoutPart: true }),
     runs: first.runs + second.runs,
     ms: first.ms + second.ms,
     ...(first.steps !== undefined && { steps: first.steps + (second.steps ?? 0) }),

@@ -250,6 +250,18 @@ describe('with 80 points of passed checks', () => {
       83,
     ],
     [
+      'but it does not pay for a check that also gets stuck without its feature',
+      [
+        { points: 17, part: 'extra', failure: STUCK },
+        {
+          points: 3,
+          failure: { ...UNSAFE, guarantee: { ...UNSAFE.guarantee, part: 'extra' } },
+          failsWithoutPart: true,
+        },
+      ],
+      80,
+    ],
+    [
       'an optional part earns nothing until its basic scenario passes',
       [
         { points: 20, part: 'extra' },

@@ -178,6 +178,7 @@ async function runCheck(
       ...(usage.isOutdated && { isOutdated: true }),
       ...(usage.needsSearch !== undefined && { needsSearch: usage.needsSearch }),
       ...(usage.endangered && { endangered: usage.endangered }),
+      ...(usage.failsWithoutPart && { failsWithoutPart: true }),
       ...(usage.reigns && { reigns: usage.reigns }),
       ...(usage.situations && { situations: usage.situations }),
       ...(isTruncated ? { printed } : {}),

@@ -46,7 +46,7 @@ const Code = z.object({
 const Plan = z.object({
   /** The checks to run, in this order. */
   ids: z.array(z.string()),
-  /** Properties are run with each seed, until one fails. */
+  /** Properties are run with each seed, until one shows harm. */
   seeds: z.array(z.int()).min(1),
   /** Other seeds for single checks, by id. */
   seedsOf: z.record(z.string(), z.array(z.int()).min(1)).optional(),
@@ -145,8 +145,10 @@ export const Outcome = z.object({
   failure: Failure.optional(),
   /** Simulated steps without those for shrinking or of waiting in vain, so they depend neither on what is explained nor on stalls. */
   newSteps: z.int().optional(),
-  /** The ids of the guarantees that wrong steps can lead to break, also in runs that are not reported. */
+  /** The ids of the guarantees that wrong steps endanger, also in runs that are not reported. */
   endangered: z.array(z.string()).readonly().optional(),
+  /** Some run failed for which no optional part is to blame. The reported run can be a graver one, for which such a part is. */
+  failsWithoutPart: z.literal(true).optional(),
   /** Simulated steps until the failure was first seen. */
   stepsToFailure: z.int().optional(),
   /** Of a check that passed: runs with a wrong step that did no harm, one for each requirement. */

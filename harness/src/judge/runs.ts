@@ -13,8 +13,9 @@ export interface Usage {
   worlds: number;
   /** The steps of new runs, without those that shrink or repeat one, or wait in vain. Budgets of searches count these. */
   newSteps?: number;
-  /** The ids of the guarantees that the wrong steps of its runs can lead to break. */
+  /** The ids of the guarantees that the wrong steps of its runs endanger. */
   endangered?: readonly string[];
+  failsWithoutPart?: true;
   /** The steps until the failure was first seen. */
   stepsToFailure?: number;
   /** Of the runs that passed. */
@@ -73,7 +74,10 @@ export class Runs {
       if (!(error instanceof RunFailed)) throw error;
       this.usage.stepsToFailure ??= this.usage.steps;
       this.#hasJustFailed = true;
-      this.#hasStalled ||= isStall(error.failure) && error.failure.guarantee?.part === undefined;
+      if (error.failure.guarantee?.part === undefined) {
+        this.usage.failsWithoutPart = true;
+        this.#hasStalled ||= isStall(error.failure);
+      }
       this.#count(error.summary);
       return { ...error.summary, failure: error.failure };
     }

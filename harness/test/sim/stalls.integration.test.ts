@@ -48,6 +48,7 @@ const brokenIn = ({ outcomes }: Judged): unknown[] => outcomes.map(({ failure })
 it('finds the harm of the last run and of a later seed, and otherwise reports the first stall', async () => {
   const judged = await judge({ seedsOf: { later: [1, 2], safe: [1, 2] } });
   expect(brokenIn(judged)).toEqual(['agreement', 'agreement', 'agreement', 'agreement', 'progress']);
+  expect(judged.outcome('optional')?.failsWithoutPart).toBe(true);
   expect(judged.outcome('later')?.failure?.seed).toBe(2);
   expect(judged.outcome('safe')).toMatchObject({ runs: 20, failure: { seed: 1 }, endangered: ['agreement'] });
 });

@@ -13,6 +13,7 @@ export interface ChargedCheck extends CheckResult {
   readonly wrongSteps: readonly CheckFailure[];
   /** Whether its part is optional. */
   readonly isOptional: boolean;
+  readonly failsWithoutPart?: true | undefined;
 }
 
 interface Charge extends Deduction {

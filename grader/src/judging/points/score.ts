@@ -83,7 +83,7 @@ export function score(
       )
     : undefined;
   const checks = judged.map(
-    ({ requires: _, wrongSteps: __, isOptional: ___, ...check }): CheckResult => ({
+    ({ requires: _, wrongSteps: __, isOptional: ___, failsWithoutPart: ____, ...check }): CheckResult => ({
       ...check,
       ...(weighed?.forfeits.has(check.part) ? { earned: 0 } : weighed?.charged.get(check.id)),
     }),
@@ -146,7 +146,7 @@ function weigh(checks: readonly ChargedCheck[], seed: number, lab: Pick<Lab, 'ma
     if (reason !== undefined) forfeits.set(part, reason);
   }
   // The harm that a part's feature does elsewhere costs only that part, or trying would get less than leaving it out.
-  const excused = checks.filter((check) => forfeits.has(blamedPart(check) ?? ''));
+  const excused = checks.filter((check) => forfeits.has(blamedPart(check) ?? '') && !check.failsWithoutPart);
   const limit = reasonToLimit(
     checks
       .filter((check) => isAboutRequiredPart(check, lab.manifest))
@@ -189,6 +189,7 @@ function withOutcome(
     earned: verdict === 'pass' ? check.points : 0,
     verdict,
     runs,
+    failsWithoutPart: outcome.failsWithoutPart,
     ...budgetsOf(outcome),
     ms,
     output,
