@@ -53,7 +53,7 @@ check(
     points: 1,
     stage: 'reconfiguration',
     requires: ['5.38'],
-    hint: 'Split the state into parts of less than 64 KiB. Parts can get lost, and those of different states can arrive in turns.',
+    hint: 'Split the state into parts of less than 64 KiB. Parts can get lost, and those of different states can be interleaved.',
   },
   property(
     [outages('large-state')],

@@ -18,6 +18,7 @@ export default {
     'cl-stale-read',
     'rp-lost',
     'rp-catches-up',
+    'rp-outages',
     'rp-minority',
     'rp-progress',
     'rp-flapping',

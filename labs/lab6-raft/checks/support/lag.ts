@@ -109,7 +109,7 @@ export class Lag {
       this.raft.run.redeliver(from, to, message);
   }
 
-  /** So many further messages pass from the leader to the slow follower, back from it, and to each other follower. */
+  /** This many further messages pass from the leader to the slow follower, back from it, and to each other follower. */
   private connect(toCount: number, fromCount: number, otherCount: number): void {
     const { raft, leader, slow, absent } = this;
     const others = raft.others(leader, slow, ...absent);
@@ -121,7 +121,8 @@ export class Lag {
       ...limit(otherCount, `to and from ${formatNodes(others)}`),
     ];
     const counts = new Map<string, number>();
-    const exception = links.length === 0 ? '' : ` but node ${leader}'s: ${links.join(', ')}`;
+    const exception =
+      links.length === 0 ? '' : `, except these to or from node ${leader}: ${links.join(', ')}`;
     raft.run.drop(`all messages${exception}`, (from, to) => {
       if (from === to) return false;
       if ((from !== leader && to !== leader) || absent.includes(from) || absent.includes(to)) return true;

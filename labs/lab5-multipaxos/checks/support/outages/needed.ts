@@ -11,7 +11,7 @@ export class NeededReplicas {
 
   constructor(private readonly bank: Bank) {}
 
-  /** Gives the replicas the time to store what they have executed, and to say so. */
+  /** Gives the replicas twice the time that the handout allows them to store what they have executed. */
   waitForDisks(): void {
     const { run, facts, outcomes } = this.bank;
     const replicas = facts.replicasOf(outcomes.last + 1);

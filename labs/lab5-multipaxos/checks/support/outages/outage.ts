@@ -22,7 +22,7 @@ export type Group =
 export type Change = 'grows' | 'adds-two' | 'shrinks' | 'swaps-one' | 'keeps-one' | 'replaces';
 
 interface OutageFields extends WorkloadFields {
-  /** How many nodes are no replicas at first. Only the first reign's number counts. */
+  /** How many nodes are not replicas at first. Only the first reign's number counts. */
   readonly spares: number;
   /** Before the reign, the replicas must recover without a client, and get the time to forget their log. */
   readonly rests: boolean;
@@ -31,13 +31,13 @@ interface OutageFields extends WorkloadFields {
   readonly outvotes: boolean;
   /** These requests to reconfigure arrive at once. */
   readonly changes: readonly Change[];
-  /** The faults begin when so many more slots are executed. */
+  /** The faults begin when this many more slots are executed. */
   readonly afterSlots: number;
   /** These nodes reach only each other, and elect a leader of their own. */
   readonly cut: Group;
   /** Which other messages are lost. `news` are those of the student's own types. With `some` and `parts`, others arrive twice or late. */
   readonly loses: 'none' | 'prepare' | 'accept' | 'news' | 'some' | 'parts';
-  /** Each of these nodes restarts when it has executed so many more slots, or in a handler that stores something, or else in the end. */
+  /** Each of these nodes restarts when it has executed this many more slots, or in a handler that stores something, or else in the end. */
   readonly restarts: Group;
   readonly restartsAfter: number;
   readonly crashesInHandler: boolean;
@@ -48,7 +48,7 @@ interface OutageFields extends WorkloadFields {
   readonly late: 'none' | 'missing' | 'copies';
   /**
    * When the faults end, these nodes crash, as far as a majority is left, and the others must recover without them. `sender` is the
-   * node whose news were lost last, so it can't repeat them.
+   * node whose message was lost last, so it can't repeat it.
    */
   readonly staysDown: 'none' | 'cut' | 'old' | 'sender';
   /** At the very end, the leader crashes just after an answer, and the next one's first messages of this type are lost. */

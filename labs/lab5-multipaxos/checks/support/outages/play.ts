@@ -29,7 +29,7 @@ import { RankedLeaders } from './ranked-leaders.ts';
 
 /** Enough for both phases of a round, in ms. */
 const ROUND = 8;
-/** With names of 100 characters, so many accounts take more than 64 KiB. */
+/** With names of 100 characters, this many accounts take more than 64 KiB. */
 const LARGE_COUNT = 660;
 const WATCHED_EVERY = 220;
 /** An account that is often emptied, or refuses a withdrawal. */
@@ -177,7 +177,7 @@ class Player {
     const { run, outcomes } = this.bank;
     const dice = diceOf(last.seed, 'ending');
     this.heal();
-    expectCalm(this.bank, { stays: 0 });
+    this.expectRecovery();
     if (last.late !== 'none') this.network.deliverCopies(dice);
     if (last.restarts !== 'none') for (const id of run.up) this.restart(id);
     this.rank(this.ranking.toReversed());
@@ -185,7 +185,7 @@ class Player {
     for (const val of [...this.repeated, ...this.needed.changes])
       if (outcomes.answerTo(val)) for (const id of this.believers) send(this.bank, id, val);
     this.workload.probe({ ...LAST_WORKLOAD, repeats: true }, this.believers, dice, () => run.runFor(ROUND));
-    expectCalm(this.bank, { stays: 0 });
+    this.expectRecovery();
     if (last.failover !== 'none') this.failOver(last.failover);
     expectOneBank(this.bank);
   }
@@ -202,7 +202,7 @@ class Player {
     this.rank(this.ranking.filter((id) => id !== leader));
     run.runFor(MS);
     this.heal();
-    expectCalm(this.bank, { stays: 0 });
+    this.expectRecovery();
   }
 
   private get replicas(): readonly NodeId[] {
@@ -218,7 +218,7 @@ class Player {
   }
 
   private rest(dice: Dice): void {
-    expectCalm(this.bank, { stays: 0 });
+    this.expectRecovery();
     this.expectDeposits(this.accounts.slice(1));
     const val = request(this.nextClient++, 1, SMALL, dice.pick(deposit(1), withdrawal(1)));
     this.repeated.push(val);
@@ -233,10 +233,14 @@ class Player {
     if (down.length === 0) return;
     this.ranking = this.ranking.filter((id) => !down.includes(id));
     this.heal();
-    expectCalm(this.bank, { stays: 0 });
+    this.expectRecovery();
     this.expectDeposits(this.accounts);
     run.start(...down);
     this.rank([...this.ranking, ...down]);
+  }
+
+  private expectRecovery(): void {
+    expectCalm(this.bank, { stays: 0 });
   }
 
   private expectDeposits(accounts: readonly string[]): void {
@@ -244,7 +248,7 @@ class Player {
     this.expectAnswers(deposits);
   }
 
-  /** Only the nodes that will be cut off vote for so many requests, and the leader starts a new round without their learns. */
+  /** Only the nodes that will be cut off vote for this many requests, and the leader starts a new round without their learns. */
   private outvote(leader: NodeId, count: number): readonly Value[] {
     const { ranking, cut } = this;
     this.network.drop(
