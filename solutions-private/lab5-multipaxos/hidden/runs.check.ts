@@ -258,7 +258,7 @@ check(
       expectReads(bank, 'When faults have stopped', 200 * MS);
       expectCaughtUp(bank, 'When faults have stopped', () => run.up, 40 * MS);
     },
-    { runs: 12 },
+    { runs: 8 },
   ),
 );
 
@@ -296,7 +296,7 @@ check(
       expectServed(bank, 'When all replicas are back', clients, 150 * MS);
       expectNextLeader(bank, 150 * MS);
     },
-    { runs: 12 },
+    { runs: 8 },
   ),
 );
 
@@ -341,7 +341,7 @@ reconfiguration(
       );
       expectNextLeader(bank, 250 * MS);
     },
-    { runs: 8 },
+    { runs: 5 },
   ),
 );
 

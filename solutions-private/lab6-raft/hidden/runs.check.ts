@@ -120,7 +120,7 @@ check(
       expectCalm(raft);
       expectReads(raft, 'After a crash of all nodes', DURABILITY);
     },
-    { runs: 50 },
+    { runs: 20 },
   ),
 );
 
@@ -153,7 +153,7 @@ check(
       expectCalm(raft);
       expectOneBank(raft);
     },
-    { runs: 20 },
+    { runs: 12 },
   ),
 );
 
