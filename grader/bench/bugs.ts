@@ -1,7 +1,7 @@
 import type { Bundles } from 'harness/runtime';
 import { audit } from '../src/authoring/audit/audit.ts';
-import { type Filter, parseSelection } from '../src/authoring/audit/implementations.ts';
-import { bundled } from '../src/authoring/audit/judge-many.ts';
+import { type Filter, parseSelection } from '../src/authoring/audit/runs/implementations.ts';
+import { bundled } from '../src/authoring/audit/runs/judge-many.ts';
 import type { BenchOptions } from '../src/cli/staff/authoring/bench.ts';
 import { type Lab, listedLabNumbers, readLab } from '../src/course/catalogue.ts';
 import { readCourseHere } from '../src/course/course-here.ts';

@@ -8,7 +8,7 @@ import {
   type Implementation,
   implementations,
   parseSelection,
-} from '../src/authoring/audit/implementations.ts';
+} from '../src/authoring/audit/runs/implementations.ts';
 import { listedLabNumbers, privateFolder, readLab } from '../src/course/catalogue.ts';
 import { readCourseHere } from '../src/course/course-here.ts';
 import { withScratch } from '../src/files/scratch.ts';

@@ -1,5 +1,5 @@
 import { type Bundles, hasFinding } from 'harness/runtime';
-import { bundled, judgeMany } from '../../src/authoring/audit/judge-many.ts';
+import { bundled, judgeMany } from '../../src/authoring/audit/runs/judge-many.ts';
 import { readReference } from '../../src/authoring/lab/mutants.ts';
 import type { ExpectedCheck, Lab } from '../../src/course/catalogue.ts';
 import { canLimit } from '../../src/judging/points/limit.ts';

@@ -1,5 +1,5 @@
 import type { Course } from '../course/policy/course.ts';
-import { isPractice } from '../course/policy/lab-grade.ts';
+import { isPractice } from '../course/policy/grades/lab-grade.ts';
 import { passes, passMarkOf } from '../course/policy/pass-mark.ts';
 import { Rational } from '../course/policy/rational.ts';
 import { formatOpenLabPart } from '../term/gradebook/scores/open-text.ts';

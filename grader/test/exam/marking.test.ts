@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { gradesOf } from '../../src/course/policy/grades.ts';
+import { gradesOf } from '../../src/course/policy/grades/grades.ts';
 import { importMarks, writeMarkingSheet } from '../../src/term/exam/marking.ts';
 import { adjust } from '../../src/term/gradebook/actions/adjust.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';

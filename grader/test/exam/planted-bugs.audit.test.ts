@@ -1,6 +1,6 @@
 import { bundleSubmission, runChecks } from 'harness/runtime';
 import { describe, expect, it } from 'vitest';
-import { implementations } from '../../src/authoring/audit/implementations.ts';
+import { implementations } from '../../src/authoring/audit/runs/implementations.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { aboutPlants } from '../../src/feedback/questions/about-code.ts';
 import { createJob, supervision } from '../../src/judging/job.ts';

@@ -4,8 +4,8 @@ import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { attemptsIn } from '../../src/term/gradebook/tables/attempts.ts';
 import { serveReport } from '../../src/term/report/serve.ts';
+import { launch, open, poll, violationsOf } from '../feedback/viewer/chromium.ts';
 import { course2020 } from '../gradebook/records.ts';
-import { launch, open, poll, violationsOf } from '../viewer/chromium.ts';
 import { makeTerm, passing } from './term.ts';
 
 const NOTE = 'never read\n<b>it</b>';

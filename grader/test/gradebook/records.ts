@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
 import type { Adjustment, AdjustmentKind } from '../../src/course/policy/adjustments.ts';
 import { type DatedCourse, readDatedCourse } from '../../src/course/policy/course.ts';
-import type { StudentRecord } from '../../src/course/policy/grades.ts';
-import { gradeLabs, type LabGrade, type Work } from '../../src/course/policy/lab-grade.ts';
+import type { StudentRecord } from '../../src/course/policy/grades/grades.ts';
+import { gradeLabs, type LabGrade, type Work } from '../../src/course/policy/grades/lab-grade.ts';
 import { Rational } from '../../src/course/policy/rational.ts';
 import { distinctSubmissions, type Push } from '../../src/course/policy/submissions.ts';
 

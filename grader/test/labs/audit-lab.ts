@@ -18,7 +18,7 @@ import { Result } from '../../src/judging/result/schema.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { HANG_MS } from './guard-lab.ts';
-import { reportFaults } from './report-faults.ts';
+import { reportFaults } from './screens/report-faults.ts';
 
 /** Tests the checks of a lab. `mutantNames` are also checked with the command that students use. */
 export function auditLab(number: number, mutantNames: readonly string[]): void {

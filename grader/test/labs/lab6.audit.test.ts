@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { hitRates } from '../../src/authoring/audit/hit-rates.ts';
-import { implementations } from '../../src/authoring/audit/implementations.ts';
+import { implementations } from '../../src/authoring/audit/runs/implementations.ts';
 import { readDesigns } from '../../src/authoring/lab/designs.ts';
 import { readMutants } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';

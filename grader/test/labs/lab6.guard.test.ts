@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { implementations } from '../../src/authoring/audit/implementations.ts';
-import { luckyCatches } from '../../src/authoring/audit/vary.ts';
+import { luckyCatches } from '../../src/authoring/audit/changes/vary.ts';
+import { implementations } from '../../src/authoring/audit/runs/implementations.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { guardLab } from './guard-lab.ts';
 

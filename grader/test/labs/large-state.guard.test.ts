@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { implementations } from '../../src/authoring/audit/implementations.ts';
-import { bundled, judgeMany } from '../../src/authoring/audit/judge-many.ts';
+import { implementations } from '../../src/authoring/audit/runs/implementations.ts';
+import { bundled, judgeMany } from '../../src/authoring/audit/runs/judge-many.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 
 it('passes a replica that sends a new one its log, a piece for each acknowledgment', async () => {

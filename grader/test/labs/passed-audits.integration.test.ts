@@ -57,7 +57,7 @@ it.each([
   'harness/src/sim/network/network.ts',
   'dist/judge.cjs',
   'grader/src/judging/points/score.ts',
-  'grader/src/authoring/audit/plan.ts',
+  'grader/src/authoring/audit/runs/plan.ts',
   'grader/test/labs/guard-lab.ts',
   'labs/lab7-x/given.json',
   'skeletons/lab7-x/node.ts',

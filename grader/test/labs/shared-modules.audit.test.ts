@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { bundleForModes, runChecks, withOriginals } from 'harness/runtime';
 import { describe, expect, it } from 'vitest';
-import { implementations } from '../../src/authoring/audit/implementations.ts';
+import { implementations } from '../../src/authoring/audit/runs/implementations.ts';
 import { readPrivateCode } from '../../src/authoring/lab/sources.ts';
 import { labNumbers, modeOf, privateFolder, readLab } from '../../src/course/catalogue.ts';
 import { createJob, supervision } from '../../src/judging/job.ts';

@@ -1,7 +1,7 @@
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
 import { type DatedCourse, readDatedCourse } from '../../src/course/policy/course.ts';
-import { gradesOf } from '../../src/course/policy/grades.ts';
+import { gradesOf } from '../../src/course/policy/grades/grades.ts';
 import { Rational } from '../../src/course/policy/rational.ts';
 import { fillCanvas } from '../../src/platforms/canvas/fill.ts';
 import { release } from '../../src/term/gradebook/actions/release.ts';

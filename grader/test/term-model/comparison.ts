@@ -1,6 +1,6 @@
 import { equal, ok } from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
-import { withoutEachSetting } from '../gradebook/policies.ts';
+import { withoutEachSetting } from '../course/policy/policies.ts';
 import {
   cutoffOf,
   gradesOf,

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { policiesOf } from '../gradebook/policies.ts';
+import { policiesOf } from '../course/policy/policies.ts';
 import { DUE, LABS, LAST_DAY, localTime, POINTS, WEIGHTS } from './world.ts';
 
 /** How often each kind of event happens. */

@@ -8,7 +8,7 @@ import {
   naiveLine,
   naivePasses,
   sum,
-} from '../gradebook/naive.ts';
+} from '../course/policy/naive.ts';
 import {
   DAY,
   DUE,

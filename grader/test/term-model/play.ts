@@ -1,6 +1,6 @@
 import { throws } from 'node:assert/strict';
 import { UsageError } from '../../src/usage-error.ts';
-import { naiveApprovals } from '../gradebook/naive.ts';
+import { naiveApprovals } from '../course/policy/naive.ts';
 import type { TermEvent } from './events.ts';
 import { submissionOf } from './model.ts';
 import type { Staff } from './staff.ts';

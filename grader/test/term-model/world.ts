@@ -1,6 +1,6 @@
 /** What really happened in a term. The model and the fakes read this; the tool sees only the fakes and the private folder. */
 import { createHash } from 'node:crypto';
-import type { Attempt, NaiveCourse } from '../gradebook/naive.ts';
+import type { Attempt, NaiveCourse } from '../course/policy/naive.ts';
 
 export const MINUTE = 60_000;
 export const DAY = 24 * 60 * MINUTE;

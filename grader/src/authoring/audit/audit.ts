@@ -11,13 +11,13 @@ import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
 import { canLimit } from '../../judging/points/limit.ts';
 import { readReference } from '../lab/mutants.ts';
 import { placeOf } from '../lab/private-part.ts';
-import { type Filter, type Implementation, implementations } from './implementations.ts';
-import { bundled, type Entry, judgeMany, type Outcomes } from './judge-many.ts';
-import { earnMinPoints } from './min-points.ts';
-import { decisiveFinding, isBugDesign, likeliestFirst } from './plan.ts';
-import { keyOf, readRemembered } from './remembered.ts';
-import { scoreOf } from './score-of.ts';
-import { unaffectedChecks } from './unaffected.ts';
+import { type Filter, type Implementation, implementations } from './runs/implementations.ts';
+import { bundled, type Entry, judgeMany, type Outcomes } from './runs/judge-many.ts';
+import { earnMinPoints } from './runs/min-points.ts';
+import { decisiveFinding, isBugDesign, likeliestFirst } from './runs/plan.ts';
+import { keyOf, readRemembered } from './runs/remembered.ts';
+import { scoreOf } from './runs/score-of.ts';
+import { unaffectedChecks } from './runs/unaffected.ts';
 
 /** An implementation with the results of the checks. */
 export interface Audited extends Implementation {

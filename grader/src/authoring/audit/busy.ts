@@ -5,7 +5,7 @@ import type { Lab } from '../../course/catalogue.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
 import { type Audited, type AuditOptions, audit } from './audit.ts';
-import { type Filter, implementations } from './implementations.ts';
+import { type Filter, implementations } from './runs/implementations.ts';
 
 /** An outcome that depends on how busy the machine is. */
 interface Difference {

@@ -3,7 +3,7 @@ import { FULL_POINTS, type Lab } from '../../course/catalogue.ts';
 import { markText, type PassMark, passes } from '../../course/policy/pass-mark.ts';
 import type { DesignClass } from '../lab/designs.ts';
 import type { Audited } from './audit.ts';
-import { MIN_SAFE_POINTS } from './min-points.ts';
+import { MIN_SAFE_POINTS } from './runs/min-points.ts';
 
 /** What a bug in an optional part may cost outside of it. */
 const MAX_LOSS_ELSEWHERE = 6;

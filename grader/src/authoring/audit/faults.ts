@@ -1,7 +1,7 @@
 import { hasFinding } from 'harness/runtime';
 import { FULL_POINTS } from '../../course/catalogue.ts';
 import type { Audited } from './audit.ts';
-import { isCorrect } from './implementations.ts';
+import { isCorrect } from './runs/implementations.ts';
 
 const MAX_SKELETON_POINTS = 5;
 /** Nobody reads a longer list of calls. A simulated run needs no limit, because its report selects the steps. */

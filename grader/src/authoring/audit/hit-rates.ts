@@ -1,9 +1,9 @@
 import { hasFinding } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
 import { canLimit } from '../../judging/points/limit.ts';
-import type { Implementation } from './implementations.ts';
-import { bundled, type Entry, judgeMany } from './judge-many.ts';
-import { likeliestFirst } from './plan.ts';
+import type { Implementation } from './runs/implementations.ts';
+import { bundled, type Entry, judgeMany } from './runs/judge-many.ts';
+import { likeliestFirst } from './runs/plan.ts';
 
 export interface HitRate {
   readonly name: string;

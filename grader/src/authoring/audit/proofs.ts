@@ -1,7 +1,7 @@
 import type { Lab } from '../../course/catalogue.ts';
 import { readScenarioFile } from '../../feedback/own-tests/scenario-file.ts';
 import type { BlindBug } from '../lab/blind-bugs.ts';
-import { bundled, judgeMany } from './judge-many.ts';
+import { bundled, judgeMany } from './runs/judge-many.ts';
 
 /** Each proof must break a guarantee with its bug, and pass without it. */
 export async function proofFaults(lab: Lab, bugs: readonly BlindBug[]): Promise<string[]> {

@@ -1,6 +1,6 @@
 /** How far the reigns get with each safe solution. A run that achieves nothing tests nothing, so a bug in such a design would pass. */
 import type { Audited } from './audit.ts';
-import { isCorrect } from './implementations.ts';
+import { isCorrect } from './runs/implementations.ts';
 
 /** The share of reigns that must decide something, in percent. */
 const MIN_PERCENT = 10;

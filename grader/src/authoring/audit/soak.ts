@@ -1,9 +1,9 @@
 /** Looks for runs in which the checks accuse safe code. */
 import type { Job, Outcome, Replay } from 'harness/runtime';
 import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
-import { type Filter, type Implementation, implementations, isCorrect } from './implementations.ts';
-import { bundled, type Entry, judgeMany, WORKERS } from './judge-many.ts';
-import { likeliestFirst } from './plan.ts';
+import { type Filter, type Implementation, implementations, isCorrect } from './runs/implementations.ts';
+import { bundled, type Entry, judgeMany, WORKERS } from './runs/judge-many.ts';
+import { likeliestFirst } from './runs/plan.ts';
 
 /** A check that fails on a correct implementation, or sees a wrong step. */
 interface FalsePositive {

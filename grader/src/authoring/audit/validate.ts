@@ -6,7 +6,7 @@ import { requireValidPoints } from '../../course/points.ts';
 import { UsageError } from '../../usage-error.ts';
 import { readMutants, readReference } from '../lab/mutants.ts';
 import { placeOf } from '../lab/private-part.ts';
-import { bundled } from './judge-many.ts';
+import { bundled } from './runs/judge-many.ts';
 
 const MAX_HIDDEN_POINTS = 30;
 

@@ -14,7 +14,7 @@ import type { Lab } from '../../course/catalogue.ts';
 import { sha256 } from '../../files/hash.ts';
 import { createJob, supervision } from '../../judging/job.ts';
 import { UsageError } from '../../usage-error.ts';
-import { readRemembered } from '../audit/remembered.ts';
+import { readRemembered } from '../audit/runs/remembered.ts';
 import { readReference } from '../lab/mutants.ts';
 import { buggyFiles, type Entry, invalid, planFile } from './plan.ts';
 

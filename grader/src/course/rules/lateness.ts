@@ -1,6 +1,6 @@
 import { counted } from '../../plain-text.ts';
 import type { Course } from '../policy/course.ts';
-import { hasGradedLabs } from '../policy/lab-grade.ts';
+import { hasGradedLabs } from '../policy/grades/lab-grade.ts';
 
 /** What happens to late work, in sentences for students. */
 export function latenessRules(course: Course): string[] {

@@ -1,5 +1,5 @@
 /** When an upload was made. The times of the files in a download are those of the download. */
-import { dueDatesOf } from '../../course/policy/grades.ts';
+import { dueDatesOf } from '../../course/policy/grades/grades.ts';
 import { lastInstant } from '../../course/policy/lateness.ts';
 import { isBy } from '../../course/policy/submissions.ts';
 import { parseInstant, parseLocalTime } from '../../files/times.ts';

@@ -1,7 +1,7 @@
 import type { Course } from '../../course/policy/course.ts';
-import { gradeLabs, isPractice, type Work } from '../../course/policy/lab-grade.ts';
+import { gradeLabs, isPractice, type Work } from '../../course/policy/grades/lab-grade.ts';
+import { extraDayName } from '../../course/policy/grades/late-text.ts';
 import { labName } from '../../course/policy/lab-id.ts';
-import { extraDayName } from '../../course/policy/late-text.ts';
 import { markText, passMarkOf } from '../../course/policy/pass-mark.ts';
 import { Rational } from '../../course/policy/rational.ts';
 import { counted } from '../../plain-text.ts';

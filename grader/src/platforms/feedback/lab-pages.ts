@@ -1,9 +1,9 @@
 import { Temporal } from 'temporal-polyfill';
 import { FULL_POINTS } from '../../course/catalogue.ts';
 import { dayCount, localTime, plainTime } from '../../course/policy/dates.ts';
+import { tooLateText } from '../../course/policy/grades/late-text.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { lateRuleOf } from '../../course/policy/late-rule.ts';
-import { tooLateText } from '../../course/policy/late-text.ts';
 import { markText, passes, passMarkOf } from '../../course/policy/pass-mark.ts';
 import { explain } from '../../feedback/explanation/explanation.ts';
 import { markdown } from '../../feedback/formats/markdown.ts';

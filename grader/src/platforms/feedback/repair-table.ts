@@ -4,7 +4,7 @@ import type { DatedCourse } from '../../course/policy/course.ts';
 import { localTime } from '../../course/policy/dates.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { Rational } from '../../course/policy/rational.ts';
-import type { Repair } from '../../course/policy/repairs.ts';
+import type { Repair } from '../../course/policy/what-if/repairs.ts';
 import { counted } from '../../plain-text.ts';
 
 const ONE_MORE = 'one more';

@@ -1,9 +1,9 @@
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { dayCount, plainTime } from '../../course/policy/dates.ts';
-import type { LabAssessment } from '../../course/policy/grades.ts';
-import { isPractice } from '../../course/policy/lab-grade.ts';
+import type { LabAssessment } from '../../course/policy/grades/grades.ts';
+import { isPractice } from '../../course/policy/grades/lab-grade.ts';
+import { tooLateText } from '../../course/policy/grades/late-text.ts';
 import { labName } from '../../course/policy/lab-id.ts';
-import { tooLateText } from '../../course/policy/late-text.ts';
 import { escapeInline } from '../../feedback/formats/markdown-text.ts';
 import { counted } from '../../plain-text.ts';
 import { runningUntil } from '../../term/gradebook/age/moments.ts';

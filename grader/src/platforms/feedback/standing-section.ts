@@ -2,13 +2,13 @@
 
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { dayCount, plainTime } from '../../course/policy/dates.ts';
-import { hasGradedLabs, type LabGrade } from '../../course/policy/lab-grade.ts';
+import { hasGradedLabs, type LabGrade } from '../../course/policy/grades/lab-grade.ts';
+import { requiredExam } from '../../course/policy/grades/outlook.ts';
 import { byLabNumber, labName } from '../../course/policy/lab-id.ts';
 import { lateRuleOf } from '../../course/policy/late-rule.ts';
-import { requiredExam } from '../../course/policy/outlook.ts';
 import { markText, passMarkOf } from '../../course/policy/pass-mark.ts';
 import { Rational } from '../../course/policy/rational.ts';
-import { freeDaysUsed, type Repair, repairsOf, rivalsOf } from '../../course/policy/repairs.ts';
+import { freeDaysUsed, type Repair, repairsOf, rivalsOf } from '../../course/policy/what-if/repairs.ts';
 import { formatDate } from '../../course/rules/rules.ts';
 import { counted } from '../../plain-text.ts';
 import { hasRepository } from '../../term/gradebook/age/sources.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { Lab } from '../../course/catalogue.ts';
-import { dueDatesOf } from '../../course/policy/grades.ts';
+import { dueDatesOf } from '../../course/policy/grades/grades.ts';
 import { daysLate } from '../../course/policy/lateness.ts';
 import type { TimeSource } from '../../course/policy/submissions.ts';
 import { GitError } from '../../git.ts';

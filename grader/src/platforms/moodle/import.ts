@@ -1,5 +1,5 @@
 import type { Course } from '../../course/policy/course.ts';
-import { hasGradedLabs } from '../../course/policy/lab-grade.ts';
+import { hasGradedLabs } from '../../course/policy/grades/lab-grade.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { Rational } from '../../course/policy/rational.ts';
 import { escapeFormula, formatCsv } from '../../files/csv.ts';

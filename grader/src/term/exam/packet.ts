@@ -1,5 +1,5 @@
 import type { Adjustment } from '../../course/policy/adjustments.ts';
-import { scoreOf } from '../../course/policy/grades.ts';
+import { scoreOf } from '../../course/policy/grades/grades.ts';
 import { forStudent } from '../../judging/result/audience.ts';
 import type { CheckResult } from '../../judging/result/schema.ts';
 import { packetId } from '../gradebook/folder/packet-files.ts';

@@ -1,8 +1,8 @@
 import type { DatedCourse } from '../../course/policy/course.ts';
-import { finalParts } from '../../course/policy/final-grade.ts';
-import { type Grades, gradesOf } from '../../course/policy/grades.ts';
-import { isPractice } from '../../course/policy/lab-grade.ts';
-import { withOutlook } from '../../course/policy/outlook.ts';
+import { finalParts } from '../../course/policy/grades/final-grade.ts';
+import { type Grades, gradesOf } from '../../course/policy/grades/grades.ts';
+import { isPractice } from '../../course/policy/grades/lab-grade.ts';
+import { withOutlook } from '../../course/policy/grades/outlook.ts';
 import { once } from '../lookup.ts';
 import type { Unseen } from './age/sources.ts';
 import { awaitedBy, knowsItsAge } from './age/sources.ts';

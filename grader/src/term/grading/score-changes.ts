@@ -1,4 +1,4 @@
-import { gradesOf } from '../../course/policy/grades.ts';
+import { gradesOf } from '../../course/policy/grades/grades.ts';
 import { passes } from '../../course/policy/pass-mark.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { counted } from '../../plain-text.ts';

@@ -4,8 +4,8 @@ import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
 import { isAttempt } from '../gradebook/tables/adjustment-rows.ts';
 import type { StudentEntry } from '../gradebook/term.ts';
-import { RemedyForm } from './remedy-form.tsx';
-import type { View } from './site-view.tsx';
+import { RemedyForm } from './forms/remedy-form.tsx';
+import type { View } from './frame/site-view.tsx';
 
 /** Adjustments of some students, with whether they still apply. */
 export function AdjustmentsTable({

@@ -6,8 +6,8 @@ import { counted, plainText } from '../../plain-text.ts';
 import { whyNotEnough } from '../gradebook/attention/approvals.ts';
 import { approvalSummary, formatApproval } from '../gradebook/scores/verdict.ts';
 import type { LabEntry, OwnerEntry, StudentLabEntry } from '../gradebook/term.ts';
-import { WorkForm } from './answer-form.tsx';
-import { Links, LocalTime, type View, workPath } from './site-view.tsx';
+import { WorkForm } from './forms/answer-form.tsx';
+import { Links, LocalTime, type View, workPath } from './frame/site-view.tsx';
 
 /** The students and groups whose lab lacks only the approval. */
 export function WaitingTable({ view, lab }: { readonly view: View; readonly lab: LabEntry }) {

@@ -9,8 +9,8 @@ import { ACTIONS } from '../gradebook/remedies/actions.ts';
 import type { Offer } from '../gradebook/remedies/offers.ts';
 import { basisOfStep } from '../gradebook/remedies/seen-facts.ts';
 import { sameName } from '../names.ts';
-import { RemedyForm } from './remedy-form.tsx';
-import type { View } from './site-view.tsx';
+import { RemedyForm } from './forms/remedy-form.tsx';
+import type { View } from './frame/site-view.tsx';
 
 /** A row that staff have entered, and the step that removes it. */
 interface Decision extends Omit<Offer, 'logins'> {

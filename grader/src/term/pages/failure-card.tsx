@@ -5,10 +5,10 @@ import { counted, plainText } from '../../plain-text.ts';
 import type { OpenRequest } from '../gradebook/attention/finding.ts';
 import type { OwnerWork } from '../gradebook/book/work.ts';
 import type { Graded } from '../gradebook/results/results.ts';
-import { AnswerForm } from './answer-form.tsx';
 import type { FailureGroup } from './failures.ts';
+import { AnswerForm } from './forms/answer-form.tsx';
+import type { View } from './frame/site-view.tsx';
 import { CheckTitle } from './result-view.tsx';
-import type { View } from './site-view.tsx';
 
 /** The lines shown before and after a marked one. */
 const CONTEXT = 4;

@@ -1,10 +1,10 @@
-import { finalParts } from '../../course/policy/final-grade.ts';
-import type { Grades } from '../../course/policy/grades.ts';
+import { finalParts } from '../../course/policy/grades/final-grade.ts';
+import type { Grades } from '../../course/policy/grades/grades.ts';
 import { markText, passes } from '../../course/policy/pass-mark.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
 import { formatMark } from '../gradebook/tables/marks.ts';
-import { OptionalPolicyLink, Passed, type View } from './site-view.tsx';
+import { OptionalPolicyLink, Passed, type View } from './frame/site-view.tsx';
 
 /** Such as `83.50 (B)`. Empty while it is undecided. */
 export function formatFinal({ final, letter }: Grades): string {

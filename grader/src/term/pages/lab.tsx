@@ -1,5 +1,5 @@
 import { plainTime } from '../../course/policy/dates.ts';
-import { givenScore, scoreOf } from '../../course/policy/grades.ts';
+import { givenScore, scoreOf } from '../../course/policy/grades/grades.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
@@ -8,14 +8,8 @@ import { hasPassed } from '../gradebook/scores/verdict.ts';
 import { type LabEntry, labsOf, type OwnerEntry, type Term } from '../gradebook/term.ts';
 import { WaitingTable } from './approval.tsx';
 import { groupFailures } from './failures.ts';
-import { CausesTable } from './lecture.tsx';
-import { NeedsAttention } from './needs-attention.tsx';
-import type { Page } from './page.tsx';
-import { PointsHistogram } from './pass-marks.tsx';
-import { Histogram } from './plots.tsx';
-import { ReleaseForm } from './release-form.tsx';
-import { CheckTitle } from './result-view.tsx';
-import { LimitMark, StillReleased } from './score.tsx';
+import { ReleaseForm } from './forms/release-form.tsx';
+import type { Page } from './frame/page.tsx';
 import {
   hasOralColumn,
   Links,
@@ -27,8 +21,14 @@ import {
   studentPath,
   type View,
   workPath,
-} from './site-view.tsx';
-import { hardestChecks, labStatistics, mean, median } from './statistics.ts';
+} from './frame/site-view.tsx';
+import { CausesTable } from './lecture.tsx';
+import { NeedsAttention } from './needs-attention.tsx';
+import { PointsHistogram } from './pass-marks.tsx';
+import { CheckTitle } from './result-view.tsx';
+import { LimitMark, StillReleased } from './score.tsx';
+import { Histogram } from './statistics/plots.tsx';
+import { hardestChecks, labStatistics, mean, median } from './statistics/statistics.ts';
 
 export function labPage(view: View, lab: LabEntry): Page {
   const { term } = view;

@@ -10,9 +10,9 @@ import { counted, plainText } from '../../plain-text.ts';
 import { attemptsIn, ORAL_KINDS } from '../gradebook/tables/attempts.ts';
 import type { LabEntry } from '../gradebook/term.ts';
 import { groupBy } from '../lookup.ts';
-import { type ClassCause, classCauses } from './causes.ts';
-import type { Page } from './page.tsx';
-import { Links, type View, workPath } from './site-view.tsx';
+import type { Page } from './frame/page.tsx';
+import { Links, type View, workPath } from './frame/site-view.tsx';
+import { type ClassCause, classCauses } from './statistics/causes.ts';
 
 const MAX_ROWS = 10;
 

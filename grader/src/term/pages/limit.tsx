@@ -2,8 +2,8 @@ import { counted, plainText } from '../../plain-text.ts';
 import type { Graded } from '../gradebook/results/results.ts';
 import { liftCommand } from '../gradebook/scores/limit-text.ts';
 import type { OwnerEntry } from '../gradebook/term.ts';
-import { WorkForm } from './answer-form.tsx';
-import type { View } from './site-view.tsx';
+import { WorkForm } from './forms/answer-form.tsx';
+import type { View } from './frame/site-view.tsx';
 
 export interface LimitProps {
   readonly view: View;

@@ -7,8 +7,8 @@ import { isNote, type ListedFinding, listedAs } from '../gradebook/attention/lis
 import { needsGitHub } from '../gradebook/remedies/actions.ts';
 import { type Offer, offersOf } from '../gradebook/remedies/offers.ts';
 import { previewOf } from '../gradebook/remedies/preview.ts';
-import { RemedyForm } from './remedy-form.tsx';
-import { Links, type View, workPath } from './site-view.tsx';
+import { RemedyForm } from './forms/remedy-form.tsx';
+import { Links, type View, workPath } from './frame/site-view.tsx';
 
 const TAGS: Readonly<Record<Category, readonly [string, string]>> = {
   regrade: ['warn', 'regrade request'],

@@ -1,4 +1,4 @@
-import { freeDaysLeft, givenScore } from '../../course/policy/grades.ts';
+import { freeDaysLeft, givenScore } from '../../course/policy/grades/grades.ts';
 import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
@@ -7,15 +7,23 @@ import { listFindings } from '../gradebook/attention/list.ts';
 import { labsOf, type StudentEntry, type StudentLabEntry } from '../gradebook/term.ts';
 import { WaitingCounts } from './approval.tsx';
 import { formatFinal } from './final-grade.tsx';
+import type { Page } from './frame/page.tsx';
+import {
+  LocalTime,
+  Passed,
+  passedSort,
+  searchText,
+  studentPath,
+  type View,
+  workPath,
+} from './frame/site-view.tsx';
 import { ScoreHistogram } from './lab.tsx';
 import { CausesTable, ExaminersTable } from './lecture.tsx';
 import { NeedsAttention } from './needs-attention.tsx';
-import type { Page } from './page.tsx';
 import { PointsHistogram } from './pass-marks.tsx';
-import { Histogram } from './plots.tsx';
 import { LimitMark, StillReleased } from './score.tsx';
-import { LocalTime, Passed, passedSort, searchText, studentPath, type View, workPath } from './site-view.tsx';
-import { labStatistics, mean, median } from './statistics.ts';
+import { Histogram } from './statistics/plots.tsx';
+import { labStatistics, mean, median } from './statistics/statistics.ts';
 import { StatusTable, WhatIsNext } from './status.tsx';
 
 export function overviewPage(view: View): Page {

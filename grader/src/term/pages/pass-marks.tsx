@@ -1,9 +1,9 @@
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { markText, type PassMark, passMarkOf } from '../../course/policy/pass-mark.ts';
 import type { Rational } from '../../course/policy/rational.ts';
-import { Histogram } from './plots.tsx';
-import { PolicyLink, policyOfLab, type View } from './site-view.tsx';
-import { distribution } from './statistics.ts';
+import { PolicyLink, policyOfLab, type View } from './frame/site-view.tsx';
+import { Histogram } from './statistics/plots.tsx';
+import { distribution } from './statistics/statistics.ts';
 
 /** The points that the labs and the lab grade need, as a sentence. */
 export function PassMarks({ view }: { readonly view: View }) {

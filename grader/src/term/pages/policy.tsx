@@ -1,7 +1,7 @@
 import { courseRules } from '../../course/rules/rules.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
-import type { Page } from './page.tsx';
-import type { View } from './site-view.tsx';
+import type { Page } from './frame/page.tsx';
+import type { View } from './frame/site-view.tsx';
 
 /** The policy, with an anchor for each line. */
 export function policyPage(view: View): Page {

@@ -1,11 +1,11 @@
 import { jsonLines } from '../../files/json-lines.ts';
 import type { Term } from '../gradebook/term.ts';
+import { type Page, pageHtml } from './frame/page.tsx';
+import { studentPath, type View, workPath } from './frame/site-view.tsx';
 import { labPage } from './lab.tsx';
 import { lecturePage } from './lecture.tsx';
 import { overviewPage } from './overview.tsx';
-import { type Page, pageHtml } from './page.tsx';
 import { policyPage } from './policy.tsx';
-import { studentPath, type View, workPath } from './site-view.tsx';
 import { studentPage } from './student.tsx';
 import { submissionPage } from './submission.tsx';
 

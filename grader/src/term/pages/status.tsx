@@ -6,7 +6,7 @@ import { WHY_DISPUTED, whyAwaited } from '../status/lab-plan.ts';
 import type { NextStep } from '../status/next-step.ts';
 import { commandsOf, formatMoment, headlineOf } from '../status/next-step.ts';
 import { STATUS_COLUMNS, statusCells, statusOf, whyNotFinal } from '../status/status.ts';
-import type { View } from './site-view.tsx';
+import type { View } from './frame/site-view.tsx';
 
 /** The table of `deadline`. */
 export function StatusTable({ view }: { readonly view: View }) {

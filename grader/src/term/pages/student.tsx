@@ -1,10 +1,10 @@
 import type { ComponentChildren } from 'preact';
 import { plainTime } from '../../course/policy/dates.ts';
-import { freeDaysLeft, type Grades, type LabAssessment } from '../../course/policy/grades.ts';
-import { isFailedByDays, isPractice } from '../../course/policy/lab-grade.ts';
+import { freeDaysLeft, type Grades, type LabAssessment } from '../../course/policy/grades/grades.ts';
+import { isFailedByDays, isPractice } from '../../course/policy/grades/lab-grade.ts';
+import { extraDayName, lateSentences, tooLateText } from '../../course/policy/grades/late-text.ts';
+import { requiredExam } from '../../course/policy/grades/outlook.ts';
 import { labName } from '../../course/policy/lab-id.ts';
-import { extraDayName, lateSentences, tooLateText } from '../../course/policy/late-text.ts';
-import { requiredExam } from '../../course/policy/outlook.ts';
 import { Rational } from '../../course/policy/rational.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { counted, plainText } from '../../plain-text.ts';
@@ -16,10 +16,7 @@ import type { StudentEntry, StudentLabEntry } from '../gradebook/term.ts';
 import { AdjustmentsTable } from './adjustments.tsx';
 import { Decisions } from './decisions.tsx';
 import { FinalParts, formatFinal } from './final-grade.tsx';
-import { NeedsAttention } from './needs-attention.tsx';
-import type { Page } from './page.tsx';
-import { PassMarks } from './pass-marks.tsx';
-import { Score } from './score.tsx';
+import type { Page } from './frame/page.tsx';
 import {
   LabVerdict,
   LocalTime,
@@ -29,7 +26,10 @@ import {
   policyOfLab,
   type View,
   workPath,
-} from './site-view.tsx';
+} from './frame/site-view.tsx';
+import { NeedsAttention } from './needs-attention.tsx';
+import { PassMarks } from './pass-marks.tsx';
+import { Score } from './score.tsx';
 import { slipColumns } from './slip-columns.ts';
 import { AwaitedWork } from './status.tsx';
 

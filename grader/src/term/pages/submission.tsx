@@ -9,15 +9,12 @@ import { listFindings } from '../gradebook/attention/list.ts';
 import { hasPassed } from '../gradebook/scores/verdict.ts';
 import type { LabEntry, OwnerEntry } from '../gradebook/term.ts';
 import { AdjustmentsTable } from './adjustments.tsx';
-import { AnswerForm } from './answer-form.tsx';
 import { ApprovalCard } from './approval.tsx';
 import { Decisions } from './decisions.tsx';
 import { FailureCard } from './failure-card.tsx';
 import { groupFailures } from './failures.ts';
-import { LimitCard, type LimitProps } from './limit.tsx';
-import { NeedsAttention, Notes } from './needs-attention.tsx';
-import type { Page } from './page.tsx';
-import { Score } from './score.tsx';
+import { AnswerForm } from './forms/answer-form.tsx';
+import type { Page } from './frame/page.tsx';
 import {
   hasOralColumn,
   LabVerdict,
@@ -27,7 +24,10 @@ import {
   Released,
   studentPath,
   type View,
-} from './site-view.tsx';
+} from './frame/site-view.tsx';
+import { LimitCard, type LimitProps } from './limit.tsx';
+import { NeedsAttention, Notes } from './needs-attention.tsx';
+import { Score } from './score.tsx';
 import { slipColumns } from './slip-columns.ts';
 
 /** The page about the work of a student or group on one lab. */

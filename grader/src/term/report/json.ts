@@ -1,5 +1,5 @@
 import type { Adjustment } from '../../course/policy/adjustments.ts';
-import { deductionOf, type Grades, scoreOf } from '../../course/policy/grades.ts';
+import { deductionOf, type Grades, scoreOf } from '../../course/policy/grades/grades.ts';
 import type { Rational } from '../../course/policy/rational.ts';
 import { formatJson } from '../../files/json.ts';
 import { toUtc } from '../../files/times.ts';
@@ -8,7 +8,7 @@ import { currentVerdict, hasPassed } from '../gradebook/scores/verdict.ts';
 import type { Release } from '../gradebook/tables/releases.ts';
 import { forLogin } from '../gradebook/tables/releases.ts';
 import type { StudentEntry, Term } from '../gradebook/term.ts';
-import { checkStatistics } from '../pages/statistics.ts';
+import { checkStatistics } from '../pages/statistics/statistics.ts';
 import { commandsOf } from '../status/next-step.ts';
 import { statusOf } from '../status/status.ts';
 import { firstWrongSteps } from './deprecated/report-fields.ts';

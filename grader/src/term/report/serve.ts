@@ -9,9 +9,9 @@ import { openBook } from '../gradebook/book/book.ts';
 import { rememberResults } from '../gradebook/results/results.ts';
 import { readPolicy } from '../gradebook/tables/policy.ts';
 import { termOf } from '../gradebook/term.ts';
-import type { Activity } from '../pages/activity.tsx';
+import type { Activity } from '../pages/frame/activity.tsx';
+import { workPath } from '../pages/frame/site-view.tsx';
 import { type SiteOptions, siteOf } from '../pages/site.ts';
-import { workPath } from '../pages/site-view.tsx';
 import { fieldOf } from './forms.ts';
 import { type Grade, UndoLog } from './undo-log.ts';
 

@@ -7,7 +7,7 @@ import { ADJUSTMENT_COLUMNS } from '../gradebook/tables/adjustment-rows.ts';
 import { formatMark, partField, partNames } from '../gradebook/tables/marks.ts';
 import type { ReleasedScore } from '../gradebook/tables/releases.ts';
 import type { StudentEntry, Term } from '../gradebook/term.ts';
-import { checkStatistics } from '../pages/statistics.ts';
+import { checkStatistics } from '../pages/statistics/statistics.ts';
 import { findingTexts } from './json.ts';
 
 /** The CSV files of the report, by name. */

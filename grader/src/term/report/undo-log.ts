@@ -9,7 +9,7 @@ import { canUndo, needsGrading, perform, undo } from '../gradebook/remedies/acti
 import type { Edit } from '../gradebook/remedies/edit.ts';
 import { describeScores } from '../gradebook/remedies/preview.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
-import type { Activity, Change } from '../pages/activity.tsx';
+import type { Activity, Change } from '../pages/frame/activity.tsx';
 import { approve, fieldOf, requireKnownPath, stepOf } from './forms.ts';
 
 /** Grades a lab, or only the work of one student or group. Resolves to whether everything has a final result. */

@@ -3,9 +3,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { hasOralExam } from '../../course/policy/course.ts';
-import { isPractice } from '../../course/policy/lab-grade.ts';
+import { isPractice } from '../../course/policy/grades/lab-grade.ts';
+import { needsOralExam } from '../../course/policy/grades/outlook.ts';
 import { lastInstant } from '../../course/policy/lateness.ts';
-import { needsOralExam } from '../../course/policy/outlook.ts';
 import { UsageError } from '../../usage-error.ts';
 import { examinedLabs, examineeOf } from '../exam/room/queue.ts';
 import { isPrepared } from '../exam/room/readiness.ts';

@@ -1,12 +1,12 @@
 /** What a student may know before a release. Unreleased points reach a page only as the `state` of a notice. */
 
 import { Temporal } from 'temporal-polyfill';
-import type { LabSubmissions, StudentRecord } from '../../course/policy/assessment.ts';
-import { labResultsOf } from '../../course/policy/grades.ts';
-import { isPractice, type LabGrade } from '../../course/policy/lab-grade.ts';
+import type { LabSubmissions, StudentRecord } from '../../course/policy/grades/assessment.ts';
+import { labResultsOf } from '../../course/policy/grades/grades.ts';
+import { isPractice, type LabGrade } from '../../course/policy/grades/lab-grade.ts';
 import { lastInstant } from '../../course/policy/lateness.ts';
-import { isLostToDays, repairAt, supposedPush } from '../../course/policy/repairs.ts';
 import { isBy, lastPushed, type Submission } from '../../course/policy/submissions.ts';
+import { isLostToDays, repairAt, supposedPush } from '../../course/policy/what-if/repairs.ts';
 import { dueAt } from '../gradebook/age/moments.ts';
 import { isUnderway } from '../gradebook/age/sources.ts';
 import type { Book } from '../gradebook/book/book.ts';

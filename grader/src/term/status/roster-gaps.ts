@@ -1,6 +1,6 @@
 /** Compares the roster with the world: each person has a login, a group, a repository, and access to only their own. */
 import { dayCount } from '../../course/policy/dates.ts';
-import { dueDatesOf } from '../../course/policy/due-dates.ts';
+import { dueDatesOf } from '../../course/policy/grades/due-dates.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { isBy } from '../../course/policy/submissions.ts';
 import { plainText } from '../../plain-text.ts';

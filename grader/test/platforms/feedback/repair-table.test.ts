@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { Temporal } from 'temporal-polyfill';
 import { expect, it } from 'vitest';
-import { deductionOf, freeDaysLeft, gradesOf } from '../../../src/course/policy/grades.ts';
+import { deductionOf, freeDaysLeft, gradesOf } from '../../../src/course/policy/grades/grades.ts';
 import { labName } from '../../../src/course/policy/lab-id.ts';
-import { repairsOf } from '../../../src/course/policy/repairs.ts';
 import { isBy } from '../../../src/course/policy/submissions.ts';
+import { repairsOf } from '../../../src/course/policy/what-if/repairs.ts';
 import { repairTable } from '../../../src/platforms/feedback/repair-table.ts';
-import { LABS, policies } from '../../gradebook/arbitraries.ts';
+import { LABS, policies } from '../../course/policy/arbitraries.ts';
 import {
   adjustment,
   course2020,

@@ -1,6 +1,6 @@
 /** Generated terms, as plain data. An event has its own time, so a law can add or remove one and leave the others as they are. */
 import fc from 'fast-check';
-import { policiesOf } from '../../gradebook/policies.ts';
+import { policiesOf } from '../../course/policy/policies.ts';
 import { COURSE } from '../events.ts';
 import { DAY, DUE, type LabId, MINUTE, type Rules } from '../world.ts';
 

@@ -1,7 +1,7 @@
 /** Law 7. */
 import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'vitest';
-import { combinations, naiveFinal } from '../../gradebook/naive.ts';
+import { combinations, naiveFinal } from '../../course/policy/naive.ts';
 import type { Reach } from '../laws/reach.ts';
 import { type Login, STUDENTS, timeOf } from '../laws/terms.ts';
 import type { Assistant } from './assistant.ts';

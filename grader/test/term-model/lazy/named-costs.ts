@@ -1,6 +1,6 @@
 /** The second half of law 11: the cost that her page names is the cost that she pays. */
 import { expect } from 'vitest';
-import { sum } from '../../gradebook/naive.ts';
+import { sum } from '../../course/policy/naive.ts';
 import { namedCost } from '../../platforms/feedback/named-cost.ts';
 import type { Reach } from '../laws/reach.ts';
 import { timeIn } from '../laws/screen.ts';

@@ -6,7 +6,7 @@ import {
   naiveLabPart,
   naivePasses,
   sum,
-} from '../../gradebook/naive.ts';
+} from '../../course/policy/naive.ts';
 import { pointsOf } from '../editions.ts';
 import { optionIn } from '../laws/screen.ts';
 import { endOf, type Login, type Resit, type Sender, timeOf, type Work } from '../laws/terms.ts';

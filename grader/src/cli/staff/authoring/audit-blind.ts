@@ -1,7 +1,7 @@
 import { FATES, type Fates, fatesOf } from '../../../authoring/audit/blind.ts';
-import { parseList } from '../../../authoring/audit/implementations.ts';
-import { WORKERS } from '../../../authoring/audit/judge-many.ts';
 import { proofFaults } from '../../../authoring/audit/proofs.ts';
+import { parseList } from '../../../authoring/audit/runs/implementations.ts';
+import { WORKERS } from '../../../authoring/audit/runs/judge-many.ts';
 import { readBlindBugs } from '../../../authoring/lab/blind-bugs.ts';
 import type { Lab } from '../../../course/catalogue.ts';
 import type { Course } from '../../../course/policy/course.ts';

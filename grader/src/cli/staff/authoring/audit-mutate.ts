@@ -1,6 +1,6 @@
-import { type Change, drawSample, type Harm, readSample } from '../../../authoring/audit/changes.ts';
-import { parseList } from '../../../authoring/audit/implementations.ts';
-import { MutationAudit } from '../../../authoring/audit/mutate.ts';
+import { type Change, drawSample, type Harm, readSample } from '../../../authoring/audit/changes/changes.ts';
+import { MutationAudit } from '../../../authoring/audit/changes/mutate.ts';
+import { parseList } from '../../../authoring/audit/runs/implementations.ts';
 import { type Lab, modeOf } from '../../../course/catalogue.ts';
 import type { Course } from '../../../course/policy/course.ts';
 import { passMarkOf } from '../../../course/policy/pass-mark.ts';

@@ -2,20 +2,21 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Outcome } from 'harness/runtime';
 import { audit } from '../../../authoring/audit/audit.ts';
 import { compareUnderLoad } from '../../../authoring/audit/busy.ts';
+import { luckyCatches } from '../../../authoring/audit/changes/vary.ts';
 import { classFaults, strictMarkNotes } from '../../../authoring/audit/classes.ts';
 import { auditFaults } from '../../../authoring/audit/faults.ts';
 import { hitRates } from '../../../authoring/audit/hit-rates.ts';
+import { measureMarks } from '../../../authoring/audit/lines.ts';
+import { proofFaults } from '../../../authoring/audit/proofs.ts';
+import { reachFaults, reachSummary } from '../../../authoring/audit/reach.ts';
+import { listRequirements, requirementFaults } from '../../../authoring/audit/requirements.ts';
 import {
   type Implementation,
   implementations,
   parseSelection,
   type Selection,
-} from '../../../authoring/audit/implementations.ts';
-import { measureMarks } from '../../../authoring/audit/lines.ts';
-import { proofFaults } from '../../../authoring/audit/proofs.ts';
-import { reachFaults, reachSummary } from '../../../authoring/audit/reach.ts';
-import { remember, rememberedFile } from '../../../authoring/audit/remembered.ts';
-import { listRequirements, requirementFaults } from '../../../authoring/audit/requirements.ts';
+} from '../../../authoring/audit/runs/implementations.ts';
+import { remember, rememberedFile } from '../../../authoring/audit/runs/remembered.ts';
 import { situationFaults, situationsOf, situationTable } from '../../../authoring/audit/situations.ts';
 import { soak, soakWithFailures } from '../../../authoring/audit/soak.ts';
 import { stageFaults, ungatedPartNotes, untestedStages } from '../../../authoring/audit/stages.ts';
@@ -28,7 +29,6 @@ import {
 } from '../../../authoring/audit/tables.ts';
 import { typeErrorsOf } from '../../../authoring/audit/types.ts';
 import { requireAuditable } from '../../../authoring/audit/validate.ts';
-import { luckyCatches } from '../../../authoring/audit/vary.ts';
 import { readBlindBugs } from '../../../authoring/lab/blind-bugs.ts';
 import { labsWithPrivatePart } from '../../../authoring/lab/private-part.ts';
 import { type Lab, readLabOf } from '../../../course/catalogue.ts';

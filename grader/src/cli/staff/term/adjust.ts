@@ -1,7 +1,7 @@
 import type { AdjustmentKind } from '../../../course/policy/adjustments.ts';
 import { ADJUSTMENT_KINDS, isFinalAbsence } from '../../../course/policy/adjustments.ts';
-import { gradesOf } from '../../../course/policy/grades.ts';
-import { requiredExam } from '../../../course/policy/outlook.ts';
+import { gradesOf } from '../../../course/policy/grades/grades.ts';
+import { requiredExam } from '../../../course/policy/grades/outlook.ts';
 import { now } from '../../../files/times.ts';
 import { plainText } from '../../../plain-text.ts';
 import { membersOf } from '../../../term/gradebook/actions/adjust.ts';

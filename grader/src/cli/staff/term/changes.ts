@@ -3,7 +3,7 @@
 import { hashJson } from '../../../course/checks-hash.ts';
 import { localTime } from '../../../course/policy/dates.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
-import { isLostToDays } from '../../../course/policy/repairs.ts';
+import { isLostToDays } from '../../../course/policy/what-if/repairs.ts';
 import { counted } from '../../../plain-text.ts';
 import { readiness, unreleased } from '../../../term/gradebook/actions/release.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';

@@ -4,7 +4,7 @@ import { readLab } from '../../../course/catalogue.ts';
 import { commandLine } from '../../../course/command-line.ts';
 import { plainTime } from '../../../course/policy/dates.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
-import { isLostToDays } from '../../../course/policy/repairs.ts';
+import { isLostToDays } from '../../../course/policy/what-if/repairs.ts';
 import { withLock } from '../../../files/lock.ts';
 import { now } from '../../../files/times.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';

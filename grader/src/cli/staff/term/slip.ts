@@ -7,10 +7,10 @@ import {
   gradesOf,
   type LabAssessment,
   type StudentRecord,
-} from '../../../course/policy/grades.ts';
-import { isPractice } from '../../../course/policy/lab-grade.ts';
+} from '../../../course/policy/grades/grades.ts';
+import { isPractice } from '../../../course/policy/grades/lab-grade.ts';
+import { tooLateText } from '../../../course/policy/grades/late-text.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
-import { tooLateText } from '../../../course/policy/late-text.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import { parseInstant } from '../../../files/times.ts';
 import { plainText } from '../../../plain-text.ts';

@@ -1,5 +1,5 @@
 import { needsApproval } from '../../../course/policy/approval.ts';
-import type { LabAssessment } from '../../../course/policy/grades.ts';
+import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { hasCommit } from '../../../course/policy/limit.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { whyNoAttempt, whyNotEnough } from '../attention/approvals.ts';

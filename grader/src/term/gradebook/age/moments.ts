@@ -1,9 +1,9 @@
 /** The moments at which a term changes by itself, in milliseconds. */
 
-import type { LabAssessment } from '../../../course/policy/assessment.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
-import { dueDatesOf } from '../../../course/policy/due-dates.ts';
-import { isPractice } from '../../../course/policy/lab-grade.ts';
+import type { LabAssessment } from '../../../course/policy/grades/assessment.ts';
+import { dueDatesOf } from '../../../course/policy/grades/due-dates.ts';
+import { isPractice } from '../../../course/policy/grades/lab-grade.ts';
 import { lastInstant } from '../../../course/policy/lateness.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import type { Book } from '../book/book.ts';

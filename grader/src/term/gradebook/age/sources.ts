@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { LabAssessment } from '../../../course/policy/assessment.ts';
+import type { LabAssessment } from '../../../course/policy/grades/assessment.ts';
 import { recordedAt } from '../../../course/policy/recorded-order.ts';
 import { toUtc } from '../../../files/times.ts';
 import { byLogin, byOwner } from '../../lookup.ts';

@@ -1,9 +1,9 @@
 import { FULL_POINTS } from '../../../course/catalogue.ts';
-import type { Grades } from '../../../course/policy/assessment.ts';
 import type { Course } from '../../../course/policy/course.ts';
-import type { Work } from '../../../course/policy/lab-grade.ts';
-import type { Doubt } from '../../../course/policy/outlook.ts';
-import { withOutlook } from '../../../course/policy/outlook.ts';
+import type { Grades } from '../../../course/policy/grades/assessment.ts';
+import type { Work } from '../../../course/policy/grades/lab-grade.ts';
+import type { Doubt } from '../../../course/policy/grades/outlook.ts';
+import { withOutlook } from '../../../course/policy/grades/outlook.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 
 /** What can be said while the labs `open` aren't final: no letter, and a failure only if full points in them wouldn't end it. */

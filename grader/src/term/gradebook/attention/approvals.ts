@@ -1,7 +1,7 @@
 import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import { needsApproval } from '../../../course/policy/approval.ts';
 import type { Course } from '../../../course/policy/course.ts';
-import { type LabAssessment, scoreOf } from '../../../course/policy/grades.ts';
+import { type LabAssessment, scoreOf } from '../../../course/policy/grades/grades.ts';
 import { hasCommit, limitedScore } from '../../../course/policy/limit.ts';
 import { markText, passes, passMarkOf } from '../../../course/policy/pass-mark.ts';
 import type { Submission } from '../../../course/policy/submissions.ts';

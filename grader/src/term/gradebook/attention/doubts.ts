@@ -1,7 +1,7 @@
-import type { LabAssessment } from '../../../course/policy/grades.ts';
-import { chargedDays, isPractice, type Work } from '../../../course/policy/lab-grade.ts';
+import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
+import { chargedDays, isPractice, type Work } from '../../../course/policy/grades/lab-grade.ts';
+import type { Doubt } from '../../../course/policy/grades/outlook.ts';
 import { daysLate, lastInstant } from '../../../course/policy/lateness.ts';
-import type { Doubt } from '../../../course/policy/outlook.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import { isComplete, isUncollected } from '../age/sources.ts';

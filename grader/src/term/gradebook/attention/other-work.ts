@@ -1,11 +1,16 @@
 /** One question: would other accepted work give a better grade? */
 
 import { FULL_POINTS } from '../../../course/catalogue.ts';
-import { betterWork, displacedWork, type Outcome, outcomeIn } from '../../../course/policy/better-work.ts';
-import { type Role, unseenBy } from '../../../course/policy/candidates.ts';
-import { hasSeen, isChosen } from '../../../course/policy/choice.ts';
 import { dayCount } from '../../../course/policy/dates.ts';
+import { hasSeen, isChosen } from '../../../course/policy/grades/choice.ts';
 import { distinctSubmissions, lastPushed } from '../../../course/policy/submissions.ts';
+import {
+  betterWork,
+  displacedWork,
+  type Outcome,
+  outcomeIn,
+} from '../../../course/policy/what-if/better-work.ts';
+import { type Role, unseenBy } from '../../../course/policy/what-if/candidates.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { groupBy } from '../../lookup.ts';
 import type { Book } from '../book/book.ts';

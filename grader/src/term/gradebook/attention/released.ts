@@ -1,7 +1,7 @@
 /** Rules about scores that are released, or about to be. */
 
 import { plainTime } from '../../../course/policy/dates.ts';
-import { scoreOf } from '../../../course/policy/grades.ts';
+import { scoreOf } from '../../../course/policy/grades/grades.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import { runningUntil } from '../age/moments.ts';

@@ -1,6 +1,6 @@
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { dayCount } from '../../../course/policy/dates.ts';
-import type { LabAssessment } from '../../../course/policy/grades.ts';
+import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import { sameName } from '../../names.ts';
 import { accessOf, lateStart } from '../book/access.ts';

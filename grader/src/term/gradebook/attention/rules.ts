@@ -1,4 +1,4 @@
-import type { LabLine } from '../../../course/policy/lab-grade.ts';
+import type { LabLine } from '../../../course/policy/grades/lab-grade.ts';
 import { canFailByDays } from '../../../course/policy/late-rule.ts';
 import type { Book } from '../book/book.ts';
 import { isConfirmed } from '../book/confirmed.ts';

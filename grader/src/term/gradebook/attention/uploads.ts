@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
-import { isChosen } from '../../../course/policy/choice.ts';
 import { localTime } from '../../../course/policy/dates.ts';
+import { isChosen } from '../../../course/policy/grades/choice.ts';
 import { lastInstant } from '../../../course/policy/lateness.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import { listFiles } from '../../../files/list.ts';

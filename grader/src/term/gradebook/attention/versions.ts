@@ -1,12 +1,12 @@
 /** Rules about which version of the code counts. */
 
-import { candidatesAmong } from '../../../course/policy/candidates.ts';
-import { isChosen } from '../../../course/policy/choice.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
-import type { LabAssessment } from '../../../course/policy/grades.ts';
-import { gradesOf } from '../../../course/policy/grades.ts';
-import { tooLateText } from '../../../course/policy/late-text.ts';
+import { isChosen } from '../../../course/policy/grades/choice.ts';
+import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
+import { gradesOf } from '../../../course/policy/grades/grades.ts';
+import { tooLateText } from '../../../course/policy/grades/late-text.ts';
 import type { Submission } from '../../../course/policy/submissions.ts';
+import { candidatesAmong } from '../../../course/policy/what-if/candidates.ts';
 import { isInWindow } from '../../../course/policy/windows.ts';
 import { counted as countOf } from '../../../plain-text.ts';
 import type { Book, OwnerWork } from '../book/book.ts';

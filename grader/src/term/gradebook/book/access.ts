@@ -1,7 +1,7 @@
 /** Who can use which repository, as GitHub last showed it, and since when. */
 import { type AdjustmentKind, inForce } from '../../../course/policy/adjustments.ts';
-import { dueDatesOf } from '../../../course/policy/due-dates.ts';
-import { isPractice } from '../../../course/policy/lab-grade.ts';
+import { dueDatesOf } from '../../../course/policy/grades/due-dates.ts';
+import { isPractice } from '../../../course/policy/grades/lab-grade.ts';
 import { daysLate } from '../../../course/policy/lateness.ts';
 import { byLogin, groupBy } from '../../lookup.ts';
 import { NameMap, sameName } from '../../names.ts';

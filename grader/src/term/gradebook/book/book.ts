@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { DatedCourse } from '../../../course/policy/course.ts';
-import type { Extension, StudentRecord } from '../../../course/policy/grades.ts';
+import type { Extension, StudentRecord } from '../../../course/policy/grades/grades.ts';
 import { passMarkOf } from '../../../course/policy/pass-mark.ts';
 import { now } from '../../../files/times.ts';
 import { UsageError } from '../../../usage-error.ts';

@@ -1,6 +1,6 @@
-import type { Outcome } from '../../../course/policy/better-work.ts';
-import { ifChosen } from '../../../course/policy/better-work.ts';
-import { formatSeen } from '../../../course/policy/choice.ts';
+import { formatSeen } from '../../../course/policy/grades/choice.ts';
+import type { Outcome } from '../../../course/policy/what-if/better-work.ts';
+import { ifChosen } from '../../../course/policy/what-if/better-work.ts';
 import { isInWindow } from '../../../course/policy/windows.ts';
 import { sha256 } from '../../../files/hash.ts';
 import type { Book } from './book.ts';

@@ -1,10 +1,10 @@
 /** What the rows of `confirmations.csv` settle. The keys that only earlier releases wrote are translated here. */
 
-import type { Outcome } from '../../../course/policy/better-work.ts';
-import { outcomeIn } from '../../../course/policy/better-work.ts';
-import { decisiveFavors } from '../../../course/policy/favors.ts';
-import { gradesOf, type LabAssessment } from '../../../course/policy/grades.ts';
+import { gradesOf, type LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { comparePushes } from '../../../course/policy/submissions.ts';
+import type { Outcome } from '../../../course/policy/what-if/better-work.ts';
+import { outcomeIn } from '../../../course/policy/what-if/better-work.ts';
+import { decisiveFavors } from '../../../course/policy/what-if/favors.ts';
 import type { Book } from './book.ts';
 import { oncePerLab } from './once-per-lab.ts';
 

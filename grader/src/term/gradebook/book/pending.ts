@@ -1,8 +1,8 @@
-import { candidatesAmong, type Role, type Version } from '../../../course/policy/candidates.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
-import { decisiveFavors } from '../../../course/policy/favors.ts';
-import { attemptsOf, type LabAssessment } from '../../../course/policy/grades.ts';
+import { attemptsOf, type LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { comparePushes } from '../../../course/policy/submissions.ts';
+import { candidatesAmong, type Role, type Version } from '../../../course/policy/what-if/candidates.ts';
+import { decisiveFavors } from '../../../course/policy/what-if/favors.ts';
 import { byOwner } from '../../lookup.ts';
 import { folderKey, isResultOfRow, isUpload, type SubmissionRow } from '../tables/submissions.ts';
 import { type Book, type OwnerWork, readBook } from './book.ts';

@@ -1,5 +1,5 @@
 import type { DatedCourse } from '../../../course/policy/course.ts';
-import { dueDatesOf, type LabSubmissions, type StudentRecord } from '../../../course/policy/grades.ts';
+import { dueDatesOf, type LabSubmissions, type StudentRecord } from '../../../course/policy/grades/grades.ts';
 import { countedSubmission } from '../../../course/policy/submissions.ts';
 import type { ValidationErrors } from '../../../files/csv.ts';
 import { byLogin, byOwner } from '../../lookup.ts';

@@ -1,8 +1,8 @@
 /** What a grade would become. Computed in memory from one student's record, so a page can show many. */
 
 import type { AdjustmentKind } from '../../../course/policy/adjustments.ts';
-import { choiceAmong } from '../../../course/policy/choice.ts';
-import { gradesOf, type LabSubmissions, type StudentRecord } from '../../../course/policy/grades.ts';
+import { choiceAmong } from '../../../course/policy/grades/choice.ts';
+import { gradesOf, type LabSubmissions, type StudentRecord } from '../../../course/policy/grades/grades.ts';
 import { distinctSubmissions } from '../../../course/policy/submissions.ts';
 import { parseInstant } from '../../../files/times.ts';
 import { groupBy } from '../../lookup.ts';

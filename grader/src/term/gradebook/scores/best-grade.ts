@@ -1,8 +1,8 @@
-import { bestChoice } from '../../../course/policy/best.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
-import { daysLateOf, type Grades, type LabAssessment } from '../../../course/policy/grades.ts';
-import { isPractice } from '../../../course/policy/lab-grade.ts';
+import { daysLateOf, type Grades, type LabAssessment } from '../../../course/policy/grades/grades.ts';
+import { isPractice } from '../../../course/policy/grades/lab-grade.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
+import { bestChoice } from '../../../course/policy/what-if/best.ts';
 import type { Book, OwnerWork } from '../book/book.ts';
 
 /** A student's grades with the best choice of submissions. */

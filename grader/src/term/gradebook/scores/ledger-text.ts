@@ -1,9 +1,9 @@
 import type { Course, DatedCourse } from '../../../course/policy/course.ts';
 import { dayCount, localTime, plainTime } from '../../../course/policy/dates.ts';
-import { freeDaysLeft, type Grades, type LabAssessment } from '../../../course/policy/grades.ts';
-import { hasGradedLabs, isFailedByDays, isPractice } from '../../../course/policy/lab-grade.ts';
+import { freeDaysLeft, type Grades, type LabAssessment } from '../../../course/policy/grades/grades.ts';
+import { hasGradedLabs, isFailedByDays, isPractice } from '../../../course/policy/grades/lab-grade.ts';
+import { extraDayName, lateSentences, tooLateText } from '../../../course/policy/grades/late-text.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
-import { extraDayName, lateSentences, tooLateText } from '../../../course/policy/late-text.ts';
 import { counted, plainText } from '../../../plain-text.ts';
 import { type Release, releaseFor } from '../tables/releases.ts';
 import { describeLimit } from './limit-text.ts';

@@ -1,6 +1,6 @@
 import { commandLine } from '../../../course/command-line.ts';
 import type { Adjustment } from '../../../course/policy/adjustments.ts';
-import type { LabAssessment } from '../../../course/policy/grades.ts';
+import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { counted } from '../../../plain-text.ts';
 import type { Book } from '../book/book.ts';

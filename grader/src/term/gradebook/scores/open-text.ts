@@ -1,8 +1,8 @@
 import type { Course } from '../../../course/policy/course.ts';
-import type { Grades } from '../../../course/policy/grades.ts';
-import { isPractice } from '../../../course/policy/lab-grade.ts';
+import type { Grades } from '../../../course/policy/grades/grades.ts';
+import { isPractice } from '../../../course/policy/grades/lab-grade.ts';
+import { needsOralExam } from '../../../course/policy/grades/outlook.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
-import { needsOralExam } from '../../../course/policy/outlook.ts';
 
 /** Such as `open (needs the approval of Lab 2, the oral exam)`, for a lab part that is open. */
 export function formatOpenLabPart(course: Course, grades: Grades): string {

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Course } from '../../../course/policy/course.ts';
-import { deductionOf, givenScore, type LabAssessment } from '../../../course/policy/grades.ts';
+import { deductionOf, givenScore, type LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { passes, passMarkOf } from '../../../course/policy/pass-mark.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import { counted } from '../../../plain-text.ts';

@@ -1,4 +1,9 @@
-import { countedAlone, type Grades, gradesOf, type LabAssessment } from '../../../course/policy/grades.ts';
+import {
+  countedAlone,
+  type Grades,
+  gradesOf,
+  type LabAssessment,
+} from '../../../course/policy/grades/grades.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { once } from '../../lookup.ts';
 import type { Book, OwnerWork } from '../book/book.ts';

@@ -1,4 +1,4 @@
-import type { LabAssessment } from '../../../course/policy/grades.ts';
+import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { counted } from '../../../plain-text.ts';
 import type { ReleasedApproval, Verdict } from '../tables/releases.ts';
 

@@ -2,14 +2,14 @@ import { Temporal } from 'temporal-polyfill';
 import { FULL_POINTS } from '../../../course/catalogue.ts';
 import { adjustedScore, inForce, labAdjustment } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
-import { dueDatesOf, gradesOf, type StudentRecord } from '../../../course/policy/grades.ts';
+import { dueDatesOf, gradesOf, type StudentRecord } from '../../../course/policy/grades/grades.ts';
 import {
   gradeLabs,
   type LabGrade,
   type LabLine,
   labLine,
   type Work,
-} from '../../../course/policy/lab-grade.ts';
+} from '../../../course/policy/grades/lab-grade.ts';
 import { daysLate, lastInstant } from '../../../course/policy/lateness.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import { distinctSubmissions } from '../../../course/policy/submissions.ts';

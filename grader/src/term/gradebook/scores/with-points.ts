@@ -1,6 +1,6 @@
 import { FULL_POINTS } from '../../../course/catalogue.ts';
 import type { Adjustment } from '../../../course/policy/adjustments.ts';
-import { gradesOf, scoreOf } from '../../../course/policy/grades.ts';
+import { gradesOf, scoreOf } from '../../../course/policy/grades/grades.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import type { Book } from '../book/book.ts';
 import type { StudentLab } from './student-lab.ts';

@@ -1,5 +1,5 @@
 import type { Course } from '../../../course/policy/course.ts';
-import { finalParts } from '../../../course/policy/final-grade.ts';
+import { finalParts } from '../../../course/policy/grades/final-grade.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import { columnKey, type Table, type ValidationErrors } from '../../../files/csv.ts';
 import { parseDecimal } from '../../../files/numbers.ts';

@@ -1,5 +1,5 @@
 import type { Course } from '../../../course/policy/course.ts';
-import type { Choice, Exemption, Extension } from '../../../course/policy/grades.ts';
+import type { Choice, Exemption, Extension } from '../../../course/policy/grades/grades.ts';
 import { columnKey, type Row, type Table, type ValidationErrors } from '../../../files/csv.ts';
 import { parseWholeNumber } from '../../../files/numbers.ts';
 import { parseLocalTime } from '../../../files/times.ts';

@@ -1,0 +1,88 @@
+/** Which pushes matter for a grade. They are graded, and compared with the one that counts. */
+import type { Temporal } from 'temporal-polyfill';
+import type { DatedCourse } from '../course.ts';
+import type { Choice, LabAssessment } from '../grades/assessment.ts';
+import { hasSeen } from '../grades/choice.ts';
+import { daysLate } from '../lateness.ts';
+import { isBy, type Push, type Submission } from '../submissions.ts';
+import { contenders, isInWindow } from '../windows.ts';
+
+/** A push, graded or not. */
+export interface Version extends Pick<Push, 'commit' | 'code' | 'at'> {
+  readonly submission?: Submission | undefined;
+}
+
+/**
+ * A `decisive` push may count as things stand, or give its time to the one that does. A `rival` counts only if staff choose it. An
+ * `unknown` one may have the code of a late candidate, which only grading tells.
+ */
+export type Role = 'decisive' | 'rival' | 'unknown';
+
+/**
+ * The pushes that the rules can select, the last punctual one, the last of each late day, all that are newer than a choice, and earlier
+ * pushes of late code. `versions` are oldest first. `otherEnds` are the times at which attempts would end without a favor.
+ */
+export function candidatesAmong<T extends Version>(
+  course: DatedCourse,
+  { windows, dueDates, choice }: Pick<LabAssessment, 'windows' | 'dueDates' | 'choice'>,
+  versions: readonly T[],
+  otherEnds: readonly Temporal.Instant[] = [],
+): ReadonlyMap<T, Role> {
+  const roles = new Map<T, Role>();
+  const add = (role: Role, some: Iterable<T>): void => {
+    for (const one of some)
+      if (role === 'decisive' || (roles.get(one) ?? 'unknown') === 'unknown') roles.set(one, role);
+  };
+  const dayOf = (at: string | undefined): number =>
+    at === undefined ? 0 : daysLate(dueDates.deadline, at, course.slipDays.graceMinutes);
+  const chosen = versions.filter((one) => choice !== undefined && isNamed(choice, one));
+  const unseen = choice === undefined ? versions : unseenBy(choice, versions);
+  // A basis tells whether the points or terms of older work have changed since. Without one, that work is settled.
+  const isOpen = (one: T): boolean => !choice || Boolean(choice.basis) || unseen.includes(one);
+
+  add('decisive', chosen);
+  add(
+    'decisive',
+    unseen.filter(({ at }) => at === undefined),
+  );
+  for (const window of windows) {
+    const own = contenders(course, window, versions);
+    const isDecided = chosen.some(({ at }) => windows.length === 1 || isInWindow(window, at));
+    if (isDecided) add('rival', own.filter(isOpen));
+    else add('decisive', own);
+  }
+  const accepted = versions.filter(({ at }) => windows.some((one) => isInWindow(one, at)));
+  const inFirstAttempt = accepted.filter(({ at }) =>
+    windows.some(({ resit, end }) => !resit && isBy(at, end)),
+  );
+  const lastOfDays = new Map(inFirstAttempt.map((one) => [dayOf(one.at), one])).values();
+  const unfavored = otherEnds.flatMap((end) => accepted.findLast(({ at }) => isBy(at, end)) ?? []);
+  add('rival', [...lastOfDays, ...unfavored].filter(isOpen));
+  if (choice !== undefined)
+    add(
+      'rival',
+      accepted.filter((one) => unseen.includes(one)),
+    );
+
+  for (const [late, role] of [...roles].filter(([{ at }]) => dayOf(at) > 0)) {
+    const day = dayOf(late.submission?.first.at ?? late.at);
+    for (const one of versions.slice(0, versions.indexOf(late))) {
+      if (one.code === undefined || late.code === undefined) add('unknown', [one]);
+      else if (one.code === late.code) add(dayOf(one.at) < day ? role : 'rival', [one]);
+    }
+  }
+  return roles;
+}
+
+/** A choice without a basis saw nothing newer than the chosen work. */
+export function unseenBy<T extends Version>(choice: Choice, versions: readonly T[]): readonly T[] {
+  if (choice.basis) return versions.filter(({ commit }) => !hasSeen(choice, commit));
+  return versions
+    .slice(versions.findIndex((one) => isNamed(choice, one)) + 1)
+    .filter(({ at }) => at !== undefined);
+}
+
+/** Either id can be shortened. */
+function isNamed(choice: Choice, { commit }: Version): boolean {
+  return commit.startsWith(choice.commit) || choice.commit.startsWith(commit);
+}

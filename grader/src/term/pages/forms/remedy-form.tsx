@@ -1,0 +1,99 @@
+import { randomUUID } from 'node:crypto';
+import { plainText } from '../../../plain-text.ts';
+import type { Field } from '../../gradebook/remedies/action.ts';
+import { ACTIONS, needsGitHub } from '../../gradebook/remedies/actions.ts';
+import { commandOf } from '../../gradebook/remedies/command.ts';
+import { missingFields, type Offer } from '../../gradebook/remedies/offers.ts';
+import type { View } from '../frame/site-view.tsx';
+
+const INPUTS: Readonly<
+  Partial<Record<Field, { readonly title: string; readonly type?: 'datetime-local' | 'number' }>>
+> = {
+  at: { title: 'Submitted at', type: 'datetime-local' },
+  from: { title: 'From (default: now, or when the last attempt ended)', type: 'datetime-local' },
+  until: { title: 'Until', type: 'datetime-local' },
+  cap: { title: 'Cap', type: 'number' },
+  points: { title: 'Points', type: 'number' },
+  reason: { title: 'Reason' },
+};
+
+interface RemedyProps {
+  readonly view: View;
+  readonly offer: Omit<Offer, 'logins'>;
+  /** What the grade would become. */
+  readonly preview?: string | undefined;
+  /** Whether to show the fields that can stay empty. */
+  readonly isDetailed?: boolean | undefined;
+  /** The values to choose from for a field, each with its text. */
+  readonly options?: Readonly<Partial<Record<Field, readonly (readonly [string, string])[]>>>;
+}
+
+/** The button of an action with the fields that it needs, or its command. */
+export function RemedyForm({ view, offer, preview, isDetailed, options = {} }: RemedyProps) {
+  const { type, lab, name, values, label } = offer;
+  if (!view.isServed || needsGitHub(offer))
+    return (
+      <span class="soft">
+        {plainText(label)}: <code class="command">{plainText(commandOf(offer, view.given))}</code>
+      </span>
+    );
+  const missing = missingFields(offer);
+  const shown = [...missing, ...((isDetailed && !values.remove && ACTIONS[type].optional) || [])];
+  const fixed = Object.entries({ ...values, action: type, lab, owner: name, label }).filter(
+    ([, value]) => value,
+  );
+  const refused = view.activity?.refused?.form;
+  const typed = fixed.every(([key, value]) => refused?.get(key) === value) ? refused : undefined;
+  return (
+    <form class="remedy" method="post">
+      {[...fixed, ['form', randomUUID()], ...(offer.basis ? [['basis', offer.basis]] : [])].map(
+        ([key, value]) => (
+          <input type="hidden" name={key} value={value} />
+        ),
+      )}
+      {shown.map((field) => {
+        const { title, type: kind } = INPUTS[field] ?? { title: titleOf(field, offer) };
+        const choices = options[field];
+        const common = { name: field, required: missing.includes(field), 'aria-label': title };
+        if (choices !== undefined)
+          return (
+            <select {...common}>
+              {choices.map(([value, text]) => (
+                <option value={value} selected={typed?.get(field) === value}>
+                  {plainText(text)}
+                </option>
+              ))}
+            </select>
+          );
+        const value = typed?.get(field) ?? undefined;
+        if (kind === 'datetime-local')
+          return (
+            <label>
+              {title}
+              <input {...common} type={kind} value={value} />
+            </label>
+          );
+        if (kind === 'number')
+          return <input {...common} type={kind} step="any" placeholder={title} value={value} />;
+        return (
+          <input
+            {...common}
+            maxLength={500}
+            autocomplete="off"
+            placeholder={common.required ? title : `${title} (optional)`}
+            value={value}
+          />
+        );
+      })}
+      <span>
+        <button type="submit">{plainText(label)}</button>
+        {preview && <small class="preview">→ {plainText(preview)}</small>}
+      </span>
+    </form>
+  );
+}
+
+function titleOf(field: Field, { type }: Pick<Offer, 'type'>): string {
+  if (field !== 'repository') return 'Submission';
+  return type === 'repository' ? 'Name of the repository' : 'Path of the folder';
+}

@@ -1,0 +1,148 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { RenderableProps } from 'preact';
+import { hasOralExam } from '../../../course/policy/course.ts';
+import { localTime } from '../../../course/policy/dates.ts';
+import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
+import { plainText } from '../../../plain-text.ts';
+import type { OwnerWork } from '../../gradebook/book/book.ts';
+import { packetPath } from '../../gradebook/folder/packet-files.ts';
+import type { GivenOptions } from '../../gradebook/remedies/command.ts';
+import { currentVerdict, VERDICT_TEXTS } from '../../gradebook/scores/verdict.ts';
+import type { Release } from '../../gradebook/tables/releases.ts';
+import type { OwnerEntry, StudentEntry, StudentLabEntry, Term } from '../../gradebook/term.ts';
+import type { Activity } from './activity.tsx';
+
+/** The data that every page needs. */
+export interface View {
+  readonly term: Term;
+  /** The text of the policy, and the line number of each of its values. */
+  readonly policy: { readonly text: string; readonly lines: ReadonlyMap<string, number> };
+  /** The relative path from the page to the folder of the report: empty, or `../`. */
+  readonly up: string;
+  /** The relative path from the folder of the report to the private folder, such as `../`. */
+  readonly privateFolder: string;
+  /** The address of a repository on GitHub, if it is known. */
+  readonly repositoryUrl: (work: Pick<OwnerWork, 'lab' | 'owner'>) => string | undefined;
+  /** Whether this machine serves the pages. Otherwise they show commands instead of forms. */
+  readonly isServed: boolean;
+  /** The options that commands on the pages repeat. */
+  readonly given?: GivenOptions;
+  readonly activity?: Activity;
+}
+
+export function studentPath(login: string): string {
+  return `students/${login.toLowerCase()}.html`;
+}
+
+/** The page with the submissions of a student or group for one lab. */
+export function workPath({ lab, owner }: Pick<OwnerWork, 'lab' | 'owner'>): string {
+  return `submissions/${lab}-${owner.toLowerCase()}.html`;
+}
+
+type PolicyLinkProps = RenderableProps<{ readonly view: View; readonly path: string }>;
+
+/** Only its text, if the policy doesn't have the setting. */
+export function OptionalPolicyLink(props: PolicyLinkProps) {
+  return props.view.policy.lines.has(props.path) ? <PolicyLink {...props} /> : props.children;
+}
+
+/** Links to the line of the policy that a number comes from. */
+export function PolicyLink({ view, path, children }: PolicyLinkProps) {
+  const line = view.policy.lines.get(path);
+  return (
+    <a
+      href={`${view.up}policy.html${line === undefined ? '' : `#L${line}`}`}
+      title={`course.json, line ${line}: ${path}`}
+    >
+      {children ?? path}
+    </a>
+  );
+}
+
+/** The path of a lab's field in the policy, such as `labs.2.deadline`. */
+export function policyOfLab(view: View, lab: string, field: string): string {
+  return `labs.${view.term.book.course.labs.findIndex(({ id }) => id === lab)}.${field}`;
+}
+
+/** A comma-separated list of links, with at most `max` of them. */
+export function Links({
+  links,
+  max = links.length,
+}: {
+  readonly links: readonly { readonly text: string; readonly href: string | undefined }[];
+  readonly max?: number;
+}) {
+  return (
+    <>
+      {links.slice(0, max).map(({ text, href }, index) => (
+        <>
+          {index === 0 ? '' : ', '}
+          {href === undefined ? plainText(text) : <a href={href}>{plainText(text)}</a>}
+        </>
+      ))}
+      {links.length > max ? ` and ${links.length - max} more` : ''}
+    </>
+  );
+}
+
+export function LocalTime({ view, at }: { readonly view: View; readonly at: string | undefined }) {
+  if (at === undefined) return <span class="warn">unknown</span>;
+  return <time dateTime={at}>{localTime(at, view.term.book.course.timeZone)}</time>;
+}
+
+export function Released({ view, release }: { readonly view: View; readonly release: Release | undefined }) {
+  if (release === undefined) return <>draft, not released</>;
+  return (
+    <>
+      released by {plainText(release.by)}, <LocalTime view={view} at={release.at} />
+    </>
+  );
+}
+
+export function Passed({ passed }: { readonly passed: boolean | undefined }) {
+  if (passed === undefined) return <span class="soft">open</span>;
+  return passed ? <span class="ok verdict">passed</span> : <span class="bad verdict">not passed</span>;
+}
+
+export function LabVerdict({ assessment }: { readonly assessment: LabAssessment }) {
+  const style = assessment.passed ? 'ok verdict' : 'bad verdict';
+  return <span class={assessment.isOpen ? 'warn' : style}>{VERDICT_TEXTS[currentVerdict(assessment)]}</span>;
+}
+
+export function passedSort(passed: boolean | undefined): number {
+  return passed === undefined ? 1 : passed ? 2 : 0;
+}
+
+/** What the search field of a page finds a student by, including the groups and whether the lab part is passed. */
+export function searchText({ student, labs, grades }: StudentEntry): string {
+  const { name, login, studentId, email, section } = student;
+  const passed = grades.labPartPassed === undefined ? '' : grades.labPartPassed ? 'passed' : 'failed';
+  const owners = new Set(labs.map(({ work }) => work.owner));
+  return [name, login, studentId, email, `section ${section}`, passed, ...owners].join(' ');
+}
+
+function packetsOf(view: View, labs: readonly StudentLabEntry[]): { path: string; name: string }[] {
+  return labs.flatMap(({ work, student: { login, name } }) => {
+    const path = `${packetPath('oral', { lab: work.lab, group: work.owner, login })}.html`;
+    return existsSync(join(view.term.book.folder, path)) ? [{ path, name }] : [];
+  });
+}
+
+/** A course without an oral exam can still use packets, for example to approve labs. */
+export function hasOralColumn(view: View, owners: readonly OwnerEntry[]): boolean {
+  return hasOralExam(view.term.book.course) || owners.some(({ labs }) => packetsOf(view, labs).length > 0);
+}
+
+/** Links to the packets for the oral exams of a lab, if they were written. */
+export function PacketLinks({ view, labs }: { readonly view: View; readonly labs: OwnerEntry['labs'] }) {
+  const packets = packetsOf(view, labs);
+  return (
+    <Links
+      links={packets.map(({ path, name }) => ({
+        text: packets.length === 1 ? 'packet' : name,
+        href: view.up + view.privateFolder + path,
+      }))}
+    />
+  );
+}

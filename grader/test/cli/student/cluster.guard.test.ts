@@ -1,0 +1,117 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { ClusterRecording } from 'harness/runtime';
+import { beforeEach, expect, it } from 'vitest';
+import { runCommand } from '../../run-command.ts';
+import { scratchFolder } from '../../scratch-folder.ts';
+import { copySolution, replaceIn } from '../submissions.ts';
+
+const root = join(import.meta.dirname, '..', '..', '..', '..');
+let home = '';
+beforeEach(() => {
+  home = scratchFolder();
+});
+
+/** Runs a cluster with these commands. `until` waits for an indication. */
+async function cluster(lab: string, commands: readonly string[], ...args: string[]) {
+  const program = join(root, 'grader', 'bin', 'run.mjs');
+  const { stdout, exitCode } = await execa(process.execPath, [program, lab, '--cluster', ...args], {
+    cwd: home,
+    reject: false,
+    env: { NO_COLOR: '1', TMPDIR: home },
+    input: commands.join('\n'),
+  });
+  return { stdout, exitCode };
+}
+
+/** The solution of Lab 4 with a change in its node. */
+function brokenPaxos(from: string, to: string): string {
+  const folder = copySolution(home, 4);
+  replaceIn(folder, 'paxos-node.ts', from, to);
+  return folder;
+}
+
+it('elects another leader when one is killed, and the old one when it restarts', async () => {
+  const { stdout, exitCode } = await cluster(
+    'lab3',
+    [
+      'until all {"type": "trust", "leader": 3}',
+      'kill 3',
+      'until 0 {"type": "trust", "leader": 2}',
+      'until 1 {"type": "trust", "leader": 2}',
+      'start 3',
+      'until all {"type": "trust", "leader": 3}',
+    ],
+    ...['--solution', '--nodes', '4'],
+  );
+  expect(stdout).not.toContain('First wrong step');
+  expect(exitCode).toBe(0);
+
+  const recording = readFileSync(join(home, '.lab', 'cluster-lab3.json'), 'utf8');
+  const { steps, nodes } = ClusterRecording.parse(JSON.parse(recording)).trace;
+  expect(existsSync(join(home, '.lab', 'cluster-lab3.html'))).toBe(true);
+  expect(nodes).toEqual([0, 1, 2, 3]);
+  const deliveries = steps.flatMap(({ step, event }) => (event.type === 'deliver' ? [{ step, event }] : []));
+  expect(deliveries.length).toBeGreaterThan(10);
+  expect(deliveries.filter(({ step, event }) => event.send === undefined || event.send >= step)).toEqual([]);
+
+  // The nodes' disks are deleted, and --check does not mistake the trace for a saved failure.
+  expect(readdirSync(home).filter((name) => name.startsWith('lab-cluster-'))).toEqual([]);
+  const check = await runCommand(home, 'lab3', '--check', '--solution', '--only', 'highest-leads');
+  expect(check.exitCode).toBe(0);
+});
+
+it('keeps a decision after all nodes are killed', async () => {
+  const { stdout, exitCode } = await cluster(
+    'lab4',
+    [
+      'request 2 {"type": "propose", "value": "b"}',
+      'until all {"type": "decide", "value": "b"}',
+      'kill all',
+      'start all',
+      'until all {"type": "decide", "value": "b"}',
+    ],
+    '--solution',
+  );
+  expect(stdout.match(/decide\(value: "b"\)/g)).toHaveLength(6);
+  expect(exitCode).toBe(0);
+});
+
+it('reports the first wrong step', async () => {
+  const { stdout, exitCode } = await cluster(
+    'lab4',
+    ['request 2 {"type": "propose", "value": "b"}', 'until all {"type": "decide", "value": "b"}'],
+    ...['--impl', brokenPaxos('this.env.storage.sync();', '')],
+  );
+  expect(stdout).toMatch(/First wrong step: at step \d+, node \d/);
+  expect(exitCode).toBe(1);
+});
+
+it('reports where a node threw', async () => {
+  const impl = brokenPaxos('    this.election.onStart();', "    throw new Error('mine');");
+  const { stdout, exitCode } = await cluster('lab4', ['stop'], '--impl', impl);
+  expect(stdout).toMatch(/Error: mine {2}\S+\/paxos-node\.ts:\d+:\d+/);
+  expect(exitCode).toBe(1);
+});
+
+it('replaces replicas while the bank serves clients', async () => {
+  const request = (clientSeq: number, account: string, transaction: object) =>
+    `request all ${JSON.stringify({ type: 'request', clientId: 1, clientSeq, account, transaction })}`;
+  const { stdout, exitCode } = await cluster(
+    'lab5',
+    [
+      request(1, 'ann', { type: 'deposit', amount: 50 }),
+      'until any {"type": "reply", "clientSeq": 1, "result": {"balance": 50}}',
+      request(2, '', { type: 'reconfigure', replicas: [2, 3, 4] }),
+      'until any {"type": "reply", "clientSeq": 2}',
+      // Both the old and the new replicas keep a majority.
+      'kill 0',
+      request(3, 'ann', { type: 'deposit', amount: 10 }),
+      'until any {"type": "reply", "clientSeq": 3, "result": {"balance": 60}}',
+    ],
+    '--solution',
+  );
+  expect(stdout).not.toContain('First wrong step');
+  expect(exitCode).toBe(0);
+});

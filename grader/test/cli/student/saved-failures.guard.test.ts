@@ -1,0 +1,156 @@
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { readFailure, type SavedFailure } from '../../../src/judging/result/saved-failures.ts';
+import { runCommand } from '../../run-command.ts';
+import { scratchFolder } from '../../scratch-folder.ts';
+import { copySolution, replaceIn, runForResult } from '../submissions.ts';
+
+const scratch = scratchFolder();
+let home = '';
+beforeEach(() => {
+  home = mkdtempSync(join(scratch, 'home-'));
+  mkdirSync(join(home, '.lab'));
+});
+
+const savedIn = (folder: string) =>
+  readdirSync(join(folder, '.lab')).filter((name) => name.startsWith('lab3-'));
+const lab3 = (...args: string[]) => runCommand(home, 'lab3', ...args);
+const check = (...args: string[]) => runForResult(home, 'lab3', '--check', ...args);
+
+describe('a failed check', () => {
+  const file = '.lab/lab3-ln-agreement.json';
+  let broken = '';
+  let text = '';
+  let saved: SavedFailure;
+
+  beforeAll(async () => {
+    broken = copySolution(scratch, 3);
+    replaceIn(broken, 'evt-failure-detector.ts', 'this.delay += this.delta', 'this.delay += 0');
+    await runForResult(scratch, 'lab3', '--check', '--impl', broken, '--only', 'ln-agreement');
+    text = readFileSync(join(scratch, file), 'utf8');
+    saved = readFailure(join(scratch, file));
+  });
+  beforeEach(() => writeFileSync(join(home, file), text));
+
+  it('is saved with its trace and picture', () => {
+    expect(savedIn(scratch).sort()).toEqual(['lab3-ln-agreement.html', 'lab3-ln-agreement.json']);
+    expect(saved).toMatchObject({ lab: 'lab3', check: 'ln-agreement', fresh: false });
+    expect(saved.failure.run?.trace?.steps).toHaveLength(saved.failure.run?.firstViolation?.step ?? 0);
+  });
+
+  it('is repeated by the next --check', async () => {
+    const { result } = await check('--impl', broken, '--only', 'ln-agreement', '--seed', '77');
+    expect(result.extra?.failures).toMatchObject([
+      { id: 'ln-agreement', saved: true, failure: { counterexample: saved.failure.counterexample } },
+    ]);
+  });
+
+  it('is deleted when the check passes', async () => {
+    const { result } = await check('--solution', '--only', 'ln-agreement');
+    expect(result.extra).toMatchObject({ replayed: 1, failures: [] });
+    expect(savedIn(home)).toEqual([]);
+  });
+
+  it('is repeated by --replay, which exits with 1', async () => {
+    const { stdout, exitCode } = await lab3('--impl', broken, '--replay', 'ln-agreement');
+    const wrong = saved.failure.run?.firstViolation;
+    expect(stdout.replace(/\s+/g, ' ')).toContain(`Node ${wrong?.node} ${wrong?.text}`);
+    const last = saved.failure.run?.trace?.steps.at(-1);
+    expect(stdout).toMatch(new RegExp(`●.*timer "${last?.event.name}".*(\\n[^●\\n]+)*← wrong step`));
+    expect(exitCode).toBe(1);
+  });
+
+  it('is listed for an unknown name', async () => {
+    const { stderr, exitCode } = await lab3('--impl', broken, '--replay', 'nothing');
+    expect(stderr).toMatch(
+      /^Unknown check or requirement: nothing\nSaved failures: ln-agreement\nChecks: .*highest-leads/,
+    );
+    expect(exitCode).toBe(2);
+  });
+
+  it('is found by --export if it is not saved', async () => {
+    rmSync(join(home, file));
+    const { stdout } = await lab3('--impl', broken, '--replay', 'ln-agreement', '--export', 'mermaid');
+    expect(stdout).toContain('sequenceDiagram');
+  });
+
+  it.each(['3.4', 'requirement-3-4'])('is repeated as the wrong step %s', async (name) => {
+    rmSync(join(home, file));
+    writeFileSync(
+      join(home, '.lab/lab3-requirement-3-4.json'),
+      JSON.stringify({ ...saved, wrongStep: '3.4' }),
+    );
+    const { stdout } = await lab3('--impl', broken, '--replay', name, '--export', 'mermaid');
+    expect(stdout).toContain('sequenceDiagram');
+  });
+
+  it('passes in --replay with correct code, and stays saved', async () => {
+    const { result, checks, exitCode } = await runForResult(home, 'lab3', '--solution', '--replay', file);
+    expect(checks).toMatchObject([{ id: 'ln-agreement', verdict: 'pass' }]);
+    expect(result.unofficial).toHaveLength(1);
+    expect(exitCode).toBe(0);
+    expect(existsSync(join(home, file))).toBe(true);
+  });
+});
+
+it('saves a failure that only a new seed finds, until the check passes', async () => {
+  const broken = copySolution(scratch, 3);
+  // Most seeds find this, but not the lab's own.
+  replaceIn(
+    broken,
+    'mon-leader-detector.ts',
+    'this.suspected.add(id);',
+    'if (id !== 5) this.suspected.add(id);',
+  );
+  const only = ['--only', 'leader-always-right'];
+  const { result } = await check('--impl', broken, ...only, '--runs', '2');
+  expect(result.extra?.failures).not.toEqual([]);
+  expect(savedIn(home)).toContain('lab3-leader-always-right.json');
+  const fixed = await check('--solution', ...only);
+  expect(fixed.result.extra).toMatchObject({ seeds: 0, replayed: 1, failures: [] });
+  expect(savedIn(home)).toEqual([]);
+});
+
+it('shrinks a failure that the sheet only lists when it is replayed', async () => {
+  const broken = copySolution(scratch, 3);
+  replaceIn(broken, 'evt-failure-detector.ts', 'this.delay += this.delta', 'this.delay += 0');
+  const read = () => readFailure(join(home, '.lab/lab3-ln-agreement.json')).failure;
+  await lab3('--check', '--impl', broken);
+  expect(read().run?.isUnshrunk).toBe(true);
+  await lab3('--impl', broken, '--replay', 'ln-agreement');
+  const replayed = read();
+  await check('--impl', broken, '--only', 'ln-agreement');
+  expect(replayed.run).toEqual(read().run);
+});
+
+it('runs a check that has no saved failure with --replay', async () => {
+  const { stdout, stderr, exitCode } = await lab3('--solution', '--replay', 'ln-agreement', '--json');
+  expect(stderr).toContain('no failure is saved for ln-agreement');
+  expect([JSON.parse(stdout).only, exitCode]).toEqual(['ln-agreement', 0]);
+});
+
+it('saves no failure of starter code', async () => {
+  await check('--only=-start');
+  expect(savedIn(home)).toEqual([]);
+});
+
+it.each([
+  [['--check', '--only', 'highest-leads'], 1],
+  [['--replay', '.lab/lab3-agreement.json'], 2],
+])('keeps a damaged file and names it with %j', async (args, code) => {
+  const path = join(home, '.lab', 'lab3-agreement.json');
+  writeFileSync(path, '{"schema":');
+  const { stderr, exitCode } = await lab3(...args);
+  expect(stderr).toContain('lab3-agreement.json');
+  expect(exitCode).toBe(code);
+  expect(readFileSync(path, 'utf8')).toBe('{"schema":');
+});

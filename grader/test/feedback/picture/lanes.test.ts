@@ -1,0 +1,44 @@
+import { Chalk } from 'chalk';
+import { expect, it } from 'vitest';
+import { readLab } from '../../../src/course/catalogue.ts';
+import { idsOf, readRuleExamples } from '../../../src/course/rule-examples.ts';
+import { examplePage } from '../../../src/feedback/examples/example-page.ts';
+import { pictureLines } from '../../../src/feedback/picture/draw/text.ts';
+
+const examples = [5, 6]
+  .map((number) => readLab(number))
+  .flatMap((lab) => readRuleExamples(lab).map((example) => ({ lab, example })));
+
+function pictureOf(id: string) {
+  const { lab, example } = examples.find((one) => idsOf(one.example).includes(id));
+  return examplePage(lab, example).explanation.picture;
+}
+
+it('shows a vote against a value that the node has executed', () => {
+  expect(pictureOf('5.29').rows.at(-1).lanes[1]).toEqual({ value: 'a + 7 (101/1)', isFinal: false });
+});
+
+it('ends a value at the step that deletes it', () => {
+  const { rows } = pictureOf('6.13');
+  const at = rows.findIndex(({ note }) => note.includes('deletes'));
+  expect([at - 1, at].map((i) => rows[i].lanes[1].value)).toEqual(['a + 1 (100/1)', undefined]);
+});
+
+it('shows the slot of a lost deposit, and not that of the read that reveals the loss', () => {
+  expect(['5.34', '6.34'].map((id) => pictureOf(id).slot)).toEqual([1, 2]);
+});
+
+it('names a new value of a lane in the terminal, unless its row does', () => {
+  const lines = pictureLines(pictureOf('6.13'), { width: 200, colour: new Chalk({ level: 0 }) });
+  expect(lines.filter((line) => line.includes('['))).toEqual([
+    expect.stringMatching(/append\(term 1, entry 1.*\[node 1, slot 1: a \+ 1 \(100\/1\)\]/),
+  ]);
+});
+
+it('gives neither text nor color to a value that no row is about', () => {
+  const picture = pictureOf('6.13');
+  const rows = picture.rows.filter(({ text }) => text.startsWith('append'));
+  const linesOf = (values) =>
+    pictureLines({ ...picture, rows, values }, { width: 200, colour: new Chalk({ level: 1 }) });
+  expect(linesOf(picture.values)).toEqual(linesOf([]));
+});

@@ -1,0 +1,5 @@
+// These run as one test file, so that they share a browser.
+import './commands.ts';
+import './debugger.ts';
+import './explanation.ts';
+import './whole-run.ts';

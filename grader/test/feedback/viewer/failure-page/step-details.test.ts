@@ -1,0 +1,115 @@
+import { stalledRequest } from 'harness/trace';
+import { describe, expect, it } from 'vitest';
+import { excerptsOf } from '../../../../src/feedback/viewer/code/excerpts.ts';
+import { causesOf } from '../../../../src/feedback/viewer/failure-page/related-steps.ts';
+import { changesBetween, statesOf } from '../../../../src/feedback/viewer/failure-page/state-changes.ts';
+import { type Draft, PINGED, run, send } from '../runs.ts';
+
+describe('excerptsOf', () => {
+  const text = [
+    'a();',
+    'class A {',
+    '  run() {',
+    '    b();',
+    '    c();',
+    '    d();',
+    '    e();',
+    '  }',
+    '',
+    '}',
+  ];
+  const files = { 'a.ts': text.join('\n') };
+  const numbers = (...lines: number[]) =>
+    excerptsOf(
+      files,
+      lines.map((line) => ({ path: 'a.ts', line })),
+    ).flatMap(({ parts }) => parts.map((part) => part.map(({ number }) => number)));
+
+  it('shows the same lines for a file with CRLF', () => {
+    const marks = [{ path: 'a.ts', line: 3 }];
+    expect(excerptsOf({ 'a.ts': text.join('\r\n') }, marks)).toEqual(excerptsOf(files, marks));
+  });
+
+  it('shows a function to its end, and two lines around other lines', () => {
+    expect(numbers(3)).toEqual([[1, 2, 3, 4, 5, 6, 7, 8]]);
+    expect(numbers(6)).toEqual([[4, 5, 6, 7, 8]]);
+    expect(numbers(1, 9)).toEqual([
+      [1, 2, 3],
+      [7, 8, 9, 10],
+    ]);
+  });
+
+  it('shows the whole function around a wrong line', () => {
+    const [excerpt] = excerptsOf(files, [{ path: 'a.ts', line: 7, isWrong: true }]);
+    expect(excerpt?.parts.map((part) => part.map(({ number }) => number))).toEqual([
+      [1, 2, 3, 4, 5, 6, 7, 8],
+    ]);
+  });
+
+  it('puts notes at their lines, and omits unknown files', () => {
+    const marks = [
+      { path: 'other.ts', line: 1 },
+      { path: 'a.ts', line: 4, note: 'sends x', isWrong: true },
+    ];
+    const [excerpt, ...others] = excerptsOf(files, marks);
+    expect(others).toEqual([]);
+    expect(excerpt?.parts[0]?.filter(({ style }) => style === 'wrong')).toMatchObject([
+      { number: 4, notes: ['sends x'] },
+    ]);
+  });
+});
+
+describe('changesBetween', () => {
+  it('lists changed fields, and new objects as one change', () => {
+    const before = { round: '1', same: '2', 'votes(1).from': '1' };
+    const after = {
+      round: '3',
+      same: '2',
+      'votes(1).from': '1',
+      'votes(2).from': '2',
+      'votes(2).value': '"a"',
+    };
+    expect(changesBetween(before, after)).toEqual([
+      { path: 'round', before: '1', after: '3' },
+      { path: 'votes(2)', before: undefined, after: '{ from: 2, value: "a" }' },
+    ]);
+  });
+});
+
+describe('causesOf', () => {
+  it('returns the steps that happened before, and faults', () => {
+    expect([...causesOf(PINGED.steps[10]!, PINGED)]).toEqual([1, 2, 3, 5, 6, 7, 8]);
+  });
+});
+
+describe('statesOf', () => {
+  it('does not attribute the changes of steps without details to a later step', () => {
+    const tick = { node: 0, event: { type: 'timer', name: 'tick' } };
+    const { steps } = run([{ node: 0, event: { type: 'start', again: false } }, tick, tick, tick]);
+    const details = [{ state: { n: '0' } }, undefined, { state: { n: '2' } }, {}];
+    const states = statesOf(steps.map((step, i) => ({ ...step, details: details[i] })));
+    expect([...states].map(([step, { since }]) => [step, since])).toEqual([
+      [1, undefined],
+      [3, 1],
+      [4, undefined],
+    ]);
+  });
+});
+
+describe('stalledRequest', () => {
+  const request = (client: number): Draft => ({
+    node: 0,
+    event: { type: 'request', client, request: { type: 'get' } },
+    effects: [send(1, { type: 'get', client })],
+  });
+  const forwarded = (client: number, step: number): Draft => ({
+    node: 1,
+    event: { type: 'deliver', from: 0, message: { type: 'get', client }, send: step },
+  });
+
+  it('follows the last request of a waiting client', () => {
+    const trace = run([request(7), request(8), forwarded(7, 1), forwarded(8, 2)]);
+    expect(stalledRequest(trace, [8]).map(({ step }) => step)).toEqual([2, 4]);
+    expect(stalledRequest(trace, [9])).toEqual([]);
+  });
+});

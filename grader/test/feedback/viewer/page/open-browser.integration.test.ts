@@ -1,0 +1,70 @@
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { serveLocally } from '../../../../src/feedback/viewer/page/local-server.ts';
+import { openPage } from '../../../../src/feedback/viewer/page/open-browser.ts';
+import { scratchFolder } from '../../../scratch-folder.ts';
+
+/** More than a socket buffers. */
+const HTML = `<p>${'å'.repeat(4_000_000)}</p>`;
+let [folder, page, printed] = ['', '', ''];
+
+beforeEach(() => {
+  folder = scratchFolder();
+  page = join(folder, 'my page.html');
+  writeFileSync(page, HTML);
+  printed = '';
+  vi.spyOn(console, 'error').mockImplementation((line) => {
+    printed += `${line}\n`;
+  });
+  // Keeps the real browser of this machine closed.
+  vi.stubEnv('SSH_TTY', 'test');
+  vi.stubEnv('LAB_PROXY_URL', '');
+});
+
+afterEach(() => {
+  vi.unstubAllEnvs();
+  vi.restoreAllMocks();
+});
+
+it('serves the page until a browser elsewhere has all of it', async () => {
+  const editor = createServer().listen(0, '127.0.0.1');
+  onTestFinished(() => void editor.close());
+  await once(editor, 'listening');
+  const script = join(folder, 'pass on.cjs');
+  writeFileSync(
+    script,
+    `require('net').connect(${editor.address().port}, '127.0.0.1').end(process.argv[2]);`,
+  );
+  vi.stubEnv('BROWSER', `"${process.execPath}" "${script}"`);
+  const opened = openPage(page);
+  const [socket] = await once(editor, 'connection');
+  const address = await text(socket);
+  expect((await fetch(new URL('/', address))).status).toBe(404);
+  expect((await fetch(address, { method: 'HEAD' })).status).toBe(200);
+  expect((await (await fetch(address)).text()) === HTML).toBe(true);
+  await opened;
+  expect(printed).not.toContain('No browser');
+  await expect(fetch(address)).rejects.toThrow();
+});
+
+it('gives the address at the proxy of an editor in a browser', async () => {
+  vi.stubEnv('VSCODE_PROXY_URI', 'https://editor.invalid/proxy/{{port}}/');
+  const { address, close } = await serveLocally({ answer: async () => undefined });
+  await close();
+  expect(address).toMatch(/^https:\/\/editor\.invalid\/proxy\/\d+\/[\w-]{32}\/$/);
+});
+
+it.each([
+  ['none', ''],
+  ['no-such-browser', 'no-such-browser was not found'],
+  [`"${process.execPath}" -e process.exit(3)`, 'exited with code 3'],
+])('names the file if BROWSER is %s', async (browser, reason) => {
+  vi.stubEnv('BROWSER', browser);
+  await openPage(page);
+  expect(printed).toContain(reason);
+  expect(printed).toContain(`Open this file in one:  ${page}`);
+});

@@ -1,0 +1,75 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { readMistakes } from '../../../bench/lines/mistakes.ts';
+import { baseOf, changedLines, countMarks, judgeReport } from '../../../src/authoring/audit/lines.ts';
+import { mutated } from '../../../src/authoring/lab/mutants.ts';
+import { privateFolder, readLab } from '../../../src/course/catalogue.ts';
+import { reportFaults } from './report-faults.ts';
+
+test.each([3, 4, 5, 6])('the mistakes of Lab %i apply, at the lines that they name', (number) => {
+  const lab = readLab(number);
+  const mistakes = readMistakes(lab);
+  expect(mistakes.filter(({ kind, reported }) => kind === 'slip' && reported === undefined)).not.toEqual([]);
+  expect(new Set(mistakes.map(({ name }) => name)).size).toBe(mistakes.length);
+  for (const mistake of mistakes) {
+    const [before = [], after = []] = [baseOf(lab, mistake), mutated(baseOf(lab, mistake), mistake)].map(
+      (files) => files.find(({ path }) => path === mistake.file)?.text.split('\n'),
+    );
+    expect(
+      mistake.lines.some((line) => changedLines(before.join('\n'), after.join('\n')).includes(line)),
+      mistake.name,
+    ).toBe(true);
+  }
+});
+
+test.each([1, 2])("the beginners' mistakes of Lab %i apply", (number) => {
+  const read = (path) => readFileSync(join(privateFolder(readLab(number)), 'beginners', path), 'utf8');
+  for (const mistake of JSON.parse(read('edits.json'))) {
+    const files = [{ path: mistake.file, text: read(`solved/${mistake.file}.txt`) }];
+    expect(mutated(files, mistake)).not.toEqual(files);
+  }
+});
+
+test.each([
+  ['the faulty line', '▸ 2 │ line(2);', true, [true]],
+  ['marks 4 and 5 lines from the fault', '▸  6 │   line(6);\n▸  7 │   line(7);', false, [true, false]],
+  ['a line of another file', '▸ 2 │ other();', false, [false]],
+  ['a line with its values, 2 from the fault', '  a.ts:4 │ line(4);   x = 1', true, []],
+  ['a line 3 from the fault', '  a.ts:5 │ line(5);', false, []],
+  ['the fault as its ninth line', `${'  a.ts:9 │ line(9);\n'.repeat(8)}  a.ts:2 │ line(2);`, false, []],
+])('judges a report with %s', (_, report, isShown, marks) => {
+  const source = Array.from({ length: 9 }, (_, i) => `  line(${i + 1});`).join('\n');
+  expect(judgeReport(report, source, [2])).toEqual({ isShown, marks });
+});
+
+test('counts shown faults, right marks and long reports', () => {
+  expect(
+    countMarks([
+      { name: 'a', text: '\n'.repeat(47), isShown: true, marks: [true, false] },
+      { name: 'b', text: '\n'.repeat(48), isShown: false, marks: [false, true] },
+      { name: 'c', text: '', isShown: false, marks: [] },
+    ]),
+  ).toEqual({ reportCount: 3, shownCount: 1, markCount: 4, rightMarkCount: 2, tooLong: ['b'] });
+});
+
+test.each([
+  [{}, []],
+  [{ shownCount: 9 }, ['only 9 of 20 reports show the fault']],
+  [{ rightMarkCount: 8 }, ['only 8 of 10 marks are right']],
+  [{ markCount: 0, rightMarkCount: 0 }, ['only 0 of 0 marks are right']],
+  [{ tooLong: ['a'] }, ['the report of a is too long']],
+])('reports at their floors, changed by %j, have the faults %j', (change, faults) => {
+  const counts = { reportCount: 20, shownCount: 10, markCount: 10, rightMarkCount: 9, tooLong: [] };
+  expect(reportFaults({ ...counts, ...change })).toEqual(faults);
+});
+
+test.each([
+  ['a replaced line', 'a\nB\nc\nd', [2]],
+  ['an added line', 'a\nb\nx\nc\nd', [3]],
+  ['swapped lines', 'a\nc\nb\nd', [2, 3]],
+  ['a removed line', 'a\nc\nd', [1, 2]],
+  ['an emptied line', 'a\n  \nc\nd', [1, 3]],
+])('finds the changed lines of %s', (_what, after, lines) => {
+  expect(changedLines('a\nb\nc\nd', after)).toEqual(lines);
+});

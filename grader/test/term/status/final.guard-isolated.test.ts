@@ -1,0 +1,62 @@
+/** Lab 3 is due on 6 February, and closes on the 14th. */
+import '../../term-model/mocks.ts';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { deadlineCommand } from '../../../src/cli/staff/term/deadline.ts';
+import { readPolicy } from '../../../src/term/gradebook/tables/policy.ts';
+import { Play } from '../../term-model/laws/play.ts';
+import { optionIn } from '../../term-model/laws/screen.ts';
+import { plainTerm } from '../../term-model/lazy/rare-terms.ts';
+
+function start(platform) {
+  const play = new Play({ ...plainTerm(['lab3']), platform });
+  onTestFinished(() => {
+    play.office.close();
+    vi.useRealTimers();
+  });
+  const on = (day) => play.setTime(Date.parse(`2020-02-${day}T10:00+01:00`));
+  const submit = (who, day, code) =>
+    play.events([
+      { kind: 'work', form: 'loose', lab: 'lab3', minute: -600, revision: day + 1, who, day, code },
+    ]);
+  return { play, on, submit };
+}
+
+it('collects after `complete`, without a name, and keeps a suspicion open', async () => {
+  for (const [key, value] of Object.entries({ COUNT: '1', KEY_0: 'user.name', VALUE_0: '' }))
+    vi.stubEnv(`GIT_CONFIG_${key}`, value);
+  const { play, on, submit } = start('github');
+  for (const who of ['ann', 'Bob']) await submit(who, 0, 5);
+  on('07');
+  await play.run('deadline', '--org', 'course', '--lab', '3', '--yes');
+  await play.run('complete', '--lab', '3', '--by', 'ta');
+  await submit('ann', 2, 1);
+  on('20');
+  const { printed } = await play.run('deadline', '--yes');
+  expect([play.grade('ann').letter, play.grade('Bob').letter]).toEqual(['A', '']);
+  expect(printed).toContain('Next: decide 2 cases');
+  expect(play.office.read('releases.jsonl')).toContain('"by":"deadline --yes"');
+});
+
+it('lets only a person confirm the closing download', async () => {
+  const { play, on, submit } = start('moodle');
+  await submit('ann', 0, 1);
+  on('17');
+  const source = play.source('lab3');
+  const { folder } = play.office;
+  const options = {
+    labs: [3],
+    from: optionIn(source, '--from'),
+    times: optionIn(source, '--times'),
+    private: folder,
+    by: 'ta',
+  };
+  const ask = vi.fn(async () => true);
+  const log = vi.spyOn(console, 'log').mockImplementation(() => {});
+  onTestFinished(() => log.mockRestore());
+  const letterAfter = async (yes) => {
+    await deadlineCommand(readPolicy(folder), { ...options, sandbox: 'bubblewrap', yes }, {}, ask);
+    return play.grade('ann').letter;
+  };
+  expect([await letterAfter(true), await letterAfter(false)]).toEqual(['', 'A']);
+  expect(ask.mock.calls).toEqual([['Did you download all of Lab 3 after Fri 14 February 2020 23:59?', null]]);
+});

@@ -1,0 +1,170 @@
+import { expect, it } from 'vitest';
+import type { EntryFacts, LabFacts, TermFacts } from '../../../src/term/status/facts.ts';
+import { commandsOf, endOfDay, headlineOf } from '../../../src/term/status/next-step.ts';
+import { labsWith, planOf } from '../../../src/term/status/plan.ts';
+
+const ZONE = 'Europe/Oslo';
+const morning = (day: number) => Date.UTC(2026, 0, day, 7);
+const end = (day: number) => Date.UTC(2026, 0, day, 23) - 1;
+const seenOn = (day: number, source: 'github' | 'download' = 'github') => ({
+  source,
+  until: end(50),
+  seenAt: morning(day),
+});
+
+interface Given {
+  term?: Partial<TermFacts>;
+  lab?: Partial<LabFacts>;
+  ann?: Partial<EntryFacts>;
+  lab2?: Partial<LabFacts>;
+}
+
+/** Lab 1 is due on day 22 of January, released on day 28, and closed after day 50. It was just collected, and Ann passes. */
+function planOn(day: number, given: Given = {}) {
+  const [isReleased, isFinal] = [day >= 28, day > 50];
+  const ann: EntryFacts = {
+    login: 'ann',
+    owner: 'ann',
+    dueAt: end(22),
+    checkpoints: [end(27), end(50)],
+    awaited: isFinal ? undefined : seenOn(day),
+    hasWork: true,
+    hasFailedFetch: false,
+    isUngraded: false,
+    canGrade: false,
+    isHeldBack: false,
+    needsDecision: false,
+    needsApproval: false,
+    canRepair: false,
+    isDisputed: false,
+    isReleased,
+    isFinal,
+    ...given.ann,
+  };
+  const lab: LabFacts = {
+    lab: 'lab1',
+    dueAt: end(22),
+    deadline: end(22),
+    freeUntil: end(27),
+    isPractice: false,
+    isReleased,
+    isHandedOut: true,
+    isUnderway: true,
+    sources: ['github'],
+    hadTimes: false,
+    untoldCount: 0,
+    unreleasedCount: 0,
+    unpublishedCount: 0,
+    entries: [ann],
+    ...given.lab,
+  };
+  const later = {
+    lab: 'lab2',
+    dueAt: end(40),
+    deadline: end(40),
+    freeUntil: end(45),
+    sources: [],
+    entries: [],
+  };
+  const plan = planOf({
+    now: morning(day),
+    timeZone: ZONE,
+    isArchive: false,
+    usesGitHub: true,
+    hasEarlyVerdict: true,
+    hasWarnings: false,
+    gapCount: 0,
+    labs: given.lab2 ? [lab, { ...lab, ...later, ...given.lab2 }] : [lab],
+    students: [{ login: 'ann', lacks: ann.isFinal ? undefined : 'marks', needsQuestions: false }],
+    ...given.term,
+  });
+  return { ...plan, headline: headlineOf(plan.next, ZONE, morning(day)) };
+}
+
+const SILENT = { hasEarlyVerdict: false };
+const UNKNOWN = { term: { usesGitHub: false }, lab: { sources: [], isHandedOut: false, entries: [] } };
+const FAILS = { canRepair: true };
+const REPAIR = 'Next, tomorrow, because 1 student can still repair Lab 1:';
+
+it.each<[string, number, Given, string]>([
+  ['before the deadline', 20, {}, 'Next, on Fri 23 January:'],
+  [
+    'before a deadline at noon',
+    20,
+    { lab: { dueAt: Date.UTC(2026, 0, 22, 11) } },
+    'Next, after Thu 22 January 12:00:',
+  ],
+  ['before the source is known', 20, UNKNOWN, 'Next, on Fri 23 January:'],
+  ['when a lab without a source is due', 23, UNKNOWN, 'Next: collect the work (Lab 1)'],
+  ['during an extension', 23, { ann: { dueAt: end(25) } }, 'Next, on Mon 26 January:'],
+  ['after a failing verdict', 23, { ann: FAILS }, REPAIR],
+  [
+    'while a late push needs a verdict',
+    30,
+    {},
+    'Next, tomorrow, because late work can still come for Lab 1:',
+  ],
+  ['a day after the last run', 30, { ann: { awaited: seenOn(29) } }, 'Next: collect again (Lab 1)'],
+  ['when a fetch fails', 30, { ann: { ...FAILS, awaited: seenOn(29), hasFailedFetch: true } }, REPAIR],
+  ['before a failure is released', 23, { term: SILENT, ann: FAILS }, 'Next, on Wed 28 January:'],
+  ['after a failure is released', 28, { term: SILENT, ann: FAILS }, REPAIR],
+  ['without verdicts or repairs', 28, { term: SILENT }, 'Next, on Fri 20 February:'],
+  ['at the end', 51, {}, 'The grade is final'],
+  ['while a student lacks a login', 51, { term: { gapCount: 1 } }, 'Next: fix 1 problem of the roster'],
+])('names the next step %s', (_, day, given, headline) => {
+  expect(planOn(day, given).headline).toBe(headline);
+});
+
+it('tells verdicts at once, and releases after the free slip days', () => {
+  const given = { lab: { untoldCount: 1, unreleasedCount: 1, isReleased: false }, ann: FAILS };
+  const plan = planOn(23, given);
+  expect([labsWith(plan, 'tell'), labsWith(plan, 'release')]).toEqual([['lab1'], []]);
+  expect(plan.labs[0].summary).toBe("1 doesn't pass yet; release on Wed 28 January");
+  expect(labsWith(planOn(28, given), 'release')).toEqual(['lab1']);
+});
+
+it('asks to hand out the next lab, without hiding the next run', () => {
+  const lab2 = { isHandedOut: false };
+  const { next, also, labs } = planOn(23, { lab2 });
+  expect(commandsOf(next, { by: 'ta' })).toEqual(['npm run repositories -- create --lab 2']);
+  expect([labs[1].summary, also[0].at]).toEqual(['not handed out', end(23)]);
+  expect(planOn(23, { lab2, ann: FAILS })).toMatchObject({ headline: REPAIR, also: [next] });
+  expect(planOn(20, { lab2 })).toMatchObject({ next: { kind: 'wait' }, also: [] });
+});
+
+it('lists the other jobs of the end of term beside the next one', () => {
+  const students = [{ login: 'ann', lacks: 'approval', needsQuestions: false }];
+  const { also } = planOn(51, { term: { gapCount: 1, students } });
+  expect(also.map(({ text }) => text)).toEqual(['record the approvals for ann']);
+});
+
+it('lists held students, approvals and exams while it waits', () => {
+  const { next, also } = planOn(23, {
+    ann: { needsApproval: true, isHeldBack: true, needsDecision: true },
+    term: { students: [{ login: 'ann', lacks: 'exam', needsQuestions: true }] },
+  });
+  expect([next.kind, ...also.map(({ text }) => text)]).toEqual([
+    'wait',
+    'look at 1 student held back in Lab 1',
+    'record the approvals of 1 student (Lab 1)',
+    'prepare the oral exam of 1 student',
+  ]);
+});
+
+it('releases a closing download, and asks staff to confirm it', () => {
+  const { labs, isFinal } = planOn(51, {
+    lab: { sources: ['download'], unreleasedCount: 1 },
+    ann: { awaited: seenOn(51, 'download'), isFinal: false, isReleased: false },
+  });
+  const [first, second] = labs[0].steps;
+  expect([isFinal, first.task, second.commands.at(-1)]).toEqual([false, 'release', ['complete', '--lab 1']]);
+});
+
+it('keeps the term open for a request about a practice lab', () => {
+  const plan = planOn(51, { lab: { isPractice: true }, ann: { isDisputed: true, needsDecision: true } });
+  expect(plan).toMatchObject({ isFinal: false, next: { kind: 'decide' } });
+});
+
+it('ends a day at local midnight when the clocks change', () => {
+  expect(endOfDay(Date.UTC(2026, 2, 29, 0), ZONE) + 1).toBe(Date.UTC(2026, 2, 29, 22));
+});

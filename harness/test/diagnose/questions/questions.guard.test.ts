@@ -1,0 +1,112 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { plant } from '../../../src/diagnose/questions/plant.ts';
+import { pursuitWith } from '../../../src/judge/pursuit.ts';
+import { bundle, load, nodeWith, start } from '../diagnose-text.ts';
+
+async function planted(text, body, wanted) {
+  const { code, map } = await bundle(text);
+  const request = {
+    ...{ map, sources: { 'a.ts': text }, checks: ['a'], unrelated: [], topics: { a: 'all' }, runCount: 1 },
+    ...{ seed: 1, changes: 0, removals: 0, predictions: 0, avoid: [], ...wanted },
+  };
+  return plant(request, code, new Map([['a', body]]), 1, load, pursuitWith(1));
+}
+
+const COUNTER = nodeWith(
+  `unused = 7; count = 0; part = new Part(this);
+  table = Object.fromEntries(Array.from({ length: 14 }, (_, i) => [2 * i, 1]));
+  onRequest(_, { n }) {
+    this.part.seen.add(n % 3);
+    const { low } = this.part;
+    if (n < low) return;
+    if (n > HIGH) return;
+    if (n in this.table) this.count += n;
+    if (this.part?.limit > n) this.part.tell(this.part.seen.size);
+    if (this.part.limit <= n) this.part.tell(0);
+  }`,
+  `const HIGH = 7;
+  class Part {
+    low = 2; limit = 5; seen = new Set();
+    constructor(node) { this.observers = [node]; }
+    tell(n) { for (const one of this.observers) one.env.emit({ type: 'is', value: n + one.count++ }); }
+  }`,
+);
+
+/** Answers as a student would, with a node that has nothing but the shown values. */
+function answerFrom({ fields, step }) {
+  const answers = [];
+  const A = new Function(`${COUNTER.replace('export ', '')}; return A;`)();
+  const node = new A({ emit: (one) => answers.push(one) });
+  for (const one of [node.part, node]) for (const key in one) if (!/env|part/.test(key)) delete one[key];
+  for (const { name, value } of fields)
+    new Function(`this.${name} = ${value.replace(/^\{([^:]*)\}$/, 'new Set([$1])')}`).call(node);
+  node.onRequest(9, step.event.request);
+  return answers;
+}
+
+it('shows a state that decides a prediction, each value once, and seldom expects nothing', async () => {
+  const answers = [];
+  const inputs = fc.array(fc.nat(8), { minLength: 12, maxLength: 12 });
+  for (const [seed, numbers] of fc.sample(inputs, { seed: 1, numRuns: 24 }).entries()) {
+    const body = () => {
+      const run = start();
+      for (const n of numbers) run.request(9, 0, { type: 'n', n });
+    };
+    for (const one of (await planted(COUNTER, body, { seed, predictions: 4 })).predictions) {
+      const names = one.fields.map(({ name }) => name);
+      expect(names).toEqual([...new Set(names)].filter((name) => name !== 'unused'));
+      expect(names.includes('HIGH')).toBe(one.step.event.request.n >= 2);
+      answers.push(answerFrom(one));
+      expect(answers.at(-1)).toEqual(one.step.effects.map(({ indication }) => indication));
+    }
+  }
+  const nothingCount = answers.filter(({ length }) => length === 0).length;
+  expect(nothingCount).toBeGreaterThan(0);
+  expect(4 * nothingCount).toBeLessThanOrEqual(answers.length);
+});
+
+const VOTER = nodeWith(`rnd = 0; quorum = 2;
+  onStart() { this.rnd = this.env.storage.get('rnd') ?? 0; }
+  onRequest(_, { n }) {
+    if (n <= this.rnd) return;
+    this.rnd = n;
+    this.env.storage.put('rnd', this.rnd);
+    this.env.storage.sync();
+    this.env.emit({ type: 'vote', n, of: this.quorum });
+  }`);
+
+it('plants plausible mistakes, and needs the step whose write is missing', async () => {
+  const body = () => {
+    const run = start();
+    const votes = [];
+    for (const n of [3, 5, 0, 0, 'restart', 5]) {
+      if (n === 'restart') {
+        votes.push(...run.emitted(0));
+        run.crash(0);
+        run.restart(0);
+      } else run.request(9, 0, { type: 'n', n });
+    }
+    run.expectNow('One vote', () => new Set([...votes, ...run.emitted(0)]).size === 2 || 'it voted again');
+  };
+  const bugs = [];
+  for (const seed of [1, 2, 3, 4])
+    bugs.push(...(await planted(VOTER, body, { seed, changes: 9, removals: 9 })).bugs);
+  expect([...new Set(bugs.map(({ change }) => change.after))].sort()).toMatchInlineSnapshot(`
+    [
+      "",
+      "if (n < this.rnd) return;",
+      "if (n === this.rnd) return;",
+    ]
+  `);
+  for (const line of ['storage.put', 'storage.sync']) {
+    const { harm } = bugs.find(({ change }) => change.before.includes(line));
+    expect(harm).toMatchObject({ message: 'One vote: it voted again', right: { step: 8, effects: [] } });
+    expect(
+      harm.keys
+        .slice(0, harm.neededCount)
+        .map(({ step }) => step)
+        .sort(),
+    ).toEqual([3, 6, 7, 8]);
+  }
+});
