@@ -88,6 +88,7 @@ const forTeachers = [
 ].map((name) => `docs/for-teachers/${name}.md`);
 const others = [
   'docs/for-lab-authors.md',
+  'docs/lab-reference.md',
   'docs/checks-with-sockets.md',
   'docs/how-it-works.md',
   'docs/upgrading.md',

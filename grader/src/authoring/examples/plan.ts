@@ -48,7 +48,7 @@ export function planFile(lab: Lab): string {
 export function readPlan(lab: Lab): Plan {
   if (!existsSync(planFile(lab))) return Plan.parse({});
   const plan = readJson(planFile(lab), Plan, {
-    advice: `${manualPage('for-lab-authors.md')} describes its format.`,
+    advice: `${manualPage('lab-reference.md')} describes its format.`,
   });
   const seen = new Set<string>();
   for (const entry of plan.examples) {

@@ -26,7 +26,7 @@ export function readEntries<T extends { readonly name: string }>(
   schema: z.ZodType<T>,
 ): (T & { readonly source: string })[] {
   const folder = join(privateFolder(lab), kind);
-  const advice = `${manualPage('for-lab-authors.md')} describes the format of ${kind}/.`;
+  const advice = `${manualPage('lab-reference.md')} describes the format of ${kind}/.`;
   const entries = namesIn(folder)
     .filter((name) => name.endsWith('.json'))
     .map((name) => join(folder, name))
