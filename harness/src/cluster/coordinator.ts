@@ -1,3 +1,10 @@
+/**
+ * Runs a submission as a cluster of real processes.
+ *
+ * `terminal.ts` reads a line, `command.ts` parses it, and this file carries it out, with `client.ts` for a lab's own
+ * words. `node-processes.ts` starts a `node-process.ts` for each node. These talk to each other through `mesh.ts`, store
+ * with `file-store.ts`, and report their steps, which `merged-run.ts` puts into one order.
+ */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';

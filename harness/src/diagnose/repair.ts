@@ -1,4 +1,10 @@
-/** The search for a repair. The excerpt shows its line, and `suggestEdits` the change. */
+/**
+ * The search for a repair. The excerpt shows its line, and `suggestEdits` the change.
+ *
+ * `sites.ts` lists the places in the code, and `observe.ts` notes which of them run. `expression-changes.ts` and
+ * `statement-changes.ts` propose changes there, made of the names in `vocabulary.ts`. `trials.ts` repeats the runs with
+ * each change.
+ */
 import type { Body } from '../checks/lab-test.ts';
 import { withSwitches } from './change.ts';
 import { expressionChanges } from './expression-changes.ts';

@@ -1,3 +1,10 @@
+/**
+ * The grading rules of a course.
+ *
+ * `settings.ts` describes course.json. This file reads it, with the dates from `course-dates.ts`, and rejects what
+ * `contradictions.ts` finds. Single rules are beside it, such as `lateness.ts` and `pass-mark.ts`. `grades/` combines them
+ * into the grades of a student, and `what-if/` asks how other work would change these.
+ */
 import { parseJson } from '../../files/json.ts';
 import { UsageError } from '../../usage-error.ts';
 import { contradictionsIn } from './contradictions.ts';

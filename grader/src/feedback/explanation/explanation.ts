@@ -1,4 +1,9 @@
-/** A failure as plain data. The terminal, CI feedback and all pages render this, and add nothing of their own. */
+/**
+ * A failure as plain data. The terminal, CI feedback and all pages render this, and add nothing of their own.
+ *
+ * `explain` puts it together. `failure-run.ts` prepares the run for its picture, `message-labels.ts` names the messages in
+ * the lab's words, and `comparison.ts` says how a value differs from the expected one.
+ */
 
 import { type Chain, formatMessage, formatValue, type JsonValue, type Wire } from 'harness/trace';
 import { hasExample } from '../../course/rule-examples.ts';

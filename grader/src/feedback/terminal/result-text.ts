@@ -1,3 +1,10 @@
+/**
+ * The screen of `--check`.
+ *
+ * `overview.ts` writes its top, and `score-text.ts` the score. Between them, `explanation-text.ts` renders a failure: a
+ * picture of the run, or the text from `calls-text.ts` or `wire-text.ts`, and the code from `excerpt-text.ts`. This file
+ * orders the blocks, and decides how much of each fits.
+ */
 import { labName } from '../../course/policy/lab-id.ts';
 import { isUnfinished } from '../../judging/points/limit.ts';
 import { nextFailure } from '../../judging/points/next-failure.ts';

@@ -1,3 +1,10 @@
+/**
+ * Finds slips in a submission without running it.
+ *
+ * The rules are in `asynchrony.ts`, `classes.ts`, `collections.ts`, `expressions.ts` and `names.ts`. They read the code
+ * through `code.ts`, `syntax.ts` and `types.ts`, and propose a fix, which `../confirm-hint.ts` tries on the failure.
+ * `type-error-causes.ts` starts from the compiler's errors instead, and moves them to their causes.
+ */
 import type { SourceFile } from 'harness/runtime';
 import { ts } from 'ts-morph';
 import { ASYNC_RULES } from './asynchrony.ts';

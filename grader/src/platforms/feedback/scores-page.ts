@@ -1,3 +1,10 @@
+/**
+ * A student's personal page.
+ *
+ * `standing-section.ts` writes its top, with sentences from `verdict-text.ts` and costs from `repair-table.ts`.
+ * `released-lab.ts` says what has been released, and `lab-grade-section.ts` explains the lab grade. What a whole group may
+ * read is in `lab-pages.ts`. Students without a repository of their own get their page from `personal-files.ts`.
+ */
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { dayCount, plainTime } from '../../course/policy/dates.ts';
 import type { LabAssessment } from '../../course/policy/grades/grades.ts';

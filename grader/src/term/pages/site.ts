@@ -1,3 +1,10 @@
+/**
+ * The report for staff.
+ *
+ * This file gives each page its path and a view of the term. The pages are `overview`, `lab`, `student`, `submission`,
+ * `lecture` and `policy`; the files beside them are their sections. `frame/` has what all pages share, `forms/` what staff
+ * can enter, and `statistics/` the figures and plots about the class.
+ */
 import { jsonLines } from '../../files/json-lines.ts';
 import type { Term } from '../gradebook/term.ts';
 import { type Page, pageHtml } from './frame/page.tsx';

@@ -1,4 +1,11 @@
-/** Explains a failure by the run itself: it is recorded once, and the excerpt quotes the code that decided. */
+/**
+ * Explains a failure by the run itself: it is recorded once, and the excerpt quotes the code that decided.
+ *
+ * `../graph/` records what each value depends on. `focus.ts` picks the expression that decided, and `origin.ts` the write
+ * behind its value; both follow values with `trail.ts`. `../repair.ts` may add a line whose change ends the failure.
+ * `excerpt.ts` chooses among these places, and `quote.ts` shows each with its values. `recording.ts` keeps the code that
+ * ran for the failure page.
+ */
 import type { Body } from '../../checks/lab-test.ts';
 import { SourceMap } from '../../load/source-map.ts';
 import { record } from '../graph/record.ts';

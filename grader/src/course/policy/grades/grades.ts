@@ -1,3 +1,10 @@
+/**
+ * Turns a student's record into grades. `assessment.ts` has the types of both.
+ *
+ * `standing.ts` finds the result of each attempt at a lab, with the deadlines from `due-dates.ts` and the score from
+ * `lab-grade.ts`. This file goes through the labs in order, and keeps the attempts that `ranking.ts` puts first.
+ * `outlook.ts` then says whether the student has passed, has failed, or could still do either.
+ */
 import { Temporal } from 'temporal-polyfill';
 import { type Adjustment, inForce, labAdjustment } from '../adjustments.ts';
 import { type Approval, approvalsOf } from '../approval.ts';

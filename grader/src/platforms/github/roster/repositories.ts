@@ -1,3 +1,9 @@
+/**
+ * Keeps the repositories in line with the roster.
+ *
+ * This file creates and updates them, and gives access. `access.ts` records who has access, and withdraws what no longer
+ * fits. Both use `starts.ts` for when a member first had it.
+ */
 import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
