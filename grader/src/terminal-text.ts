@@ -91,7 +91,7 @@ export function abridged(line: string, width: number, count: number): readonly s
 }
 
 /** For text without colors. Measuring is slow beyond ASCII, and the start of a long line usually decides. */
-export function isWider(line: string, width: number): boolean {
+function isWider(line: string, width: number): boolean {
   return stringWidth(line.slice(0, width + 2)) > width + 1 || stringWidth(line) > width;
 }
 

@@ -43,7 +43,7 @@ type Request = Pick<Command & { readonly type: 'request' }, 'nodes' | 'request'>
  * Runs nodes as real processes, with TCP, timers and fsync, and follows a user's commands: `kill` is `kill -9`. Prints the
  * indications and output of the nodes and the first step that broke a rule, and writes the trace at the end.
  */
-export class Coordinator {
+class Coordinator {
   readonly #job: ClusterJob;
   readonly #processes: NodeProcesses;
   readonly #state: ClusterState;

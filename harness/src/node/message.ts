@@ -1,5 +1,5 @@
 import { hardenClass } from './harden.ts';
-import type { Message, NodeId, Value } from './node.ts';
+import type { Message, Value } from './node.ts';
 import { renderPath, type Step } from './state/path.ts';
 import { type Shape, shapeOf } from './state/shape.ts';
 
@@ -54,12 +54,6 @@ const NEEDS_TYPE = "a message is an object with a string as its type, such as { 
  */
 export function toValue(value: unknown, where = 'value', maxBytes = MAX_BYTES): Value {
   return new Reader(where, maxBytes).read(value);
-}
-
-/** The sender in the message's own `from` field, if that is a node id. It may differ from the real sender. */
-export function claimedSender(message: Message): NodeId | undefined {
-  const { from } = message;
-  return typeof from === 'number' && Number.isInteger(from) && from >= 0 ? from : undefined;
 }
 
 function isRecord(value: Value): value is { readonly [field: string]: Value } {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { claimedSender, MessageError, toMessage, toValue } from '../../src/node/message.ts';
+import { MessageError, toMessage, toValue } from '../../src/node/message.ts';
 import type { Value } from '../../src/node/node.ts';
 
 const trap = (): never => {
@@ -183,15 +183,5 @@ describe('toMessage()', () => {
   it('starts paths with the given name', () => {
     expect(errorOf(() => toValue({ log: [() => 1] }, 'value')).path).toBe('value.log[0]');
     expect(errorOf(() => toMessage({}, 'indication')).path).toBe('indication.type');
-  });
-});
-
-describe('claimedSender()', () => {
-  it('returns the field `from` if it is a node id', () => {
-    expect(claimedSender({ type: 'a', from: 0 })).toBe(0);
-    for (const from of [undefined, -1, 1.5, '1', Number.NaN]) {
-      expect(claimedSender({ type: 'a', from })).toBeUndefined();
-    }
-    expect(claimedSender({ type: 'a' })).toBeUndefined();
   });
 });

@@ -47,7 +47,7 @@ export function outdatedSkeletons(root: string, labs: readonly Lab[] = solvedLab
  * The files of the solutions that students get, such as `lab4-paxos/messages.ts`. `given` ones are copied, and starter code is
  * generated from those that the manifest's exports name. How a solution divides its work into other files is up to the student.
  */
-export function starterFiles(
+function starterFiles(
   labs: readonly Lab[] = solvedLabs(),
 ): Readonly<Record<'given' | 'generated', ReadonlySet<string>>> {
   const inFolders = (pathsOf: (lab: LabManifest) => readonly string[]) =>

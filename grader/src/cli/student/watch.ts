@@ -96,7 +96,7 @@ function lastFailure({ manifest, expected }: Lab, name?: string): SavedFailure |
 }
 
 /** One run that passes doesn't show that a bug is fixed, so this speaks only of the run. */
-export function formatVerdict(saved: SavedFailure, outcome: Outcome, terminal: Terminal): string {
+function formatVerdict(saved: SavedFailure, outcome: Outcome, terminal: Terminal): string {
   const { colour } = terminal;
   const { verdict, failure: own, wrongSteps = [] } = reportOutcome(outcome);
   const failure =

@@ -15,7 +15,7 @@ function parseName(schemaName: unknown): { format: string; version: number } | u
 }
 
 /** The error message for a schema name of a newer release, such as `lab-result/9`. Undefined for all other values. */
-export function newerVersionError(schemaName: unknown): string | undefined {
+function newerVersionError(schemaName: unknown): string | undefined {
   return (parseName(schemaName)?.version ?? 0) > FORMAT_VERSION
     ? `written by a newer version (${String(schemaName)}); update the tool`
     : undefined;

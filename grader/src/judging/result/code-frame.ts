@@ -50,7 +50,7 @@ export function excerpt(
 }
 
 /** The last line to show of the block that a line opens, if it opens one. */
-export function endOfBlock(lines: readonly string[], line: number): number | undefined {
+function endOfBlock(lines: readonly string[], line: number): number | undefined {
   const opening = lines[line - 1] ?? '';
   if (!opening.trimEnd().endsWith('{')) return undefined;
   const end = `${' '.repeat(Math.max(0, opening.search(/\S/)))}}`;

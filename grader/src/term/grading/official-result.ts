@@ -136,7 +136,7 @@ function syntaxOf({ files }: Overlay, { manifest }: Lab): string {
 const MAX_CODE = 30_000;
 
 /** The files of a normal size. */
-export function shownFiles(files: readonly SourceFile[]): SourceFile[] {
+function shownFiles(files: readonly SourceFile[]): SourceFile[] {
   return files.filter(({ text }) => text.length <= MAX_CODE).map(({ path, text }) => ({ path, text }));
 }
 

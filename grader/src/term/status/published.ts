@@ -158,11 +158,6 @@ export function untold(term: Term, lab: string): readonly StudentLabEntry[] {
   return found;
 }
 
-/** Whether publishing an owner's pages could tell a new verdict, in any lab. */
-export function hasNewVerdict(term: Term, { members }: OwnerEntry): boolean {
-  return members.some(({ labs }) => labs.some((one) => untold(term, one.work.lab).includes(one)));
-}
-
 /** Whether a page is out of date, or the answer to a request is not posted yet. */
 export function isUnpublished(term: Term, entry: OwnerEntry): boolean {
   const { book } = term;

@@ -182,7 +182,7 @@ function bytesOf({ bytes = '' }: WireEvent): Buffer {
 }
 
 /** Shows one turn of rows that repeat, and counts the others. */
-export function foldRepeats(rows: readonly Row[]): readonly Row[] {
+function foldRepeats(rows: readonly Row[]): readonly Row[] {
   const keys = rows.map(({ ends, actor, text }) => JSON.stringify([ends, actor, text]));
   const turnsAt = (start: number, period: number): number => {
     let end = start + period;
