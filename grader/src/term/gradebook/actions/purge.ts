@@ -1,19 +1,7 @@
-import {
-  existsSync,
-  mkdirSync,
-  realpathSync,
-  rmdirSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, rmdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
-import { Temporal } from 'temporal-polyfill';
-import * as z from 'zod';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { dateOf } from '../../../course/policy/dates.ts';
-import { LAB_ID } from '../../../course/policy/lab-id.ts';
 import {
   formatTable,
   type Row,
@@ -22,27 +10,39 @@ import {
   type Table,
   type ValidationErrors,
 } from '../../../files/csv.ts';
-import { formatJson, parseValidJson } from '../../../files/json.ts';
-import { readInput } from '../../../files/limits.ts';
 import { withScratch } from '../../../files/scratch.ts';
-import { parseDateOrTime } from '../../../files/times.ts';
 import { writeFile } from '../../../files/write.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { byOwner, groupBy } from '../../lookup.ts';
 import { PrivateFolderError, readBook } from '../book/book.ts';
 import { FORMAT_FILE } from '../folder/folder-format.ts';
-import { originalsOf, resultFileOf, unpack } from '../results/originals.ts';
+import { originalsOf } from '../results/originals.ts';
 import { changeFolder } from '../tables/change.ts';
-import { COLLECTED_FILE, readCollected } from '../tables/collected.ts';
-import { DECIDED_TABLES, decisionOf, readDecidedTable } from '../tables/decided.ts';
-import { formatLog, LOG_FILE, readLog } from '../tables/decision-log.ts';
+import { COLLECTED_FILE } from '../tables/collected.ts';
+import { LOG_FILE } from '../tables/decision-log.ts';
 import { RELEASED_COURSE } from '../tables/policy.ts';
-import { parseLabId } from '../tables/rows.ts';
 import { formatSeen, readSeen, SEEN_FILE } from '../tables/seen.ts';
-import { instantOf } from '../tables/submissions.ts';
-import { formatUploads, isNoteOf, readUploads, UPLOADS_FILE } from '../tables/uploads.ts';
+import { UPLOADS_FILE } from '../tables/uploads.ts';
 import { formatWritten, readWritten, WRITTEN_FILE } from '../tables/written-grades.ts';
 import { childrenOf, TERM_FILES, termFiles } from './archive.ts';
+import {
+  dateIn,
+  newestResult,
+  olderThan,
+  readReleaseDates,
+  readResultDates,
+  submissionDate,
+} from './purge-dates.ts';
+import {
+  collectedClones,
+  isChoiceDeleted,
+  oldCases,
+  type RewrittenFile,
+  unusedClones,
+  uploadFolders,
+  withoutDecisions,
+  withoutSearches,
+  withoutUploads,
+} from './purge-related.ts';
 
 /** The data that a purge deletes. Paths are relative to the private folder. */
 interface PurgePlan {
@@ -51,13 +51,6 @@ interface PurgePlan {
   /** Files that lose some of their rows. */
   readonly rewritten: ReadonlyMap<string, RewrittenFile>;
   readonly isTermOver?: true;
-}
-
-interface RewrittenFile {
-  /** The remaining text. */
-  readonly text: string;
-  /** The number of deleted rows. */
-  readonly rows: number;
 }
 
 /** Folders that can be generated again. */
@@ -214,202 +207,9 @@ function deletePaths(folder: string, paths: readonly string[]): void {
   }
 }
 
-/** Returns a function that is undefined for unknown dates. */
-function olderThan(before: string): (date: Temporal.PlainDate | undefined) => boolean | undefined {
-  const limit = /^\d{4}-\d{2}-\d{2}$/.test(before) ? dateOf(before) : undefined;
-  if (limit === undefined)
-    throw new UsageError(`--before requires a date such as 2027-01-01, not "${before}".`);
-  return (date) => (date === undefined ? undefined : Temporal.PlainDate.compare(date, limit) < 0);
-}
-
 function inOrder(paths: readonly string[]): readonly string[] {
   const rank = (path: string) => DATED.indexOf(path.split(sep)[0]?.replace(/\.xlsx$/, '.csv') ?? '');
   return [...new Set(paths)].sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1));
-}
-
-function dateIn(row: Row, column: string): Temporal.PlainDate | undefined {
-  return dateOf(parseDateOrTime(row.cell(column)).value ?? '');
-}
-
-function submissionDate(row: Row): Temporal.PlainDate | undefined {
-  return dateOf(instantOf(row.cell('submittedAt')) ?? '');
-}
-
-interface ResultDate {
-  readonly path: string;
-  readonly lab: string;
-  readonly owner: string;
-  readonly commit: string;
-  readonly date: Temporal.PlainDate | undefined;
-}
-
-const DatedResult = z.object({
-  digest: z.string().optional(),
-  grading: z.object({ submittedAt: z.string().optional(), commit: z.string().optional() }).optional(),
-});
-const DatedRelease = z.object({ at: z.string() });
-
-/** Lists the results in a private folder or an archive, with their originals. Those without a submission time have the date of their file. */
-function readResultDates(folder: string): ResultDate[] {
-  const found = new Map<string, ResultDate & { readonly originals: readonly string[] }>();
-  // A result file is sorted before its originals.
-  for (const path of termFiles(folder).filter((one) => one.startsWith(`results${sep}`))) {
-    const file = join(folder, path);
-    const resultFile = resultFileOf(path);
-    const current = found.get(resultFile ?? '');
-    if (current?.originals.includes(file)) {
-      found.set(path, { ...current, path });
-      continue;
-    }
-    const [, lab = '', owner = '', name = ''] = (resultFile ?? path).split(sep);
-    const bytes = resultFile === undefined ? readInput(file, 'result') : unpack(file);
-    // Invalid results are deleted too.
-    const { grading, digest } = parseValidJson(bytes?.toString() ?? '', DatedResult) ?? {};
-    found.set(path, {
-      path,
-      lab,
-      owner,
-      commit: grading?.commit ?? name.replace(/\.json$/, ''),
-      date: dateOf(grading?.submittedAt ?? '') ?? current?.date ?? dateOf(statSync(file).mtime.toISOString()),
-      // Earlier results of a plain folder can be of earlier submissions, which have their own dates.
-      originals: originalsOf(file, grading?.commit === undefined ? digest : undefined),
-    });
-  }
-  return [...found.values()];
-}
-
-function newestResult(folder: string): Temporal.PlainDate | undefined {
-  const dates = readResultDates(folder).flatMap(({ date }) => date ?? []);
-  return dates.sort(Temporal.PlainDate.compare).at(-1) ?? dateOf(statSync(folder).mtime.toISOString());
-}
-
-/** The clones of deleted submissions, except those that contain, or are in, a clone of another submission. */
-function unusedClones(folder: string, deleted: readonly Row[], all: readonly Row[]): string[] {
-  const clonesOf = (rows: readonly Row[]) =>
-    rows
-      .map((row) => row.cell('repository'))
-      .filter((repository) => repository !== '')
-      .map((repository) => resolve(folder, repository))
-      .filter((path) => existsSync(path));
-  const kept = clonesOf(all.filter((row) => !deleted.includes(row))).map((path) => realpathSync(path) + sep);
-  const isUsed = (path: string) => {
-    const clone = realpathSync(path) + sep;
-    return kept.some((other) => other.startsWith(clone) || clone.startsWith(other));
-  };
-  return clonesOf(deleted)
-    .filter((path) => path.startsWith(folder + sep) && !isUsed(path))
-    .map((path) => relative(folder, path));
-}
-
-/** All clones that `collect` has made. Those without a submission have no row that names them. */
-function collectedClones(folder: string): string[] {
-  const namesIn = (path: string): string[] =>
-    statSync(join(folder, path), { throwIfNoEntry: false })?.isDirectory() === true
-      ? childrenOf(join(folder, path))
-      : [];
-  return namesIn('repositories')
-    .filter((lab) => LAB_ID.test(lab))
-    .flatMap((lab) => namesIn(join('repositories', lab)).map((name) => join('repositories', lab, name)))
-    .filter((path) => path.endsWith('.git'));
-}
-
-/** All uploads that `collect` has copied, also those without an owner. */
-function uploadFolders(folder: string): string[] {
-  const labs = new Set(readUploads(folder).uploads.map(({ lab }) => lab));
-  return [...labs].filter((lab) => LAB_ID.test(lab)).map((lab) => join('uploads', lab));
-}
-
-/** Deletes the notes about deleted uploads. Uploads without an owner go with the last submission of their lab. */
-function withoutUploads(
-  folder: string,
-  deleted: readonly Row[],
-  all: readonly Row[],
-): RewrittenFile & { readonly paths: readonly string[] } {
-  const { uploads, recipients, statuses } = readUploads(folder);
-  const labsOf = (rows: readonly Row[]) => new Set(rows.map((row) => parseLabId(row.cell('lab'))));
-  const remaining = labsOf(all.filter((row) => !deleted.includes(row)));
-  const ended = [...labsOf(deleted)].filter((lab) => !remaining.has(lab));
-  const kept = uploads.filter(
-    (note) =>
-      !ended.includes(note.lab) &&
-      !deleted.some((row) => isNoteOf(note, { repository: row.cell('repository') })),
-  );
-  return {
-    text: formatUploads({
-      uploads: kept,
-      recipients: recipients.filter(({ lab }) => !ended.includes(lab)),
-      statuses: statuses?.filter(({ lab }) => !ended.includes(lab)),
-    }),
-    rows: uploads.length - kept.length,
-    paths: uploadFolders(folder).filter((path) => ended.some((lab) => path === join('uploads', lab))),
-  };
-}
-
-/** Deletes what `collect` noted about owners who lose all their submissions of a lab. */
-function withoutSearches(folder: string, deleted: readonly Row[], all: readonly Row[]): RewrittenFile {
-  const indexOf = (rows: readonly Row[]) =>
-    byOwner(rows.map((row) => ({ lab: parseLabId(row.cell('lab')), owner: row.cell('owner') })));
-  const [deletedOf, allOf] = [indexOf(deleted), indexOf(all)];
-  const { accounts, searches, access } = readCollected(folder);
-  const kept = searches.filter(
-    ({ lab, owner }) => deletedOf(lab, owner).length < Math.max(1, allOf(lab, owner).length),
-  );
-  const used = access?.filter(({ name }) => kept.some(({ repository }) => repository?.name === name));
-  return {
-    text: formatJson({ accounts, searches: kept, access: used }),
-    rows: searches.length - kept.length,
-  };
-}
-
-/** The record of a row is deleted with the row. That of a removed row is deleted once all its lines are old. */
-function withoutDecisions(
-  folder: string,
-  deletedRows: ReadonlySet<string>,
-  isOld: (at: string) => boolean,
-): RewrittenFile {
-  const log = readLog(folder);
-  const rows = groupBy(
-    Object.keys(DECIDED_TABLES).flatMap((file) => readDecidedTable(folder, file, []).decided),
-    decisionOf,
-  );
-  const deleted = [...groupBy(log.lines, decisionOf)].flatMap(([decision, lines]) =>
-    (rows.get(decision)?.every(({ source }) => deletedRows.has(source)) ?? lines.every(({ at }) => isOld(at)))
-      ? lines
-      : [],
-  );
-  return { text: formatLog(log.without(deleted)), rows: deleted.length };
-}
-
-/** Old adjustments. An adjustment and the rows that revoke it are deleted together, once all of them are old. */
-function oldCases(rows: readonly Row[], isOld: (row: Row) => boolean): ReadonlySet<Row> {
-  const byId = new Map(rows.map((row) => [row.cell('id'), row]));
-  const originalOf = (row: Row): Row => {
-    const seen = new Set<Row>();
-    let target = row;
-    while (target.cell('kind') === 'revoke' && !seen.has(target)) {
-      seen.add(target);
-      target = byId.get(target.cell('value')) ?? target;
-    }
-    return target;
-  };
-  const kept = new Set(rows.filter((row) => !isOld(row)).map(originalOf));
-  return new Set(rows.filter((row) => !kept.has(originalOf(row))));
-}
-
-/** Whether the chosen commit is deleted. */
-function isChoiceDeleted(
-  row: Row,
-  results: readonly ResultDate[],
-  oldResults: readonly ResultDate[],
-  oldSubmissions: readonly Row[],
-): boolean {
-  const commit = row.cell('commit').toLowerCase();
-  const lab = parseLabId(row.cell('lab'));
-  const isChosen = (one: ResultDate) => one.lab === lab && one.commit.startsWith(commit);
-  const isDeleted =
-    oldResults.some(isChosen) ||
-    oldSubmissions.some((one) => one.cell('commit').toLowerCase().startsWith(commit));
-  return commit !== '' && isDeleted && !results.some((one) => isChosen(one) && !oldResults.includes(one));
 }
 
 /** Throws `UsageError` if the remaining data would be invalid. */
@@ -439,16 +239,4 @@ function readRows(folder: string, file: string, read = readTableFile): Table {
   const table = read(join(folder, file), errors);
   if (errors.length > 0) throw new UsageError(`Nothing was deleted: ${errors.join('; ')}.`);
   return table;
-}
-
-function readReleaseDates(
-  folder: string,
-): { readonly line: string; readonly date: Temporal.PlainDate | undefined }[] {
-  const path = join(folder, 'releases.jsonl');
-  if (!existsSync(path)) return [];
-  return readInput(path, 'log')
-    .toString()
-    .split('\n')
-    .filter((line) => line.trim() !== '')
-    .map((line) => ({ line, date: dateOf(parseValidJson(line, DatedRelease)?.at ?? '') }));
 }
