@@ -8,14 +8,15 @@ import { replayCommand } from '../../src/cli/staff/term/oral.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { openJail, type Sandbox } from '../../src/jail/sandbox.ts';
 import type { ReportedOutcome } from '../../src/judging/result/judging-records.ts';
-import { drawExams } from '../../src/term/exam/draw.ts';
-import { type Packet, packetOf } from '../../src/term/exam/packet.ts';
+import { prepareExams } from '../../src/term/exam/draw.ts';
+import type { Packet } from '../../src/term/exam/packet.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { packetPath } from '../../src/term/gradebook/folder/packet-files.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
 import { judgeInSandbox } from '../../src/term/grading/judge-in-sandbox.ts';
 import { writeInto } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
+import { scratchFolder } from '../scratch-folder.ts';
 import { makeTerm } from './term.ts';
 
 const lab = readLab(4);
@@ -53,9 +54,9 @@ async function packetIn(folder: string, reveal: boolean): Promise<Packet> {
   const term = termOf(readBook(folder, course2020));
   const lab4 = term.labs.find(({ id }) => id === 'lab4');
   const owner = lab4?.owners.find(({ work }) => work.owner === 'copy');
-  const drawing = { sandbox, term, lab, folder };
-  const [drawn] = await drawExams(drawing, owner, owner.labs);
-  return packetOf(drawing, owner, drawn);
+  const drawing = { sandbox, term, lab, folder: scratchFolder() };
+  const [{ packet }] = await prepareExams(drawing, owner, owner.labs);
+  return packet;
 }
 
 const failedCheckIn = ({ questions }: Packet) => questions.find(({ kind }) => kind === 'failed-check');

@@ -26,7 +26,14 @@ function questionOf(kind, line, other = line) {
       snippets: [snippetAt(line), snippetAt(other)],
     },
   };
-  return { kind, subject: `${line}`, topic: `${line % 3}`, question: `${kind} ${line}`, ...fields[kind] };
+  return {
+    kind,
+    subject: `${line}`,
+    topic: `${line % 3}`,
+    question: `${kind} ${line}`,
+    good: [],
+    ...fields[kind],
+  };
 }
 const kinds = fc.constantFrom(...Object.keys(KINDS));
 const numbers = fc.integer({ min: 2, max: 59 }).filter((line) => line % 20 > 1);
@@ -62,6 +69,11 @@ it('asks partners about different failed checks if there are several', () => {
   expect(drawQuestions(pool, { taken: new Set(subjectsOf(pool[0])) })).toEqual([pool[1]]);
 });
 
+it('plants no bug that would cost the only question about a needed line', () => {
+  const pool = [questionOf('planted-bug', 5), questionOf('planted-bug', 25), questionOf('needed-line', 6)];
+  expect(drawQuestions(pool, { taken: new Set() })).toEqual(pool.slice(1));
+});
+
 it('takes no spare question that a partner still needs', () => {
   const pool = [5, 25].map((line) => questionOf('planted-bug', line));
   expect(
@@ -69,24 +81,26 @@ it('takes no spare question that a partner still needs', () => {
   ).toEqual([2, 1]);
 });
 
-it('plans a failed check, and as many labs as any other exam with one', () => {
+it('plans one planted bug, a failed check, at most one prediction, and as many labs as its kinds allow', () => {
   const entries = fc.array(
     fc.record({ lab: fc.constantFrom(...'abcde'), question: fc.record({ kind: kinds }) }),
     { maxLength: 9 },
   );
   const labCount = (some) => new Set(some.map(({ lab }) => lab)).size;
-  const hasOwnBug = (some) => some.some(({ question }) => isOwnBug(question));
+  const kindsOf = (some) => some.map(({ question }) => question.kind).sort();
+  const count = (some, kind) => kindsOf(some).filter((one) => one === kind).length;
   fc.assert(
     fc.property(entries, fc.integer({ min: 5, max: 20 }), (all, minutes) => {
-      const isValid = (some) =>
-        hasOwnBug(some) === hasOwnBug(all) &&
-        some.reduce((sum, { question }) => sum + KINDS[question.kind].minutes, 0) <= minutes;
       const exams = Array.from({ length: 2 ** all.length }, (_, bits) =>
         all.filter((_one, i) => (bits >> i) & 1),
       );
       const plan = planExam(all, minutes);
-      expect(isValid(plan)).toBe(true);
-      expect(labCount(plan)).toBe(Math.max(...exams.filter(isValid).map(labCount)));
+      expect(count(plan, 'predict')).toBeLessThanOrEqual(1);
+      expect(count(plan, 'planted-bug')).toBe(Math.min(1, count(all, 'planted-bug')));
+      if (minutes >= KINDS['planted-bug'].minutes + KINDS['failed-check'].minutes)
+        expect(count(plan, 'failed-check') > 0).toBe(count(all, 'failed-check') > 0);
+      const isAlike = (some) => kindsOf(some).join() === kindsOf(plan).join();
+      expect(labCount(plan)).toBe(Math.max(...exams.filter(isAlike).map(labCount)));
     }),
     { seed: 1, numRuns: 300 },
   );

@@ -208,16 +208,27 @@ it('draws the lanes of a stored story only from the run that it tells', () => {
 const questionsOf = (labs) =>
   labs.flatMap((lab) => Object.keys(KINDS).map((kind) => ({ lab, question: { kind, topic: kind } })));
 
-it('plans four questions across the labs for 15 minutes', () => {
+it('plans a warm-up and a planted bug, and spends the rest on why', () => {
   const all = questionsOf(['lab3', 'lab4', 'lab5']);
-  const planned = (some) => planExam(some, 15).map(({ lab, question }) => `${lab} ${question.kind}`);
-  expect(planned(all.filter(({ question }) => question.kind !== 'failed-check'))).toEqual([
+  const planned = (minutes, ...lacking) =>
+    planExam(
+      all.filter(({ question }) => !lacking.includes(question.kind)),
+      minutes,
+    ).map(({ lab, question }) => `${lab} ${question.kind}`);
+  expect(planned(15, 'failed-check')).toEqual([
     'lab3 predict',
     'lab4 planted-bug',
+    'lab4 needed-line',
     'lab5 needed-line',
+  ]);
+  expect(planned(15, 'failed-check', 'needed-line')).toEqual([
+    'lab3 predict',
+    'lab4 planted-bug',
+    'lab4 theory',
     'lab5 theory',
   ]);
-  expect(planned(all)).toEqual(['lab3 failed-check', 'lab4 predict', 'lab5 planted-bug', 'lab5 needed-line']);
+  expect(planned(15)).toEqual(['lab3 predict', 'lab4 failed-check', 'lab5 planted-bug', 'lab5 needed-line']);
+  expect(planned(10, 'failed-check')).toEqual(['lab3 planted-bug', 'lab4 needed-line']);
 });
 
 it('plans no exam that is too long or repeats a question, whichever questions are missing', () => {

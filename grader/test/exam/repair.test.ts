@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { withChange } from '../../src/judging/planted-bugs.ts';
-import { compare } from '../../src/term/exam/repair/comparison.ts';
+import { compare, retry } from '../../src/term/exam/repair/comparison.ts';
 import { isSameCode, judgeRepair } from '../../src/term/exam/room/repair.ts';
 import { submission } from './term.ts';
 
@@ -23,6 +23,23 @@ it.each([
   [[passed(), undefined], [], { type: 'unknown' }],
 ])('compares %j with %j', async (repaired, unchanged, expected) => {
   expect(await compared({ repaired, unchanged })).toEqual(expected);
+});
+
+it.each([
+  [passed('4.1'), failed, 'as-good'],
+  [failed, failed, 'worse'],
+  [passed('4.7'), failed, 'worse'],
+  [passed(), passed(), 'not-reproduced'],
+  [open, failed, 'unknown'],
+  [passed(), open, 'unknown'],
+])('a failed check that gives %j with a repair, and %j without, is %s', async (repaired, unchanged, type) => {
+  const run = async (version) => [{ repaired, unchanged }[version]];
+  expect(await retry({ id: 'a', requirement: '4.7' }, run)).toMatchObject({ type });
+});
+
+it('does not take the original line for the repair of an own bug', async () => {
+  const repair = { files: submission(), unchanged: submission(), question: { kind: 'failed-check' } };
+  expect((await judgeRepair('none', repair)).isRight).toBe(false);
 });
 
 it('blames a repair for a new failure, and for none of the unchanged code', async () => {
@@ -48,7 +65,9 @@ it('accepts each original line of a solution without a run, also with other spac
       expect(isSameCode(planted, unchanged)).toBe(false);
       const after = `\t${before.trim().replace(/^([^'`/]*) (=|<|>|===) /, '$1$2')} `;
       const files = withChange(planted, { path, line: i + 1, before: 'bug();', after });
-      expect((await judgeRepair('none', { files, unchanged })).isRight).toBe(true);
+      expect(
+        (await judgeRepair('none', { files, unchanged, question: { kind: 'planted-bug' } })).isRight,
+      ).toBe(true);
     }
   }
 });

@@ -56,8 +56,10 @@ it('an exam goes from the queue to its outcome, and the student sees no answer',
   await page.getByLabel('Private note').fill(NOTE);
   await page.getByLabel('Comment for the student').fill('Read the acceptor again');
 
-  for (const kind of ['predict', 'planted-bug', 'needed-line', 'theory']) {
-    const { question, good, change, fn } = questions.find((one) => one.kind === kind);
+  const ofKind = (kind) => questions.filter((one) => one.kind === kind);
+  const asked = [...ofKind('predict'), ofKind('planted-bug')[0], ...ofKind('needed-line')];
+  expect(asked).toHaveLength(4);
+  for (const [i, { kind, question, good, change, fn }] of asked.entries()) {
     for (const one of [page, student])
       await poll(() => one.locator('h2').textContent()).toBe(question.replaceAll('`', ''));
     expect(await page.locator('#asked').innerHTML()).toBe(await student.locator('#asked').innerHTML());
@@ -96,7 +98,7 @@ it('an exam goes from the queue to its outcome, and the student sees no answer',
         .map((one) => one.tagName);
     for (const one of [page, student]) expect(await one.evaluate(scrolling)).toEqual([]);
     await page.getByRole('heading', { level: 1 }).click();
-    await page.keyboard.press(kind === 'theory' ? '3' : '1');
+    await page.keyboard.press(i === 3 ? '3' : '1');
   }
   expect(await other.student.locator('h2').textContent()).toBe('Please wait for a question.');
 

@@ -1,44 +1,28 @@
-/** Prepares the exams of a group, so that partners and attempts get different questions. */
-import { join } from 'node:path';
-import type { Lab } from '../../course/catalogue.ts';
-import { aboutFailures, aboutPlants } from '../../feedback/questions/about-code.ts';
+/**
+ * Prepares the exams of a group. `pool.ts` runs its code to find questions. `questions.ts` draws each student's share, away from those of
+ * partners, earlier attempts and the class (`spread.ts`), and it is saved as a packet. From the packets of all labs, `plan.ts` chooses
+ * the exam that `room/` holds.
+ *
+ * Running the code is slow, and holds no lock. So whatever another room may have changed meanwhile is read again before drawing.
+ */
+
+import { join, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import type { Question } from '../../feedback/questions/question.ts';
 import { sha256 } from '../../files/hash.ts';
-import type { Sandbox } from '../../jail/sandbox.ts';
-import { scopeOf } from '../../judging/planted-bugs.ts';
-import { endedPublicly } from '../../judging/result/audience.ts';
-import { type GradedFiles, readGradedFiles } from '../../submissions/graded-files.ts';
-import { UnreadableSubmission } from '../../submissions/selection.ts';
-import { wasRevealed } from '../gradebook/actions/release.ts';
-import type { Book } from '../gradebook/book/book.ts';
-import { sourceOf } from '../gradebook/book/source.ts';
+import { type Book, openBook } from '../gradebook/book/book.ts';
 import { packetPath } from '../gradebook/folder/packet-files.ts';
 import { type Attempt, attemptsIn } from '../gradebook/tables/attempts.ts';
-import type { OwnerEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
+import { changeFolder } from '../gradebook/tables/change.ts';
+import type { OwnerEntry, StudentLabEntry } from '../gradebook/term.ts';
 import { groupBy } from '../lookup.ts';
-import { type Authorship, authorshipOf } from './authorship.ts';
-import { readOral } from './lab-questions.ts';
-import { aboutTheory, drawQuestions, subjectsOf, WANTED } from './questions.ts';
-import { runInSandbox } from './runs.ts';
+import { type Packet, packetOf } from './packet.ts';
+import { type Drawing, poolOf, readCode } from './pool.ts';
+import { drawQuestions, subjectsOf } from './questions.ts';
+import { examinersOf } from './saved-drafts.ts';
 import { type Exam, type Occasion, readExam } from './saved-packet.ts';
-import { SeededRandom } from './seeded-random.ts';
-import { StarterCode } from './starter-code.ts';
-
-export interface Drawing {
-  readonly sandbox: Sandbox;
-  readonly term: Term;
-  readonly lab: Lab;
-  /** Where the packets are. */
-  readonly folder: string;
-  /** Draw again, with this seed. */
-  readonly seed?: number | undefined;
-}
-
-export interface Drawn {
-  readonly own: StudentLabEntry;
-  readonly exam: Exam;
-  readonly authorship: Authorship | undefined;
-}
+import { type Tally, tallyOf } from './spread.ts';
+import { writePacket } from './write-packet.ts';
 
 export function packetFile(folder: string, { work, login }: StudentLabEntry): string {
   return `${packetPath(folder, { lab: work.lab, group: work.owner, login })}.json`;
@@ -48,9 +32,13 @@ export function savedExam(folder: string, own: StudentLabEntry): Exam | undefine
   return readExam(packetFile(folder, own));
 }
 
-/** Questions stay until the student fails, or other code counts. */
+/** Questions stay until the student fails, or other code counts before the exam has begun. */
 export function isCurrent(exam: Occasion | undefined, book: Book, own: StudentLabEntry): boolean {
-  return exam?.attempt === attemptOf(book, own) && exam.commit === commitOf(own);
+  return exam?.attempt === attemptOf(book, own) && (exam.commit === commitOf(own) || isOpen(book, own));
+}
+
+export function isOpen(book: Book, { login }: StudentLabEntry): boolean {
+  return examinersOf(book, login).length > 0;
 }
 
 function attemptsOf({ adjustments }: Book, { login, work }: StudentLabEntry): readonly Attempt[] {
@@ -65,181 +53,144 @@ function subjectsIn(exam: Exam | undefined): string[] {
   return exam ? [...exam.earlier, ...exam.questions.flatMap(subjectsOf)] : [];
 }
 
-function commitOf({ graded }: StudentLabEntry): string {
+export function commitOf({ graded }: StudentLabEntry): string {
   return graded?.grading.commit ?? graded?.key ?? '';
 }
 
-export async function drawExams(
-  drawing: Drawing,
-  owner: OwnerEntry,
-  members: readonly StudentLabEntry[],
-): Promise<Drawn[]> {
-  return (await prepareExams(drawing, owner, members))();
+interface Prepared {
+  readonly packet: Packet;
+  /** The paths of its pages. */
+  readonly pages: readonly string[];
+  /** It has the questions that it had before. */
+  readonly isKept: boolean;
 }
 
-/** Runs the code. The returned function draws the questions, and reads those of partners again, who may have been prepared meanwhile. */
+/** Writes the packets of these members of a group. */
 export async function prepareExams(
   drawing: Drawing,
   owner: OwnerEntry,
   members: readonly StudentLabEntry[],
-): Promise<() => Drawn[]> {
-  const { term, folder, seed: given } = drawing;
-  const saved = new Map(members.map((one) => [one.login, savedExam(folder, one)]));
-  const isNew = (one: StudentLabEntry): boolean =>
-    saved.has(one.login) && (given !== undefined || !isCurrent(saved.get(one.login), term.book, one));
-  const earlierOf = (one: StudentLabEntry): readonly string[] => {
-    const old = saved.get(one.login);
-    const hasPassed = attemptsOf(term.book, one).some(
-      ({ isOral, outcome }) => isOral && outcome === 'passed',
-    );
-    return old?.attempt === attemptOf(term.book, one) && !hasPassed ? old.earlier : subjectsIn(old);
-  };
-  const folders = [...new Set([folder, join(term.book.folder, 'oral')])];
-  const drawn: Drawn[] = [];
-  const heldBy = (one: StudentLabEntry): readonly string[] =>
-    isNew(one)
-      ? [...earlierOf(one), ...subjectsIn(drawn.find(({ own }) => own.login === one.login)?.exam)]
-      : folders.flatMap((each) => subjectsIn(savedExam(each, one)));
-  const questionsFor = (own: StudentLabEntry, pool: readonly Question[]): Question[] => {
-    const partners = owner.labs.filter(({ login }) => login !== own.login);
-    const held = partners.map(heldBy);
-    const waitingCount = partners.filter((one) =>
-      isNew(one)
-        ? !drawn.some((each) => each.own.login === one.login)
-        : !isCurrent(savedExam(folder, one), term.book, one),
-    ).length;
-    return drawQuestions(pool, { taken: new Set(held.flat()), earlier: earlierOf(own), waitingCount });
-  };
-  const draws: (() => void)[] = [];
-  for (const [commit, same] of groupBy(members, commitOf)) {
-    const { read, authorship, missing } = await readCode(drawing, owner, commit);
-    const fresh = same.filter(isNew);
-    // Students don't know the seeds of grading.
-    const secret = [
-      owner.work.lab,
-      same[0].graded?.grading.seeds,
-      fresh.map((one) => [one.login, attemptOf(term.book, one)]),
-    ];
-    const seed = given ?? Number.parseInt(sha256(JSON.stringify(secret)).slice(0, 7), 16);
-    const pool =
-      fresh.length === 0
-        ? undefined
-        : await poolOf(
-            drawing,
-            same[0],
-            read,
-            { seed, count: fresh.length, avoid: owner.labs.flatMap(heldBy) },
-            missing,
-          );
-    const code = (read?.judged ?? []).map(({ path, text }) => {
-      const authors = authorship?.lines
-        .get(path)
-        ?.map(({ login = '', isStarterCode }) => (isStarterCode ? 'starter' : login));
-      return { path, text, authors: authors ?? [] };
-    });
-    for (const own of same)
-      draws.push(() => {
-        const exam =
-          pool && isNew(own)
-            ? {
-                attempt: attemptOf(term.book, own),
-                earlier: earlierOf(own),
-                commit,
-                seed,
-                code,
-                missing,
-                questions: questionsFor(own, pool),
-              }
-            : saved.get(own.login);
-        if (exam !== undefined) drawn.push({ own, exam, authorship });
-      });
-  }
-  return () => {
-    for (const draw of draws) draw();
-    return drawn;
-  };
+): Promise<readonly Prepared[]> {
+  const prepared: Prepared[] = [];
+  for (const [, same] of groupBy(members, commitOf))
+    prepared.push(...(await prepareCommit(drawing, owner, same)));
+  return prepared;
 }
 
-async function readCode(
-  { sandbox, term: { book }, lab }: Drawing,
+async function prepareCommit(
+  drawing: Drawing,
   owner: OwnerEntry,
-  commit: string,
-): Promise<{ read?: GradedFiles; authorship?: Authorship; missing: string[] }> {
-  const source = commit === '' ? undefined : sourceOf(book, owner.work, commit);
-  const why =
-    commit === ''
-      ? 'no submission counts'
-      : `submissions.csv has no repository for the commit ${commit.slice(0, 12)}`;
-  if (source === undefined) return { missing: [`No questions about code: ${why}.`] };
-  const missing = sandbox.kind === 'none' ? ['The code ran without a jail (--sandbox none).'] : [];
-  try {
-    const read = await readGradedFiles(sandbox, source, commit, lab, true);
-    if (read.history === undefined)
-      return { read, missing: [...missing, 'Authorship is unknown: the submission is a plain folder.'] };
-    const students = owner.members.map(({ student }) => student);
-    return {
-      read,
-      missing,
-      authorship: authorshipOf(read, read.history, StarterCode.of(lab), students, book.course.timeZone),
-    };
-  } catch (error) {
-    if (!(error instanceof UnreadableSubmission)) throw error;
-    return { missing: [error.message] };
-  }
+  members: readonly [StudentLabEntry, ...StudentLabEntry[]],
+): Promise<readonly Prepared[]> {
+  const { term, folder } = drawing;
+  const commit = commitOf(members[0]);
+  const { read, authorship, missing } = await readCode(drawing, owner, commit);
+  const code = (read?.judged ?? []).map(({ path, text }) => {
+    const authors = authorship?.lines
+      .get(path)
+      ?.map(({ login = '', isStarterCode }) => (isStarterCode ? 'starter' : login));
+    return { path, text, authors: authors ?? [] };
+  });
+  const lacking = (): StudentLabEntry[] => members.filter((own) => keptExam(drawing, own) === undefined);
+  const fresh = lacking();
+  const held = (): string[] => owner.labs.flatMap((own) => heldBy(drawing, own, fresh));
+  // Students don't know the seeds of grading.
+  const secret = [
+    owner.work.lab,
+    members[0].graded?.grading.seeds,
+    fresh.map((one) => [one.login, attemptOf(term.book, one)]),
+  ];
+  const seed = drawing.seed ?? Number.parseInt(sha256(JSON.stringify(secret)).slice(0, 7), 16);
+  const search = { seed, count: fresh.length, avoid: held(), asked: askedOfClass(drawing, fresh) };
+  const pool = fresh.length === 0 ? [] : await poolOf(drawing, members[0], read, search, missing);
+
+  const write = (): Prepared[] | undefined => {
+    // If a partner has drawn meanwhile, too little of this pool may be left.
+    if (!isDeepStrictEqual([lacking(), held()], [fresh, search.avoid])) return undefined;
+    return members.map((own, i) => {
+      const waiting = members.slice(i).filter((one) => fresh.includes(one));
+      const kept = keptExam(drawing, own);
+      const exam = kept ?? {
+        attempt: attemptOf(term.book, own),
+        earlier: earlierOf(drawing, own),
+        commit,
+        seed,
+        code,
+        missing,
+        questions: questionsFor(drawing, owner, own, waiting, pool),
+      };
+      const packet = packetOf(drawing, owner, { own, exam, authorship });
+      return { packet, pages: writePacket(packet, folder, term.book.folder), isKept: kept !== undefined };
+    });
+  };
+  // With another folder, the private one is only read, so it may be an archive.
+  const written = isForRooms(drawing) ? changeFolder(term.book.folder, write) : write();
+  return written ?? prepareCommit(drawing, owner, members);
 }
 
-/** All questions to draw from. Runs the code, and adds to `missing`. `count` is the number of students. */
-async function poolOf(
-  { sandbox, term, lab }: Drawing,
-  { graded }: StudentLabEntry,
-  read: GradedFiles | undefined,
-  {
-    seed,
-    count,
-    avoid,
-  }: { readonly seed: number; readonly count: number; readonly avoid: readonly string[] },
-  missing: string[],
-): Promise<readonly Question[]> {
-  const theory = new SeededRandom(seed)
-    .shuffle(readOral(lab)?.questions.theory ?? [])
-    .filter(({ stage }) => !stage || lab.manifest.stages?.some(({ id }) => id === stage))
-    .map(aboutTheory);
-  const result = graded?.load();
-  // A question would reveal a hidden check or a secret seed to other students.
-  const checks = (result?.checks ?? []).filter(
-    (one) =>
-      wasRevealed(term, lab.manifest.id) ||
-      (!one.hidden && (one.verdict === 'pass' || (result && endedPublicly(one, result)))),
-  );
-  const code = { lab, files: read?.judged ?? [] };
-  const failedPublicly = checks.filter(({ hidden, verdict }) => !hidden && verdict === 'fail');
-  const failures = aboutFailures(failedPublicly.length > 0 ? failedPublicly : checks, result?.hints, code);
-  if (read === undefined) return [...failures, ...theory];
-  const scope = scopeOf(lab, (id) => checks.some((one) => one.id === id && one.verdict === 'pass'));
-  // A bug that breaks the same requirement as a slip of their own would be hard to tell from it.
-  const slips = [...(result?.deductions ?? []), ...checks.flatMap(({ failure }) => failure ?? [])].map(
-    ({ requirement }) => requirement,
-  );
-  const plant = {
-    ...scope,
-    topics: Object.fromEntries(Object.entries(scope.topics).filter(([id]) => !slips.includes(id))),
-    seed,
-    avoid,
-    changes: count * WANTED.changes,
-    removals: count * WANTED.removals,
-    predictions: count * WANTED.predictions,
-  };
-  const { problem, plants, unfinished } = await runInSandbox(
-    sandbox,
-    lab,
-    read.judged,
-    [],
-    scope.checks.length === 0 ? undefined : plant,
-  );
-  const planted = plants === undefined ? [] : aboutPlants(plants, code);
-  if (problem !== undefined) missing.push(`No questions about runs: ${problem.text}.`);
-  else if (unfinished !== undefined) missing.push(`No bugs were planted: ${unfinished}.`);
-  else if (!planted.some(({ kind }) => kind === 'planted-bug'))
-    missing.push('No bug was planted: no change was found that breaks a short run.');
-  return [...planted, ...failures, ...theory];
+function isForRooms({ term, folder }: Drawing): boolean {
+  return resolve(folder) === resolve(term.book.folder, 'oral');
+}
+
+/** The saved exam, unless it is to be replaced. */
+function keptExam(drawing: Drawing, own: StudentLabEntry): Exam | undefined {
+  const { term, folder, seed } = drawing;
+  const exam = savedExam(folder, own);
+  // The student may have failed, and got new questions, since the term was read.
+  const isAhead = exam !== undefined && exam.attempt > attemptOf(term.book, own);
+  const book = isAhead ? openBook(term.book.folder, term.book.course) : term.book;
+  if (!isCurrent(exam, book, own)) return undefined;
+  return seed === undefined || (isForRooms(drawing) && isOpen(book, own)) ? exam : undefined;
+}
+
+/** The subjects that the student has been asked about. */
+function earlierOf({ term: { book }, folder }: Drawing, own: StudentLabEntry): readonly string[] {
+  const old = savedExam(folder, own);
+  const hasPassed = attemptsOf(book, own).some(({ isOral, outcome }) => isOral && outcome === 'passed');
+  return old?.attempt === attemptOf(book, own) && !hasPassed ? old.earlier : subjectsIn(old);
+}
+
+function packetFiles({ term, folder }: Drawing, own: StudentLabEntry): readonly string[] {
+  return [...new Set([folder, join(term.book.folder, 'oral')])].map((each) => packetFile(each, own));
+}
+
+/** The subjects that partners must leave to this student. The students in `waiting` are about to get new questions. */
+function heldBy(
+  drawing: Drawing,
+  own: StudentLabEntry,
+  waiting: readonly StudentLabEntry[],
+): readonly string[] {
+  return isAmong(own, waiting)
+    ? earlierOf(drawing, own)
+    : packetFiles(drawing, own).flatMap((file) => subjectsIn(readExam(file)));
+}
+
+function askedOfClass(drawing: Drawing, waiting: readonly StudentLabEntry[]): Tally {
+  const others = drawing.term.students
+    .flatMap(({ labs }) => labs)
+    .filter((own) => own.work.lab === drawing.lab.manifest.id && !isAmong(own, waiting));
+  return tallyOf(others.flatMap((own) => packetFiles(drawing, own)));
+}
+
+function questionsFor(
+  drawing: Drawing,
+  owner: OwnerEntry,
+  own: StudentLabEntry,
+  waiting: readonly StudentLabEntry[],
+  pool: readonly Question[],
+): readonly Question[] {
+  const { term, folder } = drawing;
+  const partners = owner.labs.filter(({ login }) => login !== own.login);
+  return drawQuestions(pool, {
+    taken: new Set(partners.flatMap((one) => heldBy(drawing, one, waiting))),
+    earlier: earlierOf(drawing, own),
+    waitingCount: partners.filter(
+      (one) => isAmong(one, waiting) || !isCurrent(savedExam(folder, one), term.book, one),
+    ).length,
+    asked: askedOfClass(drawing, waiting),
+  });
+}
+
+function isAmong({ login }: StudentLabEntry, students: readonly StudentLabEntry[]): boolean {
+  return students.some((one) => one.login === login);
 }

@@ -9,9 +9,9 @@ import { hasPassed } from '../gradebook/scores/verdict.ts';
 import { reasonForStudent } from '../gradebook/tables/adjustment-rows.ts';
 import { attemptsIn } from '../gradebook/tables/attempts.ts';
 import type { Student } from '../gradebook/tables/roster.ts';
-import type { OwnerEntry } from '../gradebook/term.ts';
-import { type Share, shareOf } from './authorship.ts';
-import type { Drawing, Drawn } from './draw.ts';
+import type { OwnerEntry, StudentLabEntry } from '../gradebook/term.ts';
+import { type Authorship, type Share, shareOf } from './authorship.ts';
+import type { Drawing } from './pool.ts';
 import { type Exam, SCHEMA } from './saved-packet.ts';
 
 /** Everything an examiner needs for one student and one lab. */
@@ -47,6 +47,12 @@ export interface Packet extends Exam {
       }
     | undefined;
   readonly written: { readonly share: Share; readonly flags: readonly string[] } | undefined;
+}
+
+interface Drawn {
+  readonly own: StudentLabEntry;
+  readonly exam: Exam;
+  readonly authorship: Authorship | undefined;
 }
 
 export function packetOf(

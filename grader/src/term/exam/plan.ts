@@ -2,67 +2,68 @@
 import { KINDS, type Question } from '../../feedback/questions/question.ts';
 
 export const DEFAULT_MINUTES = 15;
-const ORDER = ['predict', 'planted-bug', 'needed-line', 'theory'] as const;
+
+type Kind = Question['kind'];
+
+/** As they are asked. */
+const ORDER: readonly Kind[] = ['predict', 'failed-check', 'planted-bug', 'needed-line', 'theory'];
+/** An exam has one of each. A short one gives up the last first. */
+const CORE: readonly Kind[] = ['planted-bug', 'failed-check', 'needed-line', 'predict'];
+/** The rest of the time goes to these. Each stands in when those before it run out or don't fit. */
+const REST: readonly Kind[] = ['needed-line', 'theory', 'failed-check'];
 
 interface InLab {
   readonly lab: string;
   readonly question: Pick<Question, 'kind' | 'topic'>;
 }
 
-/**
- * `all` has the labs in order, and the best questions of each first. The exam has a failed check if there is one, and touches as many labs
- * as its time then allows. If a kind is missing or would cost a lab, another that takes no longer stands in.
- */
+/** `all` has the labs in order, and the best questions of each first. The time decides the kinds, which then cover as many labs as they can. */
 export function planExam<T extends InLab>(all: readonly T[], minutes: number): readonly T[] {
-  const plan: T[] = [];
+  const kinds = kindsFor(all, minutes);
   const labs = [...new Set(all.map(({ lab }) => lab))];
-  const minutesOf = ({ question }: T): number => KINDS[question.kind].minutes;
-  // Each lab gets a question, and then the turn goes back.
-  const offTurn = ({ lab }: T): number => {
-    const turn = plan.length % (2 * labs.length);
-    return Math.abs(labs.indexOf(lab) - Math.min(turn, 2 * labs.length - 1 - turn));
-  };
-  const repeats = ({ question }: T): number =>
-    plan.filter((one) => one.question.topic === question.topic).length;
-  const touches = (some: readonly T[], lab: string): boolean => some.some((one) => one.lab === lab);
-  /** The most labs that the exam can touch with this question, or -1 if it doesn't fit. */
-  const reachWith = (next: T): number => {
-    const chosen = [...plan, next];
-    let left = chosen.reduce((rest, one) => rest - minutesOf(one), minutes);
-    if (left < 0) return -1;
-    const costs = labs.map((lab) =>
-      touches(chosen, lab) ? 0 : Math.min(...all.filter((one) => one.lab === lab).map(minutesOf)),
-    );
-    let count = 0;
-    for (const cost of costs.sort((a, b) => a - b)) {
-      left -= cost;
-      if (left >= 0) count++;
-    }
-    return count;
-  };
-  const add = (kind: Question['kind'], among: readonly T[]): void => {
-    const wanted: number = KINDS[kind].minutes;
-    const open = among.filter((one) => !plan.includes(one));
-    const reach = Math.max(0, ...open.map(reachWith));
-    const distance = (one: T): number => (one.question.kind === kind ? -1 : wanted - minutesOf(one));
-    const [best] = open
-      .filter((one) => minutesOf(one) <= wanted && reachWith(one) === reach)
-      .sort(
-        (a, b) =>
-          distance(a) - distance(b) ||
-          Number(touches(plan, a.lab)) - Number(touches(plan, b.lab)) ||
-          offTurn(a) - offTurn(b) ||
-          repeats(a) - repeats(b),
-      );
+  const plan = onePerLab(all, labs, kinds);
+  const inLab = ({ lab }: T): number => plan.filter((one) => one.lab === lab).length;
+  for (const kind of plan.reduce((rest, { question }) => withoutOne(rest, question.kind), kinds)) {
+    const [best] = ofKind(all, kind)
+      .filter((one) => !plan.includes(one))
+      .sort((a, b) => inLab(a) - inLab(b) || labs.indexOf(b.lab) - labs.indexOf(a.lab));
     if (best !== undefined) plan.push(best);
-  };
-  add(
-    'failed-check',
-    all.filter(({ question }) => question.kind === 'failed-check'),
-  );
-  for (let size = -1; size < plan.length; ) {
-    size = plan.length;
-    for (const kind of ORDER) add(kind, all);
   }
-  return plan;
+  return ORDER.flatMap((kind) => ofKind(all, kind).filter((one) => plan.includes(one)));
+}
+
+function kindsFor(all: readonly InLab[], minutes: number): readonly Kind[] {
+  const kinds: Kind[] = [];
+  const fits = (kind: Kind): boolean =>
+    kinds.filter((one) => one === kind).length < ofKind(all, kind).length &&
+    [...kinds, kind].reduce((sum, one) => sum + KINDS[one].minutes, 0) <= minutes;
+  for (const kind of CORE) if (fits(kind)) kinds.push(kind);
+  for (const kind of REST) while (fits(kind)) kinds.push(kind);
+  return kinds;
+}
+
+/** The most questions of these kinds that are all about different labs. */
+function onePerLab<T extends InLab>(all: readonly T[], labs: readonly string[], kinds: readonly Kind[]): T[] {
+  const [lab, ...later] = labs;
+  if (lab === undefined || kinds.length === 0) return [];
+  const offered = ORDER.filter((kind) => kinds.includes(kind)).flatMap(
+    (kind) => ofKind(all, kind).find((one) => one.lab === lab) ?? [],
+  );
+  let best: T[] = [];
+  for (const one of [...offered, undefined]) {
+    const chosen = one
+      ? [one, ...onePerLab(all, later, withoutOne(kinds, one.question.kind))]
+      : onePerLab(all, later, kinds);
+    if (chosen.length > best.length) best = chosen;
+    if (best.length === Math.min(labs.length, kinds.length)) break;
+  }
+  return best;
+}
+
+function ofKind<T extends InLab>(all: readonly T[], kind: Kind): T[] {
+  return all.filter(({ question }) => question.kind === kind);
+}
+
+function withoutOne(kinds: readonly Kind[], kind: Kind): readonly Kind[] {
+  return kinds.toSpliced(kinds.indexOf(kind), 1);
 }

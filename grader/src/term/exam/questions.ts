@@ -2,9 +2,14 @@ import { KINDS, type Question, snippetsOf } from '../../feedback/questions/quest
 import { isShort } from '../../feedback/questions/story.ts';
 import { sha256 } from '../../files/hash.ts';
 import type { OralQuestions } from './lab-questions.ts';
+import { type Tally, timesAsked } from './spread.ts';
 
 /** What each student needs of a lab. */
-export const WANTED = { changes: 2, removals: 1, predictions: 3 } as const;
+export const WANTED = { changes: 2, removals: 3, predictions: 3 } as const;
+
+/** A student draws one of each kind, and then a second of some, if that leaves one for each partner. */
+const FIRST = ['failed-check', 'planted-bug', 'needed-line', 'predict', 'theory'] as const;
+const SECOND = ['needed-line', 'planted-bug'] as const;
 
 /** A question repeats another if they have one of these in common. Predictions about different lines can show the same step. */
 export function subjectsOf({ kind, subject, question, given }: Question): readonly string[] {
@@ -18,12 +23,14 @@ interface Others {
   readonly earlier?: readonly string[];
   /** The number of partners who have yet to draw. */
   readonly waitingCount?: number;
+  /** What the rest of the class is asked. */
+  readonly asked?: Tally;
 }
 
-/** Draws up to six questions from a `pool` that has the best first. */
+/** Draws up to seven questions from a `pool` that has the best first. */
 export function drawQuestions(
   pool: readonly Question[],
-  { taken, earlier = [], waitingCount = 0 }: Others,
+  { taken, earlier = [], waitingCount = 0, asked = new Map() }: Others,
 ): Question[] {
   const drawn: Question[] = [];
   const isRepeated = (one: Question): boolean =>
@@ -32,26 +39,33 @@ export function drawQuestions(
     pool
       .filter((one) => one.kind === kind && drawn.every((other) => fitTogether(one, other)))
       .filter((one) => kind === 'failed-check' || !subjectsOf(one).some((subject) => taken.has(subject)));
-  // Topics and files take turns, but predictions keep the order of the pool, which balances their answers.
-  const rank = (one: Question): number =>
-    4 * Number(isRepeated(one)) +
-    2 * Number(one.kind === 'planted-bug' && isShort(one.story)) +
-    Number(
-      one.kind !== 'predict' &&
-        drawn.some(
-          ({ topic, change }) => topic === one.topic || (change && change.path === one.change?.path),
-        ),
-    );
+  const isEasy = ({ kind, story }: Question): boolean => kind === 'planted-bug' && isShort(story);
+  const isAnswered = ({ good }: Question): boolean => drawn.some((one) => one.good[0] === good[0]);
+  const onTopic = ({ topic }: Question): number => drawn.filter((one) => one.topic === topic).length;
+  const inFile = ({ change }: Question): number =>
+    drawn.filter((one) => change && one.change?.path === change.path).length;
   const draw = (among: readonly Question[]): void => {
-    drawn.push(...among.toSorted((a, b) => rank(a) - rank(b)).slice(0, 1));
+    if (among.length === 0) return;
+    const later = FIRST.filter((kind) => ![...drawn, ...among].some((one) => one.kind === kind)).map((kind) =>
+      free(kind).filter((one) => !isRepeated(one)),
+    );
+    /** How many of the kinds that are still to be drawn have no question that fits with this one. */
+    const blockedBy = (one: Question): number =>
+      later.filter((others) => !others.some((other) => fitTogether(one, other))).length;
+    const ranked = among.toSorted(
+      (a, b) =>
+        Number(isRepeated(a)) - Number(isRepeated(b)) ||
+        blockedBy(a) - blockedBy(b) ||
+        Number(isAnswered(a)) - Number(isAnswered(b)) ||
+        timesAsked(a, asked) - timesAsked(b, asked) ||
+        Number(isEasy(a)) - Number(isEasy(b)) ||
+        onTopic(a) - onTopic(b) ||
+        inFile(a) - inFile(b),
+    );
+    drawn.push(...ranked.slice(0, 1));
   };
-  draw(free('failed-check'));
-  const spareKinds = drawn.length === 0 ? (['planted-bug', 'predict'] as const) : (['planted-bug'] as const);
-  // A prediction shows the most code, so it is drawn before the bug that it must not show.
-  const bugs = free('planted-bug');
-  draw(free('predict').filter((one) => bugs.length === 0 || bugs.some((bug) => fitTogether(one, bug))));
-  for (const kind of ['planted-bug', 'needed-line', 'theory'] as const) draw(free(kind));
-  for (const kind of spareKinds) {
+  for (const kind of FIRST) draw(free(kind));
+  for (const kind of SECOND) {
     const spare = free(kind).filter((one) => !isRepeated(one));
     if (spare.length > waitingCount) draw(spare);
   }

@@ -24,7 +24,7 @@ export const OralRequest = z.object({
   checks: z.array(z.object({ name: z.string(), code: z.string() })),
   runs: z.array(WantedRun),
   plant: WantedBugs.optional(),
-  /** Set if `files` has the repair of a planted bug. */
+  /** Set if `files` has the repair of a bug. */
   compare: WantedComparison.optional(),
 });
 export type OralRequest = z.infer<typeof OralRequest>;

@@ -42,18 +42,20 @@ export function readExam(file: string): Exam | undefined {
 const Occasion = Exam.pick({ attempt: true, commit: true });
 export type Occasion = z.infer<typeof Occasion>;
 
-/** By file. Packets are large, and the queue asks about all of them after each exam. */
-const occasions = new Map<string, { readonly stamp: string; readonly occasion: Occasion | undefined }>();
+/** Reads a file again only if it has changed. Packets are large, and those of the whole class are consulted for each exam. */
+export function cachedByFile<T>(read: (file: string) => T): (file: string) => T | undefined {
+  const cache = new Map<string, { readonly stamp: string; readonly value: T }>();
+  return (file) => {
+    const stats = statSync(file, { throwIfNoEntry: false });
+    if (stats === undefined) return undefined;
+    const stamp = [stats.ino, stats.size, stats.mtimeMs].join();
+    if (cache.get(file)?.stamp !== stamp) cache.set(file, { stamp, value: read(file) });
+    return cache.get(file)?.value;
+  };
+}
 
 /** What the questions of a packet were prepared for. */
-export function readOccasion(file: string): Occasion | undefined {
-  const stats = statSync(file, { throwIfNoEntry: false });
-  if (stats === undefined) return undefined;
-  const stamp = [stats.ino, stats.size, stats.mtimeMs].join();
-  if (occasions.get(file)?.stamp !== stamp)
-    occasions.set(file, { stamp, occasion: Occasion.safeParse(readFields(file)).data });
-  return occasions.get(file)?.occasion;
-}
+export const readOccasion = cachedByFile((file) => Occasion.safeParse(readFields(file)).data);
 
 function readFields(file: string): Record<string, unknown> {
   const json = readJson(file, z.looseObject({}), {
@@ -76,6 +78,7 @@ const SavedPacket = z.object({
   schema: z.literal(SCHEMA),
   lab: z.object({ id: z.string().regex(LAB_ID) }),
   group: z.object({ name: z.string() }),
+  commit: Exam.shape.commit.optional(),
   result: z
     .object({
       commit: z.string(),

@@ -6,7 +6,7 @@ import { readExactFile, tableFiles } from '../../files/csv.ts';
 import { requireKnownVersion } from '../../files/formats/versions.ts';
 import { parseValidJson } from '../../files/json.ts';
 import { readInput } from '../../files/limits.ts';
-import { draftsOf } from '../exam/room/drafts.ts';
+import { draftsOf } from '../exam/saved-drafts.ts';
 import { childrenOf } from '../gradebook/actions/archive.ts';
 import { comparisonOf } from '../gradebook/attention/copying.ts';
 import type { Book, OwnerWork } from '../gradebook/book/book.ts';

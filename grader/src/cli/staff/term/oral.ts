@@ -10,16 +10,15 @@ import { withChange } from '../../../judging/planted-bugs.ts';
 import { counted, plainText } from '../../../plain-text.ts';
 import { readGradedFiles } from '../../../submissions/graded-files.ts';
 import { UnreadableSubmission } from '../../../submissions/selection.ts';
-import { drawExams } from '../../../term/exam/draw.ts';
+import { prepareExams } from '../../../term/exam/draw.ts';
 import { importMarks, writeMarkingSheet } from '../../../term/exam/marking.ts';
-import { type Packet, packetOf } from '../../../term/exam/packet.ts';
+import type { Packet } from '../../../term/exam/packet.ts';
 import { openPrinter, type Printer } from '../../../term/exam/pdf.ts';
 import { indexPage } from '../../../term/exam/print.tsx';
 import { examinedLabs } from '../../../term/exam/room/queue.ts';
 import { stepKey } from '../../../term/exam/run-records.ts';
 import { runInSandbox } from '../../../term/exam/runs.ts';
 import { readPacket, startsAlike } from '../../../term/exam/saved-packet.ts';
-import { writePacket } from '../../../term/exam/write-packet.ts';
 import { type Book, findStudent, openBook } from '../../../term/gradebook/book/book.ts';
 import { sourceOf } from '../../../term/gradebook/book/source.ts';
 import { outsideRepository } from '../../../term/gradebook/folder/location.ts';
@@ -70,7 +69,7 @@ export async function oralCommand(options: OralOptions): Promise<number> {
   const printer = options.pdf ? await openPrinter() : undefined;
   try {
     const packets = await withSandbox(options.sandbox, (sandbox) =>
-      writePackets(sandbox, term, groups, folder, printer, options),
+      writePackets(sandbox, term, groups, folder, printer, options.seed),
     );
     changeOutput(book, out, () => {
       writeMarkingSheet(join(folder, 'marking.csv'), packets);
@@ -101,7 +100,7 @@ async function writePackets(
   groups: readonly WantedGroup[],
   folder: string,
   printer: Printer | undefined,
-  { book, out, seed }: OralOptions,
+  seed: number | undefined,
 ): Promise<readonly Packet[]> {
   const start = performance.now();
   const total = groups.reduce((sum, { members }) => sum + members.length, 0);
@@ -109,19 +108,17 @@ async function writePackets(
   let done = 0;
   const write = async ({ lab, owner, members }: WantedGroup): Promise<Packet[]> => {
     const drawing = { sandbox, term, lab: readLab(labNumber(lab)), folder, seed };
-    const packets = (await drawExams(drawing, owner, members)).map((drawn) =>
-      packetOf(drawing, owner, drawn),
-    );
-    for (const packet of packets) {
-      for (const html of changeOutput(book, out, () => writePacket(packet, folder, book.folder)))
-        await printer?.print(html);
+    const prepared = await prepareExams(drawing, owner, members);
+    for (const { packet, pages, isKept } of prepared) {
+      for (const html of pages) await printer?.print(html);
       done++;
       const left = ((performance.now() - start) / done) * (total - done);
       const minutes = left < 60_000 ? 'less than a minute' : `about ${Math.ceil(left / 60_000)} min`;
       console.log(`${done}/${total}  ${packet.id}${done < total ? `  ${minutes} left` : ''}`);
       for (const line of packet.missing) console.log(`  ${plainText(line)}`);
+      if (isKept && seed !== undefined) console.log('  This exam has begun, so its questions stay.');
     }
-    return packets;
+    return prepared.map(({ packet }) => packet);
   };
   return (await Promise.all(groups.map((group) => slots.run(() => write(group))))).flat();
 }
@@ -158,7 +155,7 @@ export async function replayCommand(
   if (question === undefined || run === undefined)
     throw new UsageError(`Question ${number} of ${file} has no run. Choose another with --question.`);
   const work = book.work.find((one) => one.lab === saved.lab.id && one.owner === saved.group.name);
-  const commit = saved.result?.commit ?? '';
+  const commit = saved.commit ?? saved.result?.commit ?? '';
   const source = work && sourceOf(book, work, commit);
   const lab = readLab(labNumber(saved.lab.id));
   if (source === undefined)

@@ -3,10 +3,18 @@ import { isUnsafe, Replay } from 'harness/runtime';
 import * as z from 'zod';
 import type { ReportedOutcome } from '../../../judging/result/judging-records.ts';
 
+const FailedCheck = z.object({
+  id: z.string(),
+  seed: z.int(),
+  requirement: z.string().optional(),
+  /** It failed without a run, such as by a type error. */
+  isBlocked: z.boolean(),
+});
+
 export const WantedComparison = z.object({
   unchanged: z.array(z.object({ path: z.string(), text: z.string() })).readonly(),
-  /** The run that showed the bug. */
-  shown: z.object({ id: z.string(), replay: Replay }),
+  /** The run that showed a planted bug, or the check that the unchanged code failed. */
+  shown: z.union([z.object({ id: z.string(), replay: Replay }), FailedCheck]),
   /** The checks to run after it, in this order. */
   ids: z.array(z.string()).readonly(),
   /** The requirements that the unchanged code is known to break. */
@@ -15,8 +23,8 @@ export const WantedComparison = z.object({
 export type WantedComparison = z.infer<typeof WantedComparison>;
 
 export const Comparison = z.discriminatedUnion('type', [
-  z.object({ type: z.literal(['as-good', 'unknown']) }),
-  /** With a `requirement`, the check passes, but has a new wrong step. */
+  z.object({ type: z.literal(['as-good', 'unknown', 'not-reproduced']) }),
+  /** With a `requirement`, the check passes, but has a wrong step. */
   z.object({ type: z.literal('worse'), check: z.string(), requirement: z.string().optional() }),
 ]);
 export type Comparison = z.infer<typeof Comparison>;
@@ -57,6 +65,21 @@ export async function compare(
     rest = rest.filter((id) => !outcomes.some((one) => one.id === id));
   }
   return { type: isKnown ? 'as-good' : 'unknown' };
+}
+
+/** Whether a repair makes a failed check pass. That says something only if the unchanged code fails it here too. */
+export async function retry(
+  { id, requirement, isBlocked }: z.infer<typeof FailedCheck>,
+  run: RunVersion,
+): Promise<Comparison> {
+  const [repaired] = await run('repaired', [id]);
+  if (repaired?.verdict === 'fail') return { type: 'worse', check: id };
+  if (repaired?.verdict !== 'pass') return { type: 'unknown' };
+  if (slipsIn(repaired).some((one) => one === requirement)) return { type: 'worse', check: id, requirement };
+  if (isBlocked) return { type: 'as-good' };
+  const [unchanged] = await run('unchanged', [id]);
+  if (unchanged?.verdict === 'fail') return { type: 'as-good' };
+  return { type: unchanged?.verdict === 'pass' ? 'not-reproduced' : 'unknown' };
 }
 
 function slipsIn({ wrongSteps = [] }: ReportedOutcome): readonly string[] {

@@ -13,20 +13,21 @@ import { writeRecord } from '../../../jail/records.ts';
 import { reportOutcome } from '../../../judging/explain.ts';
 import { createJob, supervision } from '../../../judging/job.ts';
 import { findTypeErrors } from '../../../judging/type-errors.ts';
-import { compare, type RunVersion, type WantedComparison } from './comparison.ts';
+import { compare, type RunVersion, retry, type WantedComparison } from './comparison.ts';
 
 export async function newTypeErrors(
   files: readonly SourceFile[],
   { loads }: Bundle,
-  { unchanged }: WantedComparison,
+  { unchanged, shown }: WantedComparison,
 ): Promise<readonly Problem[]> {
   const only = new Set([...loads.values()].flatMap((paths) => [...paths]));
   const errors = await findTypeErrors(files, { only });
-  const own = errors.length === 0 ? [] : await findTypeErrors(unchanged, { only });
+  if (errors.length === 0 || ('isBlocked' in shown && shown.isBlocked)) return errors;
+  const own = await findTypeErrors(unchanged, { only });
   return errors.filter(({ path, line }) => !own.some((one) => one.path === path && one.line === line));
 }
 
-/** A new wrong step already decides, so nothing searches on for its harm. */
+/** A new wrong step already decides, so nothing searches on for its harm. Only a failed check runs as it did in grading. */
 export async function writeComparisons(
   lab: Pick<JudgedLab, 'manifest' | 'checks'>,
   repaired: string,
@@ -54,7 +55,10 @@ export async function writeComparisons(
         .filter(({ cause }) => cause !== 'not-run')
         .map((one) => reportOutcome(countsSteps ? one : { ...one, wrongSteps: [] }));
     };
-  const first = await compare([shown.id], slips, running({ replays: { [shown.id]: [shown.replay] } }));
+  const first =
+    'replay' in shown
+      ? await compare([shown.id], slips, running({ replays: { [shown.id]: [shown.replay] } }))
+      : await retry(shown, running({ seeds: [shown.seed], stopAt: {}, defersSearch: false }));
   writeRecord({ type: 'compared', on: 'shown', comparison: first });
   if (first.type === 'as-good')
     writeRecord({ type: 'compared', on: 'checks', comparison: await compare(ids, slips, running({})) });

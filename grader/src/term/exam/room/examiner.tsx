@@ -8,7 +8,9 @@ import { counted, label, plainText } from '../../../plain-text.ts';
 import { isAboutCopying } from '../../gradebook/attention/finding.ts';
 import { MARKS, ORAL_KINDS } from '../../gradebook/tables/attempts.ts';
 import { groupBy } from '../../lookup.ts';
+import { commitOf } from '../draw.ts';
 import { formatTopic, Key } from '../question-view.tsx';
+import { isBegun } from '../saved-drafts.ts';
 import { readDraft, type Sitting } from './drafts.ts';
 import type { Action } from './messages.ts';
 import { renderRoom } from './page.tsx';
@@ -233,7 +235,7 @@ function Marking({
 function Overview({ session: { sitting, agenda, draft } }: { readonly session: Session }): JSX.Element {
   const { entry, attempts } = sitting.examinee;
   const next = agenda.plan.find(({ id }) => draft.answers[id]?.mark === undefined);
-  const isBegun = Object.keys(draft.answers).length > 0;
+  const isOpen = agenda.isOpen || isBegun(draft);
   const missing = groupBy(
     agenda.labs.flatMap(
       ({ own, exam }) => exam?.missing.map((text) => ({ lab: labName(own.work.lab), text })) ?? [],
@@ -245,18 +247,23 @@ function Overview({ session: { sitting, agenda, draft } }: { readonly session: S
       {agenda.labs.length === 0 && <p class="warn">There are no questions: no examined lab is graded.</p>}
       {next && (
         <button type="button" class="primary" {...doing({ type: 'show', id: next.id })}>
-          {isBegun ? 'Continue' : `Start: ${counted(agenda.plan.length, 'question')}`}
+          {Object.keys(draft.answers).length > 0
+            ? 'Continue'
+            : `Start: ${counted(agenda.plan.length, 'question')}`}
         </button>
       )}
       {agenda.plan.length > 0 && next === undefined && (
         <p>All questions are marked. Record the outcome, or ask another.</p>
       )}
-      {agenda.labs.some(({ exam }) => needsQuestions(exam)) && (
+      {agenda.labs.some(({ exam }) => (isOpen ? exam === undefined : needsQuestions(exam))) && (
         <form class="prepare row" method="post" action={pathOf(entry.student.login, 'prepare')}>
           <button type="submit" class={agenda.plan.length === 0 ? 'primary' : undefined}>
             {agenda.labs.every(({ exam }) => exam) ? 'Prepare the questions again' : 'Prepare the questions'}
           </button>
         </form>
+      )}
+      {agenda.labs.some(({ own, exam }) => exam && exam.commit !== commitOf(own)) && (
+        <p class="warn">Other code counts now. This exam has begun, so its questions stay.</p>
       )}
       {[...missing].map(([text, same]) => (
         <p class="soft">{label(`${same.map(({ lab }) => lab).join(', ')}: ${text}`, MAX_NOTE)}</p>
@@ -273,7 +280,7 @@ function Overview({ session: { sitting, agenda, draft } }: { readonly session: S
           </p>
         )),
       )}
-      {isBegun && (
+      {isBegun(draft) && (
         <details>
           <summary>Start over…</summary>
           <button type="button" {...doing({ type: 'discard' })}>

@@ -6,7 +6,7 @@ import { KINDS, type Question } from '../../../feedback/questions/question.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { type Attempt, attemptsIn, decisiveExam } from '../../gradebook/tables/attempts.ts';
 import type { StudentEntry, StudentLabEntry, Term } from '../../gradebook/term.ts';
-import { isCurrent, packetFile, savedExam } from '../draw.ts';
+import { isCurrent, isOpen, packetFile, savedExam } from '../draw.ts';
 import { DEFAULT_MINUTES, planExam } from '../plan.ts';
 import type { Exam } from '../saved-packet.ts';
 
@@ -34,6 +34,8 @@ export interface Agenda {
   /** The entries of the ready exam. */
   readonly plan: readonly Entry[];
   readonly minutes: number;
+  /** An examiner has begun this attempt, so its questions stay. */
+  readonly isOpen: boolean;
 }
 
 /** The labs that an exam is about: those that have groups or points or, without any, all. */
@@ -68,7 +70,13 @@ export function agendaOf({ book }: Term, examinee: Examinee): Agenda {
     return exam?.questions.map((question) => ({ id: idOf(question), lab, question, exam, own })) ?? [];
   });
   const minutes = book.course.oralExamMinutes ?? DEFAULT_MINUTES;
-  return { labs, entries, plan: planExam(entries, minutes), minutes };
+  return {
+    labs,
+    entries,
+    plan: planExam(entries, minutes),
+    minutes,
+    isOpen: examinee.labs.some((own) => isOpen(book, own)),
+  };
 }
 
 /** How the record names a question. */

@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import { UsageError } from '../../../usage-error.ts';
 import type { Book } from '../../gradebook/book/book.ts';
 import { isCurrent, packetFile } from '../draw.ts';
+import { examinersOf } from '../saved-drafts.ts';
 import { readOccasion } from '../saved-packet.ts';
-import { draftsOf } from './drafts.ts';
 import type { Examinee } from './queue.ts';
 
 export function isPrepared(book: Book, { labs }: Pick<Examinee, 'labs'>): boolean {
@@ -12,15 +12,10 @@ export function isPrepared(book: Book, { labs }: Pick<Examinee, 'labs'>): boolea
 }
 
 /** What the queue says about a student's next exam. */
-export function formatReadiness(book: Book, { entry, attempts, labs, isPassed }: Examinee): string {
+export function formatReadiness(book: Book, { entry, labs, isPassed }: Examinee): string {
   try {
-    const begun = draftsOf(book.folder, entry.student.login)
-      .filter(({ known }) => attempts.every(({ id }) => known.includes(id)))
-      .filter(
-        ({ seconds, answers, note, comment, outcome }) =>
-          seconds > 0 || Object.keys(answers).length > 0 || note + comment + outcome !== '',
-      );
-    if (begun.length > 0) return `interrupted or in progress (${begun.map(({ by }) => by).join(', ')})`;
+    const examiners = examinersOf(book, entry.student.login);
+    if (examiners.length > 0) return `interrupted or in progress (${examiners.join(', ')})`;
     if (isPassed || labs.length === 0) return '';
     return isPrepared(book, { labs }) ? 'prepared' : 'not prepared';
   } catch (error) {

@@ -1,4 +1,4 @@
-/** Judges the repair of a planted bug: it is right if it does no worse than the student's unchanged code. */
+/** Judges the repair of a bug, planted or the student's own: it is right if it ends the failure, and does no worse than the unchanged code. */
 import { isDeepStrictEqual } from 'node:util';
 import type { SourceFile } from 'harness/runtime';
 import { type ExpectedCheck, type Lab, modeOf } from '../../../course/catalogue.ts';
@@ -22,8 +22,7 @@ interface Repair {
   readonly files: readonly SourceFile[];
   /** The same files, as they were graded. */
   readonly unchanged: readonly SourceFile[];
-  /** The run that showed the bug. */
-  readonly run: NonNullable<Question['run']>;
+  readonly question: Pick<Question, 'kind' | 'subject' | 'run'>;
   /** The result of the student's unchanged code. */
   readonly original: Pick<Result, 'checks' | 'deductions'>;
 }
@@ -34,6 +33,10 @@ const ORDER: readonly ExpectedCheck['kind'][] = ['example', 'property', 'explora
 /** A comment, a string, a regular expression, a number, a word, or an operator. */
 const TOKEN =
   /\/\/.*|(["'`]|(?<![\w)\]]\s*)\/)(?:\\.|(?!\1)[^\\])*\1|\d[\w.]*|[\p{ID_Continue}$#]+|\+\+|--|=>|\.\.\.|\?\.|[=!]==?|(?:&&|\|\||\?\?|\*\*|<<|>>>?|[-+*/%&|^<>])=?|\S/gu;
+
+export function isRepairable(kind: Question['kind'] | undefined): boolean {
+  return kind === 'planted-bug' || kind === 'failed-check';
+}
 
 /** Whether the files differ only in the white space between the tokens of a line, and in comments at its end. */
 export function isSameCode(a: readonly SourceFile[], b: readonly SourceFile[]): boolean {
@@ -48,36 +51,61 @@ export async function judgeRepair(
   repair: Repair,
   onRunRight: (interim: Verdict) => void,
 ): Promise<Verdict> {
-  const { lab, files, unchanged } = repair;
-  if (isSameCode(files, unchanged)) return { verdict: 'Right: this is your original line.', isRight: true };
+  const { lab, files, unchanged, question } = repair;
+  const isOwn = question.kind === 'failed-check';
+  if (isSameCode(files, unchanged))
+    return isOwn
+      ? { verdict: 'This is the code that failed. Change a line.', isRight: false }
+      : { verdict: 'Right: this is your original line.', isRight: true };
+  if (isOwn && !lab.expected.some(({ id }) => id === question.subject && modeOf(lab, id) === 'simulated'))
+    return { verdict: "No verdict: only the lab's simulated checks can run here. Explain your repair." };
+  const [shown, success] = isOwn ? ['check', 'check now passes'] : ['run', 'run is repaired'];
   const compare = comparisonFor(repair);
   const request = { manifest: lab.manifest, checks: [...lab.checks], files: [...files], runs: [], compare };
   const { problem, records } = await withSandbox(kind, (sandbox) =>
     askSandbox(sandbox, request, (record) => {
       if (record.type === 'compared' && record.on === 'shown' && record.comparison.type === 'as-good')
-        onRunRight({ verdict: `Running ${counted(compare.ids.length, 'check')}… This run is repaired.` });
+        onRunRight({ verdict: `Running ${counted(compare.ids.length, 'check')}… This ${success}.` });
     }),
   );
   if (problem?.isOfCode) return { verdict: `The code can't run: ${problem.text}`, isRight: false };
   const { on, comparison } = records.findLast((one) => one.type === 'compared') ?? {};
   if (on === 'checks' && comparison?.type === 'as-good')
     return {
-      verdict: 'Right: this run is repaired, and no check does worse than with your original line.',
+      verdict: isOwn
+        ? 'This check now passes, and no check that passed before does worse.'
+        : 'Right: this run is repaired, and no check does worse than with your original line.',
       isRight: true,
     };
+  if (comparison?.type === 'not-reproduced')
+    return { verdict: 'No verdict: here, this check also passes without your repair.' };
   if (comparison?.type !== 'worse')
     return { verdict: 'No verdict: the machine may be too busy. Run it again.' };
-  if (on === 'shown') return { verdict: 'This run still fails.', isRight: false };
   const { check, requirement } = comparison;
+  if (on === 'shown' && isOwn && requirement !== undefined)
+    return {
+      verdict: `This ${success}, but a step still breaks requirement ${requirement}.`,
+      isRight: false,
+    };
+  if (on === 'shown') return { verdict: `This ${shown} still fails.`, isRight: false };
   const title = lab.expected.find(({ id }) => id === check)?.title;
   const harm = requirement === undefined ? 'fails' : `breaks requirement ${requirement} in`;
-  return { verdict: `This run is repaired, but the code now ${harm} “${title}” (${check}).`, isRight: false };
+  return { verdict: `This ${success}, but the code now ${harm} “${title}” (${check}).`, isRight: false };
 }
 
-function comparisonFor({ lab, unchanged, run, original }: Repair): WantedComparison {
-  const { values = [], drawn = values, stopAtViolation = false, rule } = run.failing?.replay ?? {};
-  // Correct code may need the messages that shrinking removed.
-  const replay = { values: drawn, lost: [], stopAtViolation, rule };
+function shownBy({ lab, question: { kind, subject, run }, original }: Repair): WantedComparison['shown'] {
+  if (kind === 'planted-bug' && run !== undefined) {
+    const { values = [], drawn = values, stopAtViolation = false, rule } = run.failing?.replay ?? {};
+    // Correct code may need the messages that shrinking removed.
+    return { id: run.scenario, replay: { values: drawn, lost: [], stopAtViolation, rule } };
+  }
+  const { failure } = original.checks.find(({ id }) => id === subject) ?? {};
+  const { seed = lab.manifest.seed, requirement } = failure ?? {};
+  return { id: subject, seed, requirement, isBlocked: failure?.kind === 'blocked' };
+}
+
+function comparisonFor(repair: Repair): WantedComparison {
+  const { lab, unchanged, original } = repair;
   const passed = original.checks.filter(
     (one) => one.verdict !== 'inconclusive' && !isPublicFailure(one, lab.manifest.seed),
   );
@@ -95,5 +123,5 @@ function comparisonFor({ lab, unchanged, run, original }: Repair): WantedCompari
       ...(failure?.requirements ?? []).map(({ id }) => id),
     ]),
   ].filter((id) => id !== undefined);
-  return { unchanged, shown: { id: run.scenario, replay }, ids, slips };
+  return { unchanged, shown: shownBy(repair), ids, slips };
 }

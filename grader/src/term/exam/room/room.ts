@@ -10,9 +10,7 @@ import type { Sandbox } from '../../../jail/sandbox.ts';
 import { changeFolder } from '../../gradebook/tables/change.ts';
 import type { Term } from '../../gradebook/term.ts';
 import { prepareExams } from '../draw.ts';
-import { packetOf } from '../packet.ts';
 import { printedExam } from '../print.tsx';
-import { writePacket } from '../write-packet.ts';
 import { Desk } from './desk.ts';
 import type { Sitting } from './drafts.ts';
 import { examPage, factsOf } from './examiner.tsx';
@@ -113,10 +111,7 @@ async function prepare(term: Term, { labs }: Agenda, kind: Sandbox['kind']): Pro
       const owner = term.labs.flatMap(({ owners }) => owners).find(({ work }) => work === own.work);
       if (owner === undefined) continue;
       const drawing = { sandbox, term, lab: readLab(labNumber(own.work.lab)), folder, seed: exam?.seed };
-      const draw = await prepareExams(drawing, owner, [own]);
-      changeFolder(term.book.folder, () => {
-        for (const drawn of draw()) writePacket(packetOf(drawing, owner, drawn), folder, term.book.folder);
-      });
+      await prepareExams(drawing, owner, [own]);
     }
   });
 }

@@ -5,10 +5,11 @@ import { forStudent, hintsOf } from '../../../feedback/questions/question.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
 import { withChange } from '../../../judging/planted-bugs.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { type Answer, BLANK, changeDraft, type Draft, readDraft, type Sitting } from './drafts.ts';
+import type { Answer, Draft } from '../saved-drafts.ts';
+import { BLANK, changeDraft, readDraft, type Sitting } from './drafts.ts';
 import type { Action, View } from './messages.ts';
 import { type Agenda, type Entry, topicOf } from './queue.ts';
-import { judgeRepair, type Verdict } from './repair.ts';
+import { isRepairable, judgeRepair, type Verdict } from './repair.ts';
 import type { Shown } from './stage.tsx';
 
 /** So many lines are visible above the one that the code opens at. */
@@ -95,6 +96,8 @@ export class Session {
     this.#startedAt ??= Date.now() - 1000 * this.draft.seconds;
     this.#shownId = id;
     this.view = this.#firstView();
+    // The draft tells other rooms that these questions are in use.
+    if (this.entry && Object.keys(this.draft.answers).length === 0) this.#answer(this.entry, () => ({}));
   }
 
   #firstView(): View {
@@ -116,8 +119,8 @@ export class Session {
     const [, number, path = ''] = /^(\d+) (.*)/.exec(at) ?? [];
     const line = Number(number);
     const before = shown?.files.find((file) => file.path === path)?.text.split(/\r\n?|\n/)[line - 1];
-    const [run, original] = [entry?.question.run, entry?.own.graded?.load()];
-    if (entry?.question.kind !== 'planted-bug' || !shown || !run || !original || before === undefined) return;
+    const original = entry?.own.graded?.load();
+    if (!entry || !isRepairable(entry.question.kind) || !shown || !original || before === undefined) return;
     if (this.#running.has(entry.id)) return;
     const repaired = `${path}:${line}  ${after.trim()}`;
     const report = (verdict: Verdict): void => {
@@ -130,7 +133,7 @@ export class Session {
         lab: readLab(labNumber(entry.lab)),
         files: withChange(shown.files, { path, line, before, after }),
         unchanged: entry.exam.code.map((file) => ({ path: file.path, text: file.text })),
-        run,
+        question: entry.question,
         original,
       };
       const verdict = await judgeRepair(this.sandbox, repair, report);

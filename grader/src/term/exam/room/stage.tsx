@@ -7,8 +7,9 @@ import { CodeView } from '../../../feedback/viewer/code/code-view.tsx';
 import { type CodeLine, linesOf } from '../../../feedback/viewer/code/excerpts.ts';
 import { label, plainText } from '../../../plain-text.ts';
 import { AskedView } from '../question-view.tsx';
-import type { Answer } from './drafts.ts';
+import type { Answer } from '../saved-drafts.ts';
 import { renderRoom } from './page.tsx';
+import { isRepairable } from './repair.ts';
 
 type File = SourceFile & { readonly authors?: readonly string[] };
 
@@ -41,24 +42,23 @@ export function stageParts(shown: Shown | undefined, isExaminer: boolean): Reado
   return {
     asked: render(<AskedView asked={asked ?? { question: 'Please wait for a question.' }} />),
     code: files.length === 0 ? '' : render(<Files files={files} marked={asked?.marked} />),
-    repair:
-      asked?.kind === 'planted-bug'
-        ? render(
-            <form class="repair">
-              <input
-                name="text"
-                aria-label="Your repair"
-                placeholder="Click a line, and repair it here"
-                maxLength={2000}
-                autocomplete="off"
-                spellcheck={false}
-              />
-              <button type="submit" class="primary">
-                Run
-              </button>
-            </form>,
-          )
-        : '',
+    repair: isRepairable(asked?.kind)
+      ? render(
+          <form class="repair">
+            <input
+              name="text"
+              aria-label="Your repair"
+              placeholder="Click a line, and repair it here"
+              maxLength={2000}
+              autocomplete="off"
+              spellcheck={false}
+            />
+            <button type="submit" class="primary">
+              Run
+            </button>
+          </form>,
+        )
+      : '',
     result: render(
       <output name="result" class={color} title={repair && plainText(repair.line)}>
         {label(repair?.verdict ?? '', MAX_RESULT)}

@@ -1,0 +1,118 @@
+import type { Lab } from '../../course/catalogue.ts';
+import { aboutFailures, aboutPlants } from '../../feedback/questions/about-code.ts';
+import type { Question } from '../../feedback/questions/question.ts';
+import type { Sandbox } from '../../jail/sandbox.ts';
+import { scopeOf } from '../../judging/planted-bugs.ts';
+import { endedPublicly } from '../../judging/result/audience.ts';
+import { type GradedFiles, readGradedFiles } from '../../submissions/graded-files.ts';
+import { UnreadableSubmission } from '../../submissions/selection.ts';
+import { wasRevealed } from '../gradebook/actions/release.ts';
+import { sourceOf } from '../gradebook/book/source.ts';
+import type { OwnerEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
+import { type Authorship, authorshipOf } from './authorship.ts';
+import { readOral } from './lab-questions.ts';
+import { aboutTheory, WANTED } from './questions.ts';
+import { runInSandbox } from './runs.ts';
+import { SeededRandom } from './seeded-random.ts';
+import type { Tally } from './spread.ts';
+import { StarterCode } from './starter-code.ts';
+
+export interface Drawing {
+  readonly sandbox: Sandbox;
+  readonly term: Term;
+  readonly lab: Lab;
+  /** Where the packets are. */
+  readonly folder: string;
+  /** Draw again with this seed, unless the exam has begun. */
+  readonly seed?: number | undefined;
+}
+
+interface Search {
+  readonly seed: number;
+  /** The number of students. */
+  readonly count: number;
+  /** The subjects that the group has had. */
+  readonly avoid: readonly string[];
+  readonly asked: Tally;
+}
+
+export async function readCode(
+  { sandbox, term: { book }, lab }: Drawing,
+  owner: OwnerEntry,
+  commit: string,
+): Promise<{ read?: GradedFiles; authorship?: Authorship; missing: string[] }> {
+  const source = commit === '' ? undefined : sourceOf(book, owner.work, commit);
+  const why =
+    commit === ''
+      ? 'no submission counts'
+      : `submissions.csv has no repository for the commit ${commit.slice(0, 12)}`;
+  if (source === undefined) return { missing: [`No questions about code: ${why}.`] };
+  const missing = sandbox.kind === 'none' ? ['The code ran without a jail (--sandbox none).'] : [];
+  try {
+    const read = await readGradedFiles(sandbox, source, commit, lab, true);
+    if (read.history === undefined)
+      return { read, missing: [...missing, 'Authorship is unknown: the submission is a plain folder.'] };
+    const students = owner.members.map(({ student }) => student);
+    return {
+      read,
+      missing,
+      authorship: authorshipOf(read, read.history, StarterCode.of(lab), students, book.course.timeZone),
+    };
+  } catch (error) {
+    if (!(error instanceof UnreadableSubmission)) throw error;
+    return { missing: [error.message] };
+  }
+}
+
+/** All questions to draw from. Runs the code, and adds to `missing`. */
+export async function poolOf(
+  { sandbox, term, lab }: Drawing,
+  { graded }: StudentLabEntry,
+  read: GradedFiles | undefined,
+  { seed, count, avoid, asked }: Search,
+  missing: string[],
+): Promise<readonly Question[]> {
+  const theory = new SeededRandom(seed)
+    .shuffle(readOral(lab)?.questions.theory ?? [])
+    .filter(({ stage }) => !stage || lab.manifest.stages?.some(({ id }) => id === stage))
+    .map(aboutTheory);
+  const result = graded?.load();
+  // A question would reveal a hidden check or a secret seed to other students.
+  const checks = (result?.checks ?? []).filter(
+    (one) =>
+      wasRevealed(term, lab.manifest.id) ||
+      (!one.hidden && (one.verdict === 'pass' || (result && endedPublicly(one, result)))),
+  );
+  const code = { lab, files: read?.judged ?? [] };
+  const failedPublicly = checks.filter(({ hidden, verdict }) => !hidden && verdict === 'fail');
+  const failures = aboutFailures(failedPublicly.length > 0 ? failedPublicly : checks, result?.hints, code);
+  if (read === undefined) return [...failures, ...theory];
+  const scope = scopeOf(lab, (id) => checks.some((one) => one.id === id && one.verdict === 'pass'));
+  // A bug that breaks the same requirement as a slip of their own would be hard to tell from it.
+  const slips = [...(result?.deductions ?? []), ...checks.flatMap(({ failure }) => failure ?? [])].map(
+    ({ requirement }) => requirement,
+  );
+  const plant = {
+    ...scope,
+    topics: Object.fromEntries(Object.entries(scope.topics).filter(([id]) => !slips.includes(id))),
+    seed,
+    avoid,
+    asked: Object.fromEntries(asked),
+    changes: count * WANTED.changes,
+    removals: count * WANTED.removals,
+    predictions: count * WANTED.predictions,
+  };
+  const { problem, plants, unfinished } = await runInSandbox(
+    sandbox,
+    lab,
+    read.judged,
+    [],
+    scope.checks.length === 0 ? undefined : plant,
+  );
+  const planted = plants === undefined ? [] : aboutPlants(plants, code);
+  if (problem !== undefined) missing.push(`No questions about runs: ${problem.text}.`);
+  else if (unfinished !== undefined) missing.push(`No bugs were planted: ${unfinished}.`);
+  else if (!planted.some(({ kind }) => kind === 'planted-bug'))
+    missing.push('No bug was planted: no change was found that breaks a short run.');
+  return [...planted, ...failures, ...theory];
+}

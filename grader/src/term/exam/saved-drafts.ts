@@ -1,0 +1,66 @@
+import { join } from 'node:path';
+import * as z from 'zod';
+import { HINTS } from '../../feedback/questions/question.ts';
+import { anyVersion } from '../../files/formats/versions.ts';
+import { readJson } from '../../files/json.ts';
+import { childrenOf } from '../gradebook/actions/archive.ts';
+import type { Book } from '../gradebook/book/book.ts';
+import { attemptsIn, MARKS } from '../gradebook/tables/attempts.ts';
+
+export const SCHEMA = 'oral-draft/5';
+
+const Answer = z.object({
+  /** As the record names the question, which may be gone by then. */
+  topic: z.string(),
+  mark: z.enum(MARKS).optional(),
+  hints: z.array(z.enum(HINTS)).readonly(),
+  /** The last repair, and what came of it. */
+  repair: z.object({ line: z.string(), verdict: z.string(), isRight: z.boolean().optional() }).optional(),
+});
+export type Answer = z.infer<typeof Answer>;
+
+const Draft = z.object({
+  schema: z.literal(SCHEMA),
+  by: z.string(),
+  /** The ids of the attempts that were recorded when it began. */
+  known: z.array(z.string()).readonly(),
+  /** The id of its attempt. If that is undone, the draft is back. */
+  recordedAs: z.string().optional(),
+  seconds: z.number(),
+  /** By the id of the question. */
+  answers: z.record(z.string(), Answer),
+  note: z.string(),
+  comment: z.string(),
+  outcome: z.string(),
+});
+export type Draft = z.infer<typeof Draft>;
+
+/** The drafts of all examiners about a student. */
+export function draftsOf(folder: string, login: string): readonly Draft[] {
+  const own = draftFolder(folder, login);
+  return childrenOf(own).flatMap((name) => (name.endsWith('.json') ? readDraftFile(join(own, name)) : []));
+}
+
+export function readDraftFile(file: string): Draft {
+  return readJson(file, anyVersion(SCHEMA, Draft), {
+    advice: 'Move it out of this folder to start the exam again.',
+  });
+}
+
+export function draftFolder(folder: string, login: string): string {
+  return join(folder, 'oral', 'drafts', login);
+}
+
+export function isBegun({ seconds, answers, note, comment, outcome }: Draft): boolean {
+  return seconds > 0 || Object.keys(answers).length > 0 || note + comment + outcome !== '';
+}
+
+/** The examiners who have begun an attempt of this student that has no outcome yet. */
+export function examinersOf({ folder, adjustments }: Book, login: string): readonly string[] {
+  const attempts = attemptsIn(adjustments.filter((row) => row.login === login)).filter(
+    ({ isOral }) => isOral,
+  );
+  return draftsOf(folder, login)
+    .filter((draft) => isBegun(draft) && attempts.every(({ id }) => draft.known.includes(id)))
+    .map(({ by }) => by);
+}

@@ -1,0 +1,45 @@
+/** Counts what a class is asked, so that the next student gets the questions that the fewest could tell them about. */
+import type { Question } from '../../feedback/questions/question.ts';
+import { UsageError } from '../../usage-error.ts';
+import { cachedByFile, type Exam, readExam } from './saved-packet.ts';
+
+/** By trait: the number of questions that have it. */
+export type Tally = ReadonlyMap<string, number>;
+
+/**
+ * What a student can pass on: the line, the topic, what was given, and the answer. Another solution has other lines, but may share the
+ * rest, apart from its numbers. An own bug is no secret.
+ */
+function traitsOf({ kind, subject, topic, given = [], good }: Question): readonly string[] {
+  if (kind === 'failed-check') return [];
+  const texts = [...given.slice(-1), ...good.slice(0, 1)];
+  return [subject, topic, ...texts.map((text) => text.replace(/\d+/g, '#'))];
+}
+
+export function timesAsked(question: Question, tally: Tally): number {
+  return traitsOf(question).reduce((sum, trait) => sum + (tally.get(trait) ?? 0), 0);
+}
+
+/** A spare bug doesn't count, since few students see it. */
+function traitsIn({ questions, earlier }: Exam): readonly string[] {
+  const spare = questions.filter(({ kind }) => kind === 'planted-bug').slice(1);
+  return [...earlier, ...questions.filter((one) => !spare.includes(one)).flatMap(traitsOf)];
+}
+
+const readTraits = cachedByFile((file) => {
+  try {
+    const exam = readExam(file);
+    return exam && traitsIn(exam);
+  } catch (error) {
+    // The queue reports an unreadable packet. It must not stop the exams of other groups.
+    if (error instanceof UsageError) return undefined;
+    throw error;
+  }
+});
+
+export function tallyOf(packetFiles: readonly string[]): Tally {
+  const tally = new Map<string, number>();
+  for (const trait of packetFiles.flatMap((file) => readTraits(file) ?? []))
+    tally.set(trait, (tally.get(trait) ?? 0) + 1);
+  return tally;
+}

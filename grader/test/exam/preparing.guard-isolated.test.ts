@@ -1,0 +1,117 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeEach, expect, it, vi } from 'vitest';
+import { readLab } from '../../src/course/catalogue.ts';
+import { packetFile, prepareExams } from '../../src/term/exam/draw.ts';
+import { poolOf, readCode } from '../../src/term/exam/pool.ts';
+import { agendaOf, examineeOf } from '../../src/term/exam/room/queue.ts';
+import { formatReadiness } from '../../src/term/exam/room/readiness.ts';
+import { Session } from '../../src/term/exam/room/session.ts';
+import { adjust } from '../../src/term/gradebook/actions/adjust.ts';
+import { readBook } from '../../src/term/gradebook/book/book.ts';
+import { termOf } from '../../src/term/gradebook/term.ts';
+import { course2020 } from '../gradebook/records.ts';
+import { makeTerm } from './term.ts';
+
+vi.mock('../../src/term/exam/pool.ts');
+
+const KINDS = ['planted-bug', 'needed-line', 'predict'];
+
+/** Like the real search, it finds only the best few lines that the group hasn't had. Each solution has other lines for the same topics. */
+const searchFor =
+  (count) =>
+  async (_drawing, { work }, _read, { avoid, seed }) =>
+    KINDS.flatMap((kind) =>
+      [...'abcd']
+        .map((name) => `${kind} ${name}`)
+        .map((topic) => ({
+          kind,
+          topic,
+          subject: `${work.owner} ${topic}`,
+          question: topic,
+          good: [`${seed}`],
+        }))
+        .filter(({ subject }) => !avoid.includes(subject))
+        .slice(0, count),
+    );
+
+beforeEach(() => {
+  readCode.mockResolvedValue({ missing: [] });
+  poolOf.mockImplementation(searchFor(1));
+});
+
+/** A room that has read the term, and is about to examine this student. */
+function roomOf(folder, login) {
+  const term = termOf(readBook(folder, course2020));
+  const examinee = examineeOf(
+    term,
+    term.students.find(({ student }) => student.login === login),
+  );
+  const [own] = examinee.labs;
+  const owner = term.labs.flatMap(({ owners }) => owners).find(({ work }) => work === own.work);
+  const drawing = { term, lab: readLab(4), folder: join(folder, 'oral') };
+  return {
+    file: packetFile(drawing.folder, own),
+    readiness: () => formatReadiness(term.book, examinee),
+    prepare: async (seed) => (await prepareExams({ ...drawing, seed }, owner, [own]))[0].packet.questions,
+    begin: async () => {
+      const session = new Session({ folder, by: 'Tia', examinee }, agendaOf(term, examinee), 'none');
+      await session.take({ type: 'show', id: session.agenda.plan[0].id }, () => {});
+      return session;
+    },
+  };
+}
+
+it('gives whole and different exams to partners who are prepared at the same time, and the queue follows', async () => {
+  const folder = makeTerm();
+  const rooms = ['ada', 'bob'].map((login) => roomOf(folder, login));
+  const queue = () => rooms.map((room) => room.readiness());
+  expect(queue()).toEqual(['not prepared', 'not prepared']);
+  const exams = await Promise.all(rooms.map((room) => room.prepare()));
+  expect(exams.map((exam) => exam.map(({ kind }) => kind))).toEqual([KINDS, KINDS]);
+  expect(new Set(exams.flat().map(({ subject }) => subject)).size).toBe(6);
+  expect(queue()).toEqual(['prepared', 'prepared']);
+  writeFileSync(rooms[0].file, '{');
+  expect(queue()).toEqual([expect.stringContaining('ada.json'), 'prepared']);
+  expect(await roomOf(folder, 'eve').prepare()).toHaveLength(3);
+});
+
+it('spreads the topics over groups with different code, also if they are prepared at the same time', async () => {
+  poolOf.mockImplementation(searchFor(4));
+  const folder = makeTerm();
+  const exams = await Promise.all(['ada', 'eve', 'fred'].map((login) => roomOf(folder, login).prepare()));
+  const topicsOf = (kind) => exams.flat().flatMap((one) => (one.kind === kind ? one.topic : []));
+  expect(new Set(exams.map(([bug]) => bug.topic)).size).toBe(3);
+  expect(new Set(topicsOf('predict')).size).toBe(3);
+  expect(new Set(topicsOf('needed-line')).size).toBe(4);
+});
+
+it('keeps the questions from the first one shown until the exam is discarded', async () => {
+  const room = roomOf(makeTerm(), 'ada');
+  const questions = await room.prepare(1);
+  let session: Session;
+  poolOf.mockImplementationOnce(async (...search) => {
+    session = await room.begin();
+    return searchFor(1)(...search);
+  });
+  expect(await room.prepare(2)).toEqual(questions);
+  writeFileSync(
+    room.file,
+    JSON.stringify({ ...JSON.parse(readFileSync(room.file, 'utf8')), commit: 'older' }),
+  );
+  expect(await room.prepare()).toEqual(questions);
+  await session.take({ type: 'discard' }, () => {});
+  expect(await room.prepare()).not.toEqual(questions);
+});
+
+it('keeps the questions of a second attempt from a command that began during the first', async () => {
+  const folder = makeTerm();
+  const early = roomOf(folder, 'ada');
+  const first = await early.prepare();
+  await early.begin();
+  const row = { login: 'ada', kind: 'oral-not-passed', value: '', reason: 'no answers', by: 'Tia' };
+  adjust(folder, course2020, [{ ...row, at: '2020-04-23T10:00:00Z' }]);
+  const second = await roomOf(folder, 'ada').prepare();
+  expect(second).not.toEqual(first);
+  expect(await early.prepare()).toEqual(second);
+});
