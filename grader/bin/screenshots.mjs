@@ -106,24 +106,33 @@ async function shootRuns() {
   );
 }
 
-async function shootTerm() {
-  // It stays, so that a second run reuses the results.
-  const term = join(tmpdir(), 'lab-screenshots-term');
-  const { createPicturedTerm, picturedFeedback } = await loadPicturedTerm();
-  createPicturedTerm(term, MUTANT);
-  run('grade', 'batch', '--private', term);
-  const report = await serve('report', '--serve', '--by', 'Tove', '--private', term);
-  await shoot('report', `${report.address}report/labs/lab4.html`, {});
-  await shoot('submission', `${report.address}report/labs/lab4.html`, { height: 470 }, async (page) => {
-    await page.locator('#owners td:nth-child(4) a').first().click();
+/** Ends the picture just below an element. */
+async function endBelow(page, selector) {
+  const bottom = await page.locator(selector).evaluate((one) => one.getBoundingClientRect().bottom + scrollY);
+  await page.setViewportSize({ ...page.viewportSize(), height: Math.ceil(bottom) + 16 });
+}
+
+async function shootReport(address) {
+  const lab = `${address}report/labs/lab4.html`;
+  await shoot('overview', `${address}report/index.html`, {}, (page) => endBelow(page, '#students'));
+  await shoot('report', lab, {}, (page) => endBelow(page, '#owners'));
+  await shoot('submission', lab, { height: 666 }, async (page) => {
+    await page.locator('#owners').getByRole('link', { name: 'group-01' }).click();
     await page.waitForURL(/submissions/);
     // What to store is a task.
     await page.locator('.calls span', { hasText: ' put ' }).evaluateAll(blur);
   });
-  await shoot('oral-exam', report.address, { width: 1366, height: 768 }, async (page) => {
+  await shoot('student', `${address}report/index.html`, {}, async (page) => {
+    await page.locator('#students').getByRole('link', { name: /Cleo/i }).first().click();
+    await page.locator('.enter summary').click();
+    await endBelow(page, '.enter');
+  });
+}
+
+async function shootExam(address) {
+  await shoot('oral-exam', address, { width: 1366, height: 768 }, async (page) => {
     await page.getByRole('link', { name: 'Hold an exam' }).click();
-    // Some names in the term test how pages escape them. This group has none of those.
-    await page.locator('tr', { hasText: 'group-05' }).getByRole('link').first().click();
+    await page.locator('tr', { hasText: 'group-02' }).getByRole('link').first().click();
     await page.getByRole('button', { name: 'Prepare the questions' }).click({ timeout: 300_000 });
     await page.getByRole('button', { name: /^Start/ }).click({ timeout: 300_000 });
     const student = await browser.newPage();
@@ -132,8 +141,24 @@ async function shootTerm() {
     // The group's code is a solution.
     await page.locator('.files > *, code:has-text(";")').evaluateAll(blur);
   });
-  report.stop();
-  run('report', 'release', '--lab', '4', '--by', 'Tove', '--private', term);
+}
+
+async function shootTerm() {
+  // It stays, so that a second run reuses the results.
+  const term = join(tmpdir(), 'lab-screenshots-term');
+  // With --private, the pictured commands would show this path.
+  process.env.LABS_PRIVATE = term;
+  const { createPicturedTerm, picturedFeedback } = await loadPicturedTerm();
+  createPicturedTerm(term, MUTANT);
+  run('grade', 'batch');
+  const report = await serve('report', '--serve', '--by', 'Tove');
+  try {
+    await shootReport(report.address);
+    await shootExam(report.address);
+  } finally {
+    report.stop();
+  }
+  run('report', 'release', '--lab', '4', '--by', 'Tove');
   const pages = picturedFeedback(term);
   const html = micromark(pages.get('lab4.md'), {
     allowDangerousHtml: true,
@@ -145,7 +170,9 @@ async function shootTerm() {
     mkdirSync(dirname(join(home, path)), { recursive: true });
     writeFileSync(join(home, path), text);
   }
-  await shoot('feedback', pathToFileURL(join(home, 'feedback.html')).href, { width: 920, height: 1250 });
+  await shoot('feedback', pathToFileURL(join(home, 'feedback.html')).href, { width: 920 }, (page) =>
+    endBelow(page, 'pre >> nth=0'),
+  );
 }
 
 try {

@@ -9,7 +9,7 @@ import { batch } from '../src/term/grading/batch.ts';
 import { writeTermReport } from '../src/term/report/report.ts';
 import { UsageError } from '../src/usage-error.ts';
 import { termCourse } from './course.ts';
-import { planTerm, type TermSize } from './plan.ts';
+import { planTerm, type TermPlan, type TermSize } from './plan.ts';
 import { type Pushed, writePrivateFolder } from './private-folder.ts';
 import { type TermLab, termLabs } from './samples.ts';
 
@@ -25,6 +25,7 @@ export function createTerm(
   course: DatedCourse,
   labs: readonly TermLab[],
   size: TermSize,
+  plan: TermPlan = planTerm(course, labs, size),
 ): readonly Pushed[] {
   const marker = join(folder, MARKER);
   if (existsSync(folder) && readdirSync(folder).length > 0 && !existsSync(marker)) {
@@ -41,7 +42,7 @@ export function createTerm(
     if (!kept.has(name)) rmSync(join(folder, name), { recursive: true, force: true });
   }
   writeFileSync(marker, description);
-  return writePrivateFolder(folder, course, labs, planTerm(course, labs, size), size.seed);
+  return writePrivateFolder(folder, course, labs, plan, size.seed);
 }
 
 /** `npm run demo -- term`. Returns the exit code. */
