@@ -167,6 +167,7 @@ describe('the repository', () => {
   it('has a fixed set of top-level files and folders', () => {
     const names = new Set(paths.map((path) => path.split('/')[0] ?? ''));
     expect([...names].filter((name) => !/^\.|\.log$/.test(name)).sort()).toEqual([
+      'CHANGELOG.md',
       'LICENSE',
       'README.md',
       'docs',

@@ -23,7 +23,7 @@ function exportedNames(path) {
   });
 }
 
-describe.each([1, 2, 3, 4, 5])('release %i', (release) => {
+describe.each([1, 2, 3, 4, 5, 6])('release %i', (release) => {
   const surface = readJson(import.meta.dirname, `release-${release}.json`);
 
   it('keeps its scripts', () => {
@@ -61,7 +61,7 @@ describe.each([1, 2, 3, 4, 5])('release %i', (release) => {
       }
       if (words === undefined) return;
       const { stdout } = await runCommand(root, ...split(name), '--help');
-      expect(stdout.split(/\W+/)).toEqual(expect.arrayContaining(split(words)));
+      expect(stdout.split(/[^\w-]+/)).toEqual(expect.arrayContaining(split(words)));
     },
   );
 

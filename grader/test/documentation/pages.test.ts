@@ -8,7 +8,7 @@ import { commandsIn, type Page, readPages, root } from './pages.ts';
 const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
   scripts: Record<string, string>;
 };
-const documentation = readPages('README.md', 'docs');
+const documentation = readPages('README.md', 'CHANGELOG.md', 'docs');
 const handouts = readPages('labs', 'grader/handout/tree');
 
 /** The arguments of `npm run` in a command, split like a shell does. */

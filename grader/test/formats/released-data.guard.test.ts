@@ -88,9 +88,13 @@ describe.each([
   { version: 3, failures: LATER_FAILURES, newPassCount: 2 },
   { version: 4, failures: LATER_FAILURES, newPassCount: 0 },
   { version: 5, failures: LATER_FAILURES, newPassCount: 0 },
+  { version: 6, failures: [[4, 'pn-races']], newPassCount: 0 },
 ])('the data of version $version', ({ version, failures, newPassCount }) => {
   it('gives the grades that its release computed, but leaves open what was never collected', async () => {
     const { home, term } = unpack(version);
+    // The labs' checks have changed since, which rightly holds back a lab that records its checks.
+    const seen = join(term, 'seen.jsonl');
+    if (version >= 6) writeFileSync(seen, text(seen).replace(/^.*"what":"checks".*\n/gm, ''));
     await report(term);
     const expected = gradesIn(home);
     if (version < 3)
@@ -120,7 +124,7 @@ describe.each([
       return { path, before: isComplete ? json(path) : JSON.parse(readOriginal(path, digest).toString()) };
     });
     await report(term, 'upgrade');
-    expect(results).toHaveLength(version < 3 ? 8 : 9);
+    expect(results).toHaveLength(version < 3 ? 8 : version < 6 ? 9 : 13);
     for (const { path, before } of results)
       expect(lostValues(before, loadResult(path, readResultFile(path))), path).toEqual([]);
   });

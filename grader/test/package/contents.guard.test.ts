@@ -33,6 +33,7 @@ it("has no files that the scan can't read, except the students' pictures", () =>
 
 it('has the command, the entry points, the public labs and the templates', () => {
   const wanted = [
+    'CHANGELOG.md',
     ...Object.values(manifest.bin),
     ...Object.keys(readJson('harness/package.json').exports).flatMap((name) =>
       Object.values(manifest.exports[name]),

@@ -8,12 +8,13 @@ import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { TARBALL } from '../../src/authoring/course/course-files.ts';
 import { createCourse } from '../../src/authoring/course/create-course.ts';
 import { requireNamedTool } from '../../src/authoring/course/installed-tool.ts';
-import { releasedIds, releaseLists } from '../../src/authoring/course/released.ts';
+import { releasedIds } from '../../src/authoring/course/released.ts';
 import { updateCommand } from '../../src/cli/staff/authoring/update.ts';
 import { TOOL } from '../../src/course/tool.ts';
 import { git } from '../../src/git.ts';
 import { writeInto } from '../gradebook/folders.ts';
 import { scratchFolder } from '../scratch-folder.ts';
+import { extendLists, outdatedLists } from './release-lists.ts';
 
 const LAB = 'lab3-failure-detector';
 const [HANDOUT, MANIFEST] = [`labs/${LAB}/README.md`, `labs/${LAB}/lab.ts`];
@@ -40,7 +41,7 @@ function commit(folder) {
 }
 
 function release(folder) {
-  writeInto(folder, releaseLists(folder, TOOL.version));
+  extendLists(folder);
   commit(folder);
 }
 
@@ -50,6 +51,7 @@ function checkouts() {
   for (const path of RELEASED) cpSync(join(toolRoot(), path), join(ours, path), { recursive: true });
   // Otherwise the tool's own repository would supply the released text.
   edit(ours, SOLUTION, /^/, '// Released.\n');
+  commit(ours);
   release(ours);
   git(ours, ['clone', '-q', '.', clone]);
   return [ours, clone];
@@ -159,6 +161,53 @@ it("brings a rewritten handout with its pictures, and shows the course's edit of
   expect(read(course, `${pictures}/leader-node.svg`)).toBe(read(staff, `${pictures}/leader-node.svg`));
 });
 
+it.each(['our commit', 'a fork'])(
+  'brings later fixes to a course from %s between two releases',
+  async (source) => {
+    const [ours, fork] = checkouts();
+    const [fixed, dropped, added, own] = ['fixed', 'dropped', 'added', 'own'].map((name) =>
+      [`labs/${LAB}/checks`, `solutions-private/${LAB}/hidden`].map((folder) => `${folder}/${name}.ts`),
+    );
+    const write = (folder, paths, text) =>
+      writeInto(folder, Object.fromEntries(paths.map((path) => [path, text])));
+    write(ours, fixed, 'faulty');
+    write(ours, dropped, 'dropped');
+    edit(ours, SOLUTION, 'Released', 'Between');
+    commit(ours);
+    git(fork, ['pull', '-q']);
+    write(fork, own, 'own');
+    edit(fork, SOLUTION, /$/, '// Theirs.\n');
+    if (source === 'a fork') commit(fork);
+    const course = await courseOf(fork);
+    write(ours, fixed, 'fixed');
+    write(ours, added, 'added');
+    for (const path of dropped) rmSync(join(ours, path));
+    edit(ours, SOLUTION, 'Between', 'Fixed');
+    expect(outdatedLists(ours)).toHaveLength(2);
+    release(ours);
+    expect(outdatedLists(ours)).toEqual([]);
+
+    expect(await update(course, ours)).toBe(0);
+    for (const [text, paths] of Object.entries({ fixed, added, own }))
+      expect(paths.map((path) => read(course, path))).toEqual([text, text]);
+    expect(dropped.filter((path) => existsSync(join(course, path)))).toEqual([]);
+    expect(read(course, SOLUTION)).toBe(`${read(ours, SOLUTION)}// Theirs.\n`);
+  },
+);
+
+it('keeps an edit that restores an earlier text of ours', async () => {
+  const [staff] = checkouts();
+  const earlier = read(staff, MANIFEST);
+  edit(staff, MANIFEST, /seed: \d+/, 'seed: 200');
+  release(staff);
+  const course = await courseOf(staff);
+  writeInto(course, { [MANIFEST]: earlier });
+  edit(staff, MANIFEST, /^/, '// New.\n');
+  release(staff);
+  expect(await update(course, staff)).toBe(0);
+  expect(read(course, MANIFEST)).toBe(`// New.\n${earlier}`);
+});
+
 it('refuses only the uncommitted edits that it would touch', async () => {
   const [staff] = checkouts();
   const course = await courseOf(staff);
@@ -259,8 +308,9 @@ it.each(['our clone', 'a copy without history', 'the fork, reset to our files'])
 );
 
 it('knows the files of each release with `init`, and the private ones only with a staff checkout', () => {
-  for (const version of ['0.1.0', '4.0.0', '5.0.0', TOOL.version]) {
-    const has = (staff) => [HANDOUT, SOLUTION].map((path) => releasedIds(version, staff).has(path));
+  for (const version of ['0.1.0', '4.0.0', '5.0.0', '6.0.0', TOOL.version]) {
+    const has = (staff) =>
+      [HANDOUT, SOLUTION].map((path) => releasedIds(version, staff, new Map(), new Map()).has(path));
     expect([has(undefined), has(toolRoot())], version).toEqual([
       [true, false],
       [true, true],

@@ -18,7 +18,7 @@ export function tarballOf(version: string): string {
 
 export const TARBALL: string = tarballOf(TOOL.version);
 const PRIVATE = 'solutions-private';
-const TEMPLATE = 'grader/course-template';
+export const TEMPLATE = 'grader/course-template';
 const WORKFLOWS = ['.github/workflows/grade-all.yml', '.github/workflows/official.yml'];
 const COPIED = [
   'LICENSE',

@@ -1,44 +1,82 @@
-/** The lists of the files that each version gave a course. Only they say what is ours: a history or a tarball can be that of a fork. */
+/**
+ * The lists of the files that our commits gave a course. Only they say what is ours: a history or a tarball can be that of a fork.
+ * Many commits have the same version, so its list is a series of snapshots, each stored as its changes to the one before.
+ */
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { toolRoot } from 'harness/runtime';
 import * as z from 'zod';
-import { formatJson, readJson } from '../../files/json.ts';
-import { courseFiles, treeOf } from './course-files.ts';
+import { readJson } from '../../files/json.ts';
+import type { Tree } from './merge-trees.ts';
 
-const List = z.record(z.string(), z.string().regex(/^[0-9a-f]{16}$/));
-const publicList = (version: string): string => `grader/course-template/released/${version}.json`;
-/** The names of private files are secret too. */
-const privateList = (version: string): string => `solutions-private/releases/files-${version}.json`;
+/** The ids of files, by path. */
+export type Snapshot = ReadonlyMap<string, string>;
+/** The names of private files are secret too, so they have a list of their own. */
+export type Part = 'public' | 'private';
+
+const Id = z.string().regex(/^[0-9a-f]{16}$/);
+/** `null` deletes a file. */
+const List = z.array(z.record(z.string(), Id.nullable()));
+
+export function listPath(version: string, part: Part): string {
+  return part === 'public'
+    ? `grader/course-template/released/${version}.json`
+    : `solutions-private/releases/files-${version}.json`;
+}
 
 /** The start of git's id, so that any repository that has this content can supply it. */
 export function blobId(content: Buffer): string {
   return createHash('sha1').update(`blob ${content.length}\0`).update(content).digest('hex').slice(0, 16);
 }
 
-/** The lists that release the files of `checkout` as `version`, by their paths. */
-export function releaseLists(checkout: string, version: string): Record<string, string> {
-  const ids = [...treeOf([...courseFiles(checkout, undefined, checkout)])]
-    .map(([path, content]) => [path, blobId(content)] as const)
-    .sort(([a], [b]) => (a < b ? -1 : 1));
-  const list = (isPrivate: boolean): string =>
-    formatJson(
-      Object.fromEntries(ids.filter(([path]) => path.startsWith('solutions-private/') === isPrivate)),
-    );
-  return { [publicList(version)]: list(false), [privateList(version)]: list(true) };
+export function snapshotOf(files: Tree, part: Part): Snapshot {
+  return new Map(
+    [...files]
+      .filter(([path]) => path.startsWith('solutions-private/') === (part === 'private'))
+      .map(([path, content]) => [path, blobId(content)]),
+  );
 }
 
-/** The ids of the files of `version`, by path. Private files count only with `staff`, and an unknown version has none. */
-export function releasedIds(version: string, staff: string | undefined): ReadonlyMap<string, string> {
-  const lists = staff === undefined ? [publicList(version)] : [publicList(version), privateList(version)];
+/** Oldest first. */
+export function readSnapshots(file: string): Snapshot[] {
+  const ids = new Map<string, string>();
+  return readJson(file, List).map((changes) => {
+    for (const [path, id] of Object.entries(changes)) {
+      if (id === null) ids.delete(path);
+      else ids.set(path, id);
+    }
+    return new Map(ids);
+  });
+}
+
+/**
+ * Our files in the commit of `version` that a course came from. The files that it `received` identify the commit, or else its `own`.
+ * Private files count only with `staff`, and an unknown version has none.
+ */
+export function releasedIds(version: string, staff: string | undefined, received: Tree, own: Tree): Snapshot {
+  const parts: Part[] = staff === undefined ? ['public'] : ['public', 'private'];
   return new Map(
-    lists.flatMap((list) => {
+    parts.flatMap((part) => {
       const file = [staff ?? [], toolRoot()]
         .flat()
-        .map((folder) => join(folder, list))
+        .map((folder) => join(folder, listPath(version, part)))
         .find(existsSync);
-      return file === undefined ? [] : Object.entries(readJson(file, List));
+      if (file === undefined) return [];
+      const known = snapshotOf(received, part);
+      return [...closest(readSnapshots(file), known.size > 0 ? known : snapshotOf(own, part))];
     }),
   );
+}
+
+/** In a tie the oldest wins: a base that is too old can cause a conflict, but one that is too new would hide a fix. */
+function closest(snapshots: readonly Snapshot[], files: Snapshot): Snapshot {
+  const [best] = snapshots
+    .map((snapshot) => {
+      const shared = [...snapshot.keys()].filter((path) => files.has(path));
+      const equalCount = shared.filter((path) => files.get(path) === snapshot.get(path)).length;
+      return { snapshot, equalCount, unsharedCount: snapshot.size + files.size - 2 * shared.length };
+    })
+    .sort((a, b) => b.equalCount - a.equalCount || a.unsharedCount - b.unsharedCount);
+  return best?.snapshot ?? new Map();
 }

@@ -12,7 +12,7 @@ import { formatJson, readJson } from '../../files/json.ts';
 import { withScratch } from '../../files/scratch.ts';
 import { GitError, git, line } from '../../git.ts';
 import { UsageError } from '../../usage-error.ts';
-import { type CourseFiles, courseFiles, readTree, tarballOf, treeOf } from './course-files.ts';
+import { type CourseFiles, courseFiles, readTree, TEMPLATE, tarballOf, treeOf } from './course-files.ts';
 import { namedTool } from './installed-tool.ts';
 import { blobId, releasedIds } from './released.ts';
 
@@ -47,8 +47,8 @@ export interface Base {
 /** The base from which the course `root` gets the files `next`. Throws `UsageError`. */
 export function baseOf(root: string, staff: string | undefined, next: CourseFiles): Base {
   const origin = originOf(root);
-  const ids = releasedIds(origin.version, staff);
   const [before, after] = [treeOf([...receivedFiles(root, staff, origin)]), treeOf([...next])];
+  const ids = releasedIds(origin.version, staff, before, readTree(root, [...next.keys()]));
   const own = readTree(root, [...ids.keys(), ...next.keys()]);
   const contents = new Map([...before, ...after, ...own].map(([, content]) => [blobId(content), content]));
   for (const folder of [root, staff ?? [], toolRoot()].flat()) {
@@ -149,6 +149,8 @@ function unpack(archive: Buffer, hasSolutions: boolean): CourseFiles {
       throw new UsageError(
         `Nothing was written, because the course's earlier tool can't be unpacked: ${stderr || shortMessage}`,
       );
+    // The first tool with `init` had another layout. The course's own files then identify its commit.
+    if (!existsSync(join(tool, TEMPLATE))) return new Map();
     return courseFiles(hasSolutions ? tool : undefined, undefined, tool);
   });
 }
