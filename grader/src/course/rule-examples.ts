@@ -19,6 +19,8 @@ const RuleExample = z.object({
   text: z.string(),
   /** How the run ends, as its check says it. */
   harm: z.string(),
+  /** The id of the guarantee that it breaks. */
+  guarantee: z.string().optional(),
   keySteps: z.array(
     z.object({ step: z.int(), role: z.enum(['wrong', 'harm']).optional(), note: z.string().optional() }),
   ),
@@ -42,6 +44,13 @@ export function readRuleExamples(lab: Pick<Lab, 'manifest'>, root: string = cour
   return readJson(file, z.array(RuleExample), { advice: ADVICE })
     .map((one) => ({ ...one, requirements: one.requirements.filter(({ stage }) => stages.includes(stage)) }))
     .filter(({ requirements }) => requirements.length > 0);
+}
+
+/** The guarantees whose loss an example explains. Which safety guarantee a run breaks first depends on what its check watches. */
+export function explainedBy({ guarantee }: RuleExample, { manifest }: Pick<Lab, 'manifest'>): string[] {
+  if (guarantee === undefined) return [];
+  const safety = (manifest.guarantees ?? []).filter(({ kind }) => kind === 'safety').map(({ id }) => id);
+  return safety.includes(guarantee) ? safety : [guarantee];
 }
 
 /** By lab. */

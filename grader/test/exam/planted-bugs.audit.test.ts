@@ -17,20 +17,18 @@ describe.each([3, 4, 5, 6])('in Lab %d', (number) => {
   }
 
   it.each(implementations(lab).filter(({ kind }) => kind === 'variant'))(
-    '8 bugs can be planted in $name, each costs points, and none is in the bank',
+    '8 lines can be changed or removed in $name, each costs points, and none is in the bank',
     async ({ files }) => {
       const wanted = {
         ...scopeOf(lab, () => true),
         seed: 1,
         changes: 8,
-        removals: 2,
+        removals: 5,
         predictions: 0,
         avoid: [],
       };
       const { bugs } = await plantBugs(lab, files, wanted);
-      const lines = aboutPlants({ bugs, predictions: [] }, { lab, files })
-        .filter(({ kind }) => kind === 'planted-bug')
-        .map(({ subject }) => subject);
+      const lines = aboutPlants({ bugs, predictions: [] }, { lab, files }).map(({ subject }) => subject);
       expect(new Set(lines).size).toBeGreaterThanOrEqual(8);
       expect(bugs.map(({ change }) => change.path)).not.toContain('bank.ts');
       for (const {

@@ -19,7 +19,11 @@ it("tells what the change does, and not the student's own slip", async () => {
   expect(files).not.toEqual(reference);
   const { bugs } = await plantBugs(lab, files, wanted);
   expect(bugs.length).toBeGreaterThan(2);
-  expect(bugs.map(({ requirement }) => requirement)).not.toContain('3.7');
+  for (const { change, harm, failure } of bugs) {
+    const { requirement } = harm.cause;
+    expect(requirement).not.toBe('3.7');
+    if (change.after === '') expect(wanted.explained[requirement]).toContain(failure.guarantee.id);
+  }
 });
 
 it('plants no type error, also beside a change with a syntax error', async () => {
@@ -33,7 +37,7 @@ it('asks a new question in each quiz, in one screen', async () => {
   const impl = join(ROOT, 'solutions-private', lab.manifest.folder, 'solution');
   const quiz = async () => (await runCommand(home, 'lab3', '--quiz', '--impl', impl, '--seed', '1')).stdout;
   const first = await quiz();
-  const [, line, path, after = ''] = /^Line (\d+) of (\S+) is now (?:`(.*)`|empty)/.exec(
+  const [, line, path, after] = /^Line (\d+) of (\S+) is now `(.*)`/m.exec(
     readFileSync(join(home, '.lab/lab3-quiz-answer.txt'), 'utf8'),
   );
   expect(

@@ -53,11 +53,12 @@ const failure = {
 const emit = (type) => ({ type: 'emit', indication: { type } });
 const harm = {
   ...{ check: 'a', right: stepOf(3, [emit('no')]), neededCount: 3 },
+  cause: { requirement: '9.1', node: 0, text: 'answered twice' },
   keys: [3, 2, 1].map((step) => ({ step, role: 'context' })),
   steps: trace.steps.with(2, stepOf(3, [{ type: 'log', text: 'my print' }, emit('yes')])),
 };
 const bugAt = (line, after, before = `right(${line});`) => ({
-  ...{ harm, requirement: '9.1', topic: 'answers', failure, fn: { path, line, endLine: line + 1 } },
+  ...{ harm, topic: 'answers', failure, fn: { path, line, endLine: line + 1 } },
   change: { path, line, before, after },
 });
 const about = (...bugs) => aboutPlants({ bugs, predictions: [] }, code);
@@ -103,7 +104,31 @@ it('names the harm, leaves out prints, and has what the line changes as its key'
   const [{ given, good, story }] = about(bugAt(40, 'wrong();'));
   expect(given).toEqual(['A run of 1 node now ends like this: Two values are chosen.']);
   expect(story.steps[2].does).toBe('yes');
-  expect(good.slice(2, 4)).toEqual(['Node 0 at 3 ms (timer "t3"): yes.', 'With the original line: no.']);
+  expect(good).toEqual([
+    '9.1: Answer once.',
+    'With our change, node 0 answered twice.',
+    'Line 40 of node.ts is now `wrong();`',
+    'It was `right(40);`',
+  ]);
+});
+
+it('begins a key with the example of its cause only if that ends in the same harm, and ends it with the picture', () => {
+  const guarantees = ['agreement', 'durability'].map((id) => ({ id, kind: 'safety' }));
+  const manifest = { id: 'lab9', folder: 'lab4-paxos', stages: [{ id: 'roles' }], guarantees };
+  const keyOf = (id) => {
+    const bug = {
+      ...bugAt(40, 'wrong();'),
+      harm: { ...harm, cause: { ...harm.cause, requirement: '4.1' } },
+      failure: { ...failure, guarantee: { id, text: 'harm' } },
+    };
+    const [question] = aboutPlants(
+      { bugs: [bug], predictions: [] },
+      { ...code, lab: { ...code.lab, manifest } },
+    );
+    return render(h(Key, { question }));
+  };
+  expect(keyOf('durability')).toMatch(/^(<[^>]*>)+A promise tells a leader.*<svg.*wrong step/s);
+  expect(keyOf('progress')).not.toContain('A promise');
 });
 
 it('asks no question whose steps look right, or whose needed steps do not fit', () => {
@@ -115,8 +140,9 @@ it('asks no question whose steps look right, or whose needed steps do not fit', 
   expect(asked({ steps, keys, neededCount: 15 })).toEqual([]);
 });
 
-it('shows the run of a removed line only as a hint', () => {
-  const [, question] = about(bugAt(40, ''));
+it('plants no removed line, and shows its run only as a hint', () => {
+  const [question, ...others] = about(bugAt(40, ''));
+  expect([question.kind, others]).toEqual(['needed-line', []]);
   expect(question.good).toContain('9.1: Answer once.');
   expect([forStudent(question).story, forStudent(question, ['run']).story?.picture.rows.length]).toEqual([
     undefined,
@@ -136,6 +162,7 @@ it('tells a story without the chain, which would show the line', () => {
     const shown = forStudent(question, hintsOf(question));
     expect(shown.story.picture.rows).toHaveLength(3);
     expect(JSON.stringify(shown)).not.toContain('culprit');
+    expect(question.good.join()).not.toContain('culprit');
   }
 });
 
@@ -153,11 +180,35 @@ it('asks for the line of a failed check only if the key has it', () => {
     failure: one,
   }));
   expect(
-    aboutFailures(checks, [], code).map(({ question, good }) => [question.includes('which line'), good[1]]),
+    aboutFailures(checks, [], code).map(({ question, good }) => [
+      question.includes('which line'),
+      good.at(-1),
+    ]),
   ).toEqual([
     [true, 'Line 7 of node.ts: It helps.'],
-    [false, '9.1: Answer once.'],
+    [false, expect.stringContaining('don’t know which line')],
   ]);
+});
+
+it('names the restart before an own wrong step, and blames no requirement', () => {
+  const steps = trace.steps.with(1, { ...stepOf(2), event: { type: 'start', again: true } });
+  const restarted = { ...failure, run: { ...failure.run, trace: { ...trace, steps } } };
+  const [plain, afterRestart] = [failure, restarted].map((one) =>
+    aboutFailures([{ id: 'a', title: 'Elects', verdict: 'fail', failure: one }], [], code)[0].good.join(),
+  );
+  expect(plain).toContain('9.1');
+  expect(afterRestart).toContain('restarted');
+  expect(afterRestart).not.toContain('9.1');
+});
+
+it('opens a packet of version 6 with an emptied line', () => {
+  const good = ['Line 40 of node.ts is now empty.', 'It was `right(40);`'];
+  const packet = {
+    ...{ schema: 'oral-packet/6', attempt: 1, earlier: [], code: [], missing: [], seed: 1, commit: '' },
+    questions: [{ ...about(bugAt(40, ''))[0], kind: 'planted-bug', good, run: undefined }],
+  };
+  const [question] = readExam(`${folderWith({ 'a.json': JSON.stringify(packet) })}/a.json`).questions;
+  expect(render(h(Key, { question }))).toMatch(/is now empty.*class="original"/);
 });
 
 it('opens a packet of version 4, with the steps of its run', () => {

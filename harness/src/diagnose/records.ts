@@ -103,6 +103,8 @@ export const PlantRequest = z.object({
   unrelated: z.array(z.string()).readonly(),
   /** By the id of a requirement, a guarantee or a check: its topic. A mistake that breaks none of them is of no use. */
   topics: z.record(z.string(), z.string()),
+  /** By requirement: the guarantees whose loss its example explains. In a lab without examples, any harm will do. */
+  explained: z.record(z.string(), z.array(z.string())).optional(),
   /** How many of the first runs of each check are used. */
   runCount: z.int(),
   seed: z.int(),
@@ -112,6 +114,8 @@ export const PlantRequest = z.object({
   predictions: z.int(),
   /** Lines with these texts are tried last. */
   avoid: z.array(z.string()).readonly(),
+  /** By the text of a line, or by a topic: how often the class was asked about it. */
+  asked: z.record(z.string(), z.int()).optional(),
 });
 export type PlantRequest = z.infer<typeof PlantRequest>;
 
@@ -130,6 +134,8 @@ export const Harm = z.object({
   replay: Replay,
   /** Of its failure. */
   message: z.string(),
+  /** The violation that leads to it. `text` continues "node 3". */
+  cause: z.object({ requirement: z.string().optional(), node: z.int(), text: z.string() }).optional(),
   /** The first step in which the unchanged code does something else, as that code takes it. */
   right: TraceStep,
   /** The steps that show it, the most important first, and how many of them a reader can't do without. */
@@ -142,7 +148,7 @@ export type Harm = z.infer<typeof Harm>;
 const Mistake = z.object({ change: LineChange, topic: z.string() });
 
 /** A mistake, with the function around it. */
-export const Planted = Mistake.extend({ requirement: z.string().optional(), fn: Lines, harm: Harm });
+export const Planted = Mistake.extend({ fn: Lines, harm: Harm });
 export type Planted = z.infer<typeof Planted>;
 
 /** A step of the unchanged code in which a mistake would make the node send or emit something else. It reads `fields`, and runs `functions`. */

@@ -53,6 +53,7 @@ export function publish(lab: Lab, words: Words, played: Played): RuleExample {
     text: entry.text,
     // Without its run, a failure is described by its end, not by its first wrong step.
     harm: sentenceOf({ ...failure, counterexample: [], run: undefined }),
+    guarantee: failure.guarantee?.id,
     keySteps,
     ...publicRun(lab, words, part, (problem) => invalid(lab, entry, problem), failure),
   };

@@ -1,18 +1,21 @@
-/** Puts planted bugs, predictions and failed checks into questions, the best first. */
+/**
+ * Puts planted bugs, needed lines, predictions and failed checks into questions, the best first. A key begins with the sentences of
+ * `reason.ts`. `story.ts` chooses the rows of its picture, and `question.ts` decides what the student sees.
+ */
 
 import type { Prediction, SourceFile } from 'harness/runtime';
 import { formatMessage, groupBy, nameOf, type TraceStep } from 'harness/trace';
 import type { Lab } from '../../course/catalogue.ts';
+import { type RuleExample, readRuleExamples } from '../../course/rule-examples.ts';
 import { sha256 } from '../../files/hash.ts';
 import { type PlantedBug, type Plants, withChange } from '../../judging/planted-bugs.ts';
-import { placesOf } from '../../judging/result/failure-text.ts';
 import { type Mark, marksOf } from '../../judging/result/marks.ts';
 import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
-import { decidingLines } from '../../judging/result/with-diagnosis.ts';
 import { counted, label } from '../../plain-text.ts';
 import { explain, sentenceOf } from '../explanation/explanation.ts';
 import { excerptsOf } from '../viewer/code/excerpts.ts';
 import type { Question, Snippet } from './question.ts';
+import { reasonOf } from './reason.ts';
 import { storyOfBug, storyOfFailure } from './story.ts';
 
 export interface Code {
@@ -23,7 +26,7 @@ export interface Code {
 /** The code around a planted bug, and around a marked line. */
 const LINES = { searched: 24, marked: 11 } as const;
 /** What a question about an own failure has room for. */
-const [MAX_SENTENCE, MAX_CALLS, MAX_CAUSES] = [300, 10, 3];
+const [MAX_SENTENCE, MAX_CALLS] = [300, 10];
 const HANDLERS: Readonly<Record<string, string>> = {
   deliver: 'onMessage',
   timer: 'onTimer',
@@ -32,24 +35,23 @@ const HANDLERS: Readonly<Record<string, string>> = {
 };
 
 export function aboutPlants({ bugs, predictions }: Plants, code: Code): readonly Question[] {
+  const examples = readRuleExamples(code.lab);
   const isUnsafe = ({ failure }: PlantedBug): number => Number(failure.guarantee?.kind === 'safety');
   return [
-    ...bugs.toSorted((a, b) => isUnsafe(b) - isUnsafe(a)).flatMap((bug) => aboutBug(bug, code)),
+    ...bugs.toSorted((a, b) => isUnsafe(b) - isUnsafe(a)).flatMap((bug) => aboutBug(bug, code, examples)),
     ...predictions.map((one) => aboutPrediction(one, code)),
   ];
 }
 
-/** A line that can go missing gives two questions with the same subject. */
-function aboutBug(bug: PlantedBug, { lab, files }: Code): readonly Question[] {
-  const {
-    change,
-    topic,
-    requirement,
-    fn,
-    failure,
-    harm: { check, replay, steps },
-  } = bug;
-  const { story, effect = [] } = storyOfBug(bug, lab.manifest) ?? {};
+/** A changed line is a bug to find. A removed one would leave a gap that gives it away, so the student is asked why it is needed. */
+function aboutBug(
+  bug: PlantedBug,
+  { lab, files }: Code,
+  examples: readonly RuleExample[],
+): readonly Question[] {
+  const { change, topic, fn, failure } = bug;
+  const { check, replay, steps, cause } = bug.harm;
+  const { story, original } = storyOfBug(bug, lab.manifest) ?? {};
   const trace = failure.run?.trace;
   if (story === undefined || trace === undefined) return [];
   const { path, line, before, after } = change;
@@ -62,35 +64,40 @@ function aboutBug(bug: PlantedBug, { lab, files }: Code): readonly Question[] {
     change: {},
     failing: { replay },
   };
-  const about =
-    requirement === undefined ? (failure.guarantee?.id.replaceAll('-', ' ') ?? 'progress') : topic;
-  const common = { subject: before, topic: about, change, story, run };
+  const common = { subject: before, topic, change, story, run };
   // Without its run, a failure is about its outcome, and not about a rule.
   const harm = sentenceOf({ ...failure, run: undefined });
-  const reason = [...effect, ...requirementText(requirement, lab)];
-  const planted: Question = {
-    ...common,
-    kind: 'planted-bug',
-    question: `We ${after === '' ? 'emptied' : 'changed'} one line of your code. Find it, and repair it.`,
-    given: [`A run of ${counted(trace.nodes.length, 'node')} now ends like this: ${harm}`],
-    good: [
-      `Line ${line} of ${path} is now ${after === '' ? 'empty.' : asCode(after)}`,
-      `It was ${asCode(before)}`,
-      ...reason,
-    ],
-    snippet: snippetOf(withChange(files, change), path, line - offsetOf(change), LINES.searched),
-    start: handlerOf(steps.at(-1), files),
-    fn,
-  };
-  if (after !== '') return [planted];
-  const needed: Question = {
-    ...common,
-    kind: 'needed-line',
-    question: `Why is line ${line} of \`${path}\` needed? What goes wrong without it?`,
-    good: [`One run without it: ${harm}`, ...reason, 'Accept any other run that fails without it.'],
-    snippet: markedIn(files, path, line),
-  };
-  return [planted, needed];
+  const reason = reasonOf(cause?.requirement, failure, lab, examples);
+  const effect = `${cause ? `node ${cause.node} ${cause.text}. The run` : 'a run'} ends like this: ${harm}`;
+  if (after === '')
+    return [
+      {
+        ...common,
+        kind: 'needed-line',
+        question: `Why is line ${line} of \`${path}\` needed? What goes wrong without it?`,
+        good: [...reason, `Without this line, ${effect}`, 'Accept any other run that fails without it.'],
+        snippet: markedIn(files, path, line),
+      },
+    ];
+  return [
+    {
+      ...common,
+      kind: 'planted-bug',
+      question: 'We changed one line of your code. Find it, and repair it.',
+      given: [`A run of ${counted(trace.nodes.length, 'node')} now ends like this: ${harm}`],
+      good: [
+        ...reason,
+        cause
+          ? `With our change, node ${cause.node} ${cause.text}.`
+          : `The wrong step with the original line: ${original}.`,
+        `Line ${line} of ${path} is now ${asCode(after)}`,
+        `It was ${asCode(before)}`,
+      ],
+      snippet: snippetOf(withChange(files, change), path, line - offsetOf(change), LINES.searched),
+      start: handlerOf(steps.at(-1), files),
+      fn,
+    },
+  ];
 }
 
 function aboutPrediction({ change, functions, nodes, step, fields }: Prediction, { files }: Code): Question {
@@ -143,10 +150,11 @@ export function aboutFailures(
   hints: Result['hints'],
   code: Code,
 ): readonly Question[] {
+  const examples = readRuleExamples(code.lab);
   const rank = ({ fn, story }: Question): number => (fn ? 0 : story ? 1 : 2);
   return checks
     .flatMap(({ verdict, failure, ...check }) =>
-      verdict === 'fail' && failure ? aboutFailure(check, failure, hints, code) : [],
+      verdict === 'fail' && failure ? aboutFailure(check, failure, hints, code, examples) : [],
     )
     .sort((a, b) => rank(a) - rank(b));
 }
@@ -156,13 +164,26 @@ function aboutFailure(
   failure: CheckFailure,
   hints: Result['hints'],
   { lab, files }: Code,
+  examples: readonly RuleExample[],
 ): Question {
   const trace = failure.run?.trace;
   const story = storyOfFailure(failure, lab.manifest);
-  const { calls, requirement, chain } = explain(failure, undefined, { lab: lab.manifest, hints });
+  const { calls, requirement } = explain(failure, undefined, { lab: lab.manifest, hints });
   const [mark] = marksOf(failure, hints);
-  const causes = decidingLines(chain).slice(0, MAX_CAUSES);
-  const place = mark ?? causes[0] ?? placesOf(failure)[0];
+  const place = mark ?? failure.place;
+  const opened = place ?? failure.lastCall;
+  const wrong = failure.run?.firstViolation;
+  const hasRestarted =
+    wrong !== undefined &&
+    trace?.steps.some(
+      ({ step, node, event }) =>
+        step <= wrong.step && node === wrong.node && event.type === 'start' && event.again,
+    );
+  // A rule judges from outside. After a restart or another wrong step, the code may obey it, but with a wrong state.
+  const broken =
+    hasRestarted || failure.hasEarlierViolation
+      ? undefined
+      : (requirement?.id ?? (failure.quotes === undefined ? failure.requirement : undefined));
   const sentence = label(sentenceOf(failure, title), MAX_SENTENCE);
   return {
     kind: 'failed-check',
@@ -174,18 +195,18 @@ function aboutFailure(
       ...(calls.length <= MAX_CALLS ? calls.map((one) => asCode(label(one, MAX_SENTENCE))) : []),
     ],
     good: [
+      ...reasonOf(broken, wrong ? failure : {}, lab, examples),
       story?.sentence ?? sentence,
-      ...(mark
-        ? [`Line ${mark.line} of ${mark.path}: ${mark.note}`]
-        : causes.map(({ path, line, code }) => `Line ${line} of ${path} leads to it: ${asCode(code)}`)),
-      ...requirementText(
-        requirement?.id ?? (failure.quotes === undefined ? failure.requirement : undefined),
-        lab,
-      ),
+      ...(hasRestarted
+        ? [`Node ${wrong.node} had crashed and restarted before that. Ask what it still knew.`]
+        : []),
+      mark
+        ? `Line ${mark.line} of ${mark.path}: ${mark.note}`
+        : 'We don’t know which line causes this. Run the student’s repair to judge it.',
     ],
     story,
     snippet: place && snippetOf(files, place.path, place.line - offsetOf(place), LINES.searched),
-    start: trace ? handlerOf(trace.steps.at(-1), files) : place && { path: place.path, line: 1 },
+    start: trace ? handlerOf(trace.steps.at(-1), files) : opened && { path: opened.path, line: 1 },
     fn: mark && functionAround(mark, files),
     run: trace && { scenario: id, setting: title, trace, change: {} },
   };
@@ -201,10 +222,6 @@ function functionAround({ path, line }: Mark, files: readonly SourceFile[]): Que
 
 function asCode(text: string): string {
   return text.includes('`') ? `\`\` ${text} \`\`` : `\`${text}\``;
-}
-
-function requirementText(id: string | undefined, { requirements }: Code['lab']): readonly string[] {
-  return requirements.filter((one) => one.id === id).map(({ text }) => `${id}: ${text}`);
 }
 
 /** Where the code takes the event of a step. Reading can start there, and it says nothing about the bug. */

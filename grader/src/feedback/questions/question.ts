@@ -101,6 +101,11 @@ export function hintsOf({ kind, story, fn }: Question): readonly Hint[] {
   ];
 }
 
+/** The picture that follows the sentences of a key, with its wrong step. */
+export function pictureOfKey({ story, run }: Question): Explanation | undefined {
+  return story && { ...shownStory(story, run?.trace, true), sentence: '' };
+}
+
 export function forStudent(all: Question, hints: readonly Hint[] = []): Asked {
   const { kind, question, given, snippet, snippets, story, fn, start } = all;
   const line = snippet?.marked;

@@ -49,11 +49,11 @@ export function storyOfFailure(failure: CheckFailure, lab: Lab): Story | undefin
   );
 }
 
-/** The run of a planted bug, and what its line changes in it. Undefined unless a reader can see that, and all that it depends on. */
+/** The run of a planted bug, and what the original code does in its wrong step. Undefined unless a reader can see that, and all that it depends on. */
 export function storyOfBug(
   { harm, failure }: PlantedBug,
   lab: Lab,
-): { readonly story: Story; readonly effect: readonly string[] } | undefined {
+): { readonly story: Story; readonly original: string } | undefined {
   const { step } = harm.right;
   // Only the second role shows timers.
   for (const role of ['conflict', 'cause'] as const) {
@@ -66,17 +66,13 @@ export function storyOfBug(
     const steps = fitted(keys, harm.neededCount, [step], (some) =>
       rowsOf(failure, all, { steps: some }, lab),
     );
-    const effect = [
-      `Node ${wrong.node} at ${wrong.at} ms (${wrong.gets}): ${withoutFates(wrong.does)}.`,
-      `With the original line: ${withoutFates(right.does)}.`,
-    ];
     return (
       steps && {
         story: {
           sentence: `At ${wrong.at} ms, your own code would do something else in node ${wrong.node}.`,
           steps,
         },
-        effect,
+        original: withoutFates(right.does),
       }
     );
   }

@@ -1,7 +1,7 @@
 /** How a question and its key look, in the room and on paper. */
 import type { JSX } from 'preact';
 import { labName } from '../../course/policy/lab-id.ts';
-import { type Asked, KINDS, type Question } from '../../feedback/questions/question.ts';
+import { type Asked, KINDS, pictureOfKey, type Question } from '../../feedback/questions/question.ts';
 import { Prose } from '../../feedback/viewer/code/prose.tsx';
 import { CODE_STYLE } from '../../feedback/viewer/code/style.ts';
 import { ExplanationView } from '../../feedback/viewer/explanation/explanation-view.tsx';
@@ -14,7 +14,8 @@ export const QUESTION_STYLE = `${THEME}${CODE_STYLE}${EXPLANATION_STYLE}
 .given code{display:inline-block;margin:1px 0;padding:0 6px;border-radius:5px;background:var(--panel)}
 .asked .explanation{gap:4px}.asked .picture{max-height:330px}.asked .sentence{color:var(--bad);font-size:14px}
 .key{margin:0;padding:8px 10px;border-radius:8px;background:var(--warn-bg);list-style:none;font-size:13.5px;line-height:1.35;overflow-wrap:anywhere}.key li+li{margin-top:6px}.key code{font-size:12px;line-height:1.35}
-.planted-bug li:nth-child(-n+2) code{display:block;color:var(--ok)}.planted-bug li:first-child code{color:var(--bad)}
+.key .original code{display:block;color:var(--ok)}.key .planted code{display:block;color:var(--bad)}
+.key+.explanation{margin-top:6px}#key-run{inset:52px 320px auto auto;max-width:calc(100vw - 330px);max-height:calc(100vh - 70px);margin:0;padding:10px;border:3px solid var(--warn);border-radius:10px;background:var(--paper);color:inherit;box-shadow:0 6px 30px #0004}
 table{border-collapse:collapse;width:100%}th,td{padding:6px 12px 6px 0;text-align:left;border-bottom:1px solid var(--line)}`;
 
 const MAX_TOPIC = 36;
@@ -44,14 +45,42 @@ export function AskedView({
   );
 }
 
-export function Key({ question: { kind, good } }: { readonly question: Question }): JSX.Element {
+interface KeyProps {
+  readonly question: Question;
+  /** The picture doesn't fit below the sentences, so a button opens it beside them. */
+  readonly isNarrow?: boolean;
+}
+
+export function Key({ question, isNarrow }: KeyProps): JSX.Element {
+  const { kind, good, change } = question;
+  const explanation = pictureOfKey(question);
+  const picture = explanation && <ExplanationView explanation={explanation} isCompact />;
+  const classOf = (line: string): string | undefined => {
+    if (change === undefined) return undefined;
+    if (line.endsWith(`\`${change.before}\``)) return 'original';
+    return line.endsWith(`\`${change.after}\``) ? 'planted' : undefined;
+  };
   return (
-    <ul class={`key ${kind}`}>
-      {good.map((line) => (
-        <li>
-          <Prose text={line} />
-        </li>
-      ))}
-    </ul>
+    <>
+      <ul class={`key ${kind}`}>
+        {good.map((line) => (
+          <li class={classOf(line)}>
+            <Prose text={line} />
+          </li>
+        ))}
+      </ul>
+      {picture && isNarrow ? (
+        <>
+          <button type="button" popovertarget="key-run">
+            See the picture (only you)
+          </button>
+          <div id="key-run" popover="auto">
+            {picture}
+          </div>
+        </>
+      ) : (
+        picture
+      )}
+    </>
   );
 }

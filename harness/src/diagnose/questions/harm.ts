@@ -9,13 +9,14 @@ import { type Failure, isUnsafe, type Replay } from '../../run/failure.ts';
 import type { Subject, SubjectBody } from '../../run/subject.ts';
 import type { Observed } from '../observe.ts';
 import type { Harm } from '../records.ts';
-import type { Mistake } from './mistakes.ts';
+import { brokenWithoutCrash, causeOf, ownSlips, requirementOf } from './cause.ts';
+import { isRemoval, type Mistake } from './mistakes.ts';
 import { neededSteps } from './needed-steps.ts';
-import { firstDifference, type Run, type Twins } from './twins.ts';
+import { firstDifference, type Run, runOf, type Twins } from './twins.ts';
 
 /** The most work for one run, for the search in one check, and for shrinking. */
 const MAX_COST = { run: 2500, search: 4000, shrinking: 3000 };
-const MAX_STALLS = 2;
+const MAX_STALLS = 4;
 const MAX_NEEDED_STEPS = 11;
 
 type Check = Exclude<Body<unknown>, { readonly kind: 'exploration' }>;
@@ -35,6 +36,9 @@ export interface Pursuit {
 
 type Found = FailedRun & { readonly id: string; readonly check: Check };
 
+/** Whether a key can explain a failure by this broken requirement. */
+export type CanExplain = (mistake: Mistake, requirement: string | undefined, failure: Failure) => boolean;
+
 /** `runs` are those in which the mistake shows. */
 export async function harmOf(
   mistake: Mistake,
@@ -42,8 +46,10 @@ export async function harmOf(
   bodies: ReadonlyMap<string, Body<unknown>>,
   pursuit: Pursuit,
   twins: Twins,
+  canExplain: CanExplain,
 ): Promise<Harm | undefined> {
   const { trials } = twins;
+  const withoutCrash = (): Promise<string | undefined> => brokenWithoutCrash(mistake, runs.map(runOf), twins);
   const found: Found[] = [];
   let isDangerous = false;
   for (const { check: id, body, values } of runs) {
@@ -77,6 +83,8 @@ export async function harmOf(
       mistake,
       { body, maxCost: MAX_COST.run, lost: replay.lost, stopAtViolation: false },
       twins,
+      canExplain,
+      withoutCrash,
     );
     if (told !== undefined) return { ...told, check: id, replay };
   }
@@ -96,6 +104,8 @@ async function tell(
   mistake: Mistake,
   run: Run,
   twins: Twins,
+  canExplain: CanExplain,
+  withoutCrash: () => Promise<string | undefined>,
 ): Promise<Omit<Harm, 'check' | 'replay'> | undefined> {
   const { original, changed } = await twins.trace(run, mistake);
   const { failure, trace, log, index } = changed;
@@ -108,39 +118,48 @@ async function tell(
   );
   if (difference === undefined) return undefined;
   const { right, wrong } = difference;
+  // If a node can't even start without a line, it is obvious why that is needed.
+  if (isRemoval(mistake) && wrong.event.type === 'start' && !wrong.event.again) return undefined;
   // Without the messages that shrinking removed, correct code may get stuck.
   const isInnocent = original.verdict === 'pass' || (isUnsafe(failure) && !isUnsafe(original.failure ?? {}));
-  // The key would call the student's own slip right.
-  if (!isInnocent || original.simulation?.violations.some(({ step }) => step === right.step))
-    return undefined;
+  if (!isInnocent) return undefined;
+  const cause = await causeOf(original, changed, wrong.step, withoutCrash);
+  const requirement = cause && requirementOf(cause);
+  if (!canExplain(mistake, requirement, failure)) return undefined;
   const [a, b] = [
     await twins.graph({ ...run, index }, right),
     await twins.graph({ ...run, index }, wrong, mistake),
   ];
   if (a === undefined || b === undefined) return undefined;
-  const { simulation, findings } = log?.reported ?? {};
+  const { simulation } = log?.reported ?? {};
   const ofHarm = chooseSteps(
     trace,
     log?.ending.topic ?? { type: 'other' },
     undefined,
     simulation?.monitors.view,
   );
-  const cause = isUnsafe(failure) ? findings?.causeOf({ guarantee: failure.guarantee }) : undefined;
-  const own = [...neededSteps([a, b], mistake.site, wrong, trace.steps), ...(cause ? [cause.step] : [])];
+  const own = [
+    ...neededSteps([a, b], mistake.site, wrong, trace.steps),
+    ...(cause ? [cause.causeStep ?? cause.step] : []),
+  ];
   const needed = distinct([
     ...ofHarm.filter(({ role }, i) => i === 0 || role !== 'context'),
     ...own.map((step): KeyStep => ({ step, role: 'context' })),
   ]);
-  if (needed.length > MAX_NEEDED_STEPS) return undefined;
+  const slips = ownSlips(original, changed, wrong.step);
+  // The student would find their own slip, and the key would call it right.
+  const isOwnSlip = ({ step }: KeyStep): boolean => slips.includes(step);
+  if (needed.length > MAX_NEEDED_STEPS || needed.some(isOwnSlip)) return undefined;
   const isRestart = (step: number): boolean =>
     /^(crash|start)$/.test(trace.steps[step - 1]?.event.type ?? '');
   const context = [...withCauses([{ step: wrong.step, role: 'context' }], trace.steps), ...ofHarm].filter(
     // Unless the mistake needs a restart, crashes are only noise in an unsafe run.
     ({ step }) => !isUnsafe(failure) || own.some(isRestart) || !isRestart(step),
   );
-  const keys = distinct([...needed, ...context]);
+  const keys = distinct([...needed, ...context.filter((key) => !isOwnSlip(key))]);
   return {
     ...{ message: failure.message, right, keys, neededCount: needed.length },
+    cause: cause && { requirement, node: cause.node, text: cause.violation.text },
     steps: trace.steps.filter((one) => keys.some(({ step }) => step === one.step)),
   };
 }

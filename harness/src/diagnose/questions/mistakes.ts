@@ -3,7 +3,7 @@ import type { AnyNode } from 'acorn';
 import type { Change } from '../change.ts';
 import { lastName } from '../graph/syntax.ts';
 import type { LineChange } from '../records.ts';
-import { type Site, type Sites, statementsOf } from '../sites.ts';
+import type { Site, Sites } from '../sites.ts';
 import { isTerm, kindOf, likeness, type Vocabulary } from '../vocabulary.ts';
 
 export type Mistake = Change & {
@@ -41,9 +41,15 @@ const OBVIOUS = [
   /\b(send|broadcast|emit|super|subscribe|on[A-Z]\w*|handle\w*)\(/,
   /^this\.#?(?<field>\w+) = \k<field>;$/,
 ];
+/** The body of a guard that has several lines. */
+const EXIT = /^(return( void 0)?|continue);$/;
 /** That of `delay` and `delta`. */
 const MIN_LIKENESS = 0.4;
 const DISPATCH = /\b(name|type) [!=]==? /;
+
+export function isRemoval({ inSource }: Mistake): boolean {
+  return inSource.after === '';
+}
 
 /** `sources` has the student's files, by path. */
 export function mistakesAt(
@@ -59,12 +65,14 @@ export function mistakesAt(
     if (DISPATCH.test(site.text)) return [];
     const isCommented = /\/[/*]/.test(before) || /^\s*\/\/|\*\/\s*$/.test(lines.get(path)?.[line - 2] ?? '');
     const edits = [...slipsAt(site, before, words, names)].map((slip) => applied(slip, site, before));
-    if (isRemovable(site, before, words.sites)) edits.push({ code: '', after: '' });
+    if (isRemovable(site, before)) edits.push({ code: '', after: '' });
     return edits
       .filter((edit) => edit !== undefined)
       .map(({ code, after }): Mistake => {
         const [name, inSource] = [`${path}:${line} ${after}`, { path, line, before, after }];
-        return { site, where: 'instead', code, how: '', odds: 1 / edits.length, name, inSource, isCommented };
+        // A guard has many slips, which must not make its removal rare.
+        const odds = after === '' ? 1 : 1 / edits.length;
+        return { site, where: 'instead', code, how: '', odds, name, inSource, isCommented };
       });
   });
   return [...new Map(all.map((one) => [one.name, one])).values()];
@@ -155,12 +163,10 @@ class Names {
   }
 }
 
-function isRemovable({ node, parent, isEntry, text }: Site, line: string, sites: Sites): boolean {
+function isRemovable({ node, isEntry, text }: Site, line: string): boolean {
   return (
     !isEntry &&
-    /^(If|Expression)Statement$/.test(node.type) &&
-    // An empty block would be seen at once. That of a function or a loop begins with the counter.
-    statementsOf(parent).filter((one) => !sites.textOf(one).startsWith(sites.counter)).length > 1 &&
+    (/^(If|Expression)Statement$/.test(node.type) || EXIT.test(text)) &&
     new RegExp(`^${patternOf(text)}(//.*)?$`).test(line) &&
     !OBVIOUS.some((pattern) => pattern.test(line))
   );

@@ -1,18 +1,22 @@
-/** Finds mistakes in the algorithm that a student's code could have had, for questions about them. */
+/**
+ * Finds mistakes in the algorithm that a student's code could have had, for questions about them. `mistakes.ts` lists the candidates, and
+ * `twins.ts` runs the code with and without one. If it shows, `harm.ts` follows it until users would notice, `cause.ts` names the
+ * requirement that leads there, and `needed-steps.ts` finds the steps to show. `prediction.ts` finds steps that a mistake would change.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import type { Body } from '../../checks/lab-test.ts';
 import { SourceMap } from '../../load/source-map.ts';
 import { markIdle } from '../../node/progress.ts';
 import { type Observed, Observer } from '../observe.ts';
-import type { LineChange, Planted, Planting, PlantRequest, Prediction } from '../records.ts';
+import type { Planted, Planting, PlantRequest, Prediction } from '../records.ts';
 import { sample } from '../sample.ts';
 import { type Site, Sites } from '../sites.ts';
 import { hasThrown, isStall, type Load, Trials } from '../trials.ts';
 import { Vocabulary } from '../vocabulary.ts';
-import { harmOf, type Pursuit } from './harm.ts';
-import { type Mistake, mistakesAt } from './mistakes.ts';
+import { type CanExplain, harmOf, type Pursuit } from './harm.ts';
+import { isRemoval, type Mistake, mistakesAt } from './mistakes.ts';
 import { type Moment, momentsOf } from './prediction.ts';
-import { firstDifference, type Run, Twins } from './twins.ts';
+import { runOf, Twins } from './twins.ts';
 
 const MAX_COST_OF_RUN = 300;
 const MAX_RUNS_OF_MISTAKE = 7;
@@ -43,7 +47,7 @@ export async function plant(
   load: Load,
   pursuit: Pursuit,
 ): Promise<Planting> {
-  const { seed, avoid, checks } = request;
+  const { seed, avoid, checks, topics, explained } = request;
   const sites = new Sites(code, new SourceMap(request.map), Object.keys(request.sources));
   const trials = new Trials();
   const { values, runs } = await new Observer(sites, trials, load, bodies).survey(
@@ -68,27 +72,43 @@ export async function plant(
 
   const shown: Shown[] = [];
   const bugCount = request.changes + request.removals;
+  const wantedLike = (mistake: Mistake): number => (isRemoval(mistake) ? request.removals : request.changes);
   let end = trials.spent + (2 + bugCount + request.predictions) * MAX_COST.showing;
   for (const mistake of mistakes) {
     if (trials.spent > end) break;
+    if (wantedLike(mistake) + request.predictions === 0) continue;
     const one = await show(mistake, runsFor(mistake.site, usable), ownRules, request, twins);
     if (one !== undefined)
       shown.push(avoid.includes(mistake.inSource.before) ? { ...one, worth: LAST } : one);
   }
 
   const bugs: Planted[] = [];
-  // A third of the bugs to find may be missing lines.
-  const most = { changed: request.changes, removed: request.removals + Math.ceil(request.changes / 3) };
-  const formOf = ({ after }: LineChange): keyof typeof most => (after === '' ? 'removed' : 'changed');
-  end = trials.spent + (2 + bugCount) * MAX_COST.harm;
-  for (const one of inTurns(shown, bugs)) {
-    if (bugs.length >= bugCount || trials.spent > end) break;
-    const { mistake } = one;
-    const form = formOf(mistake.inSource);
-    if (bugs.filter(({ change }) => formOf(change) === form).length >= most[form]) continue;
-    const harm = await harmOf(mistake, one.runs, bodies, pursuit, twins);
-    if (harm !== undefined)
-      bugs.push({ ...(await subjectOf(one, request, twins)), fn: sites.linesAround(mistake.site), harm });
+  const ownRequirements = runs.map(({ failure }) => failure?.run?.firstViolation?.requirement);
+  const canExplain: CanExplain = (mistake, requirement, { guarantee }) => {
+    if (requirement === undefined) return explained === undefined;
+    if (!(requirement in topics) || ownRequirements.includes(requirement)) return false;
+    // A repair is judged by running it, but a reason only by the sentences of the key.
+    if (explained === undefined || !isRemoval(mistake)) return true;
+    return (explained[requirement] ?? []).some((id) => id === guarantee?.id);
+  };
+  // Fewer lines can be changed than removed, so changes choose first.
+  for (const [count, candidates] of [
+    [request.changes, shown.filter(({ mistake }) => !isRemoval(mistake))],
+    [request.removals, shown.filter(({ mistake }) => isRemoval(mistake))],
+  ] as const) {
+    const total = bugs.length + count;
+    end = trials.spent + (2 + count) * MAX_COST.harm;
+    for (const { mistake, runs: showing, topic } of inTurns(candidates, bugs, request.asked)) {
+      if (bugs.length >= total || trials.spent > end) break;
+      const harm = await harmOf(mistake, showing, bodies, pursuit, twins, canExplain);
+      if (harm === undefined) continue;
+      bugs.push({
+        change: mistake.inSource,
+        topic: topics[harm.cause?.requirement ?? ''] ?? topic,
+        fn: sites.linesAround(mistake.site),
+        harm,
+      });
+    }
   }
 
   return {
@@ -101,7 +121,7 @@ async function predict(
   shown: readonly Shown[],
   mistakes: readonly Mistake[],
   runs: readonly Observed[],
-  { seed, predictions: count }: PlantRequest,
+  { seed, predictions: count, asked }: PlantRequest,
   twins: Twins,
 ): Promise<readonly Prediction[]> {
   const moments: Moment[] = [];
@@ -119,7 +139,7 @@ async function predict(
     .filter((one) => !shown.some(({ mistake }) => mistake === one))
     .map((mistake) => ({ mistake, runs: [], topic: '', worth: LAST }));
   const decisions = [...shown, ...others].filter(({ mistake }) => DECISION.test(mistake.inSource.before));
-  for (const { mistake, topic } of inTurns(decisions, predictions)) {
+  for (const { mistake, topic } of inTurns(decisions, predictions, asked)) {
     if (predictions.length >= count || twins.trials.spent > end) break;
     for (const { isNothing, turnsOn, ...moment } of moments) {
       if (isNothing && (seed + predictions.length) % TURNS_OF_NOTHING !== 0) continue;
@@ -133,10 +153,6 @@ async function predict(
     }
   }
   return predictions;
-}
-
-function runOf({ body, verdict, cost }: Observed): Run {
-  return { body, maxCost: verdict === 'pass' ? 2 * cost + 100 : cost };
 }
 
 async function show(
@@ -167,29 +183,6 @@ async function show(
   return undefined;
 }
 
-/**
- * A rule judges from outside, and can blame a crash or a missing sync for what the line does anyway. So it counts only in a run without a
- * crash, at the very step that the mistake changes.
- */
-async function subjectOf(
-  { mistake, runs, topic }: Shown,
-  { topics }: PlantRequest,
-  twins: Twins,
-): Promise<Pick<Planted, 'change' | 'topic' | 'requirement'>> {
-  for (const run of runs.filter(({ rule }) => rule === undefined)) {
-    const { original, changed } = await twins.trace(runOf(run), mistake);
-    const [wrong] = changed.simulation?.violations ?? [];
-    const { requirement, quotes = requirement, liveness } = wrong?.violation ?? {};
-    const hasCrashed = changed.trace?.steps.some(
-      ({ event, node }) => event.type === 'crash' && node === wrong?.node,
-    );
-    if (!quotes || liveness || hasCrashed) continue;
-    if (firstDifference(original, changed, 'delays')?.wrong.step !== wrong?.step) break;
-    return { change: mistake.inSource, topic: topics[quotes] ?? topic, requirement: quotes };
-  }
-  return { change: mistake.inSource, topic };
-}
-
 /** The simplest run that reaches a site, and then those of other checks that reach it most often. `runs` has the cheapest first. */
 function runsFor({ id }: Site, runs: readonly Observed[]): readonly Observed[] {
   const reaching = runs.filter(({ hits }) => hits[id]);
@@ -208,13 +201,28 @@ function isUnrelated({ id }: Site, runs: readonly Observed[], { unrelated }: Pla
   return direct.length > 0 && direct.every(({ check }) => unrelated.includes(check));
 }
 
-/** The best mistakes first, and those with a topic and a file that are rare in `chosen`, which grows meanwhile. No line is chosen twice. */
-function* inTurns(all: readonly Shown[], chosen: readonly (Planted | Prediction)[]): Generator<Shown> {
+/**
+ * Of the mistakes that are worth a question, those come first that the class was asked least about. Then the best ones, and those with a
+ * topic and a file that are rare in `chosen`, which grows meanwhile. No line is chosen twice.
+ */
+function* inTurns(
+  all: readonly Shown[],
+  chosen: readonly (Planted | Prediction)[],
+  asked: PlantRequest['asked'] = {},
+): Generator<Shown> {
+  const tier = ({ worth }: Shown): number => Math.min(worth, 1);
+  const askedCount = ({ topic, mistake }: Shown): number =>
+    (asked[mistake.inSource.before] ?? 0) + (asked[topic] ?? 0);
   const count = ({ topic, mistake }: Shown): number =>
     chosen.filter((one) => one.topic === topic || one.change.path === mistake.site.path).length;
   const rest = [...all];
   for (;;) {
-    const next = rest.sort((a, b) => b.worth - a.worth || count(a) - count(b)).shift();
+    const next = rest
+      .sort(
+        (a, b) =>
+          tier(b) - tier(a) || askedCount(a) - askedCount(b) || b.worth - a.worth || count(a) - count(b),
+      )
+      .shift();
     if (next === undefined) return;
     if (!chosen.some(({ change }) => change.before === next.mistake.inSource.before)) yield next;
   }

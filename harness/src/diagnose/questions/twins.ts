@@ -8,6 +8,7 @@ import type { Trace, TraceStep } from '../../sim/traces/trace.ts';
 import { insertionsOf, withSwitches } from '../change.ts';
 import { Graph } from '../graph/graph.ts';
 import { type Watcher, withRecorder } from '../graph/record.ts';
+import type { Observed } from '../observe.ts';
 import type { Sites } from '../sites.ts';
 import type { Load, Trial, Trials } from '../trials.ts';
 import type { Mistake } from './mistakes.ts';
@@ -29,6 +30,10 @@ export interface Traced extends Trial {
 export interface Difference {
   readonly right: TraceStep;
   readonly wrong: TraceStep;
+}
+
+export function runOf({ body, verdict, cost }: Observed): Run {
+  return { body, maxCost: verdict === 'pass' ? 2 * cost + 100 : cost };
 }
 
 export class Twins {

@@ -209,7 +209,7 @@ function Marking({
   return (
     <>
       <h3>Key</h3>
-      <Key question={question} />
+      <Key question={question} isNarrow />
       {hints.length > 0 && <h3>If they are stuck</h3>}
       <div class="row">
         {hints.map((hint) => (
