@@ -16,7 +16,7 @@ import { firstDifference, type Run, runOf, type Twins } from './twins.ts';
 
 /** The most work for one run, for the search in one check, and for shrinking. */
 const MAX_COST = { run: 2500, search: 4000, shrinking: 3000 };
-const MAX_STALLS = 4;
+const MAX_STALLS = 2;
 const MAX_NEEDED_STEPS = 11;
 
 type Check = Exclude<Body<unknown>, { readonly kind: 'exploration' }>;
@@ -50,6 +50,9 @@ export async function harmOf(
 ): Promise<Harm | undefined> {
   const { trials } = twins;
   const withoutCrash = (): Promise<string | undefined> => brokenWithoutCrash(mistake, runs.map(runOf), twins);
+  // A missing line can stall runs in several ways, and its key fits only some. Shrinking may still change the cause of an unsafe run.
+  const isPromising = (failure: Failure): boolean =>
+    !isRemoval(mistake) || isUnsafe(failure) || canExplain(mistake, failure.quotes ?? undefined, failure);
   const found: Found[] = [];
   let isDangerous = false;
   for (const { check: id, body, values } of runs) {
@@ -65,7 +68,8 @@ export async function harmOf(
           )
         : undefined;
     for (const one of [failure && { values, failure }, further])
-      if (one !== undefined && isHarm(one.failure)) found.push({ ...one, id, check });
+      if (one !== undefined && isHarm(one.failure) && isPromising(one.failure))
+        found.push({ ...one, id, check });
     isDangerous ||= hasLeads;
     if (found.some((one) => isUnsafe(one.failure)) || (!isDangerous && found.length >= MAX_STALLS)) break;
   }

@@ -3,7 +3,7 @@ import type { AnyNode } from 'acorn';
 import type { Change } from '../change.ts';
 import { lastName } from '../graph/syntax.ts';
 import type { LineChange } from '../records.ts';
-import type { Site, Sites } from '../sites.ts';
+import { type Site, type Sites, statementsOf } from '../sites.ts';
 import { isTerm, kindOf, likeness, type Vocabulary } from '../vocabulary.ts';
 
 export type Mistake = Change & {
@@ -163,9 +163,13 @@ class Names {
   }
 }
 
-function isRemovable({ node, isEntry, text }: Site, line: string): boolean {
+function isRemovable({ node, parent, fn, isEntry, text }: Site, line: string): boolean {
+  // The name of the function says why. Its first statement is the counter.
+  const isWholeBody =
+    fn !== undefined && Reflect.get(fn, 'body') === parent && statementsOf(parent).length <= 2;
   return (
     !isEntry &&
+    !isWholeBody &&
     (/^(If|Expression)Statement$/.test(node.type) || EXIT.test(text)) &&
     new RegExp(`^${patternOf(text)}(//.*)?$`).test(line) &&
     !OBVIOUS.some((pattern) => pattern.test(line))
