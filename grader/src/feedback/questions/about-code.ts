@@ -86,7 +86,8 @@ function aboutBug(
       question: 'We changed one line of your code. Find it, and repair it.',
       given: [`A run of ${counted(trace.nodes.length, 'node')} now ends like this: ${harm}`],
       good: [
-        ...reason,
+        // The two lines of code need the room of the rest.
+        ...reason.slice(0, 1),
         cause
           ? `With our change, node ${cause.node} ${cause.text}.`
           : `The wrong step with the original line: ${original}.`,
