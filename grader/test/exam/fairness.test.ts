@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { KINDS } from '../../src/feedback/questions/question.ts';
 import { planExam } from '../../src/term/exam/plan.ts';
 import { printedCode } from '../../src/term/exam/printed-code.ts';
-import { drawQuestions, subjectsOf } from '../../src/term/exam/questions.ts';
+import { drawQuestions, subjectOf } from '../../src/term/exam/questions.ts';
 
 const path = 'node.ts';
 const lines = Array.from({ length: 60 }, (_, i) =>
@@ -50,8 +50,8 @@ it('asks all partners about a failed check, and shares no other question in any 
       for (const student of turns) {
         const others = asked.toSpliced(student, 1).flat();
         const drawn = drawQuestions(pool, {
-          taken: new Set(others.flatMap(subjectsOf)),
-          earlier: asked[student].flatMap(subjectsOf),
+          taken: new Set(others.map(subjectOf)),
+          earlier: asked[student].map(subjectOf),
         });
         expect(drawn.some(isOwnBug)).toBe(pool.some(isOwnBug));
         expect(
@@ -66,12 +66,17 @@ it('asks all partners about a failed check, and shares no other question in any 
 
 it('asks partners about different failed checks if there are several', () => {
   const pool = [5, 25].map((line) => questionOf('failed-check', line));
-  expect(drawQuestions(pool, { taken: new Set(subjectsOf(pool[0])) })).toEqual([pool[1]]);
+  expect(drawQuestions(pool, { taken: new Set([subjectOf(pool[0])]) })).toEqual([pool[1]]);
 });
 
 it('plants no bug that would cost the only question about a needed line', () => {
   const pool = [questionOf('planted-bug', 5), questionOf('planted-bug', 25), questionOf('needed-line', 6)];
   expect(drawQuestions(pool, { taken: new Set() })).toEqual(pool.slice(1));
+});
+
+it('asks for a prediction although a partner is asked why its line is needed', () => {
+  const pool = [questionOf('needed-line', 5), questionOf('predict', 5)];
+  expect(drawQuestions(pool, { taken: new Set([subjectOf(pool[0])]) })).toEqual([pool[1]]);
 });
 
 it('takes no spare question that a partner still needs', () => {

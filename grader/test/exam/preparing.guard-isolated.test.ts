@@ -4,6 +4,7 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { readLab } from '../../src/course/catalogue.ts';
 import { packetFile, prepareExams } from '../../src/term/exam/draw.ts';
 import { poolOf, readCode } from '../../src/term/exam/pool.ts';
+import { subjectOf } from '../../src/term/exam/questions.ts';
 import { agendaOf, examineeOf } from '../../src/term/exam/room/queue.ts';
 import { formatReadiness } from '../../src/term/exam/room/readiness.ts';
 import { Session } from '../../src/term/exam/room/session.ts';
@@ -31,7 +32,7 @@ const searchFor =
           question: topic,
           good: [`${seed}`],
         }))
-        .filter(({ subject }) => !avoid.includes(subject))
+        .filter((one) => !avoid.includes(subjectOf(one)))
         .slice(0, count),
     );
 

@@ -18,7 +18,7 @@ import type { OwnerEntry, StudentLabEntry } from '../gradebook/term.ts';
 import { groupBy } from '../lookup.ts';
 import { type Packet, packetOf } from './packet.ts';
 import { type Drawing, poolOf, readCode } from './pool.ts';
-import { drawQuestions, subjectsOf } from './questions.ts';
+import { drawQuestions, subjectOf } from './questions.ts';
 import { examinersOf } from './saved-drafts.ts';
 import { type Exam, type Occasion, readExam } from './saved-packet.ts';
 import { type Tally, tallyOf } from './spread.ts';
@@ -50,7 +50,7 @@ function attemptOf(book: Book, own: StudentLabEntry): number {
 }
 
 function subjectsIn(exam: Exam | undefined): string[] {
-  return exam ? [...exam.earlier, ...exam.questions.flatMap(subjectsOf)] : [];
+  return exam ? [...exam.earlier, ...exam.questions.map(subjectOf)] : [];
 }
 
 export function commitOf({ graded }: StudentLabEntry): string {

@@ -11,7 +11,7 @@ import { sourceOf } from '../gradebook/book/source.ts';
 import type { OwnerEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 import { type Authorship, authorshipOf } from './authorship.ts';
 import { readOral } from './lab-questions.ts';
-import { aboutTheory, WANTED } from './questions.ts';
+import { aboutTheory, subjectOf, WANTED } from './questions.ts';
 import { runInSandbox } from './runs.ts';
 import { SeededRandom } from './seeded-random.ts';
 import type { Tally } from './spread.ts';
@@ -114,5 +114,5 @@ export async function poolOf(
   else if (unfinished !== undefined) missing.push(`No bugs were planted: ${unfinished}.`);
   else if (!planted.some(({ kind }) => kind === 'planted-bug'))
     missing.push('No bug was planted: no change was found that breaks a short run.');
-  return [...planted, ...failures, ...theory];
+  return [...planted.map((one) => ({ ...one, subject: subjectOf(one) })), ...failures, ...theory];
 }

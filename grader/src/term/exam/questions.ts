@@ -11,9 +11,9 @@ export const WANTED = { changes: 2, removals: 3, predictions: 3 } as const;
 const FIRST = ['failed-check', 'planted-bug', 'needed-line', 'predict', 'theory'] as const;
 const SECOND = ['needed-line', 'planted-bug'] as const;
 
-/** A question repeats another if they have one of these in common. Predictions about different lines can show the same step. */
-export function subjectsOf({ kind, subject, question, given }: Question): readonly string[] {
-  return kind === 'predict' ? [subject, sha256(JSON.stringify([question, given])).slice(0, 12)] : [subject];
+/** A prediction is about its step. The line by which it was found stays free for other questions: a small lab has few. */
+export function subjectOf({ kind, subject, question, given }: Question): string {
+  return kind === 'predict' ? sha256(JSON.stringify([question, given])).slice(0, 12) : subject;
 }
 
 interface Others {
@@ -34,11 +34,11 @@ export function drawQuestions(
 ): Question[] {
   const drawn: Question[] = [];
   const isRepeated = (one: Question): boolean =>
-    subjectsOf(one).some((subject) => earlier.includes(subject) || taken.has(subject));
+    earlier.includes(subjectOf(one)) || taken.has(subjectOf(one));
   const free = (kind: Question['kind']): Question[] =>
     pool
       .filter((one) => one.kind === kind && drawn.every((other) => fitTogether(one, other)))
-      .filter((one) => kind === 'failed-check' || !subjectsOf(one).some((subject) => taken.has(subject)));
+      .filter((one) => kind === 'failed-check' || !taken.has(subjectOf(one)));
   const isEasy = ({ kind, story }: Question): boolean => kind === 'planted-bug' && isShort(story);
   const isAnswered = ({ good }: Question): boolean => drawn.some((one) => one.good[0] === good[0]);
   const onTopic = ({ topic }: Question): number => drawn.filter((one) => one.topic === topic).length;
@@ -73,9 +73,7 @@ export function drawQuestions(
 }
 
 function fitTogether(a: Question, b: Question): boolean {
-  return (
-    !subjectsOf(a).some((subject) => subjectsOf(b).includes(subject)) && !givesAway(a, b) && !givesAway(b, a)
-  );
+  return subjectOf(a) !== subjectOf(b) && !givesAway(a, b) && !givesAway(b, a);
 }
 
 /** Whether the code around one question has the original line of another's planted bug. */
