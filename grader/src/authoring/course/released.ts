@@ -17,7 +17,9 @@ export type Part = 'public' | 'private';
 
 const Id = z.string().regex(/^[0-9a-f]{16}$/);
 /** `null` deletes a file. */
-const List = z.array(z.record(z.string(), Id.nullable()));
+const Changes = z.record(z.string(), Id.nullable());
+/** A staff folder of version 6 or earlier has a single snapshot. */
+const List = z.union([z.array(Changes), Changes]);
 
 export function listPath(version: string, part: Part): string {
   return part === 'public'
@@ -41,7 +43,7 @@ export function snapshotOf(files: Tree, part: Part): Snapshot {
 /** Oldest first. */
 export function readSnapshots(file: string): Snapshot[] {
   const ids = new Map<string, string>();
-  return readJson(file, List).map((changes) => {
+  return [readJson(file, List)].flat().map((changes) => {
     for (const [path, id] of Object.entries(changes)) {
       if (id === null) ids.delete(path);
       else ids.set(path, id);
