@@ -8,7 +8,7 @@ import type { Body } from '../../checks/lab-test.ts';
 import { SourceMap } from '../../load/source-map.ts';
 import { markIdle } from '../../node/progress.ts';
 import { type Observed, Observer } from '../observe.ts';
-import type { Planted, Planting, PlantRequest, Prediction } from '../records.ts';
+import type { LineChange, Planted, Planting, PlantRequest, Prediction } from '../records.ts';
 import { sample } from '../sample.ts';
 import { type Site, Sites } from '../sites.ts';
 import { hasThrown, isStall, type Load, Trials } from '../trials.ts';
@@ -22,6 +22,8 @@ const MAX_COST_OF_RUN = 300;
 const MAX_RUNS_OF_MISTAKE = 7;
 /** The most work for each wanted question: to find mistakes that show, to follow them to their harm, and to find a step to predict. */
 const MAX_COST = { showing: 7000, harm: 15_000, prediction: 4000 };
+/** An exam chooses its bug from so many changes. */
+const CHANGES_PER_EXAM = 3;
 const LAST = -3;
 const DECISION = / ([<>]=?|[!=]==?) |\.(has|min|max)\(|\bif \(/;
 const RUNS_PER_PREDICTION = 2;
@@ -91,11 +93,7 @@ export async function plant(
     if (explained === undefined || !isRemoval(mistake)) return true;
     return (explained[requirement] ?? []).some((id) => id === guarantee?.id);
   };
-  // Fewer lines can be changed than removed, so changes choose first.
-  for (const [count, candidates] of [
-    [request.changes, shown.filter(({ mistake }) => !isRemoval(mistake))],
-    [request.removals, shown.filter(({ mistake }) => isRemoval(mistake))],
-  ] as const) {
+  const addBugs = async (count: number, candidates: readonly Shown[]): Promise<void> => {
     const total = bugs.length + count;
     end = trials.spent + (2 + count) * MAX_COST.harm;
     for (const { mistake, runs: showing, topic } of inTurns(candidates, bugs, request.asked)) {
@@ -109,19 +107,33 @@ export async function plant(
         harm,
       });
     }
-  }
-
-  return {
-    bugs,
-    predictions: request.predictions === 0 ? [] : await predict(shown, mistakes, usable, request, twins),
   };
+
+  const predictions = request.predictions === 0 ? [] : await predict(shown, mistakes, usable, request, twins);
+  const changes = shown.filter(({ mistake }) => !isRemoval(mistake));
+  const removals = shown.filter(({ mistake }) => isRemoval(mistake));
+  // Fewer lines can be changed than removed, so changes choose first.
+  await addBugs(request.changes, changes);
+  // An exam needs a bug whose original line its prediction doesn't show.
+  const fits = (change: LineChange): boolean =>
+    !avoid.includes(change.before) && predictions.some((one) => !showsLine(one, change));
+  await addBugs(
+    Math.ceil(request.changes / CHANGES_PER_EXAM) - bugs.filter(({ change }) => fits(change)).length,
+    changes.filter(({ mistake }) => fits(mistake.inSource)),
+  );
+  await addBugs(request.removals, removals);
+  return { bugs, predictions };
+}
+
+function showsLine({ functions }: Prediction, { path, line }: LineChange): boolean {
+  return functions.some((fn) => fn.path === path && fn.line <= line && line <= fn.endLine);
 }
 
 async function predict(
   shown: readonly Shown[],
   mistakes: readonly Mistake[],
   runs: readonly Observed[],
-  { seed, predictions: count, asked }: PlantRequest,
+  { seed, predictions: count }: PlantRequest,
   twins: Twins,
 ): Promise<readonly Prediction[]> {
   const moments: Moment[] = [];
@@ -139,7 +151,7 @@ async function predict(
     .filter((one) => !shown.some(({ mistake }) => mistake === one))
     .map((mistake) => ({ mistake, runs: [], topic: '', worth: LAST }));
   const decisions = [...shown, ...others].filter(({ mistake }) => DECISION.test(mistake.inSource.before));
-  for (const { mistake, topic } of inTurns(decisions, predictions, asked)) {
+  for (const { mistake, topic } of inTurns(decisions, predictions)) {
     if (predictions.length >= count || twins.trials.spent > end) break;
     for (const { isNothing, turnsOn, ...moment } of moments) {
       if (isNothing && (seed + predictions.length) % TURNS_OF_NOTHING !== 0) continue;

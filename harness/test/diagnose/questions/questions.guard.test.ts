@@ -110,3 +110,28 @@ it('plants plausible mistakes, and needs the step whose write is missing', async
     ).toEqual([3, 6, 7, 8]);
   }
 });
+
+it('offers a bug whose line a prediction does not show', async () => {
+  const text = nodeWith(`rnd = 0; step = 1;
+  onStart() {
+    this.isReady = true;
+  }
+  onRequest(_, { n }) {
+    if (!this.isReady || n <= this.rnd) return;
+    this.rnd = n;
+    this.env.emit({ type: 'vote', n: n + this.step });
+  }`);
+  const body = () => {
+    const run = start();
+    for (const n of [3, 5, 5, 7, 0]) run.request(9, 0, { type: 'n', n });
+    run.expectNow('Three votes', () => run.emitted(0).length === 3 || 'it has not three');
+  };
+  const asked = { 'this.isReady = true;': 9 };
+  // With this seed, the answer to a prediction may be "nothing".
+  const linesWith = async (predictions) =>
+    (await planted(text, body, { seed: 6, changes: 1, predictions, asked })).bugs.map(
+      ({ change }) => change.after,
+    );
+  expect(await linesWith(0)).not.toContain('this.isReady = false;');
+  expect(await linesWith(1)).toContain('this.isReady = false;');
+});
