@@ -101,7 +101,7 @@ export function readLabOf(course: Pick<Course, 'labs'> | undefined, number: numb
 }
 
 /** The mode of a check, which is that of its part. */
-export function modeOf(lab: JudgedLab, id: string): Mode {
+export function modeOf(lab: Pick<Lab, 'manifest' | 'expected'>, id: string): Mode {
   const part = lab.expected.find((check) => check.id === id)?.part;
   return lab.manifest.parts.find((known) => known.id === part)?.mode ?? 'simulated';
 }

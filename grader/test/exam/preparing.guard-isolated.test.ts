@@ -51,16 +51,26 @@ function roomOf(folder, login) {
   const [own] = examinee.labs;
   const owner = term.labs.flatMap(({ owners }) => owners).find(({ work }) => work === own.work);
   const drawing = { term, lab: readLab(4), folder: join(folder, 'oral') };
+  const sit = () => new Session({ folder, by: 'Tia', examinee }, agendaOf(term, examinee), 'none');
   return {
     file: packetFile(drawing.folder, own),
     readiness: () => formatReadiness(term.book, examinee),
-    prepare: async (seed) => (await prepareExams({ ...drawing, seed }, owner, [own]))[0].packet.questions,
+    sit,
+    prepare: async (seed, out = drawing.folder) =>
+      (await prepareExams({ ...drawing, seed, folder: out }, owner, [own]))[0].packet.questions,
     begin: async () => {
-      const session = new Session({ folder, by: 'Tia', examinee }, agendaOf(term, examinee), 'none');
+      const session = sit();
       await session.take({ type: 'show', id: session.agenda.plan[0].id }, () => {});
       return session;
     },
   };
+}
+
+function outdate(file, more = {}) {
+  writeFileSync(
+    file,
+    JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), commit: 'older', ...more }),
+  );
 }
 
 it('gives whole and different exams to partners who are prepared at the same time, and the queue follows', async () => {
@@ -96,13 +106,34 @@ it('keeps the questions from the first one shown until the exam is discarded', a
     return searchFor(1)(...search);
   });
   expect(await room.prepare(2)).toEqual(questions);
-  writeFileSync(
-    room.file,
-    JSON.stringify({ ...JSON.parse(readFileSync(room.file, 'utf8')), commit: 'older' }),
-  );
+  outdate(room.file);
   expect(await room.prepare()).toEqual(questions);
   await session.take({ type: 'discard' }, () => {});
   expect(await room.prepare()).not.toEqual(questions);
+});
+
+it('keeps only the outdated packet that an exam uses, and judges no repair by the result of other code', async () => {
+  const folder = makeTerm();
+  const room = roomOf(folder, 'ada');
+  await room.prepare(1);
+  outdate(room.file);
+  room.sit().save(() => ({ note: 'late', answers: { other: { topic: 'Lab 3', hints: [] } } }));
+  expect(room.sit().agenda.entries).toEqual([]);
+
+  await room.prepare();
+  const { draft, agenda } = await room.begin();
+  for (const { id } of agenda.plan) expect(draft.answers).toHaveProperty(id);
+  const out = join(folder, 'out');
+  const copied = await room.prepare(2, out);
+  outdate(join(out, 'lab4/north/ada.json'));
+  expect(await room.prepare(undefined, out)).not.toEqual(copied);
+
+  outdate(room.file, { code: [{ path: 'a.ts', text: 'a();', authors: [] }] });
+  const session = room.sit();
+  const { id } = session.agenda.plan.find(({ question }) => question.kind === 'planted-bug');
+  await session.take({ type: 'show', id }, () => {});
+  await session.take({ type: 'repair', at: '1 a.ts', text: 'b();' }, () => {});
+  expect(session.shown.repair.verdict).toContain('no longer has a result');
 });
 
 it('keeps the questions of a second attempt from a command that began during the first', async () => {

@@ -190,6 +190,16 @@ it('asks for the line of a failed check only if the key has it', () => {
   ]);
 });
 
+it.each([
+  ['simulated', 'Run the student’s repair'],
+  ['sockets', 'can’t run in an exam'],
+])('says whether a repair can run for a check in %s mode', (mode, advice) => {
+  const manifest = { id: 'lab9', parts: [{ id: 'p', mode }] };
+  const lab = { ...code.lab, manifest, expected: [{ id: 'a', part: 'p' }] };
+  const checks = [{ id: 'a', title: 'Elects', verdict: 'fail', failure }];
+  expect(aboutFailures(checks, [], { ...code, lab })[0].good.at(-1)).toContain(advice);
+});
+
 it('names the restart before an own wrong step, and blames no requirement', () => {
   const steps = trace.steps.with(1, { ...stepOf(2), event: { type: 'start', again: true } });
   const restarted = { ...failure, run: { ...failure.run, trace: { ...trace, steps } } };

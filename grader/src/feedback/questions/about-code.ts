@@ -5,7 +5,7 @@
 
 import type { Prediction, SourceFile } from 'harness/runtime';
 import { formatMessage, groupBy, nameOf, type TraceStep } from 'harness/trace';
-import type { Lab } from '../../course/catalogue.ts';
+import { type Lab, modeOf } from '../../course/catalogue.ts';
 import { type RuleExample, readRuleExamples } from '../../course/rule-examples.ts';
 import { sha256 } from '../../files/hash.ts';
 import { type PlantedBug, type Plants, withChange } from '../../judging/planted-bugs.ts';
@@ -90,7 +90,7 @@ function aboutBug(
         ...reason.slice(0, 1),
         cause
           ? `With our change, node ${cause.node} ${cause.text}.`
-          : `The wrong step with the original line: ${original}.`,
+          : `With the original line, the node does this instead: ${original}.`,
         `Line ${line} of ${path} is now ${asCode(after)}`,
         `It was ${asCode(before)}`,
       ],
@@ -185,6 +185,9 @@ function aboutFailure(
     hasRestarted || failure.hasEarlierViolation
       ? undefined
       : (requirement?.id ?? (failure.quotes === undefined ? failure.requirement : undefined));
+  const advice = canRunRepair(lab, id)
+    ? 'Run the student’s repair to judge it.'
+    : 'This check can’t run in an exam, so ask why the student’s repair works.';
   const sentence = label(sentenceOf(failure, title), MAX_SENTENCE);
   return {
     kind: 'failed-check',
@@ -203,7 +206,7 @@ function aboutFailure(
         : []),
       mark
         ? `Line ${mark.line} of ${mark.path}: ${mark.note}`
-        : 'We don’t know which line causes this. Run the student’s repair to judge it.',
+        : `We don’t know which line causes this. ${advice}`,
     ],
     story,
     snippet: place && snippetOf(files, place.path, place.line - offsetOf(place), LINES.searched),
@@ -211,6 +214,10 @@ function aboutFailure(
     fn: mark && functionAround(mark, files),
     run: trace && { scenario: id, setting: title, trace, change: {} },
   };
+}
+
+export function canRunRepair(lab: Code['lab'], check: string): boolean {
+  return lab.expected.some(({ id }) => id === check) && modeOf(lab, check) === 'simulated';
 }
 
 function functionAround({ path, line }: Mark, files: readonly SourceFile[]): Question['fn'] {

@@ -19,7 +19,7 @@ import { groupBy } from '../lookup.ts';
 import { type Packet, packetOf } from './packet.ts';
 import { type Drawing, poolOf, readCode } from './pool.ts';
 import { drawQuestions, subjectOf } from './questions.ts';
-import { examinersOf } from './saved-drafts.ts';
+import { openDrafts, questionId } from './saved-drafts.ts';
 import { type Exam, type Occasion, readExam } from './saved-packet.ts';
 import { type Tally, tallyOf } from './spread.ts';
 import { writePacket } from './write-packet.ts';
@@ -32,13 +32,21 @@ export function savedExam(folder: string, own: StudentLabEntry): Exam | undefine
   return readExam(packetFile(folder, own));
 }
 
-/** Questions stay until the student fails, or other code counts before the exam has begun. */
+/** Questions stay until the student fails, or a different submission counts before an exam uses them. */
 export function isCurrent(exam: Occasion | undefined, book: Book, own: StudentLabEntry): boolean {
-  return exam?.attempt === attemptOf(book, own) && (exam.commit === commitOf(own) || isOpen(book, own));
+  return exam?.attempt === attemptOf(book, own) && (exam.commit === commitOf(own) || isInUse(book, own));
+}
+
+/** Whether an open draft has a question of the rooms' packet. */
+function isInUse(book: Book, own: StudentLabEntry): boolean {
+  const ids = openDrafts(book, own.login).flatMap(({ answers }) => Object.keys(answers));
+  if (ids.length === 0) return false;
+  const { questions = [] } = savedExam(join(book.folder, 'oral'), own) ?? {};
+  return questions.some((one) => ids.includes(questionId(own.work.lab, one)));
 }
 
 export function isOpen(book: Book, { login }: StudentLabEntry): boolean {
-  return examinersOf(book, login).length > 0;
+  return openDrafts(book, login).length > 0;
 }
 
 function attemptsOf({ adjustments }: Book, { login, work }: StudentLabEntry): readonly Attempt[] {
@@ -53,7 +61,7 @@ function subjectsIn(exam: Exam | undefined): string[] {
   return exam ? [...exam.earlier, ...exam.questions.map(subjectOf)] : [];
 }
 
-export function commitOf({ graded }: StudentLabEntry): string {
+export function commitOf({ graded }: Pick<StudentLabEntry, 'graded'>): string {
   return graded?.grading.commit ?? graded?.key ?? '';
 }
 
@@ -140,7 +148,8 @@ function keptExam(drawing: Drawing, own: StudentLabEntry): Exam | undefined {
   const isAhead = exam !== undefined && exam.attempt > attemptOf(term.book, own);
   const book = isAhead ? openBook(term.book.folder, term.book.course) : term.book;
   if (!isCurrent(exam, book, own)) return undefined;
-  return seed === undefined || (isForRooms(drawing) && isOpen(book, own)) ? exam : undefined;
+  if (isForRooms(drawing) && isOpen(book, own)) return exam;
+  return seed === undefined && exam?.commit === commitOf(own) ? exam : undefined;
 }
 
 /** The subjects that the student has been asked about. */

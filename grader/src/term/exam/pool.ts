@@ -114,5 +114,6 @@ export async function poolOf(
   else if (unfinished !== undefined) missing.push(`No bugs were planted: ${unfinished}.`);
   else if (!planted.some(({ kind }) => kind === 'planted-bug'))
     missing.push('No bug was planted: no change was found that breaks a short run.');
+  // The class's tally reads the stored subject, and must not count a prediction against its line.
   return [...planted.map((one) => ({ ...one, subject: subjectOf(one) })), ...failures, ...theory];
 }

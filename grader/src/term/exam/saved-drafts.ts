@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import * as z from 'zod';
-import { HINTS } from '../../feedback/questions/question.ts';
+import { HINTS, type Question } from '../../feedback/questions/question.ts';
 import { anyVersion } from '../../files/formats/versions.ts';
+import { sha256 } from '../../files/hash.ts';
 import { readJson } from '../../files/json.ts';
 import { childrenOf } from '../gradebook/actions/archive.ts';
 import type { Book } from '../gradebook/book/book.ts';
@@ -35,6 +36,10 @@ const Draft = z.object({
 });
 export type Draft = z.infer<typeof Draft>;
 
+export function questionId(lab: string, { question, given, change }: Question): string {
+  return sha256(JSON.stringify([lab, question, given, change])).slice(0, 12);
+}
+
 /** The drafts of all examiners about a student. */
 export function draftsOf(folder: string, login: string): readonly Draft[] {
   const own = draftFolder(folder, login);
@@ -55,12 +60,12 @@ export function isBegun({ seconds, answers, note, comment, outcome }: Draft): bo
   return seconds > 0 || Object.keys(answers).length > 0 || note + comment + outcome !== '';
 }
 
-/** The examiners who have begun an attempt of this student that has no outcome yet. */
-export function examinersOf({ folder, adjustments }: Book, login: string): readonly string[] {
+/** The drafts of an attempt of this student that has begun, and has no outcome yet. */
+export function openDrafts({ folder, adjustments }: Book, login: string): readonly Draft[] {
   const attempts = attemptsIn(adjustments.filter((row) => row.login === login)).filter(
     ({ isOral }) => isOral,
   );
-  return draftsOf(folder, login)
-    .filter((draft) => isBegun(draft) && attempts.every(({ id }) => draft.known.includes(id)))
-    .map(({ by }) => by);
+  return draftsOf(folder, login).filter(
+    (draft) => isBegun(draft) && attempts.every(({ id }) => draft.known.includes(id)),
+  );
 }

@@ -263,7 +263,7 @@ function Overview({ session: { sitting, agenda, draft } }: { readonly session: S
         </form>
       )}
       {agenda.labs.some(({ own, exam }) => exam && exam.commit !== commitOf(own)) && (
-        <p class="warn">Other code counts now. This exam has begun, so its questions stay.</p>
+        <p class="warn">A different submission now counts. This exam has begun, so its questions stay.</p>
       )}
       {[...missing].map(([text, same]) => (
         <p class="soft">{label(`${same.map(({ lab }) => lab).join(', ')}: ${text}`, MAX_NOTE)}</p>

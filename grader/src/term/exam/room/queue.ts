@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { labNumbers } from '../../../course/catalogue.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { KINDS, type Question } from '../../../feedback/questions/question.ts';
-import { sha256 } from '../../../files/hash.ts';
 import { type Attempt, attemptsIn, decisiveExam } from '../../gradebook/tables/attempts.ts';
 import type { StudentEntry, StudentLabEntry, Term } from '../../gradebook/term.ts';
 import { isCurrent, isOpen, packetFile, savedExam } from '../draw.ts';
 import { DEFAULT_MINUTES, planExam } from '../plan.ts';
+import { questionId } from '../saved-drafts.ts';
 import type { Exam } from '../saved-packet.ts';
 
 export interface Examinee {
@@ -65,9 +65,9 @@ export function agendaOf({ book }: Term, examinee: Examinee): Agenda {
   });
   const entries = labs.flatMap(({ own, exam }) => {
     const { lab } = own.work;
-    const idOf = ({ question, given, change }: Question): string =>
-      sha256(JSON.stringify([lab, question, given, change])).slice(0, 12);
-    return exam?.questions.map((question) => ({ id: idOf(question), lab, question, exam, own })) ?? [];
+    return (
+      exam?.questions.map((question) => ({ id: questionId(lab, question), lab, question, exam, own })) ?? []
+    );
   });
   const minutes = book.course.oralExamMinutes ?? DEFAULT_MINUTES;
   return {

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { UsageError } from '../../../usage-error.ts';
 import type { Book } from '../../gradebook/book/book.ts';
 import { isCurrent, packetFile } from '../draw.ts';
-import { examinersOf } from '../saved-drafts.ts';
+import { openDrafts } from '../saved-drafts.ts';
 import { readOccasion } from '../saved-packet.ts';
 import type { Examinee } from './queue.ts';
 
@@ -14,7 +14,7 @@ export function isPrepared(book: Book, { labs }: Pick<Examinee, 'labs'>): boolea
 /** What the queue says about a student's next exam. */
 export function formatReadiness(book: Book, { entry, labs, isPassed }: Examinee): string {
   try {
-    const examiners = examinersOf(book, entry.student.login);
+    const examiners = openDrafts(book, entry.student.login).map(({ by }) => by);
     if (examiners.length > 0) return `interrupted or in progress (${examiners.join(', ')})`;
     if (isPassed || labs.length === 0) return '';
     return isPrepared(book, { labs }) ? 'prepared' : 'not prepared';

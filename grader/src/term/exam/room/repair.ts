@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { SourceFile } from 'harness/runtime';
 import { type ExpectedCheck, type Lab, modeOf } from '../../../course/catalogue.ts';
+import { canRunRepair } from '../../../feedback/questions/about-code.ts';
 import type { Question } from '../../../feedback/questions/question.ts';
 import { withSandbox } from '../../../jail/open.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
@@ -23,9 +24,11 @@ interface Repair {
   /** The same files, as they were graded. */
   readonly unchanged: readonly SourceFile[];
   readonly question: Pick<Question, 'kind' | 'subject' | 'run'>;
-  /** The result of the student's unchanged code. */
-  readonly original: Pick<Result, 'checks' | 'deductions'>;
+  /** The result of the student's unchanged code, unless it is gone. */
+  readonly original: Original | undefined;
 }
+
+type Original = Pick<Result, 'checks' | 'deductions'>;
 
 /** The first difference decides, so quick checks come first. */
 const ORDER: readonly ExpectedCheck['kind'][] = ['example', 'property', 'exploration'];
@@ -51,16 +54,18 @@ export async function judgeRepair(
   repair: Repair,
   onRunRight: (interim: Verdict) => void,
 ): Promise<Verdict> {
-  const { lab, files, unchanged, question } = repair;
+  const { lab, files, unchanged, question, original } = repair;
   const isOwn = question.kind === 'failed-check';
   if (isSameCode(files, unchanged))
     return isOwn
       ? { verdict: 'This is the code that failed. Change a line.', isRight: false }
       : { verdict: 'Right: this is your original line.', isRight: true };
-  if (isOwn && !lab.expected.some(({ id }) => id === question.subject && modeOf(lab, id) === 'simulated'))
+  if (isOwn && !canRunRepair(lab, question.subject))
     return { verdict: "No verdict: only the lab's simulated checks can run here. Explain your repair." };
+  if (original === undefined)
+    return { verdict: 'No verdict: this submission no longer has a result. Explain your repair.' };
   const [shown, success] = isOwn ? ['check', 'check now passes'] : ['run', 'run is repaired'];
-  const compare = comparisonFor(repair);
+  const compare = comparisonFor(repair, original);
   const request = { manifest: lab.manifest, checks: [...lab.checks], files: [...files], runs: [], compare };
   const { problem, records } = await withSandbox(kind, (sandbox) =>
     askSandbox(sandbox, request, (record) => {
@@ -93,7 +98,10 @@ export async function judgeRepair(
   return { verdict: `This ${success}, but the code now ${harm} “${title}” (${check}).`, isRight: false };
 }
 
-function shownBy({ lab, question: { kind, subject, run }, original }: Repair): WantedComparison['shown'] {
+function shownBy(
+  { lab, question: { kind, subject, run } }: Repair,
+  original: Original,
+): WantedComparison['shown'] {
   if (kind === 'planted-bug' && run !== undefined) {
     const { values = [], drawn = values, stopAtViolation = false, rule } = run.failing?.replay ?? {};
     // Correct code may need the messages that shrinking removed.
@@ -104,8 +112,8 @@ function shownBy({ lab, question: { kind, subject, run }, original }: Repair): W
   return { id: subject, seed, requirement, isBlocked: failure?.kind === 'blocked' };
 }
 
-function comparisonFor(repair: Repair): WantedComparison {
-  const { lab, unchanged, original } = repair;
+function comparisonFor(repair: Repair, original: Original): WantedComparison {
+  const { lab, unchanged } = repair;
   const passed = original.checks.filter(
     (one) => one.verdict !== 'inconclusive' && !isPublicFailure(one, lab.manifest.seed),
   );
@@ -123,5 +131,5 @@ function comparisonFor(repair: Repair): WantedComparison {
       ...(failure?.requirements ?? []).map(({ id }) => id),
     ]),
   ].filter((id) => id !== undefined);
-  return { unchanged, shown: shownBy(repair), ids, slips };
+  return { unchanged, shown: shownBy(repair, original), ids, slips };
 }

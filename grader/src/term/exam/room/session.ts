@@ -4,7 +4,9 @@ import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { forStudent, hintsOf } from '../../../feedback/questions/question.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
 import { withChange } from '../../../judging/planted-bugs.ts';
+import type { Result } from '../../../judging/result/schema.ts';
 import { UsageError } from '../../../usage-error.ts';
+import { commitOf } from '../draw.ts';
 import type { Answer, Draft } from '../saved-drafts.ts';
 import { BLANK, changeDraft, readDraft, type Sitting } from './drafts.ts';
 import type { Action, View } from './messages.ts';
@@ -96,8 +98,13 @@ export class Session {
     this.#startedAt ??= Date.now() - 1000 * this.draft.seconds;
     this.#shownId = id;
     this.view = this.#firstView();
-    // The draft tells other rooms that these questions are in use.
-    if (this.entry && Object.keys(this.draft.answers).length === 0) this.#answer(this.entry, () => ({}));
+    if (this.entry === undefined) return;
+    // The draft tells other rooms which packets are in use, also those whose turn has yet to come.
+    const { plan } = this.agenda;
+    const used = plan.some(({ lab }) => lab === this.entry?.lab) ? plan : [...plan, this.entry];
+    if (used.every((one) => one.id in this.draft.answers)) return;
+    const blanks = Object.fromEntries(used.map((one) => [one.id, blankAnswer(one)]));
+    this.save(({ answers }) => ({ answers: { ...blanks, ...answers } }));
   }
 
   #firstView(): View {
@@ -107,10 +114,10 @@ export class Session {
     return { path, top: Math.max(1, line - MARGIN), chosen: '', text: '' };
   }
 
-  #answer({ id, lab, question }: Entry, change: (answer: Answer) => Partial<Answer>): void {
+  #answer(entry: Entry, change: (answer: Answer) => Partial<Answer>): void {
     this.save(({ answers }) => {
-      const old = answers[id] ?? { topic: topicOf(lab, question), hints: [] };
-      return { answers: { ...answers, [id]: { ...old, ...change(old) } } };
+      const old = answers[entry.id] ?? blankAnswer(entry);
+      return { answers: { ...answers, [entry.id]: { ...old, ...change(old) } } };
     });
   }
 
@@ -119,8 +126,7 @@ export class Session {
     const [, number, path = ''] = /^(\d+) (.*)/.exec(at) ?? [];
     const line = Number(number);
     const before = shown?.files.find((file) => file.path === path)?.text.split(/\r\n?|\n/)[line - 1];
-    const original = entry?.own.graded?.load();
-    if (!entry || !isRepairable(entry.question.kind) || !shown || !original || before === undefined) return;
+    if (!entry || !isRepairable(entry.question.kind) || !shown || before === undefined) return;
     if (this.#running.has(entry.id)) return;
     const repaired = `${path}:${line}  ${after.trim()}`;
     const report = (verdict: Verdict): void => {
@@ -134,7 +140,7 @@ export class Session {
         files: withChange(shown.files, { path, line, before, after }),
         unchanged: entry.exam.code.map((file) => ({ path: file.path, text: file.text })),
         question: entry.question,
-        original,
+        original: resultOf(entry),
       };
       const verdict = await judgeRepair(this.sandbox, repair, report);
       this.#answer(entry, () => ({ repair: { line: repaired, ...verdict } }));
@@ -143,4 +149,13 @@ export class Session {
       onChange();
     }
   }
+}
+
+function blankAnswer({ lab, question }: Entry): Answer {
+  return { topic: topicOf(lab, question), hints: [] };
+}
+
+/** The result of the exam's code, which may no longer be the one that counts. */
+function resultOf({ own, exam }: Entry): Result | undefined {
+  return [own.graded, ...own.work.graded].find((graded) => commitOf({ graded }) === exam.commit)?.load();
 }
