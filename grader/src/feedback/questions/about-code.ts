@@ -180,11 +180,10 @@ function aboutFailure(
       ({ step, node, event }) =>
         step <= wrong.step && node === wrong.node && event.type === 'start' && event.again,
     );
-  // A rule judges from outside. After a restart or another wrong step, the code may obey it, but with a wrong state.
-  const broken =
-    hasRestarted || failure.hasEarlierViolation
-      ? undefined
-      : (requirement?.id ?? (failure.quotes === undefined ? failure.requirement : undefined));
+  // A rule judges from outside. After a restart, the code may obey it, but with a wrong state.
+  const broken = hasRestarted
+    ? undefined
+    : (requirement?.id ?? (failure.quotes === undefined ? failure.requirement : undefined));
   const advice = canRunRepair(lab, id)
     ? 'Run the student’s repair to judge it.'
     : 'This check can’t run in an exam, so ask why the student’s repair works.';
