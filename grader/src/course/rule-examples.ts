@@ -1,7 +1,7 @@
 /** `labs/<lab>/examples.json`: recorded runs that show what goes wrong without a requirement. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { courseRoot, Trace } from 'harness/runtime';
+import { courseRoot, type Example, Symptom, Trace } from 'harness/runtime';
 import * as z from 'zod';
 import { readJson } from '../files/json.ts';
 import { UsageError } from '../usage-error.ts';
@@ -21,6 +21,8 @@ const RuleExample = z.object({
   harm: z.string(),
   /** The id of the guarantee that it breaks. */
   guarantee: z.string().optional(),
+  /** The wrong step that leads there, if a rule sees one. */
+  symptom: Symptom.optional(),
   keySteps: z.array(
     z.object({ step: z.int(), role: z.enum(['wrong', 'harm']).optional(), note: z.string().optional() }),
   ),
@@ -46,11 +48,22 @@ export function readRuleExamples(lab: Pick<Lab, 'manifest'>, root: string = cour
     .filter(({ requirements }) => requirements.length > 0);
 }
 
-/** The guarantees whose loss an example explains. Which safety guarantee a run breaks first depends on what its check watches. */
-export function explainedBy({ guarantee }: RuleExample, { manifest }: Pick<Lab, 'manifest'>): string[] {
-  if (guarantee === undefined) return [];
+/** What decides which failures the examples explain. */
+export function exampleFacts(
+  examples: readonly RuleExample[],
+  { manifest, expected }: Pick<Lab, 'manifest' | 'expected'>,
+): Example[] {
   const safety = (manifest.guarantees ?? []).filter(({ kind }) => kind === 'safety').map(({ id }) => id);
-  return safety.includes(guarantee) ? safety : [guarantee];
+  return examples.flatMap((example) => {
+    const { guarantee, symptom } = example;
+    if (guarantee === undefined) return [];
+    const requirements = idsOf(example);
+    const checks = expected
+      .filter(({ requires }) => requires.length > 0 && requires.every((id) => requirements.includes(id)))
+      .map(({ id }) => id);
+    // Which safety guarantee a run breaks first depends on what its check watches.
+    return { requirements, symptom, guarantees: safety.includes(guarantee) ? safety : [guarantee], checks };
+  });
 }
 
 /** By lab. */

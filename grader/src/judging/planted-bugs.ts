@@ -13,7 +13,7 @@ import {
 } from 'harness/runtime';
 import * as z from 'zod';
 import { type JudgedLab, type Lab, modeOf } from '../course/catalogue.ts';
-import { explainedBy, idsOf, readRuleExamples } from '../course/rule-examples.ts';
+import { exampleFacts, readRuleExamples } from '../course/rule-examples.ts';
 import { UsageError } from '../usage-error.ts';
 import { reportOutcome } from './explain.ts';
 import { createJob, GUARD_MS, supervision } from './job.ts';
@@ -59,7 +59,7 @@ export function withChange(
 export function scopeOf(
   lab: Lab,
   isPassed: (check: string) => boolean,
-): Pick<WantedBugs, 'checks' | 'unrelated' | 'topics' | 'explained'> {
+): Pick<WantedBugs, 'checks' | 'unrelated' | 'topics' | 'examples'> {
   const { topics: declared, guarantees = [] } = lab.manifest;
   const topics: Record<string, string> = Object.fromEntries(
     declared === undefined
@@ -78,12 +78,9 @@ export function scopeOf(
     if (topic !== undefined) topics[id] = topic;
   }
   for (const { id, title } of guarantees) topics[id] = title.toLowerCase();
-  const explained = readRuleExamples(lab)
-    .filter(({ guarantee }) => guarantee !== undefined)
-    .flatMap((example) => idsOf(example).map((id) => [id, explainedBy(example, lab)]));
   return {
     topics,
-    ...(explained.length > 0 && { explained: Object.fromEntries(explained) }),
+    examples: exampleFacts(readRuleExamples(lab), lab),
     checks: related.map(({ id }) => id),
     unrelated: unrelated.map(({ id }) => id),
   };

@@ -9,8 +9,8 @@ import { readGradedFiles } from '../../src/submissions/graded-files.ts';
 import { readFolder } from '../../src/submissions/read-folder.ts';
 import { readRepository } from '../../src/submissions/read-repository.ts';
 import { runInSandbox } from '../../src/term/exam/runs.ts';
-import { reference, repository, submission } from '../exam/term.ts';
 import { scratchFolder } from '../scratch-folder.ts';
+import { reference, repository, submission } from '../term/exam/term.ts';
 
 const lab = readLab(4);
 const folder = scratchFolder();

@@ -33,6 +33,15 @@ export function hasThrown({ failure }: Pick<Trial, 'failure'>): boolean {
   return failure?.kind === 'thrown' || failure?.kind === 'check';
 }
 
+/** Whether users of the system would notice. A step that only breaks a rule has no message of its own. */
+export function isHarm({ kind, message, property, guarantee, history }: Failure): boolean {
+  return (
+    guarantee !== undefined ||
+    history !== undefined ||
+    (kind === 'property' && property !== undefined && message !== property)
+  );
+}
+
 /** Whether something that a simulated run waited for never happened. */
 export function isStall({ failure }: Pick<Trial, 'failure'>): boolean {
   if (failure?.run === undefined || hasThrown({ failure }) || isUnsafe(failure)) return false;

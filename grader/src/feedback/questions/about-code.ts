@@ -14,9 +14,9 @@ import type { CheckFailure, CheckResult, Result } from '../../judging/result/sch
 import { counted, label } from '../../plain-text.ts';
 import { explain, sentenceOf } from '../explanation/explanation.ts';
 import { excerptsOf } from '../viewer/code/excerpts.ts';
-import type { Question, Snippet } from './question.ts';
-import { reasonOf } from './reason.ts';
-import { storyOfBug, storyOfFailure } from './story.ts';
+import type { Offer, Question, Snippet } from './question.ts';
+import { formatReason, ownReason } from './reason.ts';
+import { isShort, storyOfBug, storyOfFailure } from './story.ts';
 
 export interface Code {
   readonly lab: Pick<Lab, 'manifest' | 'requirements' | 'expected'>;
@@ -34,7 +34,7 @@ const HANDLERS: Readonly<Record<string, string>> = {
   start: 'onStart',
 };
 
-export function aboutPlants({ bugs, predictions }: Plants, code: Code): readonly Question[] {
+export function aboutPlants({ bugs, predictions }: Plants, code: Code): readonly Offer[] {
   const examples = readRuleExamples(code.lab);
   const isUnsafe = ({ failure }: PlantedBug): number => Number(failure.guarantee?.kind === 'safety');
   return [
@@ -44,13 +44,9 @@ export function aboutPlants({ bugs, predictions }: Plants, code: Code): readonly
 }
 
 /** A changed line is a bug to find. A removed one would leave a gap that gives it away, so the student is asked why it is needed. */
-function aboutBug(
-  bug: PlantedBug,
-  { lab, files }: Code,
-  examples: readonly RuleExample[],
-): readonly Question[] {
+function aboutBug(bug: PlantedBug, { lab, files }: Code, examples: readonly RuleExample[]): readonly Offer[] {
   const { change, topic, fn, failure } = bug;
-  const { check, replay, steps, cause } = bug.harm;
+  const { check, replay, steps, cause, isPlain } = bug.harm;
   const { story, original } = storyOfBug(bug, lab.manifest) ?? {};
   const trace = failure.run?.trace;
   if (story === undefined || trace === undefined) return [];
@@ -67,7 +63,7 @@ function aboutBug(
   const common = { subject: before, topic, change, story, run };
   // Without its run, a failure is about its outcome, and not about a rule.
   const harm = sentenceOf({ ...failure, run: undefined });
-  const reason = reasonOf(cause?.requirement, failure, lab, examples);
+  const reason = formatReason(cause ?? {}, lab, examples);
   const effect = `${cause ? `node ${cause.node} ${cause.text}. The run` : 'a run'} ends like this: ${harm}`;
   if (after === '')
     return [
@@ -97,6 +93,7 @@ function aboutBug(
       snippet: snippetOf(withChange(files, change), path, line - offsetOf(change), LINES.searched),
       start: handlerOf(steps.at(-1), files),
       fn,
+      isEasy: isPlain || isShort(story),
     },
   ];
 }
@@ -152,10 +149,11 @@ export function aboutFailures(
   code: Code,
 ): readonly Question[] {
   const examples = readRuleExamples(code.lab);
+  const failed = checks.filter(({ verdict }) => verdict === 'fail').map(({ id }) => id);
   const rank = ({ fn, story }: Question): number => (fn ? 0 : story ? 1 : 2);
   return checks
     .flatMap(({ verdict, failure, ...check }) =>
-      verdict === 'fail' && failure ? aboutFailure(check, failure, hints, code, examples) : [],
+      verdict === 'fail' && failure ? aboutFailure(check, failure, failed, hints, code, examples) : [],
     )
     .sort((a, b) => rank(a) - rank(b));
 }
@@ -163,6 +161,7 @@ export function aboutFailures(
 function aboutFailure(
   { id, title }: Pick<CheckResult, 'id' | 'title'>,
   failure: CheckFailure,
+  failed: readonly string[],
   hints: Result['hints'],
   { lab, files }: Code,
   examples: readonly RuleExample[],
@@ -173,17 +172,8 @@ function aboutFailure(
   const [mark] = marksOf(failure, hints);
   const place = mark ?? failure.place;
   const opened = place ?? failure.lastCall;
-  const wrong = failure.run?.firstViolation;
-  const hasRestarted =
-    wrong !== undefined &&
-    trace?.steps.some(
-      ({ step, node, event }) =>
-        step <= wrong.step && node === wrong.node && event.type === 'start' && event.again,
-    );
-  // A rule judges from outside. After a restart, the code may obey it, but with a wrong state.
-  const broken = hasRestarted
-    ? undefined
-    : (requirement?.id ?? (failure.quotes === undefined ? failure.requirement : undefined));
+  const blamed = requirement?.id ?? (failure.quotes === undefined ? failure.requirement : undefined);
+  const reason = ownReason(failure, blamed, failed, lab, examples);
   const advice = canRunRepair(lab, id)
     ? 'Run the student’s repair to judge it.'
     : 'This check can’t run in an exam, so ask why the student’s repair works.';
@@ -198,10 +188,12 @@ function aboutFailure(
       ...(calls.length <= MAX_CALLS ? calls.map((one) => asCode(label(one, MAX_SENTENCE))) : []),
     ],
     good: [
-      ...reasonOf(broken, wrong ? failure : {}, lab, examples),
+      ...formatReason(reason, lab, examples),
       story?.sentence ?? sentence,
-      ...(hasRestarted
-        ? [`Node ${wrong.node} had crashed and restarted before that. Ask what it still knew.`]
+      ...(reason.isAfterRestart
+        ? [
+            `Node ${failure.run?.firstViolation?.node} had crashed and restarted before that. Ask what it still knew.`,
+          ]
         : []),
       mark
         ? `Line ${mark.line} of ${mark.path}: ${mark.note}`

@@ -77,6 +77,9 @@ export const Question = z.object({
 });
 export type Question = z.infer<typeof Question>;
 
+/** A question that may be drawn. It is easy if it can be answered without knowing the algorithm. */
+export type Offer = Question & { readonly isEasy?: boolean };
+
 export interface Asked
   extends Pick<Question, 'kind' | 'question' | 'given' | 'snippet' | 'snippets' | 'start'> {
   readonly story?: Explanation | undefined;

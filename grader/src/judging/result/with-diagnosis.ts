@@ -17,7 +17,7 @@ const MAX_SUSPECTS = 2;
 const BACKGROUND: readonly KeyStep['role'][] = ['context', 'progress', 'repeated', 'counted'];
 
 /** One line for each place of an excerpt. The others only surround it. */
-export function decidingLines(chain: Chain): Chain[number]['lines'] {
+function decidingLines(chain: Chain): Chain[number]['lines'] {
   return chain.flatMap(({ lines }) => lines.toSorted((a, b) => a.rank - b.rank).slice(0, 1));
 }
 

@@ -1,6 +1,6 @@
 import type { Lab } from '../../course/catalogue.ts';
 import { aboutFailures, aboutPlants } from '../../feedback/questions/about-code.ts';
-import type { Question } from '../../feedback/questions/question.ts';
+import type { Offer } from '../../feedback/questions/question.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { scopeOf } from '../../judging/planted-bugs.ts';
 import { endedPublicly } from '../../judging/result/audience.ts';
@@ -71,7 +71,7 @@ export async function poolOf(
   read: GradedFiles | undefined,
   { seed, count, avoid, asked }: Search,
   missing: string[],
-): Promise<readonly Question[]> {
+): Promise<readonly Offer[]> {
   const theory = new SeededRandom(seed)
     .shuffle(readOral(lab)?.questions.theory ?? [])
     .filter(({ stage }) => !stage || lab.manifest.stages?.some(({ id }) => id === stage))

@@ -1,5 +1,4 @@
-import { KINDS, type Question, snippetsOf } from '../../feedback/questions/question.ts';
-import { isShort } from '../../feedback/questions/story.ts';
+import { KINDS, type Offer, type Question, snippetsOf } from '../../feedback/questions/question.ts';
 import { sha256 } from '../../files/hash.ts';
 import type { OralQuestions } from './lab-questions.ts';
 import { type Tally, timesAsked } from './spread.ts';
@@ -29,22 +28,21 @@ interface Others {
 
 /** Draws up to seven questions from a `pool` that has the best first. */
 export function drawQuestions(
-  pool: readonly Question[],
+  pool: readonly Offer[],
   { taken, earlier = [], waitingCount = 0, asked = new Map() }: Others,
 ): Question[] {
-  const drawn: Question[] = [];
+  const drawn: Offer[] = [];
   const isRepeated = (one: Question): boolean =>
     earlier.includes(subjectOf(one)) || taken.has(subjectOf(one));
-  const free = (kind: Question['kind']): Question[] =>
+  const free = (kind: Question['kind']): Offer[] =>
     pool
       .filter((one) => one.kind === kind && drawn.every((other) => fitTogether(one, other)))
       .filter((one) => kind === 'failed-check' || !taken.has(subjectOf(one)));
-  const isEasy = ({ kind, story }: Question): boolean => kind === 'planted-bug' && isShort(story);
   const isAnswered = ({ good }: Question): boolean => drawn.some((one) => one.good[0] === good[0]);
   const onTopic = ({ topic }: Question): number => drawn.filter((one) => one.topic === topic).length;
   const inFile = ({ change }: Question): number =>
     drawn.filter((one) => change && one.change?.path === change.path).length;
-  const draw = (among: readonly Question[]): void => {
+  const draw = (among: readonly Offer[]): void => {
     if (among.length === 0) return;
     const later = FIRST.filter((kind) => ![...drawn, ...among].some((one) => one.kind === kind)).map((kind) =>
       free(kind).filter((one) => !isRepeated(one)),
@@ -57,8 +55,8 @@ export function drawQuestions(
         Number(isRepeated(a)) - Number(isRepeated(b)) ||
         blockedBy(a) - blockedBy(b) ||
         Number(isAnswered(a)) - Number(isAnswered(b)) ||
+        Number(a.isEasy ?? false) - Number(b.isEasy ?? false) ||
         timesAsked(a, asked) - timesAsked(b, asked) ||
-        Number(isEasy(a)) - Number(isEasy(b)) ||
         onTopic(a) - onTopic(b) ||
         inFile(a) - inFile(b),
     );
@@ -69,7 +67,9 @@ export function drawQuestions(
     const spare = free(kind).filter((one) => !isRepeated(one));
     if (spare.length > waitingCount) draw(spare);
   }
-  return Object.keys(KINDS).flatMap((kind) => drawn.filter((one) => one.kind === kind));
+  return Object.keys(KINDS)
+    .flatMap((kind) => drawn.filter((one) => one.kind === kind))
+    .map(({ isEasy: _, ...question }) => question);
 }
 
 function fitTogether(a: Question, b: Question): boolean {

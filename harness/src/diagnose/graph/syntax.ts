@@ -84,3 +84,8 @@ export function targetOf(node: AnyNode): AnyNode | undefined {
   if (node.type === 'AssignmentExpression') return node.left;
   return node.type === 'UpdateExpression' ? node.argument : undefined;
 }
+
+/** Turns `this.$count` back into `this.#count`. See `exposePrivateNames`. */
+export function withPrivateNames(code: string): string {
+  return code.replace(/(?<=^|\.)\$+(\w+)[\w$]*/g, '#$1');
+}

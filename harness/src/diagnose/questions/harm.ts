@@ -9,13 +9,16 @@ import { type Failure, isUnsafe, type Replay } from '../../run/failure.ts';
 import type { Subject, SubjectBody } from '../../run/subject.ts';
 import type { Observed } from '../observe.ts';
 import type { Harm } from '../records.ts';
-import { brokenWithoutCrash, causeOf, ownSlips, requirementOf } from './cause.ts';
+import { isHarm, type Trial } from '../trials.ts';
+import { brokenWithoutCrash, causeOf, ownSlips } from './cause.ts';
+import { isPlain } from './fault-free.ts';
 import { isRemoval, type Mistake } from './mistakes.ts';
 import { neededSteps } from './needed-steps.ts';
+import type { Reasons } from './reasons.ts';
 import { firstDifference, type Run, runOf, type Twins } from './twins.ts';
 
-/** The most work for one run, for the search in one check, and for shrinking. */
-const MAX_COST = { run: 2500, search: 4000, shrinking: 3000 };
+/** The most work for one run, for a second try if it was cut, for the search in one check, and for shrinking. */
+const MAX_COST = { run: 2500, longRun: 12_000, search: 4000, shrinking: 3000 };
 const MAX_STALLS = 2;
 const MAX_NEEDED_STEPS = 11;
 
@@ -34,49 +37,35 @@ export interface Pursuit {
   ): Promise<Pick<FailedRun, 'values'> & Pick<Replay, 'lost'>>;
 }
 
-type Found = FailedRun & { readonly id: string; readonly check: Check };
+/** What is the same for all mistakes. */
+interface Setting {
+  readonly bodies: ReadonlyMap<string, Body<unknown>>;
+  readonly faultFree: readonly Observed[];
+  readonly pursuit: Pursuit;
+  readonly twins: Twins;
+  readonly reasons: Reasons;
+}
 
-/** Whether a key can explain a failure by this broken requirement. */
-export type CanExplain = (mistake: Mistake, requirement: string | undefined, failure: Failure) => boolean;
+/** `run` is the one that the search began with. */
+type Found = FailedRun & { readonly run: Observed; readonly check: Check };
 
 /** `runs` are those in which the mistake shows. */
 export async function harmOf(
   mistake: Mistake,
   runs: readonly Observed[],
-  bodies: ReadonlyMap<string, Body<unknown>>,
-  pursuit: Pursuit,
-  twins: Twins,
-  canExplain: CanExplain,
+  { bodies, faultFree, pursuit, twins, reasons }: Setting,
 ): Promise<Harm | undefined> {
-  const { trials } = twins;
   const withoutCrash = (): Promise<string | undefined> => brokenWithoutCrash(mistake, runs.map(runOf), twins);
-  // A missing line can stall runs in several ways, and its key fits only some. Shrinking may still change the cause of an unsafe run.
-  const isPromising = (failure: Failure): boolean =>
-    !isRemoval(mistake) || isUnsafe(failure) || canExplain(mistake, failure.quotes ?? undefined, failure);
-  const found: Found[] = [];
-  let isDangerous = false;
-  for (const { check: id, body, values } of runs) {
-    const check = bodies.get(id) as Check;
-    const { failure, hasLeads } = await twins.try(
-      { body, maxCost: MAX_COST.run, stopAtViolation: false },
-      mistake,
-    );
-    const further =
-      hasLeads && typeof check === 'object' && !(failure && isUnsafe(failure))
-        ? await trials.within(2 * MAX_COST.search, () =>
-            pursuit.search(check, twins.subject(mistake), MAX_COST.search),
-          )
-        : undefined;
-    for (const one of [failure && { values, failure }, further])
-      if (one !== undefined && isHarm(one.failure) && isPromising(one.failure))
-        found.push({ ...one, id, check });
-    isDangerous ||= hasLeads;
-    if (found.some((one) => isUnsafe(one.failure)) || (!isDangerous && found.length >= MAX_STALLS)) break;
-  }
+  const found = await failedRuns(mistake, runs, { bodies, pursuit, twins, reasons });
   const unsafe = found.filter((one) => isUnsafe(one.failure));
-  for (const { id, check, values, failure } of unsafe.length > 0 ? unsafe : found.slice(0, MAX_STALLS)) {
+  const stalls = unsafe.length > 0 ? [] : found.slice(0, MAX_STALLS);
+  const plain =
+    stalls.length > 0 &&
+    (await isPlain(mistake, [...faultFree, ...stalls.map(({ run }) => run)], MAX_COST.run, twins));
+  if (plain && isRemoval(mistake)) return undefined;
+  for (const { run, check, values, failure } of [...unsafe, ...stalls]) {
     const input = isUnsafe(failure)
-      ? await trials.within(MAX_COST.shrinking, () =>
+      ? await twins.trials.within(MAX_COST.shrinking, () =>
           pursuit.shrink(check, twins.subject(mistake), { values, failure }),
         )
       : { values, lost: [] };
@@ -85,32 +74,64 @@ export async function harmOf(
       typeof check === 'function' ? check : (student) => check.run(student, ...replay.values);
     const told = await tell(
       mistake,
-      { body, maxCost: MAX_COST.run, lost: replay.lost, stopAtViolation: false },
+      { body, maxCost: MAX_COST.longRun, lost: replay.lost, stopAtViolation: false },
       twins,
-      canExplain,
+      reasons,
       withoutCrash,
     );
-    if (told !== undefined) return { ...told, check: id, replay };
+    if (told !== undefined) return { ...told, check: run.check, replay, isPlain: plain };
   }
   return undefined;
 }
 
-/** Whether users of the system would notice. A step that only breaks a rule has no message of its own. */
-function isHarm({ kind, message, property, guarantee, history }: Failure): boolean {
-  return (
-    guarantee !== undefined ||
-    history !== undefined ||
-    (kind === 'property' && property !== undefined && message !== property)
-  );
+/** Searches until a run is unsafe or, if no step is dangerous, until a few have stalled. */
+async function failedRuns(
+  mistake: Mistake,
+  runs: readonly Observed[],
+  { bodies, pursuit, twins, reasons }: Omit<Setting, 'faultFree'>,
+): Promise<readonly Found[]> {
+  const found: Found[] = [];
+  const checkOf = (run: Observed): Check => bodies.get(run.check) as Check;
+  const add = (run: Observed, failed: FailedRun | undefined): void => {
+    if (failed === undefined) return;
+    const { values, failure } = failed;
+    // Shrinking may still change the cause of an unsafe run.
+    if (isHarm(failure) && (isUnsafe(failure) || reasons.mayExplain(mistake, failure)))
+      found.push({ run, check: checkOf(run), values, failure });
+  };
+  const tryRun = async (run: Observed, maxCost: number): Promise<Trial> => {
+    const trial = await twins.try({ body: run.body, maxCost, stopAtViolation: false }, mistake);
+    add(run, trial.failure && { values: run.values, failure: trial.failure });
+    return trial;
+  };
+  let isDangerous = false;
+  let cut: Observed | undefined;
+  for (const run of runs) {
+    const check = checkOf(run);
+    const { verdict, failure, rule, hasLeads } = await tryRun(run, MAX_COST.run);
+    if (hasLeads && typeof check === 'object' && !(failure && isUnsafe(failure)))
+      add(
+        run,
+        await twins.trials.within(2 * MAX_COST.search, () =>
+          pursuit.search(check, twins.subject(mistake), MAX_COST.search),
+        ),
+      );
+    if (verdict === 'cut' && reasons.hasExampleOf(rule)) cut ??= run;
+    isDangerous ||= hasLeads;
+    if (found.some((one) => isUnsafe(one.failure)) || (!isDangerous && found.length >= MAX_STALLS)) break;
+  }
+  // Some harm takes long to show, such as that of a timeout that never grows.
+  if (found.length === 0 && cut !== undefined) await tryRun(cut, MAX_COST.longRun);
+  return found;
 }
 
 async function tell(
   mistake: Mistake,
   run: Run,
   twins: Twins,
-  canExplain: CanExplain,
+  reasons: Reasons,
   withoutCrash: () => Promise<string | undefined>,
-): Promise<Omit<Harm, 'check' | 'replay'> | undefined> {
+): Promise<Omit<Harm, 'check' | 'replay' | 'isPlain'> | undefined> {
   const { original, changed } = await twins.trace(run, mistake);
   const { failure, trace, log, index } = changed;
   if (!trace || !failure || !isHarm(failure)) return undefined;
@@ -128,8 +149,8 @@ async function tell(
   const isInnocent = original.verdict === 'pass' || (isUnsafe(failure) && !isUnsafe(original.failure ?? {}));
   if (!isInnocent) return undefined;
   const cause = await causeOf(original, changed, wrong.step, withoutCrash);
-  const requirement = cause && requirementOf(cause);
-  if (!canExplain(mistake, requirement, failure)) return undefined;
+  const reason = await reasons.explain(mistake, cause, trace.steps, failure);
+  if (reason === undefined) return undefined;
   const [a, b] = [
     await twins.graph({ ...run, index }, right),
     await twins.graph({ ...run, index }, wrong, mistake),
@@ -163,7 +184,7 @@ async function tell(
   const keys = distinct([...needed, ...context.filter((key) => !isOwnSlip(key))]);
   return {
     ...{ message: failure.message, right, keys, neededCount: needed.length },
-    cause: cause && { requirement, node: cause.node, text: cause.violation.text },
+    ...reason,
     steps: trace.steps.filter((one) => keys.some(({ step }) => step === one.step)),
   };
 }

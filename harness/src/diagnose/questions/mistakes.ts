@@ -1,7 +1,7 @@
 /** The mistakes that people make in one line: a wrong comparison or quorum, a related name, a missing guard, reset or write. */
 import type { AnyNode } from 'acorn';
 import type { Change } from '../change.ts';
-import { lastName } from '../graph/syntax.ts';
+import { lastName, withPrivateNames } from '../graph/syntax.ts';
 import type { LineChange } from '../records.ts';
 import { type Site, type Sites, statementsOf } from '../sites.ts';
 import { isTerm, kindOf, likeness, type Vocabulary } from '../vocabulary.ts';
@@ -108,7 +108,7 @@ function* slipsAt(site: Site, line: string, words: Vocabulary, names: Names): Ge
     line.split(/[^\w$]+/).filter((one) => one === lastName(node)).length > 1;
   for (const { text: other } of words.termsAt(site, kind)) {
     const isSameName = other.split('.').at(-1) === lastName(node);
-    if (!line.includes(other) && names.isRelated(site, other) && (isSameName || !isEchoed))
+    if (!line.includes(withPrivateNames(other)) && names.isRelated(site, other) && (isSameName || !isEchoed))
       yield [node, other];
   }
 }
@@ -183,20 +183,28 @@ function applied(
   line: string,
 ): { readonly code: string; readonly after: string } | undefined {
   const pieces = [0, start - node.start, end - node.start].map((at, i, all) => text.slice(at, all[i + 1]));
-  const joined = ([head = '', part = '', tail = '']: readonly string[]): string =>
-    replacement === undefined ? part.trimEnd() : head + part.replace(/.*\S/, () => replacement) + tail;
+  const joined = ([head = '', part = '', tail = '']: readonly string[], put: string | undefined): string =>
+    put === undefined ? part.trimEnd() : head + part.replace(/.*\S/, () => put) + tail;
   const pattern = `(?<![\\w$#.])${pieces.map((one) => `(${patternOf(one)})`).join('')}(?<! )(?![\\w$.])`;
   const [match, other] = line.matchAll(new RegExp(pattern, 'g'));
   if (match === undefined || other !== undefined) return undefined;
-  const after =
-    line.slice(0, match.index) + joined(match.slice(1)) + line.slice(match.index + match[0].length);
-  return { code: joined(pieces), after };
+  const changed = joined(match.slice(1), replacement && withPrivateNames(replacement));
+  const after = line.slice(0, match.index) + changed + line.slice(match.index + match[0].length);
+  return { code: joined(pieces, replacement), after };
 }
 
-/** Matches the source of bundled code. That has other quotes, spaces and numbered names, no `!`, and counts the calls of callbacks. */
+/**
+ * Matches the source of bundled code. That has other quotes and spaces, numbered and public names, and no `!`. It also marks pure calls,
+ * and counts the calls of callbacks.
+ */
 function patternOf(code: string): string {
-  const plain = code.replace(/=> \([\w$]+\.call\([^()]*\), ?((?:[^()]|\([^()]*\))*)\)/g, '=> $1');
-  const tokens = plain.replaceAll('void 0', 'undefined').match(/\w+|\S/g) ?? [];
+  const plain = code
+    .replaceAll('/* @__PURE__ */ ', '')
+    .replace(/=> \([\w$]+\.call\([^()]*\), ?((?:[^()]|\([^()]*\))*)\)/g, '=> $1');
+  const tokens =
+    withPrivateNames(plain)
+      .replaceAll('void 0', 'undefined')
+      .match(/\w+|\S/g) ?? [];
   return tokens
     .map((token) => {
       if (/\w/.test(token)) return `${token.replace(/(?<=\D)\d+$/, '\\d*')}(?:!(?!=))? *`;

@@ -1,7 +1,8 @@
 /**
  * Finds mistakes in the algorithm that a student's code could have had, for questions about them. `mistakes.ts` lists the candidates, and
  * `twins.ts` runs the code with and without one. If it shows, `harm.ts` follows it until users would notice, `cause.ts` names the
- * requirement that leads there, and `needed-steps.ts` finds the steps to show. `prediction.ts` finds steps that a mistake would change.
+ * violation that leads there, `reasons.ts` finds an example that explains it, and `needed-steps.ts` the steps to show. `prediction.ts`
+ * finds steps that a mistake would change.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Body } from '../../checks/lab-test.ts';
@@ -13,9 +14,11 @@ import { sample } from '../sample.ts';
 import { type Site, Sites } from '../sites.ts';
 import { hasThrown, isStall, type Load, Trials } from '../trials.ts';
 import { Vocabulary } from '../vocabulary.ts';
-import { type CanExplain, harmOf, type Pursuit } from './harm.ts';
+import { faultFreeRuns } from './fault-free.ts';
+import { harmOf, type Pursuit } from './harm.ts';
 import { isRemoval, type Mistake, mistakesAt } from './mistakes.ts';
 import { type Moment, momentsOf } from './prediction.ts';
+import { Reasons } from './reasons.ts';
 import { runOf, Twins } from './twins.ts';
 
 const MAX_COST_OF_RUN = 300;
@@ -49,7 +52,7 @@ export async function plant(
   load: Load,
   pursuit: Pursuit,
 ): Promise<Planting> {
-  const { seed, avoid, checks, topics, explained } = request;
+  const { seed, avoid, checks, topics } = request;
   const sites = new Sites(code, new SourceMap(request.map), Object.keys(request.sources));
   const trials = new Trials();
   const { values, runs } = await new Observer(sites, trials, load, bodies).survey(
@@ -85,28 +88,26 @@ export async function plant(
   }
 
   const bugs: Planted[] = [];
-  const ownRequirements = runs.map(({ failure }) => failure?.run?.firstViolation?.requirement);
-  const canExplain: CanExplain = (mistake, requirement, { guarantee }) => {
-    if (requirement === undefined) return explained === undefined;
-    if (!(requirement in topics) || ownRequirements.includes(requirement)) return false;
-    // A repair is judged by running it, but a reason only by the sentences of the key.
-    if (explained === undefined || !isRemoval(mistake)) return true;
-    return (explained[requirement] ?? []).some((id) => id === guarantee?.id);
-  };
+  const reasons = new Reasons(request, runs, twins);
+  const setting = { bodies, pursuit, twins, reasons, faultFree: await faultFreeRuns(usable, twins) };
   const addBugs = async (count: number, candidates: readonly Shown[]): Promise<void> => {
     const total = bugs.length + count;
+    const plain: Planted[] = [];
     end = trials.spent + (2 + count) * MAX_COST.harm;
     for (const { mistake, runs: showing, topic } of inTurns(candidates, bugs, request.asked)) {
       if (bugs.length >= total || trials.spent > end) break;
-      const harm = await harmOf(mistake, showing, bodies, pursuit, twins, canExplain);
+      const harm = await harmOf(mistake, showing, setting);
       if (harm === undefined) continue;
-      bugs.push({
+      (harm.isPlain ? plain : bugs).push({
         change: mistake.inSource,
         topic: topics[harm.cause?.requirement ?? ''] ?? topic,
         fn: sites.linesAround(mistake.site),
         harm,
       });
     }
+    for (const bug of plain)
+      if (bugs.length < total && bugs.every(({ change }) => change.before !== bug.change.before))
+        bugs.push(bug);
   };
 
   const predictions = request.predictions === 0 ? [] : await predict(shown, mistakes, usable, request, twins);

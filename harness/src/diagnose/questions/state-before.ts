@@ -5,7 +5,7 @@ import { ownValue } from '../../sim/engine/own-value.ts';
 import { brief, isCollection, isData } from '../graph/brief.ts';
 import type { Graph } from '../graph/graph.ts';
 import type { Evaluation } from '../graph/recorder.ts';
-import { lastName, ownNodes, withoutChain } from '../graph/syntax.ts';
+import { lastName, ownNodes, withoutChain, withPrivateNames } from '../graph/syntax.ts';
 import { parametersOf, partAt } from '../graph/writes.ts';
 import type { Prediction } from '../records.ts';
 
@@ -46,8 +46,9 @@ export class StateBefore {
   readIn(graph: Graph, step: number): readonly Field[] | undefined {
     const evaluations = graph.evaluationsIn(step);
     const foreign = evaluations.filter((one) => isForeignCall(one, graph));
+    const effects = graph.effectsIn(step);
     // Then code that the student hasn't written decides what happens.
-    if (graph.effectsIn(step).some(({ by, effect }) => !by && effect.type !== 'log')) return undefined;
+    if (effects.some(({ by, effect }) => !by && effect.type !== 'log')) return undefined;
     if (foreign.some(({ callees }) => callees !== undefined)) return undefined;
     const variables = evaluations.filter(({ site: { node }, value, call }) => {
       if (node.type !== 'Identifier') return false;
@@ -55,7 +56,10 @@ export class StateBefore {
       // One of a closure, or a constant of a module, which a printed function doesn't show.
       return scope === undefined ? Number.isFinite(value) : scope.step < step && !isForeign(value, graph);
     });
-    const results = [...foreign.filter(canMatter), ...variables]
+    const results = [
+      ...foreign.filter((one) => canMatter(one) && !effects.some(({ by }) => by === one)),
+      ...variables,
+    ]
       .filter((one) => !graph.originsOf(one).some(({ call }) => call.step === step))
       .map(({ site, value, text }) => ({
         name: site.text.replace(/^this\./, ''),
@@ -71,9 +75,15 @@ export class StateBefore {
     const isRead = readsIn(evaluations, graph);
     const names = new Map([[this.#root, 'this']]);
     const leaves: (readonly [string, unknown])[] = [];
+    // A bound method reaches its object without reading a field.
+    for (const { site, value } of evaluations) {
+      const path = this.#paths.get(value);
+      if (site.node.type === 'ThisExpression' && path && !isData(value)) names.set(value, path);
+    }
     for (const [holder, path] of names) {
       for (const [key, value] of this.#entries.get(holder) ?? []) {
-        if (!isRead(holder, String(key)) || names.has(value) || isForeign(value, graph)) continue;
+        const isMethod = typeof value === 'function' && ownValue(value, 'name') === key;
+        if (!isRead(holder, String(key)) || isMethod || names.has(value) || isForeign(value, graph)) continue;
         const name = holder === this.#root ? String(key) : `${path}.${key}`;
         const isOpened = isData(value)
           ? !isCollection(value) && !isRead(value, WHOLE) && this.#text(value, names).length > MAX_RECORD
@@ -89,7 +99,7 @@ export class StateBefore {
     return [
       ...leaves.map(([name, value]) => ({ name, value: this.#text(value, names) })),
       ...unread.map(([, name]) => ({ name, value: '{…}' })),
-    ];
+    ].map(({ name, value }) => ({ name: withPrivateNames(name), value }));
   }
 
   #text(value: unknown, names: ReadonlyMap<unknown, string>): string {

@@ -74,8 +74,12 @@ export class Twins {
   }
 
   async trace(run: Run, mistake: Mistake): Promise<{ readonly original: Traced; readonly changed: Traced }> {
-    const changed = await traced(run, this.subject(mistake), this.trials);
-    return { changed, original: await traced({ ...run, index: changed.index }, this.subject(), this.trials) };
+    const changed = await this.traceOne(run, mistake);
+    return { changed, original: await this.traceOne({ ...run, index: changed.index }) };
+  }
+
+  traceOne(run: Run, mistake?: Mistake): Promise<Traced> {
+    return traced(run, this.subject(mistake), this.trials);
   }
 
   /** A run of the unchanged code, which gets a mistake only at the beginning of a step. */

@@ -8,9 +8,10 @@ async function planted(text, body, wanted) {
   const { code, map } = await bundle(text);
   const request = {
     ...{ map, sources: { 'a.ts': text }, checks: ['a'], unrelated: [], topics: { a: 'all' }, runCount: 1 },
-    ...{ seed: 1, changes: 0, removals: 0, predictions: 0, avoid: [], ...wanted },
+    ...{ seed: 1, changes: 0, removals: 0, predictions: 0, avoid: [], examples: [], ...wanted },
   };
-  return plant(request, code, new Map([['a', body]]), 1, load, pursuitWith(1));
+  const bodies = typeof body === 'function' ? { a: body } : body;
+  return plant(request, code, new Map(Object.entries(bodies)), 1, load, pursuitWith(1));
 }
 
 const COUNTER = nodeWith(
@@ -66,6 +67,58 @@ it('shows a state that decides a prediction, each value once, and seldom expects
   expect(4 * nothingCount).toBeLessThanOrEqual(answers.length);
 });
 
+it('shows the state behind a bound method, and neither methods nor sends', async () => {
+  const text = nodeWith(
+    `#low = 2; part = new Part(); add = this.part.add.bind(this.part);
+  tell = (value) => this.env.emit({ type: 'is', value });
+  onRequest(_, { n }) {
+    if (n < this.#low) return;
+    this.tell(this.add(n));
+  }`,
+    'class Part { sum = 0; add(n) { this.sum += n; return this.sum; } }',
+  );
+  const body = () => {
+    const run = start();
+    for (const n of [2, 2, 2, 0]) run.request(9, 0, { type: 'n', n });
+  };
+  const { predictions } = await planted(text, body, { predictions: 1 });
+  expect(predictions[0].fields.map(({ name }) => name)).toEqual(['#low', 'add', 'part.sum']);
+});
+
+it('asks why a line is needed only if the nodes get along without it until something goes wrong', async () => {
+  const text = nodeWith(`seen = new Set();
+  onRequest(_, { n }) {
+    this.seen = new Set([...this.seen, n]);
+    this.env.storage.put('seen', [...this.seen]);
+    this.env.storage.sync();
+    this.env.emit({ type: 'count', value: this.seen.size });
+  }
+  onStart() {
+    this.seen = new Set(this.env.storage.get('seen'));
+  }`);
+  const bodyWith = (isRestarted) => () => {
+    const run = start(2);
+    run.request(9, 0, { type: 'n', n: 1 });
+    if (isRestarted) {
+      run.crash(0);
+      run.restart(0);
+    }
+    run.request(9, 0, { type: 'n', n: 2 });
+    run.expectNow('Both count', () => run.emitted(0).at(-1).value === 2 || 'one is missing');
+  };
+  const linesWith = async (bodies) => {
+    const checks = Object.keys(bodies);
+    const topics = Object.fromEntries(checks.map((id) => [id, 'all']));
+    const { bugs } = await planted(text, bodies, { checks, topics, removals: 9 });
+    return bugs.map(({ change }) => change.before);
+  };
+  const counting = 'this.seen = new Set([...this.seen, n]);';
+  expect(await linesWith({ a: bodyWith(true) })).toContain(counting);
+  const lines = await linesWith({ a: bodyWith(true), b: bodyWith(false), c: bodyWith(false) });
+  expect(lines).toContain('this.env.storage.sync();');
+  expect(lines).not.toContain(counting);
+});
+
 const VOTER = nodeWith(`rnd = 0; quorum = 2;
   onStart() { this.rnd = this.env.storage.get('rnd') ?? 0; }
   onRequest(_, { n }) {
@@ -76,40 +129,42 @@ const VOTER = nodeWith(`rnd = 0; quorum = 2;
     this.env.emit({ type: 'vote', n, of: this.quorum });
   }`);
 
-it('plants plausible mistakes, and needs the step whose write is missing', async () => {
-  const body = () => {
-    const run = start();
-    const votes = [];
-    for (const n of [3, 5, 0, 0, 'restart', 5]) {
-      if (n === 'restart') {
-        votes.push(...run.emitted(0));
-        run.crash(0);
-        run.restart(0);
-      } else run.request(9, 0, { type: 'n', n });
+it.each(['rnd', '#rnd'])(
+  'plants plausible mistakes around this.%s, and needs the step whose write is missing',
+  async (name) => {
+    const text = VOTER.replace(/(?<!')rnd/g, name);
+    const body = () => {
+      const run = start();
+      const votes = [];
+      for (const n of [3, 5, 0, 0, 'restart', 5]) {
+        if (n === 'restart') {
+          votes.push(...run.emitted(0));
+          run.crash(0);
+          run.restart(0);
+        } else run.request(9, 0, { type: 'n', n });
+      }
+      run.expectNow('One vote', () => new Set([...votes, ...run.emitted(0)]).size === 2 || 'it voted again');
+    };
+    const bugs = [];
+    for (const seed of [1, 2, 3, 4])
+      bugs.push(...(await planted(text, body, { seed, changes: 9, removals: 9 })).bugs);
+    expect([...new Set(bugs.map(({ change }) => change.after))].sort()).toEqual([
+      '',
+      `if (n < this.${name}) return;`,
+      `if (n === this.${name}) return;`,
+    ]);
+    for (const line of ['storage.put', 'storage.sync']) {
+      const { harm } = bugs.find(({ change }) => change.before.includes(line));
+      expect(harm).toMatchObject({ message: 'One vote: it voted again', right: { step: 8, effects: [] } });
+      expect(
+        harm.keys
+          .slice(0, harm.neededCount)
+          .map(({ step }) => step)
+          .sort(),
+      ).toEqual([3, 6, 7, 8]);
     }
-    run.expectNow('One vote', () => new Set([...votes, ...run.emitted(0)]).size === 2 || 'it voted again');
-  };
-  const bugs = [];
-  for (const seed of [1, 2, 3, 4])
-    bugs.push(...(await planted(VOTER, body, { seed, changes: 9, removals: 9 })).bugs);
-  expect([...new Set(bugs.map(({ change }) => change.after))].sort()).toMatchInlineSnapshot(`
-    [
-      "",
-      "if (n < this.rnd) return;",
-      "if (n === this.rnd) return;",
-    ]
-  `);
-  for (const line of ['storage.put', 'storage.sync']) {
-    const { harm } = bugs.find(({ change }) => change.before.includes(line));
-    expect(harm).toMatchObject({ message: 'One vote: it voted again', right: { step: 8, effects: [] } });
-    expect(
-      harm.keys
-        .slice(0, harm.neededCount)
-        .map(({ step }) => step)
-        .sort(),
-    ).toEqual([3, 6, 7, 8]);
-  }
-});
+  },
+);
 
 it('offers a bug whose line a prediction does not show', async () => {
   const text = nodeWith(`rnd = 0; step = 1;

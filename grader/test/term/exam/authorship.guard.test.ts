@@ -11,15 +11,15 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { writeRepository } from '../../src/authoring/handout/repository.ts';
-import { updateHandout } from '../../src/authoring/handout/update.ts';
-import { hashesOf, MANIFEST, type Tree } from '../../src/course/assignment-manifest.ts';
-import { readLab } from '../../src/course/catalogue.ts';
-import { openJail, type Sandbox } from '../../src/jail/sandbox.ts';
-import { readGradedFiles } from '../../src/submissions/graded-files.ts';
-import { type Authorship, authorshipOf, shareOf } from '../../src/term/exam/authorship.ts';
-import { StarterCode } from '../../src/term/exam/starter-code.ts';
-import { scratchFolder } from '../scratch-folder.ts';
+import { writeRepository } from '../../../src/authoring/handout/repository.ts';
+import { updateHandout } from '../../../src/authoring/handout/update.ts';
+import { hashesOf, MANIFEST, type Tree } from '../../../src/course/assignment-manifest.ts';
+import { readLab } from '../../../src/course/catalogue.ts';
+import { openJail, type Sandbox } from '../../../src/jail/sandbox.ts';
+import { readGradedFiles } from '../../../src/submissions/graded-files.ts';
+import { type Authorship, authorshipOf, shareOf } from '../../../src/term/exam/authorship.ts';
+import { StarterCode } from '../../../src/term/exam/starter-code.ts';
+import { scratchFolder } from '../../scratch-folder.ts';
 import { ROOT, reference, SOURCES } from './term.ts';
 
 const lab = readLab(4);

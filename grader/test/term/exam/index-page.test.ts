@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { indexPage } from '../../src/term/exam/print.tsx';
-import { folderWith } from '../gradebook/folders.ts';
+import { indexPage } from '../../../src/term/exam/print.tsx';
+import { folderWith } from '../../gradebook/folders.ts';
 
 it('the index links to the packets that exist', () => {
   const folder = folderWith({

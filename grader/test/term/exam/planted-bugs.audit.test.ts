@@ -1,10 +1,10 @@
 import { bundleSubmission, runChecks } from 'harness/runtime';
 import { describe, expect, it } from 'vitest';
-import { implementations } from '../../src/authoring/audit/runs/implementations.ts';
-import { readLab } from '../../src/course/catalogue.ts';
-import { aboutPlants } from '../../src/feedback/questions/about-code.ts';
-import { createJob, supervision } from '../../src/judging/job.ts';
-import { plantBugs, scopeOf, withChange } from '../../src/judging/planted-bugs.ts';
+import { implementations } from '../../../src/authoring/audit/runs/implementations.ts';
+import { readLab } from '../../../src/course/catalogue.ts';
+import { aboutPlants } from '../../../src/feedback/questions/about-code.ts';
+import { createJob, supervision } from '../../../src/judging/job.ts';
+import { plantBugs, scopeOf, withChange } from '../../../src/judging/planted-bugs.ts';
 
 describe.each([3, 4, 5, 6])('in Lab %d', (number) => {
   const lab = readLab(number);

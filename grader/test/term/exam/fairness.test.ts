@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { KINDS } from '../../src/feedback/questions/question.ts';
-import { planExam } from '../../src/term/exam/plan.ts';
-import { printedCode } from '../../src/term/exam/printed-code.ts';
-import { drawQuestions, subjectOf } from '../../src/term/exam/questions.ts';
+import { KINDS } from '../../../src/feedback/questions/question.ts';
+import { planExam } from '../../../src/term/exam/plan.ts';
+import { printedCode } from '../../../src/term/exam/printed-code.ts';
+import { drawQuestions, subjectOf } from '../../../src/term/exam/questions.ts';
 
 const path = 'node.ts';
 const lines = Array.from({ length: 60 }, (_, i) =>
@@ -72,6 +72,12 @@ it('asks partners about different failed checks if there are several', () => {
 it('plants no bug that would cost the only question about a needed line', () => {
   const pool = [questionOf('planted-bug', 5), questionOf('planted-bug', 25), questionOf('needed-line', 6)];
   expect(drawQuestions(pool, { taken: new Set() })).toEqual(pool.slice(1));
+});
+
+it('repeats a bug in the class before it plants an easy one, and stores no such mark', () => {
+  const [easy, hard] = [5, 25].map((line) => questionOf('planted-bug', line));
+  const others = { taken: new Set(), asked: new Map([[hard.subject, 9]]) };
+  expect(drawQuestions([{ ...easy, isEasy: true }, hard], others)).toEqual([hard, easy]);
 });
 
 it('asks for a prediction although a partner is asked why its line is needed', () => {

@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
-import { openPrinter } from '../../src/term/exam/pdf.ts';
-import { UsageError } from '../../src/usage-error.ts';
-import { scratchFolder } from '../scratch-folder.ts';
+import { openPrinter } from '../../../src/term/exam/pdf.ts';
+import { UsageError } from '../../../src/usage-error.ts';
+import { scratchFolder } from '../../scratch-folder.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { oralCommand } from '../../src/cli/staff/term/oral.ts';
-import type { Packet } from '../../src/term/exam/packet.ts';
-import type { StudentCopy } from '../../src/term/exam/student-copy.ts';
-import { adjust } from '../../src/term/gradebook/actions/adjust.ts';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
-import { course2020 } from '../gradebook/records.ts';
+import { oralCommand } from '../../../src/cli/staff/term/oral.ts';
+import type { Packet } from '../../../src/term/exam/packet.ts';
+import type { StudentCopy } from '../../../src/term/exam/student-copy.ts';
+import { adjust } from '../../../src/term/gradebook/actions/adjust.ts';
+import { readBook } from '../../../src/term/gradebook/book/book.ts';
+import { course2020 } from '../../gradebook/records.ts';
 import { makeTerm } from './term.ts';
 
 const PROBLEM = {

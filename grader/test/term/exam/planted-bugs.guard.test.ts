@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { readReference } from '../../src/authoring/lab/mutants.ts';
-import { readLab } from '../../src/course/catalogue.ts';
-import { compiling, plantBugs, scopeOf } from '../../src/judging/planted-bugs.ts';
-import { runCommand } from '../run-command.ts';
-import { scratchFolder } from '../scratch-folder.ts';
+import { readReference } from '../../../src/authoring/lab/mutants.ts';
+import { readLab } from '../../../src/course/catalogue.ts';
+import { compiling, plantBugs, scopeOf } from '../../../src/judging/planted-bugs.ts';
+import { runCommand } from '../../run-command.ts';
+import { scratchFolder } from '../../scratch-folder.ts';
 import { ROOT } from './term.ts';
 
 const lab = readLab(3);
@@ -22,7 +22,9 @@ it("tells what the change does, and not the student's own slip", async () => {
   for (const { change, harm, failure } of bugs) {
     const { requirement } = harm.cause;
     expect(requirement).not.toBe('3.7');
-    if (change.after === '') expect(wanted.explained[requirement]).toContain(failure.guarantee.id);
+    if (change.after !== '') continue;
+    const example = wanted.examples.find(({ requirements }) => requirements.includes(requirement));
+    expect(example.guarantees).toContain(failure.guarantee.id);
   }
 });
 

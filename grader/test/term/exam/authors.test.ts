@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { loginOf } from '../../src/term/exam/authors.ts';
+import { loginOf } from '../../../src/term/exam/authors.ts';
 
 const STUDENTS = [
   { login: 'ada', name: 'Ada Lovelace', email: 'ada@example.org' },

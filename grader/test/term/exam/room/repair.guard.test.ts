@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
-import { readReference } from '../../src/authoring/lab/mutants.ts';
-import { readLab } from '../../src/course/catalogue.ts';
-import { judgeRepair } from '../../src/term/exam/room/repair.ts';
+import { readReference } from '../../../../src/authoring/lab/mutants.ts';
+import { readLab } from '../../../../src/course/catalogue.ts';
+import { judgeRepair } from '../../../../src/term/exam/room/repair.ts';
 
 const lab = readLab(3);
 const reference = readReference(lab);

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { packetId, packetPath } from '../../src/term/gradebook/folder/packet-files.ts';
+import { packetId, packetPath } from '../../../src/term/gradebook/folder/packet-files.ts';
 
 it('different packets have different ids and paths, even if names contain dashes', () => {
   const name = fc.record({

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { StarterCode } from '../../src/term/exam/starter-code.ts';
+import { StarterCode } from '../../../src/term/exam/starter-code.ts';
 
 const textOf = (lines: readonly string[]) => lines.map((line) => `${line}\n`).join('');
 

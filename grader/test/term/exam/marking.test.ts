@@ -1,13 +1,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { gradesOf } from '../../src/course/policy/grades/grades.ts';
-import { importMarks, writeMarkingSheet } from '../../src/term/exam/marking.ts';
-import { adjust } from '../../src/term/gradebook/actions/adjust.ts';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
-import { reasonForStudent } from '../../src/term/gradebook/tables/adjustment-rows.ts';
-import { folderWith, resultFiles } from '../gradebook/folders.ts';
-import { course2020 } from '../gradebook/records.ts';
+import { gradesOf } from '../../../src/course/policy/grades/grades.ts';
+import { importMarks, writeMarkingSheet } from '../../../src/term/exam/marking.ts';
+import { adjust } from '../../../src/term/gradebook/actions/adjust.ts';
+import { readBook } from '../../../src/term/gradebook/book/book.ts';
+import { reasonForStudent } from '../../../src/term/gradebook/tables/adjustment-rows.ts';
+import { folderWith, resultFiles } from '../../gradebook/folders.ts';
+import { course2020 } from '../../gradebook/records.ts';
 
 const NOW = '2020-04-23T10:00:00Z';
 const HEADER = 'packet,name,outcome,points,reason,by,at\n';

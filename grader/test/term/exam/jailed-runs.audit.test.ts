@@ -2,10 +2,10 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { readLab } from '../../src/course/catalogue.ts';
-import { openJail, openWithoutJail, type Sandbox } from '../../src/jail/sandbox.ts';
-import { runInSandbox } from '../../src/term/exam/runs.ts';
-import { scratchFolder } from '../scratch-folder.ts';
+import { readLab } from '../../../src/course/catalogue.ts';
+import { openJail, openWithoutJail, type Sandbox } from '../../../src/jail/sandbox.ts';
+import { runInSandbox } from '../../../src/term/exam/runs.ts';
+import { scratchFolder } from '../../scratch-folder.ts';
 import { reference, submission } from './term.ts';
 
 const lab = readLab(4);

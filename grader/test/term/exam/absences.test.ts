@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { personJson } from '../../src/term/report/person.ts';
-import { Uploads } from '../gradebook/doubt.ts';
+import { personJson } from '../../../src/term/report/person.ts';
+import { Uploads } from '../../gradebook/doubt.ts';
 
 afterEach(() => vi.useRealTimers());
 

@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SourceFile } from 'harness/runtime';
-import { readLab } from '../../src/course/catalogue.ts';
-import { Repository } from '../attacks/repository.ts';
-import { type Given, resultFiles, writeInto } from '../gradebook/folders.ts';
-import { POLICY_2020 } from '../gradebook/records.ts';
-import { scratchFolder } from '../scratch-folder.ts';
+import { readLab } from '../../../src/course/catalogue.ts';
+import { Repository } from '../../attacks/repository.ts';
+import { type Given, resultFiles, writeInto } from '../../gradebook/folders.ts';
+import { POLICY_2020 } from '../../gradebook/records.ts';
+import { scratchFolder } from '../../scratch-folder.ts';
 
-export const ROOT = join(import.meta.dirname, '..', '..', '..');
+export const ROOT = join(import.meta.dirname, '..', '..', '..', '..');
 const LAB = 'lab4-paxos';
 
 /** The student files of Lab 4. */

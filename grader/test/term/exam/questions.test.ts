@@ -2,16 +2,17 @@ import fc from 'fast-check';
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { expect, it } from 'vitest';
-import { aboutFailures, aboutPlants } from '../../src/feedback/questions/about-code.ts';
-import { forStudent, hintsOf, KINDS } from '../../src/feedback/questions/question.ts';
-import { explanationText } from '../../src/feedback/terminal/explanation-text.ts';
-import { ExplanationView } from '../../src/feedback/viewer/explanation/explanation-view.tsx';
-import { planExam } from '../../src/term/exam/plan.ts';
-import { Key } from '../../src/term/exam/question-view.tsx';
-import { drawQuestions } from '../../src/term/exam/questions.ts';
-import { readExam } from '../../src/term/exam/saved-packet.ts';
-import { terminalOf } from '../../src/terminal-text.ts';
-import { folderWith } from '../gradebook/folders.ts';
+import { readLab } from '../../../src/course/catalogue.ts';
+import { aboutFailures, aboutPlants } from '../../../src/feedback/questions/about-code.ts';
+import { forStudent, hintsOf, KINDS } from '../../../src/feedback/questions/question.ts';
+import { explanationText } from '../../../src/feedback/terminal/explanation-text.ts';
+import { ExplanationView } from '../../../src/feedback/viewer/explanation/explanation-view.tsx';
+import { planExam } from '../../../src/term/exam/plan.ts';
+import { Key } from '../../../src/term/exam/question-view.tsx';
+import { drawQuestions } from '../../../src/term/exam/questions.ts';
+import { readExam } from '../../../src/term/exam/saved-packet.ts';
+import { terminalOf } from '../../../src/terminal-text.ts';
+import { folderWith } from '../../gradebook/folders.ts';
 
 const path = 'node.ts';
 const code = {
@@ -112,14 +113,12 @@ it('names the harm, leaves out prints, and has what the line changes as its key'
   ]);
 });
 
-it('begins a key with the example of its cause only if that ends in the same harm, and ends it with the picture', () => {
-  const guarantees = ['agreement', 'durability'].map((id) => ({ id, kind: 'safety' }));
-  const manifest = { id: 'lab9', folder: 'lab4-paxos', stages: [{ id: 'roles' }], guarantees };
-  const keyOf = (id) => {
+it('begins a key with the example of its cause only if that fits, and ends it with the picture', () => {
+  const manifest = { id: 'lab9', folder: 'lab4-paxos', stages: [{ id: 'roles' }] };
+  const keyOf = (hasExample) => {
     const bug = {
       ...bugAt(40, 'wrong();'),
-      harm: { ...harm, cause: { ...harm.cause, requirement: '4.1' } },
-      failure: { ...failure, guarantee: { id, text: 'harm' } },
+      harm: { ...harm, cause: { ...harm.cause, requirement: '4.1', hasExample } },
     };
     const [question] = aboutPlants(
       { bugs: [bug], predictions: [] },
@@ -127,8 +126,8 @@ it('begins a key with the example of its cause only if that ends in the same har
     );
     return render(h(Key, { question }));
   };
-  expect(keyOf('durability')).toMatch(/^(<[^>]*>)+A promise tells a leader.*<svg.*wrong step/s);
-  expect(keyOf('progress')).not.toContain('A promise');
+  expect(keyOf(true)).toMatch(/^(<[^>]*>)+A promise tells a leader.*<svg.*wrong step/s);
+  expect(keyOf(false)).not.toContain('A promise');
 });
 
 it('asks no question whose steps look right, or whose needed steps do not fit', () => {
@@ -199,6 +198,28 @@ it.each([
   const checks = [{ id: 'a', title: 'Elects', verdict: 'fail', failure }];
   expect(aboutFailures(checks, [], { ...code, lab })[0].good.at(-1)).toContain(advice);
 });
+
+it.each([
+  ['wait-for-quorum', 'pr-quorum', 'durability', 'Any two majorities'],
+  ['wait-for-quorum', 'pr-count', 'agreement', '(From the example of 4.6'],
+  ['wait-for-quorum', 'pr-quorum', 'progress', '4.5: `handlePromise`'],
+  ['one-value-per-round', 'pr-quorum', 'agreement', '4.5: `handlePromise`'],
+])(
+  'begins the key of an own bug by its rule %s, a failed %s and the loss of %s',
+  (rule, id, guarantee, text) => {
+    const run = { ...failure.run, firstViolation: { ...failure.run.firstViolation, rule } };
+    const checks = [
+      {
+        id: 'a',
+        title: 'Agrees',
+        verdict: 'fail',
+        failure: { ...failure, requirement: '4.5', guarantee: { id: guarantee, title: 'It' }, run },
+      },
+      { id, verdict: 'fail' },
+    ];
+    expect(aboutFailures(checks, [], { ...code, lab: readLab(4) })[0].good[0]).toContain(text);
+  },
+);
 
 it('names the restart before an own wrong step, and blames no requirement', () => {
   const steps = trace.steps.with(1, { ...stepOf(2), event: { type: 'start', again: true } });
