@@ -8,7 +8,7 @@
 
 import { join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { Question } from '../../feedback/questions/question.ts';
+import type { Offer, Question } from '../../feedback/questions/question.ts';
 import { sha256 } from '../../files/hash.ts';
 import { type Book, openBook } from '../gradebook/book/book.ts';
 import { packetPath } from '../gradebook/folder/packet-files.ts';
@@ -43,10 +43,6 @@ function isInUse(book: Book, own: StudentLabEntry): boolean {
   if (ids.length === 0) return false;
   const { questions = [] } = savedExam(join(book.folder, 'oral'), own) ?? {};
   return questions.some((one) => ids.includes(questionId(own.work.lab, one)));
-}
-
-export function isOpen(book: Book, { login }: StudentLabEntry): boolean {
-  return openDrafts(book, login).length > 0;
 }
 
 function attemptsOf({ adjustments }: Book, { login, work }: StudentLabEntry): readonly Attempt[] {
@@ -148,7 +144,7 @@ function keptExam(drawing: Drawing, own: StudentLabEntry): Exam | undefined {
   const isAhead = exam !== undefined && exam.attempt > attemptOf(term.book, own);
   const book = isAhead ? openBook(term.book.folder, term.book.course) : term.book;
   if (!isCurrent(exam, book, own)) return undefined;
-  if (isForRooms(drawing) && isOpen(book, own)) return exam;
+  if (isForRooms(drawing) && openDrafts(book, own.login).length > 0) return exam;
   return seed === undefined && exam?.commit === commitOf(own) ? exam : undefined;
 }
 
@@ -186,7 +182,7 @@ function questionsFor(
   owner: OwnerEntry,
   own: StudentLabEntry,
   waiting: readonly StudentLabEntry[],
-  pool: readonly Question[],
+  pool: readonly Offer[],
 ): readonly Question[] {
   const { term, folder } = drawing;
   const partners = owner.labs.filter(({ login }) => login !== own.login);

@@ -10,6 +10,7 @@ import {
   type OralResult,
   rowsOfExam,
 } from '../../gradebook/tables/attempts.ts';
+import { commitOf } from '../draw.ts';
 import { changeDraft, type Sitting } from './drafts.ts';
 import { type Agenda, topicOf } from './queue.ts';
 
@@ -46,7 +47,13 @@ export function recordOutcome(
     if (hints.length > 0) return [[topic, mark ?? 'open', hints]];
     return mark === undefined ? [] : [[topic, mark]];
   });
-  const commits = examinee.labs.flatMap(({ graded }) => graded?.grading.commit ?? []).join(' ');
+  // An exam that has begun stays on its code, even if another submission counts by now.
+  const commits = labs
+    .flatMap(
+      ({ own, exam }) =>
+        (exam && exam.commit !== commitOf(own) ? exam.commit : own.graded?.grading.commit) ?? [],
+    )
+    .join(' ');
   const rows = rowsOfExam({ ...texts, login, lab: undefined, by, at: now(), commits, marks });
   const [attempt] = adjust(book.folder, book.course, rows, 'a', request);
   changeDraft(sitting, () => ({ recordedAs: attempt?.id, known: shown }));

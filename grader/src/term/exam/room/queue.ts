@@ -5,9 +5,9 @@ import { labName } from '../../../course/policy/lab-id.ts';
 import { KINDS, type Question } from '../../../feedback/questions/question.ts';
 import { type Attempt, attemptsIn, decisiveExam } from '../../gradebook/tables/attempts.ts';
 import type { StudentEntry, StudentLabEntry, Term } from '../../gradebook/term.ts';
-import { isCurrent, isOpen, packetFile, savedExam } from '../draw.ts';
+import { isCurrent, packetFile, savedExam } from '../draw.ts';
 import { DEFAULT_MINUTES, planExam } from '../plan.ts';
-import { questionId } from '../saved-drafts.ts';
+import { type Draft, openDrafts, questionId } from '../saved-drafts.ts';
 import type { Exam } from '../saved-packet.ts';
 
 export interface Examinee {
@@ -75,8 +75,14 @@ export function agendaOf({ book }: Term, examinee: Examinee): Agenda {
     entries,
     plan: planExam(entries, minutes),
     minutes,
-    isOpen: examinee.labs.some((own) => isOpen(book, own)),
+    isOpen: openDrafts(book, examinee.entry.student.login).length > 0,
   };
+}
+
+/** Once an exam has begun, a lab that is prepared later must not change its plan. */
+export function continuing(agenda: Agenda, { answers }: Draft): Agenda {
+  const begun = agenda.entries.filter(({ id }) => id in answers);
+  return begun.length === 0 ? agenda : { ...agenda, plan: planExam(begun, agenda.minutes) };
 }
 
 /** How the record names a question. */

@@ -12,10 +12,10 @@ import type { Term } from '../../gradebook/term.ts';
 import { prepareExams } from '../draw.ts';
 import { printedExam } from '../print.tsx';
 import { Desk } from './desk.ts';
-import type { Sitting } from './drafts.ts';
+import { readDraft, type Sitting } from './drafts.ts';
 import { examPage, factsOf } from './examiner.tsx';
 import { recordOutcome, undoOutcome } from './outcome.ts';
-import { type Agenda, agendaOf, examineeOf, needsQuestions } from './queue.ts';
+import { type Agenda, agendaOf, continuing, examineeOf, needsQuestions } from './queue.ts';
 import { pathOf, queuePage } from './queue-page.tsx';
 import { Session } from './session.ts';
 import { studentWindow } from './stage.tsx';
@@ -75,7 +75,11 @@ export async function openRoom({ read, by, sandbox }: RoomOptions): Promise<Room
     if (form === undefined) {
       if (action === 'print')
         return html(
-          printedExam(sitting.examinee.entry.student.name, [factsOf(sitting, agenda)], agenda.plan),
+          printedExam(
+            sitting.examinee.entry.student.name,
+            [factsOf(sitting, agenda)],
+            continuing(agenda, readDraft(sitting)).plan,
+          ),
         );
       return action === 'html' ? html(examPage(sitting, agenda, student.address)) : undefined;
     }

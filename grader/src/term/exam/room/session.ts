@@ -10,7 +10,7 @@ import { commitOf } from '../draw.ts';
 import type { Answer, Draft } from '../saved-drafts.ts';
 import { BLANK, changeDraft, readDraft, type Sitting } from './drafts.ts';
 import type { Action, View } from './messages.ts';
-import { type Agenda, type Entry, topicOf } from './queue.ts';
+import { type Agenda, continuing, type Entry, topicOf } from './queue.ts';
 import { isRepairable, judgeRepair, type Verdict } from './repair.ts';
 import type { Shown } from './stage.tsx';
 
@@ -18,6 +18,7 @@ import type { Shown } from './stage.tsx';
 const MARGIN = 2;
 
 export class Session {
+  readonly agenda: Agenda;
   draft: Draft;
   view: View;
   /** The id of the question or lab that the student sees. Opening a page shows nothing: another student may be seated. */
@@ -29,10 +30,11 @@ export class Session {
 
   constructor(
     readonly sitting: Sitting,
-    readonly agenda: Agenda,
+    agenda: Agenda,
     readonly sandbox: Sandbox['kind'],
   ) {
     this.draft = readDraft(sitting);
+    this.agenda = continuing(agenda, this.draft);
     this.view = this.#firstView();
   }
 

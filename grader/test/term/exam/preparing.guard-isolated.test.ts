@@ -1,20 +1,22 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { readLab } from '../../src/course/catalogue.ts';
-import { packetFile, prepareExams } from '../../src/term/exam/draw.ts';
-import { poolOf, readCode } from '../../src/term/exam/pool.ts';
-import { subjectOf } from '../../src/term/exam/questions.ts';
-import { agendaOf, examineeOf } from '../../src/term/exam/room/queue.ts';
-import { formatReadiness } from '../../src/term/exam/room/readiness.ts';
-import { Session } from '../../src/term/exam/room/session.ts';
-import { adjust } from '../../src/term/gradebook/actions/adjust.ts';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
-import { termOf } from '../../src/term/gradebook/term.ts';
-import { course2020 } from '../gradebook/records.ts';
+import { readLab } from '../../../src/course/catalogue.ts';
+import { packetFile, prepareExams } from '../../../src/term/exam/draw.ts';
+import { planExam } from '../../../src/term/exam/plan.ts';
+import { poolOf, readCode } from '../../../src/term/exam/pool.ts';
+import { subjectOf } from '../../../src/term/exam/questions.ts';
+import { recordOutcome } from '../../../src/term/exam/room/outcome.ts';
+import { agendaOf, examineeOf } from '../../../src/term/exam/room/queue.ts';
+import { formatReadiness } from '../../../src/term/exam/room/readiness.ts';
+import { Session } from '../../../src/term/exam/room/session.ts';
+import { adjust } from '../../../src/term/gradebook/actions/adjust.ts';
+import { readBook } from '../../../src/term/gradebook/book/book.ts';
+import { termOf } from '../../../src/term/gradebook/term.ts';
+import { course2020 } from '../../gradebook/records.ts';
 import { makeTerm } from './term.ts';
 
-vi.mock('../../src/term/exam/pool.ts');
+vi.mock('../../../src/term/exam/pool.ts');
 
 const KINDS = ['planted-bug', 'needed-line', 'predict'];
 
@@ -110,6 +112,35 @@ it('keeps the questions from the first one shown until the exam is discarded', a
   expect(await room.prepare()).toEqual(questions);
   await session.take({ type: 'discard' }, () => {});
   expect(await room.prepare()).not.toEqual(questions);
+});
+
+it('keeps the plan of an exam that has begun when a further lab is prepared', async () => {
+  const room = roomOf(makeTerm(), 'ada');
+  await room.prepare();
+  const { sitting, agenda } = await room.begin();
+  const further = agenda.entries.map((one) => ({ ...one, lab: 'lab3', id: `other ${one.id}` }));
+  const entries = [...further, ...agenda.entries];
+  const reloaded = new Session(sitting, { ...agenda, entries, plan: planExam(entries, 15) }, 'none');
+  expect(reloaded.agenda.plan).toEqual(agenda.plan);
+  expect(reloaded.agenda.entries).toEqual(entries);
+});
+
+it('records the commit that was examined, although another one counts', async () => {
+  const folder = makeTerm();
+  const room = roomOf(folder, 'ada');
+  await room.prepare();
+  await room.begin();
+  outdate(room.file, { commit: 'abcdef0123' });
+  const { sitting, agenda } = room.sit();
+  recordOutcome(readBook(folder, course2020), sitting, agenda, new URLSearchParams('outcome=passed'));
+  expect(readFileSync(join(folder, 'adjustments.csv'), 'utf8')).toContain('abcdef0123');
+});
+
+it('draws again after an examiner has only looked at the code', async () => {
+  const room = roomOf(makeTerm(), 'ada');
+  const questions = await room.prepare(1);
+  room.sit().save(() => ({ seconds: 40 }));
+  expect(await room.prepare(2)).not.toEqual(questions);
 });
 
 it('keeps only the outdated packet that an exam uses, and judges no repair by the result of other code', async () => {
