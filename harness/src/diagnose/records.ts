@@ -150,12 +150,17 @@ export const Harm = z.object({
   replay: Replay,
   /** Of its failure. */
   message: z.string(),
-  /** The violation that leads to it. `text` continues "node 3". With `hasExample`, that of the requirement goes wrong in the same way. */
+  /** The violation that leads to it. `text` continues "node 3". `hasExample`: the requirement's example fails in the same way. */
   cause: z
-    .object({ requirement: z.string().optional(), node: z.int(), text: z.string(), hasExample: z.boolean() })
+    .object({
+      requirement: z.string().optional(),
+      node: z.int(),
+      text: z.string(),
+      hasExample: z.boolean().optional(),
+    })
     .optional(),
   /** The mistake stalls a run without any fault. */
-  isPlain: z.boolean(),
+  isPlain: z.boolean().optional(),
   /** The first step in which the unchanged code does something else, as that code takes it. */
   right: TraceStep,
   /** The steps that show it, the most important first, and how many of them a reader can't do without. */

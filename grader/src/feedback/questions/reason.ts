@@ -7,7 +7,7 @@ import type { CheckFailure } from '../../judging/result/schema.ts';
 export interface Reason {
   readonly requirement?: string | undefined;
   /** The example of the requirement goes wrong in the same way. */
-  readonly hasExample?: boolean;
+  readonly hasExample?: boolean | undefined;
 }
 
 /** Why a broken requirement matters, and what it says. */
@@ -26,7 +26,7 @@ export function formatReason(
   ];
 }
 
-/** The reason for a student's own failure, whose report has `blamed` a requirement. The code has `failed` these checks. */
+/** The reason for a student's own failure. `blamed` is the requirement that its report names, and `failed` lists the failed checks. */
 export function ownReason(
   { run, guarantee }: CheckFailure,
   blamed: string | undefined,

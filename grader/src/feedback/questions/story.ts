@@ -129,8 +129,8 @@ function fitted(
 }
 
 /** A shorter story gives the line away. */
-export function isShort(story: Story | undefined): boolean {
-  return (story?.steps.length ?? 0) < MIN_ROWS;
+export function isShort({ steps }: Story): boolean {
+  return steps.length < MIN_ROWS;
 }
 
 export function shownStory(

@@ -56,16 +56,17 @@ export function draftFolder(folder: string, login: string): string {
   return join(folder, 'oral', 'drafts', login);
 }
 
-export function isBegun({ seconds, answers, note, comment, outcome }: Draft): boolean {
-  return seconds > 0 || Object.keys(answers).length > 0 || note + comment + outcome !== '';
+/** A look at the code only starts the clock. */
+export function isBegun({ answers, note, comment, outcome }: Draft): boolean {
+  return Object.keys(answers).length > 0 || note + comment + outcome !== '';
 }
 
-/** The drafts of an attempt of this student that has begun, and has no outcome yet. A look at the code only starts the clock. */
+/** The drafts of an attempt of this student that has begun, and has no outcome yet. */
 export function openDrafts({ folder, adjustments }: Book, login: string): readonly Draft[] {
   const attempts = attemptsIn(adjustments.filter((row) => row.login === login)).filter(
     ({ isOral }) => isOral,
   );
   return draftsOf(folder, login).filter(
-    (draft) => isBegun({ ...draft, seconds: 0 }) && attempts.every(({ id }) => draft.known.includes(id)),
+    (draft) => isBegun(draft) && attempts.every(({ id }) => draft.known.includes(id)),
   );
 }

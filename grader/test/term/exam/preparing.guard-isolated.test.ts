@@ -122,7 +122,17 @@ it('keeps the plan of an exam that has begun when a further lab is prepared', as
   const entries = [...further, ...agenda.entries];
   const reloaded = new Session(sitting, { ...agenda, entries, plan: planExam(entries, 15) }, 'none');
   expect(reloaded.agenda.plan).toEqual(agenda.plan);
-  expect(reloaded.agenda.entries).toEqual(entries);
+  await reloaded.take({ type: 'show', id: further[0].id }, () => {});
+  expect(new Session(sitting, { ...agenda, entries }, 'none').agenda.plan).toEqual(agenda.plan);
+});
+
+it('continues the whole plan from a draft of version 6, which has only the marked questions', async () => {
+  const room = roomOf(makeTerm(), 'ada');
+  await room.prepare();
+  const session = room.sit();
+  const { plan } = session.agenda;
+  session.save(() => ({ answers: { [plan[0].id]: { topic: '', mark: 'right', hints: [] } } }));
+  expect(room.sit().agenda.plan).toEqual(plan);
 });
 
 it('records the commit that was examined, although another one counts', async () => {

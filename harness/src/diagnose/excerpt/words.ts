@@ -3,7 +3,7 @@ import type { AnyNode } from 'acorn';
 import { brief, isCollection } from '../graph/brief.ts';
 import type { Graph } from '../graph/graph.ts';
 import type { Evaluation } from '../graph/recorder.ts';
-import { lastName, nameOfRoutine, routineAround, withoutChain } from '../graph/syntax.ts';
+import { lastName, nameOfRoutine, routineAround, withoutChain, withPrivateNames } from '../graph/syntax.ts';
 import { partAt } from '../graph/writes.ts';
 import type { Site } from '../sites.ts';
 
@@ -39,7 +39,7 @@ export class Words {
         this.#sources[path]?.includes(word)
           ? word
           : word.startsWith('$')
-            ? word.replace(/^\$+(\w+).*/, '#$1')
+            ? withPrivateNames(word)
             : word.replace(/\d+$/, ''),
       );
   }

@@ -7,7 +7,7 @@ import type { Mistake } from './mistakes.ts';
 import { runOf, type Traced, type Twins } from './twins.ts';
 
 const MAX_RUNS = 4;
-/** One check may be hard without a fault too, through slow links or rival leaders. */
+/** One stall isn't enough: slow links or rival leaders can cause it. */
 const MIN_STALLS = 2;
 
 /** The first run of a few checks without faults. */

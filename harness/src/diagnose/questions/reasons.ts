@@ -29,9 +29,12 @@ export class Reasons {
   /** A quick look at a run without a trace. A missing line can stall runs in several ways, and an example fits only some. */
   mayExplain(mistake: Mistake, { run, quotes, guarantee }: Failure): boolean {
     const rule = run?.firstViolation?.rule ?? '';
-    const violation = { rule, isAfterRestart: false, blamed: quotes ?? undefined, guarantee: guarantee?.id };
+    const violation = { rule, blamed: quotes ?? undefined, guarantee: guarantee?.id };
     const { examples } = this.#request;
-    return !isRemoval(mistake) || examples.length === 0 || examplesLike(violation, examples).length > 0;
+    if (!isRemoval(mistake) || examples.length === 0) return true;
+    return [false, true].some(
+      (isAfterRestart) => examplesLike({ ...violation, isAfterRestart }, examples).length > 0,
+    );
   }
 
   /** Undefined if this harm makes no question. */

@@ -68,7 +68,11 @@ export class StateBefore {
     const once = new Map(results.map(({ name, value }) => [name, value]));
     if (results.some(({ name, value }) => once.get(name) !== value || /…|\d items?\b/.test(value)))
       return undefined;
-    return [...this.#fields(graph, evaluations), ...[...once].map(([name, value]) => ({ name, value }))];
+    const fields = [
+      ...this.#fields(graph, evaluations),
+      ...[...once].map(([name, value]) => ({ name, value })),
+    ];
+    return fields.map(({ name, value }) => ({ name: withPrivateNames(name), value }));
   }
 
   #fields(graph: Graph, evaluations: readonly Evaluation[]): readonly Field[] {
@@ -99,7 +103,7 @@ export class StateBefore {
     return [
       ...leaves.map(([name, value]) => ({ name, value: this.#text(value, names) })),
       ...unread.map(([, name]) => ({ name, value: '{…}' })),
-    ].map(({ name, value }) => ({ name: withPrivateNames(name), value }));
+    ];
   }
 
   #text(value: unknown, names: ReadonlyMap<unknown, string>): string {
@@ -112,7 +116,7 @@ export class StateBefore {
     const items = entries.map(([key, item]) => {
       const text = this.#text(item, outer);
       if (types.isMap(value)) return `${this.#text(key, outer)} => ${text}`;
-      return isCollection(value) ? text : `${key}: ${text}`;
+      return isCollection(value) ? text : `${isData(value) ? key : withPrivateNames(String(key))}: ${text}`;
     });
     return Array.isArray(value) ? `[${items.join(', ')}]` : `{${items.join(', ')}}`;
   }

@@ -280,7 +280,7 @@ function Overview({ session: { sitting, agenda, draft } }: { readonly session: S
           </p>
         )),
       )}
-      {isBegun(draft) && (
+      {(isBegun(draft) || draft.seconds > 0) && (
         <details>
           <summary>Start over…</summary>
           <button type="button" {...doing({ type: 'discard' })}>

@@ -79,10 +79,27 @@ export function agendaOf({ book }: Term, examinee: Examinee): Agenda {
   };
 }
 
-/** Once an exam has begun, a lab that is prepared later must not change its plan. */
+/**
+ * Once an exam has begun, a lab that is prepared later must not change its plan. The draft then has all questions of the plan for the
+ * labs that were prepared at the time.
+ */
 export function continuing(agenda: Agenda, { answers }: Draft): Agenda {
-  const begun = agenda.entries.filter(({ id }) => id in answers);
-  return begun.length === 0 ? agenda : { ...agenda, plan: planExam(begun, agenda.minutes) };
+  const { entries, minutes } = agenda;
+  const labs = new Set(entries.filter(({ id }) => id in answers).map(({ lab }) => lab));
+  const subsets = [...labs].reduce<string[][]>(
+    (all, lab) => [...all.map((some) => [...some, lab]), ...all],
+    [[]],
+  );
+  const begun = subsets
+    .sort((a, b) => b.length - a.length)
+    .map((some) =>
+      planExam(
+        entries.filter(({ lab }) => some.includes(lab)),
+        minutes,
+      ),
+    )
+    .find((plan) => plan.length > 0 && plan.every(({ id }) => id in answers));
+  return { ...agenda, plan: begun ?? agenda.plan };
 }
 
 /** How the record names a question. */
