@@ -86,10 +86,8 @@ export function agendaOf({ book }: Term, examinee: Examinee): Agenda {
 export function continuing(agenda: Agenda, { answers }: Draft): Agenda {
   const { entries, minutes } = agenda;
   const labs = new Set(entries.filter(({ id }) => id in answers).map(({ lab }) => lab));
-  const subsets = [...labs].reduce<string[][]>(
-    (all, lab) => [...all.map((some) => [...some, lab]), ...all],
-    [[]],
-  );
+  const subsets: string[][] = [[]];
+  for (const lab of labs) subsets.push(...subsets.map((some) => [...some, lab]));
   const begun = subsets
     .sort((a, b) => b.length - a.length)
     .map((some) =>
