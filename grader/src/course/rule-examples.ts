@@ -58,8 +58,10 @@ export function exampleFacts(
     const { guarantee, symptom } = example;
     if (guarantee === undefined) return [];
     const requirements = idsOf(example);
+    const isOwn = (id: string): boolean => requirements.includes(id);
+    // Without a symptom, a check is the only evidence, so it must test nothing else.
     const checks = expected
-      .filter(({ requires }) => requires.length > 0 && requires.every((id) => requirements.includes(id)))
+      .filter(({ requires }) => requires.some(isOwn) && (symptom !== undefined || requires.every(isOwn)))
       .map(({ id }) => id);
     // Which safety guarantee a run breaks first depends on what its check watches.
     return { requirements, symptom, guarantees: safety.includes(guarantee) ? safety : [guarantee], checks };

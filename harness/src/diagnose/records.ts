@@ -104,7 +104,7 @@ export const Example = z.object({
   symptom: Symptom.optional(),
   /** The guarantees whose loss it explains. */
   guarantees: z.array(z.string()).readonly(),
-  /** The checks that test only its requirements. */
+  /** The checks whose failure speaks for it. */
   checks: z.array(z.string()).readonly(),
 });
 export type Example = z.infer<typeof Example>;

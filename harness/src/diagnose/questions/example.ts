@@ -44,7 +44,8 @@ export function explainingRequirement(
   const { blamed = '' } = violation;
   const alike = examplesLike(violation, examples);
   const isBlamed = ({ requirements }: Example): boolean => requirements.includes(blamed);
-  const confirmed = alike.filter(({ checks }) => checks.some((id) => failed.includes(id)));
+  const telling = failed.filter((id) => alike.filter(({ checks }) => checks.includes(id)).length === 1);
+  const confirmed = alike.filter(({ checks }) => checks.some((id) => telling.includes(id)));
   const isCertain = alike.length === 1 && alike[0]?.symptom !== undefined;
   if ((isCertain ? alike : confirmed).some(isBlamed)) return blamed;
   return confirmed.length === 1 ? confirmed[0]?.requirements[0] : undefined;

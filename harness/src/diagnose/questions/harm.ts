@@ -20,7 +20,7 @@ import { firstDifference, type Run, runOf, type Twins } from './twins.ts';
 /** The most work for one run, for a second try if it was cut, for the search in one check, and for shrinking. */
 const MAX_COST = { run: 2500, longRun: 12_000, search: 4000, shrinking: 3000 };
 const MAX_STALLS = 2;
-const MAX_NEEDED_STEPS = 11;
+const MAX_NEEDED_STEPS = 15;
 
 type Check = Exclude<Body<unknown>, { readonly kind: 'exploration' }>;
 interface FailedRun {

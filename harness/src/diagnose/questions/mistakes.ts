@@ -171,7 +171,8 @@ function isRemovable({ node, parent, fn, isEntry, text }: Site, line: string): b
     !isEntry &&
     !isWholeBody &&
     (/^(If|Expression)Statement$/.test(node.type) || EXIT.test(text)) &&
-    new RegExp(`^${patternOf(text)}(//.*)?$`).test(line) &&
+    // A loop of one line does nothing without its body.
+    new RegExp(`^(for \\(.*\\) )?${patternOf(text)}(//.*)?$`).test(line) &&
     !OBVIOUS.some((pattern) => pattern.test(line))
   );
 }

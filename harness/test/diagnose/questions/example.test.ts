@@ -5,7 +5,7 @@ const exampleOf = (id, rule, isAfterRestart = false) => ({
   requirements: [id],
   symptom: rule && { rule, isAfterRestart },
   guarantees: ['agreement'],
-  checks: [`only-${id}`],
+  checks: [`only-${id}`, 'all'],
 });
 const EXAMPLES = [
   exampleOf('small-quorum', 'quorum'),
@@ -39,7 +39,7 @@ it.each([
   [
     'the one of two whose check fails',
     { rule: 'quorum', blamed: 'small-quorum' },
-    ['only-stale-vote'],
+    ['only-stale-vote', 'all'],
     'stale-vote',
   ],
   [
@@ -48,7 +48,12 @@ it.each([
     ['only-stale-vote', 'only-small-quorum'],
     'small-quorum',
   ],
-  ['neither of two if no check tells them apart', { rule: 'quorum', blamed: 'small-quorum' }, [], undefined],
+  [
+    'neither of two if no check tells them apart',
+    { rule: 'quorum', blamed: 'small-quorum' },
+    ['all'],
+    undefined,
+  ],
   [
     'an example without a rule if its check fails',
     { rule: 'idle', blamed: 'retry' },
