@@ -54,17 +54,25 @@ export function exampleFacts(
   { manifest, expected }: Pick<Lab, 'manifest' | 'expected'>,
 ): Example[] {
   const safety = (manifest.guarantees ?? []).filter(({ kind }) => kind === 'safety').map(({ id }) => id);
-  return examples.flatMap((example) => {
-    const { guarantee, symptom } = example;
-    if (guarantee === undefined) return [];
-    const requirements = idsOf(example);
+  const factsOf = (requirements: readonly string[], guarantee: string, symptom?: Symptom): Example => {
     const isOwn = (id: string): boolean => requirements.includes(id);
-    // Without a symptom, a check is the only evidence, so it must test nothing else.
+    // Unless the symptom alone points to this example, a check must test nothing else.
+    const isUnique =
+      symptom !== undefined && examples.filter((one) => one.symptom?.rule === symptom.rule).length === 1;
     const checks = expected
-      .filter(({ requires }) => requires.some(isOwn) && (symptom !== undefined || requires.every(isOwn)))
+      .filter(({ requires }) => requires.some(isOwn) && (isUnique || requires.every(isOwn)))
       .map(({ id }) => id);
     // Which safety guarantee a run breaks first depends on what its check watches.
     return { requirements, symptom, guarantees: safety.includes(guarantee) ? safety : [guarantee], checks };
+  };
+  return examples.flatMap((example) => {
+    const { guarantee, symptom } = example;
+    if (guarantee === undefined) return [];
+    const ids = idsOf(example);
+    // Its bug breaks only one requirement, but the author says that its sentences explain the further ones too.
+    const further =
+      symptom && ids.length > 1 ? [{ ...factsOf(ids, guarantee), requirements: ids.slice(1) }] : [];
+    return [factsOf(ids, guarantee, symptom), ...further];
   });
 }
 

@@ -100,7 +100,7 @@ export type Symptom = z.infer<typeof Symptom>;
 /** The example of a requirement, as far as it decides which failures it explains. */
 export const Example = z.object({
   requirements: z.array(z.string()).readonly(),
-  /** Undefined if no rule sees its bug. */
+  /** Undefined if no rule sees its bug, or its bug is about another requirement. */
   symptom: Symptom.optional(),
   /** The guarantees whose loss it explains. */
   guarantees: z.array(z.string()).readonly(),

@@ -1,8 +1,10 @@
 import fc from 'fast-check';
+import { explainingRequirement } from 'harness/runtime';
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { expect, it } from 'vitest';
 import { readLab } from '../../../src/course/catalogue.ts';
+import { exampleFacts, readRuleExamples } from '../../../src/course/rule-examples.ts';
 import { aboutFailures, aboutPlants } from '../../../src/feedback/questions/about-code.ts';
 import { forStudent, hintsOf, KINDS } from '../../../src/feedback/questions/question.ts';
 import { explanationText } from '../../../src/feedback/terminal/explanation-text.ts';
@@ -220,6 +222,23 @@ it.each([
     expect(aboutFailures(checks, [], { ...code, lab: readLab(4) })[0].good[0]).toContain(text);
   },
 );
+
+it('lets an example explain a further requirement if a check of its own fails', () => {
+  const lab = readLab(6);
+  const examples = exampleFacts(readRuleExamples(lab), lab);
+  const explained = (rule, blamed, isAfterRestart, requires) => {
+    const failed = lab.expected.filter((one) => one.requires.join() === requires).map(({ id }) => id);
+    expect(failed).not.toEqual([]);
+    return explainingRequirement(
+      { rule, blamed, isAfterRestart, guarantee: 'election-safety' },
+      examples,
+      failed,
+    );
+  };
+  expect(explained('keeps-log', '6.27', true, '6.25,6.27')).toBe('6.27');
+  expect(explained('keeps-log', '6.27', true, '6.26,6.27')).toBeUndefined();
+  expect(explained('up-to-date', '6.19', true, '6.25,6.27')).toBeUndefined();
+});
 
 it('names the restart before an own wrong step, and blames no requirement', () => {
   const steps = trace.steps.with(1, { ...stepOf(2), event: { type: 'start', again: true } });

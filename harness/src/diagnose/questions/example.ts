@@ -24,12 +24,13 @@ export function symptomOf(
 
 export function examplesLike(violation: Violation, examples: readonly Example[]): readonly Example[] {
   const { rule, isAfterRestart, blamed = '', guarantee = '' } = violation;
-  return examples.filter(
-    ({ requirements, symptom, guarantees }) =>
-      guarantees.includes(guarantee) &&
-      (symptom ? symptom.rule === rule : requirements.includes(blamed)) &&
-      (symptom?.isAfterRestart ?? false) === isAfterRestart,
+  const fitting = examples.filter(({ guarantees }) => guarantees.includes(guarantee));
+  const same = fitting.filter(
+    ({ symptom }) => symptom?.rule === rule && symptom.isAfterRestart === isAfterRestart,
   );
+  return same.length > 0
+    ? same
+    : fitting.filter(({ symptom, requirements }) => !symptom && requirements.includes(blamed));
 }
 
 /**
@@ -44,8 +45,7 @@ export function explainingRequirement(
   const { blamed = '' } = violation;
   const alike = examplesLike(violation, examples);
   const isBlamed = ({ requirements }: Example): boolean => requirements.includes(blamed);
-  const telling = failed.filter((id) => alike.filter(({ checks }) => checks.includes(id)).length === 1);
-  const confirmed = alike.filter(({ checks }) => checks.some((id) => telling.includes(id)));
+  const confirmed = alike.filter(({ checks }) => checks.some((id) => failed.includes(id)));
   const isCertain = alike.length === 1 && alike[0]?.symptom !== undefined;
   if ((isCertain ? alike : confirmed).some(isBlamed)) return blamed;
   return confirmed.length === 1 ? confirmed[0]?.requirements[0] : undefined;

@@ -38,7 +38,7 @@ const CONFUSED = new Map(
 );
 /** Such a line only passes something on, so it is obvious why it is needed. */
 const OBVIOUS = [
-  /\b(send|broadcast|emit|super|subscribe|on[A-Z]\w*|handle\w*)\(/,
+  /\b(send|broadcast|emit|announce\w*|notify\w*|super|subscribe|on[A-Z]\w*|handle\w*)\(/,
   /^this\.#?(?<field>\w+) = \k<field>;$/,
 ];
 /** The body of a guard that has several lines. */

@@ -7,7 +7,10 @@ import type { Harm, PlantRequest } from '../records.ts';
 import { requirementOf } from './cause.ts';
 import { examplesLike, explainingRequirement, symptomOf } from './example.ts';
 import { isRemoval, type Mistake } from './mistakes.ts';
-import { runOf, type Twins } from './twins.ts';
+import type { Twins } from './twins.ts';
+
+/** More than in the survey, where a run may be cut before it gets to what its check is about. */
+const MAX_COST_OF_RUN = 2500;
 
 export class Reasons {
   readonly #request: PlantRequest;
@@ -81,7 +84,8 @@ export class Reasons {
     const failed: string[] = [];
     for (const run of runs) {
       if (run.verdict === 'fail' || !run.hits[mistake.site.id]) continue;
-      if ((await this.#twins.try(runOf(run), mistake)).verdict === 'fail') failed.push(run.check);
+      if ((await this.#twins.try({ body: run.body, maxCost: MAX_COST_OF_RUN }, mistake)).verdict === 'fail')
+        failed.push(run.check);
     }
     return failed;
   }

@@ -5,7 +5,7 @@ const exampleOf = (id, rule, isAfterRestart = false) => ({
   requirements: [id],
   symptom: rule && { rule, isAfterRestart },
   guarantees: ['agreement'],
-  checks: [`only-${id}`, 'all'],
+  checks: [`only-${id}`],
 });
 const EXAMPLES = [
   exampleOf('small-quorum', 'quorum'),
@@ -39,7 +39,7 @@ it.each([
   [
     'the one of two whose check fails',
     { rule: 'quorum', blamed: 'small-quorum' },
-    ['only-stale-vote', 'all'],
+    ['only-stale-vote'],
     'stale-vote',
   ],
   [
@@ -48,15 +48,16 @@ it.each([
     ['only-stale-vote', 'only-small-quorum'],
     'small-quorum',
   ],
-  [
-    'neither of two if no check tells them apart',
-    { rule: 'quorum', blamed: 'small-quorum' },
-    ['all'],
-    undefined,
-  ],
+  ['neither of two if no check tells them apart', { rule: 'quorum', blamed: 'small-quorum' }, [], undefined],
   [
     'an example without a rule if its check fails',
     { rule: 'idle', blamed: 'retry' },
+    ['only-retry'],
+    'retry',
+  ],
+  [
+    'an example without a rule also after a restart',
+    { rule: 'idle', blamed: 'retry', isAfterRestart: true },
     ['only-retry'],
     'retry',
   ],
