@@ -188,3 +188,28 @@ it('keeps the questions of a second attempt from a command that began during the
   expect(second).not.toEqual(first);
   expect(await early.prepare()).toEqual(second);
 });
+
+it('shows no question that was replaced after its page was opened', async () => {
+  const room = roomOf(makeTerm(), 'ada');
+  await room.prepare(1);
+  const session = room.sit();
+  poolOf.mockImplementation(async (...search) =>
+    (await searchFor(1)(...search)).map((one) => ({ ...one, question: `other ${one.question}` })),
+  );
+  await room.prepare(2);
+  const start = session.take({ type: 'show', id: session.agenda.plan[0].id }, () => {});
+  await expect(start).rejects.toThrow('Reload this page');
+  expect([session.shown, session.seconds, room.sit().draft.answers]).toEqual([undefined, undefined, {}]);
+  expect((await room.begin()).entry.question.question).toContain('other');
+});
+
+it('keeps the questions of a second attempt whose examiner has a draft from the first', async () => {
+  const folder = makeTerm();
+  await roomOf(folder, 'ada').prepare();
+  await roomOf(folder, 'ada').begin();
+  const row = { login: 'ada', kind: 'oral-not-passed', value: '', reason: 'no answers', by: 'Tom' };
+  adjust(folder, course2020, [{ ...row, at: '2020-04-23T10:00:00Z' }]);
+  const second = await roomOf(folder, 'ada').prepare();
+  await roomOf(folder, 'ada').begin();
+  expect(await roomOf(folder, 'ada').prepare(2)).toEqual(second);
+});

@@ -1,4 +1,5 @@
 /** An exam in progress: what is shown, and what each action changes. */
+import { join } from 'node:path';
 import { readLab } from '../../../course/catalogue.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { forStudent, hintsOf } from '../../../feedback/questions/question.ts';
@@ -6,8 +7,8 @@ import type { Sandbox } from '../../../jail/sandbox.ts';
 import { withChange } from '../../../judging/planted-bugs.ts';
 import type { Result } from '../../../judging/result/schema.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { commitOf } from '../draw.ts';
-import type { Answer, Draft } from '../saved-drafts.ts';
+import { commitOf, savedExam } from '../draw.ts';
+import { type Answer, type Draft, questionId } from '../saved-drafts.ts';
 import { BLANK, changeDraft, readDraft, type Sitting } from './drafts.ts';
 import type { Action, View } from './messages.ts';
 import { type Agenda, continuing, type Entry, topicOf } from './queue.ts';
@@ -97,16 +98,27 @@ export class Session {
   }
 
   #show(id: string): void {
+    const entry = this.agenda.entries.find((one) => one.id === id);
+    if (entry !== undefined) this.#reserve(entry);
     this.#startedAt ??= Date.now() - 1000 * this.draft.seconds;
     this.#shownId = id;
     this.view = this.#firstView();
-    if (this.entry === undefined) return;
-    // The draft tells other rooms which packets are in use, also those whose turn has yet to come.
+  }
+
+  /** The draft tells other rooms which packets are in use, also those whose turn has yet to come. */
+  #reserve(entry: Entry): void {
     const { plan } = this.agenda;
-    const used = plan.some(({ lab }) => lab === this.entry?.lab) ? plan : [...plan, this.entry];
-    if (used.every((one) => one.id in this.draft.answers)) return;
-    const blanks = Object.fromEntries(used.map((one) => [one.id, blankAnswer(one)]));
-    this.save(({ answers }) => ({ answers: { ...blanks, ...answers } }));
+    const used = plan.some(({ lab }) => lab === entry.lab) ? plan : [...plan, entry];
+    const added = used.filter((one) => !(one.id in this.draft.answers));
+    if (added.length === 0) return;
+    this.save(({ answers, known }) => {
+      if (!added.every((one) => isSaved(one, this.sitting.folder)))
+        throw new UsageError('The questions were prepared again meanwhile. Reload this page.');
+      const blanks = Object.fromEntries(added.map((one) => [one.id, blankAnswer(one)]));
+      // The page has shown what colleagues recorded, so these questions belong to the next attempt.
+      const seen = this.sitting.examinee.attempts.map(({ id }) => id);
+      return { answers: { ...blanks, ...answers }, known: [...new Set([...known, ...seen])] };
+    });
   }
 
   #firstView(): View {
@@ -151,6 +163,11 @@ export class Session {
       onChange();
     }
   }
+}
+
+function isSaved({ lab, question, own }: Entry, folder: string): boolean {
+  const { questions = [] } = savedExam(join(folder, 'oral'), own) ?? {};
+  return questions.some((one) => questionId(lab, one) === questionId(lab, question));
 }
 
 function blankAnswer({ lab, question }: Entry): Answer {
