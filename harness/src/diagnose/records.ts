@@ -159,8 +159,8 @@ export const Harm = z.object({
       hasExample: z.boolean().optional(),
     })
     .optional(),
-  /** It is asked only if there is no other: it stalls a run without any fault, or none of the lab's examples explains it. */
-  isSpare: z.boolean().optional(),
+  /** The mistake stalls a run without any fault. */
+  isPlain: z.boolean().optional(),
   /** The first step in which the unchanged code does something else, as that code takes it. */
   right: TraceStep,
   /** The steps that show it, the most important first, and how many of them a reader can't do without. */

@@ -46,7 +46,7 @@ export function aboutPlants({ bugs, predictions }: Plants, code: Code): readonly
 /** A changed line is a bug to find. A removed one would leave a gap that gives it away, so the student is asked why it is needed. */
 function aboutBug(bug: PlantedBug, { lab, files }: Code, examples: readonly RuleExample[]): readonly Offer[] {
   const { change, topic, fn, failure } = bug;
-  const { check, replay, steps, cause, isSpare } = bug.harm;
+  const { check, replay, steps, cause, isPlain } = bug.harm;
   const { story, original } = storyOfBug(bug, lab.manifest) ?? {};
   const trace = failure.run?.trace;
   if (story === undefined || trace === undefined) return [];
@@ -93,7 +93,7 @@ function aboutBug(bug: PlantedBug, { lab, files }: Code, examples: readonly Rule
       snippet: snippetOf(withChange(files, change), path, line - offsetOf(change), LINES.searched),
       start: handlerOf(steps.at(-1), files),
       fn,
-      isSpare: isSpare || isShort(story),
+      isEasy: isPlain || isShort(story),
     },
   ];
 }

@@ -77,8 +77,8 @@ export const Question = z.object({
 });
 export type Question = z.infer<typeof Question>;
 
-/** A question that may be drawn. A spare one comes last: it needs no knowledge of the algorithm, or no example explains it. */
-export type Offer = Question & { readonly isSpare?: boolean };
+/** A question that may be drawn. It is easy if it can be answered without knowing the algorithm. */
+export type Offer = Question & { readonly isEasy?: boolean };
 
 export interface Asked
   extends Pick<Question, 'kind' | 'question' | 'given' | 'snippet' | 'snippets' | 'start'> {

@@ -55,7 +55,7 @@ export function drawQuestions(
         Number(isRepeated(a)) - Number(isRepeated(b)) ||
         blockedBy(a) - blockedBy(b) ||
         Number(isAnswered(a)) - Number(isAnswered(b)) ||
-        Number(a.isSpare ?? false) - Number(b.isSpare ?? false) ||
+        Number(a.isEasy ?? false) - Number(b.isEasy ?? false) ||
         timesAsked(a, asked) - timesAsked(b, asked) ||
         onTopic(a) - onTopic(b) ||
         inFile(a) - inFile(b),
@@ -69,7 +69,7 @@ export function drawQuestions(
   }
   return Object.keys(KINDS)
     .flatMap((kind) => drawn.filter((one) => one.kind === kind))
-    .map(({ isSpare: _, ...question }) => question);
+    .map(({ isEasy: _, ...question }) => question);
 }
 
 function fitTogether(a: Question, b: Question): boolean {

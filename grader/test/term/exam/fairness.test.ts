@@ -77,7 +77,7 @@ it('plants no bug that would cost the only question about a needed line', () => 
 it('repeats a bug in the class before it plants an easy one, and stores no such mark', () => {
   const [easy, hard] = [5, 25].map((line) => questionOf('planted-bug', line));
   const others = { taken: new Set(), asked: new Map([[hard.subject, 9]]) };
-  expect(drawQuestions([{ ...easy, isSpare: true }, hard], others)).toEqual([hard, easy]);
+  expect(drawQuestions([{ ...easy, isEasy: true }, hard], others)).toEqual([hard, easy]);
 });
 
 it('asks for a prediction although a partner is asked why its line is needed', () => {

@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readReference } from '../../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../../src/course/catalogue.ts';
-import { aboutPlants } from '../../../src/feedback/questions/about-code.ts';
 import { compiling, plantBugs, scopeOf } from '../../../src/judging/planted-bugs.ts';
 import { runCommand } from '../../run-command.ts';
 import { scratchFolder } from '../../scratch-folder.ts';
@@ -27,15 +26,6 @@ it("tells what the change does, and not the student's own slip", async () => {
     const example = wanted.examples.find(({ requirements }) => requirements.includes(requirement));
     expect(example.guarantees).toContain(failure.guarantee.id);
   }
-});
-
-it('plants a bug that no example explains only after those that one does', async () => {
-  const { bugs } = await plantBugs(lab, reference, { ...wanted, removals: 0, predictions: 0 });
-  expect(bugs.slice(0, 3).map(({ harm }) => harm.cause.hasExample)).toEqual([true, true, true]);
-  const unexplained = bugs.filter(({ harm }) => !harm.cause.hasExample);
-  expect(unexplained.length).toBeGreaterThan(0);
-  const offers = aboutPlants({ bugs: unexplained, predictions: [] }, { lab, files: reference });
-  expect(offers.map(({ isSpare }) => isSpare)).toEqual(unexplained.map(() => true));
 });
 
 it('plants no type error, also beside a change with a syntax error', async () => {

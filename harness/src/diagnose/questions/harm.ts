@@ -79,8 +79,7 @@ export async function harmOf(
       reasons,
       withoutCrash,
     );
-    if (told !== undefined)
-      return { ...told, check: run.check, replay, isSpare: plain || reasons.lacksExample(told.cause) };
+    if (told !== undefined) return { ...told, check: run.check, replay, isPlain: plain };
   }
   return undefined;
 }
@@ -132,7 +131,7 @@ async function tell(
   twins: Twins,
   reasons: Reasons,
   withoutCrash: () => Promise<string | undefined>,
-): Promise<Omit<Harm, 'check' | 'replay' | 'isSpare'> | undefined> {
+): Promise<Omit<Harm, 'check' | 'replay' | 'isPlain'> | undefined> {
   const { original, changed } = await twins.trace(run, mistake);
   const { failure, trace, log, index } = changed;
   if (!trace || !failure || !isHarm(failure)) return undefined;

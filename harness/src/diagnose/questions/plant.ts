@@ -92,20 +92,20 @@ export async function plant(
   const setting = { bodies, pursuit, twins, reasons, faultFree: await faultFreeRuns(usable, twins) };
   const addBugs = async (count: number, candidates: readonly Shown[]): Promise<void> => {
     const total = bugs.length + count;
-    const spare: Planted[] = [];
+    const plain: Planted[] = [];
     end = trials.spent + (2 + count) * MAX_COST.harm;
     for (const { mistake, runs: showing, topic } of inTurns(candidates, bugs, request.asked)) {
       if (bugs.length >= total || trials.spent > end) break;
       const harm = await harmOf(mistake, showing, setting);
       if (harm === undefined) continue;
-      (harm.isSpare ? spare : bugs).push({
+      (harm.isPlain ? plain : bugs).push({
         change: mistake.inSource,
         topic: topics[harm.cause?.requirement ?? ''] ?? topic,
         fn: sites.linesAround(mistake.site),
         harm,
       });
     }
-    for (const bug of spare)
+    for (const bug of plain)
       if (bugs.length < total && bugs.every(({ change }) => change.before !== bug.change.before))
         bugs.push(bug);
   };

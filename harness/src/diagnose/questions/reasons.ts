@@ -29,11 +29,6 @@ export class Reasons {
     return this.#request.examples.some(({ symptom }) => symptom !== undefined && symptom.rule === rule);
   }
 
-  /** Whether the lab has examples, but none for this cause. The key could then name only a symptom. */
-  lacksExample(cause: Harm['cause']): boolean {
-    return this.#request.examples.length > 0 && !cause?.hasExample;
-  }
-
   /** A quick look at a run without a trace. A missing line can stall runs in several ways, and an example fits only some. */
   mayExplain(mistake: Mistake, { run, quotes, guarantee }: Failure): boolean {
     const rule = run?.firstViolation?.rule ?? '';
