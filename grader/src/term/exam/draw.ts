@@ -19,7 +19,7 @@ import { groupBy } from '../lookup.ts';
 import { type Packet, packetOf } from './packet.ts';
 import { type Drawing, poolOf, readCode } from './pool.ts';
 import { drawQuestions, subjectOf } from './questions.ts';
-import { openDrafts, questionId } from './saved-drafts.ts';
+import { openDrafts, questionId, unfinishedDrafts } from './saved-drafts.ts';
 import { type Exam, type Occasion, readExam } from './saved-packet.ts';
 import { type Tally, tallyOf } from './spread.ts';
 import { writePacket } from './write-packet.ts';
@@ -37,9 +37,9 @@ export function isCurrent(exam: Occasion | undefined, book: Book, own: StudentLa
   return exam?.attempt === attemptOf(book, own) && (exam.commit === commitOf(own) || isInUse(book, own));
 }
 
-/** Whether an open draft has a question of the rooms' packet. */
+/** Whether an unfinished draft has a question of the rooms' packet. */
 function isInUse(book: Book, own: StudentLabEntry): boolean {
-  const ids = openDrafts(book, own.login).flatMap(({ answers }) => Object.keys(answers));
+  const ids = unfinishedDrafts(book, own.login).flatMap(({ answers }) => Object.keys(answers));
   if (ids.length === 0) return false;
   const { questions = [] } = savedExam(join(book.folder, 'oral'), own) ?? {};
   return questions.some((one) => ids.includes(questionId(own.work.lab, one)));
@@ -144,7 +144,7 @@ function keptExam(drawing: Drawing, own: StudentLabEntry): Exam | undefined {
   const isAhead = exam !== undefined && exam.attempt > attemptOf(term.book, own);
   const book = isAhead ? openBook(term.book.folder, term.book.course) : term.book;
   if (!isCurrent(exam, book, own)) return undefined;
-  if (isForRooms(drawing) && openDrafts(book, own.login).length > 0) return exam;
+  if (isForRooms(drawing) && (openDrafts(book, own.login).length > 0 || isInUse(book, own))) return exam;
   return seed === undefined && exam?.commit === commitOf(own) ? exam : undefined;
 }
 

@@ -6,7 +6,7 @@ import { sha256 } from '../../files/hash.ts';
 import { readJson } from '../../files/json.ts';
 import { childrenOf } from '../gradebook/actions/archive.ts';
 import type { Book } from '../gradebook/book/book.ts';
-import { attemptsIn, MARKS } from '../gradebook/tables/attempts.ts';
+import { type Attempt, attemptsIn, MARKS } from '../gradebook/tables/attempts.ts';
 
 export const SCHEMA = 'oral-draft/5';
 
@@ -62,11 +62,23 @@ export function isBegun({ answers, note, comment, outcome }: Draft): boolean {
 }
 
 /** The drafts of an attempt of this student that has begun, and has no outcome yet. */
-export function openDrafts({ folder, adjustments }: Book, login: string): readonly Draft[] {
-  const attempts = attemptsIn(adjustments.filter((row) => row.login === login)).filter(
-    ({ isOral }) => isOral,
+export function openDrafts(book: Book, login: string): readonly Draft[] {
+  return draftsOf(book.folder, login).filter(
+    (draft) => isBegun(draft) && recordedSince(draft, book, login).length === 0,
   );
-  return draftsOf(folder, login).filter(
-    (draft) => isBegun(draft) && attempts.every(({ id }) => draft.known.includes(id)),
+}
+
+/** The drafts that an examiner may go on with. After a colleague's "failed" or "absent", that is the next attempt. */
+export function unfinishedDrafts(book: Book, login: string): readonly Draft[] {
+  return draftsOf(book.folder, login).filter((draft) =>
+    recordedSince(draft, book, login).every(
+      ({ id, outcome }) => id !== draft.recordedAs && outcome !== 'passed',
+    ),
+  );
+}
+
+function recordedSince({ known }: Draft, { adjustments }: Book, login: string): readonly Attempt[] {
+  return attemptsIn(adjustments.filter((row) => row.login === login)).filter(
+    ({ id, isOral }) => isOral && !known.includes(id),
   );
 }

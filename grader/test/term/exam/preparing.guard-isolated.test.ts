@@ -189,27 +189,48 @@ it('keeps the questions of a second attempt from a command that began during the
   expect(await early.prepare()).toEqual(second);
 });
 
-it('shows no question that was replaced after its page was opened', async () => {
-  const room = roomOf(makeTerm(), 'ada');
-  await room.prepare(1);
-  const session = room.sit();
-  poolOf.mockImplementation(async (...search) =>
-    (await searchFor(1)(...search)).map((one) => ({ ...one, question: `other ${one.question}` })),
-  );
-  await room.prepare(2);
-  const start = session.take({ type: 'show', id: session.agenda.plan[0].id }, () => {});
-  await expect(start).rejects.toThrow('Reload this page');
-  expect([session.shown, session.seconds, room.sit().draft.answers]).toEqual([undefined, undefined, {}]);
-  expect((await room.begin()).entry.question.question).toContain('other');
-});
+/** A real search with another seed finds other lines. */
+const searchBySeed = async (...search) =>
+  (await searchFor(1)(...search)).map((one) => ({ ...one, question: `${one.question} ${search[3].seed}` }));
 
-it('keeps the questions of a second attempt whose examiner has a draft from the first', async () => {
-  const folder = makeTerm();
-  await roomOf(folder, 'ada').prepare();
-  await roomOf(folder, 'ada').begin();
-  const row = { login: 'ada', kind: 'oral-not-passed', value: '', reason: 'no answers', by: 'Tom' };
-  adjust(folder, course2020, [{ ...row, at: '2020-04-23T10:00:00Z' }]);
-  const second = await roomOf(folder, 'ada').prepare();
-  await roomOf(folder, 'ada').begin();
-  expect(await roomOf(folder, 'ada').prepare(2)).toEqual(second);
-});
+it.each(['new', 'discarded in another tab'])(
+  'shows no question that was replaced after its page was opened, if the draft is %s',
+  async (draft) => {
+    poolOf.mockImplementation(searchBySeed);
+    const room = roomOf(makeTerm(), 'ada');
+    await room.prepare(1);
+    const other = draft === 'new' ? undefined : await room.begin();
+    const session = room.sit();
+    await other?.take({ type: 'discard' }, () => {});
+    const questions = await room.prepare(2);
+    const start = session.take({ type: 'show', id: session.agenda.plan[0].id }, () => {});
+    await expect(start).rejects.toThrow('Reload this page');
+    expect([session.shown, session.seconds, room.sit().draft.answers]).toEqual([undefined, undefined, {}]);
+    expect(questions).toContainEqual((await room.begin()).entry.question);
+  },
+);
+
+it.each(['failed', 'absent'])(
+  'keeps the questions of an examiner whose draft is older than a colleague’s "%s", until that is recorded too',
+  async (outcome) => {
+    poolOf.mockImplementation(searchBySeed);
+    const folder = makeTerm();
+    const room = () => roomOf(folder, 'ada');
+    const record = ({ sitting, agenda }, by) =>
+      recordOutcome(
+        readBook(folder, course2020),
+        { ...sitting, by },
+        agenda,
+        new URLSearchParams({ outcome, form: by }),
+      );
+    await room().prepare(1);
+    record(await room().begin(), 'Tom');
+    const questions = await room().prepare();
+    const session = await room().begin();
+    expect(await room().prepare(2)).toEqual(questions);
+    // The page still warns of the colleague's outcome.
+    expect(session.draft.known).toEqual([]);
+    record(session, 'Tia');
+    expect(await room().prepare(2)).not.toEqual(questions);
+  },
+);

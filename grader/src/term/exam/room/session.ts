@@ -109,15 +109,12 @@ export class Session {
   #reserve(entry: Entry): void {
     const { plan } = this.agenda;
     const used = plan.some(({ lab }) => lab === entry.lab) ? plan : [...plan, entry];
-    const added = used.filter((one) => !(one.id in this.draft.answers));
-    if (added.length === 0) return;
-    this.save(({ answers, known }) => {
-      if (!added.every((one) => isSaved(one, this.sitting.folder)))
+    this.save(({ answers }) => {
+      if (![...used, entry].every((one) => one.id in answers || isSaved(one, this.sitting.folder)))
         throw new UsageError('The questions were prepared again meanwhile. Reload this page.');
-      const blanks = Object.fromEntries(added.map((one) => [one.id, blankAnswer(one)]));
-      // The page has shown what colleagues recorded, so these questions belong to the next attempt.
-      const seen = this.sitting.examinee.attempts.map(({ id }) => id);
-      return { answers: { ...blanks, ...answers }, known: [...new Set([...known, ...seen])] };
+      return {
+        answers: { ...Object.fromEntries(used.map((one) => [one.id, blankAnswer(one)])), ...answers },
+      };
     });
   }
 
