@@ -20,8 +20,8 @@ export function formatReason(
   return [
     ...examples
       .filter((one) => hasExample && idsOf(one).includes(id))
-      // Its nodes and values are not those of the question.
-      .map(({ text }) => `${text} (From the example of ${id}, which is another run.)`),
+      // Its nodes and values are not those of the question, and a requirement can be broken in many ways.
+      .map(({ text }) => `${text} (From the example of ${id}, whose bug may differ.)`),
     ...lab.requirements.filter((one) => one.id === id).map(({ text }) => `${id}: ${text}`),
   ];
 }

@@ -128,7 +128,7 @@ it('begins a key with the example of its cause only if that fits, and ends it wi
     );
     return render(h(Key, { question }));
   };
-  expect(keyOf(true)).toMatch(/^(<[^>]*>)+A promise tells a leader.*<svg.*wrong step/s);
+  expect(keyOf(true)).toMatch(/^(<[^>]*>)+A promise tells a leader.*whose bug may differ.*<svg.*wrong step/s);
   expect(keyOf(false)).not.toContain('A promise');
 });
 
