@@ -1,3 +1,4 @@
+import type { SearchHost } from '../explore/worlds/model.ts';
 import { resetOutput } from '../node/output.ts';
 import type { Simulation } from '../sim/engine/simulation.ts';
 import type { Loss } from '../sim/network/network.ts';
@@ -24,6 +25,7 @@ export interface RunOptions {
   readonly isHurried?: boolean;
   /** Called with each simulation before its first step. */
   readonly onSimulation?: (simulation: Simulation) => void;
+  readonly searchHost?: SearchHost;
 }
 
 export const PLAIN: RunOptions = { tracing: 'off', lost: [], stopAtViolation: false };
@@ -57,6 +59,10 @@ export function currentRun(): CurrentRun {
       'this function can be called only while a check runs. In your own test, call it inside scenario(…)',
     );
   return current;
+}
+
+export function currentSearchHost(): SearchHost | undefined {
+  return current?.searchHost;
 }
 
 /** Adds a line to the log of the current run. Calls into the submission are logged automatically. */

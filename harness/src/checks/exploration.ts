@@ -3,6 +3,7 @@ import type { Result } from '../explore/result.ts';
 import type { Goal, Exploration as SearchSetup, Setup, Stage } from '../explore/stage.ts';
 import type { InspectableNode } from '../explore/worlds/setup.ts';
 import type { Monitor } from '../sim/monitors/monitor.ts';
+import { currentSearchHost } from './current-run.ts';
 
 export interface Depth {
   /** Returns a bound of `steps`, or no bound with `--deep`. */
@@ -19,7 +20,7 @@ export interface Exploration<S> {
 
 /**
  * Creates a body for `labTest`. `search` returns the result of `explore`, `canReach` or a staged search. Write bounds that only save time
- * as `...depth.within(14)`. A search that reaches its limits without a verdict is inconclusive.
+ * as `...depth.within(14)`.
  */
 export function exploration<S>(
   search: (student: S, depth: Depth) => Result,
@@ -57,8 +58,12 @@ export function captureSearch(search: () => Result): CapturedSearch {
   throw new Error('the exploration makes no search');
 }
 
+function hosted<T extends object>(setup: T): T {
+  return { ...setup, host: currentSearchHost() };
+}
+
 function capture(setup: Setup, stages: readonly Stage[]): never {
-  throw new Capture({ setup, stages });
+  throw new Capture({ setup: hosted(setup), stages });
 }
 
 function captureStages(setup: Setup, stages: readonly Stage[]): explorer.Stages {
@@ -73,17 +78,17 @@ function captureStages(setup: Setup, stages: readonly Stage[]): explorer.Stages 
 /** `explore` of the model checker, unless the search is captured. */
 export function explore<N extends InspectableNode>(setup: SearchSetup<N>): Result {
   if (isCapturing) capture(setup as unknown as Setup, [setup]);
-  return explorer.explore(setup);
+  return explorer.explore(hosted(setup));
 }
 
 /** `canReach` of the model checker, unless the search is captured. */
 export function canReach<N extends InspectableNode>(goal: Goal, setup: SearchSetup<N>): Result {
   if (isCapturing) capture(setup as unknown as Setup, [setup]);
-  return explorer.canReach(goal, setup);
+  return explorer.canReach(goal, hosted(setup));
 }
 
 /** `reach` of the model checker, unless the search is captured. */
 export function reach<N extends InspectableNode>(goal: Goal, setup: SearchSetup<N>): explorer.Stages {
   if (isCapturing) return captureStages(setup as unknown as Setup, [setup]);
-  return explorer.reach(goal, setup);
+  return explorer.reach(goal, hosted(setup));
 }

@@ -1,253 +1,218 @@
-import type { Guarantee } from '../node/guarantee.ts';
-import { markProgress } from '../node/progress.ts';
-import { formatCount, formatGrowth, formatSearched, formatUnusedEvents } from './format-summary.ts';
-import { stepsAlong } from './path.ts';
+import { formatCount, formatSearched, formatWalked } from './format-summary.ts';
+import { FreshNodes } from './fresh/fresh-nodes.ts';
+import { type Found, type FreshRun, repeat, type Task } from './fresh/fresh-run.ts';
+import { RandomWalks } from './fresh/random-walks.ts';
 import type { Ended, Result, SearchFailure, StartState } from './result.ts';
-import { RandomWalks } from './search/random-walks.ts';
-import { Search, type WorldFilter } from './search/search.ts';
 import {
   boundsOf,
-  type Goal,
   invariantsOf,
+  modelOf,
+  type SearchStage,
   type Setup,
   type Stage,
-  systemOptionsOf,
-  worldLimit,
+  type WalkOptions,
 } from './stage.ts';
-import { HandlerFailure, NonDeterminism, OrderMatters } from './worlds/errors.ts';
-import { READINGS } from './worlds/handler-runner.ts';
-import type { StateOrder } from './worlds/node-states.ts';
-import { NodeSystem } from './worlds/node-system.ts';
-import { Property } from './worlds/property.ts';
+import { TableSearch } from './table-search.ts';
+import { HandlerFailure, HiddenState, OrderMatters } from './worlds/errors.ts';
+import { type HandlerRunner, READINGS } from './worlds/handler-runner.ts';
 import { handlerOf, type Step } from './worlds/step.ts';
-
-/** A stage that searches for `goal`, or for violations only. */
-export interface SearchStage {
-  readonly goal?: Goal;
-  readonly stage: Stage;
-}
-
-export interface RunOptions {
-  readonly order: StateOrder;
-  readonly notes: readonly string[];
-}
+import type { TableMode } from './worlds/step-table.ts';
+import { forNextStage, type World } from './worlds/world.ts';
 
 /** With fewer worlds, the check probably doesn't do what its author wants. */
 const SUSPICIOUSLY_FEW_WORLDS = 10;
-/** A search can go on for long without running a handler, so it marks its own progress. */
-const WORLDS_PER_MARK = 2000;
+/** The walks that decide where the tables can't. */
+const WALKS: WalkOptions = { walks: 300, length: 80, seed: 1 };
 
-/** Runs all stages of a search once. */
+/** How a stage ended. */
+interface StageEnd {
+  /** The run that found something, or else one that shows how far the nodes get. */
+  readonly run: FreshRun;
+  /** If nothing was found: why the search ended, and its extent. */
+  readonly ended: Ended;
+  readonly searched: string;
+  readonly hasEnoughWorlds: boolean;
+}
+
+/**
+ * Runs the stages of a search. Each stage searches in tables first. They can pass a stage alone, but never fail it. Random walks of fresh
+ * nodes decide if the tables miss the goal, have too few worlds, reach a limit, or meet hidden state.
+ */
 export class ExplorationRun {
   readonly #setup: Setup;
   readonly #stages: readonly SearchStage[];
-  readonly #options: RunOptions;
-  readonly #notes: string[];
-  readonly #system: NodeSystem;
-  /** The steps to the start of the current stage. */
-  #prefix: readonly Step[] = [];
-  #search: Search | RandomWalks | undefined;
-  /** Counts of the previous stages. */
-  #previousWorlds = 0;
-  #previousTransitions = 0;
-  #violation:
-    | { readonly guarantee: Guarantee | undefined; readonly name: string; readonly outcome: boolean | string }
-    | undefined;
+  readonly #nodes: FreshNodes;
+  readonly #runners: HandlerRunner[];
+  readonly #notes: string[] = [];
+  readonly #counts = { worlds: 0, transitions: 0, depth: 0, bytesPerWorld: 0 };
+  #mode: TableMode = { order: 'sorted', reusesNodes: true };
 
-  constructor(setup: Setup, stages: readonly SearchStage[], options: RunOptions) {
+  constructor(setup: Setup, stages: readonly SearchStage[]) {
     this.#setup = setup;
     this.#stages = stages;
-    this.#options = options;
-    this.#notes = [...options.notes];
     const all = stages.map(({ stage }) => stage);
-    const system = { ...systemOptionsOf(setup, all), order: options.order };
-    this.#system = new NodeSystem(system, boundsOf(setup, all[0] ?? {}));
+    this.#nodes = new FreshNodes(modelOf(setup, all));
+    this.#runners = [this.#nodes.runner];
   }
 
-  /** Throws `OrderMatters`, and errors of invariants and observers. */
+  /** Throws the errors of invariants and observers. */
   result(): Result {
-    const result = this.#run();
-    if (result.verdict === 'fail') this.#checkSkippedOrders();
-    return result;
-  }
-
-  #run(): Result {
     try {
-      this.#prefix = this.#system.startNodes();
-      for (const [i, stage] of this.#stages.entries()) {
-        const ended = this.#searchStage(stage);
-        const next = this.#stages[i + 1];
-        // A pass relies on the results of the handlers.
-        if (next === undefined && ended !== 'violation') this.#system.steps.recheck();
-        if (next === undefined || ended !== 'goal') return this.#conclude(stage, ended);
-        this.#continueWith(next);
-      }
-      throw new Error('Internal error: a search has no stages');
+      return this.#runFrom(0, this.#nodes.start());
     } catch (error) {
-      return this.#failed(error);
+      if (error instanceof HandlerFailure) return this.#threw(error, []);
+      throw error;
     }
   }
 
-  #searchStage(searchStage: SearchStage): Ended {
-    const { stage } = searchStage;
-    const filter = this.#filterFor(searchStage);
-    const search =
+  #runFrom(index: number, start: World): Result {
+    const { goal, stage } = this.#stages[index] as SearchStage;
+    const bounds = boundsOf(this.#setup, stage);
+    const task = {
+      nodes: this.#nodes,
+      start,
+      bounds,
+      invariants: invariantsOf(stage),
+      goal,
+      within: stage.within,
+    };
+    const end =
       typeof stage.search === 'object'
-        ? new RandomWalks(this.#system, { ...stage.search, ...filter })
-        : new Search(this.#system, {
-            ...filter,
-            order: stage.search ?? 'breadth-first',
-            worlds: worldLimit(stage),
-            ...stage.bound,
-          });
-    this.#search = search;
-    while (search.stop === undefined) {
-      markProgress();
-      let worlds = 0;
-      search.run(() => worlds++ === WORLDS_PER_MARK);
-    }
-    if (search.stop !== 'found') return search.stop;
-    return this.#violation === undefined ? 'goal' : 'violation';
+        ? this.#walk(task, stage, stage.search, index === 0)
+        : this.#search(task, stage, index === 0);
+    const { found, world } = end.run;
+    if (found === undefined) return this.#foundNothing(task, stage, end);
+    if (found.type === 'goal' && index + 1 < this.#stages.length)
+      return this.#runFrom(index + 1, forNextStage(world));
+    return this.#found(task, found, world);
   }
 
-  #filterFor({ goal, stage }: SearchStage): WorldFilter {
-    const invariants = invariantsOf(stage).map(({ name, holds, guarantee }) => ({
-      name,
-      guarantee,
-      property: new Property(holds, this.#system),
-    }));
-    const wanted = goal === undefined ? undefined : new Property(goal.holds, this.#system);
-    const within = stage.within === undefined ? undefined : new Property(stage.within, this.#system);
-    const isFound = (world: Int32Array): boolean => {
-      for (let i = 0; i < invariants.length; i++) {
-        const { name, property, guarantee } = invariants[i] as (typeof invariants)[number];
-        const outcome = property.evaluate(world);
-        if (outcome === true) continue;
-        this.#violation = { name, outcome, guarantee };
-        return true;
-      }
-      return wanted?.evaluate(world) === true;
-    };
+  #walk(task: Task, { minWorlds = 0 }: Stage, options: WalkOptions, isFirstStage: boolean): StageEnd {
+    const walks = new RandomWalks(task, options);
+    const run = walks.run();
+    this.#count(walks, 0);
+    const searched = formatWalked(options, walks.worlds.size, isFirstStage);
+    return { run, ended: 'walked', searched, hasEnoughWorlds: this.#counts.worlds >= minWorlds };
+  }
+
+  #search(task: Task, stage: Stage, isFirstStage: boolean): StageEnd {
+    const minWorlds = (stage.minWorlds ?? 0) - this.#counts.worlds;
+    const { tables, run } = this.#searchTables(task, stage);
+    const { search, ended } = tables;
+    const worlds = search.worlds.size;
+    this.#count(search, search.bytes);
+    const searched = formatSearched({ stage, ended, worlds, depth: search.depth, isFirstStage });
+    const hasEnoughWorlds = worlds >= minWorlds;
+    const isComplete = ended !== 'limit' && this.#mode.reusesNodes;
+    if (run.found !== undefined || (task.goal === undefined && hasEnoughWorlds && isComplete))
+      return { run, ended, searched, hasEnoughWorlds };
+
+    // A goal must be reached within the bound. A violation counts at any depth.
+    const options = { ...WALKS, length: (task.goal && stage.bound?.depth) ?? WALKS.length };
+    const walks = new RandomWalks(task, options);
+    const walk = walks.run();
     return {
-      ...(within === undefined ? {} : { within: (world) => within.evaluate(world) === true }),
-      ...(invariants.length === 0 && wanted === undefined ? {} : { isFound }),
+      run: walk.found === undefined ? run : walk,
+      ended,
+      searched: `${searched}, or in ${formatWalked(options, walks.worlds.size)}`,
+      hasEnoughWorlds: hasEnoughWorlds || walks.worlds.size >= minWorlds,
     };
   }
 
-  /** A failure must be certain, so it relies on all insertion orders, and not only on a few of each state. */
-  #checkSkippedOrders(): void {
+  /** Starts again without a shortcut if that turns out not to suit the code. */
+  #searchTables(task: Task, stage: Stage): { readonly tables: TableSearch; readonly run: FreshRun } {
     try {
-      this.#system.steps.checkSkipped();
+      const tables = new TableSearch(task, stage, this.#mode);
+      const run = tables.run() ?? repeat(task, tables.movesToNewest());
+      if (run.found === undefined) this.#notes.push(...tables.notes());
+      this.#runners.push(tables.system.steps.runner);
+      return { tables, run };
     } catch (error) {
-      const isFailure = error instanceof HandlerFailure && error.event !== 'inspect';
-      throw isFailure ? new OrderMatters(error.node, error.event) : error;
+      if (error instanceof OrderMatters) {
+        this.#mode = { ...this.#mode, order: 'kept' };
+        this.#notes.push(`${error.message}, so worlds that differ only in such an order count separately.`);
+      } else if (
+        this.#mode.reusesNodes &&
+        (error instanceof HiddenState || error instanceof HandlerFailure)
+      ) {
+        this.#mode = { ...this.#mode, reusesNodes: false };
+        this.#notes.push(
+          'The nodes have state outside their fields, so the search may have missed some worlds.',
+        );
+      } else throw error;
+      return this.#searchTables(task, stage);
     }
   }
 
-  /** Makes the goal of this stage the start of the next. */
-  #continueWith({ stage }: SearchStage): void {
-    const path = this.#pathTo('last');
-    this.#prefix = [...this.#prefix, ...stepsAlong(this.#system, path)];
-    this.#previousWorlds += this.#search?.worlds.size ?? 0;
-    this.#previousTransitions += this.#search?.transitions ?? 0;
-    this.#system.restartFrom(path.slice(-1), boundsOf(this.#setup, stage));
+  #count({ worlds, transitions, depth }: RandomWalks | TableSearch['search'], bytes: number): void {
+    this.#counts.worlds += worlds.size;
+    this.#counts.transitions += transitions;
+    this.#counts.depth = depth;
+    this.#counts.bytesPerWorld = Math.round(bytes / Math.max(1, worlds.size));
   }
 
-  /** Returns the worlds from the start of the stage to the last new one, or to the one that was being expanded. */
-  #pathTo(world: 'last' | 'expanding'): readonly Int32Array[] {
-    const search = this.#search;
-    if (search === undefined) return [];
-    if (search instanceof RandomWalks) return search.path;
-    const number = world === 'last' ? search.worlds.size - 1 : search.expanding;
-    return search.path(number).map((each) => search.world(each));
-  }
-
-  #conclude({ goal, stage }: SearchStage, ended: Ended): Result {
-    const path = this.#pathTo('last');
-    const steps = [...this.#prefix, ...stepsAlong(this.#system, path)];
-    if (ended === 'violation') return this.#violated(steps, path.at(-1) as Int32Array);
-    if (ended === 'goal') {
-      const summary = `reached "${goal?.name}" after ${formatCount(steps.length, 'step')}`;
-      return this.#result('pass', ended, summary, { path: steps });
-    }
-    this.#addNotes(stage, ended, path);
-    const searched = formatSearched({
-      stage,
-      ended,
-      worlds: this.#search?.worlds.size ?? 0,
-      depth: this.#search?.depth ?? 0,
-      isFirstStage: this.#stages.length === 1,
-    });
-    if (goal !== undefined) {
-      const failure: SearchFailure = { type: 'unreached', goal: goal.name, start: this.#startState(), steps };
-      const verdict = ended === 'exhausted' ? 'fail' : 'inconclusive';
-      return this.#result(verdict, ended, `no path to "${goal.name}" in ${searched}`, { failure });
-    }
-    if (ended !== 'limit' && this.#worldCount < (stage.minWorlds ?? 0)) {
-      const failure: SearchFailure = { type: 'too-few', start: this.#startState(), steps };
-      const summary = `no violation in ${searched}, but there should be at least ${formatCount(stage.minWorlds ?? 0, 'world')}: something that should happen never happens`;
-      return this.#result('fail', ended, summary, { failure });
-    }
-    const summary = `no violation in ${searched}${this.#constantReadings()}`;
-    return this.#result(ended === 'limit' ? 'inconclusive' : 'pass', ended, summary);
-  }
-
-  /** Code that depends on time or chance was searched for one value only. */
-  #constantReadings(): string {
-    const { readings } = this.#system.steps.runner;
-    const notes = [...readings].sort().map((name) => `${name}() always returned ${READINGS[name]}`);
-    return notes.length === 0 ? '' : `; ${notes.join(', and ')}`;
-  }
-
-  #violated(steps: readonly Step[], world: Int32Array): Result {
-    const { name, outcome, guarantee } = this.#violation ?? { name: '', outcome: false };
-    const message = typeof outcome === 'string' ? outcome : `${name} does not hold`;
-    const views = this.#viewsOf(world);
-    const summary = `${name}: ${message}, after ${formatCount(steps.length, 'step')}`;
-    return this.#result('fail', 'violation', summary, {
+  #found({ goal }: Task, found: Found, world: World): Result {
+    const { steps } = world;
+    const after = `after ${formatCount(steps.length, 'step')}`;
+    if (found.type === 'goal')
+      return this.#result('pass', 'goal', `reached "${goal?.name}" ${after}`, { path: steps });
+    if (found.type === 'failure') return this.#threw(found.error, steps);
+    const { name, guarantee } = found.invariant;
+    const message = typeof found.outcome === 'string' ? found.outcome : `${name} does not hold`;
+    const { views } = this.#describe(world);
+    return this.#result('fail', 'violation', `${name}: ${message}, ${after}`, {
       failure: { type: 'invariant', invariant: name, message, steps, views, ...(guarantee && { guarantee }) },
     });
   }
 
-  #failed(error: unknown): Result {
-    if (!(error instanceof HandlerFailure || error instanceof NonDeterminism)) throw error;
-    // The steps to the world in which the handler ran. `inspect()` runs in the newest world.
-    const path = this.#pathTo(error.event === 'inspect' ? 'last' : 'expanding');
-    const steps = [...this.#prefix, ...stepsAlong(this.#system, path)];
-    if (error instanceof HandlerFailure) {
-      const { node, event, cause } = error;
-      const failure: SearchFailure = { type: 'error', node, event, error: cause, steps };
-      const summary = `node ${node} failed in ${handlerOf(event)}: ${error.message}`;
-      return this.#result('fail', 'failure', summary, { failure });
-    }
-    const failure: SearchFailure = { type: 'non-determinism', node: error.node, event: error.event, steps };
-    return this.#result('fail', 'failure', error.message, { failure });
+  #threw({ node, event, cause, message }: HandlerFailure, steps: readonly Step[]): Result {
+    const failure: SearchFailure = { type: 'error', node, event, error: cause, steps };
+    return this.#result('fail', 'failure', `node ${node} failed in ${handlerOf(event)}: ${message}`, {
+      failure,
+    });
   }
 
-  #startState(): StartState {
-    const start = this.#system.starts[0] as Int32Array;
-    return { views: this.#viewsOf(start), inFlight: this.#system.inFlight(start) };
-  }
-
-  #viewsOf(world: Int32Array): readonly unknown[] {
-    return this.#system.nodes.map((node) => this.#system.value(world, node));
-  }
-
-  get #worldCount(): number {
-    return this.#previousWorlds + (this.#search?.worlds.size ?? 0);
-  }
-
-  #addNotes(stage: Stage, ended: Ended, path: readonly Int32Array[]): void {
-    this.#notes.push(...formatUnusedEvents(this.#system));
+  #foundNothing({ goal, start }: Task, { minWorlds }: Stage, end: StageEnd): Result {
+    const { ended, searched } = end;
+    const { steps } = end.run.world;
+    const { worlds } = this.#counts;
     if (
       ended === 'exhausted' &&
-      stage.minWorlds === undefined &&
-      this.#worldCount < SUSPICIOUSLY_FEW_WORLDS
+      minWorlds === undefined &&
+      worlds < SUSPICIOUSLY_FEW_WORLDS &&
+      this.#mode.reusesNodes
     ) {
-      const count = formatCount(this.#worldCount, 'world');
+      const count = formatCount(worlds, 'world');
       this.#notes.push(`Only ${count} can be reached. Check that everything that should happen can happen.`);
     }
-    if (ended === 'limit') this.#notes.push(...formatGrowth(this.#system, path));
+    if (goal !== undefined) {
+      const failure: SearchFailure = {
+        type: 'unreached',
+        goal: goal.name,
+        start: this.#describe(start),
+        steps,
+      };
+      const verdict = ended === 'exhausted' ? 'fail' : 'inconclusive';
+      return this.#result(verdict, ended, `no path to "${goal.name}" in ${searched}`, { failure });
+    }
+    if (!end.hasEnoughWorlds) {
+      const failure: SearchFailure = { type: 'too-few', start: this.#describe(start), steps };
+      const summary = `no violation in ${searched}, but there should be at least ${formatCount(minWorlds ?? 0, 'world')}: something that should happen never happens`;
+      return this.#result('fail', ended, summary, { failure });
+    }
+    return this.#result('pass', ended, `no violation in ${searched}${this.#constantReadings()}`);
+  }
+
+  /** Code that depends on time or chance was searched for one value only. */
+  #constantReadings(): string {
+    const readings = new Set(this.#runners.flatMap((runner) => [...runner.readings]));
+    const notes = [...readings].sort().map((name) => `${name}() always returned ${READINGS[name]}`);
+    return notes.length === 0 ? '' : `; ${notes.join(', and ')}`;
+  }
+
+  #describe(world: World): StartState {
+    const { nodes, view, inFlight } = this.#nodes.viewOf(world);
+    return { views: nodes.map(view), inFlight: inFlight() };
   }
 
   #result(
@@ -256,20 +221,8 @@ export class ExplorationRun {
     summary: string,
     details: Pick<Result, 'failure'> | Pick<Result, 'path'> = {},
   ): Result {
-    const search = this.#search;
-    const bytes = search instanceof Search ? search.bytes : (search?.worlds.bytes ?? 0);
-    return {
-      verdict,
-      ended,
-      worlds: this.#worldCount,
-      transitions: this.#previousTransitions + (search?.transitions ?? 0),
-      depth: search?.depth ?? 0,
-      handlerRuns: this.#system.steps.runner.handlerRuns,
-      bytesPerWorld: Math.round(bytes / Math.max(1, search?.worlds.size ?? 0)),
-      order: this.#options.order,
-      summary,
-      notes: this.#notes,
-      ...details,
-    };
+    const handlerRuns = this.#runners.reduce((sum, runner) => sum + runner.handlerRuns, 0);
+    const { order } = this.#mode;
+    return { verdict, ended, ...this.#counts, handlerRuns, order, summary, notes: this.#notes, ...details };
   }
 }

@@ -1,7 +1,6 @@
-import { ExplorationRun, type SearchStage } from './exploration-run.ts';
+import { ExplorationRun } from './exploration-run.ts';
 import type { Result } from './result.ts';
-import type { Exploration, Goal, Setup, Stage } from './stage.ts';
-import { OrderMatters } from './worlds/errors.ts';
+import type { Exploration, Goal, SearchStage, Setup, Stage } from './stage.ts';
 import type { InspectableNode } from './worlds/setup.ts';
 
 /**
@@ -54,13 +53,6 @@ export class Stages {
   }
 }
 
-/** Repeats the search if insertion orders turn out to matter. */
 function run(setup: Setup, stages: readonly SearchStage[]): Result {
-  try {
-    return new ExplorationRun(setup, stages, { order: 'sorted', notes: [] }).result();
-  } catch (error) {
-    if (!(error instanceof OrderMatters)) throw error;
-    const note = `${error.message}, so worlds that differ only in such an order count separately.`;
-    return new ExplorationRun(setup, stages, { order: 'kept', notes: [note] }).result();
-  }
+  return new ExplorationRun(setup, stages).result();
 }

@@ -1,6 +1,6 @@
 import { findGrowth } from './growth.ts';
 import type { Ended } from './result.ts';
-import type { Stage } from './stage.ts';
+import type { Stage, WalkOptions } from './stage.ts';
 import type { NodeSystem } from './worlds/node-system.ts';
 
 /** How far a stage searched. */
@@ -15,19 +15,31 @@ export interface Searched {
 /** Formats the extent of a search, to follow "no violation in". */
 export function formatSearched({ stage, ended, worlds, depth, isFirstStage }: Searched): string {
   const found = formatCount(worlds, 'world');
-  const start = isFirstStage ? '' : ' from the goal of the previous search';
-  if (typeof stage.search === 'object') {
-    const { walks, length, seed } = stage.search;
-    return `the ${found} of ${formatCount(walks, 'random walk')} with at most ${length} steps${start} (seed ${seed})`;
-  }
+  const start = formatStart(isFirstStage);
   if (ended === 'exhausted') return `the ${formatCount(worlds, 'reachable world')}${start}`;
   const isDepthFirst = stage.search === 'depth-first';
   const how = isDepthFirst ? ' of a depth-first search' : '';
   if (ended === 'bound') {
     return `the ${found}${how} within ${formatCount(stage.bound?.depth ?? 0, 'step')}${start}`;
   }
-  const extent = isDepthFirst ? '' : ` (all within ${formatCount(depth - 1, 'step')}, and some beyond)`;
-  return `the first ${found}${how}${start}${extent}; there are more`;
+  const extent = isDepthFirst
+    ? ''
+    : ` (all within ${formatCount(Math.max(0, depth - 1), 'step')}, and some beyond)`;
+  return `the first ${found}${how}${start}${extent}`;
+}
+
+/** Formats the extent of random walks, to follow "no violation in". */
+export function formatWalked(
+  { walks, length, seed }: WalkOptions,
+  worlds: number,
+  isFirstStage = true,
+): string {
+  const extent = `${formatCount(walks, 'random walk')} with at most ${formatCount(length, 'step')}`;
+  return `the ${formatCount(worlds, 'world')} of ${extent}${formatStart(isFirstStage)} (seed ${seed})`;
+}
+
+function formatStart(isFirstStage: boolean): string {
+  return isFirstStage ? '' : ' from the goal of the previous search';
 }
 
 /** Returns notes on events that were possible but never changed anything. */
@@ -45,7 +57,8 @@ export function formatUnusedEvents({ steps }: NodeSystem): readonly string[] {
 /** Returns a note for each node that may have infinitely many states. `path` are the worlds of one path. */
 export function formatGrowth({ nodes, steps }: NodeSystem, path: readonly Int32Array[]): readonly string[] {
   return nodes.flatMap((node) => {
-    const growth = findGrowth(path.map((world) => steps.states.state(world[node] as number)));
+    const states = path.map((world) => steps.states.state(world[node] as number));
+    const growth = findGrowth(states.map((state) => steps.runner.rebuild(node, state)));
     if (growth === undefined) return [];
     return `Node ${node} may grow without bound: ${growth.path} goes from ${growth.from} to ${growth.to} on a path of ${formatCount(path.length - 1, 'step')}.`;
   });

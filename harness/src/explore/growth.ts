@@ -1,5 +1,5 @@
+import { types } from 'node:util';
 import { type Step as PathStep, renderPath } from '../node/state/path.ts';
-import type { NodeState } from './worlds/node-state.ts';
 
 /** A field that grew along a path. */
 export interface Growth {
@@ -19,9 +19,9 @@ const MIN_VALUES = 5;
  * Finds the field that grew most along the states of one node: a number, or the size of a Map, Set, array or string, that
  * never decreased.
  */
-export function findGrowth(states: readonly NodeState[]): Growth | undefined {
+export function findGrowth(states: readonly (object | undefined)[]): Growth | undefined {
   const series = new Map<string, number[]>();
-  for (const { node } of states) {
+  for (const node of states) {
     if (node !== undefined) measure(node, [], series);
   }
   let largest: Growth | undefined;
@@ -35,6 +35,7 @@ export function findGrowth(states: readonly NodeState[]): Growth | undefined {
 }
 
 function measure(value: unknown, steps: readonly PathStep[], series: Map<string, number[]>): void {
+  if (types.isProxy(value)) return;
   const size = sizeOf(value);
   if (size !== undefined) {
     const path = renderPath('node', size.field === undefined ? steps : [...steps, size.field]);
@@ -43,7 +44,7 @@ function measure(value: unknown, steps: readonly PathStep[], series: Map<string,
     else known.push(size.value);
   }
   if (typeof value !== 'object' || value === null || steps.length === MAX_DEPTH) return;
-  if (value instanceof Map || value instanceof Set || Array.isArray(value) || Object.isFrozen(value)) return;
+  if (size !== undefined || Object.isFrozen(value)) return;
   // Descriptors, because a getter would run code of the submission.
   for (const name of Object.getOwnPropertyNames(value)) {
     measure(Object.getOwnPropertyDescriptor(value, name)?.value, [...steps, name], series);
@@ -53,6 +54,8 @@ function measure(value: unknown, steps: readonly PathStep[], series: Map<string,
 function sizeOf(value: unknown): { readonly field?: string; readonly value: number } | undefined {
   if (typeof value === 'number') return Number.isFinite(value) ? { value } : undefined;
   if (typeof value === 'string' || Array.isArray(value)) return { field: 'length', value: value.length };
-  if (value instanceof Map || value instanceof Set) return { field: 'size', value: value.size };
+  // A subclass can have a `size` of its own.
+  if (types.isMap(value)) return { field: 'size', value: Reflect.get(Map.prototype, 'size', value) };
+  if (types.isSet(value)) return { field: 'size', value: Reflect.get(Set.prototype, 'size', value) };
   return undefined;
 }

@@ -2,13 +2,12 @@ import type { NodeSystem } from './worlds/node-system.ts';
 import type { Step } from './worlds/step.ts';
 
 /**
- * Finds the steps between consecutive worlds. A search keeps only the predecessor of each world, which saves memory. No
- * handler runs here, except for the details of the steps.
+ * Finds the steps between consecutive worlds. A search keeps only the predecessor of each world, which saves memory.
  */
 export function stepsAlong(system: NodeSystem, worlds: readonly Int32Array[]): readonly Step[] {
   return worlds
     .slice(1)
-    .map((after, i) => system.describeWithDetails(transitionBetween(system, worlds[i] as Int32Array, after)));
+    .map((after, i) => system.describe(transitionBetween(system, worlds[i] as Int32Array, after)));
 }
 
 /** Returns the number of the transition that leads from one world to the next. */

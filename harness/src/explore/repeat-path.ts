@@ -3,29 +3,34 @@ import { withoutPrints } from '../node/effect.ts';
 import { toMessage } from '../node/message.ts';
 import type { Message } from '../node/node.ts';
 import { fromJson, type JsonValue, type TraceStep, toJson } from '../sim/traces/trace.ts';
-import type { Setup } from './stage.ts';
+import { modelOf, type Setup } from './stage.ts';
 import { HandlerRunner } from './worlds/handler-runner.ts';
 import { crashed, type NodeState, storeAfter } from './worlds/node-state.ts';
 import type { InspectableNode } from './worlds/setup.ts';
 import type { Event, Step } from './worlds/step.ts';
 
 /**
- * Repeats the trace of a path. Unlike in a search, each node stays the same object until it crashes, and gets the very messages that were
+ * Repeats the trace of a path. Each node stays the same object until it crashes, and gets the very messages that were
  * sent. Returns `undefined` if a step has other effects than in the trace.
  */
 export function repeatPath(
-  { nodes, make, events = [] }: Setup,
+  setup: Setup,
   trace: readonly TraceStep[],
   onStep: (step: TraceStep) => void,
 ): readonly Step[] | undefined {
-  const scenario = new Map<Event, (node: InspectableNode) => void>();
-  const runner = new HandlerRunner({ nodes, make, scenario });
+  const model = modelOf(setup, []);
+  const runner = new HandlerRunner(model, 'own');
+  const instances = new Map<NodeState, InspectableNode>();
   const states = new Map<number, NodeState>();
   const steps: Step[] = [];
   const sent = new Map<string, Message>();
   const messageOf = (json: JsonValue, send?: number): Message =>
     sent.get(`${send} ${JSON.stringify(json)}`) ?? toMessage(fromJson(json));
-  const eventOf = ({ event }: TraceStep): Event | undefined => {
+  const eventOf = ({ node, event }: TraceStep): Event | undefined => {
+    if (event.type === 'scenario')
+      return model.events[
+        model.scenario.findIndex((one) => 'run' in one && one.node === node && one.name === event.name)
+      ];
     if (event.type === 'deliver')
       return { type: 'deliver', from: event.from, message: messageOf(event.message, event.send) };
     if (event.type === 'lose') return { type: 'drop', from: event.from, message: messageOf(event.message) };
@@ -42,15 +47,14 @@ export function repeatPath(
       if (trace[step - 2]?.undone === undefined) steps.push({ node, event, effects: [] });
       continue;
     }
-    for (const known of events)
-      if ('run' in known && event.type === 'scenario' && known.node === node && known.name === event.name)
-        scenario.set(event, known.run);
     onStep(one);
-    const result = runner.run({ node, instance: before.node, before, event });
+    const result = runner.run(node, before, event, instances.get(before));
     const [asked, doneCount] = [withoutPrints(result.effects), withoutPrints(one.effects).length];
     if (asked.length !== doneCount + (one.undone ?? 0)) return undefined;
     const effects = asked.slice(0, doneCount);
-    states.set(node, { ...result.state, store: storeAfter(before.store, effects) });
+    const after = { ...result.state, store: storeAfter(before.store, effects) };
+    states.set(node, after);
+    instances.set(after, result.instance);
     for (const effect of effects)
       if (effect.type === 'send')
         sent.set(`${step} ${JSON.stringify(toJson(effect.message))}`, effect.message);

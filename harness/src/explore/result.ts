@@ -14,7 +14,7 @@ export interface StartState {
   readonly inFlight: readonly Envelope[];
 }
 
-/** What is wrong. `steps` are all steps of the shortest path that was found, beginning with the start of the nodes. */
+/** What is wrong. `steps` are the shortest run that was found, as fresh nodes made it from their start. */
 export type SearchFailure = { readonly steps: readonly Step[] } & (
   | {
       readonly type: 'invariant';
@@ -24,13 +24,14 @@ export type SearchFailure = { readonly steps: readonly Step[] } & (
       /** What each node shows at the end. */
       readonly views: readonly unknown[];
     }
-  /** A handler threw, didn't return, or left a state that can't be copied. Its event is not in `steps`. */
+  /** A handler threw, or didn't return. Its event is not in `steps`. */
   | {
       readonly type: 'error';
       readonly node: NodeId;
       readonly event: Event | 'inspect';
       readonly error: unknown;
     }
+  /** @deprecated No search fails for this reason. */
   | {
       readonly type: 'non-determinism';
       readonly node: NodeId;

@@ -3,7 +3,8 @@ import type { NodeId } from '../node/node.ts';
 import type { CheckedGuarantee } from './checked-guarantee.ts';
 import type { Links, NetworkKind } from './networks/network.ts';
 import type { SearchOrder } from './search/search.ts';
-import type { Bounds, NodeSystemOptions } from './worlds/node-system.ts';
+import type { Bounds } from './worlds/event-budget.ts';
+import { eventOf, type Model, type SearchHost } from './worlds/model.ts';
 import type { Observer } from './worlds/observer.ts';
 import type { Predicate } from './worlds/property.ts';
 import type { InspectableNode, MakeNode, ScenarioEvent } from './worlds/setup.ts';
@@ -36,6 +37,17 @@ export interface Setup<N extends InspectableNode = InspectableNode> {
   readonly constants?: Iterable<object>;
 }
 
+/** A setup as a check runs it. */
+export type HostedSetup = Setup & { readonly host?: SearchHost | undefined };
+
+export interface WalkOptions {
+  /** The number of walks. */
+  readonly walks: number;
+  /** The maximal number of steps of each walk. */
+  readonly length: number;
+  readonly seed: number;
+}
+
 export type CrashLimit =
   | { /** How many crashes there can be in a run. */ readonly max: number }
   | { /** @deprecated Use `max`. */ readonly most: number; readonly max?: number };
@@ -60,12 +72,12 @@ export interface Stage {
   };
   /** How many messages can be lost in a run, if the network loses messages. Default: any number. */
   readonly drops?: number;
-  readonly search?: SearchOrder | { readonly walks: number; readonly length: number; readonly seed: number };
+  readonly search?: SearchOrder | WalkOptions;
   /** Searches only the worlds within `depth` steps. Default: all. */
   readonly bound?: { readonly depth?: number };
-  /** The search is inconclusive if there are more worlds than this. Default: 10,000,000. */
+  /** After so many worlds, random walks take over. Default: 200,000, and 10,000,000 with `--deep`. */
   readonly limit?: { readonly worlds?: number };
-  /** A search with fewer worlds fails. Otherwise, nodes that do nothing would pass. */
+  /** A search fails if neither it nor random walks find so many worlds. Otherwise, nodes that do nothing would pass. */
   readonly minWorlds?: number;
   /** @deprecated Use `minWorlds`. */
   readonly fewest?: number;
@@ -75,11 +87,10 @@ export interface Stage {
 
 export type Exploration<N extends InspectableNode = InspectableNode> = Setup<N> & Stage;
 
-/** Takes about 800 MB. */
-const MAX_WORLDS = 10_000_000;
-
-export function worldLimit(stage: Stage): number {
-  return stage.limit?.worlds ?? MAX_WORLDS;
+/** A stage that searches for `goal`, or for violations only. */
+export interface SearchStage {
+  readonly goal?: Goal;
+  readonly stage: Stage;
 }
 
 /** A guarantee as an invariant, or as the goal of `canReach`. The search must have the guarantee or its observer. */
@@ -113,17 +124,18 @@ function observersOf({ observers = [] }: Setup, stages: readonly Stage[]): reado
   return all.filter(({ name }, i) => all.findIndex((first) => first.name === name) === i);
 }
 
-export function systemOptionsOf(setup: Setup, stages: readonly Stage[]): Omit<NodeSystemOptions, 'order'> {
-  const { nodes, make, network, events: scenario = [], constants } = setup;
-  const observers = observersOf(setup, stages);
+export function modelOf(setup: HostedSetup, stages: readonly Stage[]): Model {
+  const { nodes, make, network, events: scenario = [], constants = [], host } = setup;
   return {
     nodes,
     make,
     network,
     scenario,
-    observers,
+    events: scenario.map(eventOf),
+    observers: observersOf(setup, stages),
     crashes: hasCrashes(stages),
-    ...(constants && { constants }),
+    constants: [...constants],
+    host,
   };
 }
 

@@ -1,24 +1,28 @@
-import { type Choice, choicesOfStep, formatChoice, jsonOf } from '../explore/choice.ts';
-import { type Move, makeMove } from '../explore/moves.ts';
+import { isDeepStrictEqual } from 'node:util';
+import { type Choice, formatChoice, jsonOf } from '../explore/choice.ts';
+import { FreshNodes } from '../explore/fresh/fresh-nodes.ts';
+import type { Move } from '../explore/fresh/moves.ts';
 import {
   boundsOf,
   hasCrashes,
+  type Invariant,
   invariantsOf,
+  modelOf,
   type Setup,
   type Stage,
-  systemOptionsOf,
 } from '../explore/stage.ts';
-import { NodeSystem } from '../explore/worlds/node-system.ts';
-import { Property } from '../explore/worlds/property.ts';
+import { FIRST_EVENT } from '../explore/worlds/event-budget.ts';
+import { isUp } from '../explore/worlds/node-state.ts';
 import type { NetworkStep, Step } from '../explore/worlds/step.ts';
+import { forNextStage, type SentEnvelope, type World } from '../explore/worlds/world.ts';
 import type { Snapshot } from '../node/state/snapshot.ts';
-import { stateOf } from '../sim/traces/step-details.ts';
 import { type JsonValue, toJson } from '../sim/traces/trace.ts';
 import { type SearchReport, ViolationSearch } from './violation-search.ts';
 
 /** An immutable position in an interactive run. */
 export interface Position {
-  readonly world: Int32Array;
+  readonly world: World;
+  /** The steps of the world, and the duplications between them. */
   readonly steps: readonly (Step | NetworkStep)[];
 }
 
@@ -52,27 +56,16 @@ export class ImpossibleChoice extends Error {
 export class InteractiveRun {
   readonly #setup: Setup;
   readonly #stages: readonly Stage[];
-  readonly #system: NodeSystem;
-  readonly #properties: readonly { readonly name: string; readonly property: Property }[];
+  readonly #nodes: FreshNodes;
+  readonly #invariants: readonly Invariant[];
 
   constructor(setup: Setup, stages: readonly Stage[], runsOnce = false) {
     this.#setup = setup;
     this.#stages = stages;
     // Losing and duplicating messages are choices.
     const network = setup.network.kind === 'ordered' ? ORDERED : UNORDERED;
-    const options = {
-      ...systemOptionsOf(setup, stages),
-      network,
-      order: 'kept',
-      crashes: true,
-      runsOnce,
-    } as const;
-    this.#system = new NodeSystem(options, boundsOf(setup, FREE));
-    const invariants = new Map(stages.flatMap(invariantsOf).map((one) => [one.name, one]));
-    this.#properties = [...invariants.values()].map(({ name, holds }) => ({
-      name,
-      property: new Property(holds, this.#system),
-    }));
+    this.#nodes = new FreshNodes({ ...modelOf(setup, stages), network, crashes: true }, runsOnce);
+    this.#invariants = [...new Map(stages.flatMap(invariantsOf).map((one) => [one.name, one])).values()];
   }
 
   get nodeCount(): number {
@@ -81,71 +74,75 @@ export class InteractiveRun {
 
   /** Starts all nodes. */
   start(): Position {
-    const steps = this.#system.startNodes();
-    const [world] = this.#system.starts;
-    if (world === undefined) throw new Error('the started nodes have no world');
-    return { world: world.slice(), steps };
+    const world = this.#nodes.start();
+    return { world, steps: world.steps };
   }
 
   /** Returns the position after a choice. Throws `ImpossibleChoice`, or `HandlerFailure` if a handler throws. */
   after({ world, steps }: Position, choice: Choice): Position {
-    const move = this.#moveOf(world, choice);
-    const cut = 'crashAfter' in choice ? choice.crashAfter : undefined;
-    const moved = move === undefined ? undefined : makeMove(this.#system, world, move, cut);
-    if (moved === undefined) {
-      const crash = cut === undefined ? '' : ` with a crash after ${cut} effects`;
+    const crashAfter = 'crashAfter' in choice ? choice.crashAfter : undefined;
+    const impossible = (): never => {
+      const crash = crashAfter === undefined ? '' : ` with a crash after ${crashAfter} effects`;
       throw new ImpossibleChoice(`${formatChoice(choice)} is not possible here${crash}`);
+    };
+    if (choice.type === 'duplicate') {
+      const { type, from, to } = choice;
+      const inFlight = [...world.inFlight, findEnvelope(world, choice) ?? impossible()];
+      return { world: { ...world, inFlight }, steps: [...steps, { network: { type, from, to } }] };
     }
-    return { world: moved.world, steps: [...steps, moved.step] };
+    const { node, event } = this.#moveOf(world, choice) ?? impossible();
+    const isRunning = isUp(world.nodes[node] ?? impossible());
+    if (choice.type !== 'drop' && isRunning === (choice.type === 'restart')) impossible();
+    const next = this.#nodes.after(world, { node, event, crashAfter });
+    const step = next.steps.at(-1) as Step;
+    if (crashAfter !== undefined && step.undone === undefined) impossible();
+    return { world: next, steps: [...steps, step] };
   }
 
-  view({ world, steps }: Position): PositionView {
-    const left = this.#eventsLeft(steps);
-    const { states, envelopes, runner } = this.#system.steps;
-    const counts = new Map<number, number>();
-    for (const envelope of this.#system.envelopesIn(world))
-      counts.set(envelope, (counts.get(envelope) ?? 0) + 1);
+  view({ world }: Position): PositionView {
+    const view = this.#nodes.viewOf(world);
+    const { maxEvents } = boundsOf(this.#setup, {});
+    // The properties may not hold if an event happens more often than the scenario says.
+    const isLeft = (i: number): boolean => (world.counts[FIRST_EVENT + i] ?? 0) < (maxEvents[i] ?? 0);
+    const distinct = new Map(world.inFlight.map((one) => [one.key, one]));
     return {
-      nodes: this.#system.nodes.map((id) => {
-        const { node, store, timers } = states.state(world[id] ?? 0);
-        return {
-          id,
-          isUp: node !== undefined,
-          state: stateOf(node, store, runner.constants),
-          timers: timers.map(({ name, ms }) => ({ name, ms })),
-        };
-      }),
-      inFlight: [...counts].map(([envelope, count]) => {
-        const { from, to, message } = envelopes.get(envelope);
+      nodes: world.nodes.map(({ timers }, id) => ({
+        id,
+        isUp: view.isUp(id),
+        state:
+          world.steps.findLast(({ node, event }) => node === id && event.type !== 'drop')?.details?.state ??
+          {},
+        timers,
+      })),
+      inFlight: [...distinct.values()].map(({ from, to, message, key }) => {
+        const count = world.inFlight.filter((one) => one.key === key).length;
         return { from, to, message: toJson(message), count };
       }),
-      events: this.#events.filter(({ node }, i) => left[i] !== 0 && this.#system.isUp(world, node)),
+      events: this.#events.filter(({ node }, i) => isLeft(i) && view.isUp(node)),
       canCrash: hasCrashes(this.#stages),
-      properties: this.#properties.map(({ name, property }) => {
-        const outcome = property.evaluate(world);
+      properties: this.#invariants.map(({ name, holds }) => {
+        const outcome = holds(view);
         return { name, outcome: outcome === false ? `${name} does not hold` : outcome };
       }),
     };
   }
 
-  /** Starts a search for the nearest violation, with the faults of the exploration. Making a choice invalidates it. */
+  /** Starts a search for the nearest violation, with the faults of the exploration. */
   search(
     { world, steps }: Position,
     breaksRule: (steps: readonly (Step | NetworkStep)[]) => boolean,
   ): { readonly search: ViolationSearch; readonly limits: Pick<SearchReport, 'maxTimers' | 'maxCrashes'> } {
     const bounds = boundsOf(this.#setup, Object.assign({}, ...this.#stages));
     const { maxTimers, maxCrashes } = bounds;
-    this.#system.restartFrom([world], {
-      ...bounds,
-      links: () => true,
-      // A message that never arrives is as good as lost, unless messages arrive in order.
-      maxDrops: this.#setup.network.kind === 'ordered' ? bounds.maxDrops : 0,
-      maxEvents: this.#eventsLeft(steps),
-    });
-    const search = new ViolationSearch(this.#system, {
-      inWorld: (next) => this.#properties.some(({ property }) => property.evaluate(next) !== true),
-      inSteps: (more) => breaksRule([...steps, ...more]),
-    });
+    // A message that never arrives is as good as lost, unless messages arrive in order.
+    const maxDrops = this.#setup.network.kind === 'ordered' ? bounds.maxDrops : 0;
+    const task = {
+      nodes: this.#nodes,
+      start: forNextStage(world),
+      bounds: { ...bounds, links: () => true, maxDrops },
+      invariants: this.#invariants,
+    };
+    const search = new ViolationSearch(task, (more) => breaksRule([...steps, ...more]));
     return {
       search,
       limits: {
@@ -153,14 +150,6 @@ export class InteractiveRun {
         ...(maxCrashes === Number.POSITIVE_INFINITY ? {} : { maxCrashes }),
       },
     };
-  }
-
-  /** How often each event of the scenario can still happen. Its properties may not hold if one happens more often. */
-  #eventsLeft(steps: Position['steps']): readonly number[] {
-    const made = steps.flatMap((step) => ('network' in step ? [] : choicesOfStep(step)));
-    return (this.#setup.events ?? []).map(({ times = 1 }, i) =>
-      Math.max(0, times - made.filter((choice) => isSame(choice, this.#events[i])).length),
-    );
   }
 
   /** The events of the scenario, in its order. */
@@ -172,35 +161,45 @@ export class InteractiveRun {
     );
   }
 
-  #moveOf(world: Int32Array, choice: Choice): Move | undefined {
+  #moveOf(world: World, choice: Exclude<Choice, { type: 'duplicate' }>): Move | undefined {
     switch (choice.type) {
       case 'deliver':
-      case 'duplicate':
       case 'drop': {
-        const wanted = JSON.stringify(choice.message);
-        const envelope = this.#system.envelopesIn(world).find((one) => {
-          const { from, to, message } = this.#system.steps.envelopes.get(one);
-          return from === choice.from && to === choice.to && JSON.stringify(toJson(message)) === wanted;
-        });
-        return envelope === undefined ? undefined : { type: choice.type, envelope };
+        const sent = findEnvelope(world, choice);
+        return (
+          sent && { node: sent.to, event: { type: choice.type, from: sent.from, message: sent.message } }
+        );
       }
       case 'scenario':
       case 'request': {
-        const event = this.#events.findIndex((one) => isSame(choice, one));
-        return event < 0 ? undefined : { type: 'scenario', node: choice.node, event };
+        const event = this.#nodes.model.events[this.#events.findIndex((one) => isSame(choice, one))];
+        return event && { node: choice.node, event };
       }
-      case 'timer':
-        return { type: 'timer', node: choice.node, name: choice.name };
+      case 'timer': {
+        const timer = world.nodes[choice.node]?.timers.find(({ name }) => name === choice.name);
+        return timer && { node: choice.node, event: { type: 'timer', name: timer.name } };
+      }
       case 'crash':
+        return { node: choice.node, event: { type: 'crash' } };
       case 'restart':
-        return { type: choice.type, node: choice.node };
+        return { node: choice.node, event: { type: 'start', again: true } };
     }
   }
 }
 
+/** The order of a message's fields doesn't matter. */
+function findEnvelope(
+  { inFlight }: World,
+  choice: Extract<Choice, { to: number }>,
+): SentEnvelope | undefined {
+  return inFlight.find(
+    ({ from, to, message }) =>
+      from === choice.from && to === choice.to && isDeepStrictEqual(toJson(message), choice.message),
+  );
+}
+
 const ORDERED = { kind: 'ordered', loses: true } as const;
 const UNORDERED = { kind: 'unordered', duplicates: false, loses: true } as const;
-const FREE: Stage = { crashes: { max: Number.POSITIVE_INFINITY } };
 
 /** Whether a choice is this event, with or without a crash. */
 function isSame(choice: Choice, event: Choice | undefined): boolean {

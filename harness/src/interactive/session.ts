@@ -199,7 +199,6 @@ export class StepSession {
     position: Position,
     failure?: Failure,
   ): number {
-    // The search shares the worlds of the run, and a choice can add some.
     this.#search = undefined;
     return this.#tree.push({ parent, choice, position, failure, next: undefined }) - 1;
   }

@@ -1,7 +1,12 @@
 import { type Choice, choicesOfStep } from '../explore/choice.ts';
+import { repeat, type Task } from '../explore/fresh/fresh-run.ts';
+import { type Move, moveOf } from '../explore/fresh/moves.ts';
+import { isFull } from '../explore/limits.ts';
 import { transitionBetween } from '../explore/path.ts';
 import { Search } from '../explore/search/search.ts';
-import type { NodeSystem } from '../explore/worlds/node-system.ts';
+import { HandlerFailure } from '../explore/worlds/errors.ts';
+import { NodeSystem } from '../explore/worlds/node-system.ts';
+import { Property } from '../explore/worlds/property.ts';
 import type { Step } from '../explore/worlds/step.ts';
 
 /** What a search for a violation did so far. */
@@ -16,31 +21,35 @@ export interface SearchReport {
   readonly maxCrashes?: number;
 }
 
-interface Violations {
-  /** Whether a property is violated in a world. */
-  readonly inWorld: (world: Int32Array) => boolean;
-  /** Whether one of these further steps breaks a rule. */
-  readonly inSteps: (steps: readonly Step[]) => boolean;
-}
-
 const MAX_STATES = 200_000;
 /** A call of `continue` expands at most this many worlds, which takes about 100 ms. */
-const SLICE = { worlds: 200, handlerRuns: 1000 };
+const SLICE = { worlds: 200, handlerRuns: 3000 };
 
-/** A breadth-first search for the nearest violation, in short slices: a person watches it and can stop it. */
+/**
+ * A breadth-first search for the nearest violation, in short slices: a person watches it and can stop it. A violation counts only if fresh
+ * nodes repeat it.
+ */
 export class ViolationSearch {
   readonly #system: NodeSystem;
-  readonly #violations: Violations;
+  readonly #task: Task;
+  readonly #breaksRule: (steps: readonly Step[]) => boolean;
+  readonly #invariants: readonly Property[];
   readonly #search: Search;
   /** The steps that lead to each world, from the start of the search. */
   readonly #steps: (readonly Step[])[] = [[]];
   #found: readonly Step[] | undefined;
 
-  /** Starts at the only start of `system`. */
-  constructor(system: NodeSystem, violations: Violations) {
-    this.#system = system;
-    this.#violations = violations;
-    this.#search = new Search(system, { worlds: MAX_STATES, isFound: violations.inWorld });
+  /** `breaksRule` gets the steps after the start of the task. */
+  constructor(task: Task, breaksRule: (steps: readonly Step[]) => boolean) {
+    this.#task = task;
+    this.#breaksRule = breaksRule;
+    this.#system = new NodeSystem(task.nodes.model, task.bounds, task.start, {
+      order: 'kept',
+      reusesNodes: false,
+    });
+    this.#invariants = task.invariants.map(({ holds }) => new Property(holds, this.#system));
+    this.#search = new Search(this.#system, { worlds: MAX_STATES });
+    this.#confirm([]);
   }
 
   /** The choices that lead to the violation. */
@@ -48,35 +57,55 @@ export class ViolationSearch {
     return this.#found?.flatMap(choicesOfStep);
   }
 
+  /** Throws `HandlerFailure`. */
   continue(): Pick<SearchReport, 'ended' | 'states' | 'steps'> {
     const search = this.#search;
     const { runner } = this.#system.steps;
     const maxRuns = runner.handlerRuns + SLICE.handlerRuns;
     let expanded = 0;
-    search.run(() => expanded++ === SLICE.worlds || runner.handlerRuns >= maxRuns);
-    this.#checkRules();
+    try {
+      search.run(() => expanded++ === SLICE.worlds || runner.handlerRuns >= maxRuns);
+    } catch (error) {
+      if (!(error instanceof HandlerFailure) || error.event === 'inspect') throw error;
+      this.#checkNewWorlds();
+      const moves = (this.#steps[search.expanding] ?? []).map(moveOf);
+      if (this.#found === undefined) this.#confirm([...moves, { node: error.node, event: error.event }]);
+      search.resume();
+    }
+    this.#checkNewWorlds();
     const states = this.#steps.length;
     if (this.#found !== undefined) return { ended: 'found', states, steps: this.#found.length };
     const isComplete = search.stop === 'exhausted';
+    const isAtLimit = search.stop === 'limit' || isFull(this.#system.steps, search);
     return {
-      ended: search.stop === 'limit' || isComplete ? search.stop : undefined,
+      ended: isComplete ? 'exhausted' : isAtLimit ? 'limit' : undefined,
       states,
       steps: Math.max(0, search.depth - (isComplete ? 0 : 1)),
     };
   }
 
   /** Checks the new worlds in the order in which the search found them, so the first violation is a nearest one. */
-  #checkRules(): void {
+  #checkNewWorlds(): void {
     const search = this.#search;
-    for (let number = this.#steps.length; number < search.worlds.size; number++) {
+    for (
+      let number = this.#steps.length;
+      number < search.worlds.size && this.#found === undefined;
+      number++
+    ) {
       const [parent = 0] = search.path(number).slice(-2);
-      const transition = transitionBetween(this.#system, search.world(parent), search.world(number));
+      const world = search.world(number);
+      const transition = transitionBetween(this.#system, search.world(parent), world);
       const steps = [...(this.#steps[parent] ?? []), this.#system.describe(transition)];
       this.#steps.push(steps);
-      const isLast = search.stop === 'found' && number === search.worlds.size - 1;
-      if (!isLast && !this.#violations.inSteps(steps)) continue;
-      this.#found = steps;
-      return;
+      const isViolated = this.#invariants.some((one) => one.evaluate(world) !== true);
+      if (isViolated || this.#breaksRule(steps)) this.#confirm(steps.map(moveOf));
     }
+  }
+
+  #confirm(moves: readonly Move[]): void {
+    const { found, world } = repeat(this.#task, moves);
+    if (found?.type === 'failure') throw found.error;
+    const steps = world.steps.slice(this.#task.start.steps.length);
+    if (found !== undefined || this.#breaksRule(steps)) this.#found = steps;
   }
 }

@@ -32,9 +32,9 @@ export async function runExploration(
   usage: { worlds: number },
 ): Promise<string> {
   const depth = { within: (steps: number) => ({ bound: deep ? {} : { depth: steps } }) };
-  const result = await subject.explore((student) => body.search(student, depth));
+  const result = await subject.explore((student) => body.search(student, depth), deep);
   usage.worlds = result.worlds;
-  const notes = [result.summary, ...result.notes].join(' ');
+  const notes = result.notes.length === 0 ? result.summary : `${result.summary}. ${result.notes.join(' ')}`;
   if (result.verdict === 'pass') return notes;
   const failure = result.failure && describeResult(body, result, result.failure);
   if (failure === undefined || result.verdict === 'inconclusive') throw new Inconclusive(notes);

@@ -84,7 +84,7 @@ export class ObjectAutomaton<Input, Output, State> implements Automaton<State> {
   #keyOf(state: State): unknown {
     if (this.#model.key !== undefined) return this.#model.key(state);
     if (typeof state !== 'object' || state === null) return state;
-    return encodeState(state, NO_CONSTANTS, { order: 'sorted', where: 'state' });
+    return encodeState(state, NO_CONSTANTS, { order: 'sorted', exact: 'the state of the model' });
   }
 }
 

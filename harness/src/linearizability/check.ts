@@ -59,7 +59,7 @@ const TURN_GROWTH = 4;
  * - `unknown`: the budget was too small to decide. Never treat it as a pass.
  *
  * Objects are searched separately if the model allows it (P-compositionality, Horn and Kroening 2015). Throws `HistoryError`,
- * `ModelError`, or `StateError` if states can't be compared, for example because they contain functions.
+ * `ModelError`, or `TypeError` if states can't be compared, for example because they contain functions.
  */
 export function checkLinearizability<Input, Output, State>(
   model: Model<Input, Output, State>,

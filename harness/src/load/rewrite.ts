@@ -95,7 +95,7 @@ function isMemberName(name: Ts.Identifier): boolean {
 }
 
 /**
- * Turns `#count` into `$count`, so that the harness can copy, compare and show all state of a node. If several classes declare the same
+ * Turns `#count` into `$count`, so that the harness can compare and show the state of a node. If several classes declare the same
  * private name, derived classes append their own name to it, because the other class could be their base.
  */
 export function exposePrivateNames(files: readonly SourceFile[]): readonly SourceFile[] {

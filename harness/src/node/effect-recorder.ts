@@ -43,7 +43,7 @@ export interface World {
 /**
  * Provides the `Env` of a node and records the effects of its handlers. It doesn't carry them out.
  *
- * The `env` is deeply frozen. Otherwise a node could store state in it, which is not copied and survives a crash.
+ * The `env` is deeply frozen. Otherwise a node could store state in it, which survives a crash.
  */
 export class EffectRecorder {
   readonly env: Env;

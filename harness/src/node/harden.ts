@@ -16,8 +16,8 @@ export function hardenClass(closed: abstract new (...args: never) => object): vo
 }
 
 /**
- * A frozen object with only these methods of `behind`. A submission can call them, but can't access `behind` itself. Don't use it in
- * explorations: they copy the state of a node, and all copies would share `behind`.
+ * A frozen object with only these methods of `behind`. A submission can call them, but can't access `behind` itself. The model
+ * checker can't see the state of `behind` either, so a facade makes its search less complete.
  */
 export function facade<T extends object, M extends keyof T & string>(
   behind: T,

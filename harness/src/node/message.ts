@@ -131,7 +131,7 @@ class Reader {
         return this.#refuse('a Set', 'send its elements as an array: [...set].');
       case 'class':
         return this.#refuse(`an instance of ${shape.name || 'a class'}`, 'send its fields: { ...object }.');
-      case 'refused':
+      case 'other':
         return this.#refuse(shape.what, SENDABLE);
     }
   }

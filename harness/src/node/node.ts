@@ -59,10 +59,7 @@ export interface Env {
   random(): number;
 }
 
-/**
- * A student's node. Handlers are synchronous. Keep all state in fields (numbers, strings, arrays, plain objects, Map,
- * Set, instances of your own classes): the harness copies a node and compares its states.
- */
+/** A student's node. Handlers are synchronous. */
 export abstract class Node {
   protected readonly env: Env;
 

@@ -9,6 +9,9 @@ export interface Origin {
 /** Receives what a node prints. A run without time has no origin. */
 export type Print = (line: string) => Origin | undefined;
 
+/** Receives the output of steps that are only repeated. */
+export const DISCARD: Print = () => undefined;
+
 let current: Print | undefined;
 
 /** Sends what the submission prints during `call` to `print`. Nodes can share one `console`. */

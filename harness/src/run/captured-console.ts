@@ -1,6 +1,6 @@
 import { formatValue, formatWholeValue } from '../checks/format-value.ts';
 import { countPrint } from '../node/counter.ts';
-import { currentOutput } from '../node/output.ts';
+import { currentOutput, DISCARD } from '../node/output.ts';
 import type { Transcript } from './transcript.ts';
 
 /** Longer output of a check is truncated. */
@@ -26,8 +26,9 @@ export class CapturedConsole {
 
   constructor() {
     this.endowment = makeConsole((args) => {
-      this.#hasPrinted = true;
       const print = currentOutput();
+      if (print === DISCARD) return;
+      this.#hasPrinted = true;
       const origin = print?.(formatLine(args));
       this.#transcript?.add(() => formatLine(args, formatWholeValue), origin);
       if (print !== undefined || this.#transcript !== undefined) return;

@@ -11,7 +11,6 @@ import { EndlessLoop } from '../node/counter.ts';
 import { EnvError, TooManyEffects } from '../node/env-error.ts';
 import { broken } from '../node/guarantee.ts';
 import { MessageError } from '../node/message.ts';
-import { StateError } from '../node/state/state-error.ts';
 import { HandlerError, PropertyViolation, TooManySteps, WrongCount } from '../sim/engine/errors.ts';
 import type { Topic } from '../sim/engine/topic.ts';
 import {
@@ -150,7 +149,7 @@ function describe(error: unknown, verb: 'threw' | 'rejected with' = 'threw'): De
   if (error instanceof ProcessStalled) {
     return { kind: 'thrown', message: error.message, cause: 'loop', frames: error.frames };
   }
-  if (error instanceof EnvError || error instanceof MessageError || error instanceof StateError) {
+  if (error instanceof EnvError || error instanceof MessageError) {
     return { kind: 'thrown', message: error.message, frames: submissionFrames(readText(error, 'stack')) };
   }
   if (error instanceof InvalidPort) return { kind: 'thrown', message: error.message, frames: [] };

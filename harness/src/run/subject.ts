@@ -103,10 +103,20 @@ export class Subject {
   }
 
   /** Loads the submission and searches with it. Throws `RunFailed`. */
-  async explore<T = Result>(search: (student: unknown) => T): Promise<T> {
+  async explore<T = Result>(search: (student: unknown) => T, isDeep = false): Promise<T> {
     const log = new CallLog();
-    const student = exportsObject(this.#load(PLAIN), this.#files);
-    this.#enter(log, PLAIN);
+    const shared = this.#load(PLAIN);
+    let exports = shared;
+    const withOwnModules = <N>(make: () => N): N => {
+      exports = this.#load(PLAIN);
+      try {
+        return make();
+      } finally {
+        exports = shared;
+      }
+    };
+    const student = exportsObject((name) => exports(name), this.#files);
+    this.#enter(log, { ...PLAIN, searchHost: { withOwnModules, isDeep } });
     try {
       return search(student);
     } catch (error) {

@@ -269,7 +269,7 @@ export class Scenario {
     return this.#simulation.store(id).get(key);
   }
 
-  /** The size of a node's state in characters of its encoding, to check memory bounds. Throws `StateError` for an invalid state. */
+  /** The size of a node's state in characters of its encoding, to check memory bounds. Variables of closures don't count. */
   stateSize(id: NodeId): number {
     this.#findings.measured.add('memory');
     return encodeState(this.#simulation.state(id), this.#simulation.constantsOf(id)).length;

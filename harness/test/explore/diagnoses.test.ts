@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { explore } from '../../src/explore/explore.ts';
+import { canReach, explore } from '../../src/explore/explore.ts';
 import type { Exploration } from '../../src/explore/stage.ts';
 import { indications } from '../../src/explore/worlds/observer.ts';
 import type { InspectableNode } from '../../src/explore/worlds/setup.ts';
 import { counter, EndlessLoop } from '../../src/node/counter.ts';
 import { EnvError } from '../../src/node/env-error.ts';
 import { type Message, Node, type NodeId } from '../../src/node/node.ts';
-import { StateError } from '../../src/node/state/state-error.ts';
 
 const network = { kind: 'unordered', duplicates: false } as const;
 
@@ -21,51 +20,7 @@ function exploreReceiver(make: Exploration['make'], more: Partial<Exploration> =
   return explore({ nodes: 3, make, network, ...more });
 }
 
-describe('a handler that isn’t deterministic', () => {
-  let calls = 0;
-  class Counting extends Receiver {
-    count = 0;
-    override onMessage() {
-      this.count = ++calls;
-      this.env.emit({ type: 'count', calls });
-    }
-  }
-
-  it('is reported with its event', () => {
-    const { verdict, failure } = exploreReceiver((env) => new Counting(env));
-    expect(verdict).toBe('fail');
-    expect(failure).toMatchObject({
-      type: 'non-determinism',
-      node: 0,
-      event: { type: 'deliver', from: 1, message: { type: 'go', letter: 'a' } },
-    });
-    expect(failure?.steps).toHaveLength(3);
-  });
-});
-
 describe('a handler that fails', () => {
-  it('is reported with the field that can’t be copied', () => {
-    class Dated extends Receiver {
-      last: unknown = { at: 0 };
-      override onMessage() {
-        this.last = { at: new Date(0) };
-      }
-    }
-    const { verdict, failure } = exploreReceiver((env) => new Dated(env));
-    expect(verdict).toBe('fail');
-    expect(failure).toMatchObject({
-      type: 'error',
-      node: 0,
-      event: { type: 'deliver', from: 1 },
-      error: {
-        path: 'node.last.at',
-        what: 'a Date',
-        instead: 'keep the time in ms as a number, from env.now().',
-      },
-    });
-    expect(failure?.type === 'error' && failure.error).toBeInstanceOf(StateError);
-  });
-
   it('is reported with the steps before it', () => {
     class Twice extends Receiver {
       received = 0;
@@ -214,7 +169,7 @@ describe('the insertion order of a Map', () => {
     expect([...found]).toEqual(['', 'a,b', 'b,a']);
   });
 
-  it('is checked for rare orders before the search fails', () => {
+  it('doesn’t hide a goal that needs a rare order', () => {
     class Poll {
       readonly votes = new Set<string>();
       result = '';
@@ -225,17 +180,23 @@ describe('the insertion order of a Map', () => {
         return this.result;
       }
     }
-    const result = explore({
-      nodes: 1,
-      make: () => new Poll(),
-      network,
-      events: [
-        ...['a', 'b', 'c', 'd'].map((name) => ({ name, node: 0, run: (node: Poll) => node.votes.add(name) })),
-        { name: 'close', node: 0, run: (node) => node.votes.size === 4 && node.close() },
-      ],
-      invariants: [{ name: 'is open', holds: (world) => world.view(0) === '' }],
-    });
-    expect(result).toMatchObject({ verdict: 'fail', order: 'kept' });
+    const result = canReach(
+      { name: 'rare', holds: (world) => world.view(0) === 'rare' },
+      {
+        nodes: 1,
+        make: () => new Poll(),
+        network,
+        events: [
+          ...['a', 'b', 'c', 'd'].map((name) => ({
+            name,
+            node: 0,
+            run: (node: Poll) => node.votes.add(name),
+          })),
+          { name: 'close', node: 0, run: (node) => node.votes.size === 4 && node.close() },
+        ],
+      },
+    );
+    expect(result).toMatchObject({ verdict: 'pass', ended: 'goal' });
   });
 });
 

@@ -121,11 +121,11 @@ describe('a search', () => {
     expect(result.summary).toContain('no violation in the 15 worlds within 14 steps');
   });
 
-  it('is inconclusive at its limit, and names fields that grow', () => {
-    const result = explore({ ...pingPong, invariants: [atMost(500)], limit: { worlds: 100 } });
-    expect(result).toMatchObject({ verdict: 'inconclusive', ended: 'limit', worlds: 100 });
+  it('says how far it got at its limit, and names fields that grow', () => {
+    const result = explore({ ...pingPong, limit: { worlds: 100 } });
+    expect(result).toMatchObject({ verdict: 'pass', ended: 'limit', worlds: 100 });
     expect(result.summary).toContain(
-      'no violation in the first 100 worlds (all within 98 steps, and some beyond)',
+      'no violation in the first 100 worlds (all within 98 steps, and some beyond), or in the 81 worlds of 300 random walks',
     );
     expect(result.notes).toEqual([
       'Node 0 may grow without bound: node.counter goes from 0 to 49 on a path of 99 steps.',
@@ -155,9 +155,15 @@ describe('a search', () => {
     expect(explore({ ...pingPong, within: atMost(5).holds, minWorlds: 11 }).verdict).toBe('pass');
   });
 
-  it('is inconclusive if it stops before `minWorlds`', () => {
-    const result = explore({ ...pingPong, limit: { worlds: 5 }, minWorlds: 12 });
-    expect(result.verdict).toBe('inconclusive');
+  it('lets random walks decide if it stops before `minWorlds`', () => {
+    const limited = { ...pingPong, within: atMost(5).holds, limit: { worlds: 5 } };
+    expect(explore({ ...limited, minWorlds: 11 }).verdict).toBe('pass');
+    expect(explore({ ...limited, minWorlds: 12 }).failure?.type).toBe('too-few');
+  });
+
+  it('finds a violation beyond its limit with random walks', () => {
+    const result = explore({ ...pingPong, invariants: [atMost(10)], limit: { worlds: 5 } });
+    expect([result.verdict, result.failure?.steps.length]).toEqual(['fail', 2 + 21]);
   });
 });
 
@@ -258,7 +264,7 @@ describe('other search orders', () => {
         network: { kind: 'unordered', duplicates: false },
         search: { walks: 20, length: 40, seed },
       }).worlds;
-    expect([worlds(1), worlds(1), worlds(2)]).toEqual([230, 230, 215]);
+    expect([worlds(1), worlds(1), worlds(2)]).toEqual([131, 131, 154]);
   });
 
   it('count the worlds of random walks', () => {

@@ -1,11 +1,11 @@
 import type { InspectableNode } from '../../src/explore/worlds/setup.ts';
 import { EffectRecorder } from '../../src/node/effect-recorder.ts';
 import type { Env, Message, NodeId } from '../../src/node/node.ts';
-import { copyState } from '../../src/node/state/copy.ts';
 import { encodeState } from '../../src/node/state/encode.ts';
 
 interface World {
-  readonly nodes: readonly InspectableNode[];
+  /** By node: the messages that it got. */
+  readonly received: readonly (readonly Sent[])[];
   /** The encoded nodes. */
   readonly keys: readonly string[];
   /** All messages ever sent, by encoding. */
@@ -18,7 +18,7 @@ interface Sent {
 }
 
 /**
- * A simple explorer to compare with. It copies the node, runs the handler and encodes the node at each delivery. The network
+ * A simple explorer to compare with. It rebuilds the node, runs the handler and encodes the node at each delivery. The network
  * is unordered and duplicates messages. Returns the number of distinct worlds.
  */
 export function exploreNaively(
@@ -43,7 +43,7 @@ export function exploreNaively(
   const nodes = recorders.map(({ env }) => make(env));
   const started = ids.flatMap((id) => sendsOf(id, () => nodes[id]!.onStart?.()));
   const start: World = {
-    nodes,
+    received: nodes.map(() => []),
     keys: nodes.map((node) => encodeState(node, constants, { order: 'sorted' })),
     sent: after(new Map(), started),
   };
@@ -53,12 +53,14 @@ export function exploreNaively(
   for (let at = 0; at < queue.length; at++) {
     const world = queue[at]!;
     for (const { from, to, message } of world.sent.values()) {
-      const node = copyState(world.nodes[to]!, constants);
+      const node = make(recorders[to]!.env);
+      sendsOf(to, () => node.onStart?.());
+      for (const one of world.received[to]!) sendsOf(to, () => node.onMessage?.(one.from, one.message));
       const sends = sendsOf(to, () => node.onMessage?.(from, message));
       const key = encodeState(node, constants, { order: 'sorted' });
       if (key === world.keys[to] && sends.length === 0) continue;
       const next: World = {
-        nodes: world.nodes.with(to, node),
+        received: world.received.with(to, [...world.received[to]!, { from, to, message }]),
         keys: world.keys.with(to, key),
         sent: after(world.sent, sends),
       };

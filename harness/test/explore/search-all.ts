@@ -1,33 +1,14 @@
+import { FreshNodes } from '../../src/explore/fresh/fresh-nodes.ts';
 import { Search, type SearchOptions } from '../../src/explore/search/search.ts';
 import type { TransitionSystem } from '../../src/explore/search/transition-system.ts';
-import { type Bounds, NodeSystem, type NodeSystemOptions } from '../../src/explore/worlds/node-system.ts';
+import { boundsOf, modelOf, type Setup } from '../../src/explore/stage.ts';
+import { NodeSystem } from '../../src/explore/worlds/node-system.ts';
 
-const FREE: Bounds = {
-  links: () => true,
-  maxTimers: 0,
-  maxCrashes: 0,
-  crashing: [],
-  restarts: false,
-  maxDrops: Number.POSITIVE_INFINITY,
-  maxEvents: [],
-};
-
-export function createSystem(
-  options: Pick<NodeSystemOptions, 'nodes' | 'make'> & Partial<NodeSystemOptions>,
-): NodeSystem {
-  const system = new NodeSystem(
-    {
-      network: { kind: 'unordered', duplicates: false },
-      scenario: [],
-      observers: [],
-      order: 'sorted',
-      crashes: false,
-      ...options,
-    },
-    FREE,
-  );
-  system.startNodes();
-  return system;
+export function createSystem(options: Pick<Setup, 'nodes' | 'make'> & Partial<Setup>): NodeSystem {
+  const setup: Setup = { network: { kind: 'unordered', duplicates: false }, ...options };
+  const model = modelOf(setup, []);
+  const mode = { order: 'sorted', reusesNodes: true } as const;
+  return new NodeSystem(model, boundsOf(setup, { timers: 0 }), new FreshNodes(model).start(), mode);
 }
 
 export function searchAll(system: TransitionSystem, options: SearchOptions = {}): Search {

@@ -48,14 +48,14 @@ describe('an exploration', () => {
     ]);
   });
 
-  it('names a field of an unsupported type', async () => {
-    const { outcomes } = await judgeTexts(
-      submission(decideSeven).replace('seen: number[] = []', 'seen = new Uint8Array(1)'),
-      checks(`labTest('all', exploration((student) => explore({ ${setup} invariants: [] })));`),
+  it('gives each node its own modules, if it changes them', async () => {
+    const { verdicts } = await judgeTexts(
+      `const next = ((count) => () => count++)(0);\n${submission(`this.env.emit({ type: 'decide', value: next() });`)}`,
+      checks(
+        `labTest('all', exploration((student) => explore({ ${setup} minWorlds: 4, invariants: [${agreement}] })));`,
+      ),
     );
-    const message =
-      "node 0: node.seen is a Uint8Array, which can't be part of a node's state: keep an array of numbers.";
-    expect(outcomes[0]?.failure).toMatchObject({ kind: 'thrown', message });
+    expect(verdicts).toEqual({ all: 'pass' });
   });
 
   it('fails with the shortest counterexample and the first broken rule', async () => {
@@ -91,7 +91,7 @@ describe('an exploration', () => {
     expect(third?.details?.state).toBeUndefined();
   });
 
-  it('is inconclusive if it reaches its limit', async () => {
+  it('passes at its limit, and says how far it got', async () => {
     const { outcomes } = await judgeTexts(
       submission(`this.seen.push(1); this.env.send(from, { type: 'value', value: this.seen.length });`),
       checks(
@@ -99,8 +99,8 @@ describe('an exploration', () => {
       ),
     );
     expect(outcomes[0]).toMatchObject({
-      verdict: 'inconclusive',
-      reason: expect.stringMatching(/^no violation in the first 50 worlds.*node\.seen/),
+      verdict: 'pass',
+      note: expect.stringMatching(/^no violation in the first 50 worlds.*node\.seen/),
     });
   });
 
@@ -182,7 +182,11 @@ describe('an exploration', () => {
     );
     expect(outcomes[0]).toMatchObject({
       verdict: 'fail',
-      failure: { message: 'no path to "node 0 has a value" in the 1 reachable world' },
+      failure: {
+        message: expect.stringMatching(
+          /^no path to "node 0 has a value" in the 1 reachable world, or in .* random walks/,
+        ),
+      },
     });
     expect(outcomes[0]?.failure?.counterexample.slice(0, 4)).toEqual([
       'at the start node 0 shows 0',

@@ -1,6 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { lockRealm } from '../../src/load/realm.ts';
-import { copyState } from '../../src/node/state/copy.ts';
 import { encodeState } from '../../src/node/state/encode.ts';
 
 /** The judge evaluates submissions like this: with hardened classes, frozen prototypes and an `env` of the harness. */
@@ -48,19 +47,6 @@ describe('node states from a Compartment in a locked realm', () => {
     submission = harden(new Compartment().evaluate(SUBMISSION));
   });
 
-  it('are copied with their classes', () => {
-    const env = harden({ id: 1 });
-    const node = new submission.Leader(env);
-    const copy = copyState(node, new Set([env]));
-    copy.detector.suspect(7);
-    expect(copy).toBeInstanceOf(submission.Leader);
-    expect(copy.notices).toEqual([7]);
-    expect(copy.env).toBe(env);
-    expect([...copy.detector.suspected]).toEqual([3, 2, 7]);
-    expect(node.notices).toEqual([]);
-    expect([...node.detector.suspected]).toEqual([3, 2]);
-  });
-
   it('are encoded like other states', () => {
     const env = harden({ id: 1 });
     expect(encodeState(new submission.Leader(env), new Set([env]), { order: 'sorted' })).toBe(
@@ -70,17 +56,14 @@ describe('node states from a Compartment in a locked realm', () => {
     );
   });
 
-  it('are rejected like other states', () => {
-    const invalidStates: [object, RegExp][] = [
-      [new submission.Late(), /^node\.at is a Date/],
-      [new submission.Backlog(), /^node is an instance of a subclass of Map/],
-      [submission.iterator(), /^node is an iterator/],
-      [submission.wrong(), /^node is a TypeError/],
-      [submission, /^node\.Leader is a function/],
+  it('can hold built-in objects and functions', () => {
+    const states: [object, string][] = [
+      [new submission.Late(), 'C0:4:Late{2:atO6:a Date{|}}'],
+      [new submission.Backlog(), 'O32:an instance of a subclass of Map{|}'],
+      [submission.iterator(), 'O11:an iterator{|}'],
+      [submission.wrong(), 'O11:a TypeError{}'],
+      [submission.Leader, 'F0:6:Leader'],
     ];
-    for (const [state, message] of invalidStates) {
-      expect(() => copyState(state, new Set())).toThrow(message);
-      expect(() => encodeState(state, new Set())).toThrow(message);
-    }
+    for (const [state, text] of states) expect(encodeState(state, new Set())).toBe(text);
   });
 });

@@ -1,19 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { copyState } from '../../src/node/state/copy.ts';
 import { encodeState } from '../../src/node/state/encode.ts';
-import {
-  anyEdge,
-  anyRecipe,
-  areEqual,
-  build,
-  CONSTANTS,
-  type Edge,
-  type Recipe,
-  reachableObjects,
-} from './graph.ts';
+import { anyEdge, anyRecipe, areEqual, build, CONSTANTS, type Edge, type Recipe } from './graph.ts';
 
-const ORDERS = ['kept', 'sorted'] as const;
 const encode = (state: unknown, order: 'kept' | 'sorted' = 'kept') =>
   encodeState(state, CONSTANTS, { order });
 
@@ -33,45 +22,10 @@ const anySimilarPair: fc.Arbitrary<[Recipe, Recipe]> = fc
 const anyPair = fc.oneof(anySimilarPair, fc.tuple(anyRecipe, anyRecipe));
 
 describe('a random graph of objects', () => {
-  it('has the same encoding as its copy', () => {
+  it('is not changed by encoding', () => {
     fc.assert(
       fc.property(anyRecipe, (recipe) => {
         const original = build(recipe);
-        const copy = copyState(original, CONSTANTS);
-        for (const order of ORDERS) {
-          expect(encode(copy, order)).toBe(encode(original, order));
-          expect(encode(copyState(copy, CONSTANTS), order)).toBe(encode(original, order));
-        }
-        expect(areEqual(original, copy, false)).toBe(true);
-      }),
-      { numRuns: 500 },
-    );
-  });
-
-  it('is independent of its copy', () => {
-    fc.assert(
-      fc.property(anyRecipe, (recipe) => {
-        const original = build(recipe);
-        const before = encode(original);
-        const copy = copyState(original, CONSTANTS);
-        const originalObjects = reachableObjects(original);
-        for (const object of reachableObjects(copy)) {
-          expect(originalObjects.has(object)).toBe(false);
-          if (object instanceof Map || object instanceof Set) object.clear();
-          else for (const name of Object.keys(object)) delete (object as Record<string, unknown>)[name];
-          Object.defineProperty(object, 'changed', { value: true });
-        }
-        expect(encode(original)).toBe(before);
-      }),
-      { numRuns: 500 },
-    );
-  });
-
-  it('is not changed by copying and encoding', () => {
-    fc.assert(
-      fc.property(anyRecipe, (recipe) => {
-        const original = build(recipe);
-        copyState(original, CONSTANTS);
         encode(original, 'sorted');
         expect(areEqual(original, build(recipe), false)).toBe(true);
       }),

@@ -10,6 +10,7 @@ export class Learner {
 export const OtherLearner = (() => {
   class Learner {
     [field: string]: unknown;
+    learn() {}
   }
   return Learner;
 })();
@@ -115,16 +116,6 @@ export function build({ objects }: Recipe): object {
 }
 
 /** Returns all objects that can be reached from `root`, without constants. */
-export function reachableObjects(root: unknown, found = new Set<object>()): Set<object> {
-  if (typeof root !== 'object' || root === null || CONSTANTS.has(root) || found.has(root)) return found;
-  found.add(root);
-  if (root instanceof Map)
-    for (const [key, value] of root) reachableObjects(value, reachableObjects(key, found));
-  else if (root instanceof Set) for (const element of root) reachableObjects(element, found);
-  else for (const value of Object.values(root)) reachableObjects(value, found);
-  return found;
-}
-
 /** A simple definition of equal states: there is a one-to-one mapping between their objects. */
 export function areEqual(left: unknown, right: unknown, sorted: boolean): boolean {
   const rightOf = new Map<unknown, unknown>();

@@ -48,9 +48,6 @@ function roles(student: Lab4, shape: Shape, proposers: readonly number[]) {
   } as const;
 }
 
-/** About twice as many as the reference solution has. */
-const MAX_WORLDS = 60_000;
-
 check(
   'ex-two-proposers',
   {
@@ -60,16 +57,10 @@ check(
     requires: ['4.1', '4.2', '4.3', '4.7'],
     hint: 'The report shows a shortest run. Which step accepts a second value, and what did that node forget?',
   },
-  exploration((student) => {
-    const all = explore({
-      ...roles(student, { nodes: 3, hasLearner: true }, [0, 1]),
-      limit: { worlds: MAX_WORLDS },
-      minWorlds: 1000,
-    });
-    // A learner that stores each repeated learn creates an infinite number of worlds. Then it is left out.
-    if (all.ended !== 'limit') return all;
-    return explore({ ...roles(student, { nodes: 3, hasLearner: false }, [0, 1]), minWorlds: 1000 });
-  }, rules(SAFETY_WITHOUT_CRASHES)),
+  exploration(
+    (student) => explore({ ...roles(student, { nodes: 3, hasLearner: true }, [0, 1]), minWorlds: 1000 }),
+    rules(SAFETY_WITHOUT_CRASHES),
+  ),
 );
 
 check(

@@ -8,6 +8,10 @@ export interface Envelope {
   readonly message: Message;
 }
 
+export function keyOfEnvelope(from: NodeId, to: NodeId, message: Message): string {
+  return `${from}>${to} ${keyOf(message)}`;
+}
+
 /** All distinct envelopes, by id. */
 export class Envelopes {
   readonly #envelopes = new Interner<Envelope>();
@@ -19,7 +23,7 @@ export class Envelopes {
   }
 
   id(from: NodeId, to: NodeId, message: Message): number {
-    const id = this.#envelopes.id(`${from}>${to} ${keyOf(message)}`, { from, to, message });
+    const id = this.#envelopes.id(keyOfEnvelope(from, to, message), { from, to, message });
     if (id === this.to.length) this.to.push(to);
     return id;
   }

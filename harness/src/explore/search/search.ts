@@ -40,6 +40,9 @@ export class Search {
   #world: Int32Array;
   /** The predecessor of each world, -1 for a start. */
   #parents: Int32Array = new Int32Array(1024);
+  readonly #dismissed = new Set<number>();
+  /** The world whose expansion was interrupted, or -1. */
+  #unfinished = -1;
   #hasStarted = false;
   #reachedBound = false;
   #stop: Stop | undefined;
@@ -77,9 +80,17 @@ export class Search {
   run(shouldPause: () => boolean = () => false): void {
     if (!this.#hasStarted) this.#start();
     while (this.#stop === undefined && !shouldPause()) {
-      const number = this.#nextToExpand();
-      if (number >= 0) this.#expand(number);
+      const number = this.#unfinished >= 0 ? this.#unfinished : this.#nextToExpand();
+      this.#unfinished = -1;
+      if (number >= 0 && !this.#dismissed.has(number)) this.#expand(number);
     }
+  }
+
+  /** Lets `run` continue after a world was found, or after the system threw an error. A world that was found is not expanded. */
+  resume(): void {
+    if (this.#stop === 'found') this.#dismissed.add(this.worlds.size - 1);
+    this.#stop = undefined;
+    this.#unfinished = this.expanding;
   }
 
   /** Returns the numbers of the worlds on the path from a start to world `number`. */

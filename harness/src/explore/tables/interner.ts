@@ -28,5 +28,5 @@ export class Interner<T> {
 
 /** Encodes plain data as a key. The insertion order of Maps, Sets and fields doesn't matter. `where` names the value in errors. */
 export function keyOf(value: unknown, where = 'value'): string {
-  return encodeState(value, NO_CONSTANTS, { order: 'sorted', frozen: 'values', where });
+  return encodeState(value, NO_CONSTANTS, { order: 'sorted', frozen: 'values', exact: where });
 }

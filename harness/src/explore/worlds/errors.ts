@@ -1,7 +1,7 @@
 import type { NodeId } from '../../node/node.ts';
 import { type Event, handlerOf } from './step.ts';
 
-/** A handler threw, or left a state that can't be copied. */
+/** A handler threw, or didn't return. */
 export class HandlerFailure extends Error {
   override readonly name = 'HandlerFailure';
 
@@ -14,19 +14,9 @@ export class HandlerFailure extends Error {
   }
 }
 
-/** A handler ran twice with the same state and event, and the results differ. */
-export class NonDeterminism extends Error {
-  override readonly name = 'NonDeterminism';
-
-  constructor(
-    readonly node: NodeId,
-    readonly event: Event,
-  ) {
-    super(
-      `node ${node}: ${handlerOf(event)} ran twice in the same state and gave different results; ` +
-        'keep all state in fields of the node',
-    );
-  }
+/** Two nodes that looked the same behaved differently. They have state that the search can't see, in a closure or in their modules. */
+export class HiddenState extends Error {
+  override readonly name = 'HiddenState';
 }
 
 /** A handler depends on the insertion order of a Map, a Set or fields. */

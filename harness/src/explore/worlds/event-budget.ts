@@ -1,3 +1,5 @@
+import type { NodeId } from '../../node/node.ts';
+import type { Links } from '../networks/network.ts';
 import { Interner } from '../tables/interner.ts';
 
 /** Kinds of events with a limit. The scenario's events follow from `FIRST_EVENT` on. */
@@ -5,6 +7,19 @@ export const TIMER = 0;
 export const CRASH = 1;
 export const DROP = 2;
 export const FIRST_EVENT = 3;
+
+/** What can happen in one stage of a search. */
+export interface Bounds {
+  readonly links: Links;
+  readonly maxTimers: number;
+  readonly maxCrashes: number;
+  /** The nodes that can crash. */
+  readonly crashing: readonly NodeId[];
+  readonly restarts: boolean;
+  readonly maxDrops: number;
+  /** For each event of the scenario, how often it can happen. */
+  readonly maxEvents: readonly number[];
+}
 
 const NOT_COMPUTED = -2;
 
@@ -15,8 +30,8 @@ export class EventBudget {
   /** By id and kind: the id after one more event, or -1 at the limit. */
   readonly #next: number[] = [];
 
-  constructor(limits: readonly number[]) {
-    this.#limits = limits;
+  constructor({ maxTimers, maxCrashes, maxDrops, maxEvents }: Bounds) {
+    this.#limits = [maxTimers, maxCrashes, maxDrops, ...maxEvents];
   }
 
   id(counts: readonly number[]): number {
@@ -34,14 +49,10 @@ export class EventBudget {
     const index = id * this.#limits.length + kind;
     const known = this.#next[index] as number;
     if (known !== NOT_COMPUTED) return known;
-    const counts = this.counts(id);
+    const counts = this.#counts.get(id);
     const count = counts[kind] as number;
     const next = count < (this.#limits[kind] as number) ? this.id(counts.with(kind, count + 1)) : -1;
     this.#next[index] = next;
     return next;
-  }
-
-  counts(id: number): readonly number[] {
-    return this.#counts.get(id);
   }
 }

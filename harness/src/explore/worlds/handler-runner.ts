@@ -4,54 +4,47 @@ import type { Effect } from '../../node/effect.ts';
 import { EffectRecorder } from '../../node/effect-recorder.ts';
 import { dispatch } from '../../node/handlers.ts';
 import type { NodeId } from '../../node/node.ts';
-import { copyState } from '../../node/state/copy.ts';
+import { DISCARD, withOutput } from '../../node/output.ts';
 import { HandlerFailure } from './errors.ts';
-import { type NodeState, storeAfter, timersAfter } from './node-state.ts';
-import type { InspectableNode, MakeNode } from './setup.ts';
+import type { Model } from './model.ts';
+import { type History, type NodeState, storeAfter, timersAfter } from './node-state.ts';
+import type { InspectableNode } from './setup.ts';
 import type { Event } from './step.ts';
 
 /** What a handler did. */
 export interface HandlerResult {
   readonly effects: readonly Effect[];
   readonly state: NodeState;
-}
-
-/** A call of a node's handler. `instance` is changed; without one, the node is created first. */
-export interface HandlerCall {
-  readonly node: NodeId;
-  readonly instance: InspectableNode | undefined;
-  readonly before: NodeState;
-  readonly event: Event;
-}
-
-export interface HandlerRunnerOptions {
-  readonly nodes: number;
-  readonly make: MakeNode;
-  /** What the events of type `scenario` do. */
-  readonly scenario: ReadonlyMap<Event, (node: InspectableNode) => void>;
-  /** Further immutable objects that nodes can hold. */
-  readonly constants?: Iterable<object>;
+  /** The node, which is now in that state. */
+  readonly instance: InspectableNode;
 }
 
 /** What `env.now()` and `env.random()` always return. */
 export const READINGS = { now: 0, random: 0.5 } as const;
 
-/** Runs the code of nodes. */
+/**
+ * Runs the code of nodes. It never copies a node, because no copy is faithful for all code. To get a node in some state, it makes a new
+ * one and gives it the same events.
+ */
 export class HandlerRunner {
+  /** The number of handler calls, including those that rebuild a node. */
   handlerRuns = 0;
   /** Those of `READINGS` that a node has used. */
   readonly readings = new Set<keyof typeof READINGS>();
-  readonly #options: HandlerRunnerOptions;
+  readonly #model: Model;
+  readonly #modules: 'own' | 'shared';
   readonly #constants: Set<object>;
   readonly #recorders: readonly EffectRecorder[];
   /** The storage of the node whose handler runs. */
   #store = new DurableStore();
   #onEffect: (() => void) | undefined;
 
-  constructor(options: HandlerRunnerOptions) {
-    this.#options = options;
-    this.#constants = new Set(options.constants);
-    const nodes = Array.from({ length: options.nodes }, (_, id) => id);
+  /** Real nodes have their own modules. Shared ones are faster. */
+  constructor(model: Model, modules: 'own' | 'shared') {
+    this.#model = model;
+    this.#modules = modules;
+    this.#constants = new Set(model.constants);
+    const nodes = Array.from({ length: model.nodes }, (_, id) => id);
     this.#recorders = nodes.map((id) => this.#recorder(id, nodes));
   }
 
@@ -60,60 +53,82 @@ export class HandlerRunner {
     return this.#constants;
   }
 
-  /** Throws `HandlerFailure`. */
-  run(call: HandlerCall): HandlerResult {
-    const { node, event } = call;
-    this.handlerRuns++;
-    try {
-      return this.#invoke(call);
-    } catch (error) {
-      throw new HandlerFailure(node, event, error);
-    }
+  /** Gives an event to a node in the state `before`. If the caller has such a node, that one is changed. Throws `HandlerFailure`. */
+  run(node: NodeId, before: NodeState, event: Event, existing?: InspectableNode): HandlerResult {
+    const history = { before, event };
+    const { instance, effects } = this.#invoke(node, history, existing ?? this.rebuild(node, before));
+    const fired = event.type === 'timer' ? event.name : undefined;
+    const pending = before.timers.filter(({ name }) => name !== fired);
+    const store = storeAfter(before.store, effects);
+    return { effects, instance, state: { history, store, timers: timersAfter(pending, effects) } };
   }
 
-  /** Repeats a call and returns the stack of each effect. */
-  effectStacks(call: HandlerCall): readonly string[] {
+  /** Makes a new node in this state, or returns `undefined` if the node is down. Throws `HandlerFailure`. */
+  rebuild(node: NodeId, state: NodeState): InspectableNode | undefined {
+    const steps: History[] = [];
+    for (let step = state.history; step !== undefined; step = step.before.history) steps.push(step);
+    return withOutput(DISCARD, () => {
+      let instance: InspectableNode | undefined;
+      for (const step of steps.reverse()) instance = this.#invoke(node, step, instance).instance;
+      return instance;
+    });
+  }
+
+  /** Repeats a step on a new node, and returns that node with the stack of each effect. */
+  repeatWithStacks(
+    node: NodeId,
+    step: History,
+  ): { readonly instance: InspectableNode | undefined; readonly stacks: readonly string[] } {
     const errors: Error[] = [];
-    this.#onEffect = () => errors.push(new Error());
+    let instance: InspectableNode | undefined;
     try {
-      this.#invoke(call);
+      const rebuilt = this.rebuild(node, step.before);
+      this.#onEffect = () => errors.push(new Error());
+      instance = this.#invoke(node, step, rebuilt).instance;
     } catch {
-      // The search reports a handler that fails when it is repeated.
+      // A loop that has since turned out to be endless is stopped sooner than the first time. Then the report has fewer details.
     } finally {
       this.#onEffect = undefined;
     }
-    return errors.map(({ stack }) => stack ?? '');
+    return { instance, stacks: errors.map(({ stack }) => stack ?? '') };
   }
 
-  /** Returns what `inspect()` of the node returns. Throws `HandlerFailure`. */
-  inspect(node: NodeId, instance: InspectableNode): unknown {
+  /** Returns what `inspect()` returns in this state. It runs on a new node, so it can't affect the search. Throws `HandlerFailure`. */
+  inspect(node: NodeId, state: NodeState): unknown {
+    const instance = this.rebuild(node, state);
     try {
-      // On a copy, so that inspect() can't change the node.
-      const copy = copyState(instance, this.#constants);
-      return copyState(
-        withBudget(() => copy.inspect?.()),
-        this.#constants,
-        'inspect()',
-      );
+      return withBudget(() => instance?.inspect?.());
     } catch (error) {
       throw new HandlerFailure(node, 'inspect', error);
     }
   }
 
-  #invoke({ node, instance: existing, before, event }: HandlerCall): HandlerResult {
+  #invoke(
+    node: NodeId,
+    { before, event }: History,
+    existing: InspectableNode | undefined,
+  ): Omit<HandlerResult, 'state'> {
+    this.handlerRuns++;
     this.#store = before.store;
     const recorder = this.#recorders[node] as EffectRecorder;
-    const instance = existing ?? withBudget(() => this.#options.make(recorder.env));
-    const effects = recorder.invoke(() => this.#handle(instance, event));
-    const fired = event.type === 'timer' ? event.name : undefined;
-    const pending = before.timers.filter(({ name }) => name !== fired);
-    const store = storeAfter(before.store, effects);
-    return { effects, state: { node: instance, store, timers: timersAfter(pending, effects) } };
+    try {
+      const instance = existing ?? withBudget(() => this.#make(recorder));
+      return { instance, effects: recorder.invoke(() => this.#handle(instance, event)) };
+    } catch (error) {
+      throw new HandlerFailure(node, event, error);
+    }
+  }
+
+  #make({ env }: EffectRecorder): InspectableNode {
+    const { make, host } = this.#model;
+    return this.#modules === 'own' && host !== undefined ? host.withOwnModules(() => make(env)) : make(env);
   }
 
   #handle(instance: InspectableNode, event: Event): void {
-    if (event.type === 'scenario') this.#options.scenario.get(event)?.(instance);
-    else if (event.type !== 'crash' && event.type !== 'drop') dispatch(instance, event);
+    if (event.type === 'scenario') {
+      const entry = this.#model.scenario[this.#model.events.indexOf(event)];
+      if (entry !== undefined && 'run' in entry) entry.run(instance);
+    } else if (event.type !== 'crash' && event.type !== 'drop') dispatch(instance, event);
   }
 
   #read(name: keyof typeof READINGS): number {

@@ -1,6 +1,6 @@
 import { DurableStore } from '../../node/durable-store.ts';
 import type { Effect } from '../../node/effect.ts';
-import type { InspectableNode } from './setup.ts';
+import type { Event } from './step.ts';
 
 export interface PendingTimer {
   readonly name: string;
@@ -8,18 +8,28 @@ export interface PendingTimer {
   readonly ms: number;
 }
 
-/** The state of a node in a world. */
+/** The state of a node in a world. It holds no object of the submission: `HandlerRunner.rebuild` makes one from the history. */
 export interface NodeState {
-  /** `undefined` while the node is down. Handlers run on copies. */
-  readonly node: InspectableNode | undefined;
+  /** `undefined` while the node is down. */
+  readonly history: History | undefined;
   readonly store: DurableStore;
   /** In the order in which they were set. */
   readonly timers: readonly PendingTimer[];
 }
 
+/** The last event that a node got. The earlier ones, back to its start or restart, are the history of `before`. */
+export interface History {
+  readonly before: NodeState;
+  readonly event: Event;
+}
+
+export function isUp({ history }: NodeState): boolean {
+  return history !== undefined;
+}
+
 /** The state after a crash: only synced writes are left. */
 export function crashed(store: DurableStore): NodeState {
-  return { node: undefined, store: new DurableStore(store.durable), timers: [] };
+  return { history: undefined, store: new DurableStore(store.durable), timers: [] };
 }
 
 export function storeAfter(store: DurableStore, effects: readonly Effect[]): DurableStore {

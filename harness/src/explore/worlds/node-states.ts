@@ -1,6 +1,5 @@
 import type { DurableStore } from '../../node/durable-store.ts';
 import type { NodeId } from '../../node/node.ts';
-import { copyState } from '../../node/state/copy.ts';
 import { encodeState } from '../../node/state/encode.ts';
 import { Interner, keyOf } from '../tables/interner.ts';
 import type { NodeState } from './node-state.ts';
@@ -17,8 +16,6 @@ interface StateClass {
   readonly node: NodeId;
   /** The distinct insertion orders. The first one represents the class. */
   readonly variants: NodeState[];
-  /** By variant: a node in this state that a handler left behind. It saves most copies, since most deliveries change nothing. */
-  readonly spares: (InspectableNode | undefined)[];
 }
 
 export interface Classified {
@@ -27,8 +24,10 @@ export interface Classified {
   readonly isNew: boolean;
 }
 
-/** The distinct states of all nodes. Each class of states has an id. */
+/** The states of all nodes, as far as their fields tell them apart. Each class of states has an id. */
 export class NodeStates {
+  /** The length of all encodings that are kept. */
+  characters = 0;
   readonly #constants: ReadonlySet<object>;
   readonly #order: StateOrder;
   /** By encoding with `kept` order. */
@@ -43,17 +42,15 @@ export class NodeStates {
     this.#order = order;
   }
 
-  /** Finds the class and variant of a state. The caller must not use the state's node any more. */
-  classify(node: NodeId, state: NodeState): Classified {
+  /** Finds the class and variant of a state. `instance` is a node in this state, unless the node is down. */
+  classify(node: NodeId, state: NodeState, instance?: InspectableNode): Classified {
     // Most states are known, and then one encoding is enough.
-    const kept = this.#encode(node, state, 'kept');
+    const kept = this.#encode(node, state, instance, 'kept');
     const known = this.#known.get(kept);
-    if (known !== undefined) {
-      this.#classes.get(known.id).spares[known.variant] = state.node;
-      return known;
-    }
-    const key = this.#order === 'kept' ? kept : this.#encode(node, state, 'sorted');
-    const id = this.#classes.id(key, { node, variants: [], spares: [] });
+    if (known !== undefined) return known;
+    this.characters += kept.length;
+    const key = this.#order === 'kept' ? kept : this.#encode(node, state, instance, 'sorted');
+    const id = this.#classes.id(key, { node, variants: [] });
     const { variants } = this.#classes.get(id);
     const variant = variants.push(state) - 1;
     this.#known.set(kept, { id, variant, isNew: false });
@@ -73,16 +70,12 @@ export class NodeStates {
     return this.#classes.get(id).variants[0] as NodeState;
   }
 
-  /** Returns a node in this state that a handler can change, or `undefined` if the node is down. */
-  instance(id: number, variant: number): InspectableNode | undefined {
-    const { variants, spares } = this.#classes.get(id);
-    const spare = spares[variant];
-    if (spare === undefined) return copyState(variants[variant]?.node, this.#constants);
-    spares[variant] = undefined;
-    return spare;
-  }
-
-  #encode(node: NodeId, { node: instance, store, timers }: NodeState, order: StateOrder): string {
+  #encode(
+    node: NodeId,
+    { store, timers }: NodeState,
+    instance: InspectableNode | undefined,
+    order: StateOrder,
+  ): string {
     let key =
       instance === undefined
         ? `${node} down`

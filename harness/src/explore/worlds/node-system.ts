@@ -1,37 +1,19 @@
 import type { NodeId } from '../../node/node.ts';
 import type { Envelope } from '../networks/envelopes.ts';
-import type { Links, Network, NetworkKind } from '../networks/network.ts';
+import type { Network } from '../networks/network.ts';
 import { OrderedNetwork } from '../networks/ordered-network.ts';
 import { UnorderedNetwork } from '../networks/unordered-network.ts';
 import type { TransitionSystem } from '../search/transition-system.ts';
 import { doubled } from '../tables/doubled.ts';
-import { CRASH, DROP, EventBudget, FIRST_EVENT, TIMER } from './event-budget.ts';
-import { nextTimers, type PendingTimer } from './node-state.ts';
-import { type Observer, type ObserverStates, statesOf } from './observer.ts';
+import { type Bounds, CRASH, DROP, EventBudget, FIRST_EVENT, TIMER } from './event-budget.ts';
+import type { Model } from './model.ts';
+import { isUp, nextTimers, type PendingTimer } from './node-state.ts';
+import { indexOfObserver, type ObserverStates, statesOf } from './observer.ts';
 import type { PackedSteps } from './packed-steps.ts';
 import type { WorldReader } from './property.ts';
 import type { Step } from './step.ts';
-import { StepTable, type StepTableOptions } from './step-table.ts';
-
-export interface NodeSystemOptions extends Omit<StepTableOptions, 'ordersSends'> {
-  readonly network: NetworkKind;
-  readonly observers: readonly Observer[];
-  /** Whether nodes can crash in any stage. */
-  readonly crashes: boolean;
-}
-
-/** What can happen in one stage of a search. */
-export interface Bounds {
-  readonly links: Links;
-  readonly maxTimers: number;
-  readonly maxCrashes: number;
-  /** The nodes that can crash. */
-  readonly crashing: readonly NodeId[];
-  readonly restarts: boolean;
-  readonly maxDrops: number;
-  /** For each event of the scenario, how often it can happen. */
-  readonly maxEvents: readonly number[];
-}
+import { StepTable, type TableMode } from './step-table.ts';
+import type { World } from './world.ts';
 
 /** Integers of a transition: step, removed envelope, kind of event that has a limit, node. */
 const STRIDE = 4;
@@ -48,16 +30,16 @@ const DOWN = 2;
 export class NodeSystem implements TransitionSystem, WorldReader {
   readonly nodes: readonly NodeId[];
   readonly steps: StepTable;
-  starts: readonly Int32Array[] = [];
-  readonly #options: NodeSystemOptions;
+  readonly starts: readonly Int32Array[];
+  readonly #options: Model;
   readonly #packed: PackedSteps;
   readonly #network: Network;
   readonly #observers: readonly ObserverStates[];
   /** Indices in a world. */
   readonly #budgetAt: number;
   readonly #observersAt: number;
-  #bounds: Bounds;
-  #budget: EventBudget;
+  readonly #bounds: Bounds;
+  readonly #budget: EventBudget;
   /** How many envelopes the network knows. */
   #registered = 0;
   /** By state of a node: `UP`, `DOWN` or `UNKNOWN`. */
@@ -73,17 +55,16 @@ export class NodeSystem implements TransitionSystem, WorldReader {
   /** The world that `next` returns. */
   #next: Int32Array;
 
-  constructor(options: NodeSystemOptions, bounds: Bounds) {
+  constructor(options: Model, bounds: Bounds, start: World, mode: TableMode) {
     this.#options = options;
-    const { nodes: count, network, observers, scenario, crashes } = options;
+    const { nodes: count, network, observers, scenario } = options;
     this.nodes = Array.from({ length: count }, (_, id) => id);
     this.#eventsOf = this.nodes.map((id) => scenario.flatMap(({ node }, i) => (node === id ? [i] : [])));
-    this.#observers = observers.map(statesOf);
+    this.#observers = observers.map((one, i) => statesOf(one, start.observed[i]));
     this.#budgetAt = count;
     this.#observersAt = count + 1;
     const networkAt = this.#observersAt + observers.length;
-    const ordersSends = network.kind === 'ordered' || observers.length > 0 || crashes;
-    this.steps = new StepTable({ ...options, ordersSends });
+    this.steps = new StepTable(options, mode);
     this.#packed = this.steps.packed;
     const { envelopes } = this.steps;
     this.#network =
@@ -92,39 +73,9 @@ export class NodeSystem implements TransitionSystem, WorldReader {
         : new UnorderedNetwork(envelopes, count, networkAt, network.duplicates);
     this.#next = new Int32Array(networkAt + this.#network.length);
     this.#bounds = bounds;
-    this.#budget = createBudget(bounds);
+    this.#budget = new EventBudget(bounds);
     this.#network.setLinks(bounds.links);
-  }
-
-  /** Starts the nodes one after the other. The world after that becomes the only start. */
-  startNodes(): readonly Step[] {
-    this.#next.fill(0);
-    this.#next[this.#budgetAt] = this.#budget.id([]);
-    this.#observers.forEach(({ start }, i) => {
-      this.#next[this.#observersAt + i] = start;
-    });
-    const steps = this.nodes.map((node) => {
-      const step = this.steps.start(node);
-      this.#registerEnvelopes();
-      this.#apply(node, step);
-      return this.#withDetails(step);
-    });
-    this.starts = [this.#next.slice()];
-    return steps;
-  }
-
-  /** Makes `worlds` the starts, with new bounds. Only the scenario's events still count. */
-  restartFrom(worlds: readonly Int32Array[], bounds: Bounds): void {
-    const budget = createBudget(bounds);
-    this.starts = worlds.map((world) => {
-      const start = world.slice();
-      const counts = this.#budget.counts(world[this.#budgetAt] as number);
-      start[this.#budgetAt] = budget.id([0, 0, 0, ...counts.slice(FIRST_EVENT)]);
-      return start;
-    });
-    this.#bounds = bounds;
-    this.#budget = budget;
-    this.#network.setLinks(bounds.links);
+    this.starts = [this.#pack(start)];
   }
 
   enabled(world: Int32Array): number {
@@ -159,39 +110,13 @@ export class NodeSystem implements TransitionSystem, WorldReader {
   describe(k: number): Step {
     const step = this.#transitions[k * STRIDE] as number;
     return step === NONE
-      ? this.describeDrop(this.#transitions[k * STRIDE + 1] as number)
+      ? this.#describeDrop(this.#transitions[k * STRIDE + 1] as number)
       : this.steps.describe(step);
   }
 
-  describeWithDetails(k: number): Step {
-    const step = this.#transitions[k * STRIDE] as number;
-    return step === NONE ? this.describe(k) : this.#withDetails(step);
-  }
-
-  describeDrop(envelope: number): Step {
+  #describeDrop(envelope: number): Step {
     const { from, to, message } = this.steps.envelopes.get(envelope);
     return { node: to, event: { type: 'drop', from, message }, effects: [] };
-  }
-
-  /** Returns the world after a step of `node`, regardless of the bounds. `delivered` is removed from the network. */
-  worldAfter(world: Int32Array, node: NodeId, step: number, delivered?: number): Int32Array {
-    this.#registerEnvelopes();
-    this.#copyToNext(world);
-    if (delivered !== undefined) this.#network.remove(this.#next, delivered);
-    this.#apply(node, step);
-    return this.#next.slice();
-  }
-
-  worldWithCopy(world: Int32Array, envelope: number): Int32Array {
-    this.#copyToNext(world);
-    this.#next = this.#network.add(this.#next, envelope);
-    return this.#next.slice();
-  }
-
-  worldWithout(world: Int32Array, envelope: number): Int32Array {
-    this.#copyToNext(world);
-    this.#network.remove(this.#next, envelope);
-    return this.#next.slice();
   }
 
   valueId(world: Int32Array, variable: number): number {
@@ -210,29 +135,26 @@ export class NodeSystem implements TransitionSystem, WorldReader {
   }
 
   variableOf(observer: string): number {
-    const index = this.#options.observers.findIndex(({ name }) => name === observer);
-    if (index < 0) throw new Error(`Unknown observer: "${observer}"`);
-    return this.nodes.length + index;
+    return this.nodes.length + indexOfObserver(this.#options.observers, observer);
   }
 
   inFlight(world: Int32Array): readonly Envelope[] {
-    return this.envelopesIn(world).map((id) => this.steps.envelopes.get(id));
+    return this.#network.inFlight(world).map((id) => this.steps.envelopes.get(id));
   }
 
-  /** Returns the ids of all messages in flight, with each copy. */
-  envelopesIn(world: Int32Array): readonly number[] {
-    return this.#network.inFlight(world);
-  }
-
-  /** Only reports of violations need the details, and finding them takes long. */
-  #withDetails(step: number): Step {
-    const { steps } = this;
-    return {
-      ...steps.describe(step),
-      get details() {
-        return steps.detailsOf(step);
-      },
-    };
+  /** Writes the first world as ids. */
+  #pack({ nodes, counts, inFlight }: World): Int32Array {
+    this.#next.set([
+      ...nodes.map((state, node) => this.steps.addState(node, state)),
+      this.#budget.id(counts),
+      ...this.#observers.map(({ start }) => start),
+    ]);
+    for (const { from, to, message } of inFlight) {
+      const envelope = this.steps.envelopes.id(from, to, message);
+      this.#registerEnvelopes();
+      this.#next = this.#network.add(this.#next, envelope);
+    }
+    return this.#next.slice();
   }
 
   /** Whether anything but deliveries and losses can happen. */
@@ -249,7 +171,7 @@ export class NodeSystem implements TransitionSystem, WorldReader {
       this.#isUp = larger;
     }
     if (this.#isUp[state] === UNKNOWN) {
-      this.#isUp[state] = this.steps.states.state(state).node === undefined ? DOWN : UP;
+      this.#isUp[state] = isUp(this.steps.states.state(state)) ? UP : DOWN;
     }
     return this.#isUp[state] === UP;
   }
@@ -354,11 +276,6 @@ export class NodeSystem implements TransitionSystem, WorldReader {
     while (this.#registered < envelopes.size) this.#network.register(this.#registered++);
   }
 
-  #copyToNext(world: Int32Array): void {
-    this.#next = new Int32Array(Math.max(this.#next.length, world.length));
-    this.#next.set(world);
-  }
-
   /** Applies a step of `node` to the next world. */
   #apply(node: NodeId, step: number): void {
     const packed = this.#packed;
@@ -377,8 +294,4 @@ export class NodeSystem implements TransitionSystem, WorldReader {
       );
     }
   }
-}
-
-function createBudget({ maxTimers, maxCrashes, maxDrops, maxEvents }: Bounds): EventBudget {
-  return new EventBudget([maxTimers, maxCrashes, maxDrops, ...maxEvents]);
 }

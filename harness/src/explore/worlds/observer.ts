@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Message, NodeId } from '../../node/node.ts';
 import { Interner, keyOf } from '../tables/interner.ts';
 import { PairTable } from '../tables/pair-table.ts';
@@ -7,7 +8,7 @@ import type { Step } from './step.ts';
  * Watches the steps of a run. Its state is part of the world, so keep it small: worlds with different observer states are explored
  * separately.
  *
- * It doesn't see losses, nor deliveries that neither change the node nor make it send or emit.
+ * It doesn't see losses, and may miss deliveries that neither change the node nor make it send or emit.
  */
 export type Observer = StateMachine | Collection;
 
@@ -48,6 +49,26 @@ export function indications(name = 'indications', types?: readonly string[]): Co
   };
 }
 
+export function firstState(one: Observer): unknown {
+  return 'itemsOf' in one ? [] : one.start;
+}
+
+/** Returns the state of an observer after a step, without tables. */
+export function nextState(one: Observer, state: unknown, step: Step): unknown {
+  if (!('itemsOf' in one)) return one.next(state, step);
+  let items = state as readonly unknown[];
+  for (const item of one.itemsOf(step)) {
+    if (!items.some((known) => isDeepStrictEqual(known, item))) items = items.concat([item]);
+  }
+  return items;
+}
+
+export function indexOfObserver(observers: readonly Observer[], name: string): number {
+  const index = observers.findIndex((one) => one.name === name);
+  if (index < 0) throw new Error(`Unknown observer: "${name}"`);
+  return index;
+}
+
 /** The distinct states of an observer, by id. */
 export interface ObserverStates {
   readonly start: number;
@@ -56,8 +77,10 @@ export interface ObserverStates {
   state(id: number): unknown;
 }
 
-export function statesOf(one: Observer): ObserverStates {
-  return 'itemsOf' in one ? new CollectedSets(one) : new MachineStates(one);
+export function statesOf(one: Observer, start: unknown): ObserverStates {
+  return 'itemsOf' in one
+    ? new CollectedSets(one, start as readonly unknown[])
+    : new MachineStates(one, start);
 }
 
 /** The state machine runs once for each pair of state and step. */
@@ -67,9 +90,9 @@ class MachineStates implements ObserverStates {
   readonly #states = new Interner<unknown>();
   readonly #next = new PairTable();
 
-  constructor(machine: StateMachine) {
+  constructor(machine: StateMachine, start: unknown) {
     this.#machine = machine;
-    this.start = this.#id(machine.start);
+    this.start = this.#id(start);
   }
 
   next(state: number, signature: number, step: () => Step): number {
@@ -102,15 +125,15 @@ class CollectedSets implements ObserverStates {
   /** By set and item: the set with this item. */
   readonly #with = new PairTable();
 
-  constructor(collection: Collection) {
+  constructor(collection: Collection, start: readonly unknown[]) {
     this.#collection = collection;
-    this.start = this.#sets.id('', []);
+    this.start = this.#idsOf(start).reduce((set, item) => this.#add(set, item), this.#sets.id('', []));
   }
 
   next(state: number, signature: number, step: () => Step): number {
     let items = this.#itemsOf[signature];
     if (items === undefined) {
-      items = this.#collection.itemsOf(step()).map((item) => this.#items.id(keyOf(item), item));
+      items = this.#idsOf(this.#collection.itemsOf(step()));
       this.#itemsOf[signature] = items;
     }
     return items.reduce((set, item) => this.#add(set, item), state);
@@ -118,6 +141,10 @@ class CollectedSets implements ObserverStates {
 
   state(id: number): readonly unknown[] {
     return this.#sets.get(id).map((item) => this.#items.get(item));
+  }
+
+  #idsOf(items: readonly unknown[]): readonly number[] {
+    return items.map((item) => this.#items.id(keyOf(item), item));
   }
 
   #add(set: number, item: number): number {

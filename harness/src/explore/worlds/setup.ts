@@ -7,7 +7,7 @@ export interface InspectableNode extends NodeHandlers {
   inspect?(): unknown;
 }
 
-/** Makes a node. It is called for each node at its start and at each restart. */
+/** Makes a node. A search calls it many times, and each call must return a new node. */
 export type MakeNode<N extends InspectableNode = InspectableNode> = (env: Env) => N;
 
 /** Something that happens to a node from outside, at any moment of a run. */

@@ -1,32 +1,32 @@
-import { DurableStore } from '../../node/durable-store.ts';
 import type { Effect } from '../../node/effect.ts';
-import { handlerFor } from '../../node/handlers.ts';
 import type { NodeId } from '../../node/node.ts';
-import { withOutput } from '../../node/output.ts';
 import { encodeState } from '../../node/state/encode.ts';
-import { stateOf } from '../../sim/traces/step-details.ts';
 import { Envelopes } from '../networks/envelopes.ts';
 import { Interner, keyOf } from '../tables/interner.ts';
 import { PairTable } from '../tables/pair-table.ts';
-import { HandlerFailure, NonDeterminism, OrderMatters } from './errors.ts';
-import { type HandlerCall, type HandlerResult, HandlerRunner } from './handler-runner.ts';
-import { crashed, type NodeState, type PendingTimer, storeAfter } from './node-state.ts';
-import { NodeStates, type StateOrder } from './node-states.ts';
+import { HandlerFailure, HiddenState, OrderMatters } from './errors.ts';
+import { HandlerRunner } from './handler-runner.ts';
+import type { Model } from './model.ts';
+import { crashed, isUp, type NodeState, type PendingTimer, storeAfter } from './node-state.ts';
+import { type Classified, NodeStates, type StateOrder } from './node-states.ts';
 import { PackedSteps } from './packed-steps.ts';
-import type { InspectableNode, MakeNode, ScenarioEvent } from './setup.ts';
-import type { EffectDetails, Event, Step } from './step.ts';
+import type { InspectableNode, ScenarioEvent } from './setup.ts';
+import type { Event, Step } from './step.ts';
 
-export interface StepTableOptions {
-  readonly nodes: number;
-  readonly make: MakeNode;
-  readonly scenario: readonly ScenarioEvent[];
+/** The shortcuts that a table takes. It tests them as it goes, and throws `OrderMatters` or `HiddenState` if one doesn't suit the code. */
+export interface TableMode {
   readonly order: StateOrder;
-  /** Further immutable objects that nodes can hold. */
-  readonly constants?: Iterable<object>;
-  /** Whether the order in which a handler sends matters: to an observer, in a crash, or on an ordered network. */
-  readonly ordersSends: boolean;
-  /** For a debugger: don't repeat handlers to find non-determinism or the places of effects. */
-  readonly runsOnce?: boolean;
+  /**
+   * Whether a node that is left over from one step can stand in for any node that looks the same, and all nodes share their modules.
+   * Otherwise, each step gets a new node with modules of its own.
+   */
+  readonly reusesNodes: boolean;
+}
+
+/** What a handler did. */
+interface Outcome {
+  readonly effects: readonly Effect[];
+  readonly next: Classified;
 }
 
 /** One step, except for what `PackedSteps` has. */
@@ -39,18 +39,12 @@ interface StepRecord {
   readonly undone: readonly Effect[] | undefined;
 }
 
-interface Variant {
-  readonly state: number;
-  readonly variant: number;
-}
-
-/** The first handler runs are all done twice to find non-determinism, later ones only one time in ten. */
-const ALWAYS_TWICE = 1_000;
+/** The first steps are all repeated on a new node to find hidden state, later ones only one time in ten. */
+const ALWAYS_TWICE = 500;
 
 /** A state can have hundreds of insertion orders. Code that depends on them usually does so in the first few. */
 const MAX_VARIANTS = 4;
-/** Of one step in a trace. */
-const MAX_PRINTS = 1_000;
+const MAX_SPARES = 10_000;
 
 /**
  * Maps the state of a node and an event to a step. Code of a node runs only when a pair is new. States, events, envelopes
@@ -61,9 +55,13 @@ export class StepTable {
   readonly states: NodeStates;
   readonly envelopes = new Envelopes();
   readonly packed = new PackedSteps();
-  readonly #options: StepTableOptions;
+  readonly #model: Model;
+  readonly #reusesNodes: boolean;
+  /** Whether the order in which a handler sends matters: to an observer, in a crash, or on an ordered network. */
+  readonly #ordersSends: boolean;
+  /** Nodes that handlers left behind. They save most replays, since most deliveries change nothing. */
+  readonly #spares = new Map<NodeState, InspectableNode | undefined>();
   readonly #events = new Interner<Event>();
-  readonly #start: number;
   readonly #crash: number;
   readonly #restart: number;
   readonly #scenario: readonly number[];
@@ -74,8 +72,6 @@ export class StepTable {
   readonly #records: StepRecord[] = [];
   /** By state: the steps from it, without crashes within a handler. */
   readonly #stepsFrom: (number[] | undefined)[] = [];
-  /** Insertion orders that were not checked. */
-  readonly #skipped: Variant[] = [];
   /** By step. */
   readonly #interrupted: (readonly number[] | undefined)[] = [];
   readonly #signatures: (number | undefined)[] = [];
@@ -84,28 +80,25 @@ export class StepTable {
   readonly #views: (number | undefined)[] = [];
   readonly #viewValues = new Interner<unknown>();
 
-  constructor(options: StepTableOptions) {
-    this.#options = options;
-    this.#start = this.#events.id('start', { type: 'start', again: false });
+  constructor(model: Model, { order, reusesNodes }: TableMode) {
+    this.#model = model;
+    this.#reusesNodes = reusesNodes;
+    this.#ordersSends = model.network.kind === 'ordered' || model.observers.length > 0 || model.crashes;
     this.#crash = this.#events.id('crash', { type: 'crash' });
     this.#restart = this.#events.id('restart', { type: 'start', again: true });
-    const scenario = new Map<Event, (node: InspectableNode) => void>();
-    this.#scenario = options.scenario.map((event, i) => {
-      if ('request' in event) {
-        const { client, request } = event;
-        return this.#events.id(`scenario ${i}`, { type: 'request', client, request });
-      }
-      const named: Event = { type: 'scenario', name: event.name };
-      scenario.set(named, (node) => event.run(node));
-      return this.#events.id(`scenario ${i}`, named);
-    });
-    this.runner = new HandlerRunner({ ...options, scenario });
-    this.states = new NodeStates(this.runner.constants, options.order);
+    this.#scenario = model.events.map((event, i) => this.#events.id(`scenario ${i}`, event));
+    this.runner = new HandlerRunner(model, reusesNodes ? 'shared' : 'own');
+    this.states = new NodeStates(this.runner.constants, order);
   }
 
-  start(node: NodeId): number {
-    const none: NodeState = { node: undefined, store: new DurableStore(), timers: [] };
-    return this.#step(this.states.classify(node, none).id, this.#start);
+  /** The number of steps. */
+  get size(): number {
+    return this.#records.length;
+  }
+
+  /** Returns the id of a state from which a search starts. */
+  addState(node: NodeId, state: NodeState): number {
+    return this.states.classify(node, state, this.runner.rebuild(node, state)).id;
   }
 
   deliver(state: number, envelope: number): number {
@@ -160,10 +153,12 @@ export class StepTable {
     const used = new Set(
       this.#records.filter((_, step) => this.packed.hasEffect(step)).map(({ event }) => event),
     );
+    const isUnused = (id: number): boolean =>
+      !used.has(id) && this.#records.some(({ event }) => event === id);
     const hasDelivery = [...used].some((event) => this.#events.get(event).type === 'deliver');
     return {
       deliveries: this.envelopes.size > 0 && !hasDelivery,
-      scenario: this.#options.scenario.filter((_, i) => !used.has(this.#scenario[i] as number)),
+      scenario: this.#model.scenario.filter((_, i) => isUnused(this.#scenario[i] as number)),
     };
   }
 
@@ -171,24 +166,6 @@ export class StepTable {
     const { state, event, effects, undone } = this.#records[step] as StepRecord;
     const described = { node: this.states.nodeOf(state), event: this.#events.get(event), effects };
     return undone === undefined ? described : { ...described, undone };
-  }
-
-  /** Runs the handler again to find out what `describe` doesn't say. */
-  detailsOf(step: number): EffectDetails {
-    const { state, event } = this.#records[step] as StepRecord;
-    const known = this.#events.get(event);
-    const { node, store } = this.states.state(this.packed.next(step));
-    const handler = known.type === 'drop' ? undefined : handlerFor(node, known);
-    const prints: string[] = [];
-    const repeat = (): readonly string[] => this.runner.effectStacks(this.#call(state, 0, event));
-    const isRepeated = known.type !== 'crash' && this.#options.runsOnce !== true;
-    const stacks = isRepeated ? withOutput((line) => void prints.push(line), repeat) : [];
-    return {
-      ...(handler === undefined ? {} : { handler }),
-      stacks,
-      ...(prints.length > 0 && { prints: prints.slice(0, MAX_PRINTS) }),
-      state: stateOf(node, store, this.runner.constants),
-    };
   }
 
   /** Returns an id that is the same for steps with the same node, event and effects. */
@@ -205,10 +182,10 @@ export class StepTable {
   view(state: number): number {
     const known = this.#views[state];
     if (known !== undefined) return known;
-    const { node } = this.states.state(state);
-    const value = node === undefined ? undefined : this.runner.inspect(this.states.nodeOf(state), node);
-    const options = { order: 'sorted', frozen: 'values', where: 'inspect()' } as const;
-    const key = node === undefined ? 'down' : encodeState(value, this.runner.constants, options);
+    const shown = this.states.state(state);
+    const value = this.runner.inspect(this.states.nodeOf(state), shown);
+    const options = { order: 'sorted', frozen: 'values' } as const;
+    const key = isUp(shown) ? encodeState(value, this.runner.constants, options) : 'down';
     const view = this.#viewValues.id(key, value);
     this.#views[state] = view;
     return view;
@@ -218,19 +195,9 @@ export class StepTable {
     return this.#viewValues.get(view);
   }
 
-  /**
-   * Repeats old handler runs: all starts and one in ten others. The results differ if code keeps state outside of its node, such as in a
-   * variable of its module. Throws `NonDeterminism`.
-   */
+  /** Repeats one in ten old steps. They differ if nodes have since changed the modules that they share. Throws `HiddenState`. */
   recheck(): void {
-    for (let step = 0; step < this.#records.length; step++) {
-      const { state, event, effects, undone } = this.#records[step] as StepRecord;
-      const isStart = event === this.#start || event === this.#restart;
-      if (event === this.#crash || undone !== undefined || (!isStart && step % 10 !== 0)) continue;
-      const again = this.#run(state, 0, event);
-      if (this.#isSame(step, this.#classify(state, event, again.state).id, again.effects)) continue;
-      this.#expectSame(state, event, { effects, state: this.states.state(this.packed.next(step)) }, again);
-    }
+    for (let step = 0; step < this.#records.length; step += 10) this.#repeat(step);
   }
 
   #step(state: number, event: number): number {
@@ -239,86 +206,68 @@ export class StepTable {
   }
 
   #compute(state: number, event: number): number {
-    const outcome = this.#run(state, 0, event);
-    const isSampled = this.runner.handlerRuns <= ALWAYS_TWICE || this.runner.handlerRuns % 10 === 0;
-    if (isSampled && this.#options.runsOnce !== true) {
-      this.#expectSame(state, event, outcome, this.#run(state, 0, event));
-    }
-    const newVariants: Variant[] = [];
-    const next = this.#nextState(state, event, outcome, newVariants);
-    const step = this.#add({ state, event, effects: outcome.effects, undone: undefined }, next);
+    const { effects, next } = this.#runFirst(state, event);
+    const step = this.#add({ state, event, effects, undone: undefined }, next.id);
     this.#steps.add(state, event, step);
+    if (step < ALWAYS_TWICE || step % 10 === 5) this.#repeat(step);
     const steps = this.#stepsFrom[state];
     if (steps === undefined) this.#stepsFrom[state] = [step];
     else steps.push(step);
+    const reached = [next];
     const variants = Math.min(MAX_VARIANTS, this.states.variants(state).length);
-    for (let variant = 1; variant < variants; variant++) {
-      this.#checkVariant({ state, variant }, step, newVariants);
-    }
-    // `newVariants` grows in this loop.
-    for (const found of newVariants) {
-      for (const other of this.#stepsFrom[found.state] ?? []) this.#checkVariant(found, other, newVariants);
+    for (let variant = 1; variant < variants; variant++) reached.push(this.#checkVariant(step, variant));
+    // A new insertion order of a known state must agree with all of its steps. `reached` grows in this loop.
+    for (const { id, variant, isNew } of reached) {
+      if (!isNew || variant === 0 || variant >= MAX_VARIANTS) continue;
+      for (const other of this.#stepsFrom[id] ?? []) reached.push(this.#checkVariant(other, variant));
     }
     return step;
   }
 
-  /** Checks the insertion orders that were skipped. Throws `OrderMatters`. */
-  checkSkipped(): void {
-    for (let variant = this.#skipped.pop(); variant !== undefined; variant = this.#skipped.pop()) {
-      for (const step of this.#stepsFrom[variant.state] ?? [])
-        this.#checkVariant(variant, step, this.#skipped);
-    }
-  }
-
-  /** Throws `OrderMatters` if another insertion order of a state behaves differently in a step. */
-  #checkVariant({ state, variant }: Variant, step: number, newVariants: Variant[]): void {
-    const { event } = this.#records[step] as StepRecord;
-    const outcome = this.#run(state, variant, event);
-    const next = this.#nextState(state, event, outcome, newVariants);
-    if (this.#isSame(step, next, outcome.effects)) return;
-    throw new OrderMatters(this.states.nodeOf(state), this.#events.get(event));
-  }
-
-  /** Returns the state after an outcome. Adds it to `newVariants` if only its insertion order is new. */
-  #nextState(state: number, event: number, outcome: HandlerResult, newVariants: Variant[]): number {
-    const { id, variant, isNew } = this.#classify(state, event, outcome.state);
-    if (isNew && variant > 0)
-      (variant < MAX_VARIANTS ? newVariants : this.#skipped).push({ state: id, variant });
-    return id;
-  }
-
-  #classify(state: number, event: number, after: NodeState) {
-    const node = this.states.nodeOf(state);
+  /** If the handler throws, the event counts as ignored from then on, so that the search can continue. */
+  #runFirst(state: number, event: number): Outcome {
     try {
-      return this.states.classify(node, after);
+      return this.#run(state, 0, event);
     } catch (error) {
-      throw new HandlerFailure(node, this.#events.get(event), error);
+      this.#steps.add(state, event, this.#add({ state, event, effects: [], undone: undefined }, state));
+      throw error;
     }
   }
 
-  /** Whether the rest of the world can't tell an outcome from that of a step. */
-  #isSame(step: number, next: number, effects: readonly Effect[]): boolean {
-    const before = (this.#records[step] as StepRecord).effects;
-    return next === this.packed.next(step) && this.#outputKey(effects) === this.#outputKey(before);
+  /** Throws `HiddenState` if a new node doesn't do what a reused one did in a step. */
+  #repeat(step: number): void {
+    const { state, undone } = this.#records[step] as StepRecord;
+    if (!this.#reusesNodes || undone !== undefined) return;
+    this.#spares.set(this.states.state(state), undefined);
+    if (this.#runAgain(step, 0) === undefined) throw new HiddenState();
+  }
+
+  /** Returns the state after a step from another insertion order. Throws `OrderMatters` if the step differs. */
+  #checkVariant(step: number, variant: number): Classified {
+    const next = this.#runAgain(step, variant);
+    if (next !== undefined) return next;
+    const { node, event } = this.describe(step);
+    throw new OrderMatters(node, event);
+  }
+
+  /** Runs a step again. Returns the next state, or `undefined` if the rest of the world could tell the two runs apart. */
+  #runAgain(step: number, variant: number): Classified | undefined {
+    const { state, event, effects } = this.#records[step] as StepRecord;
+    try {
+      const again = this.#run(state, variant, event);
+      const isSame =
+        again.next.id === this.packed.next(step) &&
+        this.#outputKey(again.effects) === this.#outputKey(effects);
+      return isSame ? again.next : undefined;
+    } catch (error) {
+      if (error instanceof HandlerFailure) return undefined;
+      throw error;
+    }
   }
 
   #outputKey(effects: readonly Effect[]): string {
     const keys = effects.filter(({ type }) => type === 'send' || type === 'emit').map((one) => keyOf(one));
-    return (this.#options.ordersSends ? keys : keys.sort()).join();
-  }
-
-  /** Throws `NonDeterminism` if two outcomes of the same handler run differ. */
-  #expectSame(state: number, event: number, first: HandlerResult, second: HandlerResult): void {
-    const node = this.states.nodeOf(state);
-    const what = this.#events.get(event);
-    const encode = (outcome: HandlerResult) =>
-      encodeState(outcome.state.node, this.runner.constants, { order: 'kept', frozen: 'values' });
-    try {
-      if (encode(first) === encode(second) && keyOf(first.effects) === keyOf(second.effects)) return;
-    } catch (error) {
-      throw new HandlerFailure(node, what, error);
-    }
-    throw new NonDeterminism(node, what);
+    return (this.#ordersSends ? keys : keys.sort()).join();
   }
 
   #add(record: StepRecord, next: number): number {
@@ -333,18 +282,20 @@ export class StepTable {
     return this.packed.add(next, sends, hasEffect, undone !== undefined);
   }
 
-  #run(state: number, variant: number, event: number): HandlerResult {
-    if (event === this.#crash) return { effects: [], state: crashed(this.states.state(state).store) };
-    return this.runner.run(this.#call(state, variant, event));
-  }
-
-  #call(state: number, variant: number, event: number): HandlerCall {
-    return {
-      node: this.states.nodeOf(state),
-      instance: this.states.instance(state, variant),
-      before: this.states.variants(state)[variant] as NodeState,
-      event: this.#events.get(event),
-    };
+  #run(state: number, variant: number, event: number): Outcome {
+    const node = this.states.nodeOf(state);
+    const before = this.states.variants(state)[variant] as NodeState;
+    if (event === this.#crash)
+      return { effects: [], next: this.states.classify(node, crashed(before.store)) };
+    const spare = this.#spares.get(before);
+    this.#spares.set(before, undefined);
+    const { effects, state: after, instance } = this.runner.run(node, before, this.#events.get(event), spare);
+    const next = this.states.classify(node, after, instance);
+    if (this.#reusesNodes && next.variant < MAX_VARIANTS) {
+      if (this.#spares.size > MAX_SPARES) this.#spares.clear();
+      this.#spares.set(this.states.variants(next.id)[next.variant] as NodeState, instance);
+    }
+    return { effects, next };
   }
 }
 

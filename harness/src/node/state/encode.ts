@@ -1,9 +1,14 @@
+import { types } from 'node:util';
+import { forEachElement, forEachEntry } from './collections.ts';
 import { Layout, quoted } from './layout.ts';
-import type { Step } from './path.ts';
-import { type ClassShape, FUNCTION, SYMBOL } from './shape.ts';
-import { type DataProperty, forEachElement, forEachEntry, isOrdinary, isPrimitive, Walk } from './walk.ts';
+import { Legend } from './legend.ts';
+import { shapeOf } from './shape.ts';
 
-const { isExtensible, isFrozen } = Object;
+const { getOwnPropertyDescriptor, getOwnPropertyNames, getOwnPropertySymbols, isExtensible, isFrozen } =
+  Object;
+
+/** Deeper objects are left out, so that a long linked list can't overflow the stack. */
+const MAX_DEPTH = 1_000;
 
 export interface EncodeOptions {
   /**
@@ -16,28 +21,26 @@ export interface EncodeOptions {
    * `graph` distinguishes them.
    */
   readonly frozen?: 'graph' | 'values';
-  /** Names the root in errors. Default `node`. */
-  readonly where?: string;
+  /** The name of a value that must be compared exactly, such as the state of a lab's model. If it can hide state, that is an error. */
+  readonly exact?: string | undefined;
 }
 
 /**
- * Writes a node's state as a string, for use as a key. Under one and the same `constants`, two states have the same
- * encoding exactly if they are the same graph: shared references, cycles, classes, -0, NaN, holes and frozenness
- * included. With `sorted`, states that differ only in the order of entries have the same encoding too, except where
- * an object is a key: then equal states may have two encodings, which costs time and is not wrong.
+ * Writes the visible part of a state as a string, for use as a key. It runs no code of the submission.
  *
- * A constant is written as its place in `constants`. Classes with the same name are numbered in the order
- * in which this set meets them, so make one set for each call of a submission's factory, and only add to it.
+ * Data (primitives, arrays, Maps, Sets, and objects with fields) has the same encoding exactly if it is the same graph: shared
+ * references, cycles, classes, -0, NaN, holes and frozenness included. Other values can hide state, such as the variables of a closure
+ * or the position of an iterator. Two states that differ only there have the same encoding.
  *
- * Throws `StateError`.
+ * Compare only encodings with the same set of `constants`, and only add to that set.
  */
 export function encodeState(
   root: unknown,
   constants: ReadonlySet<object>,
   options: EncodeOptions = {},
 ): string {
-  const { order, frozen, where = 'node' } = options;
-  const encoder = new Encoder(Legend.of(constants), order === 'sorted', frozen === 'values', where);
+  const { order, frozen, exact } = options;
+  const encoder = new Encoder(Legend.of(constants), order === 'sorted', frozen === 'values', exact);
   return encoder.encode(root);
 }
 
@@ -47,46 +50,6 @@ export function encodeState(
  */
 const FROZEN = { kept: new WeakMap<object, string>(), sorted: new WeakMap<object, string>() };
 
-/** Whether an object was encoded before, by value, and can't change. */
-export function isKnownValue(object: object): boolean {
-  return FROZEN.kept.has(object) || FROZEN.sorted.has(object);
-}
-
-/** The numbers of constants and classes in encodings with one set of constants. */
-class Legend {
-  static readonly #legends = new WeakMap<ReadonlySet<object>, Legend>();
-
-  /** The legend of `constants`, brought up to date. */
-  static of(constants: ReadonlySet<object>): Legend {
-    let legend = Legend.#legends.get(constants);
-    if (legend === undefined) {
-      legend = new Legend();
-      Legend.#legends.set(constants, legend);
-    }
-    if (legend.places.size !== constants.size) {
-      for (const constant of constants) {
-        if (!legend.places.has(constant)) legend.places.set(constant, `$${legend.places.size};`);
-      }
-    }
-    return legend;
-  }
-
-  readonly places = new Map<unknown, string>();
-  readonly #classes = new Map<ClassShape, string>();
-  readonly #sameName = new Map<string, number>();
-
-  /** The class's name and its number among those of this name. */
-  classTag(shape: ClassShape): string {
-    const known = this.#classes.get(shape);
-    if (known !== undefined) return known;
-    const number = this.#sameName.get(shape.name) ?? 0;
-    this.#sameName.set(shape.name, number + 1);
-    const tag = `C${number}:${quoted(shape.name)}`;
-    this.#classes.set(shape, tag);
-    return tag;
-  }
-}
-
 /**
  * The format; no value's text is a prefix of another's.
  *
@@ -94,6 +57,7 @@ class Legend {
  *     constant $0;   object seen before @0;   not extensible ^ after the opening character
  *     Map ( key value … )   Set < element … >   array [ value … ], with holes [~length; index; value … ]
  *     object { field … }, without prototype N{ … }, of a class C0:4:Node{ … };   field 3:abc value
+ *     function F0:3:abc   symbol S3:abc   getter or setter A   too deep …   any other object O7:a Proxy{ entry or element … | field … }
  *     field or element that is not writable, enumerable and configurable: ! and three bits before it
  */
 class Encoder {
@@ -101,19 +65,20 @@ class Encoder {
   readonly #sorted: boolean;
   readonly #byValue: boolean;
   readonly #frozen: WeakMap<object, string>;
-  readonly #walk: Walk;
+  readonly #exact: string | undefined;
+  #depth = 0;
   readonly #numbers = new Numbering();
   /** The number of parts so far that can change, or that another encoding may write differently. */
   #variableCount = 0;
   /** The values that are being written, to find cycles. */
   readonly #open: object[] = [];
 
-  constructor(legend: Legend, sorted: boolean, byValue: boolean, where: string) {
+  constructor(legend: Legend, sorted: boolean, byValue: boolean, exact: string | undefined) {
     this.#legend = legend;
     this.#sorted = sorted;
     this.#byValue = byValue;
     this.#frozen = sorted ? FROZEN.sorted : FROZEN.kept;
-    this.#walk = new Walk(where);
+    this.#exact = exact;
   }
 
   encode(value: unknown): string {
@@ -129,12 +94,31 @@ class Encoder {
       case 'bigint':
         return `b${value};`;
       case 'object':
-        return value === null ? '_' : (this.#placeOf(value) ?? this.#encodeObject(value));
+        return value === null ? '_' : (this.#placeOf(value) ?? this.#encodeNested(value));
       case 'function':
-        return this.#placeOf(value) ?? this.#walk.refuse(FUNCTION);
+        return this.#placeOf(value) ?? this.#partial('a function', this.#legend.functionTag(value));
       case 'symbol':
-        return this.#walk.refuse(SYMBOL);
+        return this.#partial('a symbol', `S${quoted(value.description ?? '')}`);
     }
+  }
+
+  /** Returns `text`, the encoding of a value that can hide state. */
+  #partial(what: string, text: string): string {
+    if (this.#exact !== undefined) {
+      throw new TypeError(
+        `${this.#exact} can't be compared, because a part of it is ${what}. Use arrays, Maps, Sets and objects with fields.`,
+      );
+    }
+    this.#variableCount++;
+    return text;
+  }
+
+  #encodeNested(object: object): string {
+    if (this.#depth > MAX_DEPTH) return this.#partial('nested too deeply', '…');
+    this.#depth++;
+    const text = this.#encodeObject(object);
+    this.#depth--;
+    return text;
   }
 
   #placeOf(constant: object): string | undefined {
@@ -146,12 +130,14 @@ class Encoder {
   #encodeObject(object: object): string {
     const known = this.#byValue ? this.#frozen.get(object) : undefined;
     if (known !== undefined) return known;
-    const shape = this.#walk.shapeOf(object);
+    const shape = shapeOf(object);
     const isPlain = shape.kind === 'array' || shape.kind === 'plain';
     if (this.#byValue && isPlain && isFrozen(object)) return this.#encodeFrozen(object);
     this.#variableCount++;
     const seen = this.#numbers.numberOf(object);
     if (seen !== undefined) return `@${seen};`;
+    if (shape.kind === 'other')
+      return this.#partial(shape.what, `O${quoted(shape.what)}{${this.#contents(object)}}`);
     const mark = isExtensible(object) ? '' : '^';
     switch (shape.kind) {
       case 'map':
@@ -169,6 +155,15 @@ class Encoder {
     }
   }
 
+  /** The visible contents of a built-in object, or of an instance of its subclass. */
+  #contents(object: object): string {
+    // Reading a Proxy runs its traps, and the stack of an error depends on who called the node.
+    if (types.isProxy(object) || types.isNativeError(object)) return '';
+    const entries = types.isMap(object) ? this.#entries(object) : '';
+    const elements = types.isSet(object) ? this.#elements(object) : '';
+    return `${entries}${elements}|${this.#fields(object)}`;
+  }
+
   #encodeFrozen(object: object): string {
     const before = this.#variableCount;
     const level = this.#open.indexOf(object);
@@ -184,33 +179,39 @@ class Encoder {
   }
 
   #fields(object: object): string {
-    const layout = Layout.of(this.#walk.namesOf(object));
+    const layout = Layout.of(getOwnPropertyNames(object));
     const { names, heads } = this.#sorted ? layout.sorted : layout;
     let text = '';
     for (let i = 0; i < names.length; i++) {
       const name = names[i];
       if (name !== undefined) text += heads[i] + this.#property(object, name);
     }
+    for (const symbol of getOwnPropertySymbols(object))
+      text += this.encode(symbol) + this.#property(object, symbol);
     return text;
   }
 
   #items(array: readonly unknown[]): string {
-    const present = this.#walk.presentIndices(array);
-    let text = this.#walk.property(array, 'length').writable ? '' : '.';
-    if (present !== undefined) {
+    // The names of an array are its indices, then `length`, then any other fields.
+    const names = getOwnPropertyNames(array);
+    if (names.at(-1) !== 'length') return `|${this.#fields(array)}`;
+    let text = getOwnPropertyDescriptor(array, 'length')?.writable ? '' : '.';
+    if (names.length <= array.length) {
       text += `~${array.length};`;
-      for (const index of present) text += `${index};${this.#property(array, Number(index))}`;
+      for (const index of names.slice(0, -1)) text += `${index};${this.#property(array, index)}`;
       return text;
     }
     for (let i = 0; i < array.length; i++) text += this.#property(array, i);
     return text;
   }
 
-  #property(object: object, name: string | number): string {
-    const property = this.#walk.property(object, name);
-    const { value } = property;
-    const text = isPrimitive(value) ? this.encode(value) : this.#encodeAt(name, value);
-    return isOrdinary(property) ? text : `!${bits(property)}${text}`;
+  #property(object: object, name: PropertyKey): string {
+    const property = getOwnPropertyDescriptor(object, name);
+    if (property?.writable === undefined) return this.#partial('a getter or setter', 'A');
+    const text = this.encode(property.value);
+    return property.writable && property.enumerable && property.configurable
+      ? text
+      : `!${bits(property)}${text}`;
   }
 
   #entries(map: ReadonlyMap<unknown, unknown>): string {
@@ -219,58 +220,45 @@ class Encoder {
       const entries: Entry[] = [];
       let sortable = true;
       forEachEntry(map, (value, key) => {
-        if (isPrimitive(key)) entries.push({ text: this.encode(key), key, value, at: entries.length });
+        if (isPrimitive(key)) entries.push({ text: this.encode(key), value });
         else sortable = false;
       });
       if (sortable) {
         sortByText(entries);
-        for (const { text: head, key, value, at } of entries) text += head + this.#value(key, value, at);
+        for (const { text: head, value } of entries) text += head + this.encode(value);
         return text;
       }
     }
-    let at = 0;
     forEachEntry(map, (value, key) => {
-      text += isPrimitive(key) ? this.encode(key) : this.#encodeAt({ entry: 'key', at }, key);
-      text += this.#value(key, value, at++);
+      text += this.encode(key) + this.encode(value);
     });
     return text;
-  }
-
-  #value(key: unknown, value: unknown, at: number): string {
-    return isPrimitive(value) ? this.encode(value) : this.#encodeAt({ entry: 'value', key, at }, value);
   }
 
   #elements(set: ReadonlySet<unknown>): string {
     const elements: { readonly text: string }[] = [];
     let sortable = this.#sorted;
     forEachElement(set, (element) => {
-      if (isPrimitive(element)) {
-        elements.push({ text: this.encode(element) });
-      } else {
-        elements.push({ text: this.#encodeAt({ entry: 'element', at: elements.length }, element) });
-        sortable = false;
-      }
+      elements.push({ text: this.encode(element) });
+      if (!isPrimitive(element)) sortable = false;
     });
     if (sortable) sortByText(elements);
     let text = '';
     for (const element of elements) text += element.text;
     return text;
   }
+}
 
-  #encodeAt(step: Step, value: unknown): string {
-    this.#walk.down(step);
-    const text = this.encode(value);
-    this.#walk.up();
-    return text;
-  }
+/** Whether a value has an encoding that no other value has, wherever it occurs. */
+function isPrimitive(value: unknown): boolean {
+  const type = typeof value;
+  return type === 'object' ? value === null : type !== 'function' && type !== 'symbol';
 }
 
 /** An entry of a Map; `text` is the encoding of its key. */
 interface Entry {
   readonly text: string;
-  readonly key: unknown;
   readonly value: unknown;
-  readonly at: number;
 }
 
 /** A linear search is faster than hashing for up to so many objects. */
@@ -319,6 +307,6 @@ function sortByText<T extends { readonly text: string }>(entries: T[]): void {
   }
 }
 
-function bits({ writable, enumerable, configurable }: DataProperty): number {
+function bits({ writable, enumerable, configurable }: PropertyDescriptor): number {
   return (writable ? 1 : 0) + (enumerable ? 2 : 0) + (configurable ? 4 : 0);
 }

@@ -1,10 +1,10 @@
 import { types } from 'node:util';
 
-/** A value that a state must not contain, and what to write instead. */
-export interface Refused {
-  readonly kind: 'refused';
+/** Any other object, such as a typed array, an iterator or an instance of a subclass of Map. */
+export interface OtherShape {
+  readonly kind: 'other';
+  /** Its description: `a Uint8Array`. */
   readonly what: string;
-  readonly instead: string;
 }
 
 /** A class of the submission, known by its prototype. */
@@ -16,7 +16,7 @@ export interface ClassShape {
 }
 
 /** The kind of an object. `bare` has no prototype; `map` and `set` are genuine and have no own properties. */
-export type Shape = { readonly kind: 'plain' | 'bare' | 'array' | 'map' | 'set' } | ClassShape | Refused;
+export type Shape = { readonly kind: 'plain' | 'bare' | 'array' | 'map' | 'set' } | ClassShape | OtherShape;
 
 const PLAIN: Shape = { kind: 'plain' };
 const BARE: Shape = { kind: 'bare' };
@@ -32,9 +32,6 @@ const SetPrototype = Set.prototype;
 
 /**
  * Classifies `object` without running code of the submission. Takes about 30 ns, because each prototype is examined only once.
- *
- * Not seen: the slots of a built-in whose prototype was replaced by hand (`Object.setPrototypeOf(new Map(), p)`) and
- * native `#x`. A copy does not have them, so the first use after a copy throws.
  */
 export function shapeOf(object: object): Shape {
   if (types.isProxy(object)) return PROXY;
@@ -81,7 +78,7 @@ function className(prototype: object): string {
   return typeof name === 'string' ? name : '';
 }
 
-function classOf(prototype: object): object | undefined {
+export function classOf(prototype: object): object | undefined {
   const owner: unknown = getOwnPropertyDescriptor(prototype, 'constructor')?.value;
   return typeof owner === 'function' && !types.isProxy(owner) ? owner : undefined;
 }
@@ -110,59 +107,19 @@ function builtInPrototypes(): Map<object, string> {
   return found;
 }
 
-const ITEMS = 'keep an array of the items and an index into it.';
-const NUMBERS = 'keep an array of numbers.';
-const ERROR = 'store its message.';
-const KEEP_INSIDE = 'keep it in a field of a class of your own instead of extending it.';
-const DATA = 'write plain objects, arrays, Map, Set or a class of your own.';
-
-const REMEDIES: ReadonlyMap<string, string> = new Map([
-  ['Array', 'make it with [].'],
-  ['Map', 'make it with new Map().'],
-  ['Set', 'make it with new Set().'],
-  ['Date', 'keep the time in ms as a number, from env.now().'],
-  ['RegExp', 'keep the pattern as a string, or the expression in a constant of the module.'],
-  ['Promise', 'handlers are synchronous: send a message or set a timer, and go on when it comes back.'],
-  ['WeakMap', 'write a Map.'],
-  ['WeakSet', 'write a Set.'],
-  ['WeakRef', 'keep the object itself.'],
-  ['ArrayBuffer', NUMBERS],
-  ['SharedArrayBuffer', NUMBERS],
-  ['DataView', NUMBERS],
-  ['Number', 'write the number itself, without new.'],
-  ['String', 'write the string itself, without new.'],
-  ['Boolean', 'write the boolean itself, without new.'],
-]);
-
-function refused(what: string, instead: string): Refused {
-  return { kind: 'refused', what, instead };
+function other(what: string): OtherShape {
+  return { kind: 'other', what };
 }
 
-function builtInInstance(name: string): Refused {
-  const what = `${/^[AEIO]/.test(name) ? 'an' : 'a'} ${name}`;
-  const remedy = REMEDIES.get(name);
-  if (remedy !== undefined) return refused(what, remedy);
-  if (name.endsWith('Array')) return refused(what, NUMBERS);
-  return refused(what, name.endsWith('Error') ? ERROR : DATA);
+function builtInInstance(name: string): OtherShape {
+  return other(`${/^[AEIO]/.test(name) ? 'an' : 'a'} ${name}`);
 }
 
 /** What has the built-in `name` further up its chain: an iterator, or an instance of a class that extends it. */
-function subclassOf(name: string): Refused {
-  if (/Iterator|Generator/.test(name)) return refused('an iterator', ITEMS);
-  const what = `an instance of a subclass of ${name}`;
-  return refused(what, name.endsWith('Error') ? ERROR : KEEP_INSIDE);
+function subclassOf(name: string): OtherShape {
+  return other(/Iterator|Generator/.test(name) ? 'an iterator' : `an instance of a subclass of ${name}`);
 }
 
-const PROXY = refused('a Proxy', 'keep the object itself.');
-const EXTRA = refused('a Map or Set with properties of its own', 'keep them in fields beside it.');
-const HAND_MADE = refused('made from an object that is no class', 'write a class and make it with new.');
-
-export const FUNCTION = refused(
-  'a function',
-  'keep an object with a method, such as onTrust(leader), and call the method.',
-);
-export const SYMBOL = refused('a symbol', 'write a string.');
-export const ACCESSOR = refused('a getter or setter', 'write a field, or a get in the class.');
-export const SYMBOL_FIELD = refused('an object with a symbol as a field name', 'write a string as its name.');
-export const ARRAY_FIELD = refused('a field of an array', 'keep it in a field beside the array.');
-export const TOO_DEEP = refused('nested too deep', 'keep the items in an array, not in a chain of objects.');
+const PROXY = other('a Proxy');
+const EXTRA = other('a Map or Set with properties of its own');
+const HAND_MADE = other('made from an object that is no class');

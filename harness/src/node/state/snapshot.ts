@@ -1,4 +1,5 @@
 import { types } from 'node:util';
+import { forEachElement, forEachEntry } from './collections.ts';
 
 /** A node's state as text: the value of each field by its path, such as `acceptor.rnd`. */
 export type Snapshot = Readonly<Record<string, string>>;
@@ -10,15 +11,10 @@ const ONE_LINE = 60;
 const MAX_ITEMS = 60;
 
 const { getOwnPropertyDescriptors, getPrototypeOf } = Object;
-const forEachEntry: (map: unknown, visit: (value: unknown, key: unknown) => void) => void =
-  Function.prototype.call.bind(Map.prototype.forEach);
-const forEachElement: (set: unknown, visit: (value: unknown) => void) => void = Function.prototype.call.bind(
-  Set.prototype.forEach,
-);
 
 /**
- * Formats the state of a node without running code of the submission. Accepts everything, including values that a state must not
- * contain. Omits `constants`, such as the `Env`. Small objects take one line.
+ * Formats the state of a node without running code of the submission. Omits `constants`, such as the `Env`. Small
+ * objects take one line.
  */
 export function snapshot(root: unknown, constants: ReadonlySet<object>): Snapshot {
   const lines = new Map<string, string>();
