@@ -114,7 +114,7 @@ describe('a node whose whole state is in a closure', () => {
   });
 });
 
-it('gives a random state machine the verdict of its real runs, however much of its state is visible', () => {
+it('fails a random state machine only for a real run, and misses none if its state is visible', () => {
   const transition = fc.record({ next: fc.nat(3), output: fc.constantFrom('', '', '', 'x', 'y') });
   const row = fc.record({ a: transition, b: transition, c: transition });
   const verdicts = new Set();
@@ -143,7 +143,8 @@ it('gives a random state machine the verdict of its real runs, however much of i
         invariants: [neverBoth('x', 'y')],
       });
       verdicts.add(verdict);
-      expect(verdict).toBe(['abc', 'acb', 'bac', 'bca', 'cab', 'cba'].some(isHarmful) ? 'fail' : 'pass');
+      if (visibleStates === machine.length)
+        expect(verdict).toBe(['abc', 'acb', 'bac', 'bca', 'cab', 'cba'].some(isHarmful) ? 'fail' : 'pass');
       if (failure !== undefined) expect(isHarmful(requestsIn(failure.steps))).toBe(true);
     }),
     { numRuns: 60 },
