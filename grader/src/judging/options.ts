@@ -21,7 +21,7 @@ export interface JudgingOptions {
   readonly safetyLimit?: boolean | undefined;
   /** The report may say which edit makes a failing run pass. */
   readonly suggestEdits?: boolean | undefined;
-  /** Explore all states, and make the further runs of `searchFactor` too. */
+  /** Let the model checker search deeper, and make the further runs of `searchFactor` too. */
   readonly deep?: boolean | undefined;
   /** Random checks make so many times their usual runs. Official grading then makes only the further ones, and reports only harm. */
   readonly searchFactor?: number | undefined;
