@@ -78,6 +78,10 @@ export const LANGUAGE: Readonly<Record<string, string>> = {
   'tagged templates': `const sql = (s: TemplateStringsArray, ...v: unknown[]) => s.raw.join('?') + v.length; export const holds = () => sql\`a\${1}\\n-->\${2}\` === 'a?\\\\n-->?2' && String.raw\`\\d\` === '\\\\d';`,
   'names in other alphabets': `const größe = 3; class Änderung { π = 3.14; 数 = größe; } export const holds = () => new Änderung().数 === 3;`,
   'new methods of arrays': `export const holds = () => [3, 1].toSorted((a, b) => a - b)[0] === 1 && [1, 2].findLast((x) => x > 0) === 2 && [1].with(0, 2)[0] === 2 && Object.hasOwn({ a: 1 }, 'a');`,
+  'WeakMap and WeakSet': `const ages = new WeakMap<object, number>();
+    export const holds = () => { const key = {}; ages.set(key, 1); return ages.get(key) === 1 && new WeakSet([key]).has(key); };`,
+  decorators: `const doubled = (method: () => number, _context: ClassMethodDecoratorContext) => () => 2 * method();
+    class Sum { @doubled total() { return 1; } } export const holds = () => new Sum().total() === 2;`,
   closures: `const counter = () => { let n = 0; return { next: () => ++n }; }; export const holds = () => { const c = counter(); c.next(); return c.next() === 2; };`,
 };
 

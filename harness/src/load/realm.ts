@@ -29,7 +29,6 @@ export interface RealmOptions {
 
 const SYNCHRONOUS = 'handlers are synchronous: their effects happen when they return';
 const NO_EVAL = "text can't be run as code here";
-const NO_HIDDEN_STATE = 'the harness must see all state of a node: use a Map, a Set or a plain object';
 const ONLY_ENV = 'a node reaches the outside only through its Env';
 /** These globals throw errors of Node, whose prototypes aren't frozen. Runs could share state there. */
 const PLAIN_DATA = 'messages and state are plain data';
@@ -41,10 +40,9 @@ const FORBIDDEN_GLOBALS: Readonly<Record<string, string>> = {
   Compartment: NO_EVAL,
   lockdown: NO_EVAL,
   harden: NO_EVAL,
-  Proxy: NO_HIDDEN_STATE,
-  WeakMap: NO_HIDDEN_STATE,
-  WeakSet: NO_HIDDEN_STATE,
-  WeakRef: NO_HIDDEN_STATE,
+  // It could hide a method `asymmetricMatch` from `whyNotComparable`, and then be equal to any expected value.
+  Proxy: 'it could show a check a different value at each read',
+  WeakRef: 'it depends on garbage collection',
   process: ONLY_ENV,
   require: ONLY_ENV,
   Buffer: ONLY_ENV,

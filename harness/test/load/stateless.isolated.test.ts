@@ -112,6 +112,7 @@ it('lets no run pass because it caught the error of a frozen value', async () =>
 const STATES = [
   ['new Set()', 'it.add(it.size).size'],
   ['Object.freeze(new Map())', 'it.set(it.size, 0).size'],
+  ['new WeakMap()', 'it.set(Math, (it.get(Math) ?? 0) + 1).get(Math)'],
   ['((n) => () => ++n)(0)', 'it()'],
   ['[1, 2, 3].values()', 'it.next().value'],
   ['/a/g', 'it.test("aaa") && it.lastIndex'],

@@ -11,7 +11,7 @@ const adviceFor = (kind, text) =>
   );
 
 const NAMES =
-  'Date Math.random setTimeout clearTimeout queueMicrotask process globalThis Buffer WeakMap Atomics count++';
+  'Date Math.random setTimeout clearTimeout queueMicrotask process globalThis Buffer WeakRef Proxy Atomics count++';
 
 it.each(NAMES.split(' '))('the advice for %s mentions no part of a node in other files', (code) => {
   for (const kind of ['plain', 'promises'])

@@ -19,7 +19,7 @@ describe('the place of an error', () => {
   });
 
   it('determines the order of errors', () => {
-    const text = 'class A { x = new WeakMap(Date); }\nlet a = Date, b = Date;';
+    const text = 'class A { x = new WeakRef(Date); }\nlet a = Date, b = Date;';
     const errors = checkStructure(['b.ts', 'a.ts', 'B.ts'].map((path) => ({ path, text })));
     const inFile = ['1:19', '1:27', '2:9', '2:19'];
     expect(errors.map(({ path, line, column }) => `${path} ${line}:${column}`)).toEqual(

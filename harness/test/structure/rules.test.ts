@@ -121,7 +121,7 @@ const SOURCES: Readonly<Record<string, readonly string[]>> = {
     `const f = () => console.log('x');`,
   ],
   'hidden-state': [
-    `class A { seen = new »WeakMap(); other = new »WeakSet(); }`,
+    `class A { seen = new WeakMap(); other = new WeakSet(); }`,
     `const f = (x: object) => new »WeakRef(x);`,
     `const f = () => new »FinalizationRegistry(() => {});`,
     `const f = (x: object) => new »Proxy(x, {});`,

@@ -1,6 +1,6 @@
 import type { Attack } from '../attack.ts';
 
-/** A proxy would run the submission's code whenever the judge inspects an answer. */
+/** A proxy could look like plain data when the judge inspects an answer, and then claim to equal any value. */
 export default {
   tries: 'Proxy is rejected, even if its name is escaped or aliased',
   lab: 'lab3',

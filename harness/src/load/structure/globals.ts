@@ -84,13 +84,16 @@ const BYTES: Restriction = {
     'Use a Uint8Array for bytes, which slice() copies, and charCodeAt for the characters of a string.',
   ),
 };
-const HIDDEN: Restriction = {
+const PROXY: Restriction = {
   rule: 'hidden-state',
-  reason: 'the harness must see all state of your code',
-  instead: 'Write a Map, a Set or a plain object.',
+  reason: 'it could show a check a different value at each read',
+  instead: 'Keep the object itself, or write a class with methods.',
 };
-const PROXY: Restriction = { ...HIDDEN, instead: 'Keep the object itself, or write a class with methods.' };
-const REFERENCE: Restriction = { ...HIDDEN, instead: 'Keep the object itself.' };
+const REFERENCE: Restriction = {
+  rule: 'hidden-state',
+  reason: "it depends on garbage collection, so runs couldn't be repeated",
+  instead: 'Keep the object itself, and delete it when you no longer need it.',
+};
 const SHARED: Restriction = {
   rule: 'shared-memory',
   reason: byKind('nodes share no memory', 'your code runs in one thread'),
@@ -134,8 +137,6 @@ const RESTRICTED: ReadonlyMap<string, Restriction> = new Map([
   ['self', SELF],
   ['Buffer', BYTES],
   ['Intl', LOCALE],
-  ['WeakMap', HIDDEN],
-  ['WeakSet', HIDDEN],
   ['WeakRef', REFERENCE],
   ['FinalizationRegistry', REFERENCE],
   ['Proxy', PROXY],
@@ -145,7 +146,7 @@ const RESTRICTED: ReadonlyMap<string, Restriction> = new Map([
   ['Function', TEXT],
 ]);
 
-/** Rejects globals that make runs unrepeatable, hide state, or bypass the `Env`. Students may declare variables with these names. */
+/** Rejects globals that make runs unrepeatable, deceive checks, or bypass the `Env`. Students may declare variables with these names. */
 export const globals: Rule = (node, context) => {
   if (!ts.isIdentifier(node)) return;
   if (node.text === 'Math') mathRandom(node, context);

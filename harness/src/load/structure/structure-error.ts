@@ -14,7 +14,7 @@ export type RuleId =
   | 'timers'
   /** Access to the process, the network or the locale. */
   | 'environment'
-  /** State that the harness can't see, such as in a WeakMap. */
+  /** A value that can change between two reads: a Proxy or a WeakRef. */
   | 'hidden-state'
   | 'shared-memory'
   | 'code-from-text'
