@@ -111,11 +111,7 @@ async function buildFiles(
   const { code, map } = built;
   const loads = new Map(paths.map((path) => [path, built.loadedBy(path)]));
   if (mode === 'processes') return { code: `${code}\nreturn exports; })`, map, loads };
-  // The realm freezes the exports of every file that has run, even if no check has used them yet.
-  const others = Object.fromEntries(
-    paths.map((path) => [path, paths.filter((other) => other !== path && loads.get(path)?.has(other))]),
-  );
-  const modules = `${code}\nreturn { files: exports, loads: ${JSON.stringify(others)}`;
+  const modules = `${code}\nreturn { files: exports`;
   try {
     const tree = parseBundle(`${modules} }; })`);
     const constants = mode === 'simulated' ? findConstants(tree) : undefined;

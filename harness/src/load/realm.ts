@@ -3,7 +3,7 @@ import './ses-freeze.ts';
 import 'ses';
 import './restore-freeze.ts';
 import { type Counter, counter as usualCounter } from '../node/counter.ts';
-import { freezeCompletely, freezeExports, reachableFrom } from './freeze-exports.ts';
+import { freezeCompletely, reachableFrom } from './freeze-exports.ts';
 import { hideFrames, SUBMISSION_URL } from './stack.ts';
 
 /** Returns an export of a submission, or `undefined` if it doesn't exist. The first call for a file runs the file. */
@@ -110,15 +110,14 @@ type Instrumented = (counter: Counter) => Bundled;
 
 type Bundled = (console: object) => {
   readonly files: Readonly<Record<string, () => unknown>>;
-  readonly loads: Readonly<Record<string, readonly string[]>>;
   /** The values of all module variables, if the modules have no state. */
   readonly constants?: () => readonly unknown[];
   readonly numbers: readonly number[];
 };
 
 /**
- * Evaluates a bundled submission. `exports` maps each export to its file. Once a file has run, its exports and everything that can be
- * reached from them are frozen. Throws a `SyntaxError` if `code` can't be evaluated.
+ * Evaluates a bundled submission. `exports` maps each export to its file. Only shared modules are frozen.
+ * Throws a `SyntaxError` if `code` can't be evaluated.
  */
 export function loadFactory(
   code: string,
@@ -128,19 +127,16 @@ export function loadFactory(
 ): Factory {
   if (!options.locked) {
     const make = (vm.runInThisContext(code, { filename: SUBMISSION_URL }) as Instrumented)(counter);
-    const load = (console: object): Exports => exportsOf(make(console), exports, () => {});
+    const load = (console: object): Exports => exportsOf(make(console), exports);
     return Object.assign(load, { numbers: make({}).numbers });
   }
   lockRealm(options);
   const compartment = makeCompartment(options);
   const make = (compartment.evaluate(`${code}\n//# sourceURL=${SUBMISSION_URL}`) as Instrumented)(counter);
-  const intrinsics = reachableFrom([compartment.globalThis, globalThis.Object]);
-  const load = (console: object) => {
-    const frozen = new Set<unknown>();
-    return exportsOf(make(console), exports, (value) => freezeExports(value, intrinsics, frozen));
-  };
+  const load = (console: object): Exports => exportsOf(make(console), exports);
   const { constants, numbers } = make({});
   if (constants === undefined) return Object.assign(load, { numbers });
+  const intrinsics = reachableFrom([compartment.globalThis, globalThis.Object]);
   const share = (console: object) => {
     const bundled = make(console);
     const frozen = new Set<unknown>();
@@ -151,9 +147,9 @@ export function loadFactory(
 }
 
 function exportsOf(
-  { files, loads }: ReturnType<Bundled>,
+  { files }: ReturnType<Bundled>,
   exports: Readonly<Record<string, string>>,
-  freeze: (value: object) => void,
+  onLoad?: () => void,
 ): Exports {
   const loaded = new Map<string, unknown>();
   const load = (path: string): unknown => {
@@ -161,9 +157,8 @@ function exportsOf(
     const result = files[path]?.();
     // A text file is a string. Copy the exports of a module, because its bindings could change.
     const values = typeof result === 'string' ? result : { ...Object(result) };
-    if (typeof values !== 'string') freeze(values);
+    if (typeof values !== 'string') onLoad?.();
     loaded.set(path, values);
-    for (const other of loads[path] ?? []) load(other);
     return values;
   };
   return (name) => {

@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { reachableFrom } from '../../src/load/freeze-exports.ts';
 import { loadFactory, lockRealm, makeCompartment } from '../../src/load/realm.ts';
 
 describe('a locked realm', () => {
@@ -66,36 +67,18 @@ describe('a locked realm', () => {
     }
   });
 
-  it('freezes all objects that can be reached from the exports', () => {
+  it('shares only frozen objects between two loads of a submission', () => {
     const text = `() => (() => {
-      const inner = { list: [{ deep: 1 }], typed: new Uint8Array(2) };
+      const inner = { list: [{ deep: 1 }], typed: new Uint8Array(2), weak: new WeakMap() };
       class Base { static known = new Map([[inner, inner]]); get shown() { return 1; } }
       class Subject extends Base { static hidden = Object.freeze({ inner }); method() {} }
       Object.defineProperty(Subject, Symbol.for('secret'), { value: { kept: [] } });
-      return { files: { 'a.ts': () => ({ Subject, inner }) }, loads: {} };
+      return { files: { 'a.ts': () => ({ Subject }) } };
     })`;
-    const files = { Subject: 'a.ts', inner: 'a.ts' };
-    const get = loadFactory(text, files, { locked: true, promises: false })({});
-    const exports = Object.freeze({ Subject: get('Subject'), inner: get('inner') });
-    const notFrozen: string[] = [];
-    const seen = new Set<unknown>();
-    const visit = (value: unknown, path: string) => {
-      if ((typeof value !== 'object' && typeof value !== 'function') || value === null || seen.has(value))
-        return;
-      seen.add(value);
-      const isPrototype =
-        Object(Object.getOwnPropertyDescriptor(value, 'constructor')?.value).prototype === value;
-      const isProtected =
-        ArrayBuffer.isView(value) || isPrototype ? !Object.isExtensible(value) : Object.isFrozen(value);
-      if (!isProtected) notFrozen.push(path);
-      visit(Object.getPrototypeOf(value), `${path}.__proto__`);
-      for (const key of Reflect.ownKeys(value)) {
-        const { value: held, get, set } = Object.getOwnPropertyDescriptor(value, key) as PropertyDescriptor;
-        for (const part of [held, get, set]) visit(part, `${path}.${String(key)}`);
-      }
-    };
-    visit(exports, 'exports');
-    expect(notFrozen).toEqual([]);
-    expect(seen.size).toBeGreaterThan(20);
+    const load = loadFactory(text, { Subject: 'a.ts' }, { locked: true, promises: false });
+    const [first, second] = [load({}), load({})].map((get) => reachableFrom([get('Subject')]));
+    const shared = [...first].filter((value) => second.has(value));
+    expect(shared.filter((value) => !Object.isFrozen(value))).toEqual([]);
+    expect(shared.length).toBeGreaterThan(20);
   });
 });

@@ -108,6 +108,22 @@ it('lets no run pass because it caught the error of a frozen value', async () =>
   expect(await subject.runWhilePassing([atMost(0)])).toHaveLength(0);
 });
 
+it.each([
+  ['a static method', 'export class Ids { static n = 0; static next() { return ++this.n; } }', 'Ids.next()'],
+  ['an object', 'export const logger = { n: 0, log() { return ++this.n; } };', 'logger.log()'],
+  [
+    'an instance',
+    'class Log { lines = []; add() { return this.lines.push(1); } } export const log = new Log();',
+    'log.add()',
+  ],
+  ['Object.assign', 'export const stats = { n: 0 };', 'Object.assign(stats, { n: stats.n + 1 }).n'],
+  ['destructuring', 'export const stats = { n: 0 };', '([stats.n] = [stats.n + 1])[0]'],
+])('lets each node count in its own exports with %s', async (_name, text, count) => {
+  const factory = await factoryOf(`${text} export const Counter = () => ${count};`);
+  const [first, second] = [factory({}), factory({})].map((get) => get('Counter') as () => number);
+  expect([first(), first(), second()]).toEqual([1, 2, 1]);
+});
+
 /** A value with state, and how to count with it. */
 const STATES = [
   ['new Set()', 'it.add(it.size).size'],
