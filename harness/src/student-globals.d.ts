@@ -15,3 +15,17 @@ declare const console: {
 
 /** A deep copy of plain data, Maps and Sets. */
 declare function structuredClone<T>(value: T): T;
+
+/** For `using`, which the bundler turns into `try` and `finally`. */
+interface SymbolConstructor {
+  readonly dispose: unique symbol;
+  readonly asyncDispose: unique symbol;
+}
+
+interface Disposable {
+  [Symbol.dispose](): void;
+}
+
+interface AsyncDisposable {
+  [Symbol.asyncDispose](): PromiseLike<void>;
+}

@@ -82,6 +82,8 @@ export const LANGUAGE: Readonly<Record<string, string>> = {
     export const holds = () => { const key = {}; ages.set(key, 1); return ages.get(key) === 1 && new WeakSet([key]).has(key); };`,
   decorators: `const doubled = (method: () => number, _context: ClassMethodDecoratorContext) => () => 2 * method();
     class Sum { @doubled total() { return 1; } } export const holds = () => new Sum().total() === 2;`,
+  'arrays of floats': `export const holds = () => new Float64Array([0.1])[0] === 0.1 && Float32Array.of(0.5)[0] === 0.5;`,
+  using: `export const holds = () => { let n = 0; { using _guard = { [Symbol.dispose]() { n *= 2; } }; n++; } return n === 2; };`,
   closures: `const counter = () => { let n = 0; return { next: () => ++n }; }; export const holds = () => { const c = counter(); c.next(); return c.next() === 2; };`,
 };
 

@@ -100,6 +100,11 @@ export function makeCompartment(options: Pick<RealmOptions, 'promises'>): Compar
   }
   const clone = harden((value: unknown) => structuredClone(value));
   Object.defineProperty(compartment.globalThis, 'structuredClone', { value: clone, enumerable: false });
+  // SES freezes these but leaves them out, because they show the bits of a NaN. No secret of the judge is in those.
+  Object.defineProperties(compartment.globalThis, {
+    Float32Array: { value: Float32Array },
+    Float64Array: { value: Float64Array },
+  });
   // All runs share the global object.
   harden(compartment.globalThis);
   return compartment;
