@@ -31,6 +31,7 @@ it.each([
   ['promises', 'class A { f(): AsyncIterator<1> { await g(); yield 1; } }', 'async *f('],
   ['process', 'function f(): Promise<void> { await g(); await g(); }', 'Write `async`'],
   ['process', 'class A { constructor() { await g(); } }', 'Keep the promise'],
+  ['process', 'export const x = await g();', 'into an `async` function'],
   ['promises', 'function f(): void { await g(); }', 'returns no promise'],
   ['process', 'async function f() { all.forEach((x) => { await g(x); }); }', 'This callback'],
   ['plain', "const a = f'{b}';", 'backticks'],

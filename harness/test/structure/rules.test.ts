@@ -119,6 +119,11 @@ const SOURCES: Readonly<Record<string, readonly string[]>> = {
     `class A { process() { return this.process(); } }\nconst o = Object.freeze({ process: 1 });`,
     `const process = (x: number) => x;\nexport const f = () => process(1);`,
     `const f = () => console.log('x');`,
+    `»Set.prototype.union = f;\n»(BigInt.prototype as any)['toJSON'] = f;\n»console.log = () => {};`,
+    `»Object.defineProperty(Array.prototype, 'last', { get });\n»Object.assign(Math, { sum });`,
+    `if (!Array.prototype.at) Array.prototype.at = f;\nObject.hasOwn ??= f;\nObject.assign({}, Math);`,
+    `class Set {}\nSet.prototype.union = f;\nError.stackTraceLimit = 50;`,
+    `const f = () => »RegExp.$1;\nconst g = (RegExp: R) => RegExp.$1 + other.lastMatch;`,
   ],
   'hidden-state': [
     `class A { seen = new WeakMap(); other = new WeakSet(); }`,

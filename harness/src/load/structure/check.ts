@@ -4,6 +4,7 @@ import { resolveNames } from '../source/scopes.ts';
 import type { SourceFile } from '../source/submission.ts';
 import { isErased } from '../source/tree.ts';
 import { type Ts, ts } from '../source/typescript.ts';
+import { changedBuiltIns, lastMatch } from './built-ins.ts';
 import { globals } from './globals.ts';
 import { imports, importTypes, references } from './imports.ts';
 import { findMissingModifiers } from './modifiers.ts';
@@ -77,7 +78,7 @@ function checkTree(path: string, tree: Ts.SourceFile, options: StructureOptions)
       'Remove the comment and fix the types.',
     );
   }
-  const rules = [imports, globals, moduleState];
+  const rules = [imports, globals, changedBuiltIns, lastMatch, moduleState];
   if (!hasPromises) rules.push(synchronous);
   const visit = (node: Ts.Node): void => {
     if (isErased(node)) {

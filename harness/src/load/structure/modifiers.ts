@@ -16,7 +16,8 @@ export function findMissingModifiers(tree: Ts.SourceFile, hasPromises: boolean):
         found.set(owner, adviseStar(owner));
       else if (hasPromises && awaits(node) && !isAsync(owner) && !found.has(owner))
         found.set(owner, adviseAsync(owner));
-    }
+    } else if (hasPromises && awaits(node))
+      found.set(node, "A file can't `await` while it loads. Move this into an `async` function.");
     ts.forEachChild(node, (child) =>
       visit(child, ts.isFunctionLike(node) && 'body' in node && child === node.body ? node : owner),
     );
