@@ -1,6 +1,7 @@
 /** Modules of Node that submissions may import if they run in their own processes. */
 export const ALLOWED_MODULES: ReadonlySet<string> = new Set([
   'node:assert',
+  'node:assert/strict',
   'node:buffer',
   'node:crypto',
   'node:dgram',

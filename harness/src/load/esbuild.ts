@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { type BuildOptions, type BuildResult, build, type Message, type Plugin, stop } from 'esbuild';
 import { ALLOWED_MODULES } from './allowed-modules.ts';
+import { substituteFor } from './module-substitutes.ts';
 import { NotExamined, type Problem } from './problem.ts';
 import { findSimilarFile } from './similar-file.ts';
 import { builtFile } from './source/installation.ts';
@@ -65,13 +66,14 @@ export function bundleProblems(error: unknown): readonly Problem[] {
   );
 }
 
-function toProblem({ pluginName, location, text }: Message): Problem {
+function toProblem({ pluginName, location, text, detail }: Message): Problem {
   return {
     kind: pluginName === 'resolve-imports' ? 'bundle' : 'syntax',
     path: location?.file.replace(SOURCE_PREFIX, '') ?? '',
     line: location?.line ?? 0,
     column: location === null ? 0 : countCharacters(location.lineText, location.column) + 1,
     message: text,
+    ...(typeof detail === 'string' && { instead: detail }),
   };
 }
 
@@ -94,7 +96,8 @@ export function resolveImports(files: ReadonlyMap<string, string>, isProcess: bo
         const builtIn = external.find((name) => name === path || name === `node:${path}`);
         if (builtIn !== undefined) return { path: builtIn, external: true };
         if (!/^\.\.?(\/|$)/.test(path)) {
-          return { errors: [{ text: `"${path}" can't be imported: import ${allowed}` }] };
+          const detail = substituteFor(path, isProcess ? 'process' : 'plain') ?? `Import only ${allowed}.`;
+          return { errors: [{ text: `"${path}" can't be imported`, detail }] };
         }
         const folder = importer === 'entry' || importer === '' ? '.' : posix.dirname(importer);
         const target = posix.join(folder, path).replace(/\/$/, '');

@@ -36,6 +36,18 @@ describe('imports', () => {
     expect(problems[0]?.line).toBeGreaterThan(0);
   });
 
+  it.each([
+    ['assert/strict', []],
+    ['node:fs/promises', ['Keep the data in a field']],
+    ['https', ['Use node:net']],
+    ['express', ['Import only your own files']],
+  ])('in a process, %s gets the advice %j', async (name, advice) => {
+    const { problems } = await bundle({ 'a.ts': `import '${name}';` }, undefined, { mode: 'processes' });
+    expect(problems.map(({ instead }) => instead)).toEqual(
+      advice.map((text) => expect.stringContaining(text)),
+    );
+  });
+
   it.each(['./sub/b.ts', './sub/b.js', './sub/b', './x/../sub/b.ts', './sub', './sub/', './sub/index.ts'])(
     'resolves %s like TypeScript',
     async (name) => {

@@ -197,6 +197,9 @@ describe('a message', () => {
     });
     expect(findOnlyError("import { readFileSync } from 'node:fs';")).toMatchObject({
       message: '"node:fs" can\'t be imported',
+      instead: expect.stringContaining('this.env.storage.put(key, value)'),
+    });
+    expect(findOnlyError("import 'lodash';")).toMatchObject({
       instead: 'Import your own files with a relative path, such as ./file.ts, and "harness/student".',
     });
     expect(findOnlyError('const f = () => Math.random();').instead).toContain('this.env.random()');

@@ -1,4 +1,5 @@
 import { posix } from 'node:path';
+import { substituteFor } from '../module-substitutes.ts';
 import { shorten } from '../source/shorten.ts';
 import { type Ts, ts } from '../source/typescript.ts';
 import type { Rule, RuleContext } from './rule.ts';
@@ -47,11 +48,16 @@ export function references({ tree, report }: RuleContext): void {
   }
 }
 
-function checkSpecifier(specifier: Ts.Expression, { path, report }: RuleContext): void {
+function checkSpecifier(specifier: Ts.Expression, { path, kind, report }: RuleContext): void {
   if (!ts.isStringLiteralLike(specifier) || specifier.text === STUDENT_MODULE) return;
   const name = shorten(specifier.text);
   if (!RELATIVE.test(specifier.text)) {
-    report(specifier, 'imports', `"${name}" can't be imported`, ALLOWED);
+    report(
+      specifier,
+      'imports',
+      `"${name}" can't be imported`,
+      substituteFor(specifier.text, kind) ?? ALLOWED,
+    );
     return;
   }
   const target = posix.join(posix.dirname(path), specifier.text);
