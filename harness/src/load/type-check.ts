@@ -8,6 +8,7 @@ import { NotExamined, type Problem } from './problem.ts';
 import { toolRoot } from './source/installation.ts';
 import { packageFolder } from './source/packages.ts';
 import { isCode, type Submission } from './source/submission.ts';
+import { describeTypeError, withoutConsequences } from './type-advice.ts';
 
 /** Stops a type check that would never end, in ms. The reference takes less than a second. */
 export const GUARD_MS = 60_000;
@@ -89,7 +90,7 @@ async function runTsc(
       `The type checker failed (${exitCode ?? shortMessage}) without an error in your files: ${stdout}`,
     );
   }
-  return problems;
+  return withoutConsequences(problems);
 }
 
 /** The path of the native compiler. Killing the script that normally starts it would leave the compiler running. */
@@ -117,7 +118,7 @@ function parseErrors(stdout: string, { folder, files }: Submission): readonly Pr
       }
       continue;
     }
-    const [, file = '', line, column, code, message] = match;
+    const [, file = '', line, column, code, message = ''] = match;
     const path = relative(folder, resolve(folder, file)).split(sep).join('/');
     if (!paths.has(path)) continue;
     problems.push({
@@ -125,7 +126,7 @@ function parseErrors(stdout: string, { folder, files }: Submission): readonly Pr
       path,
       line: Number(line),
       column: Number(column),
-      message: `${message} (TS${code})`,
+      ...describeTypeError(Number(code), message),
       code: Number(code),
     });
   }

@@ -24,8 +24,8 @@ const MEMBERS: Partial<Record<Kind, Translations>> = {
     'push append put set': '$.add(x)',
     'copy clone': 'new Set($)',
     'addAll update union': 'new Set([...$, ...other])',
-    intersection: '[...$].filter((x) => other.has(x))',
-    difference: '[...$].filter((x) => !other.has(x))',
+    intersection: 'new Set([...$].filter((x) => other.has(x)))',
+    difference: 'new Set([...$].filter((x) => !other.has(x)))',
   },
   Map: {
     ...KEYED,
