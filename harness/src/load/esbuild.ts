@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { type BuildOptions, type BuildResult, build, type Message, type Plugin, stop } from 'esbuild';
 import { ALLOWED_MODULES } from './allowed-modules.ts';
-import { substituteFor } from './module-substitutes.ts';
 import { NotExamined, type Problem } from './problem.ts';
 import { findSimilarFile } from './similar-file.ts';
 import { builtFile } from './source/installation.ts';
 import { isCode } from './source/submission.ts';
 import { SOURCE_PREFIX } from './stack.ts';
+import { substituteFor } from './structure/module-substitutes.ts';
 
 const STUDENT_MODULE = 'harness/student';
 

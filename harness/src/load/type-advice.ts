@@ -1,5 +1,5 @@
-import { OWN_ASSERT } from './module-substitutes.ts';
 import type { Problem } from './problem.ts';
+import { OWN_ASSERT } from './structure/module-substitutes.ts';
 
 /** Errors about a missing name that advise changing a compiler option or installing types. Students can do neither. */
 const SETUP_CODES: ReadonlySet<number> = new Set([

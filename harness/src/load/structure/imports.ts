@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
-import { substituteFor } from '../module-substitutes.ts';
 import { shorten } from '../source/shorten.ts';
 import { type Ts, ts } from '../source/typescript.ts';
+import { substituteFor } from './module-substitutes.ts';
 import type { Rule, RuleContext } from './rule.ts';
 
 const STUDENT_MODULE = 'harness/student';

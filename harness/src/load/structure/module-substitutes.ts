@@ -1,4 +1,4 @@
-import type { FileKind } from './structure/rule.ts';
+import type { FileKind } from './rule.ts';
 
 /** Advice for each kind of file. `plain` is the default. */
 type Substitute = { readonly plain: string } & Readonly<Partial<Record<FileKind | 'process', string>>>;
