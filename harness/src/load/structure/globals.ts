@@ -87,7 +87,7 @@ const BYTES: Restriction = {
 const PROXY: Restriction = {
   rule: 'hidden-state',
   reason: 'it could show a check a different value at each read',
-  instead: 'Keep the object itself, or write a class with methods.',
+  instead: 'Keep the object itself, and read or change it through your own functions.',
 };
 const REFERENCE: Restriction = {
   rule: 'hidden-state',
