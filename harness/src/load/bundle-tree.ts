@@ -2,7 +2,8 @@ import { type AnyNode, type Expression, parseExpressionAt } from 'acorn';
 
 /** Parses a bundle. Throws acorn's `SyntaxError` for mistakes that esbuild accepts, such as an invalid regular expression. */
 export function parseBundle(code: string): Expression {
-  return parseExpressionAt(code, 0, { ecmaVersion: 'latest' });
+  // Node 20 lacks the regular expressions of later versions, such as `(?i:a)`.
+  return parseExpressionAt(code, 0, { ecmaVersion: 2024 });
 }
 
 export function childrenOf(node: AnyNode): readonly AnyNode[] {

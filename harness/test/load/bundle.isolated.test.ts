@@ -69,6 +69,11 @@ describe('imports', () => {
   });
 });
 
+it.each(['/(?i:a)/', '/(?<x>a)|(?<x>b)/'])('rejects %s, which only a newer Node can run', async (pattern) => {
+  const { problems } = await bundle({ 'a.ts': `export const A = () =>\n${pattern};` });
+  expect(problems).toMatchObject([{ kind: 'syntax', path: 'a.ts', line: 2 }]);
+});
+
 describe('a problem in one file', () => {
   const exports = { A: 'a.ts', B: 'b.ts', C: 'c.ts' };
 
