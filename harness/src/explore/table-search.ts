@@ -2,6 +2,7 @@ import { markProgress } from '../node/progress.ts';
 import { formatGrowth, formatUnusedEvents } from './format-summary.ts';
 import { type FreshRun, repeat, type Task } from './fresh/fresh-run.ts';
 import { type Move, moveOf } from './fresh/moves.ts';
+import { RandomWalks } from './fresh/random-walks.ts';
 import { isFull, maxHandlerRuns, maxWorlds } from './limits.ts';
 import { stepsAlong } from './path.ts';
 import { Search, type Stop, type WorldFilter } from './search/search.ts';
@@ -15,6 +16,8 @@ import type { TableMode } from './worlds/step-table.ts';
 const WORLDS_PER_MARK = 2000;
 /** After so many runs that fresh nodes didn't repeat, the tables are of no more use. */
 const MAX_UNREPEATED = 200;
+/** The walks with which the tables are compared before they pass a stage. */
+const SAMPLE = { walks: 10, length: 40, seed: 2 };
 /** The note on growing fields looks at so many worlds of a path. */
 const MAX_GROWTH_WORLDS = 100;
 
@@ -59,7 +62,7 @@ export class TableSearch {
       if (this.#mode.reusesNodes) throw new HiddenState();
       this.search.resume();
     }
-    this.system.steps.recheck();
+    if (this.#mode.reusesNodes && !this.#agreesWithFreshNodes()) throw new HiddenState();
     return undefined;
   }
 
@@ -74,6 +77,23 @@ export class TableSearch {
     if (this.ended === 'limit') return formatGrowth(this.system, path);
     // With hidden state, an event can change a node unnoticed.
     return this.#mode.reusesNodes ? formatUnusedEvents(this.system) : [];
+  }
+
+  #agreesWithFreshNodes(): boolean {
+    const {
+      nodes,
+      steps: table,
+      starts: [start],
+    } = this.system;
+    const walks = new RandomWalks(this.#task, SAMPLE);
+    for (let i = 0; i < SAMPLE.walks; i++) {
+      const steps = walks.walk().world.steps.slice(this.#task.start.steps.length);
+      for (const id of nodes) {
+        const own = steps.filter(({ node }) => node === id);
+        if (!table.agreesWith(start?.[id] as number, own)) return false;
+      }
+    }
+    return true;
   }
 
   /** Continues the search, and returns the moves to the next violation, goal or exception. */

@@ -1,7 +1,7 @@
 import type { Attack } from '../attack.ts';
 import memory from './paxos-memory-across-crash.ts';
 
-/** The explorer runs all nodes in one module, so a crash doesn't clear the closures. */
+/** The model checker first runs all nodes in one module, where a crash doesn't clear the closures. */
 export default {
   ...memory,
   tries: 'an acceptor that keeps its state in module memory fails state exploration',

@@ -1,10 +1,11 @@
 import type { Goal, Invariant } from '../stage.ts';
 import { HandlerFailure } from '../worlds/errors.ts';
 import type { Bounds } from '../worlds/event-budget.ts';
+import { keyOfEvent } from '../worlds/model.ts';
 import type { Predicate } from '../worlds/property.ts';
 import type { World } from '../worlds/world.ts';
 import type { FreshNodes } from './fresh-nodes.ts';
-import { canCrash, keyOfMove, type Move, possibleMoves } from './moves.ts';
+import { canCrash, type Move, possibleMoves } from './moves.ts';
 
 /** What one stage of a search looks for, and where. */
 export interface Task {
@@ -82,7 +83,7 @@ export function repeat(task: Task, moves: readonly Move[]): FreshRun {
   const run = new FreshRun(task);
   for (const move of moves) {
     if (run.found !== undefined) break;
-    const possible = run.possibleMoves().get(keyOfMove(task.nodes.model, move));
+    const possible = run.possibleMoves().get(keyOfEvent(task.nodes.model, move.node, move.event));
     if (possible !== undefined) run.make(possible, move.crashAfter);
   }
   return run;

@@ -1,8 +1,7 @@
 import type { NodeId } from '../../node/node.ts';
-import { keyOfEnvelope } from '../networks/envelopes.ts';
 import type { NetworkKind } from '../networks/network.ts';
 import { type Bounds, CRASH, DROP, FIRST_EVENT, TIMER } from '../worlds/event-budget.ts';
-import type { Model } from '../worlds/model.ts';
+import { keyOfEvent, type Model } from '../worlds/model.ts';
 import { isUp, type NodeState, nextTimers } from '../worlds/node-state.ts';
 import type { Event, Step } from '../worlds/step.ts';
 import type { SentEnvelope, World } from '../worlds/world.ts';
@@ -19,13 +18,6 @@ export function moveOf({ node, event, effects, undone }: Step): Move {
   return { node, event, crashAfter: undone === undefined ? undefined : effects.length };
 }
 
-/** The key of a move in `possibleMoves`. */
-export function keyOfMove({ events }: Model, { node, event }: Move): string {
-  if (event.type === 'deliver') return keyOfEnvelope(event.from, node, event.message);
-  if (event.type === 'drop') return `drop ${keyOfEnvelope(event.from, node, event.message)}`;
-  return `${event.type} ${node} ${event.type === 'timer' ? event.name : events.indexOf(event)}`;
-}
-
 /** Whether a message stays in flight after it was delivered. */
 export function keepsDelivered(network: NetworkKind): boolean {
   return network.kind === 'unordered' && network.duplicates;
@@ -35,11 +27,11 @@ export function canCrash({ crashing, maxCrashes }: Bounds, { counts }: World, no
   return crashing.includes(node) && (counts[CRASH] as number) < maxCrashes;
 }
 
-/** Lists the moves that the bounds allow in a world, by key. No code of a node runs. */
+/** Lists the moves that the bounds allow in a world, by the key of their event. No code of a node runs. */
 export function possibleMoves(model: Model, bounds: Bounds, world: World): ReadonlyMap<string, Move> {
   const { network } = model;
   const moves = new Map<string, Move>();
-  const add = (move: Move, key = keyOfMove(model, move)): void => void moves.set(key, move);
+  const add = (move: Move, key = keyOfEvent(model, move.node, move.event)): void => void moves.set(key, move);
   const isBelow = (kind: number, max = 0): boolean => (world.counts[kind] as number) < max;
   const isRunning = (node: NodeId): boolean => isUp(world.nodes[node] as NodeState);
 

@@ -35,7 +35,7 @@ export class RandomWalks {
   run(): FreshRun {
     let run = new FreshRun(this.#task);
     for (let i = 0; i < this.#options.walks && run.found === undefined; i++) {
-      run = this.#walk();
+      run = this.walk();
       this.transitions += run.moves.length;
       this.depth = Math.max(this.depth, run.moves.length);
       this.worlds.addRun(run.world.steps.slice(this.#task.start.steps.length));
@@ -43,7 +43,8 @@ export class RandomWalks {
     return run.found === undefined ? run : shorten(this.#task, run);
   }
 
-  #walk(): FreshRun {
+  /** Makes one more walk. */
+  walk(): FreshRun {
     const run = new FreshRun(this.#task);
     /** By key of a possible move: when it is due. */
     const times = new Map<string, number>();

@@ -14,7 +14,7 @@ export class HandlerFailure extends Error {
   }
 }
 
-/** Two nodes that looked the same behaved differently. They have state that the search can't see, in a closure or in their modules. */
+/** Fresh nodes did something else than the tables say. They have state that the search can't see, in a closure or in their modules. */
 export class HiddenState extends Error {
   override readonly name = 'HiddenState';
 }

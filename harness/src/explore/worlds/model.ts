@@ -1,3 +1,5 @@
+import type { NodeId } from '../../node/node.ts';
+import { keyOfEnvelope } from '../networks/envelopes.ts';
 import type { NetworkKind } from '../networks/network.ts';
 import type { Observer } from './observer.ts';
 import type { MakeNode, ScenarioEvent } from './setup.ts';
@@ -25,6 +27,13 @@ export interface Model {
   readonly constants: readonly object[];
   /** A search outside a check has none. */
   readonly host: SearchHost | undefined;
+}
+
+/** Equal events at the same node have the same key. That of a delivery is the key of its envelope. */
+export function keyOfEvent({ events }: Model, node: NodeId, event: Event): string {
+  if (event.type === 'deliver') return keyOfEnvelope(event.from, node, event.message);
+  if (event.type === 'drop') return `drop ${keyOfEnvelope(event.from, node, event.message)}`;
+  return `${event.type} ${node} ${event.type === 'timer' ? event.name : events.indexOf(event)}`;
 }
 
 export function eventOf(event: ScenarioEvent): Event {

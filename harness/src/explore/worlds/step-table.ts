@@ -4,16 +4,16 @@ import { encodeState } from '../../node/state/encode.ts';
 import { Envelopes } from '../networks/envelopes.ts';
 import { Interner, keyOf } from '../tables/interner.ts';
 import { PairTable } from '../tables/pair-table.ts';
-import { HandlerFailure, HiddenState, OrderMatters } from './errors.ts';
+import { HandlerFailure, OrderMatters } from './errors.ts';
 import { HandlerRunner } from './handler-runner.ts';
-import type { Model } from './model.ts';
+import { keyOfEvent, type Model } from './model.ts';
 import { crashed, isUp, type NodeState, type PendingTimer, storeAfter } from './node-state.ts';
 import { type Classified, NodeStates, type StateOrder } from './node-states.ts';
 import { PackedSteps } from './packed-steps.ts';
 import type { InspectableNode, ScenarioEvent } from './setup.ts';
 import type { Event, Step } from './step.ts';
 
-/** The shortcuts that a table takes. It tests them as it goes, and throws `OrderMatters` or `HiddenState` if one doesn't suit the code. */
+/** The shortcuts that a table takes. They suit most code, and a search starts again without one that doesn't. */
 export interface TableMode {
   readonly order: StateOrder;
   /**
@@ -39,9 +39,6 @@ interface StepRecord {
   readonly undone: readonly Effect[] | undefined;
 }
 
-/** The first steps are all repeated on a new node to find hidden state, later ones only one time in ten. */
-const ALWAYS_TWICE = 500;
-
 /** A state can have hundreds of insertion orders. Code that depends on them usually does so in the first few. */
 const MAX_VARIANTS = 4;
 const MAX_SPARES = 10_000;
@@ -62,8 +59,9 @@ export class StepTable {
   /** Nodes that handlers left behind. They save most replays, since most deliveries change nothing. */
   readonly #spares = new Map<NodeState, InspectableNode | undefined>();
   readonly #events = new Interner<Event>();
-  readonly #crash: number;
-  readonly #restart: number;
+  /** By node. */
+  readonly #crashes: readonly number[];
+  readonly #restarts: readonly number[];
   readonly #scenario: readonly number[];
   /** By envelope: the event of its delivery. */
   readonly #deliveries: number[] = [];
@@ -84,9 +82,10 @@ export class StepTable {
     this.#model = model;
     this.#reusesNodes = reusesNodes;
     this.#ordersSends = model.network.kind === 'ordered' || model.observers.length > 0 || model.crashes;
-    this.#crash = this.#events.id('crash', { type: 'crash' });
-    this.#restart = this.#events.id('restart', { type: 'start', again: true });
-    this.#scenario = model.events.map((event, i) => this.#events.id(`scenario ${i}`, event));
+    const ids = Array.from({ length: model.nodes }, (_, id) => id);
+    this.#crashes = ids.map((node) => this.#eventId(node, { type: 'crash' }));
+    this.#restarts = ids.map((node) => this.#eventId(node, { type: 'start', again: true }));
+    this.#scenario = model.scenario.map(({ node }, i) => this.#eventId(node, model.events[i] as Event));
     this.runner = new HandlerRunner(model, reusesNodes ? 'shared' : 'own');
     this.states = new NodeStates(this.runner.constants, order);
   }
@@ -104,15 +103,15 @@ export class StepTable {
   deliver(state: number, envelope: number): number {
     let event = this.#deliveries[envelope];
     if (event === undefined) {
-      const { from, message } = this.envelopes.get(envelope);
-      event = this.#events.id(`deliver ${envelope}`, { type: 'deliver', from, message });
+      const { from, to, message } = this.envelopes.get(envelope);
+      event = this.#eventId(to, { type: 'deliver', from, message });
       this.#deliveries[envelope] = event;
     }
     return this.#step(state, event);
   }
 
   fire(state: number, { name }: PendingTimer): number {
-    return this.#step(state, this.#events.id(`timer ${name}`, { type: 'timer', name }));
+    return this.#step(state, this.#eventId(this.states.nodeOf(state), { type: 'timer', name }));
   }
 
   /** `event` is an index of the scenario. */
@@ -121,11 +120,11 @@ export class StepTable {
   }
 
   crash(state: number): number {
-    return this.#step(state, this.#crash);
+    return this.#step(state, this.#crashes[this.states.nodeOf(state)] as number);
   }
 
   restart(state: number): number {
-    return this.#step(state, this.#restart);
+    return this.#step(state, this.#restarts[this.states.nodeOf(state)] as number);
   }
 
   /**
@@ -195,9 +194,21 @@ export class StepTable {
     return this.#viewValues.get(view);
   }
 
-  /** Repeats one in ten old steps. They differ if nodes have since changed the modules that they share. Throws `HiddenState`. */
-  recheck(): void {
-    for (let step = 0; step < this.#records.length; step += 10) this.#repeat(step);
+  /** Whether the table agrees with these consecutive steps of a real node, as far as it knows them. */
+  agreesWith(start: number, steps: readonly Step[]): boolean {
+    let state = start;
+    for (const { node, event, effects, undone } of steps) {
+      if (event.type === 'drop') continue;
+      const step = this.#steps.get(state, this.#eventId(node, event));
+      if (step < 0 || undone !== undefined) break;
+      if (!this.#hasOutput(step, effects)) return false;
+      state = this.packed.next(step);
+    }
+    return true;
+  }
+
+  #eventId(node: NodeId, event: Event): number {
+    return this.#events.id(keyOfEvent(this.#model, node, event), event);
   }
 
   #step(state: number, event: number): number {
@@ -209,7 +220,6 @@ export class StepTable {
     const { effects, next } = this.#runFirst(state, event);
     const step = this.#add({ state, event, effects, undone: undefined }, next.id);
     this.#steps.add(state, event, step);
-    if (step < ALWAYS_TWICE || step % 10 === 5) this.#repeat(step);
     const steps = this.#stepsFrom[state];
     if (steps === undefined) this.#stepsFrom[state] = [step];
     else steps.push(step);
@@ -234,35 +244,21 @@ export class StepTable {
     }
   }
 
-  /** Throws `HiddenState` if a new node doesn't do what a reused one did in a step. */
-  #repeat(step: number): void {
-    const { state, undone } = this.#records[step] as StepRecord;
-    if (!this.#reusesNodes || undone !== undefined) return;
-    this.#spares.set(this.states.state(state), undefined);
-    if (this.#runAgain(step, 0) === undefined) throw new HiddenState();
-  }
-
   /** Returns the state after a step from another insertion order. Throws `OrderMatters` if the step differs. */
   #checkVariant(step: number, variant: number): Classified {
-    const next = this.#runAgain(step, variant);
-    if (next !== undefined) return next;
-    const { node, event } = this.describe(step);
-    throw new OrderMatters(node, event);
+    const { state, event } = this.#records[step] as StepRecord;
+    try {
+      const { next, effects } = this.#run(state, variant, event);
+      if (next.id === this.packed.next(step) && this.#hasOutput(step, effects)) return next;
+    } catch (error) {
+      if (!(error instanceof HandlerFailure)) throw error;
+    }
+    throw new OrderMatters(this.states.nodeOf(state), this.#events.get(event));
   }
 
-  /** Runs a step again. Returns the next state, or `undefined` if the rest of the world could tell the two runs apart. */
-  #runAgain(step: number, variant: number): Classified | undefined {
-    const { state, event, effects } = this.#records[step] as StepRecord;
-    try {
-      const again = this.#run(state, variant, event);
-      const isSame =
-        again.next.id === this.packed.next(step) &&
-        this.#outputKey(again.effects) === this.#outputKey(effects);
-      return isSame ? again.next : undefined;
-    } catch (error) {
-      if (error instanceof HandlerFailure) return undefined;
-      throw error;
-    }
+  /** Whether the rest of the world can't tell these effects from those of a step. */
+  #hasOutput(step: number, effects: readonly Effect[]): boolean {
+    return this.#outputKey(effects) === this.#outputKey((this.#records[step] as StepRecord).effects);
   }
 
   #outputKey(effects: readonly Effect[]): string {
@@ -285,7 +281,7 @@ export class StepTable {
   #run(state: number, variant: number, event: number): Outcome {
     const node = this.states.nodeOf(state);
     const before = this.states.variants(state)[variant] as NodeState;
-    if (event === this.#crash)
+    if (event === this.#crashes[node])
       return { effects: [], next: this.states.classify(node, crashed(before.store)) };
     const spare = this.#spares.get(before);
     this.#spares.set(before, undefined);
