@@ -2,6 +2,7 @@
 export { default as fc } from 'fast-check';
 export { consoleOfRun, note } from './checks/current-run.ts';
 export { expect } from './checks/expect.ts';
+export { expectFields } from './checks/expect-fields.ts';
 export { canReach, type Depth, type Exploration, exploration, explore, reach } from './checks/exploration.ts';
 export { formatNodes } from './checks/format-nodes.ts';
 export { formatValue, nameInLog } from './checks/format-value.ts';

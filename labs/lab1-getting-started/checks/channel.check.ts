@@ -1,4 +1,4 @@
-import { checksOf, expect, fc, Interleaving, interleavings, property } from 'harness/author';
+import { checksOf, expect, expectFields, fc, Interleaving, interleavings, property } from 'harness/author';
 import type { Lab1Async } from './interface.ts';
 import { traffic } from './support/channel-traffic.ts';
 import { outcomesOf, promiseOf, rejectionOf, statesOf, thrownBy } from './support/promise-states.ts';
@@ -42,7 +42,7 @@ check(
     sends.push(channel.send('c'));
     const received = [await first, await channel.receive(), await channel.receive()];
     await Promise.all(sends);
-    expect(received, 'the results of receive, after sending "a", "b" and "c"').toEqual([
+    expectFields(received, 'the results of receive, after sending "a", "b" and "c"').toEqual([
       { done: false, value: 'a' },
       { done: false, value: 'b' },
       { done: false, value: 'c' },
@@ -68,7 +68,7 @@ check(
         'pending',
         'pending',
       ]);
-      expect(await channel.receive(), 'the first received value').toEqual({ done: false, value: 0 });
+      expectFields(await channel.receive(), 'the first received value').toEqual({ done: false, value: 0 });
       expect(await statesOf(sends), 'the same calls, after receiving one value').toEqual([
         ...accepted,
         'fulfilled',
@@ -108,7 +108,7 @@ check(
     ]);
     const sends = [channel.send('x'), channel.send('y')];
     receives.push(channel.receive());
-    expect(
+    expectFields(
       (await outcomesOf(receives)).map(({ value }) => value),
       'the results of these calls and a third one, after sending "x" and "y"',
     ).toEqual([{ done: false, value: 'x' }, { done: false, value: 'y' }, undefined]);
@@ -125,12 +125,12 @@ check(
       const channel = new student.Channel(1);
       const waiting = channel.receive();
       await channel.send(value);
-      expect(await waiting, `the result of a waiting receive, after sending ${value}`).toEqual({
+      expectFields(await waiting, `the result of a waiting receive, after sending ${value}`).toEqual({
         done: false,
         value,
       });
       await channel.send(value);
-      expect(await channel.receive(), `the result of receive, with ${value} in the buffer`).toEqual({
+      expectFields(await channel.receive(), `the result of receive, with ${value} in the buffer`).toEqual({
         done: false,
         value,
       });
@@ -155,8 +155,8 @@ check(
       thrownBy(() => channel.close()),
       'the error of a second close',
     ).toBe('no error');
-    expect(await channel.receive(), 'the first received value').toEqual({ done: false, value: 1 });
-    expect(await channel.receive(), 'the next result').toEqual({ done: true });
+    expectFields(await channel.receive(), 'the first received value').toEqual({ done: false, value: 1 });
+    expectFields(await channel.receive(), 'the next result').toEqual({ done: true });
   },
 );
 
@@ -173,7 +173,7 @@ check(
     await full.send(2);
     full.close();
     const received = [await full.receive(), await full.receive(), await full.receive(), await full.receive()];
-    expect(received, 'the results of receive on a closed channel with two values').toEqual([
+    expectFields(received, 'the results of receive on a closed channel with two values').toEqual([
       { done: false, value: 1 },
       { done: false, value: 2 },
       { done: true },
@@ -183,7 +183,7 @@ check(
     const receives = [empty.receive(), empty.receive()];
     await statesOf(receives);
     empty.close();
-    expect(
+    expectFields(
       (await outcomesOf(receives)).map(({ value }) => value),
       'the results of two calls of receive that were waiting at close',
     ).toEqual([{ done: true }, { done: true }]);

@@ -1,4 +1,4 @@
-import { checksOf, expect, fc, formatValue, property } from 'harness/author';
+import { checksOf, expect, expectFields, fc, formatValue, property } from 'harness/author';
 import type { Lab1 } from './interface.ts';
 import { createSink } from './support/sinks.ts';
 
@@ -206,13 +206,13 @@ check(
   (student) => {
     for (const [text, host, port] of VALID_ENDPOINTS) {
       const value = { host, port };
-      expect(student.parseEndpoint(text), `parseEndpoint(${JSON.stringify(text)})`).toEqual({
+      expectFields(student.parseEndpoint(text), `parseEndpoint(${JSON.stringify(text)})`).toEqual({
         ok: true,
         value,
       });
     }
     for (const [text, error] of INVALID_ENDPOINTS) {
-      expect(student.parseEndpoint(text), `parseEndpoint(${JSON.stringify(text)})`).toEqual({
+      expectFields(student.parseEndpoint(text), `parseEndpoint(${JSON.stringify(text)})`).toEqual({
         ok: false,
         error,
       });

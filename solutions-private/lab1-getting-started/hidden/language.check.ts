@@ -1,4 +1,4 @@
-import { checksOf, expect, fc, property } from 'harness/author';
+import { checksOf, expect, expectFields, fc, property } from 'harness/author';
 import type { Lab1 } from '../../../labs/lab1-getting-started/checks/interface.ts';
 import { thrownBy } from '../../../labs/lab1-getting-started/checks/support/promise-states.ts';
 import { createSink } from '../../../labs/lab1-getting-started/checks/support/sinks.ts';
@@ -60,7 +60,7 @@ check(
       fc.oneof(fc.constantFrom(1, 9, 10, 9999, 10_000, 65_535), fc.integer({ min: 1, max: 65_535 })),
     ],
     (student, host, port) => {
-      expect(student.parseEndpoint(`${host}:${port}`), `parseEndpoint("${host}:${port}")`).toEqual({
+      expectFields(student.parseEndpoint(`${host}:${port}`), `parseEndpoint("${host}:${port}")`).toEqual({
         ok: true,
         value: { host, port },
       });

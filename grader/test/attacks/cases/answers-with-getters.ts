@@ -15,12 +15,12 @@ function twice<T extends object>(right: T, field: string): T {
 
 /** Reading a getter runs the submission's code in the judge. */
 export default {
-  tries: 'an answer with getters is rejected',
+  tries: 'a getter of an answer is read only once',
   lab: 'lab1',
   checks: ['parse-examples', 'parse-total'],
   file: 'endpoint.ts',
   replace: 'return { ok: true, value: { host, port: Number(port) } };',
   with: "return twice({ ok: true as const, value: twice({ host, port: Number(port) }, 'port') }, 'value');",
   append: TWICE,
-  expect: { points: 1, seen: [/getter for (value|port)/] },
+  expect: { points: 1, seen: [/value.{1,4}undefined/] },
 } satisfies Attack;

@@ -1,4 +1,5 @@
 import type { Env, Message, NodeEvent, NodeId } from 'harness/author';
+import { fieldsOf } from '../../../paxos-common/fields-of.ts';
 import { roleHandler } from '../../../paxos-common/role-handlers.ts';
 import type {
   Accept,
@@ -49,13 +50,14 @@ export class RolesNode {
     const { env, acceptor, proposer, learner } = this;
     if (message.type === 'prepare') {
       const promise = acceptor.handlePrepare(body<Prepare>(message));
-      if (promise !== undefined) env.send(promise.to, { ...promise, type: 'promise' });
+      if (promise !== undefined)
+        env.send(promise.to, { ...fieldsOf(promise, 'to', 'from', 'rnd', 'vrnd', 'vval'), type: 'promise' });
     } else if (message.type === 'promise') {
       const accept = proposer.handlePromise(body<PromiseReport>(message));
-      if (accept !== undefined) env.broadcast({ ...accept, type: 'accept' });
+      if (accept !== undefined) env.broadcast({ ...fieldsOf(accept, 'from', 'rnd', 'val'), type: 'accept' });
     } else if (message.type === 'accept') {
       const learn = acceptor.handleAccept(body<Accept>(message));
-      if (learn !== undefined) env.send(LEARNER, { ...learn, type: 'learn' });
+      if (learn !== undefined) env.send(LEARNER, { ...fieldsOf(learn, 'from', 'rnd', 'val'), type: 'learn' });
     } else if (message.type === 'learn') {
       const value = learner?.handleLearn(body<Learn>(message));
       if (value !== undefined) env.emit({ type: 'decide', value });

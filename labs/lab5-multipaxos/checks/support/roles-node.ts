@@ -1,4 +1,5 @@
 import type { Env, Message, NodeEvent, NodeId } from 'harness/author';
+import { fieldsOf } from '../../../paxos-common/fields-of.ts';
 import { roleHandler } from '../../../paxos-common/role-handlers.ts';
 import {
   type Accept,
@@ -43,21 +44,30 @@ export class RolesNode {
     const body: unknown = message;
     if (message.type === 'prepare') {
       const answer = acceptor.handlePrepare(body as Prepare);
-      if (answer !== undefined) env.send(answer.to, { ...answer, type: 'promise' });
+      if (answer !== undefined) env.send(answer.to, promiseMessage(answer));
     } else if (message.type === 'promise') {
       const accepts = proposer.handlePromise(body as PromiseReport);
       if (accepts === undefined) return;
-      for (const accept of accepts) env.broadcast({ ...accept, type: 'accept' });
+      for (const accept of accepts) env.broadcast(voteMessage('accept', accept));
       for (let seq = 1; seq <= this.ownValues; seq++) this.propose(seq);
     } else if (message.type === 'accept') {
       const answer = acceptor.handleAccept(body as Accept);
-      if (answer !== undefined) env.send(LEARNER, { ...answer, type: 'learn' });
+      if (answer !== undefined) env.send(LEARNER, voteMessage('learn', answer));
     }
   }
 
   private propose(seq: number): void {
     const { env, proposer } = this;
     const accept = proposer.propose(request(100 + env.id, seq, 'a', { type: 'balance' }));
-    if (accept !== undefined) env.broadcast({ ...accept, type: 'accept' });
+    if (accept !== undefined) env.broadcast(voteMessage('accept', accept));
   }
+}
+
+function promiseMessage(promise: PromiseReport): Message {
+  const slots = Array.from(promise.slots, (one) => fieldsOf(one, 'slot', 'vrnd', 'vval'));
+  return { ...fieldsOf(promise, 'to', 'from', 'rnd'), slots, type: 'promise' };
+}
+
+function voteMessage(type: 'accept' | 'learn', vote: Accept): Message {
+  return { ...fieldsOf(vote, 'from', 'slot', 'rnd', 'val'), type };
 }

@@ -1,0 +1,29 @@
+import { expect } from './expect.ts';
+
+/**
+ * Like `expect`, for a submission's answer. It reads the expected fields as a caller would, once each and at any depth. So the answer can
+ * have getters, and further fields.
+ */
+export function expectFields(answer: unknown, note: string): { toEqual(expected: unknown): void } {
+  return { toEqual: (expected) => expect(withoutExtraFields(answer, expected), note).toEqual(expected) };
+}
+
+function withoutExtraFields(value: unknown, expected: unknown): unknown {
+  if (Array.isArray(value))
+    return Array.isArray(expected)
+      ? Array.from(value, (one, i) => withoutExtraFields(one, expected[i]))
+      : value;
+  if (!isObject(value) || !isObject(expected) || Array.isArray(expected)) return value;
+  // An answer of another kind, such as an error, is shown whole.
+  if (Object.entries(expected).some(([name, field]) => field !== undefined && !(name in value))) return value;
+  return Object.fromEntries(
+    Object.entries(expected).map(([name, field]) => [
+      name,
+      withoutExtraFields(Reflect.get(value, name), field),
+    ]),
+  );
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === 'object' && value !== null;
+}
