@@ -46,6 +46,8 @@ export class ExplorationRun {
   readonly #notes: string[] = [];
   readonly #counts = { worlds: 0, transitions: 0, depth: 0, bytesPerWorld: 0 };
   #mode: TableMode = { order: 'sorted', reusesNodes: true };
+  /** Why the mode changed. */
+  #modeNote: string | undefined;
 
   constructor(setup: Setup, stages: readonly SearchStage[]) {
     this.#setup = setup;
@@ -89,9 +91,9 @@ export class ExplorationRun {
 
   #walk(task: Task, { minWorlds = 0 }: Stage, options: WalkOptions, isFirstStage: boolean): StageEnd {
     const walks = new RandomWalks(task, options);
-    const run = walks.run();
+    const run = walks.run(minWorlds - this.#counts.worlds);
     this.#count(walks, 0);
-    const searched = formatWalked(options, walks.worlds.size, isFirstStage);
+    const searched = formatWalked(walks, isFirstStage);
     return { run, ended: 'walked', searched, hasEnoughWorlds: this.#counts.worlds >= minWorlds };
   }
 
@@ -101,25 +103,34 @@ export class ExplorationRun {
     const { search, ended } = tables;
     const worlds = search.worlds.size;
     this.#count(search, search.bytes);
-    const searched = formatSearched({ stage, ended, worlds, depth: search.depth, isFirstStage });
+    const hasHiddenState = !this.#mode.reusesNodes;
+    const searched = formatSearched({
+      stage,
+      ended,
+      worlds,
+      depth: search.depth,
+      isFirstStage,
+      hasHiddenState,
+    });
     const hasEnoughWorlds = worlds >= minWorlds;
-    const isComplete = ended !== 'limit' && this.#mode.reusesNodes;
+    const isComplete = ended !== 'limit' && !hasHiddenState;
     if (run.found !== undefined || (task.goal === undefined && hasEnoughWorlds && isComplete))
       return { run, ended, searched, hasEnoughWorlds };
 
     // A goal must be reached within the bound. A violation counts at any depth.
     const options = { ...WALKS, length: (task.goal && stage.bound?.depth) ?? WALKS.length };
     const walks = new RandomWalks(task, options);
-    const walk = walks.run();
+    const walk = walks.run(hasEnoughWorlds ? 0 : minWorlds);
+    if (walk.found !== undefined) this.#count(walks, 0);
     return {
       run: walk.found === undefined ? run : walk,
       ended,
-      searched: `${searched}, or in ${formatWalked(options, walks.worlds.size)}`,
+      searched: `${searched}, or in ${formatWalked(walks)}`,
       hasEnoughWorlds: hasEnoughWorlds || walks.worlds.size >= minWorlds,
     };
   }
 
-  /** Starts again without a shortcut if that turns out not to suit the code. */
+  /** Starts again if insertion orders turn out to matter, or if nodes can't be reused. */
   #searchTables(task: Task, stage: Stage): { readonly tables: TableSearch; readonly run: FreshRun } {
     try {
       const tables = new TableSearch(task, stage, this.#mode);
@@ -130,15 +141,16 @@ export class ExplorationRun {
     } catch (error) {
       if (error instanceof OrderMatters) {
         this.#mode = { ...this.#mode, order: 'kept' };
-        this.#notes.push(`${error.message}, so worlds that differ only in such an order count separately.`);
+        // Hidden state can look like a dependence on the order.
+        if (this.#mode.reusesNodes)
+          this.#modeNote = `${error.message}, so worlds that differ only in such an order count separately.`;
       } else if (
         this.#mode.reusesNodes &&
         (error instanceof HiddenState || error instanceof HandlerFailure)
       ) {
         this.#mode = { ...this.#mode, reusesNodes: false };
-        this.#notes.push(
-          'The nodes have state outside their fields, so the search may have missed some worlds.',
-        );
+        this.#modeNote =
+          'The nodes have state outside their fields, so the search may have missed some worlds.';
       } else throw error;
       return this.#searchTables(task, stage);
     }
@@ -223,6 +235,7 @@ export class ExplorationRun {
   ): Result {
     const handlerRuns = this.#runners.reduce((sum, runner) => sum + runner.handlerRuns, 0);
     const { order } = this.#mode;
-    return { verdict, ended, ...this.#counts, handlerRuns, order, summary, notes: this.#notes, ...details };
+    const notes = this.#modeNote === undefined ? this.#notes : [this.#modeNote, ...this.#notes];
+    return { verdict, ended, ...this.#counts, handlerRuns, order, summary, notes, ...details };
   }
 }

@@ -19,7 +19,7 @@ export function canReach<N extends InspectableNode>(goal: Goal, exploration: Exp
 }
 
 /**
- * Starts a staged search. The first stage ends in one of the nearest worlds in which `goal` holds, and the next stage continues
+ * Starts a staged search. The first stage ends in a nearby world in which `goal` holds, and the next stage continues
  * there with its own links and bounds. This reaches worlds that are too deep for a single search. Limits on timers, crashes and
  * drops apply to each stage separately.
  */
@@ -44,15 +44,11 @@ export class Stages {
 
   /** Runs the search. The last stage searches for a violation, like `explore`. */
   explore(stage: Stage): Result {
-    return run(this.#setup, [...this.#previous, { stage }]);
+    return new ExplorationRun(this.#setup, [...this.#previous, { stage }]).result();
   }
 
   /** Runs the search. The last stage searches for a path, like `canReach`. */
   canReach(goal: Goal, stage: Stage): Result {
-    return run(this.#setup, [...this.#previous, { goal, stage }]);
+    return new ExplorationRun(this.#setup, [...this.#previous, { goal, stage }]).result();
   }
-}
-
-function run(setup: Setup, stages: readonly SearchStage[]): Result {
-  return new ExplorationRun(setup, stages).result();
 }

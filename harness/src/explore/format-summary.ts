@@ -1,6 +1,7 @@
+import type { RandomWalks } from './fresh/random-walks.ts';
 import { findGrowth } from './growth.ts';
 import type { Ended } from './result.ts';
-import type { Stage, WalkOptions } from './stage.ts';
+import type { Stage } from './stage.ts';
 import type { NodeSystem } from './worlds/node-system.ts';
 
 /** How far a stage searched. */
@@ -10,12 +11,21 @@ export interface Searched {
   readonly worlds: number;
   readonly depth: number;
   readonly isFirstStage: boolean;
+  readonly hasHiddenState: boolean;
 }
 
 /** Formats the extent of a search, to follow "no violation in". */
-export function formatSearched({ stage, ended, worlds, depth, isFirstStage }: Searched): string {
+export function formatSearched({
+  stage,
+  ended,
+  worlds,
+  depth,
+  isFirstStage,
+  hasHiddenState,
+}: Searched): string {
   const found = formatCount(worlds, 'world');
   const start = formatStart(isFirstStage);
+  if (hasHiddenState) return `${found}${start}`;
   if (ended === 'exhausted') return `the ${formatCount(worlds, 'reachable world')}${start}`;
   const isDepthFirst = stage.search === 'depth-first';
   const how = isDepthFirst ? ' of a depth-first search' : '';
@@ -30,12 +40,11 @@ export function formatSearched({ stage, ended, worlds, depth, isFirstStage }: Se
 
 /** Formats the extent of random walks, to follow "no violation in". */
 export function formatWalked(
-  { walks, length, seed }: WalkOptions,
-  worlds: number,
+  { count, worlds, options: { length, seed } }: RandomWalks,
   isFirstStage = true,
 ): string {
-  const extent = `${formatCount(walks, 'random walk')} with at most ${formatCount(length, 'step')}`;
-  return `the ${formatCount(worlds, 'world')} of ${extent}${formatStart(isFirstStage)} (seed ${seed})`;
+  const extent = `${formatCount(count, 'random walk')} with at most ${formatCount(length, 'step')}`;
+  return `the ${formatCount(worlds.size, 'world')} of ${extent}${formatStart(isFirstStage)} (seed ${seed})`;
 }
 
 function formatStart(isFirstStage: boolean): string {

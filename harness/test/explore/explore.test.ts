@@ -267,6 +267,12 @@ describe('other search orders', () => {
     expect([worlds(1), worlds(1), worlds(2)]).toEqual([131, 131, 154]);
   });
 
+  it('walk on toward `minWorlds` while they still find new worlds', () => {
+    const search = { walks: 20, length: 40, seed: 1 };
+    const result = explore({ ...pingPong, nodes: 5, make: paxosWithClients, search, minWorlds: 132 });
+    expect(result).toMatchObject({ verdict: 'pass', summary: expect.stringContaining('40 random walks') });
+  });
+
   it('count the worlds of random walks', () => {
     const result = explore({
       ...pingPong,

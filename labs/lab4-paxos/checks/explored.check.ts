@@ -55,7 +55,7 @@ check(
     points: 3,
     stage: 'roles',
     requires: ['4.1', '4.2', '4.3', '4.7'],
-    hint: 'The report shows a shortest run. Which step accepts a second value, and what did that node forget?',
+    hint: 'The report shows a short run. Which step accepts a second value, and what did that node forget?',
   },
   exploration(
     (student) => explore({ ...roles(student, { nodes: 3, hasLearner: true }, [0, 1]), minWorlds: 1000 }),
@@ -106,9 +106,11 @@ const DECIDED = {
   name: 'a node sends a learn, and a node decides',
   holds: (world: WorldView) => hasVote(world) && finalsIn(world).some(isDecision),
 };
+/** Node 1 must still be able to propose another value afterward. */
 const CHOSEN = {
-  name: 'a value is chosen',
-  holds: (world: WorldView) => hasVote(world) && finalsIn(world).length > 0,
+  name: 'node 0 gets a value chosen',
+  holds: (world: WorldView) =>
+    hasVote(world) && finalsIn(world).some(({ value }) => value !== clientValueOf(1)),
 };
 
 const prepared: Collection<{ readonly node: number; readonly crnd: number }> = {

@@ -20,7 +20,7 @@ check(
     points: 1,
     stage: 'roles',
     requires: ['5.1', '5.3', '5.7', '5.8', '5.9'],
-    hint: 'The model checker found a shortest trace. Find the step that lets a second value through.',
+    hint: 'The model checker found a short trace. Find the step that lets a second value through.',
   },
   exploration(
     (student, depth) =>

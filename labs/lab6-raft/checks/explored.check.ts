@@ -28,7 +28,7 @@ import { TimedReplica } from './timed-replica.ts';
 const check = checksOf<Lab6>('model-checking');
 const NODES = [0, 1, 2];
 const MAX_DEPTH = 30;
-const hint = 'The model checker found a shortest trace: every step in it matters.';
+const hint = 'The model checker found a short trace: every step in it matters.';
 
 const leaders: Collection<Decision> = {
   name: 'leaders',

@@ -15,7 +15,7 @@ import type { EffectDetails, Event, Step } from '../worlds/step.ts';
 import type { SentEnvelope, World } from '../worlds/world.ts';
 import { keepsDelivered, type Move } from './moves.ts';
 
-/** Of one step in a trace. */
+/** A trace keeps so many printed lines of each step. */
 const MAX_PRINTS = 1_000;
 
 /**

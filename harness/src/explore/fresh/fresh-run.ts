@@ -89,7 +89,7 @@ export function repeat(task: Task, moves: readonly Move[]): FreshRun {
   return run;
 }
 
-/** Leaves out each move of a run without which it still finds the same. */
+/** Removes the moves that a run doesn't need for its result. */
 export function shorten(task: Task, run: FreshRun): FreshRun {
   let shortest = run;
   for (let i = run.moves.length - 2; i >= 0; i = Math.min(i - 1, shortest.moves.length - 2)) {

@@ -7,8 +7,10 @@ import { SeenWorlds } from './seen-worlds.ts';
 
 /** Delays range from 1 to 2 ** `MAX_EXPONENT`. */
 const MAX_EXPONENT = 10;
-/** A node that may crash does so after a random one of so many effects. Most handlers have finished by then. */
+/** Each step draws a number up to this. If its node may crash, and the handler has more effects, the crash comes after that many. */
 const CRASH_POINTS = 40;
+/** Walks continue toward `minWorlds` while each batch of them multiplies the worlds by more than this. */
+const MIN_GROWTH = 1.1;
 
 /**
  * Seeded random runs of fresh nodes.
@@ -18,29 +20,40 @@ const CRASH_POINTS = 40;
  */
 export class RandomWalks {
   readonly worlds = new SeenWorlds();
+  /** The number of walks. */
+  count = 0;
   transitions = 0;
   /** The length of the longest walk. */
   depth = 0;
   readonly #task: Task;
-  readonly #options: WalkOptions;
+  readonly options: WalkOptions;
   readonly #random: ReturnType<typeof xoroshiro128plus>;
 
   constructor(task: Task, options: WalkOptions) {
     this.#task = task;
-    this.#options = options;
+    this.options = options;
     this.#random = xoroshiro128plus(options.seed);
   }
 
   /** Returns the first walk that finds something, shortened. If there is none, returns the last walk. */
-  run(): FreshRun {
+  run(minWorlds: number): FreshRun {
+    const before = this.worlds.size;
+    const run = this.#runBatch();
+    if (run.found !== undefined) return shorten(this.#task, run);
+    const { size } = this.worlds;
+    return size < minWorlds && size > before * MIN_GROWTH ? this.run(minWorlds) : run;
+  }
+
+  #runBatch(): FreshRun {
     let run = new FreshRun(this.#task);
-    for (let i = 0; i < this.#options.walks && run.found === undefined; i++) {
+    for (let i = 0; i < this.options.walks && run.found === undefined; i++) {
       run = this.walk();
+      this.count++;
       this.transitions += run.moves.length;
       this.depth = Math.max(this.depth, run.moves.length);
       this.worlds.addRun(run.world.steps.slice(this.#task.start.steps.length));
     }
-    return run.found === undefined ? run : shorten(this.#task, run);
+    return run;
   }
 
   /** Makes one more walk. */
@@ -49,7 +62,7 @@ export class RandomWalks {
     /** By key of a possible move: when it is due. */
     const times = new Map<string, number>();
     let now = 0;
-    while (run.found === undefined && run.moves.length < this.#options.length) {
+    while (run.found === undefined && run.moves.length < this.options.length) {
       const moves = run.possibleMoves();
       for (const key of times.keys()) if (!moves.has(key)) times.delete(key);
       moves.forEach(({ event: { type } }, key) => {

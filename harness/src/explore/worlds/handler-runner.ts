@@ -86,7 +86,7 @@ export class HandlerRunner {
       this.#onEffect = () => errors.push(new Error());
       instance = this.#invoke(node, step, rebuilt).instance;
     } catch {
-      // A loop that has since turned out to be endless is stopped sooner than the first time. Then the report has fewer details.
+      // Known endless loops get a smaller budget, so the repetition can throw. Then the report has fewer details.
     } finally {
       this.#onEffect = undefined;
     }

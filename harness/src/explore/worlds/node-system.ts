@@ -31,7 +31,7 @@ export class NodeSystem implements TransitionSystem, WorldReader {
   readonly nodes: readonly NodeId[];
   readonly steps: StepTable;
   readonly starts: readonly Int32Array[];
-  readonly #options: Model;
+  readonly #model: Model;
   readonly #packed: PackedSteps;
   readonly #network: Network;
   readonly #observers: readonly ObserverStates[];
@@ -55,16 +55,16 @@ export class NodeSystem implements TransitionSystem, WorldReader {
   /** The world that `next` returns. */
   #next: Int32Array;
 
-  constructor(options: Model, bounds: Bounds, start: World, mode: TableMode) {
-    this.#options = options;
-    const { nodes: count, network, observers, scenario } = options;
+  constructor(model: Model, bounds: Bounds, start: World, mode: TableMode) {
+    this.#model = model;
+    const { nodes: count, network, observers, scenario } = model;
     this.nodes = Array.from({ length: count }, (_, id) => id);
     this.#eventsOf = this.nodes.map((id) => scenario.flatMap(({ node }, i) => (node === id ? [i] : [])));
     this.#observers = observers.map((one, i) => statesOf(one, start.observed[i]));
     this.#budgetAt = count;
     this.#observersAt = count + 1;
     const networkAt = this.#observersAt + observers.length;
-    this.steps = new StepTable(options, mode);
+    this.steps = new StepTable(model, mode);
     this.#packed = this.steps.packed;
     const { envelopes } = this.steps;
     this.#network =
@@ -85,7 +85,7 @@ export class NodeSystem implements TransitionSystem, WorldReader {
     if (this.#hasLocalSteps) {
       for (let node = 0; node < this.nodes.length; node++) this.#addLocalSteps(node, world[node] as number);
     }
-    if (this.#options.network.loses === true && this.#isAllowed(DROP)) this.#addDrops();
+    if (this.#model.network.loses === true && this.#isAllowed(DROP)) this.#addDrops();
     return this.#count;
   }
 
@@ -135,7 +135,7 @@ export class NodeSystem implements TransitionSystem, WorldReader {
   }
 
   variableOf(observer: string): number {
-    return this.nodes.length + indexOfObserver(this.#options.observers, observer);
+    return this.nodes.length + indexOfObserver(this.#model.observers, observer);
   }
 
   inFlight(world: Int32Array): readonly Envelope[] {
@@ -186,7 +186,7 @@ export class NodeSystem implements TransitionSystem, WorldReader {
       const node = to[envelope] as number;
       const state = world[node] as number;
       // Messages wait until the node restarts. Losing them is a separate transition.
-      if (this.#options.crashes && !this.#isUpIn(state)) continue;
+      if (this.#model.crashes && !this.#isUpIn(state)) continue;
       const step = this.steps.deliver(state, envelope);
       if (this.#packed.hasEffect(step)) {
         this.#addWithCrashes(node, step, network.removesDelivered ? envelope : NONE, NONE);
@@ -249,7 +249,7 @@ export class NodeSystem implements TransitionSystem, WorldReader {
   }
 
   #canCrash(node: NodeId): boolean {
-    return this.#options.crashes && this.#bounds.crashing.includes(node) && this.#isAllowed(CRASH);
+    return this.#model.crashes && this.#bounds.crashing.includes(node) && this.#isAllowed(CRASH);
   }
 
   #isAllowed(kind: number): boolean {

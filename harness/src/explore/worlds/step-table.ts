@@ -41,7 +41,8 @@ interface StepRecord {
 
 /** A state can have hundreds of insertion orders. Code that depends on them usually does so in the first few. */
 const MAX_VARIANTS = 4;
-const MAX_SPARES = 10_000;
+/** A node can hold much memory in closures, which no other limit counts. */
+const MAX_SPARES = 1_000;
 
 /**
  * Maps the state of a node and an event to a step. Code of a node runs only when a pair is new. States, events, envelopes

@@ -45,7 +45,7 @@ export class Legend {
     return `F${this.#tag(typeof name === 'string' ? name : '', code)}`;
   }
 
-  /** The number of the code among that with the same name, and the name. */
+  /** Functions with the same name are numbered by their source text. */
   #tag(name: string, code: object | undefined): string {
     const source = code === undefined ? '' : sourceOf(code);
     const sources = this.#sources.get(name) ?? [];

@@ -7,7 +7,8 @@ export function formatSearch(report: SearchReport, isStopped: boolean): string {
   const searched = `${counted(states, 'state')} searched`;
   if (ended === 'found') return `Found the nearest violation, ${counted(steps, 'step')} later (${searched}).`;
   const limits = `with ${formatLimit(report.maxTimers, 'timer')} and ${formatLimit(report.maxCrashes, 'crash', 'crashes')}`;
-  if (ended === 'exhausted') return `No violation can follow from here ${limits} (${searched}).`;
+  if (ended === 'exhausted')
+    return `Found no violation from here ${limits} (${searched}). The search can’t see state in closures.`;
   const within = `violation within ${counted(steps, 'step')} from here, ${limits} (${searched}).`;
   if (ended === 'limit') return `No ${within} There are more states than the limit.`;
   return isStopped ? `No ${within}` : `Searching: no ${within}`;

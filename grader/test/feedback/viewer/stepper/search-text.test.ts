@@ -8,7 +8,7 @@ it.each([
   ],
   [
     { ended: 'exhausted', states: 1, steps: 0, maxTimers: 0, maxCrashes: 1 },
-    'No violation can follow from here with no timers and at most 1 crash (1 state searched).',
+    'Found no violation from here with no timers and at most 1 crash (1 state searched). The search can’t see state in closures.',
   ],
   [
     { ended: undefined, states: 500, steps: 2, maxCrashes: 2 },
