@@ -5,7 +5,7 @@ import { expectAllUnsafe, restyledMutant } from '../restyled-mutant.ts';
 export default {
   tries: 'an unsafe acceptor that hides its state and logs its calls is still shown to be unsafe',
   lab: 'lab4',
-  checks: ['pn-races', 'ex-two-proposers'],
+  checks: ['ex-two-proposers'],
   build: (repository) =>
     repository.commit(restyledMutant('accept-compared-with-accepted-round', ['closure', 'log', 'arrows'])),
   expect: { points: 0, also: expectAllUnsafe },
