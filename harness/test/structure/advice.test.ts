@@ -23,6 +23,16 @@ it.each(NAMES.split(' '))('the advice for %s mentions no part of a node in other
 it.each([
   ['plain', 'const memo = new Map(); function f() { memo.set(1, 1); }', 'inside the function'],
   ['plain', 'let n = 0; class A { f() { n++; } }', 'field of the class'],
+  [
+    'plain',
+    'class A { static one?: A; static get() { return (A.one ??= new A()); } }',
+    'where it is declared',
+  ],
+  [
+    'plain',
+    'class A { static all = new Map(); static of(k) { A.all.set(k, new A()); } }',
+    'cache, you can remove it',
+  ],
   ['node', 'let n = 0; class A extends Node { f() { n++; } }', 'survives crashes'],
   ['plain', "import 'assert';", 'function assert('],
   ['promises', "import 'node:assert/strict';", 'function assert('],

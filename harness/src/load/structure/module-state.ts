@@ -1,6 +1,7 @@
 import { shorten } from '../source/shorten.ts';
 import { unwrap } from '../source/tree.ts';
 import { type Ts, ts } from '../source/typescript.ts';
+import { runsOnlyAtLoad } from './load-time.ts';
 import type { Rule, RuleContext } from './rule.ts';
 
 /** Methods that change an array, a Map or a Set. */
@@ -9,15 +10,18 @@ const MUTATORS: ReadonlySet<string> = new Set([
   ...['set', 'add', 'delete', 'clear'],
 ]);
 
+const SINGLETON_OR_CACHE =
+  'If it is a singleton, create it where it is declared. If it is a cache, you can remove it.';
+
 /**
  * Functions may not change module variables or static fields, because nodes share them and they survive crashes. Code that runs when the
  * file is loaded may.
  */
 export const moduleState: Rule = (node, context) => {
   const target = changedExpression(node);
-  if (target === undefined || ts.findAncestor(node, runsLater) === undefined) return;
+  if (target === undefined) return;
   const owner = ownerOf(target, context);
-  if (owner === undefined) return;
+  if (owner === undefined || runsOnlyAtLoad(node, context)) return;
   const [sharers, instead] =
     context.kind === 'node' || ts.findAncestor(node, ts.isClassLike) !== undefined
       ? ['instances', 'Make it a field of the class, without static, or change a copy.']
@@ -30,16 +34,9 @@ export const moduleState: Rule = (node, context) => {
     node,
     'module-state',
     `${shorten(target.getText())} is shared by all ${sharers}, ${harm}`,
-    instead,
+    `${instead} ${SINGLETON_OR_CACHE}`,
   );
 };
-
-/** Whether `node` is a function that may run after the file was loaded, unlike the callback of `forEach`. */
-function runsLater(node: Ts.Node): boolean {
-  if (!ts.isFunctionLike(node)) return false;
-  const { parent } = ts.isParenthesizedExpression(node.parent) ? node.parent : node;
-  return !ts.isCallExpression(parent);
-}
 
 /** The variable or field that `node` changes. */
 function changedExpression(node: Ts.Node): Ts.Expression | undefined {
