@@ -73,19 +73,19 @@ async function examineFiles(
     return { judging, cancel };
   };
 
-  let inspecting: Promise<Structure> | undefined;
-  const inspectOnce = () => {
-    inspecting ??= inspect(submission, lab);
-    return inspecting;
-  };
   const all = await bundle(manifest.exports).catch(async (error: unknown) => {
-    const { errors } = await inspectOnce();
+    const { errors } = await inspect(submission, lab);
     const isTooDeep = (path: string) => errors.some((one) => one.rule === 'too-deep' && one.path === path);
     if (!(error instanceof NotExamined) || !files.some(({ path }) => isTooDeep(path))) throw error;
     // A deeply nested file crashes the bundler. Checks that don't load it can still run.
     files = files.map((file) => (isTooDeep(file.path) ? { ...file, text: 'module.exports = {};' } : file));
     return bundle(manifest.exports);
   });
+  let inspecting: Promise<Structure> | undefined;
+  const inspectOnce = () => {
+    inspecting ??= inspect(submission, lab, all);
+    return inspecting;
+  };
   const types = new TypeCheck(lab, submission, options);
   const typing = types.check(Object.values(manifest.exports), all);
   typing.catch(() => {});
@@ -213,9 +213,9 @@ function blockedBy({ path, line, column }: Problem): CheckFailure {
 }
 
 /** Runs the structure check with the rules of the lab. */
-export function inspect(submission: Submission, lab: JudgedLab): Promise<Structure> {
+export function inspect(submission: Submission, lab: JudgedLab, bundles?: Bundles): Promise<Structure> {
   return inspectStructure(submission.files, {
-    allowPromises: promisesAllowed(lab.manifest),
+    allowPromises: promisesAllowed(lab.manifest, bundles),
     inProcess: inProcess(lab.manifest),
   });
 }

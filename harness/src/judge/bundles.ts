@@ -9,9 +9,16 @@ export type Bundles = ReadonlyMap<Mode, Bundle>;
 
 type ExportingManifest = Pick<LabManifest, 'exports' | 'promises' | 'processes' | 'parts'>;
 
-/** Returns a function that tells whether the file at a path may use promises. */
-export function promisesAllowed({ promises }: Pick<LabManifest, 'promises'>): (path: string) => boolean {
-  return promises === undefined ? () => false : picomatch(promises);
+/** Returns a function that tells whether the file at a path may use promises. With `bundles`, so may files that only such files load. */
+export function promisesAllowed(
+  { promises }: Pick<LabManifest, 'promises'>,
+  bundles?: Bundles,
+): (path: string) => boolean {
+  if (promises === undefined) return () => false;
+  const isListed = picomatch(promises);
+  const isLoaded = (path: string, mode: Mode): boolean =>
+    [...(bundles?.get(mode)?.loads.values() ?? [])].some((files) => files.has(path));
+  return (path) => isListed(path) || (isLoaded(path, 'promises') && !isLoaded(path, 'simulated'));
 }
 
 /** Returns a function that tells whether the file at a path runs in its own process. */

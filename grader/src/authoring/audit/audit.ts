@@ -7,6 +7,7 @@
  */
 import {
   type Bundles,
+  bundleForModes,
   hasFinding,
   inProcess,
   inspectStructure,
@@ -205,8 +206,9 @@ async function inspect(
   explained: Judged | undefined,
 ): Promise<Pick<Audited, 'refused' | 'caught'>> {
   if (one.kind !== 'mutant') {
+    const bundles = lab.manifest.promises && (await bundleForModes(one.files, lab.manifest));
     const { errors } = await inspectStructure(one.files, {
-      allowPromises: promisesAllowed(lab.manifest),
+      allowPromises: promisesAllowed(lab.manifest, bundles),
       inProcess: inProcess(lab.manifest),
     });
     return { refused: errors.map(({ path, line, message }) => `${path}:${line} ${message}`) };

@@ -41,6 +41,16 @@ it('rejects promises outside concurrency/', async () => {
   expect(result.problems).toMatchObject([{ kind: 'structure', path: 'clocks.ts' }]);
 });
 
+it('allows promises in a file that only concurrency/ imports', async () => {
+  const folder = mutant('question-two-ticks');
+  const check = () => lab1('--check', '--impl', folder, '--only', 'mutex-excludes');
+  appendFileSync(join(folder, 'later.ts'), 'export const later = async () => Promise.resolve();\n');
+  appendFileSync(join(folder, 'concurrency/mutex.ts'), "\nimport '../later.ts';\n");
+  expect(await check()).toMatchObject({ result: { problems: [] }, checks: [{ verdict: 'pass' }] });
+  appendFileSync(join(folder, 'clocks.ts'), "\nimport './later.ts';\n");
+  expect((await check()).result.problems[0]).toMatchObject({ kind: 'structure', path: 'later.ts' });
+});
+
 it('gives no points for a question with two ticked answers', async () => {
   const { result, checks } = await lab1(
     '--check',

@@ -21,8 +21,8 @@ export interface Loaded {
 /** Reads and bundles a submission. Returns a list of problems if it can't run. */
 export async function loadForStepping(lab: Lab, folder: string): Promise<Loaded | readonly string[]> {
   const submission = readWithNotices(folder, lab);
-  const structure = await inspect(submission, lab);
   const bundles = await bundleForModes(submission.files, lab.manifest);
+  const structure = await inspect(submission, lab, bundles);
   const problems = loadingProblems(structure, bundles.values());
   if (problems.length > 0)
     return problems.map(({ path, line, message }) => `${shownPath(folder, path)}:${line}  ${message}`);
