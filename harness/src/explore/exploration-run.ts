@@ -1,17 +1,9 @@
 import { formatCount, formatSearched, formatWalked } from './format-summary.ts';
 import { FreshNodes } from './fresh/fresh-nodes.ts';
 import { type Found, type FreshRun, repeat, type Task } from './fresh/fresh-run.ts';
-import { RandomWalks } from './fresh/random-walks.ts';
+import { RandomWalks, type WalkOptions } from './fresh/random-walks.ts';
 import type { Ended, Result, SearchFailure, StartState } from './result.ts';
-import {
-  boundsOf,
-  invariantsOf,
-  modelOf,
-  type SearchStage,
-  type Setup,
-  type Stage,
-  type WalkOptions,
-} from './stage.ts';
+import { boundsOf, invariantsOf, modelOf, type SearchStage, type Setup, type Stage } from './stage.ts';
 import { TableSearch } from './table-search.ts';
 import { HandlerFailure, HiddenState, OrderMatters } from './worlds/errors.ts';
 import { type HandlerRunner, READINGS } from './worlds/handler-runner.ts';

@@ -1,28 +1,15 @@
-import type { Guarantee } from '../node/guarantee.ts';
 import type { NodeId } from '../node/node.ts';
 import type { CheckedGuarantee } from './checked-guarantee.ts';
+import type { WalkOptions } from './fresh/random-walks.ts';
 import type { Links, NetworkKind } from './networks/network.ts';
 import type { SearchOrder } from './search/search.ts';
 import type { Bounds } from './worlds/event-budget.ts';
 import { eventOf, type Model, type SearchHost } from './worlds/model.ts';
 import type { Observer } from './worlds/observer.ts';
-import type { Predicate } from './worlds/property.ts';
+import type { Goal, Invariant, Predicate } from './worlds/property.ts';
 import type { InspectableNode, MakeNode, ScenarioEvent } from './worlds/setup.ts';
 
-/** A property that must hold in every world. */
-export interface Invariant {
-  readonly name: string;
-  /** Returns `true`, or what is wrong. It must depend only on the world. */
-  readonly holds: Predicate;
-  /** The guarantee that is broken if it doesn't hold. */
-  readonly guarantee?: Guarantee;
-}
-
-/** A property of the world to find. */
-export interface Goal {
-  readonly name: string;
-  readonly holds: Predicate;
-}
+export type { Goal, Invariant };
 
 /** The part of an exploration that all stages share. */
 export interface Setup<N extends InspectableNode = InspectableNode> {
@@ -39,14 +26,6 @@ export interface Setup<N extends InspectableNode = InspectableNode> {
 
 /** A setup as a check runs it. */
 export type HostedSetup = Setup & { readonly host?: SearchHost | undefined };
-
-export interface WalkOptions {
-  /** The number of walks. */
-  readonly walks: number;
-  /** The maximal number of steps of each walk. */
-  readonly length: number;
-  readonly seed: number;
-}
 
 export type CrashLimit =
   | { /** How many crashes there can be in a run. */ readonly max: number }

@@ -1,8 +1,7 @@
-import type { Goal, Invariant } from '../stage.ts';
 import { HandlerFailure } from '../worlds/errors.ts';
 import type { Bounds } from '../worlds/event-budget.ts';
 import { keyOfEvent } from '../worlds/model.ts';
-import type { Predicate } from '../worlds/property.ts';
+import type { Goal, Invariant, Predicate } from '../worlds/property.ts';
 import type { World } from '../worlds/world.ts';
 import type { FreshNodes } from './fresh-nodes.ts';
 import { canCrash, type Move, possibleMoves } from './moves.ts';

@@ -1,9 +1,16 @@
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
-import type { WalkOptions } from '../stage.ts';
 import { FreshRun, shorten, type Task } from './fresh-run.ts';
 import type { Move } from './moves.ts';
 import { SeenWorlds } from './seen-worlds.ts';
+
+export interface WalkOptions {
+  /** The number of walks. */
+  readonly walks: number;
+  /** The maximal number of steps of each walk. */
+  readonly length: number;
+  readonly seed: number;
+}
 
 /** Delays range from 1 to 2 ** `MAX_EXPONENT`. */
 const MAX_EXPONENT = 10;

@@ -1,3 +1,4 @@
+import type { Guarantee } from '../../node/guarantee.ts';
 import type { NodeId } from '../../node/node.ts';
 import type { Envelope } from '../networks/envelopes.ts';
 import { Interner } from '../tables/interner.ts';
@@ -20,6 +21,21 @@ export interface WorldView {
 
 /** Returns `true` if the world is fine, otherwise `false` or a text that says what is wrong. */
 export type Predicate = (world: WorldView) => boolean | string;
+
+/** A property that must hold in every world. */
+export interface Invariant {
+  readonly name: string;
+  /** Returns `true`, or what is wrong. It must depend only on the world. */
+  readonly holds: Predicate;
+  /** The guarantee that is broken if it doesn't hold. */
+  readonly guarantee?: Guarantee;
+}
+
+/** A property of the world to find. */
+export interface Goal {
+  readonly name: string;
+  readonly holds: Predicate;
+}
 
 /** Reads the variables of a world: what each node shows, then the state of each observer. */
 export interface WorldReader {
