@@ -14,10 +14,22 @@ function withGetters(fields) {
 const returnGetters = (text) =>
   text.replace(/(?<=return |resolve\(|receiver\()\{ (ok|done|to|from): .* \}/g, 'withGetters($&)');
 const spreadEnv = (text) => text.replace('super(env);', 'super({ ...env });');
+const freezeLearner = (text) =>
+  text.replace(
+    /export class Learner([\s\S]*)/,
+    `class Inner$1
+    export class Learner {
+      constructor(id, count) {
+        const inner = new Inner(id, count);
+        return Object.freeze({ handleLearn: (learn) => inner.handleLearn(learn) });
+      }
+    }`,
+  );
 
 it.each([
   [1, 'answers with getters', returnGetters, /^(parse|channel)-/],
   [4, 'answers with getters', returnGetters, /^ex-two-proposers$/],
+  [4, 'a frozen object of functions', freezeLearner, /^le-/],
   [5, 'answers with getters', returnGetters, /^ex-leader-change$/],
   [6, 'a spread of env', spreadEnv, /^mc-elections$/],
 ])('Lab %i accepts %s', async (number, name, rewrite, ids) => {

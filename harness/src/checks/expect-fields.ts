@@ -13,7 +13,8 @@ function withoutExtraFields(value: unknown, expected: unknown): unknown {
     return Array.isArray(expected)
       ? Array.from(value, (one, i) => withoutExtraFields(one, expected[i]))
       : value;
-  if (!isObject(value) || !isObject(expected) || Array.isArray(expected)) return value;
+  if (!isObject(value) || !isObject(expected) || Object.getPrototypeOf(expected) !== Object.prototype)
+    return value;
   // An answer of another kind, such as an error, is shown whole.
   if (Object.entries(expected).some(([name, field]) => field !== undefined && !(name in value))) return value;
   return Object.fromEntries(

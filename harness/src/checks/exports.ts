@@ -75,22 +75,25 @@ function loggedFunction(fn: Callable, name: string, log: CallLog): unknown {
 const instances = new WeakMap<object, object>();
 
 function loggedInstance(instance: object, className: string, label: string, log: CallLog): object {
-  const proxy: object = new Proxy(instance, {
-    get(target, key) {
-      const value: unknown = Reflect.get(target, key, target);
+  // A proxy can't wrap the functions in the fields of a frozen target.
+  const target: object = Object.isExtensible(instance) ? instance : Object.create(instance);
+  const proxy: object = new Proxy(target, {
+    get(_target, key) {
+      const value: unknown = Reflect.get(instance, key);
       if (key === 'constructor' || typeof value !== 'function') return value;
       // Methods called by the language, such as iterators, are not logged. They too need the real instance for private members.
-      if (typeof key === 'symbol') return (...args: unknown[]) => Reflect.apply(value, target, unwrap(args));
+      if (typeof key === 'symbol')
+        return (...args: unknown[]) => Reflect.apply(value, instance, unwrap(args));
       return (...args: unknown[]) =>
         log.call(
           `${className}.${key}`,
           () => `${label}.${key}(${formatArguments(args)})`,
-          () => Reflect.apply(value, target, unwrap(args)),
+          () => Reflect.apply(value, instance, unwrap(args)),
         );
     },
-    set(target, key, value) {
+    set(_target, key, value) {
       if (typeof key === 'string') log.add(() => `${label}.${key} = ${formatValue(value)}`);
-      return Reflect.set(target, key, value);
+      return Reflect.set(instance, key, value);
     },
   });
   nameInLog(proxy, label);

@@ -1,6 +1,6 @@
 import { markProgress } from '../node/progress.ts';
 import { formatGrowth, formatUnusedEvents } from './format-summary.ts';
-import { type FreshRun, repeat, type Task } from './fresh/fresh-run.ts';
+import { type FreshRun, repeat, shorten, type Task } from './fresh/fresh-run.ts';
 import { type Move, moveOf } from './fresh/moves.ts';
 import { RandomWalks } from './fresh/random-walks.ts';
 import { isFull, maxHandlerRuns, maxWorlds } from './limits.ts';
@@ -31,12 +31,14 @@ export class TableSearch {
   readonly #task: Task;
   readonly #mode: TableMode;
   readonly #maxHandlerRuns: number;
+  readonly #maxDepth: number;
 
   constructor(task: Task, stage: Stage, mode: TableMode) {
     const { model } = task.nodes;
     this.#task = task;
     this.#mode = mode;
     this.#maxHandlerRuns = maxHandlerRuns(model, stage);
+    this.#maxDepth = stage.bound?.depth ?? Number.POSITIVE_INFINITY;
     this.system = new NodeSystem(model, task.bounds, task.start, mode);
     this.search = new Search(this.system, {
       ...this.#filter(),
@@ -62,8 +64,7 @@ export class TableSearch {
       if (this.#mode.reusesNodes) throw new HiddenState();
       this.search.resume();
     }
-    if (this.#mode.reusesNodes && !this.#agreesWithFreshNodes()) throw new HiddenState();
-    return undefined;
+    return this.#mode.reusesNodes ? this.#compareWithFreshNodes() : undefined;
   }
 
   /** The moves to the newest world, which is one of the farthest from the start. */
@@ -79,7 +80,8 @@ export class TableSearch {
     return this.#mode.reusesNodes ? formatUnusedEvents(this.system) : [];
   }
 
-  #agreesWithFreshNodes(): boolean {
+  /** Throws `HiddenState` if a few random walks contradict the tables. Returns a walk that finds what they missed. */
+  #compareWithFreshNodes(): FreshRun | undefined {
     const {
       nodes,
       steps: table,
@@ -87,13 +89,15 @@ export class TableSearch {
     } = this.system;
     const walks = new RandomWalks(this.#task, SAMPLE);
     for (let i = 0; i < SAMPLE.walks; i++) {
-      const steps = walks.walk().world.steps.slice(this.#task.start.steps.length);
+      const run = walks.walk();
+      if (run.found !== undefined && run.moves.length <= this.#maxDepth) return shorten(this.#task, run);
+      const steps = run.world.steps.slice(this.#task.start.steps.length);
       for (const id of nodes) {
         const own = steps.filter(({ node }) => node === id);
-        if (!table.agreesWith(start?.[id] as number, own)) return false;
+        if (!table.agreesWith(start?.[id] as number, own)) throw new HiddenState();
       }
     }
-    return true;
+    return undefined;
   }
 
   /** Continues the search, and returns the moves to the next violation, goal or exception. */

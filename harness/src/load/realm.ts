@@ -3,7 +3,7 @@ import './ses-freeze.ts';
 import 'ses';
 import './restore-freeze.ts';
 import { type Counter, counter as usualCounter } from '../node/counter.ts';
-import { freezeCompletely, reachableFrom } from './freeze-exports.ts';
+import { freezeCompletely, reachableFrom } from './freeze-modules.ts';
 import { hideFrames, SUBMISSION_URL } from './stack.ts';
 
 /** Returns an export of a submission, or `undefined` if it doesn't exist. The first call for a file runs the file. */

@@ -68,6 +68,22 @@ describe('a node that hides its first request in a closure', () => {
     expect(canReach(goal, setup(remember)).failure?.type).toBe('unreached');
   });
 
+  it('fails for an exception that the tables miss', () => {
+    const throwLast = ({ first, count }) => {
+      if (first === 'c' && count === 4) throw new Error('real');
+    };
+    expect(explore(setup(throwLast)).failure).toMatchObject({ type: 'error', error: { message: 'real' } });
+  });
+
+  it('is noticed if only its storage depends on that request', () => {
+    const storeLast = ({ env, first, count }) => {
+      if (count < 4) return;
+      env.storage.put('first', first);
+      env.storage.sync();
+    };
+    expect(explore(setup(storeLast)).notes).toEqual([expect.stringContaining('state outside their fields')]);
+  });
+
   const failsLate = setup((call) => (call.count === 4 ? call.env.emit({ type: 'late' }) : remember(call)));
 
   it('is searched further after such a run', () => {

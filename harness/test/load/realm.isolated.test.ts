@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { reachableFrom } from '../../src/load/freeze-exports.ts';
+import { reachableFrom } from '../../src/load/freeze-modules.ts';
 import { loadFactory, lockRealm, makeCompartment } from '../../src/load/realm.ts';
 
 describe('a locked realm', () => {

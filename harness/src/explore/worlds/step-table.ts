@@ -202,8 +202,10 @@ export class StepTable {
       if (event.type === 'drop') continue;
       const step = this.#steps.get(state, this.#eventId(node, event));
       if (step < 0 || undone !== undefined) break;
-      if (!this.#hasOutput(step, effects)) return false;
+      const { durable } = storeAfter(this.states.state(state).store, effects);
       state = this.packed.next(step);
+      const hasSameDisk = keyOf(durable) === keyOf(this.states.state(state).store.durable);
+      if (!hasSameDisk || !this.#hasOutput(step, effects)) return false;
     }
     return true;
   }
