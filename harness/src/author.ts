@@ -89,6 +89,7 @@ export type {
 } from './cluster/lab-console.ts';
 export type { FactObserver } from './explore/checked-guarantee.ts';
 export type { Stages as StagedSearch } from './explore/explore.ts';
+export type { WalkOptions } from './explore/fresh/random-walks.ts';
 export type { Envelope } from './explore/networks/envelopes.ts';
 export type { Links, NetworkKind } from './explore/networks/network.ts';
 export type { Ended, SearchFailure, StartState } from './explore/result.ts';
