@@ -1,6 +1,7 @@
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
+import { Durations } from './grader/test/durations.ts';
 import { Progress } from './grader/test/progress.ts';
 import { LongestFirst } from './grader/test/sequencer.ts';
 import { findObstacles } from './grader/test/system/needs.ts';
@@ -10,7 +11,8 @@ import { SkippedTests } from './grader/test/system/skipped-tests.ts';
 /** The options of `npm run test:full`, if that is the command. */
 const full: string[] | null = JSON.parse(process.env.LAB_FULL_TEST ?? 'null');
 const progress = full && new Progress(import.meta.dirname, full.includes('--continue'));
-const audits = full?.includes('--without-labs') ? ['grader/test/labs/lab[0-9]*'] : [];
+/** The audits that `test:full` leaves out. A complete audit has all the tests of a quick one. */
+const audits = `grader/test/labs/lab[0-9]*${full?.includes('--without-labs') ? '' : '.guard.test.ts'}`;
 const skipped = new SkippedTests(findObstacles());
 
 const tests = (suffix: string) => [
@@ -27,6 +29,8 @@ const project = (name: string, groupOrder: number, isolate = false) => ({
     include: tests(`.${name}.test.ts`),
     exclude: realTime(name),
     sequence: { groupOrder },
+    // Beside the complete audits, a test gets a fraction of a core.
+    ...(name === 'audit' && { testTimeout: 3 * 3_600_000, hookTimeout: 3 * 3_600_000 }),
   },
 });
 const alone = (kind: string, groupOrder: number) => ({
@@ -48,12 +52,13 @@ export default defineConfig({
     setupFiles: ['grader/test/fixed-seed.ts', 'grader/test/undo-stubs.ts'],
     tags: skipped.tags,
     reporters: [
+      new Durations(import.meta.dirname),
       'default',
       ...(process.env.GITHUB_ACTIONS === 'true' ? ['github-actions'] : []),
       ...(progress ? [progress] : []),
       skipped,
     ],
-    ...(progress && { exclude: [...progress.passed, ...audits] }),
+    ...(progress && { exclude: [...progress.passed, audits] }),
     // Otherwise each project transforms the same sources again. Some are private, and the jail can read the default folder in node_modules.
     experimental: { fsModuleCache: true, fsModuleCachePath: join(import.meta.dirname, '.lab', 'vitest') },
     unstubEnvs: true,

@@ -1,7 +1,8 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Vitest starts with the largest files. These are small files that take longest. */
-const LONG = /\/(attacks-\d+|install|new-lab|terms|laws?|lazy|lab\d+)\.(guard|guard-isolated|audit)\./;
+const LONG =
+  /\/(attacks-\d+|install|new-lab|terms|laws?|lazy|staff-commands|shared-modules|lab\d+(-screens)?)\.(guard|guard-isolated|audit)\./;
 
 /** Starts the longest files first, and spreads them over the shards, so that no core waits for one of them at the end. */
 export class LongestFirst extends BaseSequencer {
