@@ -1,6 +1,6 @@
 /** Results that are slow to compute, in `.lab/built/` of the course. Only the owner can read them, since some have hidden checks. */
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { courseRoot } from 'harness/runtime';
 import { writeFile } from '../files/write.ts';
 
@@ -28,6 +28,17 @@ export function writeCached(name: string, key: string, value: unknown): void {
     unsaved.delete(path);
   } catch {
     unsaved.set(path, text);
+  }
+}
+
+/** Deletes the other folders beside this one. */
+export function keepOnlyCached(folder: string): void {
+  const parent = dirname(pathOf(folder));
+  try {
+    for (const name of readdirSync(parent))
+      if (name !== basename(folder)) rmSync(join(parent, name), { recursive: true, force: true });
+  } catch {
+    // There are none yet, or the course can't be written to.
   }
 }
 

@@ -1,52 +1,46 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readMistakes } from '../../bench/lines/mistakes.ts';
-import { audit } from '../../src/authoring/audit/audit.ts';
-import { classFaults } from '../../src/authoring/audit/classes.ts';
-import { auditFaults } from '../../src/authoring/audit/faults.ts';
-import { measureMarks } from '../../src/authoring/audit/lines.ts';
 import { reachFaults, reachSummary } from '../../src/authoring/audit/reach.ts';
 import { requirementFaults } from '../../src/authoring/audit/requirements.ts';
 import { soak } from '../../src/authoring/audit/soak.ts';
-import { stageFaults, untestedStages } from '../../src/authoring/audit/stages.ts';
-import { requireAuditable } from '../../src/authoring/audit/validate.ts';
-import { recordExample } from '../../src/authoring/lab/examples.ts';
 import { applyMutant, readMutants } from '../../src/authoring/lab/mutants.ts';
-import { exampleFile, readLab } from '../../src/course/catalogue.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 import { Result } from '../../src/judging/result/schema.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
-import { HANG_MS } from './guard-lab.ts';
-import { reportFaults } from './screens/report-faults.ts';
+import { HANG_MS, testAudit } from './guard-lab.ts';
 
 /** Tests the checks of a lab. `mutantNames` are also checked with the command that students use. */
 export function auditLab(number: number, mutantNames: readonly string[]): void {
   const scratch = scratchFolder();
   const lab = readLab(number);
-  describe(`the checks of Lab ${number}`, () => {
-    it('have 100 points in total, at most 30 of them hidden', async () => {
-      await expect(requireAuditable(lab)).resolves.toBeUndefined();
+  describe(`the checks of Lab ${number}`, { timeout: HANG_MS }, () => {
+    const audited = testAudit(lab, { isQuick: false });
+
+    it('decide something in enough of their reigns', async () => {
+      expect(reachFaults(await audited())).toEqual([]);
     });
 
-    it('have an example run that the solution still produces', async () => {
-      expect(await recordExample(lab)).toBe(readFileSync(exampleFile(lab), 'utf8'));
+    if (number >= 4)
+      it('play reigns', async () => {
+        expect(reachSummary(await audited())).not.toEqual([]);
+      });
+
+    it('cover each requirement', async () => {
+      expect(requirementFaults(lab, await audited())).toEqual([]);
     });
 
-    it('reject every mutant and accept every correct solution', { timeout: HANG_MS }, async () => {
-      const audited = await audit(lab, 60);
-      expect(auditFaults(audited, 60)).toEqual([]);
-      expect(classFaults(lab, audited, 60)).toEqual([]);
-      expect([...stageFaults(lab, audited), ...untestedStages(lab, audited)]).toEqual([]);
-      expect(reachFaults(audited)).toEqual([]);
-      // Labs 4 to 6 play reigns.
-      if (number >= 4) expect(reachSummary(audited)).not.toEqual([]);
-      expect(requirementFaults(lab, audited)).toEqual([]);
-      expect(audited.filter(({ kind }) => kind === 'variant').length).toBeGreaterThanOrEqual(2);
-      expect(audited.filter(({ kind }) => kind === 'trivial').length).toBeGreaterThanOrEqual(4);
-      const mutants = audited.filter(({ kind }) => kind === 'mutant');
-      expect(mutants.length).toBeGreaterThanOrEqual(25);
-      expect(new Set(mutants.map(({ name }) => name)).size).toBe(mutants.length);
+    it.each([
+      [2, 'variant'],
+      [4, 'trivial'],
+      [25, 'mutant'],
+    ])('are tested on at least %i implementations of the kind %s', async (min, kind) => {
+      expect((await audited()).filter((one) => one.kind === kind).length).toBeGreaterThanOrEqual(min);
+    });
+
+    it('have mutants with different names', () => {
+      const names = readMutants(lab).map(({ name }) => name);
+      expect(new Set(names).size).toBe(names.length);
     });
 
     it('have no false positive with another seed', async () => {
@@ -57,12 +51,6 @@ export function auditLab(number: number, mutantNames: readonly string[]): void {
       expect(implementations).toBeGreaterThanOrEqual(3);
       expect(runs).toBeGreaterThanOrEqual(implementations * checks.length);
     });
-
-    const mistakes = readMistakes(lab).filter(({ reported }) => reported === undefined);
-    if (mistakes.length > 0)
-      it('show the faulty lines of mistakes, in short reports', { timeout: HANG_MS }, async () => {
-        expect(reportFaults(await measureMarks(lab, mistakes))).toEqual([]);
-      });
 
     for (const name of mutantNames) {
       it(`report the mutant ${name} to students, with its file`, async () => {

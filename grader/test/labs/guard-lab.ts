@@ -1,19 +1,19 @@
 import { hasFinding } from 'harness/runtime';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { type Audited, audit } from '../../src/authoring/audit/audit.ts';
 import { classFaults } from '../../src/authoring/audit/classes.ts';
 import { auditFaults } from '../../src/authoring/audit/faults.ts';
 import { proofFaults } from '../../src/authoring/audit/proofs.ts';
 import { implementations } from '../../src/authoring/audit/runs/implementations.ts';
+import { OutcomeStore } from '../../src/authoring/audit/runs/outcome-store.ts';
 import { situationFaults, situationsOf } from '../../src/authoring/audit/situations.ts';
 import { stageFaults, untestedStages } from '../../src/authoring/audit/stages.ts';
 import { requireAuditable } from '../../src/authoring/audit/validate.ts';
 import { readBlindBugs } from '../../src/authoring/lab/blind-bugs.ts';
 import { type Lab, readLab } from '../../src/course/catalogue.ts';
-import { unlessPassed } from './passed-audits.ts';
 
-/** Beside other audits, a whole one can take a quarter of an hour. */
-export const HANG_MS = 3_600_000;
+/** Stops an audit that hangs. Beside other tests on two cores, a complete one can take an hour. */
+export const HANG_MS = 3 * 3_600_000;
 
 /** A stage's checks need no later stage, so a design that stops there passes them without a wrong step. */
 function unfinishedChecks({ expected }: Lab, { name, stage, outcomes }: Audited): string[] {
@@ -26,23 +26,56 @@ function unfinishedChecks({ expected }: Lab, { name, stage, outcomes }: Audited)
     .map(({ id }) => `the design ${name} has finished the stage ${stage}, but loses points in ${id}`);
 }
 
+/** Declares the tests that a quick audit and a complete one share. Returns a function for further tests of the same audit, which runs once. */
+export function testAudit(lab: Lab, { isQuick }: { isQuick: boolean }): () => Promise<readonly Audited[]> {
+  let running: Promise<readonly Audited[]> | undefined;
+  const audited = () => {
+    running ??= audit(lab, 60, { isQuick, store: new OutcomeStore(lab) });
+    return running;
+  };
+
+  it('have 100 points in total, at most 30 of them hidden', async () => {
+    await expect(requireAuditable(lab)).resolves.toBeUndefined();
+  });
+
+  it('judge every implementation', async () => {
+    expect(await audited()).toHaveLength(implementations(lab).length);
+  });
+
+  it('reject every mutant and accept every correct solution', async () => {
+    expect(auditFaults(await audited(), 60)).toEqual([]);
+  });
+
+  it('give each mutant and design the points of its class', async () => {
+    expect(classFaults(lab, await audited(), 60)).toEqual([]);
+  });
+
+  it('give each stage its points', async () => {
+    expect(stageFaults(lab, await audited())).toEqual([]);
+  });
+
+  it('need no later stage', async () => {
+    expect((await audited()).flatMap((one) => unfinishedChecks(lab, one))).toEqual([]);
+  });
+
+  it('are tested at each stage', async () => {
+    expect(untestedStages(lab, await audited())).toEqual([]);
+  });
+
+  it('reach each situation', async () => {
+    expect(situationFaults(lab, situationsOf(lab, await audited()))).toEqual([]);
+  });
+
+  it('have a proof of each blind bug', async () => {
+    expect(await proofFaults(lab, readBlindBugs(lab))).toEqual([]);
+  });
+
+  return audited;
+}
+
 /** Tests that the checks of a lab catch every bug, and give correct solutions, safe designs and harmless bugs their points. */
 export function guardLab(number: number): void {
-  it(`the checks of Lab ${number} catch every bug and pass all safe work`, { timeout: HANG_MS }, async () => {
-    const lab = readLab(number);
-    await unlessPassed(lab, async () => {
-      await requireAuditable(lab);
-      const audited = await audit(lab, 60, { isQuick: true });
-      expect(audited).toHaveLength(implementations(lab).length);
-      expect([
-        ...auditFaults(audited, 60),
-        ...classFaults(lab, audited, 60),
-        ...stageFaults(lab, audited),
-        ...audited.flatMap((one) => unfinishedChecks(lab, one)),
-        ...untestedStages(lab, audited),
-        ...situationFaults(lab, situationsOf(lab, audited)),
-        ...(await proofFaults(lab, readBlindBugs(lab))),
-      ]).toEqual([]);
-    });
+  describe(`in a quick audit, the checks of Lab ${number}`, { timeout: HANG_MS }, () => {
+    testAudit(readLab(number), { isQuick: true });
   });
 }

@@ -22,7 +22,8 @@ import { placeOf } from '../lab/private-part.ts';
 import { type Filter, type Implementation, implementations } from './runs/implementations.ts';
 import { bundled, type Entry, judgeMany, type Outcomes } from './runs/judge-many.ts';
 import { earnMinPoints } from './runs/min-points.ts';
-import { decisiveFinding, isBugDesign, likeliestFirst } from './runs/plan.ts';
+import type { OutcomeStore } from './runs/outcome-store.ts';
+import { decisiveFinding, isBugDesign, isLimitedDesign, likeliestFirst } from './runs/plan.ts';
 import { keyOf, readRemembered } from './runs/remembered.ts';
 import { scoreOf } from './runs/score-of.ts';
 import { unaffectedChecks } from './runs/unaffected.ts';
@@ -52,10 +53,10 @@ export interface Audited extends Implementation {
 }
 
 export interface AuditOptions {
-  /** Run all checks on each mutant, not only until its range of points is certain. */
+  /** Run all checks on each mutant and design, not only until its range of points is certain. */
   readonly full?: boolean;
   /**
-   * Like `isPointsOnly`, but try the remembered check of each bug first, stop early on trivial submissions and designs with bugs, and skip
+   * Like `isPointsOnly`, but try the remembered check of each bug first, stop early on trivial submissions and all designs with bugs, and skip
    * the checks that a harmless bug can afford to fail.
    */
   readonly isQuick?: boolean;
@@ -65,6 +66,8 @@ export interface AuditOptions {
   readonly includes?: Filter;
   /** The number of judge processes at a time. */
   readonly workers?: number | undefined;
+  /** Supplies the outcomes of earlier audits, and keeps the new ones. */
+  readonly store?: OutcomeStore;
 }
 
 type Planned = Entry & { readonly one: Implementation };
@@ -76,12 +79,14 @@ export async function audit(
   passAbove: number,
   options: AuditOptions = {},
 ): Promise<readonly Audited[]> {
-  const { includes = () => true, full = false, isQuick = false, workers } = options;
+  const { includes = () => true, full = false, isQuick = false, workers, store } = options;
   const isPointsOnly = isQuick || options.isPointsOnly === true;
   const remembered = isQuick ? readRemembered(lab) : {};
   const hasRanges = lab.manifest.guarantees !== undefined;
   const mayStopEarly = ({ one }: Planned) =>
-    one.kind === 'mutant' || (isQuick && (isBugDesign(one) || (hasRanges && one.kind === 'trivial')));
+    one.kind === 'mutant' ||
+    (hasRanges && isLimitedDesign(one)) ||
+    (isQuick && (isBugDesign(one) || (hasRanges && one.kind === 'trivial')));
   const reusesOutcomes = hasRanges && !full;
   // These need the outcomes of the reference, so they come after it.
   const isDerived = (entry: Planned) =>
@@ -92,7 +97,8 @@ export async function audit(
   const planned: Planned[] = [];
   for (const one of all)
     planned.push({ one, bundles: await bundled(lab, placeOf(one), one.files), checks: lab.expected });
-  const judge = (entries: readonly Planned[], job: Partial<Job>) => judgeMany(lab, entries, job, workers);
+  const judge = (entries: readonly Planned[], job: Partial<Job>) =>
+    judgeMany(lab, entries, job, workers, store);
 
   const first = await judge(
     planned.filter((entry) => !isDerived(entry)),
@@ -118,17 +124,14 @@ export async function audit(
   const others = [...first, ...derived.filter((entry) => !mayStopEarly(entry))];
   const stopped = derived.filter(mayStopEarly);
   const harmless = stopped.filter(({ one }) => isQuick && one.class === 'harmless');
-  const bounded = await earnMinPoints(lab, harmless, sizes, workers);
+  const bounded = await earnMinPoints(lab, harmless, sizes, workers, store);
   const mutants = stopped.map((entry) => bounded.find(({ one }) => one === entry.one) ?? entry);
 
   // A range can take many failures, and only the first needs a counterexample.
-  const catching = isPointsOnly
-    ? []
-    : mutants.map((entry) => ({ ...entry, checks: flawedChecks(entry).slice(0, 1) }));
+  const reported = mutants.filter(({ one }) => one.kind === 'mutant' && !isPointsOnly);
+  const catching = reported.map((entry) => ({ ...entry, checks: flawedChecks(entry).slice(0, 1) }));
   const explained = hasRanges ? await judge(catching, {}) : catching;
-  const rechecked = await judge(isPointsOnly ? [] : mutants.flatMap(skippedPublicChecks), {
-    skipsExplaining: true,
-  });
+  const rechecked = await judge(reported.flatMap(skippedPublicChecks), { skipsExplaining: true });
   const publicCatchOf = ({ one }: Judged): string | undefined =>
     [...mutants, ...rechecked]
       .filter((entry) => entry.one === one)

@@ -4,19 +4,22 @@ import { type Terminal, table } from '../../terminal-text.ts';
 import type { Audited } from './audit.ts';
 
 /** Such as `60 (91 before the limit)`, or `≤ 97` if some checks were skipped. */
-function formatPoints({ points, pointsBeforeLimit, isPartial }: Audited): string {
-  if (isPartial) return `≤ ${points}`;
-  return pointsBeforeLimit > points ? `${points} (${pointsBeforeLimit} before the limit)` : `${points}`;
+function formatPoints(one: Audited): string {
+  return one.isPartial ? `≤ ${one.points}` : `${one.points}${beforeLimit(one)}`;
+}
+
+function beforeLimit({ points, pointsBeforeLimit }: Audited): string {
+  return pointsBeforeLimit > points ? ` (${pointsBeforeLimit} before the limit)` : '';
 }
 
 /** One line for each implementation. */
 export function pointsTable(audited: readonly Audited[]): string {
   return table(
-    audited.map(({ name, points, pointsBeforeLimit, title = '', ...one }) => [
-      name,
-      points,
-      pointsBeforeLimit > points ? `points (${pointsBeforeLimit} before the limit)` : 'points',
-      one.class === undefined ? title : `${one.class}: ${title}`,
+    audited.map((one) => [
+      one.name,
+      one.points,
+      one.isPartial ? 'points at most' : `points${beforeLimit(one)}`,
+      [one.class, one.title].filter(Boolean).join(': '),
     ]),
   );
 }

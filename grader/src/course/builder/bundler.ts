@@ -21,14 +21,18 @@ export class LabBundler {
     });
   }
 
+  checkFiles(folder: string): string[] {
+    return readdirSync(this.inputs.require(folder))
+      .filter((name) => name.endsWith('.check.ts'))
+      .sort()
+      .map((name) => `${folder}/${name}`);
+  }
+
   /** All check files of some folders. */
   checks(...folders: [string, ...string[]]): Promise<Bundle> {
-    const imports = folders.flatMap((folder) =>
-      readdirSync(this.inputs.require(folder))
-        .filter((name) => name.endsWith('.check.ts'))
-        .sort()
-        .map((name) => `import ${JSON.stringify(`./${folder}/${name}`)};`),
-    );
+    const imports = folders
+      .flatMap((folder) => this.checkFiles(folder))
+      .map((path) => `import ${JSON.stringify(`./${path}`)};`);
     return this.#bundle(folders[0], {
       stdin: { contents: imports.join('\n'), loader: 'ts', resolveDir: process.cwd() },
     });

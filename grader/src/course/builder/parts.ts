@@ -1,9 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { compileFunction } from 'node:vm';
-import { builtFile, type DescribeChecks, type LabManifest } from 'harness/runtime';
-import type { LabBundler } from './bundler.ts';
-import type { Part } from './protocol.ts';
+import {
+  builtFile,
+  type DescribeChecks,
+  type ExpectedCheck,
+  type LabManifest,
+  type Requirement,
+} from 'harness/runtime';
+import { sha256 } from '../../files/hash.ts';
+import type { Bundle, LabBundler } from './bundler.ts';
+import { hashChecks } from './check-hashes.ts';
+import type { CheckHashes, Part } from './protocol.ts';
 
 const load = createRequire(import.meta.url);
 const harness = (): DescribeChecks => load(builtFile('describe-checks.cjs'));
@@ -14,6 +22,8 @@ export async function buildPart(bundler: LabBundler, folder: string, part: Part)
     case 'lab':
     case 'public':
       return JSON.stringify(await buildLab(bundler, folder, part === 'lab'));
+    case 'check-hashes':
+      return JSON.stringify(await buildCheckHashes(bundler, folder));
     case 'labels': {
       const path = `labs/${folder}/labels.ts`;
       await defaultExport(bundler, path);
@@ -29,7 +39,15 @@ export async function buildPart(bundler: LabBundler, folder: string, part: Part)
   }
 }
 
-async function buildLab(bundler: LabBundler, folder: string, isForStaff: boolean): Promise<object> {
+interface BuiltLab {
+  readonly manifest: LabManifest;
+  readonly requirements: readonly Requirement[];
+  readonly expected: readonly ExpectedCheck[];
+  readonly checks: readonly Bundle[];
+  readonly cluster?: Bundle;
+}
+
+async function buildLab(bundler: LabBundler, folder: string, isForStaff: boolean): Promise<BuiltLab> {
   const { author, expectedChecks, listedChecks, requirementsIn } = harness();
   const { inputs } = bundler;
   const manifest = await readManifest(bundler, folder);
@@ -58,6 +76,23 @@ async function buildLab(bundler: LabBundler, folder: string, isForStaff: boolean
     checks,
     ...(inputs.add(cluster) && { cluster: await bundler.file(cluster) }),
   };
+}
+
+async function buildCheckHashes(bundler: LabBundler, folder: string): Promise<CheckHashes> {
+  const { author, expectedChecks } = harness();
+  const { manifest, requirements, checks } = await buildLab(bundler, folder, true);
+  const paths = [`labs/${folder}/checks`, `solutions-private/${folder}/hidden`]
+    .filter((one) => bundler.inputs.add(one))
+    .flatMap((one) => bundler.checkFiles(one));
+  const byId: [string, string][] = [];
+  for (const path of paths) {
+    const file = await bundler.file(path);
+    const ids = expectedChecks(manifest, requirements, [{ ...file, hidden: false }], author).map(
+      ({ id }) => id,
+    );
+    byId.push(...hashChecks(file.code, ids));
+  }
+  return { all: sha256(checks.map(({ code }) => code).join()), byId };
 }
 
 async function readManifest(bundler: LabBundler, folder: string): Promise<LabManifest> {

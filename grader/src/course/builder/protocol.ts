@@ -4,7 +4,14 @@ import type { Fingerprints } from './inputs.ts';
  * What is built separately. `lab` is the manifest with all checks, and `public` the same without hidden checks. The others don't affect
  * scores, so they neither change the hash of a lab nor stop its grading when they are broken.
  */
-export type Part = 'lab' | 'public' | 'labels' | 'oral' | 'example';
+export type Part = 'lab' | 'public' | 'labels' | 'oral' | 'example' | 'check-hashes';
+
+/** The part `check-hashes`, for the audit's store of outcomes. */
+export interface CheckHashes {
+  /** The hash of the code of all bundled checks. */
+  readonly all: string;
+  readonly byId: readonly (readonly [id: string, hash: string])[];
+}
 
 export interface Built {
   readonly text: string;

@@ -2,7 +2,9 @@ import {
   type Bundles,
   bundleForModes,
   type Finding,
+  hasFinding,
   type Job,
+  type Mode,
   modesOf,
   type Outcome,
   problemsIn,
@@ -12,6 +14,7 @@ import {
 import { type ExpectedCheck, type Lab, modeOf } from '../../../course/catalogue.ts';
 import { createJob, PATIENCE, supervision } from '../../../judging/job.ts';
 import { UsageError } from '../../../usage-error.ts';
+import type { OutcomeStore } from './outcome-store.ts';
 
 /** A bundled implementation with the checks to run on it, in order. */
 export interface Entry {
@@ -47,57 +50,93 @@ export async function judgeMany<E extends Entry>(
   entries: readonly E[],
   job: Partial<Job>,
   workers: number = WORKERS,
+  store?: OutcomeStore,
 ): Promise<(E & { readonly outcomes: Outcomes })[]> {
   const all = entries.map((entry) => ({ ...entry, outcomes: new Map<string, Outcome>(entry.known) }));
-  await Promise.all(
-    Array.from({ length: Math.min(workers, all.length) }, (_, worker) =>
-      judgeShare(
-        lab,
-        all.filter((_, i) => i % workers === worker),
-        job,
-      ),
-    ),
-  );
+  for (const mode of modesOf(lab.manifest)) {
+    const tasks = all.flatMap((entry): Task[] => {
+      const code = entry.bundles.get(mode)?.code;
+      if (code === undefined) return [];
+      const own = createJob(lab, mode, code, job);
+      const stored: Outcomes = store?.read(own) ?? new Map();
+      const unknown = entry.checks.filter(({ id }) => modeOf(lab, id) === mode && !entry.known?.has(id));
+      const checks = untilSettled(entry, unknown, stored);
+      const toRun = checks.filter(({ id }) => !stored.has(id));
+      return [{ entry, job: own, checks, stored, toRun, fresh: new Map() }];
+    });
+    const open = tasks.filter(({ toRun }) => toRun.length > 0);
+    const shares = Array.from({ length: Math.min(workers, open.length) }, (_, worker) =>
+      open.filter((_, i) => i % workers === worker),
+    );
+    await Promise.all(shares.map((share) => judgeShare(lab, mode, share, job)));
+    for (const task of tasks) collect(task, store);
+  }
   return all;
 }
 
-async function judgeShare(
-  lab: Lab,
-  entries: readonly (Entry & { readonly outcomes: Map<string, Outcome> })[],
-  job: Partial<Job>,
-): Promise<void> {
-  for (const mode of modesOf(lab.manifest)) {
-    const tasks = new Map(
-      entries.flatMap((entry, i) =>
-        entry.checks
-          .filter(({ id }) => entry.bundles.has(mode) && modeOf(lab, id) === mode && !entry.known?.has(id))
-          .map((check) => [`${i}/${check.id}` as string, { entry, check }] as const),
-      ),
-    );
-    if (tasks.size === 0) continue;
-    const stops = [...tasks].flatMap(([id, { entry, check }]) => {
-      const finding = entry.stopAt?.(check);
-      return finding === undefined ? [] : [[id, finding] as const];
-    });
-    const whole = createJob(lab, mode, '', {
-      others: Object.fromEntries(entries.map(({ bundles }, i) => [i, bundles.get(mode)?.code ?? ''])),
-      ids: [...tasks.keys()],
-      stopAt: Object.fromEntries(stops),
-      ...job,
-      // Shrinking takes real time there.
-      ...(mode === 'processes' && { limitMs: WAIT_MS, skipsExplaining: true }),
-    });
-    const options = supervision({ heapMiB: HEAP_MIB, confirm: 'all' });
-    const { outcomes } = await runChecks(whole, options);
-    // As in official grading, checks that a busy machine left without a verdict get more time.
-    const ids = outcomes.filter(({ cause }) => cause === 'busy').map(({ id }) => id);
-    const again = await runChecks(
-      { ...whole, ids, limitMs: whole.limitMs * PATIENCE, isAlone: true },
-      options,
-    );
-    for (const outcome of [...outcomes, ...again.outcomes]) {
-      const task = tasks.get(outcome.id);
-      task?.entry.outcomes.set(task.check.id, { ...outcome, id: task.check.id });
-    }
+/** The checks of one entry in one mode. */
+interface Task {
+  readonly entry: Entry & { readonly outcomes: Map<string, Outcome> };
+  /** The job that would judge this entry alone. */
+  readonly job: Job;
+  readonly checks: readonly ExpectedCheck[];
+  readonly stored: Outcomes;
+  /** The checks without a stored outcome, and their outcomes once they have run. */
+  readonly toRun: readonly ExpectedCheck[];
+  readonly fresh: Map<string, Outcome>;
+}
+
+/** Returns the checks up to the first one whose outcome stops the entry. */
+function untilSettled(
+  { stopAt }: Entry,
+  checks: readonly ExpectedCheck[],
+  outcomes: Outcomes,
+): readonly ExpectedCheck[] {
+  const last = checks.findIndex((check) => {
+    const [outcome, finding] = [outcomes.get(check.id), stopAt?.(check)];
+    return outcome !== undefined && finding !== undefined && hasFinding(outcome, finding);
+  });
+  return last < 0 ? checks : checks.slice(0, last + 1);
+}
+
+/** Gives an entry the same outcomes, in the same order, as if none had been stored. */
+function collect({ entry, job, checks, stored, fresh }: Task, store: OutcomeStore | undefined): void {
+  const reached = untilSettled(entry, checks, fresh);
+  for (const check of checks) {
+    const reused = reached.includes(check) ? stored.get(check.id) : undefined;
+    const outcome = reused ?? fresh.get(check.id);
+    if (outcome !== undefined) entry.outcomes.set(check.id, outcome);
+    if (reused !== undefined && store !== undefined) store.reusedCount++;
+  }
+  store?.add(job, [...fresh.values()]);
+}
+
+/** Runs tasks in one judge process. */
+async function judgeShare(lab: Lab, mode: Mode, tasks: readonly Task[], job: Partial<Job>): Promise<void> {
+  const runs = new Map(
+    tasks.flatMap((task, i) =>
+      task.toRun.map((check) => [`${i}/${check.id}` as string, { task, check }] as const),
+    ),
+  );
+  const stops = [...runs].flatMap(([id, { task, check }]) => {
+    const finding = task.entry.stopAt?.(check);
+    return finding === undefined ? [] : [[id, finding] as const];
+  });
+  const whole = createJob(lab, mode, '', {
+    others: Object.fromEntries(tasks.map((task, i) => [i, task.job.submission])),
+    ids: [...runs.keys()],
+    stopAt: Object.fromEntries(stops),
+    ...job,
+    // Shrinking takes real time there.
+    ...(mode === 'processes' && { limitMs: WAIT_MS, skipsExplaining: true }),
+  });
+  const options = supervision({ heapMiB: HEAP_MIB, confirm: 'all' });
+  const { outcomes } = await runChecks(whole, options);
+  // As in official grading, checks that a busy machine left without a verdict get more time.
+  const ids = outcomes.filter(({ cause }) => cause === 'busy').map(({ id }) => id);
+  const again = await runChecks({ ...whole, ids, limitMs: whole.limitMs * PATIENCE, isAlone: true }, options);
+  for (const outcome of [...outcomes, ...again.outcomes]) {
+    const run = runs.get(outcome.id);
+    run?.task.fresh.set(run.check.id, { ...outcome, id: run.check.id });
   }
 }

@@ -4,6 +4,7 @@
  */
 import type { ExpectedCheck, Lab } from '../../../course/catalogue.ts';
 import { type Entry, judgeMany, type Outcomes } from './judge-many.ts';
+import type { OutcomeStore } from './outcome-store.ts';
 import { sizeOf } from './plan.ts';
 import { scoreOf } from './score-of.ts';
 
@@ -18,6 +19,7 @@ export async function earnMinPoints<J extends Judged>(
   bugs: readonly J[],
   reference: Outcomes,
   workers?: number,
+  store?: OutcomeStore,
 ): Promise<J[]> {
   const price = (check: ExpectedCheck): number => sizeOf(check, reference) / check.points;
   const cheapestFirst = lab.expected
@@ -34,7 +36,7 @@ export async function earnMinPoints<J extends Judged>(
       .filter(({ checks }) => checks.length > 0);
     if (entries.length === 0) return all.map(({ bug, outcomes }) => ({ ...bug, outcomes }));
     const job = { skipsExplaining: true, defersSearch: true };
-    for (const { one, checks, outcomes } of await judgeMany(lab, entries, job, workers)) {
+    for (const { one, checks, outcomes } of await judgeMany(lab, entries, job, workers, store)) {
       for (const check of checks) one.untried.delete(check);
       for (const [id, outcome] of outcomes) one.outcomes.set(id, outcome);
     }

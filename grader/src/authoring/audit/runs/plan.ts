@@ -23,6 +23,11 @@ export function isBugDesign(one: Implementation): boolean {
   return one.kind === 'design' && one.stage === undefined && BugClass.safeParse(one.class).success;
 }
 
+/** Whether it is a design whose score must be limited. Once it is, no further check can refute its class. */
+export function isLimitedDesign(one: Implementation): boolean {
+  return isBugDesign(one) && (one.class === 'unsafe' || one.class === 'stuck');
+}
+
 /**
  * The finding of `check` that settles the range of a bug or a trivial submission. A range with a lower bound needs all checks, but a quick
  * audit tests the lower bound of a harmless bug separately, with `earnMinPoints`.

@@ -16,6 +16,7 @@ import {
   parseSelection,
   type Selection,
 } from '../../../authoring/audit/runs/implementations.ts';
+import { OutcomeStore } from '../../../authoring/audit/runs/outcome-store.ts';
 import { remember, rememberedFile } from '../../../authoring/audit/runs/remembered.ts';
 import { situationFaults, situationsOf, situationTable } from '../../../authoring/audit/situations.ts';
 import { soak, soakWithFailures } from '../../../authoring/audit/soak.ts';
@@ -154,12 +155,14 @@ async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promis
   }
   const mark = passMarkOf(course, lab.manifest.id);
   const { passAbove } = mark;
+  const store = new OutcomeStore(lab);
   const audited = await audit(lab, passAbove, {
     full: full || exact,
     includes,
     isPointsOnly,
     isQuick,
     workers,
+    store,
   });
   const mutants = audited.filter(({ kind }) => kind === 'mutant');
   const terminal = terminalOf(process.stdout);
@@ -178,6 +181,9 @@ async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promis
     ...reachSummary(audited),
     ...strictMarkNotes(audited, mark),
     ...ungatedPartNotes(lab),
+    ...(store.reusedCount > 0
+      ? [`Reused ${counted(store.reusedCount, 'outcome')} of unchanged checks.`]
+      : []),
   ])
     console.log(line);
   const faults = [
