@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { OUTDATED } from '../generate/advice.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
@@ -25,7 +26,7 @@ it('limits an unsafe submission, shows only known lines of it, and gives the ref
   expect(quoted).toEqual(shown.map(({ path, line }) => `${path}:${line}`));
   expect(stdout.match(/\d+ │/g)).toHaveLength(lines.length);
   // Before you update this file, check that the handout states each of its lines.
-  await expect(lines.map(({ code }) => `${code}\n`).join('')).toMatchFileSnapshot(
+  await expect(lines.map(({ code }) => `${code}\n`).join(''), OUTDATED).toMatchFileSnapshot(
     '../../../solutions-private/lab4-paxos/demo-lines.txt',
   );
 });

@@ -1,9 +1,10 @@
-/** What a student sees after each of a series of pushes. `npx vitest run workflows/pushes -u` rewrites the transcript. */
+/** What a student sees after each of a series of pushes. `npm run generate` rewrites the transcript. */
 import { appendFileSync, cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { OUTDATED } from '../generate/advice.ts';
 import { cloneOf, git, root, writeAssignment } from '../handout/handout.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
@@ -64,5 +65,5 @@ it('marks each commit by its code', async () => {
   }
   expect(exitCodes).toEqual([0, 1, 1, 1, 0]);
   expect(transcript.join('\n')).not.toContain(space);
-  await expect(transcript.join('\n')).toMatchFileSnapshot(join(PRIVATE, 'test/pushes.txt'));
+  await expect(transcript.join('\n'), OUTDATED).toMatchFileSnapshot(join(PRIVATE, 'test/pushes.txt'));
 });

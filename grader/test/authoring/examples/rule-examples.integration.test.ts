@@ -16,13 +16,17 @@ import {
 } from '../../../src/course/rule-examples.ts';
 import { withStages } from '../../../src/course/stages.ts';
 import { examplePage } from '../../../src/feedback/examples/example-page.ts';
+import { OUTDATED } from '../../generate/advice.ts';
 
 describe.each(labNumbers())('the examples of the requirements of Lab %i', (number) => {
   const lab = readLab(number);
   const examples = readRuleExamples(lab);
 
   it('are what `npm run skeletons` records, and so are the pictures of its stages', async () => {
-    expect((await outdatedRuleExamples(courseRoot(), lab)).map(({ path }) => path)).toEqual([]);
+    expect(
+      (await outdatedRuleExamples(courseRoot(), lab)).map(({ path }) => path),
+      OUTDATED,
+    ).toEqual([]);
   });
 
   it('are marked in the handout, and known to reports', () => {

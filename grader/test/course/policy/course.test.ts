@@ -5,6 +5,7 @@ import * as z from 'zod';
 import { readCourse, readDatedCourse } from '../../../src/course/policy/course.ts';
 import { Settings } from '../../../src/course/policy/settings.ts';
 import { UsageError } from '../../../src/usage-error.ts';
+import { OUTDATED } from '../../generate/advice.ts';
 import { POLICY_2020 } from '../../gradebook/records.ts';
 
 const folder = join(import.meta.dirname, '..', '..', '..', '..', 'labs');
@@ -23,9 +24,10 @@ describe('labs/course.json', () => {
     readCourse(readFileSync(join(folder, 'course.json'), 'utf8'), 'labs/course.json');
   });
 
-  it('has an up-to-date JSON Schema (update it with vitest -u)', async () => {
+  it('has an up-to-date JSON Schema', async () => {
     await expect(
       `${JSON.stringify(z.toJSONSchema(Settings, { io: 'input' }), null, 2)}\n`,
+      OUTDATED,
     ).toMatchFileSnapshot(join(folder, 'course.schema.json'));
   });
 });

@@ -1,4 +1,4 @@
-/** `deadline` notices new pushes and changed checks. `npx vitest run age/transcripts -u` rewrites the output in the text files. */
+/** `deadline` notices new pushes and changed checks. `npm run generate` rewrites the output in the text files. */
 import '../../term-model/mocks.ts';
 import { testTranscripts } from '../../term-model/transcripts/transcript-tests.ts';
 

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
+import { OUTDATED } from '../../generate/advice.ts';
 import { replay } from './transcript.ts';
 
 /**
@@ -16,6 +17,6 @@ export function testTranscripts(folder: string): void {
     for (const [key, value] of Object.entries({ COUNT: '1', KEY_0: 'user.name', VALUE_0: 'ta' }))
       vi.stubEnv(`GIT_CONFIG_${key}`, value);
     const path = join(folder, name);
-    await expect(await replay(readFileSync(path, 'utf8'))).toMatchFileSnapshot(path);
+    await expect(await replay(readFileSync(path, 'utf8')), OUTDATED).toMatchFileSnapshot(path);
   });
 }

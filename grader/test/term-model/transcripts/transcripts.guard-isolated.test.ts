@@ -1,4 +1,4 @@
-/** `npx vitest run term-model/transcripts -u` rewrites the output in the text files. */
+/** `npm run generate` rewrites the output in the text files. */
 import '../mocks.ts';
 import { testTranscripts } from './transcript-tests.ts';
 

@@ -23,32 +23,38 @@ export async function skeletons(root: string, { check, labs, examples }: Options
       'This command requires a staff checkout, with a lab in the folder solutions-private.',
     );
   const outdated: Outdated[] = [];
+  const update = (files: readonly Outdated[]): void => {
+    outdated.push(...files);
+    for (const { path, text } of files) {
+      console.log(`${text === undefined ? 'no longer generated' : 'outdated'}: ${path}`);
+      if (!check) writeOrDelete(join(root, path), text);
+    }
+  };
   const errors: string[] = [];
   for (const number of numbers) {
     try {
       const lab = readLabOf(undefined, number);
       if (examples === undefined) {
         await requireValidSolution(lab);
-        outdated.push(...outdatedSkeletons(root, [lab]), ...(await outdatedExample(root, lab)));
+        update([...outdatedSkeletons(root, [lab]), ...(await outdatedExample(root, lab))]);
       }
-      outdated.push(...(await outdatedRuleExamples(root, lab, examples)));
+      // These can use the starter code, so it is written first.
+      update(await outdatedRuleExamples(root, lab, examples));
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       errors.push(`Skipped lab${number}: ${error.message}`);
-    }
-  }
-  for (const { path, text } of outdated) {
-    console.log(`${text === undefined ? 'no longer generated' : 'outdated'}: ${path}`);
-    if (check) continue;
-    const target = join(root, path);
-    if (text === undefined) rmSync(target);
-    else {
-      mkdirSync(dirname(target), { recursive: true });
-      writeFileSync(target, text);
     }
   }
   if (errors.length > 0) throw new UsageError(errors.join('\n'));
   if (outdated.length === 0) console.log('All files are up to date.');
   else if (!check) console.log('Updated all of them.');
   return check && outdated.length > 0 ? 1 : 0;
+}
+
+function writeOrDelete(path: string, text: string | undefined): void {
+  if (text === undefined) rmSync(path);
+  else {
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, text);
+  }
 }
