@@ -55,7 +55,6 @@ test('counts shown faults, right marks and long reports', () => {
 
 test.each([
   [{}, []],
-  [{ shownCount: 9 }, ['only 9 of 20 reports show the fault']],
   [{ rightMarkCount: 8 }, ['only 8 of 10 marks are right']],
   [{ markCount: 0, rightMarkCount: 0 }, ['only 0 of 0 marks are right']],
   [{ tooLong: ['a'] }, ['the report of a is too long']],

@@ -1,0 +1,41 @@
+/**
+ * Runs `--check` once on each of a lab's mistakes. The private `shown-lines.txt` says which reports show the faulty line, and `transcripts/`
+ * has some whole screens, so that a review sees what has changed.
+ */
+import { readdirSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { beforeAll, expect, it } from 'vitest';
+import { readMistakes } from '../../../bench/lines/mistakes.ts';
+import { countMarks, type MarkedReport, reportOf } from '../../../src/authoring/audit/lines.ts';
+import { privateFolder, readLab } from '../../../src/course/catalogue.ts';
+import { OUTDATED } from '../../generate/advice.ts';
+import { HANG_MS } from '../guard-lab.ts';
+import { reportFaults } from './report-faults.ts';
+
+export function testScreens(number: number): void {
+  const lab = readLab(number);
+  const folder = join(privateFolder(lab), 'transcripts');
+  const reports: MarkedReport[] = [];
+
+  beforeAll(async () => {
+    for (const mistake of readMistakes(lab))
+      if (mistake.reported === undefined) reports.push(await reportOf(lab, mistake));
+  }, HANG_MS);
+
+  it('the reports are short, and mark the right lines', () => {
+    expect(reportFaults(countMarks(reports))).toEqual([]);
+  });
+
+  it('the reports show the faulty lines of the same mistakes as before', async () => {
+    const rows = reports.map(({ name, isShown }) => `${name}: ${isShown ? 'shown' : 'not shown'}\n`);
+    await expect(rows.join(''), OUTDATED).toMatchFileSnapshot(join(privateFolder(lab), 'shown-lines.txt'));
+  });
+
+  it.each(readdirSync(folder))('a report matches the transcript %s', async (file) => {
+    const report = reports.find(({ name }) => name === basename(file, '.txt'));
+    if (report === undefined) throw new Error(`mistakes.json has no mistake for ${file} without "reported"`);
+    // The first line ends with the time that the checks took, and is padded to fit it.
+    const timeless = report.text.replace(/ +(\d+ of \d+ points), .*/, '  $1');
+    await expect(`${timeless}\n`, OUTDATED).toMatchFileSnapshot(join(folder, file));
+  });
+}
