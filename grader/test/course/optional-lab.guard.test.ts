@@ -29,12 +29,12 @@ function courseWith(ids: readonly string[], deleted?: RegExp): string {
   prebuiltFiles(labNumbers().map(readLab));
   cpSync(join(toolRoot(), '.lab/built'), join(root, '.lab/built'), {
     recursive: true,
-    filter: (path) => !path.endsWith('.scratch'),
+    filter: (path) => !/(\.scratch|outcomes)$/.test(path),
   });
   const policy = readJson(root, 'labs/course.json');
   const labs = [...policy.labs, { ...policy.labs.at(-1), id: 'lab6', title: 'Raft' }];
   const listed = labs.filter(({ id }) => ids.includes(id));
-  writeFileSync(join(root, 'labs/course.json'), JSON.stringify({ ...policy, labs: listed }));
+  writeFileSync(join(root, 'labs/course.json'), JSON.stringify({ ...policy, searchFactor: 1, labs: listed }));
   return root;
 }
 

@@ -11,7 +11,6 @@ import { scratchFolder } from '../scratch-folder.ts';
 
 it('a synthetic term graded in the jail has official results and can be released', {
   tags: ['jail'],
-  timeout: 600_000,
 }, async () => {
   const folder = scratchFolder();
   const lab1 = termLab(readLab(1));

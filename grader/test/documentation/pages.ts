@@ -45,6 +45,7 @@ const NOT_RUN: readonly (readonly [RegExp, string])[] = [
   [/^npm (install|pack)\b|^npx ds-labs init /, 'install.guard.test.ts runs it'],
   [/ --from |--dismiss | resit | approve /, 'needs a term of its own, and the tests of that command run it'],
   [/ --impl tutorial\b/, 'needs the edits between the commands, and tutorial.guard.test.ts runs it'],
+  [/^npm run demo$/, 'demo.guard.test.ts runs it'],
   [/^sudo /, 'changes the settings of the machine'],
   [/--cluster --load$/, 'takes a minute, and load.audit.test.ts runs it'],
   [/ bench -- loops$/, 'takes minutes, and endless-loops.guard.test.ts runs its loops'],

@@ -95,6 +95,6 @@ const others = [
 ];
 const pages = readPages('README.md', ...forTeachers, ...others);
 
-it('staff can run the documented commands in order', { timeout: 3_600_000 }, async () => {
+it('staff can run the documented commands in order', async () => {
   for (const command of runnableCommands(pages)) await run(command);
 });

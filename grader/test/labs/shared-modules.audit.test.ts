@@ -34,7 +34,6 @@ describe.each(labNumbers().map(readLab))('$manifest.id', (lab) => {
 
   it.for(solutions)(
     '$name has the same outcomes with shared and fresh modules',
-    { timeout: 600_000 },
     async ({ name, files }, { skip }) => {
       const code = (await bundleForModes(files, lab.manifest)).get('simulated')?.code ?? '';
       if (name === 'reference' && checks.length > 0) expect(code).toMatch(CONSTANTS);

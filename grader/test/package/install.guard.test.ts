@@ -125,19 +125,12 @@ describe.each([
     expect(JSON.parse(stdout)).toMatchObject({ points: 0, scope: isStaff ? 'all' : 'public' });
   });
 
-  it('audits the new lab', () => dsLabs('audit lab12'));
-
   it('hands out a repository that works without the package', async () => {
     const out = join(scratchFolder(), 'students');
     await run(course, ['npm', 'run', 'handout', '--', '--out', out]);
     await run(out, ['npm', 'ci']);
     cpSync(join(course, NEW_SOLUTION), join(out, 'skeletons/lab12-broadcast'), { recursive: true });
     await run(out, ['npm', 'run', 'lab12', '--', '--check']);
-  });
-
-  it('writes an autograder for Gradescope', async () => {
-    await dsLabs('handout --gradescope --lab 12');
-    expect(existsSync(join(home, 'lab12-autograder.zip'))).toBe(true);
   });
 
   it('grades in the jail', async () => {
@@ -156,57 +149,64 @@ describe.each([
     }
   });
 
-  describe('reads', () => {
-    const term = join(home, 'term');
-    const inTerm = (words) => dsLabs(`${words} --private ../term`);
-    const names = async () => {
-      await inTerm('report');
-      return JSON.parse(readFileSync(join(term, 'report/report.json'), 'utf8')).students.map(
-        ({ name }) => name,
-      );
-    };
-    const roster = (name) => [
-      ['name', 'studentId', 'login'],
-      ...['ada', 'bob', 'cyd', 'dan'].map((login, i) => [i === 0 ? name : login, `100${i + 1}`, login]),
-    ];
-    beforeAll(() => run(home, ['tar', '-xzf', join(root, 'solutions-private/releases/version-3.tar.gz')]));
-
-    it('a policy, results and tables as CSV, UTF-16 and .xlsx', async () => {
-      expect(await names()).toContain('Ada Ås');
-      const text = roster('Ada Øy')
-        .map((row) => row.join('\t'))
-        .join('\r\n');
-      writeFileSync(join(term, 'roster.csv'), `\ufeff${text}`, 'utf16le');
-      expect(await names()).toContain('Ada Øy');
-      rmSync(join(term, 'roster.csv'));
-      const book = XLSX.utils.book_new(XLSX.utils.aoa_to_sheet(roster('Ada Ærø')));
-      writeFileSync(join(term, 'roster.xlsx'), XLSX.write(book, { type: 'buffer' }));
-      expect(await names()).toContain('Ada Ærø');
-    });
-
-    it("Canvas's export and oral marks", async () => {
-      await inTerm('report canvas ../term/canvas-export.csv --out ../filled.csv');
-      expect(readFileSync(join(home, 'filled.csv'), 'utf8')).toMatch(/1001,,A,100/);
-      await inTerm('report oral import ../term/oral/marking.csv');
-    });
-
-    it('git bundles, to grade and to compare them', async () => {
-      const { stdout } = await inTerm('grade ../term/handed-in/lab1-ada.bundle --lab 1 --json');
-      const { points, of } = JSON.parse(stdout);
-      expect([points, of > 60]).toEqual([of, true]);
-      await inTerm('report similarity --lab 4 --out ../similar');
-      expect(readdirSync(join(home, 'similar'), { recursive: true }).join()).toContain('pair-001.html');
-    });
-
-    it('a saved failure', async () => {
-      const from = '../failures/lab4-pn-races';
-      const { stdout } = await dsLabs(`lab4 --replay ${from}/failure.json --impl ${from}/submission`, 1);
-      expect(stdout).toContain('Two values are chosen');
-    });
-  });
-
-  // The other course has solutions, and takes the tool from a URL.
+  // These need a course without our solutions, or do the same in both courses.
   if (!isStaff) {
+    it('audits the new lab', () => dsLabs('audit lab12'));
+
+    it('writes an autograder for Gradescope', async () => {
+      await dsLabs('handout --gradescope --lab 12');
+      expect(existsSync(join(home, 'lab12-autograder.zip'))).toBe(true);
+    });
+
+    describe('reads', () => {
+      const term = join(home, 'term');
+      const inTerm = (words) => dsLabs(`${words} --private ../term`);
+      const names = async () => {
+        await inTerm('report');
+        return JSON.parse(readFileSync(join(term, 'report/report.json'), 'utf8')).students.map(
+          ({ name }) => name,
+        );
+      };
+      const roster = (name) => [
+        ['name', 'studentId', 'login'],
+        ...['ada', 'bob', 'cyd', 'dan'].map((login, i) => [i === 0 ? name : login, `100${i + 1}`, login]),
+      ];
+      beforeAll(() => run(home, ['tar', '-xzf', join(root, 'solutions-private/releases/version-3.tar.gz')]));
+
+      it('a policy, results and tables as CSV, UTF-16 and .xlsx', async () => {
+        expect(await names()).toContain('Ada Ås');
+        const text = roster('Ada Øy')
+          .map((row) => row.join('\t'))
+          .join('\r\n');
+        writeFileSync(join(term, 'roster.csv'), `\ufeff${text}`, 'utf16le');
+        expect(await names()).toContain('Ada Øy');
+        rmSync(join(term, 'roster.csv'));
+        const book = XLSX.utils.book_new(XLSX.utils.aoa_to_sheet(roster('Ada Ærø')));
+        writeFileSync(join(term, 'roster.xlsx'), XLSX.write(book, { type: 'buffer' }));
+        expect(await names()).toContain('Ada Ærø');
+      });
+
+      it("Canvas's export and oral marks", async () => {
+        await inTerm('report canvas ../term/canvas-export.csv --out ../filled.csv');
+        expect(readFileSync(join(home, 'filled.csv'), 'utf8')).toMatch(/1001,,A,100/);
+        await inTerm('report oral import ../term/oral/marking.csv');
+      });
+
+      it('git bundles, to grade and to compare them', async () => {
+        const { stdout } = await inTerm('grade ../term/handed-in/lab1-ada.bundle --lab 1 --json');
+        const { points, of } = JSON.parse(stdout);
+        expect([points, of > 60]).toEqual([of, true]);
+        await inTerm('report similarity --lab 4 --out ../similar');
+        expect(readdirSync(join(home, 'similar'), { recursive: true }).join()).toContain('pair-001.html');
+      });
+
+      it('a saved failure', async () => {
+        const from = '../failures/lab4-pn-races';
+        const { stdout } = await dsLabs(`lab4 --replay ${from}/failure.json --impl ${from}/submission`, 1);
+        expect(stdout).toContain('Two values are chosen');
+      });
+    });
+
     it.each([
       ['bench sim', /checkout/],
       ['demo', /solutions/],

@@ -40,4 +40,4 @@ it('each solution in the corpus gets 100 points', async () => {
   );
   expect(outcomes.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
   expect(outcomes).toHaveLength(ids.length);
-}, 900_000);
+});

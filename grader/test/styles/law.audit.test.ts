@@ -1,11 +1,10 @@
 /** Select groups with `-t`, such as `-t 'Lab 5'`, `-t correct` or `-t 'each unsafe mutant'`. */
 import { describe, expect, it } from 'vitest';
 import { readLab } from '../../src/course/catalogue.ts';
-import { HANG_MS } from '../labs/guard-lab.ts';
 import { findOffenders } from './law.ts';
 import { correctSolutions, drawSamples, limitedMutants } from './samples.ts';
 
-describe.each([3, 4, 5, 6])('Lab %i', { timeout: HANG_MS }, (number) => {
+describe.each([3, 4, 5, 6])('Lab %i', (number) => {
   it('correct solutions keep 100 points in drawn styles', async () => {
     const lab = readLab(number);
     expect(await findOffenders(lab, drawSamples(correctSolutions(lab), 6, 100 + number))).toEqual([]);
@@ -17,7 +16,7 @@ describe.each([3, 4, 5, 6])('Lab %i', { timeout: HANG_MS }, (number) => {
   });
 });
 
-describe('Lab 4', { timeout: HANG_MS }, () => {
+describe('Lab 4', () => {
   it.each(['closure', 'counter'] as const)('each unsafe mutant stays limited with a %s', async (style) => {
     const lab = readLab(4);
     const samples = limitedMutants(lab).map((original) => ({ original, styles: [style] }));

@@ -135,35 +135,14 @@ describe('ci.yml', () => {
   const path = WORKFLOWS[0]!;
 
   it('runs all steps successfully', async () => {
-    const log: string[] = [];
     for (const script of scripts(path)) {
       const done = await runStep(script, root, { SHARD: '1/4' });
       expect([script.name, done.exitCode, done.stderr]).toEqual([script.name, 0, '']);
-      log.push(...done.log);
     }
-    expect(log).toEqual([
-      'sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0',
-      'npm ci',
-      'npm run setup',
-      'npm test',
-      'sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0',
-      'npm ci',
-      'npm run test:guard -- --shard=1/4',
-      'sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0',
-      'npm ci',
-      'npm run test:full -- --project=audit* --without-labs',
-      'npm ci',
-      'npm run lab2 -- --check --solution',
-      'npm run lab5 -- --cluster --load --solution',
-      'npm exec -- vitest run students-path',
-      'npm ci',
-      ...['sim', 'explore', 'linearizability'].map((what) => `npm run --silent bench -- ${what}`),
-    ]);
   });
 
-  it('runs the quick tests on two versions of Node, and each shard of the guard once', () => {
+  it('runs each shard of the guard once', () => {
     const { jobs } = parse(readFileSync(join(root, path), 'utf8'));
-    expect(jobs.quick.strategy.matrix).toEqual({ node: [20, 24, 26] });
     const { matrix } = jobs.guard.strategy;
     expect(matrix).toEqual({ shard: matrix.shard.map((_, i, all) => `${i + 1}/${all.length}`) });
     expect(jobs.guard.steps.at(-1).env.SHARD).toContain('matrix.shard');

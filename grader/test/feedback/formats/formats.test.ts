@@ -329,12 +329,13 @@ describe('the step summary', () => {
   });
 
   it('keeps the most valuable failures if it would exceed the size limit', () => {
-    const counterexample = Array.from({ length: 60 }, () => 'ø'.repeat(1000));
+    // Longer lines would be wrapped, which takes most of a minute.
+    const counterexample = Array.from({ length: 12 }, () => '€'.repeat(80));
     const failure = { kind: 'property' as const, message: 'long', counterexample };
-    const text = markdown([resultOf(Array.from({ length: 300 }, (_, i) => failed(i, i, { failure })))]);
+    const text = markdown([resultOf(Array.from({ length: 450 }, (_, i) => failed(i, i, { failure })))]);
     expect(Buffer.byteLength(text)).toBeLessThan(MAX_BYTES);
     expect(Buffer.byteLength(text)).toBeGreaterThan(MAX_BYTES * 0.8);
-    expect(text).toContain('### ✗ Check 299 ');
+    expect(text).toContain('### ✗ Check 449 ');
     expect(text).not.toContain('### ✗ Check 0 ');
     expect(text).toMatch(/… and \d+ more .*\n$/);
   });
