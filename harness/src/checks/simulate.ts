@@ -29,6 +29,8 @@ export interface ScenarioOptions<S> {
   readonly seed?: number;
   /** A run with more steps fails. */
   readonly maxSteps?: number;
+  /** A lower limit for a message or a stored value than 4 MiB, for a check of splitting them. */
+  readonly maxBytes?: number | undefined;
   /** If no step broke a rule, pictures of a longer run than this have only the steps that show its failure. */
   readonly shownSteps?: number;
   /** Don't remove messages to shrink a failure, even if the check loses some. For example, in a preparatory run. */
@@ -72,6 +74,7 @@ export function simulate<S>(options: ScenarioOptions<S>): Scenario {
     clockRates: Object.fromEntries(schedule?.clockRates.map((rate, i) => [nodes[i], rate]) ?? []),
     tracing: options.traced === true ? 'steps' : run.tracing,
     detailedSteps: run.detailedSteps,
+    maxBytes: options.maxBytes,
     onCall: (call) => {
       run.log.lastCall = call;
     },

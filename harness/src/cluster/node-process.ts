@@ -19,6 +19,9 @@ import type { NodeFacts } from './lab-console.ts';
 import { Mesh } from './mesh.ts';
 import { NodeCommand, NodeJob, type NodeRecord, type NodeStep, parseEvent } from './records.ts';
 
+/** A restarted process may go through a long stored log in one handler. */
+const MAX_EFFECTS = 500_000;
+
 /** Runs the node that the first line on standard input describes, until the process is killed. */
 export async function runNode(author: object): Promise<void> {
   // Without a coordinator, nothing would stop this process.
@@ -62,6 +65,7 @@ class NodeProcess {
       now: () => Math.floor(performance.now() - this.#startTime),
       random: () => randomInt(2 ** 32) / 2 ** 32,
       stored: (key) => this.#store.get(key),
+      maxEffects: () => MAX_EFFECTS,
       // A measurement makes longer logs than any check, and must not require a submission to compact them.
       ...(job.purpose === 'load' && { maxBytes: Number.POSITIVE_INFINITY }),
     });

@@ -8,11 +8,8 @@ import { markProgress } from './progress.ts';
 /** The limit of timers in a real process: 24.8 days. */
 export const MAX_TIMER_MS = 2 ** 31 - 1;
 
-/** An indication stays on its node and may describe its whole state, so it may be larger than a message. */
-const MAX_INDICATION_BYTES = 1024 * 1024;
-
 /** The default limit of effects in one handler. */
-const MAX_EFFECTS = 10_000;
+export const MAX_EFFECTS = 10_000;
 
 let watcher: ((effect: Effect) => void) | undefined;
 
@@ -33,9 +30,9 @@ export interface World {
   /** Reads the storage as it was before the current handler. */
   readonly stored: (key: string) => Value;
   /** The limit of effects in one handler, and of lines that it may print. Default 10,000. */
-  readonly maxEffects?: number;
-  /** The limit for a message or a stored value. Default 64 KiB. */
-  readonly maxBytes?: number;
+  readonly maxEffects?: () => number;
+  /** The limit for a message or a stored value. Default 4 MiB. */
+  readonly maxBytes?: number | undefined;
   /** Called from within the handler at each effect except prints, to record the stack. */
   readonly onEffect?: (() => void) | undefined;
 }
@@ -49,7 +46,7 @@ export class EffectRecorder {
   readonly env: Env;
   readonly #nodes: readonly NodeId[];
   readonly #stored: (key: string) => Value;
-  readonly #maxEffects: number;
+  readonly #maxEffects: () => number;
   readonly #maxBytes: number | undefined;
   readonly #puts = new Map<string, Value>();
   readonly #onEffect: (() => void) | undefined;
@@ -61,7 +58,7 @@ export class EffectRecorder {
   constructor(world: World) {
     this.#nodes = world.nodes.toSorted((a, b) => a - b);
     this.#stored = world.stored;
-    this.#maxEffects = world.maxEffects ?? MAX_EFFECTS;
+    this.#maxEffects = world.maxEffects ?? (() => MAX_EFFECTS);
     this.#maxBytes = world.maxBytes;
     this.#onEffect = world.onEffect;
     this.env = deeplyFrozen({
@@ -110,7 +107,7 @@ export class EffectRecorder {
    * no error of the algorithm.
    */
   log(text: string): boolean {
-    if (!this.#open || this.#lines >= this.#maxEffects) return false;
+    if (!this.#open || this.#lines >= this.#maxEffects()) return false;
     this.#lines++;
     this.#effects.push({ type: 'log', text });
     return true;
@@ -187,7 +184,7 @@ export class EffectRecorder {
 
   #emit(indication: Message): void {
     this.#checkRoom('env.emit()', 1);
-    this.#add({ type: 'emit', indication: toMessage(indication, 'indication', MAX_INDICATION_BYTES) });
+    this.#add({ type: 'emit', indication: toMessage(indication, 'indication') });
   }
 
   #ask(call: string, answer: () => number): number {
@@ -204,8 +201,8 @@ export class EffectRecorder {
 
   #checkRoom(call: string, effects: number): void {
     this.#checkOpen(call);
-    if (this.#effects.length - this.#lines + effects <= this.#maxEffects) return;
-    const rule = `one handler may ask for at most ${this.#maxEffects} effects.`;
+    if (this.#effects.length - this.#lines + effects <= this.#maxEffects()) return;
+    const rule = `one handler may ask for at most ${this.#maxEffects()} effects.`;
     throw new TooManyEffects(call, rule, 'Look for a loop that does not end, or go on in a timer.');
   }
 }

@@ -19,8 +19,8 @@ export class MessageError extends Error {
 }
 hardenClass(MessageError);
 
-/** The maximum size of a message or a stored value, as estimated by `toValue`. */
-export const MAX_BYTES = 64 * 1024;
+/** The maximum size, as estimated by `toValue`. It only stops data that grows without end: a log of 15,000 requests fits. */
+export const MAX_BYTES = 4 * 1024 * 1024;
 
 const MAX_DEPTH = 100;
 

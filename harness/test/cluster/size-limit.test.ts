@@ -3,7 +3,7 @@ import { parseEvent } from '../../src/cluster/records.ts';
 import { EffectRecorder } from '../../src/node/effect-recorder.ts';
 
 it('stores, sends and delivers a long log only if the size limit is lifted, as for --load', () => {
-  const message = { type: 'log', entries: 'x'.repeat(100_000) };
+  const message = { type: 'log', entries: 'x'.repeat(5_000_000) };
   const run = (limit: { maxBytes?: number }) => {
     const recorder = new EffectRecorder({
       id: 0,

@@ -168,7 +168,7 @@ describe('env rejects', () => {
             for (let i = 0; i < 5; i++) env.cancelTimer('t');
             use(env);
           },
-          { maxEffects: 5 },
+          { maxEffects: () => 5 },
         );
       expect(errorOf(attempt)).toMatchObject({ call, rule: expect.stringContaining('at most 5 effects') });
     },
@@ -181,7 +181,7 @@ describe('env rejects', () => {
           env.send(1, ping);
           env.broadcast(ping);
         },
-        { maxEffects: 3 },
+        { maxEffects: () => 3 },
       );
     expect(errorOf(attempt).call).toBe('env.broadcast()');
   });
@@ -254,17 +254,17 @@ describe('env rejects', () => {
     }
   });
 
-  it('messages and stored values over 64 KiB, and indications over 1 MiB', () => {
-    const large = { type: 'state', text: 'a'.repeat(64 * 1024) };
+  it('messages, stored values and indications over 4 MiB', () => {
+    const sized = (bytes: number) => ({ type: 'state', text: 'a'.repeat(bytes) });
     for (const use of [
-      (env: Env) => env.send(1, large),
-      (env: Env) => env.broadcast(large),
-      (env: Env) => env.storage.put('k', large),
-      (env: Env) => env.emit({ type: 'state', text: 'a'.repeat(1024 * 1024) }),
+      (env: Env, bytes: number) => env.send(1, sized(bytes)),
+      (env: Env, bytes: number) => env.broadcast(sized(bytes)),
+      (env: Env, bytes: number) => env.storage.put('k', sized(bytes)),
+      (env: Env, bytes: number) => env.emit(sized(bytes)),
     ]) {
-      expect(() => effectsOf(use)).toThrow(MessageError);
+      expect(() => effectsOf((env) => use(env, 4 * 1024 * 1024))).toThrow(MessageError);
+      expect(() => effectsOf((env) => use(env, 4_000_000))).not.toThrow();
     }
-    expect(effectsOf((env) => env.emit(large))).toEqual([{ type: 'emit', indication: large }]);
   });
 
   it('changes of its own fields', () => {
@@ -288,7 +288,7 @@ describe('the output of a node', () => {
   });
 
   it('is limited, without counting as an effect', () => {
-    const recorder = createRecorder({ maxEffects: 2 });
+    const recorder = createRecorder({ maxEffects: () => 2 });
     expect(recorder.log('early')).toBe(false);
     const kept: boolean[] = [];
     const effects = recorder.invoke(() => {

@@ -169,15 +169,15 @@ describe('toMessage()', () => {
     expect(() => toValue([null, undefined, true], 'value', 4)).toThrow(MessageError);
   });
 
-  it('accepts at most 64 KiB, even for sparse arrays and objects that are shared a billion times', () => {
-    expect(() => toValue('a'.repeat(65_534))).not.toThrow();
-    expect(() => toValue('a'.repeat(65_535))).toThrow(/larger than 65536 bytes/);
+  it('accepts at most 4 MiB, even for sparse arrays and objects that are shared a billion times', () => {
+    expect(() => toValue('a'.repeat(4_194_302))).not.toThrow();
+    expect(() => toValue('a'.repeat(4_194_303))).toThrow(/larger than 4194304 bytes/);
     const sparse: unknown[] = [];
     sparse.length = 4_000_000_000;
-    expect(() => toValue(sparse)).toThrow(/larger than 65536 bytes/);
+    expect(() => toValue(sparse)).toThrow(/larger than 4194304 bytes/);
     let shared: unknown = 1;
     for (let i = 0; i < 30; i++) shared = [shared, shared];
-    expect(() => toValue(shared)).toThrow(/larger than 65536 bytes/);
+    expect(() => toValue(shared)).toThrow(/larger than 4194304 bytes/);
   });
 
   it('starts paths with the given name', () => {

@@ -1,7 +1,7 @@
 import { withBudget } from '../../node/counter.ts';
 import { DurableStore } from '../../node/durable-store.ts';
 import type { Effect } from '../../node/effect.ts';
-import { EffectRecorder } from '../../node/effect-recorder.ts';
+import { EffectRecorder, MAX_EFFECTS } from '../../node/effect-recorder.ts';
 import type { NodeHandlers } from '../../node/handlers.ts';
 import type { Message, NodeId } from '../../node/node.ts';
 import type { Origin, Print } from '../../node/output.ts';
@@ -16,12 +16,18 @@ export interface HostOptions {
   readonly seed: number;
   /** How many ms the local clock counts in 1000 ms. */
   readonly clockRate: number;
+  readonly maxBytes: number | undefined;
+  /** The steps of the run so far. */
+  readonly steps: () => number;
   /** Virtual time in ms. */
   readonly now: () => number;
   readonly onPrint: (host: Host, line: string) => Origin;
   /** Called from within the handler at each effect. */
   readonly onEffect: (() => void) | undefined;
 }
+
+/** A handler may go through a log that took the whole run to build, so its limit of effects grows with the run. */
+const EFFECTS_PER_STEP = 4;
 
 /** A simulated machine that holds a node. It outlives the node's crashes. */
 export class Host {
@@ -53,7 +59,7 @@ export class Host {
   #random: Stream | undefined;
 
   constructor(options: HostOptions) {
-    const { id, nodes, onEffect } = options;
+    const { id, nodes, maxBytes, onEffect } = options;
     this.#options = options;
     this.id = id;
     this.index = nodes.indexOf(id);
@@ -66,6 +72,8 @@ export class Host {
       },
       random: () => this.#nextRandom(),
       stored: (key) => this.store.get(key),
+      maxBytes,
+      maxEffects: () => Math.max(MAX_EFFECTS, EFFECTS_PER_STEP * options.steps()),
       onEffect,
     });
   }

@@ -20,6 +20,8 @@ export interface SimulationOptions {
   readonly detailedSteps?: ReadonlySet<number> | undefined;
   /** A run with more steps throws `TooManySteps`. */
   readonly maxSteps?: number;
+  /** The limit for a message or a stored value. */
+  readonly maxBytes?: number | undefined;
   /** Called with the name of each handler before it runs, such as `LeaderNode.onTimer`. */
   readonly onCall?: (call: string) => void;
 }

@@ -427,13 +427,15 @@ export class Simulation {
   }
 
   #makeHost(id: NodeId): Host {
-    const { nodes, seed, clockRates } = this.#options;
+    const { nodes, seed, clockRates, maxBytes } = this.#options;
     const { details } = this;
     return new Host({
       id,
       nodes,
       seed,
       clockRate: clockRates?.[id] ?? 1000,
+      maxBytes,
+      steps: () => this.#steps,
       now: () => this.#time,
       onPrint: (host, line) => this.#print(host, line),
       onEffect: details && (() => details.addStack(this.#steps)),
