@@ -259,7 +259,7 @@ export const generalCommands = (
       points: flag('Print only points and failed checks, which is faster'),
       quick: flag('Try the check that last showed each seeded bug first, and print only problems'),
       exact: flag(
-        'Run all checks on a seeded bug, even when its range of points is certain; --mutate: search each change alone',
+        'Run all checks on a seeded bug or design, even when its range of points is certain; --mutate: search each change alone',
       ),
       jobs: integer('jobs', 1, 'Run this many judge processes at a time (default: 2)'),
       blind: flag(

@@ -2,13 +2,13 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Lab } from '../../course/catalogue.ts';
+import { FULL_POINTS, type Lab } from '../../course/catalogue.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { passTermsOf } from '../../course/policy/pass-mark.ts';
 import { searchFactorOf } from '../../course/policy/search-factor.ts';
 import { writeFile } from '../../files/write.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
-import { isPublicFailure, unlimitedHarm } from '../../judging/points/limit.ts';
+import { unlimitedHarm } from '../../judging/points/limit.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { readFolder } from '../../submissions/read-folder.ts';
 import { UnreadableSubmission } from '../../submissions/selection.ts';
@@ -20,17 +20,18 @@ import { searchForHarm } from '../../term/grading/search.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { BlindBug } from '../lab/blind-bugs.ts';
 
-/** From best to worst. A bug is mentioned if the result has a failure or a wrong step, but its score stands. */
-export const FATES = ['limited', 'held for review', 'only mentioned', 'unnoticed'] as const;
+/** From best to worst. All but the last count as noticed. */
+export const FATES = ['limited', 'held for review', 'loses points', 'unnoticed'] as const;
 export type Fate = (typeof FATES)[number];
 
 export interface Fates {
   readonly check: Fate;
-  readonly official: Fate;
+  /** One for each secret seed. */
+  readonly official: readonly Fate[];
 }
 
-/** Stands in for a term's secret seed. */
-const SECRET_SEED = 20_140_619;
+/** They stand in for the secret seeds of three terms. Whether a rare bug shows depends on the seed. */
+export const SECRET_SEEDS: readonly number[] = [20_140_619, 19_980_501, 20_011_101];
 
 /** Grades a bug as in a course with the safety limit. The public runs of official grading are those of `--check`. */
 export async function fatesOf(sandbox: Sandbox, course: Course, lab: Lab, bug: BlindBug): Promise<Fates> {
@@ -42,44 +43,51 @@ export async function fatesOf(sandbox: Sandbox, course: Course, lab: Lab, bug: B
       throw new UsageError(`${bug.name} can't be read: ${overlay?.message}`);
     const terms: Terms = {
       ...passTermsOf(course, lab.manifest.id),
-      ...{ sandbox: sandbox.kind, seeds: [lab.manifest.seed, SECRET_SEED], toolHash: '' },
+      ...{ sandbox: sandbox.kind, seeds: [lab.manifest.seed], toolHash: '' },
       ...{ safetyLimit: true, isSearched: true, unofficial: [] },
     };
     const provenance = { owner: 'blind', folder, timeSource: 'none' } as const;
     const grade = (seeds: Terms['seeds']): Promise<Result> =>
       gradeLab(sandbox, lab, overlay, provenance, { ...terms, seeds }, (run) => run(), { workers: 1 });
-    const scored = await grade(terms.seeds);
-    const [problem] = scored.problems;
+    const shown = await grade(terms.seeds);
+    const [problem] = shown.problems;
     if (problem !== undefined)
       throw new UsageError(
         `${bug.name} doesn't compile. Fix this first:\n${problem.path}:${problem.line} ${problem.message}`,
       );
-    if (scored.limit !== undefined) return { check: 'limited', official: 'limited' };
-    // Harm that is known needs no search.
-    const isOpen = needsSearch(scored, course) && fatesIn(scored).official !== 'held for review';
-    const searched = isOpen
-      ? await searchForHarm(sandbox, lab, overlay.files, scored, searchFactorOf(course), (run) => run())
-      : scored;
-    // A failure with the secret seed hides the wrong steps of its check.
-    return { check: fatesIn(await grade([lab.manifest.seed])).check, official: fatesIn(searched).official };
+    const check = fateInCheck(shown);
+    const officialFate = async (seed: number): Promise<Fate> => {
+      const scored = await grade([...terms.seeds, seed]);
+      // Harm that is known needs no search.
+      if (!needsSearch(scored, course) || isHeld(scored)) return fateInGrading(scored);
+      const factor = searchFactorOf(course);
+      return fateInGrading(await searchForHarm(sandbox, lab, overlay.files, scored, factor, (run) => run()));
+    };
+    const official: Fate[] = [];
+    for (const seed of SECRET_SEEDS) official.push(check === 'limited' ? check : await officialFate(seed));
+    return { check, official };
   } finally {
     rmSync(folder, { recursive: true });
   }
 }
 
-function fatesIn(result: Result): Fates {
-  const { checks, deductions = [], seed } = result;
-  const found = [
-    ...checks.filter(({ verdict }) => verdict === 'fail'),
-    ...deductions.flatMap(({ check: id, failure }) =>
-      checks.flatMap((check) => (check.id === id && failure ? [{ ...check, failure }] : [])),
-    ),
-  ];
-  const fateOf = (shown: Result['checks'], isHeld: boolean): Fate =>
-    isHeld ? 'held for review' : shown.length > 0 ? 'only mentioned' : 'unnoticed';
-  const shown = found.filter((check) => isPublicFailure(check, seed));
-  return {
-    check: fateOf(shown, unlimitedHarm({ parts: [], checks: shown }) !== undefined),
-    official: fateOf(found, unlimitedHarm(result) !== undefined || unseenViolations(result).length > 0),
-  };
+/** Students see only the public checks. */
+function fateInCheck({ limit, checks, deductions = [] }: Result): Fate {
+  if (limit !== undefined) return 'limited';
+  const shown = checks.filter(({ hidden }) => !hidden);
+  if (unlimitedHarm({ parts: [], checks: shown }) !== undefined) return 'held for review';
+  const losesPoints = shown.some(
+    ({ id, verdict }) => verdict === 'fail' || deductions.some(({ check }) => check === id),
+  );
+  return losesPoints ? 'loses points' : 'unnoticed';
+}
+
+function fateInGrading(result: Result): Fate {
+  if (result.limit !== undefined) return 'limited';
+  if (isHeld(result)) return 'held for review';
+  return result.points < FULL_POINTS ? 'loses points' : 'unnoticed';
+}
+
+function isHeld(result: Result): boolean {
+  return unlimitedHarm(result) !== undefined || unseenViolations(result).length > 0;
 }

@@ -1,4 +1,4 @@
-import { FATES, type Fates, fatesOf } from '../../../authoring/audit/blind.ts';
+import { FATES, type Fate, type Fates, fatesOf, SECRET_SEEDS } from '../../../authoring/audit/blind.ts';
 import { proofFaults } from '../../../authoring/audit/proofs.ts';
 import { parseList } from '../../../authoring/audit/runs/implementations.ts';
 import { WORKERS } from '../../../authoring/audit/runs/judge-many.ts';
@@ -45,21 +45,40 @@ export async function blindCommand(
     Promise.all(
       all.map(({ lab, bug }) =>
         slots.run(async () => {
-          const { check, official } = await fatesOf(sandbox, course, lab, bug);
-          const both = check === official ? check : `${check} by --check, ${official} in official grading`;
-          console.log(`${lab.manifest.id} ${bug.name}: ${both}`);
-          return { check, official };
+          const found = await fatesOf(sandbox, course, lab, bug);
+          console.log(`${lab.manifest.id} ${bug.name}: ${formatFates(found)}`);
+          return found;
         }),
       ),
     ),
   );
-  const counts = (key: keyof Fates): string[] =>
-    FATES.map((fate) => `${fates.filter((one) => one[key] === fate).length}`);
-  const rows = [
-    [counted(all.length, 'bug'), ...FATES],
-    ['--check', ...counts('check')],
-    ['official grading', ...counts('official')],
-  ];
-  console.log(`\n${table(rows)}`);
+  console.log(`\n${formatRates(fates)}`);
   return 0;
+}
+
+export function formatFates({ check, official }: Fates): string {
+  if (official.every((fate) => fate === check)) return check;
+  const rates = FATES.filter((fate) => official.includes(fate)).map(
+    (fate) => `${fate} with ${countOf(fate, official)}`,
+  );
+  return `${check} in --check; in official grading, ${rates.join(' and ')} of ${official.length} seeds`;
+}
+
+export function formatRates(fates: readonly Fates[]): string {
+  const row = (title: string, all: readonly Fate[]): string[] => [
+    title,
+    ...FATES.map((fate) => `${countOf(fate, all)}`),
+    `${all.length - countOf('unnoticed', all)} of ${all.length}`,
+  ];
+  const inCheck = fates.map(({ check }) => check);
+  const inGrading = fates.flatMap(({ official }) => official);
+  return table([
+    [counted(fates.length, 'bug'), ...FATES, 'noticed'],
+    row('--check', inCheck),
+    row(`grading, ${SECRET_SEEDS.length} seeds`, inGrading),
+  ]);
+}
+
+function countOf(fate: Fate, all: readonly Fate[]): number {
+  return all.filter((one) => one === fate).length;
 }
