@@ -35,7 +35,7 @@ function isSameTransaction(a: Transaction, b: Transaction): boolean {
   const other: Fields = b;
   return (
     one.type === other.type &&
-    one.amount === other.amount &&
+    Object.is(one.amount, other.amount) &&
     one.to === other.to &&
     (one.replicas === other.replicas || String(one.replicas) === String(other.replicas))
   );

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { type Audited, audit } from '../../src/authoring/audit/audit.ts';
 import { classFaults } from '../../src/authoring/audit/classes.ts';
 import { auditFaults } from '../../src/authoring/audit/faults.ts';
-import { proofFaults } from '../../src/authoring/audit/proofs.ts';
+import { proofFaults, solutionFaults } from '../../src/authoring/audit/proofs.ts';
 import { implementations } from '../../src/authoring/audit/runs/implementations.ts';
 import { OutcomeStore } from '../../src/authoring/audit/runs/outcome-store.ts';
 import { situationFaults, situationsOf } from '../../src/authoring/audit/situations.ts';
@@ -68,6 +68,10 @@ export function testAudit(lab: Lab, { isQuick }: { isQuick: boolean }): () => Pr
 
   it('have a proof of each blind bug', async () => {
     expect(await proofFaults(lab, readBlindBugs(lab))).toEqual([]);
+  });
+
+  it('have solutions that pass the scenarios that once broke them', async () => {
+    expect(await solutionFaults(lab)).toEqual([]);
   });
 
   return audited;

@@ -43,7 +43,7 @@ check(
     points: 1,
     stage: 'catching-up',
     requires: ['5.35'],
-    hint: 'The others have the log. A message holds 64 KiB, so send it in parts.',
+    hint: 'The others have the log. Ask how far each replica is, and send the slots that follow.',
   },
   () => {
     for (const state of ['cut off', 'down'] as const) {
@@ -78,7 +78,7 @@ check(
     requires: ['5.31', '5.35'],
     hint: 'A new leader must finish the reported slots, even if its first messages are lost.',
   },
-  property([outages('fixed-replicas')], (_student, all) => playOutages(all, 'fixed-replicas'), { runs: 24 }),
+  property([outages('fixed-replicas')], (_student, all) => playOutages(all, 'fixed-replicas'), { runs: 32 }),
 );
 
 check(

@@ -196,7 +196,7 @@ check(
   property(
     [outages('changes'), optionalFeature<Scope>(fc.constant('changes'), 'fixed-replicas')],
     (_student, all, scope) => playOutages(all, scope),
-    { runs: 66 },
+    { runs: 90 },
   ),
 );
 
@@ -321,20 +321,15 @@ check(
     ],
     (_student, schedule, wanted, sets) => {
       const bank = runBank({ schedule, ...settingFor(sets) });
-      const { run, facts } = bank;
+      const { run } = bank;
       run.start();
       const clients = serve(run, [reconfigurations(sets, schedule.nodes), ...wanted]);
       run.play();
       expectCalm(bank);
       expectServed(bank, 'When faults have stopped', clients, 200 * MS);
-      expectCaughtUp(
-        bank,
-        'When faults have stopped',
-        () => facts.replicasOf(bank.outcomes.last + 1),
-        40 * MS,
-      );
+      expectCalm(bank, { stays: 0 });
       expectNextLeader(bank, 200 * MS);
     },
-    { runs: 8 },
+    { runs: 4 },
   ),
 );

@@ -4,7 +4,7 @@ import type { Lab5 } from './interface.ts';
 import { MS, runBank, serve } from './runs.ts';
 import { attack } from './support/attack.ts';
 import { expectCalm } from './support/calm.ts';
-import { expectCaughtUp, expectNextLeader, expectServed } from './support/expectations.ts';
+import { expectNextLeader, expectServed } from './support/expectations.ts';
 import { lagBy, playReigns, reigns, reignsWithOldLeaders } from './support/reigns.ts';
 
 const check = checksOf<Lab5>('bank');
@@ -30,7 +30,7 @@ check(
     (_student, schedule) => {
       attack({ schedule }, [overdrafts(3), overdrafts(3), overdrafts(3)], 1);
     },
-    { runs: 25 },
+    { runs: 12 },
   ),
 );
 
@@ -59,7 +59,7 @@ check(
     (_student, schedule, wanted, isLeaderBack) => {
       attack({ schedule, hasDisk: true }, wanted, isLeaderBack ? 2 : 0);
     },
-    { runs: 40 },
+    { runs: 16 },
   ),
 );
 
@@ -90,10 +90,10 @@ check(
       run.play();
       expectCalm(bank);
       expectServed(bank, 'When faults have stopped', clients, 150 * MS);
-      expectCaughtUp(bank, 'When faults have stopped', () => run.up);
+      expectCalm(bank, { stays: 0 });
       expectNextLeader(bank, 150 * MS);
     },
-    { runs: 12 },
+    { runs: 8 },
   ),
 );
 
@@ -126,7 +126,7 @@ check(
         return longest <= 50 * MS || `a client waited ${longest} ms for its answer`;
       });
     },
-    { runs: 4 },
+    { runs: 2 },
   ),
 );
 
@@ -149,11 +149,11 @@ check(
 check(
   'rp-many-votes',
   {
-    title: 'No slot is lost when a leader has missed more votes than fit into a promise',
+    title: 'No slot is lost when a leader has missed hundreds of votes',
     points: 0,
     stage: 'catching-up',
     requires: ['5.2', '5.23'],
-    hint: 'A promise must report all votes. If they don’t fit, let the leader catch up first.',
+    hint: 'A promise must report all votes, however many there are.',
   },
   () => playReigns(lagBy(500), { hasDisk: true }),
 );

@@ -69,13 +69,12 @@ export interface Setting {
   readonly delay?: number;
   readonly isLossless?: boolean;
   readonly maxSteps?: number;
+  readonly maxBytes?: number;
   readonly shownSteps?: number;
   /** The check comes after the stage of the disk, or belongs to it. */
   readonly hasDisk?: boolean;
   /** The check plays other nodes, so the run can't break a guarantee. */
   readonly isForged?: boolean;
-  /** The check fires timers early, so no rule about times applies. */
-  readonly isUntimed?: boolean;
   /** One leader stays, and no message is lost. */
   readonly isSteady?: boolean;
   /**
@@ -102,10 +101,7 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
     ...(hasDisk ? [] : DISK),
     ...(isSteady ? [] : ['accepts-once']),
   ];
-  const rules = multiPaxosRules(
-    { nodes, replicas, leadersOf: (id) => leaders.get(id), ...(setting.isUntimed ? {} : { ms: MS }) },
-    except,
-  );
+  const rules = multiPaxosRules({ nodes, replicas, leadersOf: (id) => leaders.get(id), ms: MS }, except);
   const outcomes = new Outcomes(replicas);
   const isExcused = (): boolean => excusesTransfer === true && outcomes.hasTransferredState;
   // The checks of reconfiguration charge for wrong steps in a transfer.
@@ -127,6 +123,7 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
     },
     monitors: [outcomes, untilExcused, ...(monitor === undefined ? [] : [monitor])],
     situations: () => situations(rules.facts, outcomes),
+    maxBytes: setting.maxBytes,
     shownSteps: setting.shownSteps ?? 24,
     ...(setting.maxSteps === undefined ? {} : { maxSteps: setting.maxSteps }),
     ...(schedule === undefined ? { nodes: count } : { schedule }),

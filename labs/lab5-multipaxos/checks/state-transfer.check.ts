@@ -53,7 +53,7 @@ check(
     points: 1,
     stage: 'reconfiguration',
     requires: ['5.38'],
-    hint: 'Split the state into parts of less than 64 KiB. Parts can get lost, and those of different states can be interleaved.',
+    hint: 'Split the state into parts of less than 64 KiB. Parts can get lost, those of different states can be interleaved, and their sender can restart.',
   },
   property(
     [outages('large-state')],
@@ -62,7 +62,7 @@ check(
       playOutages(all.slice(0, 1), 'changes');
       playOutages(all, 'large-state');
     },
-    { runs: 3 },
+    { runs: 4 },
   ),
 );
 

@@ -327,18 +327,13 @@ reconfiguration(
         fault.type === 'crash' ? { ...fault, for: fault.for ?? MS } : fault,
       );
       const bank = runBank({ schedule: { ...schedule, faults }, ...settingFor(sets) });
-      const { run, facts } = bank;
+      const { run } = bank;
       run.start();
       const clients = serve(run, [reconfigurations(sets, schedule.nodes), ...wanted]);
       run.play();
       expectCalm(bank);
       expectServed(bank, 'When faults have stopped', clients, 250 * MS);
-      expectCaughtUp(
-        bank,
-        'When faults have stopped',
-        () => facts.replicasOf(bank.outcomes.last + 1),
-        60 * MS,
-      );
+      expectCalm(bank, { stays: 0 });
       expectNextLeader(bank, 250 * MS);
     },
     { runs: 5 },

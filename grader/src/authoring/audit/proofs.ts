@@ -1,26 +1,28 @@
-import type { Lab } from '../../course/catalogue.ts';
-import { readScenarioFile } from '../../feedback/own-tests/scenario-file.ts';
+/** Proofs are scripted scenarios in a lab's private folder. They show what some code does, whatever the checks make of it. */
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { SourceFile } from 'harness/runtime';
+import { type Lab, privateFolder } from '../../course/catalogue.ts';
+import { readScenarioFile, type ScenarioFile } from '../../feedback/own-tests/scenario-file.ts';
 import type { BlindBug } from '../lab/blind-bugs.ts';
-import { bundled, judgeMany } from './runs/judge-many.ts';
+import { implementations } from './runs/implementations.ts';
+import { bundled, judgeMany, type Outcomes } from './runs/judge-many.ts';
+
+interface Trial {
+  readonly name: string;
+  readonly files: readonly SourceFile[];
+  readonly proof: ScenarioFile;
+}
 
 /** Each proof must break a guarantee with its bug, and pass without it. */
 export async function proofFaults(lab: Lab, bugs: readonly BlindBug[]): Promise<string[]> {
-  const proven = [];
-  for (const bug of bugs) proven.push({ bug, file: await readScenarioFile(bug.proof) });
-  const entries = [];
-  for (const { bug, file } of proven)
-    for (const isBase of [false, true]) {
-      const bundles = await bundled(lab, bug.name, isBase ? bug.baseFiles : bug.files);
-      entries.push({ name: bug.name, isBase, bundles, checks: file.scenarios });
-    }
-  const withProofs: Lab = {
-    ...lab,
-    expected: proven.flatMap(({ file }) => file.scenarios),
-    checks: proven.map(({ file: { name, code } }) => ({ name, code, hidden: false })),
-  };
-  const judged = await judgeMany(withProofs, entries, { skipsExplaining: true }, 1);
-  return judged.flatMap(({ name, isBase, checks, outcomes }) => {
-    const all = checks.map(({ id }) => outcomes.get(id));
+  const trials = [];
+  for (const { name, files, baseFiles, proof: path } of bugs) {
+    const proof = await readScenarioFile(path);
+    trials.push({ name, proof, files, isBase: false }, { name, proof, files: baseFiles, isBase: true });
+  }
+  return (await judgeTrials(lab, trials)).flatMap(({ name, isBase, proof, outcomes }) => {
+    const all = proof.scenarios.map(({ id }) => outcomes.get(id));
     if (isBase)
       return all.every((one) => one?.verdict === 'pass')
         ? []
@@ -29,4 +31,41 @@ export async function proofFaults(lab: Lab, bugs: readonly BlindBug[]): Promise<
       ? []
       : [`the proof of ${name} breaks no guarantee`];
   });
+}
+
+/** The solution and its variants must pass each scenario in `proofs/`. */
+export async function solutionFaults(lab: Lab): Promise<string[]> {
+  const folder = join(privateFolder(lab), 'proofs');
+  const solutions = implementations(lab).filter(({ kind }) => kind === 'reference' || kind === 'variant');
+  const trials: Trial[] = [];
+  for (const file of existsSync(folder) ? readdirSync(folder) : []) {
+    if (!file.endsWith('.proof.ts')) continue;
+    const proof = await readScenarioFile(join(folder, file));
+    for (const { name, files } of solutions) trials.push({ name, files, proof });
+  }
+  return (await judgeTrials(lab, trials)).flatMap(({ name, proof, outcomes }) =>
+    proof.scenarios
+      .filter(({ id }) => outcomes.get(id)?.verdict !== 'pass')
+      .map(({ title }) => `${name} fails “${title}” in ${proof.name}`),
+  );
+}
+
+async function judgeTrials<T extends Trial>(
+  lab: Lab,
+  trials: readonly T[],
+): Promise<(T & { readonly outcomes: Outcomes })[]> {
+  const entries = [];
+  for (const trial of trials)
+    entries.push({
+      ...trial,
+      bundles: await bundled(lab, trial.name, trial.files),
+      checks: trial.proof.scenarios,
+    });
+  const proofs = [...new Set(trials.map(({ proof }) => proof))];
+  const withProofs: Lab = {
+    ...lab,
+    expected: proofs.flatMap(({ scenarios }) => scenarios),
+    checks: proofs.map(({ name, code }) => ({ name, code, hidden: false })),
+  };
+  return judgeMany(withProofs, entries, { skipsExplaining: true }, 1);
 }

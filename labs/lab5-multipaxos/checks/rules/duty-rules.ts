@@ -66,7 +66,7 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
     check: inTime((_, history) => {
       const { now, log } = history;
       const { id, node, event, executed, leader } = now;
-      if (leader !== id || !log.isReplicaFrom(1, id) || (node.leader === id && event.type !== 'start'))
+      if (leader !== id || !staysReplica(history) || (node.leader === id && event.type !== 'start'))
         return undefined;
       // A single replica needs no messages.
       const isEndedBy = (): boolean =>
@@ -87,7 +87,7 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
     check: inTime((_, history) => {
       const { id, node, event, leader, sent } = history.now;
       if (leader !== id || event.type !== 'deliver' || event.message.type !== 'promise') return undefined;
-      if (event.message.rnd !== node.crnd || !history.log.isReplicaFrom(1, id)) return undefined;
+      if (event.message.rnd !== node.crnd || !staysReplica(history)) return undefined;
       if (promisesToSpare(history) !== 0) return undefined;
       const promises = [...(node.promises.get(node.crnd) ?? [])];
       // With a promise of its own that no message shows, it had a quorum before the last one.
@@ -117,7 +117,7 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
       const { id, node, event, leader, emitted } = now;
       if (leader !== id || event.type !== 'deliver' || event.message.type !== 'learn') return undefined;
       const slot = node.executed + 1;
-      if (event.message.slot !== slot || event.message.rnd !== node.crnd || !log.isReplicaFrom(1, id))
+      if (event.message.slot !== slot || event.message.rnd !== node.crnd || !staysReplica(history))
         return undefined;
       const replicas = log.replicasOf(slot);
       const acceptors = replicas.filter((one) => node.learns.get(placeIn(slot, node.crnd))?.has(one));
@@ -145,7 +145,7 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
       const { now, log } = history;
       const { id, node, event, leader, emitted } = now;
       if (leader !== id || event.type !== 'request' || event.request.type !== 'request') return undefined;
-      if (!log.isReplicaFrom(1, id) || promisesToSpare(history) < 0) return undefined;
+      if (!staysReplica(history) || promisesToSpare(history) < 0) return undefined;
       const clientId = Number(event.request.clientId);
       const clientSeq = Number(event.request.clientSeq);
       if (log.session(clientId)?.clientSeq !== clientSeq) return undefined;
@@ -177,7 +177,7 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
       const { id, node, event, leader, sent } = now;
       if (leader !== id || event.type !== 'request' || event.request.type !== 'request') return undefined;
       const promises = node.promises.get(node.crnd);
-      if (!log.isReplicaFrom(1, id) || promisesToSpare(history) < 0) return undefined;
+      if (!staysReplica(history) || promisesToSpare(history) < 0) return undefined;
       const clientId = Number(event.request.clientId);
       const clientSeq = Number(event.request.clientSeq);
       const request = history.requestOf(clientId, clientSeq);
@@ -245,6 +245,11 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
   },
 ];
 
+/** Whether the node is a replica of its next slot and of all later ones. */
+function staysReplica({ log, now }: RunHistory): boolean {
+  return log.isReplicaFrom(now.node.executed + 1, now.id);
+}
+
 /** How many more replicas of its next slot than a quorum have promised the node's round. Negative without a quorum. */
 function promisesToSpare({ now: { node }, log }: RunHistory): number {
   const replicas = log.replicasOf(node.executed + 1);
@@ -301,8 +306,8 @@ function dutyToAnswer(
   const { slot, crnd, rnd } = message;
   const isPrepare = type === 'prepare';
   const isOld = isPrepare ? roundOf(message) <= node.receivedRound : roundOf(message) < node.receivedRound;
-  if (isOld || mayIgnore(history, Number(slot), effects)) return undefined;
   const due = isPrepare ? 'promise' : 'learn';
+  if (isOld || isAnswered(history, due, message) || mayIgnore(history, message, effects)) return undefined;
   const what = isPrepare ? `round ${String(crnd)}` : `slot ${String(slot)} in round ${String(rnd)}`;
   return {
     text: `did not answer the ${type} of ${what}; the highest round before was ${node.receivedRound}`,
@@ -312,17 +317,18 @@ function dutyToAnswer(
   };
 }
 
-/** Whether the node may ignore a prepare or accept for this slot, or has answered it. */
-function mayIgnore({ log, now }: RunHistory, slot: number, effects: readonly Effect[]): boolean {
-  const { id, event, node } = now;
-  // A new replica may not know yet that it is one, and one that lags doesn't know the replicas of later slots.
-  const isNew = !log.isReplicaFrom(1, id);
+/** The handout's reasons to leave a prepare or accept unanswered, besides a round that is too low. */
+function mayIgnore(history: RunHistory, message: Message, effects: readonly Effect[]): boolean {
+  const { node } = history.now;
+  const slot = Number(message.slot);
+  const isRefused = effects.some((effect) => effect.type === 'send' && effect.to === message.from);
   return (
-    (event.type === 'deliver' && event.from === id) ||
+    // It may pass its own answer to its roles directly.
+    message.from === history.now.id ||
     slot <= node.everExecuted ||
     slot > node.executed + ALPHA ||
-    isNew ||
-    effects.some((effect) => effect.type === 'send' && event.type === 'deliver' && effect.to === event.from)
+    !staysReplica(history) ||
+    (isRefused && history.highestRound > roundOf(message))
   );
 }
 
@@ -333,7 +339,10 @@ function isAnswered({ now }: RunHistory, type: string, { slot, rnd, crnd }: Mess
   // Its own acceptor may have promised a round that no message shows.
   const mayHaveLed = !node.showsOwnPromises && node.hasLed;
   if (node.receivedRound > round || executed >= Number(slot) || mayHaveLed) return true;
-  return sent.some(({ message }) => message.type === type && message.rnd === round);
+  return sent.some(
+    ({ message }) =>
+      message.type === type && message.rnd === round && (type === 'promise' || message.slot === slot),
+  );
 }
 
 /** Whether the current step answers or redirects a request, or its client has given it up. */

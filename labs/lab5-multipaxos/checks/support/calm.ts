@@ -11,15 +11,18 @@ export function expectCalm(
   bank: Bank,
   { catchesUp = true, stays = MS }: { readonly catchesUp?: boolean; readonly stays?: number } = {},
 ): void {
+  expectCalmBank(bank, { goals: catchesUp ? [haveCaughtUp(bank)] : [], within: WITHIN, stays });
+}
+
+/** Requirement 5.35: each replica has the requests that a node that is up has executed, and those from before its leader took the lead. */
+function haveCaughtUp(bank: Bank): Holds {
   const { run, facts, outcomes } = bank;
-  const haveCaughtUp: Holds = () => {
+  return () => {
     const { up } = run;
     const executed = Math.max(...up.map((id) => outcomes.executed(id)));
-    // A leader can't know what a rival has decided since its phase 1, if that rival crashed before it told anyone.
     const members = facts.replicasOf(executed + 1).filter((id) => up.includes(id));
     const reached = Math.max(executed, ...members.map(bank.inheritedBy));
     const replicas = facts.replicasOf(reached + 1).filter((id) => up.includes(id));
     return outcomes.caughtUp(() => replicas, Math.min(reached, outcomes.lastRequested))();
   };
-  expectCalmBank(bank, { goals: catchesUp ? [haveCaughtUp] : [], within: WITHIN, stays });
 }

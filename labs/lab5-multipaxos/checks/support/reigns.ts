@@ -135,7 +135,7 @@ export function playReigns(
 ): void {
   const sent: SentMessage[] = [];
   const leaders = new ManualLeaders();
-  const setting = { nodes: nodeCountOf(all), delay: 1, hasDisk, isUntimed: true, excusesTransfer: true };
+  const setting = { nodes: nodeCountOf(all), delay: 1, hasDisk, excusesTransfer: true };
   const bank = runBank({ ...setting, maxSteps: MAX_STEPS, monitor: recordSent(sent) }, leaders.election);
   const { run, outcomes } = bank;
   const director = new Director({ run, sent, leaders, ms: MS, canLead: () => true });

@@ -26,7 +26,6 @@ import {
   type Slot,
   type Value,
 } from './messages.ts';
-import { inParts } from './parts.ts';
 import { Persistence } from './persistence.ts';
 import { StateMachine } from './state-machine.ts';
 
@@ -185,11 +184,6 @@ export class Replica extends Node implements LeaderObserver {
 
   private handlePrepare(from: NodeId, prepare: PrepareMessage): void {
     if (!this.votesFor(prepare.slot)) return;
-    // If a promise doesn't fit into a message, its receiver lags so far behind that it must catch up first.
-    if (inParts(this.acceptor.acceptedFrom(prepare.slot)).length > 1) {
-      this.catchUp.tell(from);
-      return;
-    }
     const promise = this.acceptor.handlePrepare(prepare);
     if (promise === undefined) return;
     this.storePromised();

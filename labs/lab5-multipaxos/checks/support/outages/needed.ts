@@ -13,11 +13,16 @@ export class NeededReplicas {
 
   /** Gives the replicas twice the time that the handout allows them to store what they have executed. */
   waitForDisks(): void {
-    const { run, facts, outcomes } = this.bank;
+    this.noteStored();
+    this.bank.run.runFor(2 * MS);
+  }
+
+  /** Takes all that the replicas have executed for stored. */
+  noteStored(): void {
+    const { facts, outcomes } = this.bank;
     const replicas = facts.replicasOf(outcomes.last + 1);
     const informed = replicas.filter((id) => facts.replicasOf(facts.executed(id) + 1) === replicas);
     if (informed.length >= quorumOf(replicas.length)) this.stored = outcomes.last;
-    run.runFor(2 * MS);
   }
 
   canSpare(id: NodeId): boolean {

@@ -37,10 +37,17 @@ const LOSSES: Readonly<Record<Outage['loses'], readonly string[]>> = {
 export const LARGE = 3000;
 
 function textOf(message: Message): string {
-  return JSON.stringify(message, (_, value) => (typeof value === 'bigint' ? 0 : value));
+  try {
+    return JSON.stringify(message);
+  } catch {
+    // A bigint needs a replacer, which is much slower.
+    return JSON.stringify(message, (_, value) => (typeof value === 'bigint' ? 0 : value));
+  }
 }
 
 export class OutageNetwork {
+  /** The last message before the power failed, once it has. */
+  lastBeforeFailure: SentMessage | undefined;
   private readonly missing: SentMessage[] = [];
   private isDropping = false;
 
@@ -57,7 +64,7 @@ export class OutageNetwork {
   }
 
   drop(messages: string, matches: ByMessage<boolean>): void {
-    this.route(messages, (from, to, message) => (matches(from, to, message) ? LOST : ON_TIME));
+    this.route(`drops ${messages}`, (from, to, message) => (matches(from, to, message) ? LOST : ON_TIME));
   }
 
   dropNothing(): void {
@@ -67,8 +74,8 @@ export class OutageNetwork {
 
   /** The faults can begin within a step, so that a node executes a slot and can't announce it. */
   disturb(
-    cut: readonly NodeId[],
-    loses: Outage['loses'],
+    { loses, slowMs = 0, powerFailsAfter }: Outage,
+    { cut, slow }: Readonly<Record<'cut' | 'slow', readonly NodeId[]>>,
     start: { readonly text: string; hasCome(): boolean },
     dice: Dice,
   ): void {
@@ -76,8 +83,14 @@ export class OutageNetwork {
       ...(cut.length > 0 ? [`every message between ${formatNodes(cut.toSorted())} and the others`] : []),
       ...LOSSES[loses],
     ];
+    const faults = [
+      ...(lost.length > 0 ? [`drops ${lost.join(', and ')}${start.text}`] : []),
+      ...(slowMs > 0 ? [`delays the messages of ${formatNodes(slow)} by ${slowMs} ms`] : []),
+      ...(powerFailsAfter === undefined ? [] : ['stops just before all nodes crash']),
+    ];
     this.dropNothing();
-    if (lost.length === 0) return;
+    this.lastBeforeFailure = undefined;
+    if (faults.length === 0) return;
     // Equal parts share their fate for a while, or a few repetitions would complete a state before it has changed.
     const fates = new Map<string, readonly number[]>();
     const fateOfPart = (text: string): readonly number[] => {
@@ -87,7 +100,7 @@ export class OutageNetwork {
       fates.set(key, fate);
       return fate;
     };
-    this.route(`${lost.join(', and ')}${start.text}`, (from, to, message) => {
+    const fateOf: ByMessage<readonly number[]> = (from, to, message) => {
       if (!start.hasCome()) return ON_TIME;
       if (cut.includes(from) !== cut.includes(to) || message.type === loses) return LOST;
       if (isOfRoles(message)) return loses === 'some' && dice.chance(0.05) ? LOST : ON_TIME;
@@ -95,6 +108,19 @@ export class OutageNetwork {
       if (loses === 'some') return dice.pick(ON_TIME, ON_TIME, ON_TIME, [3], [MS + 1], [1, 1], LOST, LOST);
       if (loses === 'parts') return fateOfPart(textOf(message));
       return loses === 'news' ? LOST : ON_TIME;
+    };
+    let characters = 0;
+    this.route(faults.join(', and '), (from, to, message) => {
+      if (this.lastBeforeFailure !== undefined) return LOST;
+      if (powerFailsAfter !== undefined) {
+        characters += textOf(message).length;
+        if (characters > powerFailsAfter) {
+          this.lastBeforeFailure = { from, to, message };
+          return cut.includes(from) === cut.includes(to) ? ON_TIME : LOST;
+        }
+      }
+      const delays = fateOf(from, to, message);
+      return slow.includes(from) && from !== to ? delays.map((ms) => ms + slowMs) : delays;
     });
   }
 
@@ -115,11 +141,11 @@ export class OutageNetwork {
     }
   }
 
-  private route(messages: string, delaysOf: ByMessage<readonly number[]>): void {
+  private route(faults: string, delaysOf: ByMessage<readonly number[]>): void {
     this.isDropping = true;
-    this.run.route(`the network drops ${messages}`, (from, to, message) => {
+    this.run.route(`the network ${faults}`, (from, to, message) => {
       const delays = delaysOf(from, to, message);
-      if (delays === LOST) this.missing.push({ from, to, message });
+      if (delays.length === 0) this.missing.push({ from, to, message });
       return delays;
     });
   }

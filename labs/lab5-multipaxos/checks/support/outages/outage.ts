@@ -37,6 +37,8 @@ interface OutageFields extends WorkloadFields {
   readonly cut: Group;
   /** Which other messages are lost. `news` are those of the student's own types. With `some` and `parts`, others arrive twice or late. */
   readonly loses: 'none' | 'prepare' | 'accept' | 'news' | 'some' | 'parts';
+  /** The messages of one replica, a new one if there is any, take this much longer, in ms. */
+  readonly slowMs?: number | undefined;
   /** Each of these nodes restarts when it has executed this many more slots, or in a handler that stores something, or else in the end. */
   readonly restarts: Group;
   readonly restartsAfter: number;
@@ -44,8 +46,17 @@ interface OutageFields extends WorkloadFields {
   /** How long the faults last, in units of `ms`, and whether the leaders get a request in each. */
   readonly ticks: number;
   readonly isBusy: boolean;
+  /** The requests for several accounts are spread over that time. */
+  readonly spreadsRequests?: true | undefined;
+  /**
+   * The power fails when the nodes have sent this many characters, or else in the end. Only a bare majority comes back, and must recover
+   * from its disks. This replaces `staysDown`.
+   */
+  readonly powerFailsAfter?: number | undefined;
   /** Afterwards, the missing messages arrive after all, or copies of old ones do. */
   readonly late: 'none' | 'missing' | 'copies';
+  /** Just before, each leader starts a new round. */
+  readonly renewsRound?: true | undefined;
   /**
    * When the faults end, these nodes crash, as far as a majority is left, and the others must recover without them. `sender` is the
    * node whose message was lost last, so it can't repeat it.
@@ -66,7 +77,7 @@ export function outages(scope: Scope): fc.Arbitrary<readonly Outage[]> {
       'fixed-replicas': { nodes: [3, 3, 3, 4, 5], maxLength: 3, draw: drawOutage },
       changes: { nodes: [4, 5, 5, 5, 6], maxLength: 3, draw: drawChange },
       // A large state takes long to build, so more reigns share it.
-      'large-state': { nodes: [4], maxLength: 7, draw: drawTransfer },
+      'large-state': { nodes: [4], maxLength: 10, draw: drawTransfer },
     }[scope],
   );
 }
@@ -94,8 +105,20 @@ function drawOutage(dice: ReignDice): OutageFields {
     late: dice.pick('none', 'none', 'none', 'missing', 'copies'),
     staysDown: dice.pick('none', 'none', 'none', 'cut', 'sender'),
     failover: dice.pick('none', 'prepare', 'accept'),
+    slowMs: dice.chance(0.2) ? dice.pick(3, 30, 90) : undefined,
+    powerFailsAfter: dice.chance(0.25) ? dice.below(dice.pick(2000, 10_000)) : undefined,
+    renewsRound: dice.chance(0.7) || undefined,
   };
 }
+
+const ONLY_LATE_VOTES: Partial<OutageFields> = {
+  rests: false,
+  outvotes: true,
+  late: 'missing',
+  loses: 'none',
+  staysDown: 'none',
+  powerFailsAfter: undefined,
+};
 
 function drawChange(dice: ReignDice): OutageFields {
   const outage = drawOutage(dice);
@@ -117,7 +140,7 @@ function drawChange(dice: ReignDice): OutageFields {
   };
   // Without spares, the quorum shrinks, which is where late votes matter. Further faults would only keep them from arriving.
   return dice.index === 0 && drawn.spares === 0 && dice.chance(0.8)
-    ? { ...drawn, rests: false, outvotes: true, late: 'missing', loses: 'none', staysDown: 'none' }
+    ? { ...drawn, ...ONLY_LATE_VOTES }
     : drawn;
 }
 
@@ -135,8 +158,11 @@ function drawTransfer(dice: ReignDice): OutageFields {
     loses: dice.chance(0.9) ? 'parts' : 'none',
     restarts: dice.pick('none', 'none', 'new', 'all'),
     staysDown: dice.pick('none', 'sender'),
-    ticks: dice.pick(1, 2, 4, 4),
-    isBusy: dice.chance(0.8),
+    slowMs: dice.pick(undefined, 30, 30, 60, 90),
+    powerFailsAfter: dice.chance(0.6) ? dice.below(80_000) : undefined,
+    ticks: dice.pick(2, 3, 4),
+    isBusy: dice.chance(0.9),
+    spreadsRequests: dice.chance(0.9) || undefined,
   };
 }
 

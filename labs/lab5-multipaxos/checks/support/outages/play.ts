@@ -29,7 +29,9 @@ import { RankedLeaders } from './ranked-leaders.ts';
 
 /** Enough for both phases of a round, in ms. */
 const ROUND = 8;
-/** With names of 100 characters, this many accounts take more than 64 KiB. */
+/** The limit of requirement 5.38. */
+const MAX_BYTES = 64 * 1024;
+/** With names of 100 characters, this many accounts exceed it. */
 const LARGE_COUNT = 660;
 const WATCHED_EVERY = 220;
 /** An account that is often emptied, or refuses a withdrawal. */
@@ -40,7 +42,7 @@ export function playOutages(drawn: readonly Outage[], scope: Scope): void {
   const all = reconfigures ? drawn : drawn.map((one) => ({ ...one, spares: 0, changes: [] }));
   const [first, last] = [all[0], all.at(-1)];
   if (first === undefined || last === undefined) throw new Error('playOutages() requires a reign');
-  const player = new Player(first, reconfigures);
+  const player = new Player(first, scope);
   const { run, outcomes } = player.bank;
   run.start();
   if (scope === 'large-state') player.fill();
@@ -70,7 +72,7 @@ class Player {
   private apart: readonly NodeId[] = [];
   private nextClient = 1000;
 
-  constructor(first: Outage, reconfigures: boolean) {
+  constructor(first: Outage, scope: Scope) {
     const nodes = nodeCountOf([first]);
     const replicas = first.order.slice(0, Math.max(1, nodes - first.spares)).toSorted();
     const sent: SentMessage[] = [];
@@ -80,7 +82,8 @@ class Player {
       delay: 1,
       hasDisk: true,
       isRandom: true,
-      excusesTransfer: !reconfigures,
+      excusesTransfer: scope === 'fixed-replicas',
+      ...(scope === 'large-state' && { maxBytes: MAX_BYTES }),
     };
     this.ranking = first.order;
     const bank = runBank(
@@ -128,8 +131,8 @@ class Player {
     const isAtOnce = outvotes || staysCut || outage.afterSlots === 0;
     const hasCome = (): boolean => isAtOnce || outcomes.last >= slot;
     this.network.disturb(
-      this.cut,
-      outage.loses,
+      outage,
+      { cut: this.cut, slow: groups['one-new'] },
       { text: isAtOnce ? '' : ` (once slot ${slot} is executed)`, hasCome },
       diceOf(outage.seed, 'losses'),
     );
@@ -144,8 +147,9 @@ class Player {
     const restartSlot = outcomes.last + outage.restartsAfter;
     const hasArrived = (id: NodeId): boolean =>
       outage.crashesInHandler ? !run.up.includes(id) : outcomes.executed(id) >= restartSlot;
+    const hasPower = (): boolean => this.network.lastBeforeFailure === undefined;
     const pass = (ms: number, isDone = (): boolean => false): void => {
-      for (let left = ms; left > 0 && !isDone(); left--) {
+      for (let left = ms; left > 0 && hasPower() && !isDone(); left--) {
         run.runFor(1);
         for (const id of restarting) if (hasArrived(id) && restarting.delete(id)) this.restart(id);
         if (this.apart !== this.cut && hasCome()) this.separate(this.cut);
@@ -156,18 +160,42 @@ class Player {
     for (const set of sets) this.needed.changes.push(this.ask(leader, '', reconfigure(...set)));
     this.workload.serve({ ...outage, burst: 0 }, leader, dice, () => pass(1));
     pass(2 * ROUND);
-    for (let tick = 0; tick < outage.ticks; tick++) {
-      pass(MS);
-      for (const id of outage.isBusy ? this.believers : [])
-        for (const account of this.accounts) this.ask(id, account, deposit(1));
+    const batches = outage.spreadsRequests ? this.accounts.map((one) => [one]) : [this.accounts];
+    for (let tick = 0; tick < outage.ticks; tick++)
+      for (const accounts of batches) {
+        pass(MS / batches.length);
+        for (const id of outage.isBusy && hasPower() ? this.believers : [])
+          for (const account of accounts) this.ask(id, account, deposit(1));
+      }
+    if (hasPower()) this.workload.probe(outage, this.believers, dice, () => pass(ROUND));
+    if (outage.powerFailsAfter === undefined) {
+      for (const id of restarting) this.restart(id);
+      if (outage.staysDown === 'old') this.needed.waitForDisks();
+      this.recoverWithout(
+        { none: [], cut: this.cut, old: groups.old, sender: this.network.interrupted }[outage.staysDown],
+      );
+    } else {
+      this.cutPower(groups.all);
     }
-    this.workload.probe(outage, this.believers, dice, () => pass(ROUND));
-    for (const id of restarting) this.restart(id);
-    if (outage.staysDown === 'old') this.needed.waitForDisks();
-    this.recoverWithout(
-      { none: [], cut: this.cut, old: groups.old, sender: this.network.interrupted }[outage.staysDown],
-    );
-    if (outage.late !== 'none') this.network.dropNothing();
+    if (outage.late !== 'none') this.deliverLate(outage, dice);
+  }
+
+  /** As many nodes stay down as can be spared. If possible, the two that the failure interrupted come back. */
+  private cutPower(all: readonly NodeId[]): void {
+    for (const id of all) this.restart(id);
+    this.needed.noteStored();
+    const { from, to } = this.network.lastBeforeFailure ?? {};
+    this.recoverWithout([...all.filter((id) => id !== from && id !== to), ...all]);
+    this.heal();
+  }
+
+  private deliverLate(outage: Outage, dice: Dice): void {
+    const { ranking } = this;
+    if (outage.renewsRound) {
+      this.rank([]);
+      this.rank(ranking);
+    }
+    this.network.dropNothing();
     if (outage.late === 'missing') this.network.deliverMissing();
     if (outage.late === 'copies') this.network.deliverCopies(dice);
   }
