@@ -380,3 +380,14 @@ it.each([
   for (const [i, val] of values.entries()) run.step(2, TICK, [accept(i + 2, val)]);
   expect(run.wait(2)).toEqual(broken);
 });
+
+it.each([
+  [2, ['answers-accept']],
+  [5, []],
+])('judges a replica that refuses round 2 with a message, when the highest round is %i', (crnd, broken) => {
+  const run = new Run();
+  run.step(2, START, [send(1, { type: 'prepare', from: 2, slot: 1, crnd })]);
+  const accept = deliver(2, { type: 'accept', from: 2, slot: 1, rnd: 2, val: first });
+  run.step(0, accept, [send(2, { type: 'nack', rnd: crnd })]);
+  expect(run.wait(0)).toEqual(broken);
+});

@@ -125,20 +125,20 @@ export async function audit(
   const stopped = derived.filter(mayStopEarly);
   const harmless = stopped.filter(({ one }) => isQuick && one.class === 'harmless');
   const bounded = await earnMinPoints(lab, harmless, sizes, workers, store);
-  const mutants = stopped.map((entry) => bounded.find(({ one }) => one === entry.one) ?? entry);
+  const bugs = stopped.map((entry) => bounded.find(({ one }) => one === entry.one) ?? entry);
 
   // A range can take many failures, and only the first needs a counterexample.
-  const reported = mutants.filter(({ one }) => one.kind === 'mutant' && !isPointsOnly);
+  const reported = bugs.filter(({ one }) => one.kind === 'mutant' && !isPointsOnly);
   const catching = reported.map((entry) => ({ ...entry, checks: flawedChecks(entry).slice(0, 1) }));
   const explained = hasRanges ? await judge(catching, {}) : catching;
   const rechecked = await judge(reported.flatMap(skippedPublicChecks), { skipsExplaining: true });
   const publicCatchOf = ({ one }: Judged): string | undefined =>
-    [...mutants, ...rechecked]
+    [...bugs, ...rechecked]
       .filter((entry) => entry.one === one)
       .flatMap(flawedChecks)
       .find(({ hidden }) => !hidden)?.id;
   return Promise.all(
-    [...others, ...mutants].map(async (judged) => ({
+    [...others, ...bugs].map(async (judged) => ({
       ...judged.one,
       publicCatch: publicCatchOf(judged),
       ...pointsOf(lab, judged, passAbove),

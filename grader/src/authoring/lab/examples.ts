@@ -60,7 +60,7 @@ async function playExample(lab: Lab): Promise<Trace> {
 }
 
 /** Runs the scenario of a lab, and returns its trace as JSON, with a line for each step. */
-export async function recordExample(lab: Lab): Promise<string | undefined> {
+async function recordExample(lab: Lab): Promise<string | undefined> {
   const { example } = lab.manifest;
   if (example === undefined) return undefined;
   const trace = await playExample(lab);

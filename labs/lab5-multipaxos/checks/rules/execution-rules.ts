@@ -280,7 +280,7 @@ function wrongResult(
 
 function wrongBalance(due: ReadonlyMap<string, number>, accounts: readonly unknown[]): string | undefined {
   const given = new Map(accounts.filter(isBalance));
-  for (const account of new Set([...due.keys(), ...given.keys()])) {
+  for (const account of [...due.keys(), ...given.keys()]) {
     const balance = given.get(account) ?? 0;
     if (balance !== (due.get(account) ?? 0))
       return `balance ${balance} of ${formatValue(account)}; expected ${due.get(account) ?? 0}`;

@@ -48,7 +48,11 @@ export class DecidedLog {
   }
 
   balancesAfter(slot: number): Balances {
-    return new Map(this.entries.slice(0, slot).flatMap(({ changes }) => changes));
+    if (slot === this.last) return this.balances;
+    const balances = new Map<string, number>();
+    for (const { changes } of this.entries.slice(0, slot))
+      for (const [account, balance] of changes) balances.set(account, balance);
+    return balances;
   }
 
   /** The replicas of a slot. They are final up to `last + ALPHA`. */
