@@ -39,7 +39,7 @@ export class PaxosNode extends Node implements LeaderObserver {
     this.election.onStart();
     if ([rnd >= 0, clientValue !== '', decided !== ''].some(Boolean)) {
       (decided === '' ? () => this.goOn() : () => this.decide(decided))();
-    }
+    } else this.backOff();
   }
 
   override onRequest(_client: NodeId, { type, value }: Message): void {
@@ -47,7 +47,7 @@ export class PaxosNode extends Node implements LeaderObserver {
     this.proposer.clientValue = isFirst ? `${String(value)}` : this.proposer.clientValue;
     if (isFirst) {
       this.save();
-      this.goOn();
+      this.onTrust(this.election.leader());
     }
   }
 

@@ -30,7 +30,10 @@ export class PaxosNode extends Node implements LeaderObserver {
   override onStart(): void {
     const isBack = this.load();
     this.election.onStart();
-    if (!isBack) return;
+    if (!isBack) {
+      this.backOff();
+      return;
+    }
     if (this.decided === '') {
       this.goOn();
       return;
@@ -59,7 +62,7 @@ export class PaxosNode extends Node implements LeaderObserver {
     if (typeof value !== 'string') return;
     this.proposer.clientValue = value;
     this.save();
-    this.goOn();
+    this.onTrust(this.election.leader());
   }
 
   override onMessage(from: NodeId, message: Message): void {

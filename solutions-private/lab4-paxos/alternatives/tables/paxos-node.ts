@@ -52,6 +52,7 @@ export class PaxosNode extends Node implements LeaderObserver {
     const end = fields.get('decided');
     if (typeof end === 'string' && end !== '') this.decide(end);
     else if (fields.size > 0) this.goOn();
+    else this.backOff();
   }
 
   override onRequest(_client: NodeId, request: Message): void {
@@ -59,7 +60,7 @@ export class PaxosNode extends Node implements LeaderObserver {
     if (this.proposer.clientValue === '' && wishes.has(request.type)) {
       this.proposer.clientValue = String(wishes.get(request.type));
       this.save();
-      this.goOn();
+      this.onTrust(this.election.leader());
     }
   }
 

@@ -46,6 +46,8 @@ export class PaxosNode extends Node implements LeaderObserver {
       this.decide(ended);
     } else if (this.acceptor.rnd > -1 || this.proposer.clientValue.length > 0) {
       this.goOn();
+    } else {
+      this.backOff();
     }
   }
 
@@ -57,7 +59,7 @@ export class PaxosNode extends Node implements LeaderObserver {
         this.proposer.clientValue = request.value as string;
         this.save();
       }
-      if (!isTaken) this.goOn();
+      if (!isTaken) this.onTrust(this.election.leader());
     }
   }
 
