@@ -1,7 +1,6 @@
 import { checksOf, fc, property } from 'harness/author';
 import { progress } from '../guarantees.ts';
 import type { Lab4 } from './interface.ts';
-import { COUNT_ITSELF } from './rules/node-rules.ts';
 import { allDecided, draws, MS, propose, runPaxos, SOON, trusting } from './runs.ts';
 import { failovers, playFailover } from './support/fault-runs.ts';
 import { sentIn } from './support/messages.ts';
@@ -85,7 +84,7 @@ check(
   property(
     [draws],
     (_student, draw) => {
-      const run = runPaxos(draw, { stage: 'retries', nodes: 3, moreRules: [COUNT_ITSELF] });
+      const run = runPaxos(draw, { stage: 'retries', nodes: 3 });
       run.start();
       propose(run, draw);
       run.runFor(draw.crashAt);
@@ -302,10 +301,11 @@ check(
     [draws, fc.boolean()],
     (_student, draw, isLeader) => {
       // Node 0 has no client value, but it may trust itself.
+      let leader = 2;
       const setting = {
         stage: 'catch-up' as const,
         nodes: 3,
-        elections: trusting((id) => (id === 0 && isLeader ? 0 : 2)),
+        elections: trusting((id) => (id === 0 && isLeader ? 0 : leader)),
       };
       const deaf = runPaxos(draw, setting);
       deaf.drop('every learn to node 0', (_from, to, { type }) => type === 'learn' && to === 0);
@@ -326,6 +326,7 @@ check(
       propose(cut, draw);
       cut.runFor(25 * MS);
       cut.crash(2);
+      leader = 1;
       cut.heal();
       cut.expectEventually(
         progress('a node that received no messages for a while decides'),
@@ -340,7 +341,6 @@ check(
       propose(down, draw, [1, 2]);
       down.runFor(5 * MS);
       down.start(0);
-      propose(down, draw, [0]);
       down.expectEventually(progress('a node that was down decides'), () => allDecided(down), {
         within: SOON,
       });

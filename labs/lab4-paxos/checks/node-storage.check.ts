@@ -64,7 +64,8 @@ check(
           const deliver = (messages: readonly Message[]) => {
             for (const message of messages) {
               run.deliver(Number(message.from), 0, message);
-              run.runFor(MS);
+              // The next step shows whether an answer is overdue.
+              run.runFor(MS + 1);
             }
           };
           run.start(0);

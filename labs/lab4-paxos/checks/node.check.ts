@@ -108,6 +108,7 @@ check(
       run.runFor(3 * MS);
       propose(run, draw);
       run.expectEventually(progress('all nodes decide'), () => allDecided(run), { within: SOON });
+      run.runFor(MS);
 
       run.crash(0);
       run.restart(0);
@@ -224,7 +225,7 @@ check(
         expect(
           counts.reduce((sum, count) => sum + count, 0),
           `prepares, promises, accepts and learns of ${formatNodeCount(nodes)} (${counts.join(' + ')})`,
-        ).toBeLessThanOrEqual(4 * nodes + nodes * nodes);
+        ).toBeLessThanOrEqual(3 * nodes + nodes * nodes);
       }
     },
     { runs: 3 },

@@ -13,6 +13,7 @@ import { ELECTION_EVENTS, HeartbeatElection } from '../../paxos-common/heartbeat
 import { formatRole, type LeaderElection } from '../../paxos-common/leader-election.ts';
 import { RestlessElection, ScriptedElection } from '../../paxos-common/scripted-elections.ts';
 import type { Lab4 } from './interface.ts';
+import { SPREADING_RULES } from './rules/decision-rules.ts';
 import { paxosRules, RULES_OF, type RuleGroup, type Rules, SAFETY } from './rules.ts';
 import { clientWord } from './support/client-values.ts';
 import { safetyOf } from './support/outcomes.ts';
@@ -82,8 +83,6 @@ type Setting = ({ readonly nodes: number } | { readonly schedule: Schedule }) & 
   readonly isUntimed?: boolean;
   /** The run is watched with the rules of this stage and the earlier ones. */
   readonly stage: RuleGroup;
-  /** Further rules that hold in this run. */
-  readonly moreRules?: Rules;
   /** The ids of the rules that the check is about. Only these fail the run. */
   readonly about?: readonly string[];
   /** The values in messages that the check forges. */
@@ -98,7 +97,6 @@ export function runPaxos(
   {
     elections = heartbeats,
     stage,
-    moreRules = [],
     about = [],
     forgedValues,
     isUntimed = false,
@@ -108,8 +106,7 @@ export function runPaxos(
 ): Scenario {
   const elected = new Map<NodeId, LeaderElection>();
   const nodeCount = 'schedule' in setting ? setting.schedule.nodes : setting.nodes;
-  const isTimed = !isUntimed && (!('schedule' in setting) || hasTrueClocks(setting.schedule));
-  const rules = [...RULES_OF[stage], ...moreRules].filter((rule) => isTimed || SAFETY.includes(rule));
+  const rules = RULES_OF[stage].filter((rule) => !isUntimed || SAFETY.includes(rule));
   const run = simulate<Lab4>({
     seed: draw.seed,
     ...setting,
@@ -128,7 +125,7 @@ export function runPaxos(
           leaderOf: (id) => elected.get(id)?.leader(),
           hasHeartbeats: elections === heartbeats,
         },
-        rules,
+        'schedule' in setting ? excuseLateNodes(rules, setting.schedule) : rules,
       ),
       {
         view: {
@@ -149,8 +146,21 @@ export function runPaxos(
 }
 
 /** A node that is paused, or whose clock drifts, misses deadlines through no fault of its own. */
-function hasTrueClocks({ faults, clockRates }: Schedule): boolean {
-  return faults.every(({ type }) => type !== 'pause') && clockRates.every((rate) => rate === 1000);
+function excuseLateNodes(rules: Rules, { faults, clockRates }: Schedule): Rules {
+  const late = clockRates.flatMap((rate, id) => (rate === 1000 ? [] : id));
+  for (const fault of faults) if (fault.type === 'pause') late.push(fault.node);
+  if (late.length === 0) return rules;
+  // Catching up depends on the timers of other nodes too.
+  return rules
+    .filter((rule) => !SPREADING_RULES.includes(rule))
+    .map((rule) =>
+      SAFETY.includes(rule)
+        ? rule
+        : {
+            ...rule,
+            check: (step, history) => (late.includes(step.node) ? undefined : rule.check(step, history)),
+          },
+    );
 }
 
 /** A client proposes its value to each of these nodes, or to all nodes. Each `edition` has other values. */

@@ -3,7 +3,7 @@ import type { Origin } from '../../../paxos-common/acceptor-history.ts';
 import type { Duty } from '../../../paxos-common/duties.ts';
 import { PROGRESS, SECOND_VALUE, VALIDITY } from '../../guarantees.ts';
 import { NO_ROUND, NO_VALUE } from '../interface.ts';
-import { isDecide, received, roundOf, sentIn } from '../support/messages.ts';
+import { isDecide, keyOf, received, roundOf, sentIn } from '../support/messages.ts';
 import { includes, type Vote, voteIn } from './acceptor-history.ts';
 import { inTime } from './duties.ts';
 import type { History } from './history.ts';
@@ -180,13 +180,16 @@ function formatVote({ rnd, val }: Vote): string {
 
 function dutyToAnswer(type: 'prepare' | 'accept', step: ObservedStep, history: History): Duty | undefined {
   const message = received(step, type);
-  if (message === undefined || message.from === step.node) return undefined;
-  const { acceptor, hasEverDecided, life } = history.of(step.node);
+  if (message === undefined) return undefined;
+  const { highestRound, hasEverDecided, receivers, crnd } = history.of(step.node);
   const rnd = roundOf(message);
-  // A restarted node may have stored a round or a decision that no step has shown.
-  if (hasEverDecided || life > 0 || rnd < acceptor.highestKnown + (type === 'prepare' ? 1 : 0))
-    return undefined;
+  if (hasEverDecided || rnd < highestRound) return undefined;
   const answer = type === 'prepare' ? 'promise' : 'learn';
+  if (message.from === step.node) {
+    const isAnswered =
+      history.mayBeHidden(answer, step.node, rnd) || receivers.has(keyOf({ type: answer, rnd }));
+    if (isAnswered || rnd !== crnd || (type === 'prepare' && history.proposed.has(rnd))) return undefined;
+  } else if (type === 'prepare' && rnd === highestRound) return undefined;
   return {
     text: `did not answer the ${type} for round ${rnd} with a ${answer}, although it knew no higher round`,
     handlers: [type === 'prepare' ? PREPARE : ACCEPT, 'PaxosNode.onMessage'],

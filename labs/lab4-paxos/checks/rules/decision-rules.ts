@@ -96,11 +96,10 @@ export const LEARNER_RULES: readonly Rule<History>[] = [
     check: inTime((step, history) => {
       const { event } = step;
       const node = history.of(step.node);
-      if (event.type !== 'deliver' || event.message.type !== 'learn' || node.hasEverDecided || node.life > 0)
-        return undefined;
+      if (event.type !== 'deliver' || event.message.type !== 'learn' || node.hasEverDecided) return undefined;
       const rnd = Number(event.message.rnd);
       // Its learner may have moved on, even with a learn of its own that no step shows.
-      if (rnd < Math.max(node.learnRound, node.acceptor.highestKnown)) return undefined;
+      if (rnd < node.highestRound) return undefined;
       const senders = new Set([event.from, ...(rnd === node.learnRound ? node.learnsFrom : [])]);
       if (senders.size < history.quorum) return undefined;
       const text = `did not decide after learns from ${formatNodes(senders)} in round ${rnd}`;

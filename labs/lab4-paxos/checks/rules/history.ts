@@ -30,6 +30,8 @@ export interface ReceivedVote extends Vote {
 export class NodeHistory {
   life = 0;
   crashedIn: ObservedStep | undefined;
+  /** The highest round that it may have known then. */
+  knownAtCrash = NO_ROUND;
 
   readonly acceptor = new SingleSlotAcceptor();
   readonly duties: OpenDuties = new Map();
@@ -42,8 +44,6 @@ export class NodeHistory {
   /** The steps in which they arrived. */
   readonly requestSteps = new Map<string, ObservedStep>();
   requestsInThisLife = 0;
-  /** Prepares, accepts and learns that have arrived in this life. */
-  messagesInThisLife = 0;
   /** The last round that it has prepared in this life. */
   crnd = NO_ROUND;
   /** The promises that it has received, by round and sender. */
@@ -52,7 +52,7 @@ export class NodeHistory {
   // Learner.
   /** The learns that it has received, by round and sender. */
   readonly learns = new Map<number, Map<NodeId, ReceivedVote>>();
-  /** The highest round of a learn in this life, and its senders. */
+  /** The highest round of a learn, and its senders in this life. */
   learnRound = NO_ROUND;
   learnsFrom = new Set<NodeId>();
   /** Messages of the student's own types. */
@@ -69,6 +69,8 @@ export class NodeHistory {
   mayProposeUntil = -1;
   /** Whether it has started a round since it last came to trust itself. */
   isRetrying = false;
+  /** Whether it has had no reason to give up `crnd`. */
+  isInRound = false;
   /** Whether it had to start rounds after its last step. */
   isDue = false;
   /** The step since which it has to start rounds, until it starts one. */
@@ -84,10 +86,16 @@ export class NodeHistory {
   timer: LastTimer = {};
   lastStep = 0;
 
+  /** The highest round that it has heard of. */
+  get highestRound(): number {
+    return Math.max(this.learnRound, this.acceptor.highestKnown);
+  }
+
   /** Starts a new life. What the node has said still binds it. */
   crash(step: ObservedStep): void {
     this.life++;
     this.crashedIn = step;
+    this.knownAtCrash = this.highestRound;
     this.duties.clear();
     this.acceptor.crash();
     this.mayProposeUntil = -1;
@@ -95,9 +103,7 @@ export class NodeHistory {
     this.isDue = false;
     this.isRetrying = false;
     this.requestsInThisLife = 0;
-    this.messagesInThisLife = 0;
     this.crnd = NO_ROUND;
-    this.learnRound = NO_ROUND;
     this.learnsFrom = new Set();
     this.decision = undefined;
     this.roundStarts = [];
@@ -136,7 +142,7 @@ export class History {
   }
 
   /** Whether a node may have handled its own message for a round directly, which no step shows. */
-  mayBeHidden(type: 'prepare' | 'promise' | 'accept', node: NodeId, rnd: number): boolean {
+  mayBeHidden(type: 'prepare' | 'promise' | 'accept' | 'learn', node: NodeId, rnd: number): boolean {
     return rnd % this.setting.nodeCount === node && !this.looped.has(type);
   }
 
@@ -205,6 +211,9 @@ export class History {
     const { event } = step;
     switch (event.type) {
       case 'crash':
+        // A leader may have promised a round to itself while it still held back the prepares.
+        if (step.time <= node.mayProposeUntil && !this.looped.has('prepare'))
+          node.acceptor.highestKnown = Number.POSITIVE_INFINITY;
         node.crash(step);
         break;
       case 'request': {
@@ -264,7 +273,6 @@ export function stepsOf(votes: Iterable<ReceivedVote>): readonly ObservedStep[] 
 }
 
 function addMessage(node: NodeHistory, from: NodeId, message: Message, step: ObservedStep): void {
-  if (isOfRoles(message) && message.type !== 'promise') node.messagesInThisLife++;
   switch (message.type) {
     case 'prepare':
     case 'accept':

@@ -7,14 +7,14 @@ export type LastTimer = Pick<Mistake, 'cause' | 'effect'>;
 export function lastTimer(step: ObservedStep, before: LastTimer): LastTimer {
   const { event, effects } = step;
   const effect = effects.findLastIndex(
-    (one) => (one.type === 'setTimer' || one.type === 'cancelTimer') && isOwn(one.name),
+    (one) => (one.type === 'setTimer' || one.type === 'cancelTimer') && isOwnTimer(one.name),
   );
   if (effect >= 0) return { cause: step, effect };
-  const hasNone = event.type === 'start' || (event.type === 'timer' && isOwn(event.name));
+  const hasNone = event.type === 'start' || (event.type === 'timer' && isOwnTimer(event.name));
   return hasNone ? { cause: step } : before;
 }
 
 /** The other one belongs to the election. */
-function isOwn(timer: string): boolean {
+export function isOwnTimer(timer: string): boolean {
   return timer !== 'timeout';
 }

@@ -2,18 +2,20 @@ import {
   formatNodes,
   formatValue,
   type Message,
+  type Mistake,
   type NodeId,
   type ObservedStep,
   type Rule,
 } from 'harness/author';
 import { PROGRESS, SECOND_VALUE, VALIDITY } from '../../guarantees.ts';
-import { isDecide, isOfRoles, keyOf, received, sentIn } from '../support/messages.ts';
+import { isDecide, isOfRoles, keyOf, received, roundOf, sentIn } from '../support/messages.ts';
 import { inTime } from './duties.ts';
 import { type History, stepsOf } from './history.ts';
 import {
   BACK_OFF,
   idleAfter,
   MAX_WAIT,
+  mayGiveUp,
   newPrepare,
   roundStartsAfter,
   shouldPropose,
@@ -73,12 +75,12 @@ export const ROUND_RULES: readonly Rule<History>[] = [
     explains: [PROGRESS.id],
     hint: 'Use `env.broadcast`, which includes this node.',
     check: inTime((step, history) => {
-      const { receivers, decision, life } = history.of(step.node);
-      // A node may repeat a message to some nodes only, also one that a crash has kept from leaving.
-      if (decision !== undefined || life > 0) return undefined;
+      const { receivers, decision, knownAtCrash } = history.of(step.node);
+      if (decision !== undefined) return undefined;
       for (const { message, index } of sentIn(step.effects, 'prepare', 'accept', 'learn')) {
         const key = keyOf(message);
-        if (receivers.has(key)) continue;
+        // A node may repeat a message to some nodes only, also one that a crash has kept from leaving.
+        if (receivers.has(key) || roundOf(message) <= knownAtCrash) continue;
         const missingAfter = ({ effects }: ObservedStep): readonly NodeId[] => {
           const sent = sentIn(effects, message.type);
           return history.ids.filter(
@@ -143,10 +145,10 @@ export const ROUND_RULES: readonly Rule<History>[] = [
     explains: [PROGRESS.id],
     hint: 'Try to start a round in `onRequest` and in `onTrust`.',
     check: inTime((step, history) => {
-      const { crnd, receivers, life, messagesInThisLife, requestSteps } = history.of(step.node);
-      const hasStarted = life > 0 || crnd >= 0 || receivers.has(keyOf({ type: 'accept', rnd: 0 }));
+      const { receivers, life, highestRound, requestSteps } = history.of(step.node);
       // It may give the round of another node time to finish.
-      if (hasStarted || messagesInThisLife > 0 || !shouldPropose(step, history)) return undefined;
+      if (life > 0 || highestRound >= 0 || !shouldPropose(step, history)) return undefined;
+      if (receivers.has(keyOf({ type: 'accept', rnd: 0 }))) return undefined;
       return {
         text: `started no round within ${history.setting.ms} ms, although it trusted itself and had a client value`,
         handlers: [handlerOf(step)],
@@ -155,39 +157,58 @@ export const ROUND_RULES: readonly Rule<History>[] = [
         isEndedBy: (later) =>
           sentIn(later.effects, 'prepare', 'accept').length > 0 ||
           later.effects.some(isDecide) ||
+          (later.event.type === 'deliver' && isOfRoles(later.event.message)) ||
           !shouldPropose(later, history),
       };
     }),
   },
+  {
+    id: 'propose-on-quorum',
+    requirement: '4.5',
+    explains: [PROGRESS.id],
+    hint: 'Send the accept in each round that gets a quorum of promises.',
+    check: onPromise((senders, rnd, _node, { quorum }) => {
+      if (senders.length < quorum) return undefined;
+      const text = `sent no accept after promises from ${formatNodes(senders)} for round ${rnd}`;
+      return { text, handlers: ['Proposer.handlePromise', 'PaxosNode.onMessage'], due: 'accept' };
+    }),
+  },
+  {
+    id: 'count-itself',
+    requirement: '4.11',
+    explains: [PROGRESS.id],
+    hint: 'Use `env.broadcast`, which includes this node.',
+    check: onPromise((senders, rnd, node, history) => {
+      const isDirect = history.mayBeHidden('prepare', node, rnd) && history.mayBeHidden('promise', node, rnd);
+      const owner = history.owners.get(rnd);
+      if (!isDirect || owner === undefined || senders.length + 1 !== history.quorum) return undefined;
+      const text = `neither sent its prepare for round ${rnd} to itself nor counted its own promise, which would complete a quorum`;
+      return { text, handlers: [], cause: owner.cause, effect: owner.effect, due: 'prepare' };
+    }),
+  },
 ];
 
-/** Only for runs with a single leader: otherwise a node may have given up its round for reasons that no step shows. */
-export const COUNT_ITSELF: Rule<History> = {
-  id: 'count-itself',
-  requirement: '4.11',
-  explains: [PROGRESS.id],
-  hint: 'Use `env.broadcast`, which includes this node.',
-  check: inTime((step, history) => {
-    const { crnd, acceptor, decision } = history.of(step.node);
-    if (received(step, 'promise')?.rnd !== crnd || acceptor.highestKnown > crnd || decision !== undefined)
-      return undefined;
-    if (!history.mayBeHidden('prepare', step.node, crnd) || history.proposed.has(crnd)) return undefined;
+/** An accept is due if `describe` returns a mistake for the promises of the node's current round. */
+function onPromise(
+  describe: (senders: readonly NodeId[], rnd: number, node: NodeId, history: History) => Mistake | undefined,
+): Rule<History>['check'] {
+  return inTime((step, history) => {
+    const promise = received(step, 'promise');
+    if (promise === undefined) return undefined;
+    const { crnd, isInRound, highestRound, knownAtCrash } = history.of(step.node);
+    const isCurrent = isInRound && promise.rnd === crnd && crnd === highestRound && crnd > knownAtCrash;
+    if (!isCurrent || history.proposed.has(crnd)) return undefined;
     const promises = history.promisesFor(crnd, step);
-    const owner = history.owners.get(crnd);
-    if (owner === undefined || promises.has(step.node) || promises.size + 1 !== history.quorum)
-      return undefined;
-    const text = `neither sent its prepare for round ${crnd} to itself nor counted its own promise, which would complete a quorum`;
-    return {
-      text,
-      handlers: [],
-      cause: owner.cause,
-      effect: owner.effect,
-      due: 'prepare',
-      named: stepsOf(promises.values()),
-      isEndedBy: ({ effects }) => sentIn(effects, 'accept').length > 0 || effects.some(isDecide),
-    };
-  }),
-};
+    const mistake = describe([...promises.keys()], crnd, step.node, history);
+    return (
+      mistake && {
+        ...mistake,
+        named: stepsOf(promises.values()),
+        isEndedBy: (later) => sentIn(later.effects, 'accept').length > 0 || mayGiveUp(later, history),
+      }
+    );
+  });
+}
 
 /** How a leader repeats rounds. */
 export const RETRY_RULES: readonly Rule<History>[] = [

@@ -1,6 +1,15 @@
 import type { Message, NodeId, ObservedStep } from 'harness/author';
-import { contains, isDecide, isHeartbeat, isOfOwnType, type Sent, sentIn } from '../support/messages.ts';
+import {
+  contains,
+  isDecide,
+  isHeartbeat,
+  isOfOwnType,
+  roundOf,
+  type Sent,
+  sentIn,
+} from '../support/messages.ts';
 import type { History, NodeHistory } from './history.ts';
+import { isOwnTimer } from './last-timer.ts';
 
 /** The longest time between two attempts, in multiples of `ms`. The handout says 20; the rest is `MAX_GAP`. */
 export const MAX_WAIT = 24;
@@ -33,6 +42,15 @@ export function newPrepare({ node, effects }: ObservedStep, history: History): S
   return sentIn(effects, 'prepare').find(({ message }) => message.crnd !== history.of(node).crnd);
 }
 
+/** Whether this step allows a node to give up its round. A message of the student's own type may be a rejection. */
+export function mayGiveUp(step: ObservedStep, history: History): boolean {
+  const { event, node } = step;
+  if (history.setting.leaderOf(node) !== node || step.effects.some(isDecide)) return true;
+  if (event.type === 'timer') return isOwnTimer(event.name);
+  if (event.type !== 'deliver' || isHeartbeat(event.message)) return false;
+  return isOfOwnType(event.message) || roundOf(event.message) > history.of(node).crnd;
+}
+
 /** For how long a node should have started a round, in ms. */
 export function idleAfter(step: ObservedStep, history: History): number {
   if (isTrying(step) || step.effects.some(isDecide) || !shouldPropose(step, history)) return 0;
@@ -42,7 +60,7 @@ export function idleAfter(step: ObservedStep, history: History): number {
 /** For how long an undecided node has neither asked for a known decision nor been told it, in ms. */
 export function uninformedAfter(step: ObservedStep, history: History): number {
   const node = history.of(step.node);
-  if (node.hasEverDecided || !isInvolved(node) || step.effects.some(isDecide)) return 0;
+  if (node.hasEverDecided || step.effects.some(isDecide)) return 0;
   const isAsking = sentIn(step.effects).some(({ message }) => !isHeartbeat(message));
   const isKnown = [...history.nodes.values()].some(({ decision }) => decision !== undefined);
   return isKnown && !isAsking ? node.uninformed + waited(step, history) : 0;
@@ -76,7 +94,9 @@ export function advanceWaits(history: History, step: ObservedStep): void {
   node.idle = idleAfter(step, history);
   node.uninformed = uninformedAfter(step, history);
   node.roundStarts = roundStartsAfter(step, history);
-  node.isRetrying = mayPropose && (node.isRetrying || newPrepare(step, history) !== undefined);
+  const isNewRound = mayPropose && newPrepare(step, history) !== undefined;
+  node.isRetrying = isNewRound || (mayPropose && node.isRetrying);
+  node.isInRound = isNewRound || (node.isInRound && !mayGiveUp(step, history));
   // A prepare may leave up to `ms` after the node started its round.
   node.mayProposeUntil = mayPropose
     ? Number.POSITIVE_INFINITY
@@ -97,11 +117,6 @@ function isTrying({ effects }: ObservedStep): boolean {
 function endWait(node: NodeHistory): void {
   node.uninformed = 0;
   node.ignoredSince = undefined;
-}
-
-/** A node that knows nothing of Paxos doesn't have to ask for its decision. */
-function isInvolved({ requestsInThisLife, messagesInThisLife }: NodeHistory): boolean {
-  return requestsInThisLife + messagesInThisLife > 0;
 }
 
 function waited({ event, time, node }: ObservedStep, history: History): number {

@@ -92,12 +92,10 @@ export const failovers: fc.Arbitrary<Failover> = fc
 export function playFailover(draw: Failover, at: number, afterEffects: number): void {
   const { nodes = 3, isUninformed = false } = draw;
   const [next, first] = [nodes - 2, nodes - 1];
-  const ending = new Ending(draw);
   const run = runPaxos(draw, {
     stage: 'catch-up',
     nodes,
     elections: trusting(() => Math.max(...run.up)),
-    onStep: ending.onStep,
   });
   if (isUninformed)
     run.drop(
@@ -117,7 +115,8 @@ export function playFailover(draw: Failover, at: number, afterEffects: number): 
     run.crash(first);
     run.runFor(20 * MS);
     run.dropNothing();
-    ending.expectCatchUp(run);
+    // A decision spreads without a further request.
+    if (run.up.some((id) => decisions(run, id).length > 0)) expectTermination(run);
     propose(run, draw, run.up);
   }
   run.expectEventually(progress('the other nodes decide'), () => allDecided(run, run.ids.slice(0, -1)), {
@@ -125,42 +124,21 @@ export function playFailover(draw: Failover, at: number, afterEffects: number): 
   });
 }
 
-/** A node that has heard of no value or round since it started needn't ask (4.22). It gets a closing request once the others have decided. */
+/** Ends a run with faults. */
 class Ending {
   readonly withoutValue = new Set<NodeId>();
-  readonly #involved = new Set<NodeId>();
 
   constructor(private readonly draw: Draw) {}
 
   readonly onStep = ({ node, event }: ObservedStep): void => {
-    if (event.type === 'start') {
-      this.withoutValue.add(node);
-      this.#involved.delete(node);
-    }
+    if (event.type === 'start') this.withoutValue.add(node);
     if (event.type === 'request') this.withoutValue.delete(node);
-    if (
-      event.type === 'request' ||
-      (event.type === 'deliver' && /^(prepare|accept|learn)$/.test(event.message.type))
-    )
-      this.#involved.add(node);
   };
-
-  /** A decision spreads without a further request, if all nodes know that there may be one. */
-  expectCatchUp(run: Scenario): void {
-    const isDecided = run.up.some((id) => decisions(run, id).length > 0);
-    if (isDecided && run.up.every((id) => this.#involved.has(id))) expectTermination(run);
-  }
 
   expect(run: Scenario, leader: NodeId = Math.max(...run.up), edition = 0): void {
     // The leader may have lost its value in a crash.
     if (this.withoutValue.has(leader)) propose(run, this.draw, [leader], edition);
-    expectTermination(
-      run,
-      run.up.filter((id) => this.#involved.has(id)),
-    );
-    const rest = run.up.filter((id) => allDecided(run, [id]) !== true);
-    propose(run, this.draw, rest);
-    if (rest.length > 0) expectTermination(run);
+    expectTermination(run);
   }
 }
 
