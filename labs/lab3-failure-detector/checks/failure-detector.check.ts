@@ -223,6 +223,8 @@ check(
       'suspect(0)',
       'suspect(4)',
     ]);
+    // The rules report a missing reply.
+    run.deliver(4, 0, request);
   },
 );
 

@@ -175,8 +175,11 @@ const DETECTOR_RULES: readonly Rule<History>[] = [
     check: (step, history) => {
       const isDue = step.event.type === 'start' || isTimeout(step.event);
       const { delay } = history.after(step);
-      const index = step.effects.findLastIndex(({ type }) => type === 'setTimer');
+      const index = step.effects.findLastIndex(
+        (one) => one.type === 'setTimer' || (one.type === 'cancelTimer' && one.name === TIMEOUT),
+      );
       const timer = step.effects[index];
+      if (timer?.type === 'cancelTimer') return mistake(step, history, `canceled "${TIMEOUT}"`, index);
       const set = timer?.type === 'setTimer' ? timer : undefined;
       if (isDue ? set?.name === TIMEOUT && set.ms === delay : set === undefined) return undefined;
       const actual = set === undefined ? 'no timer' : `timer ${formatValue(set.name)} to ${set.ms} ms`;
