@@ -1,4 +1,4 @@
-import { type Effect, formatNodes, type Message, type Rule } from 'harness/author';
+import { formatNodes, type Message, type ObservedStep, type Rule } from 'harness/author';
 import { formatRequest, formatRequestId } from '../../../bank-common/format-order.ts';
 import { isSameValue, isValue } from '../../../bank-common/values.ts';
 import type { Duty } from '../../../paxos-common/duties.ts';
@@ -18,14 +18,14 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
     requirement: '5.1',
     explains: NO_PROGRESS,
     hint: 'Only the rounds that it promised or accepted count.',
-    check: inTime(({ effects }, history) => dutyToAnswer('prepare', effects, history)),
+    check: inTime((step, history) => dutyToAnswer('prepare', step, history)),
   },
   {
     id: 'answers-accept',
     requirement: '5.3',
     explains: NO_PROGRESS,
     hint: 'A round that is equal to the promised one is accepted.',
-    check: inTime(({ effects }, history) => dutyToAnswer('accept', effects, history)),
+    check: inTime((step, history) => dutyToAnswer('accept', step, history)),
   },
   {
     id: 'redirects-waiting',
@@ -94,6 +94,7 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
       if (!node.showsOwnPromises && !promises.some(([from]) => from === id)) promises.pop();
       const reported = Math.max(0, ...promises.flatMap(([, slots]) => [...slots.keys()]));
       for (let slot = node.executed + 1; slot <= Math.min(reported, node.executed + ALPHA); slot++) {
+        if (!history.log.isSameConfiguration(node.executed + 1, slot)) break;
         if (sent.some(({ message }) => message.type === 'accept' && message.slot === slot)) continue;
         if (history.isDecided(slot) || node.proposed.get(slot)?.rnd === node.crnd) continue;
         const text = `did not propose slot ${slot}, although a quorum has promised round ${node.crnd} and reported slots up to ${reported}`;
@@ -295,11 +296,7 @@ export const RETRY_RULES: readonly Rule<RunHistory>[] = [
   },
 ];
 
-function dutyToAnswer(
-  type: 'prepare' | 'accept',
-  effects: readonly Effect[],
-  history: RunHistory,
-): Duty | undefined {
+function dutyToAnswer(type: 'prepare' | 'accept', step: ObservedStep, history: RunHistory): Duty | undefined {
   const { event, node } = history.now;
   if (event.type !== 'deliver' || event.message.type !== type) return undefined;
   const { message } = event;
@@ -307,28 +304,36 @@ function dutyToAnswer(
   const isPrepare = type === 'prepare';
   const isOld = isPrepare ? roundOf(message) <= node.receivedRound : roundOf(message) < node.receivedRound;
   const due = isPrepare ? 'promise' : 'learn';
-  if (isOld || isAnswered(history, due, message) || mayIgnore(history, message, effects)) return undefined;
+  const isEndedBy = (later: ObservedStep): boolean =>
+    isAnswered(history, due, message) || isRefusedIn(later, history, message);
+  if (isOld || isEndedBy(step) || mayIgnore(history, message)) return undefined;
   const what = isPrepare ? `round ${String(crnd)}` : `slot ${String(slot)} in round ${String(rnd)}`;
   return {
     text: `did not answer the ${type} of ${what}; the highest round before was ${node.receivedRound}`,
     due,
-    isEndedBy: () => isAnswered(history, due, message),
+    isEndedBy,
     handlers: [isPrepare ? 'Acceptor.handlePrepare' : 'Acceptor.handleAccept'],
   };
 }
 
 /** The handout's reasons to leave a prepare or accept unanswered, besides a round that is too low. */
-function mayIgnore(history: RunHistory, message: Message, effects: readonly Effect[]): boolean {
+function mayIgnore(history: RunHistory, message: Message): boolean {
   const { node } = history.now;
   const slot = Number(message.slot);
-  const isRefused = effects.some((effect) => effect.type === 'send' && effect.to === message.from);
   return (
     // It may pass its own answer to its roles directly.
     message.from === history.now.id ||
     slot <= node.everExecuted ||
     slot > node.executed + ALPHA ||
-    !staysReplica(history) ||
-    (isRefused && history.highestRound > roundOf(message))
+    !history.log.isSameConfiguration(node.executed + 1, slot) ||
+    !staysReplica(history)
+  );
+}
+
+/** Once there is a higher round, any message to the leader may be a refusal. */
+function isRefusedIn({ effects }: ObservedStep, { highestRound }: RunHistory, message: Message): boolean {
+  return (
+    highestRound > roundOf(message) && effects.some((one) => one.type === 'send' && one.to === message.from)
   );
 }
 

@@ -17,8 +17,13 @@ export class NeededReplicas {
     this.bank.run.runFor(2 * MS);
   }
 
-  /** Takes all that the replicas have executed for stored. */
-  noteStored(): void {
+  /** Call it when all nodes have just restarted, and so show what is on their disks. */
+  readDisks(): void {
+    this.stored = 0;
+    this.noteStored();
+  }
+
+  private noteStored(): void {
     const { facts, outcomes } = this.bank;
     const replicas = facts.replicasOf(outcomes.last + 1);
     const informed = replicas.filter((id) => facts.replicasOf(facts.executed(id) + 1) === replicas);

@@ -183,7 +183,7 @@ class Player {
   /** As many nodes stay down as can be spared. If possible, the two that the failure interrupted come back. */
   private cutPower(all: readonly NodeId[]): void {
     for (const id of all) this.restart(id);
-    this.needed.noteStored();
+    this.needed.readDisks();
     const { from, to } = this.network.lastBeforeFailure ?? {};
     this.recoverWithout([...all.filter((id) => id !== from && id !== to), ...all]);
     this.heal();
