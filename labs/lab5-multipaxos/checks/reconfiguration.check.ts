@@ -84,6 +84,22 @@ check(
     split.propose(3, refused(101), [2]);
     split.finish(0);
 
+    // Two old replicas store their state and restart before the change takes effect. They must not go on without the new one.
+    const pending = new Script({ hasDisk: true });
+    pending.bank.run.drop(
+      'every accept once the change is answered',
+      (_from, _to, { type }) => type === 'accept' && pending.bank.outcomes.answerTo(change(2)) !== undefined,
+    );
+    pending.trust(2);
+    send(pending.bank, 2, change(2));
+    pending.bank.run.runFor(10 * MS);
+    pending.restart(0, 1);
+    pending.elect(2, [0, 1]);
+    pending.propose(2, refused(100), []);
+    pending.elect(0, [1]);
+    pending.propose(0, refused(101), [1]);
+    pending.finish(2);
+
     const bank = runBank({ nodes: 4, replicas: [0, 1, 2], hasDisk: true }, fixed(2));
     const { run } = bank;
     run.start();

@@ -77,7 +77,7 @@ export function outages(scope: Scope): fc.Arbitrary<readonly Outage[]> {
       'fixed-replicas': { nodes: [3, 3, 3, 4, 5], maxLength: 3, draw: drawOutage },
       changes: { nodes: [4, 5, 5, 5, 6], maxLength: 3, draw: drawChange },
       // A large state takes long to build, so more reigns share it.
-      'large-state': { nodes: [4], maxLength: 10, draw: drawTransfer },
+      'large-state': { nodes: [4], maxLength: 12, draw: drawTransfer },
     }[scope],
   );
 }
@@ -159,7 +159,7 @@ function drawTransfer(dice: ReignDice): OutageFields {
     restarts: dice.pick('none', 'none', 'new', 'all'),
     staysDown: dice.pick('none', 'sender'),
     slowMs: dice.pick(undefined, 30, 30, 60, 90),
-    powerFailsAfter: dice.chance(0.6) ? dice.below(80_000) : undefined,
+    powerFailsAfter: dice.chance(0.5) ? dice.below(80_000) : undefined,
     ticks: dice.pick(2, 3, 4),
     isBusy: dice.chance(0.9),
     spreadsRequests: dice.chance(0.9) || undefined,
