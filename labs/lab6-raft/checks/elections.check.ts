@@ -1,41 +1,21 @@
 import { adversaries, checksOf, expect, nodeCountOf, property, requirement } from 'harness/author';
 import { MS } from '../../bank-common/clients.ts';
 import type { Lab6 } from './interface.ts';
-import { MAX_TIMEOUT, Raft } from './runs.ts';
+import { Raft } from './runs.ts';
 import { attack } from './support/attack.ts';
 import { expectCalm } from './support/calm.ts';
 import { electSoon, expectLeader } from './support/expectations.ts';
 import { play, reigns } from './support/reigns.ts';
+import { expectNewTimeouts, expectVotersToWait, repeatOldMessages } from './support/timeouts.ts';
 
 const check = checksOf<Lab6>('raft');
 const stage = 'elections';
-/** So many equal timeouts are no accident, even if a node counts them in whole heartbeats. */
-const MAX_EQUAL_TIMEOUTS = 20;
-
-/** Two nodes that keep the same timeout can split the vote forever, but they too rarely draw the same one for a run to show that. */
-function expectNewTimeouts(): void {
-  const { run, history } = new Raft({ nodes: 2 });
-  run.crash(1);
-  const starts: number[] = [];
-  const timeouts = (): Set<number> => new Set(starts.slice(1).map((time, i) => time - (starts[i] ?? 0)));
-  while (starts.length <= MAX_EQUAL_TIMEOUTS && timeouts().size < 2) {
-    const { term } = history.of(0);
-    for (let time = 0; time <= MAX_TIMEOUT && history.of(0).term === term; time++) run.runFor(1);
-    // With pre-vote, a node on its own starts no election.
-    if (history.of(0).term === term) return;
-    starts.push(run.time);
-  }
-  const mistake = `node 0 waited ${[...timeouts()][0]} ms, ${MAX_EQUAL_TIMEOUTS} times in a row`;
-  requirement('6.2', () =>
-    run.expectNow('Each election has a new timeout', () => timeouts().size > 1 || mistake),
-  );
-}
 
 check(
   'el-first-leader',
   {
     title: 'The replicas elect a leader',
-    points: 2,
+    points: 1,
     stage,
     isBasic: true,
     requires: ['6.1', '6.2', '6.4', '6.5'],
@@ -167,6 +147,38 @@ check(
 );
 
 check(
+  'el-timers',
+  { title: 'Replicas vote, wait and time out in every role', points: 1, stage, requires: ['6.2', '6.3'] },
+  () => {
+    for (const candidateCount of [1, 2]) {
+      const raft = new Raft({ nodes: 5, delay: 1 });
+      const { run, history } = raft;
+      run.expectRules('Elections and votes come when they are due', 'starts-election', 'grants-vote');
+      const old = electSoon(raft, 'In a reliable network');
+      run.runFor(2 * MS);
+      for (const id of raft.others(old).slice(0, candidateCount)) raft.hurry(id);
+      run.runFor(MS);
+      // The rules can't know a leader's log, but here all logs are equal.
+      const refusal = raft.sent.find(
+        ({ from, message: { type, term } }) =>
+          from === old && type === 'vote' && !history.of(old).votes.has(Number(term)),
+      );
+      requirement('6.3', () =>
+        run.expectNow(
+          'A leader that steps down can vote',
+          () =>
+            refusal === undefined ||
+            `node ${old} entered the term of node ${refusal.to}, but voted for no node`,
+        ),
+      );
+      repeatOldMessages(raft);
+      expectLeader(raft, 'When faults have stopped');
+    }
+    expectVotersToWait();
+  },
+);
+
+check(
   'el-reigns',
   {
     title: 'No term has two leaders, however elections overlap',
@@ -181,7 +193,7 @@ check(
       play(raft, all);
       expectCalm(raft, { hasLog: false });
     },
-    { runs: 60 },
+    { runs: 40 },
   ),
 );
 

@@ -1,7 +1,12 @@
 import type { Value as Data, Env, Message } from 'harness/author';
+import { MS } from '../../bank-common/clients.ts';
 import type { Value } from '../../bank-common/types.ts';
 import { isValue } from '../../bank-common/values.ts';
 import type { Bank } from './support/bank.ts';
+
+export const MAX_TIMEOUT = 6 * MS;
+/** The longest that a replica may put off a step. */
+export const MAX_DELAY = MS / 4;
 
 /** Lab 6's submission, as its checks use it. */
 export interface Lab6 {

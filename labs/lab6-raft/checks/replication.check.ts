@@ -50,6 +50,12 @@ check('rp-redirect', { title: 'A follower redirects clients', points: 1, stage, 
   const leader = electSoon(raft, 'In a reliable network');
   for (const id of raft.others(leader))
     expect(redirectOf(id), `the leader in the redirect of node ${id}`).toBe(leader);
+  // The rules judge the redirects of a candidate, and of a leader that has stepped down.
+  raft.run.drop('every vote', (_from, _to, { type }) => type === 'vote');
+  raft.hurry(raft.others(leader)[0] ?? 0);
+  raft.run.runFor(MS / 2);
+  for (const id of raft.run.ids) raft.submit(id);
+  raft.run.runFor(MS);
 });
 
 check(
@@ -96,6 +102,25 @@ check(
       raft.run.runFor(MS / 2);
       expectAgreement(raft, 'After the leader crashed');
     }
+  },
+);
+
+check(
+  'rp-hopeless-candidate',
+  { title: 'A candidate that can’t win holds up no election', points: 0, stage, requires: ['6.2', '6.19'] },
+  () => {
+    const raft = new Raft({ delay: 1 });
+    const { run } = raft;
+    const leader = electSoon(raft, 'In a reliable network');
+    const [behind = 0] = raft.others(leader);
+    run.cut(leader, behind);
+    expectAnswer(raft, 'While one follower is cut off', raft.submit(leader));
+    run.crash(leader);
+    for (let count = 0; count < 6 && raft.leaders.length === 0; count++) {
+      raft.hurry(behind);
+      run.runFor(2 * MS);
+    }
+    expectAgreement(raft, 'After the leader crashed');
   },
 );
 

@@ -4,10 +4,12 @@ import {
   type ObservedStep,
   type RunView,
   ruleChecker,
+  type Schedule,
   type Violation,
 } from 'harness/author';
 import { toRaftMessage } from './interface.ts';
 import { COMMIT_RULES } from './rules/commit-rules.ts';
+import { Duties } from './rules/duties.ts';
 import { ELECTION_RULES } from './rules/election-rules.ts';
 import { History } from './rules/history.ts';
 import { LOG_RULES } from './rules/log-rules.ts';
@@ -18,7 +20,7 @@ const RULES: readonly RaftRule[] = [...ELECTION_RULES, ...LOG_RULES, ...COMMIT_R
 
 type Checker = (step: ObservedStep, act: Act) => Violation | undefined;
 
-/** Watches each message and indication for a broken rule of Figure 2. */
+/** Watches each message and indication for a broken rule of Figure 2, and notices those that are missing. */
 export class RaftRules implements Monitor {
   readonly view: RunView = {
     statusOf: (id) => {
@@ -30,8 +32,14 @@ export class RaftRules implements Monitor {
   readonly history: History;
   private readonly rules: readonly RaftRule[];
   private readonly checkers = new Map<string, Checker>();
+  private readonly duties: Duties[] = [];
 
-  constructor(nodes: readonly NodeId[], watches: (rule: RaftRule) => boolean = () => true) {
+  /** Duties need `clockRates`. An exploration has none, and hides the timers. */
+  constructor(
+    nodes: readonly NodeId[],
+    watches: (rule: RaftRule) => boolean = () => true,
+    private readonly clockRates?: Schedule['clockRates'],
+  ) {
     this.history = new History(nodes);
     this.rules = RULES.filter(watches);
   }
@@ -40,7 +48,14 @@ export class RaftRules implements Monitor {
     const { history } = this;
     const node = history.of(step.node);
     let violation: Violation | undefined;
-    history.addEvent(step);
+    const { event } = step;
+    // A single node shows nothing in messages.
+    if (event.type === 'start' && this.clockRates !== undefined && history.majority > 1)
+      this.duties[node.id] = new Duties(history, node, step, this.clockRates[node.id], this.duties[node.id]);
+    const duties = event.type === 'crash' ? undefined : this.duties[node.id];
+    const received = event.type === 'deliver' ? toRaftMessage(event.message) : undefined;
+    duties?.addEvent(step, received);
+    history.addEvent(step, received);
     for (let effect = 0; effect < step.done; effect++) {
       const one = step.effects[effect];
       if (one === undefined) break;
@@ -60,9 +75,11 @@ export class RaftRules implements Monitor {
           to,
           indication,
         });
+      if (to !== undefined) duties?.addSend(step, to, message);
       history.addEffect(step, one, message);
     }
-    return violation;
+    const missed = duties?.check(step);
+    return violation ?? missed;
   }
 
   private checkerOf(type: string): Checker {

@@ -16,7 +16,7 @@ import { hasNoStorm } from '../../bank-common/storm.ts';
 import { deposit } from '../../bank-common/transactions.ts';
 import { request, type Value } from '../../bank-common/types.ts';
 import { PROGRESS, SAFETY } from '../guarantees.ts';
-import type { Lab6 } from './interface.ts';
+import { type Lab6, MAX_TIMEOUT } from './interface.ts';
 import type { History } from './rules/history.ts';
 import { RaftRules } from './rules.ts';
 import { Bank } from './support/bank.ts';
@@ -25,11 +25,8 @@ import { situationsOf } from './support/situations.ts';
 
 /** A `snapshotEvery` that no run reaches. */
 export const NEVER = 1_000_000;
-export const MAX_TIMEOUT = 6 * MS;
 /** Enough for many elections that fail. */
 export const LONG = 100 * MS;
-/** The longest that a replica may put off a step. */
-export const MAX_DELAY = MS / 4;
 const SLOW_TIMERS = 10;
 const BANK_METHODS = ['execute', 'balances', 'restore'] as const;
 const FIRST_SINGLE_CLIENT = 200;
@@ -75,7 +72,7 @@ export class Raft implements BankRun {
     shownSteps = 24,
   }: Setting = {}) {
     const ids = Array.from({ length: schedule?.nodes ?? nodes }, (_, id) => id);
-    const rules = new RaftRules(ids, ({ needsDisk }) => hasDisk || !needsDisk);
+    const rules = new RaftRules(ids, ({ needsDisk }) => hasDisk || !needsDisk, schedule?.clockRates ?? []);
     this.history = rules.history;
     this.run = simulate<Lab6>({
       node: (student, env) => new student.Replica(env, facade(new Bank(), BANK_METHODS), MS, snapshotEvery),

@@ -3,8 +3,8 @@ import { MS, serve } from '../../bank-common/clients.ts';
 import { balance, deposit, orders, withdrawal } from '../../bank-common/transactions.ts';
 import { type Result, request, type Value } from '../../bank-common/types.ts';
 import { fieldsOf, toResult } from '../../bank-common/values.ts';
-import type { Lab6 } from './interface.ts';
-import { MAX_TIMEOUT, Raft } from './runs.ts';
+import { type Lab6, MAX_TIMEOUT } from './interface.ts';
+import { NEVER, Raft } from './runs.ts';
 import { attack, attacks } from './support/attack.ts';
 import { expectCalm } from './support/calm.ts';
 import { campaign } from './support/campaigns.ts';
@@ -19,6 +19,7 @@ import {
   expectRepeatedAnswer,
   restartAll,
 } from './support/expectations.ts';
+import { outages, playOutages } from './support/outages.ts';
 import { playForSafety, reigns } from './support/reigns.ts';
 
 const check = checksOf<Lab6>('raft');
@@ -39,7 +40,7 @@ check(
   'ss-repeated',
   {
     title: 'A repeated request takes effect once, also with another leader and after a restart',
-    points: 2,
+    points: 1,
     stage,
     requires: ['6.28'],
   },
@@ -242,6 +243,17 @@ check(
     (_student, all) => playForSafety(new Raft({ nodes: nodeCountOf(all), delay: 1, hasDisk: true }), all),
     { runs: 60 },
   ),
+);
+
+check(
+  'ss-outages',
+  {
+    title: 'After a long outage, a follower catches up and can take over',
+    points: 1,
+    stage,
+    requires: ['6.14', '6.27', '6.28'],
+  },
+  property([outages], (_student, seed) => playOutages(seed, NEVER), { runs: 8 }),
 );
 
 check(

@@ -20,6 +20,7 @@ import {
   expectServed,
   expectSnapshots,
 } from './support/expectations.ts';
+import { outages, playOutages } from './support/outages.ts';
 import { play, playForSafety, reigns } from './support/reigns.ts';
 
 const check = checksOf<Lab6>('snapshots');
@@ -101,7 +102,7 @@ check(
   'sn-install',
   {
     title: 'A follower that lags gets the snapshot, and can lead with it',
-    points: 2,
+    points: 1,
     stage,
     isBasic: true,
     requires: ['6.32', '6.33', '6.34'],
@@ -323,6 +324,23 @@ check(
 );
 
 check(
+  'sn-outages',
+  {
+    title: 'After a long outage, a follower can take over with a snapshot',
+    points: 1,
+    stage,
+    requires: ['6.32', '6.33', '6.34'],
+  },
+  property(
+    [outages, snapshotDistances(2, 8)],
+    (_student, seed, snapshotEvery) => {
+      if (!hasRestored(playOutages(seed, snapshotEvery))) expectSnapshots(snapshotEvery);
+    },
+    { runs: 16 },
+  ),
+);
+
+check(
   'sn-adversary',
   {
     title: 'With snapshots, clients see one bank under faults',
@@ -339,6 +357,7 @@ check(
       expectCalm(raft);
       expectReads(raft, 'When faults have stopped');
       expectCaughtUp(raft, 'When faults have stopped');
+      expectRecovery(raft);
       if (!hasRestored(raft)) expectSnapshots(snapshotEvery);
     },
     { runs: 16 },

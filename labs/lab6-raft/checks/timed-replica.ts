@@ -1,7 +1,7 @@
 import type { Env, Message, NodeHandlers, NodeId } from 'harness/author';
 import { MS } from '../../bank-common/clients.ts';
-import type { Lab6 } from './interface.ts';
-import { MAX_DELAY, MAX_TIMEOUT, NEVER } from './runs.ts';
+import { type Lab6, MAX_DELAY, MAX_TIMEOUT } from './interface.ts';
+import { NEVER } from './runs.ts';
 import { Bank } from './support/bank.ts';
 
 /** The model checker's clock stands still, so a replica that reads it would never time out. Each replica gets this one instead. */

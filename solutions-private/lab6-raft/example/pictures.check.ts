@@ -1,7 +1,8 @@
 /** The correct runs that the handout shows. `rules.json` chooses their steps. */
 import { labTest } from 'harness/author';
 import { MS } from '../../../labs/bank-common/clients.ts';
-import { MAX_TIMEOUT, Raft } from '../../../labs/lab6-raft/checks/runs.ts';
+import { MAX_TIMEOUT } from '../../../labs/lab6-raft/checks/interface.ts';
+import { Raft } from '../../../labs/lab6-raft/checks/runs.ts';
 import { Script } from './script.ts';
 
 labTest('picture-elections', () => {

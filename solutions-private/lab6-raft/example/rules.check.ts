@@ -4,8 +4,8 @@ import { MS } from '../../../labs/bank-common/clients.ts';
 import { formatRequest } from '../../../labs/bank-common/format-order.ts';
 import { deposit, withdrawal } from '../../../labs/bank-common/transactions.ts';
 import { request, type Value } from '../../../labs/bank-common/types.ts';
-import type { Lab6 } from '../../../labs/lab6-raft/checks/interface.ts';
-import { MAX_TIMEOUT, Raft, type Setting } from '../../../labs/lab6-raft/checks/runs.ts';
+import { type Lab6, MAX_TIMEOUT } from '../../../labs/lab6-raft/checks/interface.ts';
+import { Raft, type Setting } from '../../../labs/lab6-raft/checks/runs.ts';
 import { expectProgress } from '../../../labs/lab6-raft/checks/support/expectations.ts';
 import { Script } from './script.ts';
 

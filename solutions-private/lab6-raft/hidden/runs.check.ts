@@ -10,6 +10,7 @@ import {
   expectCaughtUp,
   expectOneBank,
   expectReads,
+  expectRecovery,
   expectServed,
   expectSnapshots,
   restartAll,
@@ -66,6 +67,8 @@ check(
     (_student, all) => {
       const raft = new Raft({ nodes: 5, delay: 1 });
       play(raft, all);
+      // A bare majority needs each of its nodes.
+      for (const id of all.at(-1)?.order.slice(-2) ?? []) raft.run.crash(id);
       expectCalm(raft);
       expectAgreement(raft, 'When faults have stopped');
     },
@@ -180,6 +183,7 @@ checksOf<Lab6>('snapshots')(
       expectServed(raft, 'When faults have stopped', clients);
       expectReads(raft, 'When faults have stopped');
       expectCaughtUp(raft, 'When faults have stopped');
+      expectRecovery(raft, ...raft.leaders.slice(0, 1));
       expectSnapshots(snapshotEvery);
     },
     { runs: 15 },

@@ -4,7 +4,7 @@ import { WRONG_LOG } from '../../guarantees.ts';
 import { isCount, toValue } from '../interface.ts';
 import { formatPosition, START } from '../support/entries.ts';
 import { commandName } from './history.ts';
-import { type Act, figure2, type RaftRule, unstored } from './rule.ts';
+import { type Act, figure2, handlerOf, type RaftRule, unstored } from './rule.ts';
 
 function appliedIndex({ indication }: Act): number | undefined {
   return indication?.type === 'apply' && isCount(indication.index) ? indication.index : undefined;
@@ -116,8 +116,7 @@ export const COMMIT_RULES: readonly RaftRule[] = [
       const index = appliedIndex(act);
       if (index === undefined || node.isLeader || index === node.applied || history.majority === 1)
         return undefined;
-      // Of three nodes, the leader and this one are a majority.
-      const end = index <= history.committed.index ? history.committed : history.commitOf(node.term, node.id);
+      const end = history.committed;
       const val = toValue(indication?.command);
       if (index > end.index) return `applied ${formatRequest(val)} in entry ${index}, which is not committed`;
       const known = history.entries.get(history.entries.at(end, index) ?? START);
@@ -125,6 +124,22 @@ export const COMMIT_RULES: readonly RaftRule[] = [
       const text = `applied ${formatRequest(val)} in entry ${index}, but the committed one is ${formatRequest(known.val)}`;
       return { text, field: 'command', quotes: '6.18' };
     }),
+  },
+  {
+    id: 'redirects-elsewhere',
+    on: ['redirect'],
+    requirement: '6.10',
+    explains: [],
+    hint: 'A leader that steps down knows no leader until it hears from one.',
+    check: (step, { node, indication, effect }) =>
+      indication?.leader === node.id && !node.isLeader
+        ? {
+            text: 'doesn’t lead, but redirected a client to itself',
+            handlers: [handlerOf(step)],
+            effect,
+            field: 'leader',
+          }
+        : undefined,
   },
   {
     id: 'replies-after-applying',

@@ -3,14 +3,7 @@
  * confirmed, so these facts are bounds: what a node surely has, and what it can't have.
  */
 import type { Effect, Message, NodeId, ObservedStep } from 'harness/author';
-import {
-  isCount,
-  majorityOf,
-  type Position,
-  type RaftMessage,
-  toRaftMessage,
-  toValue,
-} from '../interface.ts';
+import { isCount, majorityOf, type Position, type RaftMessage, toValue } from '../interface.ts';
 import { Entries, isAhead, keyOf, positionsIn, START } from '../support/entries.ts';
 
 export class NodeFacts {
@@ -76,8 +69,7 @@ export class TermFacts {
   end = START;
   /** By candidate: the nodes whose votes have reached it, and in which steps. */
   readonly voters = new Map<NodeId, Map<NodeId, ObservedStep>>();
-  /** By follower: the highest index that has reached it, and that it has confirmed. */
-  readonly delivered = new Map<NodeId, number>();
+  /** By follower: the highest index that it has confirmed. */
   readonly confirmed = new Map<NodeId, number>();
   /** The nodes that a message of the leader's own types has reached. */
   readonly contacted = new Set<NodeId>();
@@ -110,18 +102,17 @@ export class History {
     return this.terms.get(term) ?? (this.terms.set(term, new TermFacts()).get(term) as TermFacts);
   }
 
-  /** The highest index of a term's log that `count` nodes have: its leader, `witness`, and those that have confirmed it. */
-  replicated(term: number, count: number, witness?: NodeId): number {
-    const { leader, end, confirmed, delivered } = this.inTerm(term);
-    const indexOf = (id: NodeId): number =>
-      id === leader ? end.index : ((id === witness ? delivered : confirmed).get(id) ?? 0);
+  /** The highest index of a term's log that `count` nodes have: its leader, and those that have confirmed it. */
+  replicated(term: number, count: number): number {
+    const { leader, end, confirmed } = this.inTerm(term);
+    const indexOf = (id: NodeId): number => (id === leader ? end.index : (confirmed.get(id) ?? 0));
     return this.ids.map(indexOf).sort((a, b) => b - a)[count - 1] ?? 0;
   }
 
   /** What a term has committed: an entry of its own on a majority, or any entry on all nodes (section 5.4.2). */
-  commitOf(term: number, witness?: NodeId): Position {
+  commitOf(term: number): Position {
     const at = (count: number): Position =>
-      this.entries.at(this.inTerm(term).end, this.replicated(term, count, witness)) ?? START;
+      this.entries.at(this.inTerm(term).end, this.replicated(term, count)) ?? START;
     const onMajority = at(this.majority);
     return onMajority.term === term ? onMajority : at(this.ids.length);
   }
@@ -139,7 +130,7 @@ export class History {
     );
   }
 
-  addEvent(step: ObservedStep): void {
+  addEvent(step: ObservedStep, message: RaftMessage | undefined): void {
     const { node: id, event } = step;
     const node = this.of(id);
     node.request = undefined;
@@ -148,7 +139,6 @@ export class History {
       node.receive(commandName(val));
       if (val.transaction.type !== 'balance') this.writes.add(commandName(val));
     }
-    const message = event.type === 'deliver' ? toRaftMessage(event.message) : undefined;
     if (event.type === 'deliver' && message !== undefined) this.addDelivery(node, event.from, message, step);
     else if (event.type === 'deliver') this.addOwnMessage(node, this.of(event.from));
     if (event.type !== 'crash') return;
@@ -203,8 +193,6 @@ export class History {
     for (const position of message.type === 'append-entries' ? positions.slice(1) : positions)
       if (!this.mayHave(node, position)) node.receive(keyOf(position));
     if (message.type === 'install-snapshot') node.covered = Math.max(node.covered, message.lastIncludedIndex);
-    const { delivered } = this.inTerm(term);
-    delivered.set(node.id, Math.max(delivered.get(node.id) ?? 0, positions.at(-1)?.index ?? 0));
     if (term >= node.promisedTerm)
       node.stored = this.withoutConflicts(node.stored, positions, message.type === 'install-snapshot');
   }

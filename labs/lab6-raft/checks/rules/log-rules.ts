@@ -19,8 +19,11 @@ function lostEntry({ node, history, message }: Act): Details | undefined {
   if (message?.type !== 'append-reply' || message.success || request?.type !== 'append-entries')
     return undefined;
   const previous = { index: request.prevLogIndex, term: request.prevLogTerm };
-  // A node may reject what begins inside its snapshot.
-  const isKept = previous.index > node.covered && history.entries.contains(stored, previous);
+  // A node may reject what begins before its last applied entry, and a no-op needs no indication.
+  const mayBeApplied =
+    previous.index <= node.covered ||
+    (previous.index <= history.committed.index && history.entries.get(previous)?.val.noop);
+  const isKept = !mayBeApplied && history.entries.contains(stored, previous);
   if (request.term !== message.term || !isKept) return undefined;
   const text = `rejected entries after ${formatPosition(previous)}, but had stored that entry`;
   return { text, field: 'success', named: [node.storedIn] };

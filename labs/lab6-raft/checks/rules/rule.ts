@@ -29,15 +29,19 @@ export type Details = Pick<Mistake, 'text'> & Partial<Mistake>;
 
 const HANDLERS = { start: 'onStart', deliver: 'onMessage', timer: 'onTimer', request: 'onRequest' };
 
+export function handlerOf({ event }: ObservedStep): string {
+  return `Replica.${Reflect.get(HANDLERS, event.type) ?? 'onTimer'}`;
+}
+
 /**
  * Creates the `check` of a rule with this place in Figure 2. If the effect is wrong, `check` returns a text that follows "node 1",
  * alone or with details.
  */
 export function figure2(place: string, check: (act: Act) => string | Details | undefined): RaftRule['check'] {
-  return ({ event }, act) => {
+  return (step, act) => {
     const found = check(act);
     if (found === undefined) return undefined;
-    const handlers = [`Replica.${Reflect.get(HANDLERS, event.type) ?? 'onTimer'}`];
+    const handlers = [handlerOf(step)];
     const mistake: Details = typeof found === 'string' ? { text: found } : found;
     const text = mistake.quotes === null ? mistake.text : `${mistake.text} (Figure 2, ${place})`;
     return { handlers, effect: act.effect, ...mistake, text };

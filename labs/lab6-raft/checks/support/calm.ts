@@ -3,9 +3,9 @@ import { formatNodes, type Holds, type NodeId } from 'harness/author';
 import { MS } from '../../../bank-common/clients.ts';
 import { expectCalmBank } from '../../../bank-common/expectations.ts';
 import { formatRequest } from '../../../bank-common/format-order.ts';
-import { isCount } from '../interface.ts';
+import { isCount, MAX_TIMEOUT } from '../interface.ts';
 import { commandName } from '../rules/history.ts';
-import { LONG, MAX_TIMEOUT, type Raft } from '../runs.ts';
+import { LONG, type Raft } from '../runs.ts';
 import { leaderAmong } from './expectations.ts';
 
 /** One leader outlasts an election timeout. From the stage of the log on, it answers its clients, and no follower stays behind. */
@@ -40,14 +40,11 @@ function haveLog({ run, history }: Raft, leader: NodeId): true | string {
 }
 
 /** 6.9, for clients that don't repeat their requests. Only a leader that has kept the lead owes them an answer. */
-function hasAnswered({ run, history, outcomes, asked }: Raft, leader: NodeId): true | string {
+function hasAnswered({ history, outcomes, asked }: Raft, leader: NodeId): true | string {
   const { term, received } = history.of(leader);
   const open = asked.find(
     ({ val, term: askedIn }) =>
-      askedIn === term &&
-      outcomes.answerTo(val) === undefined &&
-      received.has(commandName(val)) &&
-      !run.emitted(leader, 'redirect').some(({ clientId }) => clientId === val.clientId),
+      askedIn === term && outcomes.answerTo(val) === undefined && received.has(commandName(val)),
   );
   return open === undefined || `node ${leader} still leads, but has not answered ${formatRequest(open.val)}`;
 }

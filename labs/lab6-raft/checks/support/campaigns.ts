@@ -7,8 +7,8 @@ import {
   pickMessage,
   type SentMessage,
 } from 'harness/author';
-import { isFromLeader } from '../interface.ts';
-import { MAX_DELAY, MAX_TIMEOUT, type Raft } from '../runs.ts';
+import { isFromLeader, MAX_DELAY, MAX_TIMEOUT } from '../interface.ts';
+import type { Raft } from '../runs.ts';
 
 const MAX_TRIES = 5;
 const MAX_ANSWERS = 16;

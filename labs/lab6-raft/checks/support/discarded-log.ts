@@ -1,6 +1,7 @@
 import { expect, requirement } from 'harness/author';
 import { MS } from '../../../bank-common/clients.ts';
-import { MAX_TIMEOUT, Raft } from '../runs.ts';
+import { MAX_TIMEOUT } from '../interface.ts';
+import { Raft } from '../runs.ts';
 import { electSoon, expectAnswer } from './expectations.ts';
 
 /**

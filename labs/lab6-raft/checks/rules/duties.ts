@@ -1,0 +1,324 @@
+/** The steps that a node owes. One is missed as soon as no timer of the node is due in time for it, since no message may come. */
+import type { Message, NodeId, ObservedStep, Violation } from 'harness/author';
+import { MS } from '../../../bank-common/clients.ts';
+import type { Duty } from '../../../paxos-common/duties.ts';
+import { PROGRESS } from '../../guarantees.ts';
+import {
+  type AppendEntries,
+  isCount,
+  isFromLeader,
+  MAX_DELAY,
+  MAX_TIMEOUT,
+  type Position,
+  type RaftMessage,
+} from '../interface.ts';
+import { isAhead, START } from '../support/entries.ts';
+import type { History, NodeFacts } from './history.ts';
+import { OwnTime } from './own-time.ts';
+import { handlerOf } from './rule.ts';
+
+const MAX_REACTION = 2 * MAX_DELAY;
+/** A node may notice a deadline only at its next tick. */
+const MAX_LATENESS = MS + MAX_REACTION;
+const MAX_SILENCE = MAX_TIMEOUT + MAX_LATENESS;
+
+/** The requirement, the missing message or indication, and the hint of each rule. */
+const RULES = {
+  'starts-election': [
+    '6.2',
+    undefined,
+    'Each follower and candidate needs a running election timer. Refusing a vote or an old leader must not reset it.',
+  ],
+  'grants-vote': ['6.3', undefined, 'A new term frees the vote, and an equal log is up-to-date enough.'],
+  'takes-lead': ['6.4', 'leader', 'The candidate’s own vote counts too.'],
+  'sends-heartbeats': ['6.5', undefined, 'Send to all followers at once, and set the timer again each time.'],
+  'answers-leader': ['6.5', 'append-reply', 'Answer even if nothing is new: the last reply may be lost.'],
+  'answers-old-term': ['6.7', undefined, 'The rejection tells the sender that its term is over.'],
+  redirects: ['6.10', 'redirect', 'A candidate redirects clients too.'],
+  applies: ['6.17', 'apply', 'Each accepted message can commit several entries, even a heartbeat.'],
+  'answers-snapshot': ['6.33', 'append-reply', 'Answer even if nothing is new: the last reply may be lost.'],
+} as const;
+
+interface Owed extends Pick<Duty, 'isEndedBy'> {
+  readonly rule: keyof typeof RULES;
+  readonly text: () => string;
+  readonly cause: ObservedStep;
+  readonly deadline: number;
+}
+
+function missed(id: Owed['rule'], text: string, cause: ObservedStep, earlier?: ObservedStep): Violation {
+  const [requirement, due, hint] = RULES[id];
+  return {
+    rule: id,
+    requirement,
+    due,
+    hint,
+    text,
+    cause,
+    named: [earlier],
+    handlers: [handlerOf(cause)],
+    explains: [PROGRESS.id],
+  };
+}
+
+function sentTo({ effects }: ObservedStep, to: NodeId): Message | undefined {
+  for (const effect of effects) if (effect.type === 'send' && effect.to === to) return effect.message;
+  return undefined;
+}
+
+/** The duties of a node from one start to its crash. A message of the submission's own types may be a heartbeat or a pre-vote. */
+export class Duties {
+  private readonly time: OwnTime;
+  private owed: Owed[] = [];
+  /** Its term and its log are not ahead of these. */
+  private maxTerm: number;
+  private maxEnd: Position;
+  /** Up to this term, it may have stored a vote that it never sent. */
+  private readonly maxTermAtStart: number;
+  /** When it last had a reason to reset its election timer, and when it may have heard from a leader. */
+  private resetAt = 0;
+  private heardAt = 0;
+  private mayStepDown = false;
+  private campaignTerm = 0;
+  /** The votes that it has, while it surely is a candidate. */
+  private votes: Set<NodeId> | undefined;
+  /** While it leads: when it last sent something to each node. */
+  private sentAt: number[] | undefined;
+  private isBeating = false;
+
+  constructor(
+    private readonly history: History,
+    private readonly node: NodeFacts,
+    private resetIn: ObservedStep,
+    clockRate: number | undefined,
+    beforeCrash: Duties | undefined,
+  ) {
+    this.time = new OwnTime(clockRate);
+    this.maxTerm = this.maxTermAtStart = beforeCrash === undefined ? 0 : beforeCrash.maxTerm + 1;
+    this.maxEnd = beforeCrash?.maxEnd ?? START;
+  }
+
+  /** The history ends before this step. */
+  addEvent(step: ObservedStep, message: RaftMessage | undefined): void {
+    const { event } = step;
+    this.time.add(step);
+    this.isBeating = false;
+    if (event.type === 'request') this.addRequest(step, event.request);
+    if (event.type !== 'deliver' || (event.from === step.node && message?.type !== 'vote')) return;
+    const { from } = event;
+    const term = isCount(event.message.term) ? event.message.term : this.history.of(from).term;
+    if (term > this.node.term) {
+      this.excuse();
+      if (this.mayStepDown || message?.type !== 'request-vote') this.reset(step);
+    }
+    if (message === undefined || (isFromLeader(message) && term >= this.node.term)) this.hear(step);
+    if (message?.type === 'request-vote')
+      this.addCandidate(step, from, term, { index: message.lastLogIndex, term: message.lastLogTerm });
+    else if (message?.type === 'vote' && message.voteGranted) this.addVote(step, from, term);
+    else if (message?.type === 'append-entries') this.addEntries(step, from, message);
+    else if (message?.type === 'install-snapshot') {
+      this.addEnd({ index: message.lastIncludedIndex, term: message.lastIncludedTerm });
+      this.oweAnswer(step, from, message.type, term);
+    }
+    this.maxTerm = Math.max(this.maxTerm, term);
+  }
+
+  /** The history ends before this message. */
+  addSend(step: ObservedStep, to: NodeId, message: RaftMessage | undefined): void {
+    if (this.sentAt !== undefined) this.sentAt[to] = this.time.now;
+    if (message === undefined) {
+      this.votes = undefined;
+      this.mayStepDown = true;
+      this.reset(step);
+    } else if (message.type === 'request-vote') {
+      if (message.term > this.campaignTerm) {
+        this.excuse();
+        this.reset(step);
+        this.campaignTerm = message.term;
+        this.maxTerm = Math.max(this.maxTerm, message.term);
+        this.votes = new Set([step.node]);
+        this.mayStepDown = true;
+      }
+      if (to === step.node) this.votes?.delete(to);
+    } else if (isFromLeader(message)) {
+      this.isBeating = true;
+      this.reset(step);
+    } else {
+      if (message.type === 'vote' && message.voteGranted) this.hear(step);
+      if (message.term > this.campaignTerm) this.mayStepDown = false;
+    }
+  }
+
+  /** The history includes this step. */
+  check(step: ObservedStep): Violation | undefined {
+    if (step.done < step.effects.length) return undefined;
+    if (!this.node.isLeader) this.sentAt = undefined;
+    else if (this.sentAt === undefined) this.addLead(step);
+    if (this.owed.length === 0) return this.checkTimers(step);
+    this.owed = this.owed.filter((one) => !one.isEndedBy(step));
+    const late = this.owed.find(({ deadline }) => deadline < this.time.next);
+    if (late === undefined) return this.checkTimers(step);
+    this.owed = [];
+    return missed(late.rule, late.text(), late.cause);
+  }
+
+  private checkTimers(step: ObservedStep): Violation | undefined {
+    const { sentAt, resetAt, resetIn } = this;
+    const { now, next } = this.time;
+    if (sentAt !== undefined) {
+      this.heardAt = sentAt[step.node] = now;
+      // A leader may step down without a sign. Only its next message shows that it has not.
+      const id = this.isBeating ? sentAt.findIndex((at) => now - at > MS + MAX_LATENESS) : -1;
+      if (id >= 0)
+        return missed(
+          'sends-heartbeats',
+          `leads, but has sent node ${id} nothing for ${Math.round(now - (sentAt[id] ?? 0))} ms`,
+          step,
+        );
+      if (next - resetAt <= MS + MAX_LATENESS + MAX_SILENCE) return undefined;
+      return missed(
+        'sends-heartbeats',
+        'has stopped its heartbeats, and no timer starts an election in time',
+        step,
+        resetIn,
+      );
+    }
+    if (next - resetAt <= MAX_SILENCE) return undefined;
+    if (!Number.isFinite(next))
+      return missed(
+        'starts-election',
+        'doesn’t lead and has no timer running, so it can’t start an election',
+        resetIn,
+        step,
+      );
+    const reason =
+      step.event.type === 'deliver' && step !== resetIn ? ` because of this ${step.event.message.type}` : '';
+    const text = `puts off its election${reason}: it waits at least ${Math.round(next - resetAt)} ms without a leader, but the longest timeout is ${MAX_TIMEOUT} ms`;
+    return missed('starts-election', text, step, resetIn);
+  }
+
+  private addCandidate(step: ObservedStep, from: NodeId, term: number, end: Position): void {
+    // A node that enters the candidate's term doesn't ignore candidates.
+    if (term > this.maxTerm && sentTo(step, from)?.term === term) this.heardAt = Number.NEGATIVE_INFINITY;
+    if (this.time.now - this.heardAt <= MAX_SILENCE) return;
+    if (term < this.node.term) this.oweAnswer(step, from, 'request-vote', term);
+    if (term < this.maxTerm || term <= this.maxTermAtStart) return;
+    this.owe(
+      'grants-vote',
+      step,
+      () =>
+        `didn’t vote for node ${from} in term ${term}, although it has not voted in that term, and its log is not ahead`,
+      () =>
+        this.node.votes.has(term) ||
+        isAhead(this.maxEnd, end) ||
+        this.history.inTerm(term).leader !== undefined,
+    );
+  }
+
+  private addVote(step: ObservedStep, from: NodeId, term: number): void {
+    const { history, node } = this;
+    // A leader may have entries that it has never sent.
+    if (history.voteCount(term, node.id) + 1 >= history.majority)
+      this.addEnd({ term, index: Number.POSITIVE_INFINITY });
+    if (term !== this.campaignTerm || term < this.maxTerm || this.votes?.add(from).size !== history.majority)
+      return;
+    this.owe(
+      'takes-lead',
+      step,
+      () =>
+        `has ${history.majority} of ${history.ids.length} votes in term ${term}, but didn’t become the leader`,
+      () => node.isLeader || this.votes === undefined,
+    );
+  }
+
+  private addLead(step: ObservedStep): void {
+    const { id, term } = this.node;
+    this.sentAt = this.history.ids.map(() => this.time.now);
+    this.reset(step);
+    for (const to of this.history.ids)
+      if (to !== id && term === this.maxTerm)
+        this.owe(
+          'sends-heartbeats',
+          step,
+          () => `won term ${term}, but didn’t send append-entries to node ${to} at once`,
+          (next) => sentTo(next, to) !== undefined,
+        );
+  }
+
+  private addEntries(step: ObservedStep, from: NodeId, message: AppendEntries): void {
+    const { node, history } = this;
+    const { term, entries, prevLogIndex, prevLogTerm, leaderCommit } = message;
+    const end = { index: prevLogIndex + entries.length, term: entries.at(-1)?.term ?? prevLogTerm };
+    if (entries.length > 0) this.addEnd(end);
+    this.oweAnswer(step, from, message.type, term);
+    const index = Math.min(leaderCommit, end.index);
+    // Figure 2 lets such a message lower the commit index.
+    if (index < leaderCommit) this.owed = this.owed.filter(({ rule }) => rule !== 'applies');
+    const reply = index > node.applied ? sentTo(step, from) : undefined;
+    if (reply?.success !== true || reply.matchIndex !== end.index || reply.term !== term) return;
+    this.owe(
+      'applies',
+      step,
+      () => `confirmed entry ${index} and learned that it is committed, but didn’t apply it`,
+      () =>
+        node.applied >= index ||
+        history.entries.get(history.entries.at(end, index) ?? START)?.val.noop !== false,
+      MAX_LATENESS,
+    );
+  }
+
+  private addRequest(step: ObservedStep, { clientId, clientSeq }: Message): void {
+    const { node, history } = this;
+    // An old request needs no answer.
+    if (node.isLeader || history.appliedCommands.has(`${clientId}/${Number(clientSeq) + 1}`)) return;
+    this.owe(
+      'redirects',
+      step,
+      () => `doesn’t lead, but didn’t redirect client ${clientId}`,
+      ({ effects }) =>
+        node.isLeader || effects.some((one) => one.type === 'emit' && one.indication.clientId === clientId),
+    );
+  }
+
+  private oweAnswer(step: ObservedStep, to: NodeId, type: string, term: number): void {
+    if (sentTo(step, to) !== undefined) return;
+    const rule = type === 'install-snapshot' ? 'answers-snapshot' : 'answers-leader';
+    this.owe(
+      term < this.maxTerm ? 'answers-old-term' : rule,
+      step,
+      () => `didn’t answer the ${type} of node ${to} in term ${term}`,
+      (next) => sentTo(next, to) !== undefined,
+    );
+  }
+
+  private owe(
+    rule: Owed['rule'],
+    cause: ObservedStep,
+    text: Owed['text'],
+    isEndedBy: Owed['isEndedBy'],
+    within = MAX_REACTION,
+  ): void {
+    this.owed.push({ rule, cause, text, isEndedBy, deadline: this.time.now + within });
+  }
+
+  /** A new term makes the steps that a node has put off pointless. */
+  private excuse(): void {
+    this.owed.length = 0;
+  }
+
+  private addEnd(end: Position): void {
+    if (isAhead(end, this.maxEnd)) this.maxEnd = end;
+  }
+
+  /** It may now ignore other candidates for a while. */
+  private hear(step: ObservedStep): void {
+    this.heardAt = this.time.now;
+    this.votes = undefined;
+    this.reset(step);
+  }
+
+  private reset(step: ObservedStep): void {
+    this.resetAt = this.time.now;
+    this.resetIn = step;
+  }
+}
