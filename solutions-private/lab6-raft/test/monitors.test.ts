@@ -83,6 +83,35 @@ describe('the rules', () => {
   });
 });
 
+describe('an election', () => {
+  /** Each step is `[time, event, the ms of the timer that it sets]`. */
+  function missed(clockRate, ...steps) {
+    const rules = new RaftRules([0, 1, 2], undefined, [clockRate]);
+    return steps.flatMap(
+      ([time, event, ms]) =>
+        rules.step({ node: 0, time, event, effects: [{ type: 'setTimer', name: 'tick', ms }], done: 1 })
+          ?.rule ?? [],
+    );
+  }
+  const start = { type: 'start' };
+
+  it('is due by the clock of its node', () => {
+    const steps = [
+      [0, start, 600],
+      [500, deliver(1, grant(0)), 350],
+    ];
+    expect(missed(1000, ...steps)).toEqual(['starts-election']);
+    expect(missed(500, ...steps)).toEqual([]);
+  });
+
+  it('is not due because of pauses or early ticks', () => {
+    const ticks = (count, gap) => Array.from({ length: count }, (_, i) => [i * gap, i ? TIMER : start, 100]);
+    expect(missed(1000, ...ticks(8, 100))).toEqual(['starts-election']);
+    expect(missed(1000, ...ticks(7, 5000))).toEqual([]);
+    expect(missed(1000, ...ticks(20, 1))).toEqual([]);
+  });
+});
+
 describe('leader completeness', () => {
   function verdict(...steps) {
     const outcomes = new Outcomes();

@@ -138,6 +138,7 @@ export const COMMIT_RULES: readonly RaftRule[] = [
             handlers: [handlerOf(step)],
             effect,
             field: 'leader',
+            named: [node.termIn],
           }
         : undefined,
   },

@@ -223,7 +223,7 @@ export class History {
       this.addVote(node, term, node.id, step);
       // A sync earlier in this step has stored the vote.
       if (!step.effects.slice(0, step.done).some(({ type }) => type === 'sync'))
-        node.receive(voteName(term, node.id));
+        node.unsynced.add(voteName(term, node.id));
     } else if (message.type === 'vote') {
       node.waiting.votes = 0;
       if (!message.voteGranted) return;
