@@ -54,7 +54,7 @@ const GROUP = 10;
 export class Workload {
   private readonly asked: Value[] = [];
   private clientCount = 0;
-  /** A run has one burst: more could make the log longer than the handouts allow for. */
+  /** A run has one burst, because it takes many steps. */
   private hasServedBurst = false;
 
   /** Unless `changes`, all requests are overdrafts. */

@@ -153,8 +153,12 @@ function weigh(checks: readonly ChargedCheck[], seed: number, lab: Pick<Lab, 'ma
       .sort((a, b) => positionOf(a, lab.manifest) - positionOf(b, lab.manifest)),
     seed,
   );
+  // The earliest stage that shows a mistake pays for it, because that stage teaches the rule.
+  const stages = lab.manifest.stages?.map(({ id }): string | undefined => id) ?? [];
   const { deductions, charged } = deduct(
-    checks.filter((check) => !forfeits.has(check.part) && !excused.includes(check)),
+    checks
+      .filter((check) => !forfeits.has(check.part) && !excused.includes(check))
+      .sort((a, b) => stages.indexOf(a.stage) - stages.indexOf(b.stage)),
     seed,
     limit === undefined,
   );

@@ -5,7 +5,7 @@ import type { StateMachine } from './machine.ts';
 import type { Command, Index, Term } from './messages.ts';
 import { MAX_TIMEOUT, majority, peers, type Reply, send, TICK } from './protocol.ts';
 
-/** Keeps a message well below 64 KiB. */
+/** Keeps messages small. */
 const MAX_BATCH = 100;
 
 type Progress = {
