@@ -91,6 +91,14 @@ describe('laws of scoring', () => {
       expect(of - points).toBeLessThanOrEqual(5);
     }));
 
+  it('the earliest stage that shows a wrong step pays for it', () => {
+    const rows = ['second', 'first'].map((stage) => ({ stage, points: 5, wrongSteps: [broken('3.4')] }));
+    expect(scored(rows).stages).toMatchObject([
+      { id: 'first', points: 3 },
+      { id: 'second', points: 5 },
+    ]);
+  });
+
   it('parts, stages and checks add up to the points before the limit', () =>
     always((rows) => {
       const { parts, stages, checks, deductions, pointsBeforeLimit } = scored(rows, { passAbove: 5 });

@@ -253,7 +253,13 @@ check(
     stage,
     requires: ['6.14', '6.27', '6.28'],
   },
-  property([outages], (_student, seed) => playOutages(seed, NEVER), { runs: 8 }),
+  property(
+    [outages],
+    (_student, seed) => {
+      playOutages(seed, NEVER);
+    },
+    { runs: 8 },
+  ),
 );
 
 check(
