@@ -3,6 +3,7 @@ import { formatNodeCount } from '../../paxos-common/node-count.ts';
 import { progress } from '../guarantees.ts';
 import type { Lab4 } from './interface.ts';
 import { allDecided, draws, MS, propose, runPaxos, SOON, trusting } from './runs.ts';
+import { isDecide } from './support/messages.ts';
 
 const check = checksOf<Lab4>('node');
 
@@ -192,19 +193,25 @@ check(
       for (const nodes of [1, 2, 3, 5, 7]) {
         const leader = nodes - 1;
         let nextTimer = 0;
-        // A student's own messages are free, and so is a learn that answers one.
+        // A student's own messages are free, and so is a learn that answers one or repeats a decision.
         let answers = 0;
+        const links = new Set<string>();
+        const decided = new Set<number>();
         const run = runPaxos(draw, {
           stage: 'one-leader',
           nodes,
           elections: trusting(() => leader),
           onStep: ({ node, time, event, effects }) => {
+            if (effects.some(isDecide)) decided.add(node);
             const asker =
               event.type === 'deliver' && !ROUND.includes(event.message.type) ? event.from : undefined;
             for (const effect of effects) {
               if (node === leader && effect.type === 'setTimer' && effect.name !== 'timeout')
                 nextTimer = time + effect.ms;
-              if (effect.type === 'send' && effect.to === asker && effect.message.type === 'learn') answers++;
+              if (effect.type !== 'send' || effect.message.type !== 'learn') continue;
+              const link = `${node} ${effect.to}`;
+              if (effect.to === asker || (decided.has(node) && links.has(link))) answers++;
+              else links.add(link);
             }
           },
         });

@@ -1,6 +1,6 @@
 import { adversaries, checksOf, expect, nodeCountOf, property, requirement } from 'harness/author';
 import { MS } from '../../bank-common/clients.ts';
-import type { Lab6 } from './interface.ts';
+import { type Lab6, toRaftMessage } from './interface.ts';
 import { Raft } from './runs.ts';
 import { attack } from './support/attack.ts';
 import { expectCalm } from './support/calm.ts';
@@ -160,8 +160,10 @@ check(
       run.runFor(MS);
       // The rules can't know a leader's log, but here all logs are equal.
       const refusal = raft.sent.find(
-        ({ from, message: { type, term } }) =>
-          from === old && type === 'vote' && !history.of(old).votes.has(Number(term)),
+        ({ from, message }) =>
+          from === old &&
+          toRaftMessage(message)?.type === 'vote' &&
+          !history.of(old).votes.has(Number(message.term)),
       );
       requirement('6.3', () =>
         run.expectNow(

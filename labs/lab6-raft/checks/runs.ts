@@ -43,7 +43,8 @@ export interface Setting {
   readonly delay?: number;
   /** The check comes after the stage of persistence, or belongs to it. */
   readonly hasDisk?: boolean;
-  readonly snapshotEvery?: number;
+  /** The same for all nodes, or one for each. */
+  readonly snapshotEvery?: number | readonly number[];
   readonly isLossless?: boolean;
   readonly shownSteps?: number;
 }
@@ -74,8 +75,11 @@ export class Raft implements BankRun {
     const ids = Array.from({ length: schedule?.nodes ?? nodes }, (_, id) => id);
     const rules = new RaftRules(ids, ({ needsDisk }) => hasDisk || !needsDisk, schedule?.clockRates ?? []);
     this.history = rules.history;
+    const distanceOf = (id: NodeId): number =>
+      typeof snapshotEvery === 'number' ? snapshotEvery : (snapshotEvery[id] ?? NEVER);
     this.run = simulate<Lab6>({
-      node: (student, env) => new student.Replica(env, facade(new Bank(), BANK_METHODS), MS, snapshotEvery),
+      node: (student, env) =>
+        new student.Replica(env, facade(new Bank(), BANK_METHODS), MS, distanceOf(env.id)),
       monitors: [this.outcomes, rules, recordSent(this.sent)],
       situations: () => situationsOf(rules.history),
       shownSteps,

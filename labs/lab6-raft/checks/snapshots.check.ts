@@ -336,7 +336,7 @@ check(
     (_student, seed, snapshotEvery) => {
       if (!hasRestored(playOutages(seed, snapshotEvery))) expectSnapshots(snapshotEvery);
     },
-    { runs: 16 },
+    { runs: 24 },
   ),
 );
 

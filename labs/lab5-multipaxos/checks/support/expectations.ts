@@ -44,7 +44,7 @@ export function expectCaughtUp(
 export function mustServe(): void {
   const bank = runBank({ nodes: 3, isLossless: true }, fixed(2));
   bank.run.start();
-  expectServed(bank, 'In a reliable network', serve(bank.run, [deposits(1)]), 20 * MS);
+  expectServed(bank, 'In a reliable network', serve(bank.run, [deposits(1)]));
 }
 
 /** All nodes crash, and all but `down` restart: their disks have every result that a client received. */

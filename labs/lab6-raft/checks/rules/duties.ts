@@ -27,7 +27,7 @@ const RULES = {
   'starts-election': [
     '6.2',
     undefined,
-    'Each follower and candidate needs a running election timer. Refusing a vote or an old leader must not reset it.',
+    'Each follower and candidate needs a running election timer, which counts from its last reset. Refusing a vote or an old leader must not reset it.',
   ],
   'grants-vote': ['6.3', undefined, 'A new term frees the vote, and an equal log is up-to-date enough.'],
   'takes-lead': ['6.4', 'leader', 'The candidate’s own vote counts too.'],
@@ -78,12 +78,13 @@ export class Duties {
   /** When it last had a reason to reset its election timer, and when it may have heard from a leader. */
   private resetAt = 0;
   private heardAt = 0;
-  private mayStepDown = false;
+  private mayBeCandidateOrLeader = false;
   private campaignTerm = 0;
   /** The votes that it has, while it surely is a candidate. */
   private votes: Set<NodeId> | undefined;
   /** While it leads: when it last sent something to each node. */
   private sentAt: number[] | undefined;
+  private ledAt = Number.NEGATIVE_INFINITY;
   private isBeating = false;
 
   constructor(
@@ -94,6 +95,7 @@ export class Duties {
     beforeCrash: Duties | undefined,
   ) {
     this.time = new OwnTime(clockRate);
+    // It may have stored the term of an election whose requests never left.
     this.maxTerm = this.maxTermAtStart = beforeCrash === undefined ? 0 : beforeCrash.maxTerm + 1;
     this.maxEnd = beforeCrash?.maxEnd ?? START;
   }
@@ -103,13 +105,14 @@ export class Duties {
     const { event } = step;
     this.time.add(step);
     this.isBeating = false;
+    if (this.node.isLeader) this.ledAt = this.time.now;
     if (event.type === 'request') this.addRequest(step, event.request);
     if (event.type !== 'deliver' || (event.from === step.node && message?.type !== 'vote')) return;
     const { from } = event;
     const term = isCount(event.message.term) ? event.message.term : this.history.of(from).term;
     if (term > this.node.term) {
       this.excuse();
-      if (this.mayStepDown || message?.type !== 'request-vote') this.reset(step);
+      if (this.mayBeCandidateOrLeader || message?.type !== 'request-vote') this.reset(step);
     }
     if (message === undefined || (isFromLeader(message) && term >= this.node.term)) this.hear(step);
     if (message?.type === 'request-vote')
@@ -128,7 +131,7 @@ export class Duties {
     if (this.sentAt !== undefined) this.sentAt[to] = this.time.now;
     if (message === undefined) {
       this.votes = undefined;
-      this.mayStepDown = true;
+      this.mayBeCandidateOrLeader = true;
       this.reset(step);
     } else if (message.type === 'request-vote') {
       if (message.term > this.campaignTerm) {
@@ -137,7 +140,7 @@ export class Duties {
         this.campaignTerm = message.term;
         this.maxTerm = Math.max(this.maxTerm, message.term);
         this.votes = new Set([step.node]);
-        this.mayStepDown = true;
+        this.mayBeCandidateOrLeader = true;
       }
       if (to === step.node) this.votes?.delete(to);
     } else if (isFromLeader(message)) {
@@ -145,7 +148,7 @@ export class Duties {
       this.reset(step);
     } else {
       if (message.type === 'vote' && message.voteGranted) this.hear(step);
-      if (message.term > this.campaignTerm) this.mayStepDown = false;
+      if (message.term > this.campaignTerm) this.mayBeCandidateOrLeader = false;
     }
   }
 
@@ -270,7 +273,9 @@ export class Duties {
   private addRequest(step: ObservedStep, { clientId, clientSeq }: Message): void {
     const { node, history } = this;
     // An old request needs no answer.
-    if (node.isLeader || history.appliedCommands.has(`${clientId}/${Number(clientSeq) + 1}`)) return;
+    if (Number(clientSeq) < (history.lastAppliedSeq.get(Number(clientId)) ?? 0)) return;
+    // A leader may not have reacted to a higher term yet.
+    if (node.isLeader || this.time.now - this.ledAt <= MAX_DELAY) return;
     this.owe(
       'redirects',
       step,
@@ -284,7 +289,7 @@ export class Duties {
     if (sentTo(step, to) !== undefined) return;
     const rule = type === 'install-snapshot' ? 'answers-snapshot' : 'answers-leader';
     this.owe(
-      term < this.maxTerm ? 'answers-old-term' : rule,
+      term < this.node.term ? 'answers-old-term' : rule,
       step,
       () => `didn’t answer the ${type} of node ${to} in term ${term}`,
       (next) => sentTo(next, to) !== undefined,

@@ -87,6 +87,8 @@ export class History {
   /** The names of the requests that need an entry, and of those that a node has applied. */
   readonly writes = new Set<string>();
   readonly appliedCommands = new Set<string>();
+  /** The highest `clientSeq` among them, by client. */
+  readonly lastAppliedSeq = new Map<number, number>();
   private readonly nodes = new Map<NodeId, NodeFacts>();
   private readonly terms = new Map<number, TermFacts>();
 
@@ -262,7 +264,12 @@ export class History {
     node.appliedIn = step;
     node.covered = Math.max(node.covered, index);
     if (type === 'restore') return;
-    this.appliedCommands.add(commandName(toValue(command)));
+    const val = toValue(command);
+    this.appliedCommands.add(commandName(val));
+    this.lastAppliedSeq.set(
+      val.clientId,
+      Math.max(val.clientSeq, this.lastAppliedSeq.get(val.clientId) ?? 0),
+    );
     if (node.isLeader) this.addStored(node, this.countedCopy(node, index), step);
   }
 

@@ -17,7 +17,10 @@ export const outages = fc.noBias(fc.noShrink(fc.nat()));
 
 export function playOutages(seed: number, snapshotEvery: number): Raft {
   const dice = diceOf(seed, 'outages');
-  const raft = new Raft({ nodes: dice.pick(3, 3, 3, 3, 4, 5), delay: 1, hasDisk: true, snapshotEvery });
+  const nodes = dice.pick(3, 3, 3, 3, 4, 5);
+  // With equal distances, a follower's snapshot is hardly ever ahead of the leader's.
+  const distances = Array.from({ length: nodes }, () => snapshotEvery * dice.pick(1, 1, 5));
+  const raft = new Raft({ nodes, delay: 1, hasDisk: true, snapshotEvery: distances });
   const { run, history, outcomes } = raft;
   const slow = dice.pick(electSoon(raft, 'In a reliable network'), ...run.ids);
   // The clients stay, so the follower's sessions get out of date.
@@ -40,11 +43,12 @@ export function playOutages(seed: number, snapshotEvery: number): Raft {
   for (let count = dice.pick(1, 1, 2); count > 0; count--) {
     const leader = electSoon(raft, 'In a reliable network');
     serve(leader, dice.pick(1, 4), 0.5);
-    const way = slow === leader ? 'to and from' : dice.pick('to', 'to', 'from', 'to and from');
+    const way = slow === leader ? 'to and from' : dice.pick('to', 'to', 'from', 'from', 'to and from');
     run.drop(
       `all messages ${way} node ${slow}`,
       (from, to) => from !== to && ((to === slow && way !== 'from') || (from === slow && way !== 'to')),
     );
+    // Only once: each request without an answer slows down the search for a linearization.
     if (slow === leader && raft.submittedCount === 0)
       for (let left = dice.pick(2, 12); left > 0; left--) raft.submit(slow);
     const next = electSoon(raft, `Without node ${slow}`, raft.others(slow));
