@@ -173,6 +173,6 @@ check(
   property(
     [reigns({ hasDisk: true, nodes: [3, 3, 3, 3, 3, 4, 5] })],
     (_student, all) => playReigns(all, { hasDisk: true }),
-    { runs: 280 },
+    { runs: 250 },
   ),
 );

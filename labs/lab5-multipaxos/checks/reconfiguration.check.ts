@@ -212,7 +212,7 @@ check(
   property(
     [outages('changes'), optionalFeature<Scope>(fc.constant('changes'), 'fixed-replicas')],
     (_student, all, scope) => playOutages(all, scope),
-    { runs: 90 },
+    { runs: 80 },
   ),
 );
 

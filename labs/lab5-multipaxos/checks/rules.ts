@@ -3,7 +3,7 @@ import { isValue } from '../../bank-common/values.ts';
 import { WRONG_LOG } from '../guarantees.ts';
 import { ACCEPTOR_RULES } from './rules/acceptor-rules.ts';
 import { handlerOf } from './rules/duty.ts';
-import { DUTIES, RETRY_RULES } from './rules/duty-rules.ts';
+import { ACCEPTOR_DUTIES, LEADER_DUTIES, RETRY_RULES } from './rules/duty-rules.ts';
 import { EXECUTION_RULES } from './rules/execution-rules.ts';
 import { LEADER_RULES } from './rules/leader-rules.ts';
 import type { Proposal } from './rules/node-history.ts';
@@ -64,7 +64,10 @@ export function multiPaxosRules(
   const history = new RunHistory(options, !except.includes('keeps-log'));
   const checkerOf = (rules: readonly Rule<RunHistory>[]) =>
     ruleChecker(rules.filter(({ id }) => !except.includes(id)));
-  const duties = checkerOf(options.ms === undefined ? [] : [...DUTIES, ...RETRY_RULES]);
+  const duties = checkerOf(
+    options.ms === undefined ? [] : [...ACCEPTOR_DUTIES, ...LEADER_DUTIES, ...RETRY_RULES],
+  );
+  const followerDuties = checkerOf(options.ms === undefined ? [] : ACCEPTOR_DUTIES);
   const form = checkerOf([MESSAGE_FORM]);
   const acceptor = checkerOf(ACCEPTOR_RULES);
   const leader = checkerOf(LEADER_RULES);
@@ -76,9 +79,10 @@ export function multiPaxosRules(
         return undefined;
       }
       history.begin(observed);
-      const { sent, emitted } = history.now;
+      const { node, mayLead, sent, emitted } = history.now;
+      const isFollower = !mayLead && node.duties.size === 0;
       // Duties come first, because they must see every step. The other rules are about what their role sends or emits.
-      let violation = duties(observed, history);
+      let violation = (isFollower ? followerDuties : duties)(observed, history);
       if (sent.length > 0) violation ??= form(observed, history);
       if (sent.some(isAnswer)) violation ??= acceptor(observed, history);
       if (sent.some(isFromLeader)) violation ??= leader(observed, history);

@@ -132,7 +132,7 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
   });
   const excused = (guarantee: Guarantee): Guarantee => ({ ...guarantee, part: 'reconfiguration' });
   const watch = (guarantee: Guarantee, holds: Holds): void => {
-    run.expectAlways(guarantee, () => isExcused() || holds());
+    run.expectAlways(guarantee, excusesTransfer ? () => isExcused() || holds() : holds);
     if (excusesTransfer) run.expectAlways(excused(guarantee), () => !isExcused() || holds());
   };
   for (const guarantee of isForged ? [] : [AGREEMENT, VALIDITY, EXACTLY_ONCE, DURABILITY])

@@ -12,7 +12,7 @@ import { inTime } from './duty.ts';
 const MAX_WAIT = 24;
 
 /** Steps that a replica must take. A missing one explains why a run makes no progress. */
-export const DUTIES: readonly Rule<RunHistory>[] = [
+export const ACCEPTOR_DUTIES: readonly Rule<RunHistory>[] = [
   {
     id: 'answers-prepare',
     requirement: '5.1',
@@ -27,6 +27,10 @@ export const DUTIES: readonly Rule<RunHistory>[] = [
     hint: 'A round that is equal to the promised one is accepted.',
     check: inTime((step, history) => dutyToAnswer('accept', step, history)),
   },
+];
+
+/** These begin only in a step before or after which the node trusts itself. */
+export const LEADER_DUTIES: readonly Rule<RunHistory>[] = [
   {
     id: 'redirects-waiting',
     requirement: '5.21',

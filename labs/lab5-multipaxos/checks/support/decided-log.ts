@@ -62,8 +62,8 @@ export class DecidedLog {
 
   /** Whether a node is a replica in all slots from `slot` on, as far as they are known. */
   isReplicaFrom(slot: number, node: NodeId): boolean {
-    const current = this.configurationOf(slot);
-    return this.configurations.every((one) => one.from < (current?.from ?? 0) || one.replicas.includes(node));
+    const from = this.configurationOf(slot)?.from ?? 0;
+    return this.configurations.every((one) => one.from < from || one.replicas.includes(node));
   }
 
   isSameConfiguration(slot: number, other: number): boolean {
@@ -102,7 +102,9 @@ export class DecidedLog {
   }
 
   private configurationOf(slot: number): Configuration | undefined {
-    return this.configurations.findLast(({ from }) => from <= slot);
+    // Most calls are about the latest one.
+    const latest = this.configurations.at(-1);
+    return latest && latest.from <= slot ? latest : this.configurations.findLast(({ from }) => from <= slot);
   }
 
   private execute(val: Value): Applied {
