@@ -33,9 +33,9 @@ const RULES: readonly ImportRule[] = [
     names: [],
     relative: (match) => new RegExp(`^labs/${match[1]}/testing.ts$`),
   },
-  // The proofs of blind bugs are such tests too.
+  // The proofs of blind bugs and of solutions are such tests too.
   {
-    files: /^solutions-private\/([^/]+)\/blind\/.*\.proof\.ts$/,
+    files: /^solutions-private\/([^/]+)\/(?:blind|proofs)\/.*\.proof\.ts$/,
     names: [],
     relative: (match) => new RegExp(`^labs/${match[1]}/testing.ts$`),
   },

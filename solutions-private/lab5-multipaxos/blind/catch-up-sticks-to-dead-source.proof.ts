@@ -1,5 +1,6 @@
-import { PROGRESS } from '../../../labs/lab5-multipaxos/guarantees.ts';
 import { deposit, scenario, simulate } from '../../../labs/lab5-multipaxos/testing.ts';
+
+const PROGRESS = { id: 'progress', title: 'Progress', kind: 'progress' } as const;
 
 scenario('the peer from which a follower fetches its slots crashes', () => {
   const run = simulate(3);
