@@ -290,18 +290,19 @@ export const ELECTION_RULES: readonly Rule<History>[] = [
     explains: [PROGRESS.id],
     hint: 'Call `onStart`, `onMessage` and `onTimer` of `election`.',
     check: ({ event, effects }, { setting }) => {
-      if (!setting.hasHeartbeats) return undefined;
       const mistake = (text: string, handler: string, due?: string) => ({
         text,
         due,
         handlers: [`PaxosNode.${handler}`],
       });
-      if (event.type === 'start') {
-        const isStarted = effects.some((effect) => effect.type === 'setTimer' && effect.name === 'timeout');
-        return isStarted ? undefined : mistake('did not start its election', 'onStart');
-      }
+      const setsTimer = (): boolean =>
+        effects.some((one) => one.type === 'setTimer' && one.name === 'timeout');
+      if (event.type === 'start' && setting.hasHeartbeats)
+        return setsTimer() ? undefined : mistake('did not start its election', 'onStart');
       if (event.type === 'timer' && event.name === 'timeout') {
-        if (sentIn(effects, 'heartbeat-request').length > 0) return undefined;
+        // An election without heartbeats only sets its timer again.
+        if (setting.hasHeartbeats ? sentIn(effects, 'heartbeat-request').length > 0 : setsTimer())
+          return undefined;
         return mistake('did not pass the timer "timeout" to its election', 'onTimer', 'heartbeat-request');
       }
       if (event.type !== 'deliver' || event.message.type !== 'heartbeat-request') return undefined;
