@@ -38,6 +38,7 @@ class Run {
 const decide: Effect = { type: 'emit', indication: { type: 'decide', value: 'a' } };
 const send = (to: NodeId, message: Message) => ({ type: 'send', to, message }) as const;
 const timer = (name: string): NodeEvent => ({ type: 'timer', name });
+const nextTimeout: Effect = { type: 'setTimer', name: 'timeout', ms: MS };
 
 describe('a node that decides twice', () => {
   it('breaks a rule', () => {
@@ -95,7 +96,7 @@ describe('a decision that does not reach node 0', () => {
     for (let time = MS; time <= 60 * MS; time += MS) {
       const isDue = time % interval === 0 && time / interval <= count;
       run.step(time, 1, timer('spread'), ...(isDue ? [send(0, { type: 'news', value: 'a' })] : []));
-      run.step(time, 0, timer('timeout'));
+      run.step(time, 0, timer('timeout'), nextTimeout);
     }
     return run;
   }
@@ -152,7 +153,7 @@ describe('an acceptor that answers in a later step', () => {
     run.step(2, 0, prepare, put);
     run.step(5, 0, timer('flush'), ...flushed);
     run.step(6, 0, timer('flush'), ...learns);
-    run.step(4 * MS, 0, timer('timeout'));
+    run.step(4 * MS, 0, timer('timeout'), nextTimeout);
     expect(run.broken).toEqual(broken);
   });
 
@@ -203,7 +204,7 @@ describe('a violation', () => {
     run.start(0, 0);
     run.learn(1, 0, 1);
     run.learn(2, 0, 2);
-    run.step(2 * MS, 0, timer('timeout'));
+    run.step(2 * MS, 0, timer('timeout'), nextTimeout);
     expect(run.violations).toMatchObject([
       { due: 'decide', cause: { time: 2 }, named: [{ time: 2 }, { time: 1 }] },
     ]);
@@ -236,4 +237,13 @@ it('counts a single node in the singular', () => {
   const stuck = { crnd: 0, increaseCrnd: () => {} };
   expect(() => increaseCrnd(stuck, 1)).toThrow(/with 1 node\b/);
   expect(() => increaseCrnd(stuck, 3)).toThrow('with 3 nodes');
+});
+
+it('requires the timer of an election without heartbeats to be passed on', () => {
+  const run = new Run();
+  run.start(0, 0);
+  run.step(MS, 0, timer('timeout'), nextTimeout);
+  expect(run.broken).toEqual([]);
+  run.step(2 * MS, 0, timer('timeout'));
+  expect(run.broken).toEqual(['run-election']);
 });
