@@ -1,0 +1,83 @@
+/** Reads a value of a submission into a `Tree`, without running any of its code. */
+import { types } from 'node:util';
+import { forEachElement, forEachEntry } from './collections.ts';
+import { type Branch, formatTree, type Tree } from './tree.ts';
+
+export interface TreeLimits {
+  readonly maxDepth: number;
+  /** Of one object or collection. An even number. */
+  readonly maxEntries: number;
+  /** Of the whole tree. */
+  readonly maxValues: number;
+}
+
+const LIMITS: TreeLimits = { maxDepth: 7, maxEntries: 60, maxValues: 3000 };
+const KEY_LIMITS: TreeLimits = { maxDepth: 1, maxEntries: 4, maxValues: 4 };
+const MAX_TEXT = 120;
+
+/** Leaves out fields that hold no state: functions, `constants` such as the `Env`, and references to an enclosing object. */
+export function treeOf(root: unknown, constants: ReadonlySet<unknown> = new Set(), limits = LIMITS): Tree {
+  let valueCount = 0;
+  const read = (value: unknown, outer: readonly unknown[]): Tree => {
+    if (typeof value !== 'object' || value === null) return textOf(value);
+    if (types.isProxy(value) || constants.has(value) || outer.includes(value)) return '…';
+    const path = [...outer, value];
+    const all = partsOf(value, (part) => constants.has(part) || path.includes(part));
+    const half = limits.maxEntries / 2;
+    const isFull = outer.length >= limits.maxDepth || valueCount >= limits.maxValues;
+    const kept = isFull ? [] : all.filter((_, i) => i < half || i >= all.length - half);
+    valueCount += kept.length;
+    const entries = kept.map(([key, part]) => [keyText(value, key), read(part, path)] as const);
+    return { kind: kindOf(value), size: all.length, entries };
+  };
+  return read(root, []);
+}
+
+/** The entries of a collection, or the fields of an object that hold state. `value` must be no proxy. */
+export function partsOf(value: object, isSkipped: (part: unknown) => boolean): [unknown, unknown][] {
+  const parts: [unknown, unknown][] = [];
+  if (types.isMap(value)) forEachEntry(value, (part, key) => parts.push([key, part]));
+  else if (types.isSet(value)) forEachElement(value, (part) => parts.push([parts.length, part]));
+  else
+    for (const key of Object.keys(value)) {
+      const property = Object.getOwnPropertyDescriptor(value, key) ?? {};
+      if (!('value' in property)) continue;
+      if (Array.isArray(value) || !(isCode(property.value) || isSkipped(property.value)))
+        parts.push([key, property.value]);
+    }
+  return parts;
+}
+
+/** A function, or an object with nothing but functions, such as a given election. */
+function isCode(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return typeof value === 'function';
+  if (types.isProxy(value) || Array.isArray(value)) return false;
+  const keys = Object.keys(value);
+  const isFunction = (key: string): boolean =>
+    typeof Object.getOwnPropertyDescriptor(value, key)?.value === 'function';
+  return keys.length > 0 && keys.every(isFunction);
+}
+
+export function kindOf(value: object): Branch['kind'] {
+  if (Array.isArray(value)) return 'list';
+  if (types.isMap(value)) return 'map';
+  if (types.isSet(value)) return 'set';
+  return [Object.prototype, null].includes(Object.getPrototypeOf(value)) ? 'object' : 'instance';
+}
+
+export function keyText(holder: object, key: unknown): string {
+  if (types.isMap(holder)) return formatTree(treeOf(key, undefined, KEY_LIMITS), MAX_TEXT);
+  const name = shortened(String(key));
+  // The bundler turns `#count` into `$count`.
+  return kindOf(holder) === 'instance' ? name.replace(/^\$+(\w+)[\w$]*/, '#$1') : name;
+}
+
+function textOf(value: unknown): string {
+  if (typeof value === 'string') return JSON.stringify(shortened(value));
+  if (typeof value === 'function') return 'function';
+  return shortened(typeof value === 'bigint' ? `${value}n` : String(value));
+}
+
+function shortened(text: string): string {
+  return text.length > MAX_TEXT ? `${text.slice(0, MAX_TEXT)}…` : text;
+}
