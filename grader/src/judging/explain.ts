@@ -109,6 +109,8 @@ export function explainer(
     const lastCall = isPlaced ? undefined : declared(failure.call);
     const { quotes, wire, sites = [] } = failure;
     const chain = chainOfSites(sites, map, code, outline);
+    const stack = failure.kind === 'thrown' ? failure.frames : (failure.run?.firstViolation?.frames ?? []);
+    const callers = placesOf(stack, map).map(({ path, line, fn }) => ({ path, line, fn }));
     const hint = failure.run?.firstViolation?.hint;
     const requirement = failure.requirement ?? failure.run?.firstViolation?.requirement;
     return {
@@ -129,6 +131,7 @@ export function explainer(
       ...(place === undefined ? {} : { place }),
       ...(lastCall === undefined ? {} : { lastCall }),
       ...(run === undefined ? {} : { run }),
+      ...(callers.length > 0 && { callers }),
       ...(wire && { wire }),
       ...(chain.length > 0 && { chain }),
       ...(failure.history === undefined ? {} : { history: failure.history }),

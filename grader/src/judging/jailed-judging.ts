@@ -73,6 +73,8 @@ async function writeSuspects(
       suspects: failure.suspects,
       ignored: failure.ignored,
       chain: failure.chain,
+      callers: failure.callers,
+      restart: failure.restart,
       run: failure.run,
     });
 }

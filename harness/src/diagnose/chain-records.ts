@@ -1,5 +1,6 @@
 /** What reports show of a recorded run. All step numbers are those of the whole run. Without a simulation, a step is a call of the check. */
 import * as z from 'zod';
+import { FieldRow } from '../node/state/fields.ts';
 
 const ChainLine = z.object({
   path: z.string(),
@@ -10,6 +11,8 @@ const ChainLine = z.object({
   values: z.array(z.string()).readonly(),
   /** 0 for the deciding line, 1 for the write behind it, and more for the lines around them. */
   rank: z.int(),
+  /** Only in a call stack. */
+  fn: z.string().optional(),
 });
 
 const Link = z.object({
@@ -18,13 +21,20 @@ const Link = z.object({
   step: z.int().optional(),
   /** A condition in it kept something from happening. */
   isStop: z.literal(true).optional(),
-  /** Consecutive lines of one function, without empty lines and comments. */
+  /** Consecutive lines of one function, without empty lines and comments. Or a call stack, the innermost call first. */
   lines: z.array(ChainLine).readonly(),
 });
 
 /** The excerpt: the code that decided, and perhaps the write that made a wrong value. Stored results can have more links. */
 export const Chain = z.array(Link).readonly();
 export type Chain = z.infer<typeof Chain>;
+
+export const CallPlace = z.object({ path: z.string(), line: z.int(), fn: z.string() });
+export type CallPlace = z.infer<typeof CallPlace>;
+
+/** Fields that the wrong step read, each with its value before the crash and after the restart. */
+export const Restart = z.object({ node: z.int(), fields: z.array(FieldRow).readonly() });
+export type Restart = z.infer<typeof Restart>;
 
 /** One call of a function of the student. */
 export interface RecordedCall {

@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { KeyStep } from '../evidence/evidence.ts';
 import { Replay } from '../run/failure.ts';
 import { TraceStep } from '../sim/traces/trace.ts';
-import { Chain, type Recording } from './chain-records.ts';
+import { CallPlace, Chain, type Recording, Restart } from './chain-records.ts';
 
 export const Lines = z.object({ path: z.string(), line: z.int(), endLine: z.int() });
 export type Lines = z.infer<typeof Lines>;
@@ -33,7 +33,7 @@ export const DiagnosisRequest = z.object({
   sources: z.record(z.string(), z.string()),
   /** A page will show the run. */
   isDrawn: z.boolean(),
-  /** Reports will show the repair, so it is worth a longer search. */
+  /** Search for a repair. */
   suggestEdits: z.boolean().optional(),
   /** Further checks that failed in the same way, and checks that passed. */
   failed: z.array(FailedCheck),
@@ -43,6 +43,9 @@ export type DiagnosisRequest = z.infer<typeof DiagnosisRequest>;
 
 export const Diagnosis = z.object({
   chain: Chain,
+  /** The stack at the wrong effect, the innermost call first. */
+  callers: z.array(CallPlace).optional(),
+  restart: Restart.optional(),
   /** The steps that the excerpt is about, with their numbers in the whole run. */
   steps: z.array(TraceStep).readonly(),
   /** The lines that ran in the failing run. */

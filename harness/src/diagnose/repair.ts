@@ -1,5 +1,5 @@
 /**
- * The search for a repair. The excerpt shows its line, and `suggestEdits` the change.
+ * The search for a repair, in a course with `suggestEdits`.
  *
  * `sites.ts` lists the places in the code, and `observe.ts` notes which of them run. `expression-changes.ts` and
  * `statement-changes.ts` propose changes there, made of the names in `vocabulary.ts`. `trials.ts` repeats the runs with
@@ -18,7 +18,7 @@ import { Vocabulary } from './vocabulary.ts';
 /** In steps. */
 const PASSING = { runs: 1, cost: 300, total: 4000 };
 const FAILING = { runs: 3, cost: 1000, total: 1500 };
-const MAX_COST_OF_SEARCH = { usual: 3000, suggestEdits: 20_000 };
+const MAX_COST_OF_SEARCH = 20_000;
 const MAX_CHANGES = 300;
 /** A repaired run is longer than the failing one. It has got past the failure if it is this much longer. */
 const EXTRA_COST = 300;
@@ -28,7 +28,7 @@ const MAX_COST_OF_END = 20_000;
 /** A small change to a suspected line with which none of the runs fails. The first lines and the first check matter most. */
 export async function findRepair(
   suspected: readonly Site[],
-  { target, failed, passed, suggestEdits }: DiagnosisRequest,
+  { target, failed, passed }: DiagnosisRequest,
   sites: Sites,
   bodies: ReadonlyMap<string, Body<unknown>>,
   seed: number,
@@ -69,7 +69,7 @@ export async function findRepair(
     return broken === undefined;
   };
   for (const [i, { site, how }] of changes.entries()) {
-    if (trials.spent > MAX_COST_OF_SEARCH[suggestEdits ? 'suggestEdits' : 'usual']) break;
+    if (trials.spent > MAX_COST_OF_SEARCH) break;
     counter.change = i;
     const broken = await firstBroken(runs);
     if (

@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { FieldRow } from '../node/state/fields.ts';
 import { JsonValue } from '../sim/traces/trace.ts';
 
 /**
@@ -56,5 +57,7 @@ export const Evidence = z.object({
   background: z.array(z.string()).readonly().optional(),
   /** After a stall: the nodes at the end. */
   nodes: z.array(NodeStatus).readonly().optional(),
+  /** The fields of those that are up. */
+  fields: z.array(FieldRow).readonly().optional(),
 });
 export type Evidence = z.infer<typeof Evidence>;

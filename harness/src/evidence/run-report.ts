@@ -18,6 +18,7 @@ import { formatTrace } from '../sim/traces/format-trace.ts';
 import { Trace, type TraceStep, toJson } from '../sim/traces/trace.ts';
 import { chooseSteps } from './choose.ts';
 import { Evidence, type KeyStep, type NodeStatus } from './evidence.ts';
+import { liveFields } from './live-fields.ts';
 import { foreground, nameOf } from './steps.ts';
 import { wholeRun } from './whole-run.ts';
 
@@ -252,19 +253,23 @@ function evidenceOf(simulation: Simulation, shown: Trace, focus: Focus): Evidenc
   );
   const nodes = simulation.ids.map((id) => statusOf(simulation, id));
   const { background } = simulation.monitors.view ?? {};
-  return { steps, ...(background && { background }), ...(isStall && !focus.isUnsafe && { nodes }) };
+  return {
+    steps,
+    ...(background && { background }),
+    ...(isStall && !focus.isUnsafe && { nodes, fields: liveFields(simulation) }),
+  };
 }
 
 function statusOf(simulation: Simulation, node: number): NodeStatus {
   if (!simulation.isUp(node)) return { node, isUp: false, timers: [] };
-  const { statusOf, background = [] } = simulation.monitors.view ?? {};
+  const { statusOf } = simulation.monitors.view ?? {};
   const { timers, indications } = simulation.host(node);
   const last = indications.at(-1);
   return {
     node,
     isUp: true,
     ...(statusOf === undefined ? last && { last: toJson(last) } : { text: statusOf(node) }),
-    timers: [...timers.keys()].filter((name) => !background.includes(name)),
+    timers: [...timers.keys()],
   };
 }
 

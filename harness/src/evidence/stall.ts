@@ -19,25 +19,6 @@ const MAX_TURNS = 2;
 const MAX_KINDS_IN_TURN = 4;
 const MAX_FAULTS = 3;
 
-/** The first step that should have made progress, if the evidence of a stall shows it. */
-export function stuckStep([first]: readonly KeyStep[]): KeyStep | undefined {
-  return first?.role === 'cause' || first?.role === 'last-timer' ? first : undefined;
-}
-
-/** Where the request that waits, or else the attempt that repeats, ended: its node got answers, and acted on none of them. */
-export function ignoredAnswer(keys: readonly KeyStep[], steps: readonly TraceStep[]): TraceStep | undefined {
-  const attempt = keys.find(
-    ({ role, step }) =>
-      role === 'repeated' || (role !== 'progress' && steps[step - 1]?.event.type === 'request'),
-  );
-  const [root, ...rest] = turnsOf(steps).find(([{ step }]) => step === attempt?.step) ?? [];
-  const answers = rest.filter(
-    ({ step, node, event }) =>
-      node === root?.node && 'from' in event && event.from !== node && keys.some((key) => key.step === step),
-  );
-  return answers.every((one) => outputsOf(one).length === 0) ? answers.at(-1) : undefined;
-}
-
 /** The last progress, the request that waits, one turn of what repeats, and the last faults. */
 export function stallSteps(steps: readonly TraceStep[], { waiting, isProgress }: Stall): readonly KeyStep[] {
   const effectOf = ({ effects }: TraceStep): number =>

@@ -17,6 +17,7 @@ export function repeatPath(
   setup: Setup,
   trace: readonly TraceStep[],
   onStep: (step: TraceStep) => void,
+  afterStep: (step: number, node: number, instance: object) => void,
 ): readonly Step[] | undefined {
   const model = modelOf(setup, []);
   const runner = new HandlerRunner(model, 'own');
@@ -55,6 +56,7 @@ export function repeatPath(
     const after = { ...result.state, store: storeAfter(before.store, effects) };
     states.set(node, after);
     instances.set(after, result.instance);
+    afterStep(step, node, result.instance);
     for (const effect of effects)
       if (effect.type === 'send')
         sent.set(`${step} ${JSON.stringify(toJson(effect.message))}`, effect.message);

@@ -15,6 +15,7 @@ import type { Picture } from '../picture/row.ts';
 import { type Compared, describeComparison, withBareKeys } from './comparison.ts';
 import { endingOf, failurePicture, type PathOf } from './failure-run.ts';
 import { labelIn } from './message-labels.ts';
+import { type StateTable, stateTables } from './state-table.ts';
 
 /** All texts are safe to print. */
 export interface Explanation {
@@ -30,9 +31,12 @@ export interface Explanation {
   readonly calls: readonly string[];
   /** What went over real sockets. */
   readonly wire?: Wire | undefined;
-  /** After a stall: the state of each node. */
+  readonly tables?: readonly StateTable[] | undefined;
+  /** After a stall of nodes without fields: what they have shown to others. */
   readonly ending?: string | undefined;
-  /** Why the code did it. */
+  /** The calls down to the wrong effect or the exception, unless `chain` has them. */
+  readonly callers?: string | undefined;
+  /** The excerpt of the code. */
   readonly chain: Chain;
   /** At most one line, which the run has confirmed. */
   readonly marks: readonly Mark[];
@@ -57,6 +61,7 @@ export interface Circumstances {
 /** In characters. */
 const MAX_MESSAGE = 60;
 const MAX_NESTED = 24;
+const MAX_CALLERS = 6;
 
 export function explain(
   failure: CheckFailure,
@@ -86,10 +91,12 @@ export function explain(
     picture: failurePicture(failure, format, pathOf),
     calls: run?.trace === undefined ? counterexample.map(plainText).map(withBareKeys) : [],
     ...(failure.wire && { wire: failure.wire.map(printableRow) }),
-    ending: endingOf(failure, format),
+    tables: stateTables(failure),
+    ending: run?.evidence?.fields?.length ? undefined : endingOf(failure, format),
+    callers: marks.length === 0 && chain[0]?.lines[0]?.fn ? undefined : callersOf(failure, pathOf),
     chain,
     marks: marks.map((mark) => ({ ...mark, fn: plainText(mark.fn), note: plainText(mark.note) })),
-    ...(marks.length + chain.length === 0 && !namesPlace && whereOf(failure, pathOf)),
+    ...(marks.length + chain.length === 0 && !namesPlace && !failure.callers && whereOf(failure, pathOf)),
     ...(requirement && { requirement }),
     ...(requirement && hasExample(lab.id, requirement.id) && { why: `--example ${requirement.id}` }),
   };
@@ -139,6 +146,7 @@ function ruleOf(failure: CheckFailure, title: string | undefined): string | unde
 function printable({ text, lines, ...link }: Chain[number]): Chain[number] {
   const plain = lines.map(({ path, code, values, ...line }) => ({
     ...line,
+    ...(line.fn && { fn: plainText(line.fn) }),
     path: plainText(path),
     code: plainText(code),
     values: values.map(plainText),
@@ -172,6 +180,17 @@ function comparisonOf(failure: CheckFailure): ReturnType<typeof describeComparis
   const { kind, message, expected, received = '', run } = failure;
   const isComparison = kind === 'expectation' && expected !== undefined && run?.firstViolation === undefined;
   return isComparison ? describeComparison(message, { expected, received }) : undefined;
+}
+
+/** Such as `onMessage:88 → prepare (replica.ts:160)`. The last call in each file names that file. */
+function callersOf({ callers }: CheckFailure, pathOf: PathOf): string | undefined {
+  const texts = callers?.map(({ path, line, fn }, i) => {
+    const name = fn.split('.').at(-1) || 'a function';
+    if (i === 0) return `${name} (${pathOf(path)}:${line})`;
+    return path === callers[i - 1]?.path ? `${name}:${line}` : `${name} (${path}:${line})`;
+  });
+  const shown = texts && texts.length > MAX_CALLERS ? [...texts.slice(0, MAX_CALLERS), '…'] : texts;
+  return shown && plainText(shown.toReversed().join(' → '));
 }
 
 function whereOf({ place, lastCall }: CheckFailure, pathOf: PathOf): Pick<Explanation, 'where'> {

@@ -3,12 +3,15 @@ import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
 import { plainText } from '../../plain-text.ts';
 import { abridged, paragraph, type Terminal } from '../../terminal-text.ts';
+import { captionOf, lineLabel } from '../explanation/excerpt-labels.ts';
 import type { Explanation } from '../explanation/explanation.ts';
 
 export interface TextOptions {
   readonly terminal: Terminal;
   /** Returns a path that students can open, for a path in the submission. */
   readonly pathOf?: ((path: string) => string) | undefined;
+  /** Where the handout has the hints for the failure's stage. */
+  readonly hints?: string | undefined;
   /** Returns the text of a student's file, if its code should be shown. */
   readonly source?: ((path: string) => string | undefined) | undefined;
 }
@@ -19,6 +22,7 @@ type Mark = Explanation['marks'][number];
 
 const INDENT = '  ';
 const GAP = 3;
+const MIN_CODE = 20;
 const MAX_PLACES = 2;
 const MAX_VALUE_ROWS = 3;
 
@@ -55,14 +59,14 @@ function placeText(
   const main = mark ?? place.lines.toSorted((a, b) => a.rank - b.rank)[0];
   if (main === undefined) return paragraph(terminal, place.text, INDENT);
   const location = `${INDENT}${pathOf(main.path)}:${main.line}`;
-  const heading = location + dim(place.text && `, ${place.text}`);
+  const heading = location + dim(place.text && `, ${captionOf(place)}`);
   // In results of earlier versions, a place can have lines of several files.
-  const lines = place.lines.filter(({ path, code }) => path === main.path && code !== '');
+  const lines = place.lines.filter(({ path, code, fn }) => (fn || path === main.path) && code !== '');
   return [
     // A path that we wrap can't be clicked.
     ...(stringWidth(heading) <= terminal.width
       ? [heading]
-      : [dim(paragraph(terminal, place.text, INDENT)), location]),
+      : [dim(paragraph(terminal, captionOf(place), INDENT)), location]),
     ...codeRows(lines, mark, terminal),
     ...(mark ? [yellow(paragraph(terminal, mark.note, INDENT))] : []),
   ].join('\n');
@@ -70,9 +74,10 @@ function placeText(
 
 /** The values line up beside the code, or stand below a line that leaves no room. */
 function codeRows(lines: readonly Line[], mark: Mark | undefined, { width, colour }: Terminal): string[] {
-  const digits = Math.max(0, ...lines.map(({ line }) => String(line).length));
-  const blank = ' '.repeat(INDENT.length + digits + ' │ '.length);
-  const room = width - blank.length;
+  const labelOf = (line: Line): string => lineLabel(line, lines[0]?.path);
+  const labelWidth = Math.max(0, ...lines.map((line) => labelOf(line).length));
+  const blank = ' '.repeat(INDENT.length + labelWidth + ' │ '.length);
+  const room = Math.max(MIN_CODE, width - blank.length);
   const wrap = ({ code }: Line): string[] =>
     wrapAnsi(code.replaceAll('\t', INDENT), room, { hard: true, trim: false }).split('\n');
   const column = Math.max(...lines.flatMap(wrap).map((row) => stringWidth(row))) + GAP;
@@ -87,7 +92,7 @@ function codeRows(lines: readonly Line[], mark: Mark | undefined, { width, colou
         ...abridged(values, room, MAX_VALUE_ROWS).map((row) => ' '.repeat(startOf(row)) + colour.cyan(row)),
       );
     const gutter =
-      (isAt(line, mark) ? '▸ ' : INDENT) + colour.dim(`${String(line.line).padStart(digits)} │ `);
+      (isAt(line, mark) ? '▸ ' : INDENT) + colour.dim(`${labelOf(line).padStart(labelWidth)} │ `);
     return rows.map((row, i) => ((i === 0 ? gutter : blank) + row).trimEnd());
   });
 }

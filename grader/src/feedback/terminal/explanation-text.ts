@@ -5,6 +5,7 @@ import type { Explanation } from '../explanation/explanation.ts';
 import { pictureLines } from '../picture/draw/text.ts';
 import { callLines } from './calls-text.ts';
 import { excerptText, type TextOptions } from './excerpt-text.ts';
+import { stateText } from './state-text.ts';
 import { wireLines } from './wire-text.ts';
 
 /** How much of an explanation is shown. */
@@ -65,16 +66,22 @@ function ruleText({ rule = '', requirement }: Explanation, terminal: Terminal, l
 }
 
 function evidenceText(explanation: Explanation, options: TextOptions, room: Room): string[] {
-  const { terminal } = options;
+  const { terminal, hints } = options;
+  const { where, callers } = explanation;
+  const pointers = [
+    where && paragraph(terminal, where, INDENT),
+    callers && paragraph(terminal, `Calls: ${callers}`, INDENT.repeat(2), INDENT),
+    hints && `${INDENT}Hints: ${hints}`,
+  ];
   return [
     ...(room.rows > 0 ? runText(explanation, terminal, room) : []),
     ...excerptText(explanation, options),
-    paragraph(terminal, explanation.where ?? '', INDENT),
+    pointers.filter(Boolean).join('\n'),
   ].filter((text) => text !== '');
 }
 
 function runText(explanation: Explanation, terminal: Terminal, room: Room): string[] {
-  const { picture, calls, ending = '', wire = [] } = explanation;
+  const { picture, calls, tables = [], ending = '', wire = [] } = explanation;
   const callCount = Math.max(room.rows - wire.length, Math.floor(room.rows / 3));
   return [
     picture ? pictureLines(picture, terminal, room.rows) : [],
@@ -84,6 +91,7 @@ function runText(explanation: Explanation, terminal: Terminal, room: Room): stri
       terminal,
       room.hasAllTraffic ? wire.length : room.rows - Math.min(callCount, calls.length),
     ),
+    ...tables.map((one) => [stateText(one, terminal, Math.floor(room.rows / tables.length))]),
     [paragraph(terminal, ending, INDENT)],
   ].map((lines) => lines.join('\n'));
 }

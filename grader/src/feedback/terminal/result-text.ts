@@ -6,6 +6,7 @@
  * orders the blocks, and decides how much of each fits.
  */
 import { labName } from '../../course/policy/lab-id.ts';
+import { hintsOfStage } from '../../course/stage-hints.ts';
 import { isUnfinished } from '../../judging/points/limit.ts';
 import { nextFailure } from '../../judging/points/next-failure.ts';
 import { wasJudged } from '../../judging/result/final.ts';
@@ -261,11 +262,14 @@ function findingBlocks(
   ].join('\n');
   const pathOf = (path: string): string => shownPath(result.submission.folder, path);
   const explanation = explain(failure, check, { ...result, pathOf });
+  const stageId = result.checks.find(({ id }) => id === check.id)?.stage;
+  const stage = result.stages?.find(({ id }) => id === stageId);
+  const hints = stage && hintsOfStage(result.lab.id, stage.title);
   const repeat = again?.(check.id, true, name);
   const command = repeat && (hasPages ? `See it: ${repeat} --open` : `Again: ${repeat}`);
   return (room) => [
     heading,
-    ...failureText(explanation, { label, command }, { terminal, source, pathOf }, room),
+    ...failureText(explanation, { label, command }, { terminal, source, pathOf, hints }, room),
   ];
 }
 

@@ -124,6 +124,8 @@ export const SECRET_FAILURE = {
   suspects: 'no',
   ignored: 'no',
   chain: 'no',
+  callers: 'no',
+  restart: 'no',
   wire: 'no',
   counterexample: 'no',
   requirements: 'no',

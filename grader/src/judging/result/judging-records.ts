@@ -55,6 +55,8 @@ export const JudgingRecord = z.discriminatedUnion('type', [
     suspects: CheckFailure.shape.suspects,
     ignored: CheckFailure.shape.ignored,
     chain: CheckFailure.shape.chain,
+    callers: CheckFailure.shape.callers,
+    restart: CheckFailure.shape.restart,
     /** With the steps of the chain. */
     run: CheckFailure.shape.run,
   }),

@@ -1,12 +1,14 @@
 import {
   BrokenGuarantee,
   Budgets,
+  CallPlace,
   Chain,
   Evidence,
   HistoryReport,
   InconclusiveCause,
   Replay,
   Requirement,
+  Restart,
   StopCause,
   Trace,
   TraceStep,
@@ -98,6 +100,9 @@ export const CheckFailure = z.object({
   /** In a stall: the last handler that got what was awaited and did nothing. `text` names the condition that stopped it. */
   ignored: z.object({ step: TraceStep, text: z.string() }).optional(),
   chain: Chain.optional(),
+  /** The stack at the wrong effect or at the exception, the innermost call first. */
+  callers: z.array(CallPlace).optional(),
+  restart: Restart.optional(),
   /** Of a run with sockets. */
   wire: Wire.optional(),
   /** The smallest failing run, with a line for each call. */

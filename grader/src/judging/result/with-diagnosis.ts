@@ -24,7 +24,7 @@ function decidingLines(chain: Chain): Chain[number]['lines'] {
 /** A repair often gives the solution away, so it needs `suggestEdits`. */
 export function addDiagnosis(
   failure: CheckFailure,
-  { chain, steps, repair }: Diagnosis,
+  { chain, callers, restart, steps, repair }: Diagnosis,
   outline: Outline,
   { changed = {}, suggestEdits }: Options,
 ): void {
@@ -40,6 +40,8 @@ export function addDiagnosis(
     ...lines.map((line) => suspect(line, 'led to the failure')),
   ].slice(0, MAX_SUSPECTS);
   if (chain.length > 0) failure.chain = chain;
+  if (callers !== undefined) failure.callers = callers;
+  if (restart !== undefined) failure.restart = restart;
   const [first] = chain;
   const step = steps.find((one) => one.step === first?.step);
   if (first?.isStop && step !== undefined && lines[0] !== undefined)

@@ -126,7 +126,15 @@ function Example({
       {/* The class sees no student's code, and the heading has the requirement. */}
       {explanation && (
         <ExplanationView
-          explanation={{ ...explanation, chain: [], marks: [], where: undefined, rule: undefined }}
+          explanation={{
+            ...explanation,
+            chain: [],
+            marks: [],
+            tables: [],
+            callers: undefined,
+            where: undefined,
+            rule: undefined,
+          }}
         />
       )}
     </section>

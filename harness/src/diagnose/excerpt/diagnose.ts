@@ -1,9 +1,8 @@
 /**
- * Explains a failure by the run itself: it is recorded once, and the excerpt quotes the code that decided.
+ * Repeats the run of a failure, and reports what the student's code did in it.
  *
- * `../graph/` records what each value depends on. `focus.ts` picks the expression that decided, and `origin.ts` the write
- * behind its value; both follow values with `trail.ts`. `../repair.ts` may add a line whose change ends the failure.
- * `excerpt.ts` chooses among these places, and `quote.ts` shows each with its values. `recording.ts` keeps the code that
+ * `../graph/` records what each value depends on. `focus.ts` picks the expression to quote, and `origin.ts` the write behind
+ * its value; both follow values with `trail.ts`. `quote.ts` shows them with their values. `recording.ts` keeps the code that
  * ran for the failure page.
  */
 import type { Body } from '../../checks/lab-test.ts';
@@ -13,8 +12,8 @@ import type { Diagnosis, DiagnosisRequest } from '../records.ts';
 import { findRepair } from '../repair.ts';
 import { type Site, Sites } from '../sites.ts';
 import type { Load } from '../trials.ts';
-import { excerptOf } from './excerpt.ts';
-import { focusOf } from './focus.ts';
+import { focusOf, wrongStepOf } from './focus.ts';
+import { Quoter } from './quote.ts';
 import { recordingOf } from './recording.ts';
 import { causesOf, stackOf } from './trail.ts';
 import { Words } from './words.ts';
@@ -36,24 +35,23 @@ export async function diagnose(
   const run = body && (await record(target, body, sites, load));
   if (run === undefined) return undefined;
   const words = new Words(run.graph, sources);
-  const focus = focusOf(run);
+  const wrongStep = wrongStepOf(run);
+  const effect = wrongStep?.asked?.during;
+  const focus = focusOf(wrongStep, run);
   const ran = new Set(run.graph.recorder.evaluations.map(({ site }) => site).reverse());
-  const suspected = causesOf(focus ? [focus.at] : [], run.graph).map(({ site }) => site);
-  // A change can also steer a run around its failure. That is easy in a stall, and an exception or a wrong field is the better evidence.
-  const { field, effect } = run.wrong?.violation ?? {};
-  // A class that the node only uses has checks of its own, so its result is rarely the mistake.
-  const isOfNode = focus !== undefined && stackOf(focus.at).at(-1)?.site.owner === focus.at.site.owner;
-  const isPinned = run.hasThrown || (field !== undefined && effect !== undefined && isOfNode);
-  const canRepair =
-    !run.isStall && (!isPinned || request.suggestEdits) && run.steps.length <= MAX_STEPS_TO_REPAIR;
+  const suspected = causesOf([focus?.at ?? effect ?? []].flat(), run.graph).map(({ site }) => site);
+  // In a stall, a change easily steers the run around its failure.
+  const canRepair = request.suggestEdits && !run.isStall && run.steps.length <= MAX_STEPS_TO_REPAIR;
   const repair = canRepair
     ? await findRepair([...suspected, ...ran], request, sites, bodies, seed, load)
     : undefined;
-  const quotes = excerptOf(focus, repair, run, words);
+  const quotes = focus === undefined ? [] : new Quoter(run, words).excerptOf(focus);
   const chain = quotes.map(({ link }) => link);
   const evaluations = quotes.map((one) => one.evaluations);
   return {
     chain,
+    callers: effect && stackOf(effect).map((one) => words.placeOf(one)),
+    restart: wrongStep && run.restarts?.readIn(wrongStep.step, run.graph),
     steps: run.steps.filter(({ step }) => chain.some((link) => link.step === step)),
     ran: linesOf(ran, sites),
     recording: isDrawn ? recordingOf(run, evaluations, words) : undefined,

@@ -1,24 +1,30 @@
-/** Quotes a few consecutive lines around an expression, with the values that decided. */
-import type { AnyNode } from 'acorn';
+/**
+ * Quotes the code of a focus, with the values that it read.
+ *
+ * A place has its main line, and the related lines that fit: the rest of its expression, its condition, and the code that it
+ * skipped. Lines that ran next to them fill it up. An exception has one line for each call.
+ */
 import type { Chain } from '../chain-records.ts';
 import type { RecordedRun } from '../graph/record.ts';
 import type { Evaluation } from '../graph/recorder.ts';
 import { GONE } from '../graph/writes.ts';
 import { isConstant, skippedBy } from './conditions.ts';
 import type { Focus } from './focus.ts';
-import type { Origin } from './origin.ts';
-import { isWriteOf } from './trail.ts';
+import { type Origin, originOf } from './origin.ts';
+import { isWriteOf, stackOf } from './trail.ts';
 import type { Words } from './words.ts';
+
+type Link = Chain[number];
 
 /** One place of an excerpt. */
 export interface Quote {
-  readonly link: Chain[number];
+  readonly link: Link;
   /** For each line: what the debugger opens. */
   readonly evaluations: readonly (Evaluation | undefined)[];
 }
 
-/** Lines that only give context fill the first place up to so many. */
-const USUAL_LINES = { alone: 3, withSecond: 2 };
+const USUAL_LINES = 3;
+const MAX_CALLS = 5;
 const MAX_LINES = 4;
 const MAX_VALUES = 3;
 /** In characters. */
@@ -36,94 +42,104 @@ export class Quoter {
     this.#words = words;
   }
 
-  /** The deciding line, the condition or the skipped code that belongs to it, and lines around them. */
-  first({ at, kind, guard }: Focus, room: keyof typeof USUAL_LINES): Quote {
+  /** The focus, and the origin of its value unless that is among its lines. */
+  excerptOf(focus: Focus): readonly Quote[] {
+    const first = focus.kind === 'thrown' ? this.#stack(focus) : this.#place(focus);
+    if (focus.answer) return [first, this.#second(focus.answer, focus.at, 'answered')];
+    const origin = originOf(focus, this.#run.graph);
+    const isQuoted = ({ call, site }: Evaluation): boolean =>
+      call.step === focus.at.call.step &&
+      first.link.lines.some(({ path, line }) => path === site.path && line === site.line);
+    if (origin === undefined || isQuoted(origin.at)) return [first];
+    return [first, this.#second(origin.at, origin.read, this.#deedOf(origin))];
+  }
+
+  #stack({ at, guard }: Focus): Quote {
+    const evaluations = stackOf(at).slice(0, MAX_CALLS);
+    const lines = evaluations.flatMap((one, i) =>
+      this.#lines(i === 0 && guard ? [one, guard] : [one], [one.site.line], i === 0 ? 0 : LOWEST_RANK).map(
+        (line) => ({ ...line, fn: this.#words.placeOf(one).fn }),
+      ),
+    );
+    return { evaluations, link: { ...this.#caption(at, ', which threw'), lines } };
+  }
+
+  #place({ at, kind, guard }: Focus): Quote {
     const { graph } = this.#run;
-    const all = this.#linesOfFunction(at);
-    const between = (...lines: number[]): number[] =>
-      all.filter((line) => Math.min(...lines) <= line && line <= Math.max(...lines));
-    const isNear = guard !== undefined && between(guard.site.line, at.site.line).length <= MAX_LINES;
     const main = kind === 'action' ? (guard ?? at) : at;
     const [skipped] = kind === 'stop' ? skippedBy(at, graph) : [];
-    const unreached = skipped && graph.sites.placeOf(skipped)?.line;
-    const related = [
-      this.#lastLineOf(main.site.node),
-      unreached,
-      ...(isNear ? [guard.site.line, at.site.line] : []),
-    ];
+    const skippedLine = skipped && graph.sites.placeOf(skipped)?.line;
+    const lastLine = graph.sites.placeOf(main.site.node, 'end')?.line;
+    const numbers = this.#around(main, [lastLine, skippedLine, guard?.site.line, at.site.line]);
+    const evaluations = numbers.map((line) => (line === main.site.line ? main : this.#ranAt(line, main)));
+    const lines = this.#lines(guard ? [main, guard] : [main], numbers, 0).map((one, i) =>
+      one.line === skippedLine && !evaluations[i] ? { ...one, values: ['not reached'] } : one,
+    );
+    return { evaluations, link: { ...this.#caption(main), ...(kind === 'stop' && { isStop: true }), lines } };
+  }
+
+  /** The numbers of consecutive lines. */
+  #around(main: Evaluation, related: readonly (number | undefined)[]): readonly number[] {
+    const all = this.#linesOfFunction(main);
     let lines = [main.site.line];
-    for (const line of related)
-      if (line !== undefined && between(line, ...lines).length <= MAX_LINES) lines = between(line, ...lines);
+    const extendTo = (end: number, maxCount: number): void => {
+      const more = all.filter((line) => Math.min(end, ...lines) <= line && line <= Math.max(end, ...lines));
+      if (more.length <= maxCount) lines = more;
+    };
+    for (const line of related) if (line !== undefined) extendTo(line, MAX_LINES);
     const before = all.filter((line) => line < Math.min(...lines)).reverse();
     const after = all.filter((line) => line > Math.max(...lines));
-    // What a condition decides comes after it.
-    const context = (main === guard && !isNear ? [after, before] : [before, after]).flatMap((side) => {
-      const end = side.findIndex((line) => !this.#ranAt(line, at));
-      return end < 0 ? side : side.slice(0, end);
-    });
-    lines = between(...lines, ...context.slice(0, Math.max(0, USUAL_LINES[room] - lines.length)));
-    const { link, evaluations } = this.#quote(
-      isNear && guard !== main ? [main, guard] : [main],
-      lines,
-      0,
-      '',
-    );
-    const isUnreached = (line: number): boolean => line === unreached && !this.#ranAt(line, at);
-    return {
-      evaluations,
-      link: {
-        ...link,
-        ...(kind === 'stop' && { isStop: true as const }),
-        lines: link.lines.map((one) => (isUnreached(one.line) ? { ...one, values: ['not reached'] } : one)),
-      },
-    };
+    for (const side of [before, after])
+      for (const line of side) {
+        if (!this.#ranAt(line, main)) break;
+        extendTo(line, USUAL_LINES);
+      }
+    return lines;
   }
 
-  second({ at, read, kind }: Origin): Quote {
-    const { graph, steps, isTimed } = this.#run;
-    const step = at.call.run === this.#run.run ? steps[at.call.step - 1] : undefined;
-    const where = step === undefined || step.node === read.call.node ? '' : ` on node ${step.node}`;
-    const when = step !== undefined && isTimed && step.step !== read.call.step ? ` at ${step.time} ms` : '';
+  #deedOf({ at, read }: Origin): string {
+    const { graph } = this.#run;
     const name = this.#words.nameOf(read.site);
-    const isWrite = graph.originsOf(read)[0] === at && isWriteOf(at, read, graph);
-    const isRemoval = kind === 'removal' || (isWrite && graph.writes.ofState.get(at)?.value === GONE);
-    const verb = isRemoval ? 'changed' : isWrite ? 'wrote' : 'supplied';
-    const quote = (fact: string): Quote => this.#quote([at], [at.site.line], 1, `, ${fact}`);
-    if (kind === 'lost-put') return quote(`whose put${where}${when} was lost in the crash`);
-    if (kind === 'answer') return quote(`which answered${where}${when}`);
-    if (kind === 'unstored') return quote(`whose write${when} had no put after it`);
-    return quote(`which ${verb} ${name}${where}${when}`);
+    if (graph.originsOf(read)[0] !== at || !isWriteOf(at, read, graph)) return `supplied ${name}`;
+    return `${graph.writes.ofState.get(at)?.value === GONE ? 'changed' : 'wrote'} ${name}`;
   }
 
-  #quote(
-    deciding: readonly [Evaluation, ...Evaluation[]],
+  /** One line. Its caption has the node and the time, if they are not those of `first`. */
+  #second(at: Evaluation, first: Evaluation, deed: string): Quote {
+    const { run, steps, isTimed } = this.#run;
+    const step = at.call.run === run ? steps[at.call.step - 1] : undefined;
+    const where = step === undefined || step.node === first.call.node ? '' : ` on node ${step.node}`;
+    const when = step !== undefined && isTimed && step.step !== first.call.step ? ` at ${step.time} ms` : '';
+    const lines = this.#lines([at], [at.site.line], 1);
+    return { evaluations: [at], link: { ...this.#caption(at, `, which ${deed}${where}${when}`), lines } };
+  }
+
+  #caption(at: Evaluation, fact = ''): Pick<Link, 'text' | 'step'> {
+    const { run, step } = at.call;
+    return { text: `in ${this.#words.placeOf(at).fn}${fact}`, ...(run === this.#run.run && { step }) };
+  }
+
+  /** The line of the first expression gets `rank`. */
+  #lines(
+    shown: readonly [Evaluation, ...Evaluation[]],
     numbers: readonly number[],
     rank: number,
-    fact: string,
-  ): Quote {
-    const [main] = deciding;
-    const { site, call } = main;
+  ): Link['lines'] {
+    const [{ site }] = shown;
     const texts = numbers.map((line) => this.#words.lineOf(site.path, line));
     const indent = Math.min(...texts.map((text) => text.search(/\S|$/)));
-    const values = deciding.flatMap((one) => this.#valuesOf(one));
-    const lines = numbers.map((line, i) => {
+    const values = shown.flatMap((one) => this.#valuesOf(one));
+    return numbers.map((line, i) => {
       const code = texts[i]?.slice(indent) ?? '';
+      const own = new Set(values.filter((one) => one.line === line).map(({ text }) => text));
       return {
         path: site.path,
         line,
         code: code.length > MAX_CODE ? `${code.slice(0, MAX_CODE)} …` : code,
-        values: [...new Set(values.flatMap((one) => (one.line === line ? one.text : [])))].slice(
-          0,
-          MAX_VALUES,
-        ),
+        values: [...own].slice(0, MAX_VALUES),
         rank: line === site.line ? rank : LOWEST_RANK,
       };
     });
-    const name = this.#words.functionOf(site.node) ?? (site.owner ? 'constructor' : 'a function');
-    return {
-      link: { text: `in ${name}${fact}`, ...(call.run === this.#run.run && { step: call.step }), lines },
-      evaluations: numbers.map((line) => (line === site.line ? main : this.#ranAt(line, main))),
-    };
   }
 
   #valuesOf(one: Evaluation): readonly { readonly line: number; readonly text: string }[] {
@@ -141,10 +157,6 @@ export class Quoter {
     return Array.from({ length: endLine - line + 1 }, (_, i) => line + i).filter(
       (one) => one === site.line || !/^\s*(\/\/.*|\/\*.*\*\/)?$/.test(this.#words.lineOf(path, one)),
     );
-  }
-
-  #lastLineOf(node: AnyNode): number | undefined {
-    return this.#run.graph.sites.placeOf(node, 'end')?.line;
   }
 
   /** What a line evaluated in the call of `near`, in the same turn of a loop if possible. */

@@ -1,5 +1,6 @@
 /** Puts evaluations into the words of the student's source. */
 import type { AnyNode } from 'acorn';
+import type { CallPlace } from '../chain-records.ts';
 import { brief, isCollection } from '../graph/brief.ts';
 import type { Graph } from '../graph/graph.ts';
 import type { Evaluation } from '../graph/recorder.ts';
@@ -42,6 +43,10 @@ export class Words {
             ? withPrivateNames(word)
             : word.replace(/\d+$/, ''),
       );
+  }
+
+  placeOf({ site: { path, line, node, owner } }: Evaluation): CallPlace {
+    return { path, line, fn: this.functionOf(node) ?? (owner ? 'constructor' : 'a function') };
   }
 
   /** The nearest function with a name. */

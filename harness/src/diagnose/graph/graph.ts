@@ -1,6 +1,12 @@
 /**
- * What each value of a recorded run depends on: a dynamic slice (Korel and Laski 1988) through calls, collections, messages, storage and
- * restarts. A write counts as the origin of a value only if it wrote that very value.
+ * What each value of a recorded run depends on: a dynamic slice (Korel and Laski 1988).
+ *
+ * `readsOf` splits an expression into its reads, and `originsOf` takes each read one step back:
+ * - a variable, a field or an entry to its last write, but only if that wrote this very value
+ * - a parameter to its argument, and a call to what it returned
+ * - a part of a message or of a stored value to the object that was sent or put
+ *
+ * A part without a write of its own has the origins of the object around it.
  */
 
 import { isDeepStrictEqual } from 'node:util';
@@ -127,7 +133,7 @@ export class Graph {
   }
 
   /** The puts of a node under a key, before a time. */
-  putsOf({ node }: Call, key: unknown, time: number): readonly Asked[] {
+  #putsOf({ node }: Call, key: unknown, time: number): readonly Asked[] {
     return this.#puts.get(key)?.filter((one) => one.node === node && one.by && one.by.end < time) ?? [];
   }
 
@@ -161,7 +167,7 @@ export class Graph {
         : [];
     if (!isCollection(holder.value))
       return [
-        this.putsOf(read.call, key, begin).findLast(({ effect }) =>
+        this.#putsOf(read.call, key, begin).findLast(({ effect }) =>
           Object.is(Reflect.get(effect, 'value'), value),
         )?.by,
       ];

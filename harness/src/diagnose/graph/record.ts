@@ -21,6 +21,7 @@ import type { Sites } from '../sites.ts';
 import { isStall, type Load, Trials } from '../trials.ts';
 import { Graph } from './graph.ts';
 import { type Moment, Recorder } from './recorder.ts';
+import { Restarts } from './restarts.ts';
 
 export interface RecordedRun {
   readonly graph: Graph;
@@ -34,6 +35,7 @@ export interface RecordedRun {
   readonly wrong?: FirstViolation | undefined;
   /** What the check expected, if it failed at an `expect`. */
   readonly compared?: FailedExpectation | undefined;
+  readonly restarts?: Restarts | undefined;
   readonly hasThrown: boolean;
   readonly isStall: boolean;
   readonly measured?: Findings['measured'] | undefined;
@@ -100,6 +102,15 @@ async function recordCheck(
       throw error;
     }
   };
+  const restarts = new Map<Simulation | undefined, Restarts>();
+  const onSimulation = (run: Simulation): void => {
+    const own = new Restarts();
+    restarts.set(run, own);
+    clock.follow(run);
+    run.afterEachStep(() => {
+      for (const id of run.ids) own.note(run.steps, id, run.host(id).node);
+    });
+  };
   // A trial would run on frozen modules that all nodes share, and the judged run did not.
   const options = {
     isTrial: false,
@@ -107,7 +118,7 @@ async function recordCheck(
     lost,
     stopAtViolation,
     rule,
-    onSimulation: clock.follow,
+    onSimulation,
   } as const;
   const { verdict, failure } = await trials.run(subject, body, MAX_COST, options);
   if (verdict !== 'fail' || log === undefined || failure === undefined) return undefined;
@@ -124,6 +135,7 @@ async function recordCheck(
     ...{ wrong, compared, run: simulation, measured: findings?.measured, isTimed: true },
     steps: trace?.steps ?? [],
     keys: trace === undefined ? [] : chooseSteps(trace, log.ending.topic ?? { type: 'other' }, wrong, view),
+    restarts: restarts.get(simulation),
     isStall: isStall({ failure }),
     hasThrown: failure.kind === 'thrown' && failure.isLoop !== true,
   };
@@ -137,9 +149,15 @@ async function recordPath(
 ): Promise<Facts | undefined> {
   if (path === undefined) return undefined;
   const { steps, keys } = path;
+  const restarts = new Restarts();
   const repeated = await subject.explore((student) => {
     const { setup } = captureSearch(() => search(student, { within: () => ({ bound: {} }) }));
-    return repeatPath(setup, steps, ({ step, node }) => clock.set({ run: path, node, step }));
+    return repeatPath(
+      setup,
+      steps,
+      ({ step, node }) => clock.set({ run: path, node, step }),
+      (step, node, instance) => restarts.note(step, node, instance),
+    );
   });
   const wrong =
     repeated && watchPath(repeated, monitors()).violations.find((one) => one.violation.rule === rule);
@@ -148,6 +166,7 @@ async function recordPath(
       steps,
       keys,
       wrong,
+      restarts,
       run: path,
       isTimed: false,
       hasThrown: false,

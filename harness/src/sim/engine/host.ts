@@ -5,6 +5,9 @@ import { EffectRecorder, MAX_EFFECTS } from '../../node/effect-recorder.ts';
 import type { NodeHandlers } from '../../node/handlers.ts';
 import type { Message, NodeId } from '../../node/node.ts';
 import type { Origin, Print } from '../../node/output.ts';
+import { WHOLE } from '../../node/state/fields.ts';
+import { treeOf } from '../../node/state/read-tree.ts';
+import type { Tree } from '../../node/state/tree.ts';
 import { type Stream, stream } from '../random/random.ts';
 import { ownValue } from './own-value.ts';
 
@@ -42,6 +45,8 @@ export class Host {
   readonly waiting: (() => void)[] = [];
   /** Absent while the node is down. */
   node: NodeHandlers | undefined;
+  /** As the constructor left them. Only in a run that is reported. */
+  initialFields: Tree | undefined;
   /** The name of the node's class. */
   className = 'node';
   isPaused = false;
@@ -100,6 +105,11 @@ export class Host {
     const node = withBudget(make);
     this.className = classNameOf(node);
     this.node = node;
+  }
+
+  readFields(): Tree {
+    const { env } = this.recorder;
+    return treeOf(this.node, new Set([env, env.storage]), WHOLE);
   }
 
   /** How much virtual time passes while the local clock counts `ms`. */

@@ -156,6 +156,7 @@ export class Simulation {
       this.#recordStep(host, event, undefined, this.#printed);
       throw new HandlerError(id, 'the constructor', error);
     }
+    if (this.details !== undefined) host.initialFields ??= host.readFields();
     this.#run(host, event);
   }
 

@@ -39,7 +39,7 @@ export interface Violation {
   readonly field?: string | undefined;
   /** The type of the message or indication that is missing. Reports look for the code that would send or emit it. */
   readonly due?: string | undefined;
-  /** `effect` relies on state that the node has not put. Reports show the write that no put followed. */
+  /** `effect` relies on state that the node has not put or synced. Reports then quote no condition. */
   readonly isUnstored?: boolean;
   /** Further steps that `text` names, such as the earlier vote. Reports show them, and skip `undefined`. */
   readonly named?: readonly (ObservedStep | undefined)[] | undefined;

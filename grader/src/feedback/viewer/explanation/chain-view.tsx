@@ -1,6 +1,7 @@
 import type { Chain, Recording } from 'harness/trace';
 import type { JSX } from 'preact';
 import { label, plainText } from '../../../plain-text.ts';
+import { captionOf, lineLabel } from '../../explanation/excerpt-labels.ts';
 import { Highlighted } from '../code/code-view.tsx';
 import { Prose } from '../code/prose.tsx';
 
@@ -29,7 +30,7 @@ export function ChainView({ chain, selection }: ChainProps): JSX.Element {
       {chain.map(({ text, lines }, i) => (
         <li key={i}>
           <span>
-            <Prose text={[placeOf(lines), text].filter(Boolean).join(', ')} />
+            <Prose text={[placeOf(lines), captionOf({ text, lines })].filter(Boolean).join(', ')} />
           </span>
           {lines.map((line, k) => {
             const visit = selection?.visits[i]?.[k] ?? -1;
@@ -68,11 +69,10 @@ function isReached({ values }: Line): boolean {
   return !values.includes('not reached');
 }
 
-/** Results of earlier versions have lines of several files under one heading. */
 function Cells({ line, path }: { readonly line: Line; readonly path: string | undefined }): JSX.Element {
   return (
     <>
-      <span class="place">{line.path === path ? line.line : placeOf([line])}</span>{' '}
+      <span class="place">{label(lineLabel(line, path), MAX_TEXT)}</span>{' '}
       <span class={isReached(line) ? 'text' : 'text unreached'}>
         <Highlighted text={plainText(line.code.slice(0, MAX_TEXT))} />{' '}
         <span class="read">{label(line.values.join(', '), MAX_TEXT)}</span>

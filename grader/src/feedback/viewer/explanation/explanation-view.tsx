@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { counted, label } from '../../../plain-text.ts';
 import type { Explanation } from '../../explanation/explanation.ts';
+import type { StateTable } from '../../explanation/state-table.ts';
 import { layOut } from '../../picture/draw/layout.ts';
 import { PictureView } from '../../picture/draw/picture-view.tsx';
 import { CodeView, type StudentFiles } from '../code/code-view.tsx';
@@ -30,7 +31,7 @@ const MAX_CALLS = 20;
 export function ExplanationView(props: ExplanationProps): JSX.Element {
   const { sentence, values, picture, calls, ending, chain, marks, where, rule } = props.explanation;
   const { files = {}, folder, context } = props;
-  const { wire = [] } = props.explanation;
+  const { wire = [], tables = [], callers } = props.explanation;
   const foldedCount = Math.max(0, calls.length - MAX_CALLS);
   return (
     <div class="explanation">
@@ -58,6 +59,9 @@ export function ExplanationView(props: ExplanationProps): JSX.Element {
       )}
       {calls.length > 0 && <Calls calls={calls.slice(foldedCount)} />}
       {wire.length > 0 && <WireView wire={wire} />}
+      {tables.map((one) => (
+        <Fields key={one.head[0]} table={one} />
+      ))}
       {ending && <p>{ending}</p>}
       {marks.map(({ path, line, fn, note, isChanged }) => {
         const title = `${path}:${line}  ${fn}${isChanged ? ' · you changed this recently' : ''}`;
@@ -71,6 +75,11 @@ export function ExplanationView(props: ExplanationProps): JSX.Element {
         );
       })}
       {marks.length === 0 && chain.length > 0 && <ChainView chain={chain} selection={props.chainSelection} />}
+      {callers && (
+        <p>
+          Calls: <code>{label(callers, MAX_SENTENCE)}</code>
+        </p>
+      )}
       {where && <p>{where}</p>}
       {rule && (
         <p>
@@ -79,6 +88,21 @@ export function ExplanationView(props: ExplanationProps): JSX.Element {
         </p>
       )}
     </div>
+  );
+}
+
+function Fields({ table: { head, rows, timers, equal } }: { readonly table: StateTable }): JSX.Element {
+  return (
+    <table class="field-table">
+      {equal.length > 0 && <caption>equal: {equal.join(', ')}</caption>}
+      <tbody>
+        {[head, ...rows, ...(timers ? [timers] : [])].map((row, i) => (
+          <tr key={i}>
+            {row.map((cell, k) => (i === 0 || k === 0 ? <th key={k}>{cell}</th> : <td key={k}>{cell}</td>))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
   );
 }
 

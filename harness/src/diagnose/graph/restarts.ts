@@ -1,0 +1,76 @@
+/** Compares the fields of a node before each crash with those after its restart. */
+import { differs, type Field, fieldsOf, rowOf, WHOLE } from '../../node/state/fields.ts';
+import { keyText, partsOf, treeOf } from '../../node/state/read-tree.ts';
+import type { Restart } from '../chain-records.ts';
+import type { Graph } from './graph.ts';
+import type { Evaluation } from './recorder.ts';
+import { lastName } from './syntax.ts';
+
+interface Access {
+  readonly holder: unknown;
+  readonly key: unknown;
+  readonly value: unknown;
+}
+
+/** A field with its two values, and the accesses that lead to it from the restarted node. */
+interface Change extends Field {
+  readonly restartStep: number;
+  readonly accesses: readonly Access[];
+}
+
+const MAX_ROWS = 20;
+
+export class Restarts {
+  readonly #instances = new Map<number, object>();
+  readonly #changes: Change[] = [];
+
+  /** Call this after each step. Only a restart gives a node another object. */
+  note(step: number, node: number, instance: object | undefined): void {
+    const crashed = this.#instances.get(node);
+    if (instance === undefined || instance === crashed) return;
+    this.#instances.set(node, instance);
+    if (crashed === undefined) return;
+    for (const field of fieldsOf([crashed, instance].map((one) => treeOf(one, undefined, WHOLE))))
+      if (differs(field.values))
+        this.#changes.push({ ...field, restartStep: step, accesses: accessesTo(field.path, instance) });
+  }
+
+  /** The fields that a restart changed, that no step has written since, and that this step read. */
+  readIn(step: number, graph: Graph): Restart | undefined {
+    const { node, begin = 0 } = graph.callsIn(step)[0] ?? {};
+    const evaluations = graph.evaluationsIn(step);
+    const fields = this.#changes.flatMap(({ path, values, restartStep, accesses }) => {
+      const own = accesses.at(-1);
+      if (own === undefined || !evaluations.some((one) => isReadOf(own, one, graph))) return [];
+      const writes = [
+        graph.writes.last(own.holder, own.key, begin),
+        ...graph.writes.before(own.value, begin),
+      ];
+      if (writes.some((one) => one !== undefined && one.by.call.step > restartStep)) return [];
+      // A check can wrap the student's node in an object of its own.
+      const start = accesses.findIndex(({ holder }) => graph.writes.instances.has(holder));
+      return rowOf(path.slice(Math.max(0, start)).join('.'), values);
+    });
+    return node === undefined || fields.length === 0
+      ? undefined
+      : { node, fields: fields.slice(0, MAX_ROWS) };
+  }
+}
+
+function accessesTo([name, ...rest]: readonly string[], holder: object): readonly Access[] {
+  if (name === undefined) return [];
+  const [key = name, value] =
+    partsOf(holder, () => false).find(([own]) => keyText(holder, own) === name) ?? [];
+  return [{ holder, key, value }, ...accessesTo(rest, Object(value))];
+}
+
+/** Whether an expression is the `holder` in `holder.key` or in `const { key } = holder`. */
+function isReadOf({ holder, key }: Access, { value, site: { parent } }: Evaluation, graph: Graph): boolean {
+  if (value !== holder) return false;
+  if (parent.type === 'VariableDeclarator' && parent.id.type === 'ObjectPattern')
+    return parent.id.properties.some((one) => one.type === 'Property' && lastName(one.key) === key);
+  const around = graph.sites.parentOf(parent);
+  const isAssigned =
+    around?.type === 'AssignmentExpression' && around.operator === '=' && around.left === parent;
+  return parent.type === 'MemberExpression' && lastName(parent) === key && !isAssigned;
+}

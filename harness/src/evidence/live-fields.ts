@@ -1,0 +1,18 @@
+import { isDeepStrictEqual } from 'node:util';
+import { differs, entriesAt, type Field, type FieldRow, fieldsOf, rowOf } from '../node/state/fields.ts';
+import type { Simulation } from '../sim/engine/simulation.ts';
+
+const MAX_ROWS = 80;
+
+/** The fields of the nodes that are up, differing ones first. In both groups, those that are as the constructor left them come last. */
+export function liveFields(simulation: Simulation): readonly FieldRow[] {
+  const hosts = simulation.ids.filter((id) => simulation.isUp(id)).map((id) => simulation.host(id));
+  const initial = hosts.map(({ initialFields = '' }) => initialFields);
+  const isInitial = ({ path, values }: Field): boolean =>
+    isDeepStrictEqual(values, path.reduce(entriesAt, initial));
+  return fieldsOf(hosts.map((host) => host.readFields()))
+    .toSorted((a, b) => Number(isInitial(a)) - Number(isInitial(b)))
+    .toSorted((a, b) => Number(differs(b.values)) - Number(differs(a.values)))
+    .slice(0, MAX_ROWS)
+    .map(({ path, values }) => rowOf(path.join('.'), values));
+}
