@@ -13,7 +13,7 @@ export function hintsOfStage(lab: string, title: string): string | undefined {
   return line === undefined ? undefined : `${relative('', handout)}:${line}`;
 }
 
-export function firstHintIn(handout: string, title: string): number | undefined {
+function firstHintIn(handout: string, title: string): number | undefined {
   let isInStage = false;
   for (const [i, line] of handout.split('\n').entries()) {
     if (line.startsWith('## ')) isInStage = line.trimEnd().endsWith(` ${title}`);

@@ -105,10 +105,7 @@ async function falseStatements(text: string, check: Check, kinds = new Set<strin
   expect(recorded.steps).toEqual(plain.steps);
   expect(recorded.hasThrown).toBe(plain.failure.kind === 'thrown');
   expect(probed.steps).toEqual(plain.steps);
-  // Only the recorded run fails, which saves the search for a repair.
-  const checks = [check];
-  const once: Check = (student) => checks.pop()?.(student);
-  const { chain, recording } = await diagnoseText(text, once, { isDrawn: true });
+  const { chain, recording } = await diagnoseText(text, check, { isDrawn: true });
   return [...falseInChain(chain, probed, kinds), ...falseInRecording(recording, probed)];
 }
 
@@ -141,13 +138,16 @@ describe('a report says only what happened, and recording changes no run', () =>
   it.each([
     ['ran', 'this.sum + value', 'this.sum + value + this.sum', withRules],
     ['notReached', 'round < this.stored', 'round <= this.stored + 1', withRules],
-    ['ran', 'if (message.type === "ack") this.onAck(from, message.round);', '', withRules],
+    [undefined, 'if (message.type === "ack") this.onAck(from, message.round);', '', withRules],
     [undefined, '=== "ack"', '=== "Ack"', withoutRules],
     [undefined, 'size * 2 <=', 'size <=', withoutRules],
     [undefined, 'this.propose();\n    this.env.setTimer("retry", 20);', 'this.propose();', withoutRules],
-    ['ran', 'if (this.current) this.propose();', 'if ((this.current, false)) this.propose();', withRules],
-    ['wrote', 'this.round = round;', 'this.round = 0;', withRules],
-    ['unsynced', 'this.env.storage.sync();', '', withRules],
+    ['ran', 'if (this.current) this.propose();', 'if (!this.round) this.propose();', withRules],
+    ['wrote', 'Math.max(this.stored, round)', 'round;\nthis.restore({ round, stored: 7 })', withRules],
+    ['threw', 'this.acks.clear();', 'this.none.clear();', withRules],
+    [undefined, 'if (this.current) this.propose();', 'if ((this.current, false)) this.propose();', withRules],
+    ['ran', 'this.round = round;', 'this.round = 0;', withRules],
+    ['ran', 'this.env.storage.sync();', '', withRules],
   ])('for a statement of the kind %s, without `%s`', async (kind, right, wrong, check) => {
     const kinds = new Set<string>();
     expect(await falseStatements(REGISTER.replace(right, wrong), check, kinds)).toEqual([]);

@@ -49,17 +49,22 @@ describe('a repair', () => {
     ['a value from a constructor', 'Math.floor(count / 2)', 'count / 2', 4],
     ['a comparison', '===', '>=', 8],
   ])('is found for %s', async (_, right, wrong, line) => {
-    const { repair } = await diagnoseText(TALLY.replace(right, wrong), THREE, { passing });
+    const { repair } = await diagnoseText(TALLY.replace(right, wrong), THREE, {
+      passing,
+      suggestEdits: true,
+    });
     expect(repair).toMatchObject({ path: 'a.ts', line });
   });
 
-  it('moves the excerpt to its line', async () => {
+  it('is searched only on request, and never moves the excerpt', async () => {
     const text = TALLY.replace('this.voters.add(id);', 'this.note(id);').replace(
       'reset()',
       'note(id) { if (id > 0) this.voters.add(id); }\nreset()',
     );
-    const { chain } = await diagnoseText(text, THREE, { passing });
-    expect(chain).toMatchObject([{ text: 'in note', lines: [{ line: 10 }] }]);
+    const plain = await diagnoseText(text, THREE, { passing });
+    expect(plain).toMatchObject({ repair: undefined, chain: [{ text: 'in vote' }] });
+    const asked = await diagnoseText(text, THREE, { passing, suggestEdits: true });
+    expect(asked).toMatchObject({ repair: { line: 10 }, chain: plain.chain });
   });
 
   it('is missing if no change helps', async () => {
@@ -67,7 +72,9 @@ describe('a repair', () => {
       THREE(student);
       throw new Error('wrong');
     };
-    expect(await diagnoseText(TALLY, impossible)).toMatchObject({ repair: undefined });
+    expect(await diagnoseText(TALLY, impossible, { suggestEdits: true })).toMatchObject({
+      repair: undefined,
+    });
   });
 
   it('is no change that makes the run endless', async () => {
@@ -77,6 +84,6 @@ describe('a repair', () => {
       start().runFor(100_000);
       throw new Error('wrong');
     };
-    expect(await diagnoseText(text, fails)).toMatchObject({ repair: undefined });
+    expect(await diagnoseText(text, fails, { suggestEdits: true })).toMatchObject({ repair: undefined });
   });
 });

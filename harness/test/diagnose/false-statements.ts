@@ -33,24 +33,7 @@ const SENTENCES: Record<string, [RegExp, (context: Context, ...words: string[]) 
     /^, which answered$/,
     ({ step: { event, effects } }) => effects.some(({ type, to }) => type === 'send' && to === event.from),
   ],
-  unstored: [
-    /^, whose write had no put after it$/,
-    ({ steps, step }) =>
-      steps
-        .slice(step.step)
-        .filter(({ node }) => node === step.node)
-        .find(({ event, effects }) => event.type === 'crash' || effects.some(({ type }) => type === 'put'))
-        ?.event.type === 'crash',
-  ],
-  unsynced: [
-    /^, whose put was lost in the crash$/,
-    ({ steps, step }) => {
-      const crash = steps
-        .slice(step.step)
-        .find(({ node, event }) => node === step.node && event.type === 'crash');
-      return step.effects.some(({ type, key }) => type === 'put' && crash?.event.lost.includes(key));
-    },
-  ],
+  threw: [/^, which threw$/, ({ steps, step }) => step === steps.at(-1)],
 };
 
 /** Adds the kinds of statements that it checked to `kinds`. A sentence of an unknown kind counts as false. */

@@ -4,7 +4,7 @@ import { exploration, explore } from '../../../src/checks/exploration.ts';
 import { Trials } from '../../../src/diagnose/trials.ts';
 import { indications } from '../../../src/explore/worlds/observer.ts';
 import { runExploration } from '../../../src/judge/run-exploration.ts';
-import { answers, bundle, chainOf, load, nodeWith, once, start } from '../diagnose-text.ts';
+import { answers, bundle, chainOf, diagnoseText, load, nodeWith, once, start } from '../diagnose-text.ts';
 
 describe('a wrong indication', () => {
   const text = nodeWith(`onRequest(client, { n }) {
@@ -22,7 +22,23 @@ describe('a wrong indication', () => {
   });
 
   it('shows what let it happen if the rule names no field', async () => {
-    expect(await chainOf(text, answers([7], 'none', {}))).toContain('4 │ this.isOpen = n > 0; │ n = 7');
+    expect(await chainOf(text, answers([7], 'none', {}))).toContain(
+      '5 │ if (this.isOpen) │ this.isOpen = true',
+    );
+  });
+});
+
+it('an effect without a condition in its function has its calls, but no excerpt', async () => {
+  const text = nodeWith(`onRequest(client, { n }) {
+      if (n > 0) this.answer();
+    }
+    answer() { this.env.emit({ type: 'is' }); }`);
+  expect(await diagnoseText(text, answers([7], 'none', {}))).toMatchObject({
+    chain: [],
+    callers: [
+      { fn: 'answer', line: 5 },
+      { fn: 'onRequest', line: 3 },
+    ],
   });
 });
 
@@ -65,7 +81,7 @@ it('a wrong field of a node shows its write', async () => {
   expect(await chainOf(text, answers([7], 'none', { effect: undefined }))).toBe('');
 });
 
-it('an exception shows the expression that threw, and the lookup that found nothing', async () => {
+it('an exception shows its call stack, and the lookup that found nothing', async () => {
   const text = nodeWith(`pages = new Map([[1, { text: 'a' }]]);
     onRequest(client, { n }) {
       this.show(n * 1);
@@ -75,7 +91,7 @@ it('an exception shows the expression that threw, and the lookup that found noth
       this.env.emit({ type: 'is', value: page.text });
     }`);
   expect(await chainOf(text, answers([7], 'none'))).toMatch(
-    /^in show\n7 │ const page = .*\n8 │ .* │ page = undefined$/,
+    /^in show, which threw\n8 │ .* │ page = undefined\n4 │ .* │ n = 7\nin show, which supplied page\n7 │ const page = .*$/,
   );
 });
 
@@ -95,10 +111,8 @@ describe('a direct call', () => {
     if (tally.vote(0) || !tally.vote(1)) throw new Error('wrong');
   };
 
-  it('shows the result of the last call, and the formula of its operand', async () => {
-    expect(await chainOf(text, votes)).toMatch(
-      /^in vote.*8 │ return .*this.needed = 2.5\nin constructor, which wrote this.needed\n4 │ .* │ count = 3$/s,
-    );
+  it('shows the result of the last call, with its operands', async () => {
+    expect(await chainOf(text, votes)).toMatch(/^in vote.*8 │ return .*this.needed = 2.5$/s);
   });
 
   it('shows the field of its result that is not as expected', async () => {
@@ -149,6 +163,6 @@ it.each(['return new Promise(() => {});', 'await new Promise(() => {});'])(
     const chain = await chainOf(text, async ({ A }) => {
       await new A().wait();
     });
-    expect(chain).toMatch(/^in wait\n4 │/);
+    expect(chain).not.toContain('which threw');
   },
 );

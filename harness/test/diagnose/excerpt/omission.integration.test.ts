@@ -14,10 +14,19 @@ describe('something that is due', () => {
     expect((await diagnoseText(text, answers([3, 7], 7))).chain[0].isStop).toBe(true);
   });
 
-  it('shows the last thing that the step did, if no condition stopped it', async () => {
+  it('shows no code if no condition stopped it', async () => {
     const text = nodeWith(`onRequest(client, { n }) { this.n = n; }
       tell() { this.env.emit({ type: 'is', value: this.n }); }`);
-    expect(await chainOf(text, answers([7], 7))).toMatch(/^in onRequest\n2 │ .*$/);
+    expect(await chainOf(text, answers([7], 7))).toBe('');
+  });
+
+  it('shows only a condition that skipped a way to it', async () => {
+    const text = nodeWith(`onRequest(client, { n }) {
+        if (n < 5) this.tell();
+        if (client < 0) this.client = client;
+      }
+      tell() { this.env.emit({ type: 'is' }); }`);
+    expect(await chainOf(text, answers([7], 7))).toMatch(/3 │ .* │ n = 7\n4 │ [^│]*$/);
   });
 });
 
@@ -54,7 +63,7 @@ describe('a stall', () => {
     expect(await chainOf(LIBRARY.replace("type === 'page'", "type === 'Page'"), reads(1))).toBe('');
   });
 
-  it('shows the condition that stops an answer', async () => {
+  it('shows no code for an ignored answer that no rule names', async () => {
     const text = nodeWith(`onRequest(client, { type, page }) {
         if (type === 'want') this.env.send(0, { type: 'ask', page });
       }
@@ -62,17 +71,17 @@ describe('a stall', () => {
         if (type === 'ask') return this.env.send(from, { type: 'page', page });
         if (page > 2) this.env.emit({ type: 'read', text: 'b' });
       }`);
-    expect(await chainOf(text, reads(1))).toMatch(/^in onMessage\n.*page > 2.*page = 2/s);
+    expect(await chainOf(text, reads(1))).toBe('');
   });
 
-  it('shows the last turn of a timer that is not set again', async () => {
+  it('shows no code for a timer that is not set again', async () => {
     const text = LIBRARY.replace(/.*\/\/ again/, '').replace("'poll', 10", "'poll', 20");
-    expect(await chainOf(text, reads(2))).toMatch(/^in onTimer\n11 │ .*$/);
+    expect(await chainOf(text, reads(2))).toBe('');
   });
 
   it('gets no search for a repair', async () => {
     const text = LIBRARY.replace('found === undefined', 'found !== undefined');
-    const { repair } = await diagnoseText(text, reads(1));
+    const { repair } = await diagnoseText(text, reads(1), { suggestEdits: true });
     expect(repair).toBeUndefined();
   });
 });

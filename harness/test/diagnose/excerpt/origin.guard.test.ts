@@ -1,27 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answers, chainOf, nodeWith, once } from '../diagnose-text.ts';
-
-it.each([
-  [
-    'the formula of a helper',
-    'n > 2 && this.isLarge(n)',
-    /in isLarge, which supplied this.isLarge\(n\)\n7 │/,
-  ],
-  [
-    'the removal of an entry',
-    'n > 2 && this.pages.get(2) === undefined',
-    /in drop, which changed this.pages.get\(2\) at 20 ms\n8 │/,
-  ],
-])('a condition shows %s', async (_, test, expected) => {
-  const text = nodeWith(`pages = new Map([[1, 'a'], [2, 'b']]);
-    onRequest(client, { n }) {
-      if (${test}) this.env.emit({ type: 'is' });
-      this.drop(n);
-    }
-    isLarge(n) { return n >= 3; }
-    drop(n) { this.pages.delete(n); }`);
-  expect(await chainOf(text, answers([1, 2, 3], 'none', {}))).toMatch(expected);
-});
+import { answers, chainOf, diagnoseText, nodeWith } from '../diagnose-text.ts';
 
 describe('after a crash', () => {
   const text = nodeWith(`onStart() { this.total = this.env.storage.get('sum') ?? 0; }
@@ -39,17 +17,32 @@ describe('after a crash', () => {
     );
   });
 
-  it('a condition shows the line that restored another value', async () => {
-    const guarded = text.replace('n === 0', 'this.total === 30').replace("'sum', this.total", "'sum', n");
-    expect(await chainOf(guarded, answers([20, 30, 'restart', 0], 'none', {}))).toContain(
-      'in onStart, which wrote this.total at 30 ms',
-    );
+  const unsynced = text.replace('this.env.storage.sync();', '');
+
+  it.each([
+    ['a field', unsynced, 'total'],
+    ['a private field', unsynced.replaceAll('.total', '.#total').replace('onStart', '#total; $&'), '#total'],
+    ['a nested field', unsynced.replaceAll('.total', '.s.total').replace('onStart', 's = {}; $&'), 's.total'],
+    [
+      'a pattern',
+      unsynced.replace('if (n', 'const { total } = this; $&').replace('value: this.', 'value: '),
+      'total',
+    ],
+  ])('%s that the wrong step read is shown before and after', async (_, source, name) => {
+    const { restart } = await diagnoseText(source, keeps);
+    expect(restart).toEqual({ node: 0, fields: [{ name, values: ['50', '0'] }] });
   });
 
-  it('a put without a sync is named', async () => {
-    expect(await chainOf(text.replace('this.env.storage.sync();', ''), keeps)).toMatch(
-      /whose put at 20 ms was lost in the crash\n6 │ this.env.storage.put/,
-    );
+  it.each([
+    ['it was restored', text, keeps],
+    ['a later step wrote it', unsynced, answers([20, 'restart', 5, 0], 'none')],
+    [
+      'the step read another one of its name',
+      unsynced.replace('value: this.', '$&other.').replace('onStart', 'other = { total: 1 }; $&'),
+      keeps,
+    ],
+  ])('a field is not shown if %s', async (_, source, check) => {
+    expect(await diagnoseText(source, check)).toMatchObject({ restart: undefined });
   });
 
   it('a wrong value that was stored is followed through the storage', async () => {
@@ -59,59 +52,8 @@ describe('after a crash', () => {
   });
 });
 
-describe('a missing put', () => {
-  const nodeThat = (write: string, save = '') =>
-    nodeWith(`onStart() { this.vote = this.env.storage.get('vote') ?? 0; this.log = []; }
-      onRequest(client, { n }) { if (n === 1) this.begin(); else this.answer(n); }
-      answer(n) {
-        if (this.vote !== 1) return;
-        this.note(n);
-        ${save}
-        this.unrelated = n;
-        this.env.emit({ type: 'is' });
-      }
-      note(n) { ${write} }
-      begin() { this.vote = 1; this.save(); }
-      save() { this.put('vote', this.vote); this.put('log', this.log); this.env.storage.sync(); }
-      put(key, value) { this.env.storage.put(key, value); }`);
-  const stores = () => once(answers([1, 2], 'none', { isUnstored: true }));
-
-  it.each(['this.vote = n;', 'this.log.push(n);', 'const { log } = this; log.push(n);'])(
-    'shows the write `%s`',
-    async (write) => {
-      expect(await chainOf(nodeThat(write), stores())).toMatch(/^in note\n11 │ .*$/);
-    },
-  );
-
-  it('shows the condition that skipped it', async () => {
-    const text = nodeThat('this.vote = n;', 'this.save();').replace(
-      'save() {',
-      '$& if (this.vote > 1) return;',
-    );
-    expect(await chainOf(text, stores())).toMatch(/^in save\n.*\nin note, whose write had no put after it/);
-  });
-
-  it('shows the write that a restart undid, unless a put followed', async () => {
-    const after = (save: string) =>
-      chainOf(nodeThat('this.vote = n;', save), once(answers([1, 2, 'restart', 3], 'none', {})));
-    expect(await after('')).toContain('in note, whose write at 20 ms had no put after it');
-    expect(await after("this.put('other', n); this.env.storage.sync();")).toContain(
-      'in onStart, which wrote',
-    );
-  });
+it('a missing put has no excerpt', async () => {
+  const text = nodeWith(`onRequest(client, { n }) { if (n > 0) this.env.emit({ type: 'is' }); }`);
+  expect(await chainOf(text, answers([1], 'none', {}))).toContain('n = 1');
+  expect(await chainOf(text, answers([1], 'none', { isUnstored: true }))).toBe('');
 });
-
-it.each(['this.log = this.log.slice(0, 0);', 'this.log.length = 0;', 'this.log.splice(0);'])(
-  'a wrong number that fell with the size of a list shows `%s`',
-  async (cut) => {
-    const text = nodeWith(`log = [];
-      onRequest(client, { n }) {
-        if (n === 3) this.cut();
-        this.log.push(n);
-        this.env.emit({ type: 'is', value: this.log.length + 1 });
-      }
-      cut() { ${cut} }`);
-    expect(await chainOf(text, once(answers([1, 2, 3], 'none')))).toContain('in cut, which changed this.log');
-    expect(await chainOf(text, once(answers([1, 3, 4], 'none')))).not.toContain('in cut');
-  },
-);

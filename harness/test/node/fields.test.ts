@@ -1,0 +1,50 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { fieldsOf, rowOf, WHOLE } from '../../src/node/state/fields.ts';
+import { treeOf } from '../../src/node/state/read-tree.ts';
+import { formatTree } from '../../src/node/state/tree.ts';
+
+const rowsOf = (...states) =>
+  fieldsOf(states.map((one) => treeOf(one, undefined, WHOLE))).map(({ path, values }) =>
+    rowOf(path.join('.'), values),
+  );
+
+it('gives each field of a group a row, and keeps a collection whole', () => {
+  expect(rowsOf({ s: { rnd: 1, votes: new Set([0]) } }, { s: { rnd: 1, votes: new Set([0, 2]) } })).toEqual([
+    { name: 's.rnd', values: ['1'] },
+    { name: 's.votes', values: ['{0}', '{0, 2}'] },
+  ]);
+});
+
+it('shows a difference anywhere in a long log', () => {
+  const log = Array.from({ length: 200 }, () => ({ term: 1 }));
+  fc.assert(
+    fc.property(fc.nat(198), (index) => {
+      expect(rowsOf({ log }, { log: log.with(index, { term: 2 }) })).toEqual([
+        { name: `log[${index}]`, values: ['{term: 1}', '{term: 2}'] },
+      ]);
+    }),
+    { seed: 1, numRuns: 10 },
+  );
+});
+
+it('runs no code of the submission, and leaves out functions and cycles', () => {
+  const fail = () => expect.unreachable();
+  const node = { n: 1, fail, given: { fail }, proxy: new Proxy({}, { ownKeys: fail, getPrototypeOf: fail }) };
+  Object.defineProperty(node, 'got', { get: fail, enumerable: true });
+  node.self = node;
+  expect(formatTree(treeOf(node), 80)).toBe('{n: 1, proxy: …}');
+});
+
+it('keeps each value within its room', () => {
+  fc.assert(
+    fc.property(
+      fc.anything({ withMap: true, withSet: true }),
+      fc.integer({ min: 3, max: 60 }),
+      (value, room) => {
+        expect(formatTree(treeOf(value), room).length).toBeLessThanOrEqual(room);
+      },
+    ),
+    { seed: 1 },
+  );
+});
