@@ -86,7 +86,7 @@ async function shootRuns() {
   const [, demo] = /browser: +(.*)/.exec(run('demo'));
   await shoot('wrong-step', pathToFileURL(demo).href, { width: 1140 }, async (page) => {
     // The details of a step show what to store, which is a task.
-    await page.addStyleTag({ content: '.side,.replay{display:none}' });
+    await page.addStyleTag({ content: '.side,.states,.replay{display:none}' });
     const { y, height } = await page.locator('.explained').boundingBox();
     await page.setViewportSize({ width: 1140, height: Math.ceil(y + height) });
   });

@@ -94,3 +94,4 @@ export { killGroup } from './system/process-tree.ts';
 
 /** The exports of `dist/describe-checks.cjs`. */
 export type DescribeChecks = typeof import('./programs/describe-checks.ts');
+export { StateRecorder } from './sim/traces/state-recorder.ts';

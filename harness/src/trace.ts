@@ -25,6 +25,7 @@ export {
   formatValue,
 } from './sim/traces/format-trace.ts';
 export { logsAt, type NodeLog, withRecentSlots } from './sim/traces/shown-logs.ts';
+export { branchOf, SECTIONS, type ShownState, type States, unpackStates } from './sim/traces/states.ts';
 export type {
   JsonValue,
   StepDetails,

@@ -60,7 +60,7 @@ export function explainer(
   ): CheckFailure['run'] => {
     if (run === undefined) return undefined;
     // The whole run is only for pages, and would make results large.
-    const { firstViolation: wrong, trace, original: _, originalViolation: __, ...others } = run;
+    const { firstViolation: wrong, trace, original: _, originalViolation: __, states: ___, ...others } = run;
     const rest = { ...others, ...(trace === undefined ? {} : { trace: placedTrace(trace, map) }) };
     if (wrong === undefined) return rest;
     const { frames, handlers, hint: _hint, requirement: _requirement, ...told } = wrong;

@@ -5,6 +5,7 @@ import type { Simulation } from '../sim/engine/simulation.ts';
 import type { Ending, Findings, Lead } from '../sim/findings.ts';
 import type { FirstViolation } from '../sim/monitors/monitor-set.ts';
 import type { SituationCount, SituationWatch } from '../sim/monitors/situations.ts';
+import { CalledObjects } from './called-objects.ts';
 import { formatValue, truncate } from './format-value.ts';
 
 /** The simulation of a run, for its report. */
@@ -48,6 +49,7 @@ export class CallLog {
   #promises = 0;
   /** Starts the lines of the task that is making a call: `A: `. */
   #task = '';
+  readonly objects = new CalledObjects();
   /** The errors with which calls rejected. */
   readonly rejections: unknown[] = [];
   /** The last call into the submission, such as `MonLeaderDetector.suspect`. */

@@ -67,6 +67,7 @@ function loggedFunction(fn: Callable, name: string, log: CallLog): unknown {
         () => `const ${label} = new ${name}(${formatArguments(args)})`,
         () => Reflect.construct(fn, unwrap(args)),
       );
+      log.objects.add(label, instance);
       return loggedInstance(instance, name, label, log);
     },
   });
@@ -84,6 +85,7 @@ function loggedInstance(instance: object, className: string, label: string, log:
       // Methods called by the language, such as iterators, are not logged. They too need the real instance for private members.
       if (typeof key === 'symbol')
         return (...args: unknown[]) => Reflect.apply(value, instance, unwrap(args));
+      log.objects.add(label, instance);
       return (...args: unknown[]) =>
         log.call(
           `${className}.${key}`,

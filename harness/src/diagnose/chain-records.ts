@@ -1,6 +1,8 @@
 /** What reports show of a recorded run. All step numbers are those of the whole run. Without a simulation, a step is a call of the check. */
+
 import * as z from 'zod';
 import { FieldRow } from '../node/state/fields.ts';
+import type { States } from '../sim/traces/states.ts';
 
 const ChainLine = z.object({
   path: z.string(),
@@ -70,6 +72,8 @@ export interface Recording {
   /** Both are in the order in which they began. */
   readonly calls: readonly RecordedCall[];
   readonly visits: readonly Visit[];
+  /** Of direct calls. The states of nodes are in the report of their run. */
+  readonly states?: States | undefined;
   /** For each link of the chain: the indexes of the visits of its lines. A line that was not reached has -1. */
   readonly chain: readonly (readonly number[])[];
 }

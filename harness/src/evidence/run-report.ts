@@ -15,6 +15,7 @@ import {
   withoutRepeats,
 } from '../sim/traces/causal-past.ts';
 import { formatTrace } from '../sim/traces/format-trace.ts';
+import type { States } from '../sim/traces/states.ts';
 import { Trace, type TraceStep, toJson } from '../sim/traces/trace.ts';
 import { chooseSteps } from './choose.ts';
 import { Evidence, type KeyStep, type NodeStatus } from './evidence.ts';
@@ -46,6 +47,8 @@ export const RunReport = z.object({
   shownSteps: z.array(z.int()).readonly().optional(),
   /** The whole run that `trace` is a part of, without details. Only pages show it, and validating it would take longer than the run. */
   original: z.custom<Trace>().optional(),
+  /** The nodes after the steps of the whole run. Also only for pages. */
+  states: z.custom<States>().optional(),
   /** The moves of the adversary. Only for shrinking them. */
   moves: z.array(Move).readonly().optional(),
   /** The first violation in `original`. */
@@ -132,6 +135,7 @@ export function reportRun(simulation: Simulation, focus: Focus): RunReport {
     ...(isShort && { trace: renumber(details === undefined ? shown : details.addTo(shown)) }),
     ...(evidence && { evidence }),
     ...(shownSteps && { shownSteps }),
+    ...(whole && { states: simulation.stateRecorder?.states }),
     ...(whole && { original: wholeRun(whole, shownSteps ?? [], moment ?? firstViolation?.step ?? steps) }),
     ...(whole &&
       firstViolation && {

@@ -2,6 +2,7 @@ import { CallLog } from '../checks/call-log.ts';
 import { captureSearch, type Exploration } from '../checks/exploration.ts';
 import { type RunReport, reportViolation } from '../evidence/run-report.ts';
 import type { Choice } from '../explore/choice.ts';
+import { statesOfPath } from '../explore/path-states.ts';
 import { firstViolationOf, traceOf } from '../explore/trace-of.ts';
 import { HandlerFailure } from '../explore/worlds/errors.ts';
 import { describeFailure } from '../run/describe-error.ts';
@@ -169,6 +170,7 @@ export class StepSession {
         run: {
           steps: position.steps.length,
           trace,
+          states: statesOfPath(position.steps, trace.nodes),
           ...(firstViolation === undefined ? {} : { firstViolation }),
         },
       },

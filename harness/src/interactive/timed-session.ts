@@ -145,6 +145,7 @@ export class TimedSession {
         run: {
           steps: simulation.steps,
           trace: simulation.details?.addTo(shown) ?? shown,
+          states: simulation.stateRecorder?.states,
           ...(violation && { firstViolation: reportViolation(violation) }),
         },
       },

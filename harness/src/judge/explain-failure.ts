@@ -66,10 +66,10 @@ export async function addTrace(
 ): Promise<Failure> {
   const replay = replayOf(input, drawn);
   if (failure.run === undefined) return { ...failure, ...replay };
-  // The first run shows which steps are reported, the second one records their details.
+  // The first run shows which steps are reported, the second one records their details and those of the last step.
   const outline = failure.run.trace ? failure : await findFailure(run, input, { tracing: 'steps' });
   if (outline !== undefined) {
-    const detailedSteps = new Set(outline.run?.shownSteps);
+    const detailedSteps = new Set(outline.run?.shownSteps).add(outline.run?.steps ?? 0);
     const traced = await findFailure(run, input, { tracing: 'places', detailedSteps });
     if (traced !== undefined) return { ...traced, ...replay };
   }

@@ -6,6 +6,7 @@ import { chooseSteps } from '../evidence/choose.ts';
 import { type RunReport, reportViolation } from '../evidence/run-report.ts';
 import type { CheckedGuarantee } from '../explore/checked-guarantee.ts';
 import { formatCount } from '../explore/format-summary.ts';
+import { statesOfPath } from '../explore/path-states.ts';
 import type { Result, StartState } from '../explore/result.ts';
 import { firstViolationOf, traceOf, watchPath } from '../explore/trace-of.ts';
 import { broken, type Guarantee } from '../node/guarantee.ts';
@@ -51,7 +52,8 @@ function describeResult(
   const guarantee = failure.type === 'invariant' ? failure.guarantee : undefined;
   const wrong = firstViolationOf(failure.steps, body.monitors(), guarantee?.id);
   const evidence = { steps: chooseSteps(trace, topicOf(failure), wrong, viewOf(body.monitors())) };
-  const run: RunReport = { steps: trace.steps.length, trace, evidence };
+  const states = statesOfPath(failure.steps, trace.nodes);
+  const run: RunReport = { steps: trace.steps.length, trace, evidence, states };
   if (wrong !== undefined) {
     run.firstViolation = reportViolation(wrong);
   }

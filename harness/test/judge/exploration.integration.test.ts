@@ -81,6 +81,7 @@ describe('an exploration', () => {
         run: { steps: 4, firstViolation: { step: 3, rule: 'never', handlers: ['Subject.onMessage'] } },
       },
     });
+    expect(Object.keys(outcomes[0]?.failure?.run?.states?.steps ?? {})).toEqual(['1', '2', '3', '4']);
     const [start, , third] = outcomes[0]?.failure?.run?.trace?.steps ?? [];
     expect(start?.details).toMatchObject({ handler: 'onStart', state: { seen: '[]' } });
     expect(third?.details).toMatchObject({

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { Trace } from 'harness/runtime';
 import { exampleFile, type Lab } from '../../course/catalogue.ts';
 import { commandLine } from '../../course/command-line.ts';
+import { exampleStates } from '../../course/example-states.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { readRuleExamples } from '../../course/rule-examples.ts';
 import { examplePage } from '../../feedback/examples/example-page.ts';
@@ -69,6 +70,7 @@ function correctRun(lab: Lab): PageData | undefined {
     description: example.text,
     message: '',
     trace,
+    states: exampleStates(trace),
     labels: messageLabels(lab.manifest, messagesIn(trace)),
   };
 }

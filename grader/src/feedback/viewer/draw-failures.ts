@@ -103,7 +103,8 @@ export function pageOf(
   const files = code?.files.filter(({ path }) => places.some((at) => at?.path === path)) ?? [];
   return {
     ...whole,
-    recording,
+    recording: recording && { ...recording, states: undefined },
+    states: recorded?.states ?? recording?.states,
     prints: printsOf(whole.trace, judged?.outcomes.find((outcome) => outcome.id === id)?.output),
     labels: messageLabels(manifest, messagesIn(whole.trace)),
     folder: code?.folder,

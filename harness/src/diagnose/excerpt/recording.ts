@@ -38,6 +38,7 @@ export function recordingOf(
   const kept: { readonly roots: Roots; readonly values: readonly Value[] }[] = [];
   const steps = new Set([
     ...quoted.flatMap(({ call }) => (call.run === run ? call.step : [])),
+    ...(recorded.wrong ? [recorded.wrong.step] : []),
     ...recorded.keys.map(({ step }) => step),
   ]);
   const latest = [...callsByStep.keys()];
@@ -103,6 +104,7 @@ export function recordingOf(
     return { step, name, path, ...linesOf(routine), ...(from !== undefined && { caller: from }) };
   };
   return {
+    states: recorded.callStates,
     calls: calls.map(describe),
     visits: kept.map(({ roots, values }) => ({
       call: callOf.get(roots[0].call) ?? 0,

@@ -1,4 +1,5 @@
 /** Repeats the run of a failure once, and records it as a graph. */
+
 import type { CallLog } from '../../checks/call-log.ts';
 import { currentRun } from '../../checks/current-run.ts';
 import { type FailedExpectation, failedExpectation } from '../../checks/expect.ts';
@@ -15,6 +16,8 @@ import type { Subject, SubjectBody } from '../../run/subject.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import type { Findings } from '../../sim/findings.ts';
 import type { FirstViolation } from '../../sim/monitors/monitor-set.ts';
+import { StateRecorder } from '../../sim/traces/state-recorder.ts';
+import type { States } from '../../sim/traces/states.ts';
 import type { TraceStep } from '../../sim/traces/trace.ts';
 import type { FailedCheck } from '../records.ts';
 import type { Sites } from '../sites.ts';
@@ -30,6 +33,8 @@ export interface RecordedRun {
   /** All of them: step `n` is at the index `n - 1`. */
   readonly steps: readonly TraceStep[];
   readonly isTimed: boolean;
+  /** Without a `run`: the objects that the check calls, after each call. */
+  readonly callStates?: States | undefined;
   /** The steps that the failure consists of. */
   readonly keys: readonly KeyStep[];
   readonly wrong?: FirstViolation | undefined;
@@ -93,6 +98,10 @@ async function recordCheck(
   const { values = [], lost = [], stopAtViolation = false, rule } = replay ?? {};
   let log: CallLog | undefined;
   let compared: FailedExpectation | undefined;
+  const stateRecorder = new StateRecorder();
+  clock.beforeCall = () => {
+    if (stateRecorder.shouldRecord(clock.callCount)) log?.objects.record(clock.callCount, stateRecorder);
+  };
   const body: SubjectBody = (student) => {
     ({ log } = currentRun());
     try {
@@ -128,12 +137,14 @@ async function recordCheck(
     ((failure.kind === 'thrown') !== ending.hasThrown || failure.run?.steps !== ending.steps)
   )
     return undefined;
+  log.objects.record(clock.callCount, stateRecorder);
   const { simulation, findings } = log.reported ?? {};
   const [trace, view] = [simulation?.trace?.trace(), simulation?.monitors.view];
   const wrong = findings?.causeOf(log.ending);
   return {
     ...{ wrong, compared, run: simulation, measured: findings?.measured, isTimed: true },
     steps: trace?.steps ?? [],
+    callStates: simulation ? undefined : stateRecorder.states,
     keys: trace === undefined ? [] : chooseSteps(trace, log.ending.topic ?? { type: 'other' }, wrong, view),
     restarts: restarts.get(simulation),
     isStall: isStall({ failure }),
@@ -181,6 +192,7 @@ export type Watcher = (run: Simulation, node: number) => void;
 /** Knows whose code is running. */
 class Clock {
   watch: Watcher | undefined;
+  beforeCall: (() => void) | undefined;
   readonly #hosts = new Map<Print | undefined, { readonly run: Simulation; readonly node: number }>();
   /** By the number that the counter gave a call of the check: its number in this run. */
   readonly #calls = new Map<number, number>();
@@ -190,6 +202,10 @@ class Clock {
     for (const node of run.ids) this.#hosts.set(run.host(node).print, { run, node });
   };
 
+  get callCount(): number {
+    return this.#calls.size;
+  }
+
   set(moment: Moment): void {
     this.#moment = moment;
   }
@@ -198,6 +214,7 @@ class Clock {
     const host = this.#hosts.get(currentOutput());
     if (host !== undefined) this.watch?.(host.run, host.node);
     if (host !== undefined) return { run: host.run, node: host.node, step: host.run.steps };
+    if (!this.#calls.has(callNumber())) this.beforeCall?.();
     const step = this.#calls.get(callNumber()) ?? this.#calls.size + 1;
     this.#calls.set(callNumber(), step);
     return this.#moment ?? { step };

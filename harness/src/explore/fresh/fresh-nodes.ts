@@ -2,6 +2,7 @@ import { DurableStore } from '../../node/durable-store.ts';
 import { handlerFor } from '../../node/handlers.ts';
 import type { NodeId } from '../../node/node.ts';
 import { withOutput } from '../../node/output.ts';
+import { treeOf } from '../../node/state/read-tree.ts';
 import { stateOf } from '../../sim/traces/step-details.ts';
 import { keyOfEnvelope } from '../networks/envelopes.ts';
 import { CRASH, DROP, FIRST_EVENT, TIMER } from '../worlds/event-budget.ts';
@@ -137,9 +138,12 @@ export class FreshNodes {
 
   #describe(instance: InspectableNode | undefined, event: Event, after: NodeState): EffectDetails {
     const handler = event.type === 'drop' ? undefined : handlerFor(instance, event);
+    // A field such as `members` is state, even while it holds `env.nodes`.
+    const hidden = new Set([...this.runner.constants].filter((one) => !Array.isArray(one)));
     return {
       ...(handler !== undefined && { handler }),
       stacks: [],
+      ...(instance && { fields: treeOf(instance, hidden) }),
       state: stateOf(isUp(after) ? instance : undefined, after.store, this.runner.constants),
     };
   }

@@ -2,6 +2,7 @@ import type { Effect } from '../../node/effect.ts';
 import type { NodeEvent } from '../../node/handlers.ts';
 import type { Message, NodeId } from '../../node/node.ts';
 import type { Snapshot } from '../../node/state/snapshot.ts';
+import type { Tree } from '../../node/state/tree.ts';
 import type { NetworkChange } from '../../sim/network/network-change.ts';
 
 /** An event of an exploration. */
@@ -36,6 +37,8 @@ export interface EffectDetails {
   readonly prints?: readonly string[];
   /** The node after it, each field by its path. */
   readonly state: Snapshot;
+  /** The node after its handler, even if it then crashed. */
+  readonly fields?: Tree;
 }
 
 /** What runs at an event, as the student wrote it: `onMessage(2, prepare)`. */

@@ -11,7 +11,7 @@ export interface TreeLimits {
   readonly maxValues: number;
 }
 
-const LIMITS: TreeLimits = { maxDepth: 7, maxEntries: 60, maxValues: 3000 };
+export const LIMITS: TreeLimits = { maxDepth: 7, maxEntries: 60, maxValues: 3000 };
 const KEY_LIMITS: TreeLimits = { maxDepth: 1, maxEntries: 4, maxValues: 4 };
 const MAX_TEXT = 120;
 

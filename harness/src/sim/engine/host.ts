@@ -6,9 +6,11 @@ import type { NodeHandlers } from '../../node/handlers.ts';
 import type { Message, NodeId } from '../../node/node.ts';
 import type { Origin, Print } from '../../node/output.ts';
 import { WHOLE } from '../../node/state/fields.ts';
-import { treeOf } from '../../node/state/read-tree.ts';
+import { LIMITS, treeOf } from '../../node/state/read-tree.ts';
 import type { Tree } from '../../node/state/tree.ts';
 import { type Stream, stream } from '../random/random.ts';
+import { storageOf } from '../traces/state-recorder.ts';
+import { branchOf, type ShownState } from '../traces/states.ts';
 import { ownValue } from './own-value.ts';
 
 export interface HostOptions {
@@ -38,8 +40,11 @@ export class Host {
   readonly index: number;
   readonly recorder: EffectRecorder;
   readonly store = new DurableStore();
-  /** The latest setting of each timer, with the local time at which it is due. An earlier setting must not fire. */
-  readonly timers = new Map<string, { readonly ms: number; readonly due: number }>();
+  /** The latest setting of each timer, which is `due` in local time and `firesAt` in virtual time. An earlier setting must not fire. */
+  readonly timers = new Map<
+    string,
+    { readonly ms: number; readonly due: number; readonly firesAt: number }
+  >();
   readonly indications: Message[] = [];
   /** Events that arrived while the node was paused. */
   readonly waiting: (() => void)[] = [];
@@ -107,9 +112,21 @@ export class Host {
     this.node = node;
   }
 
-  readFields(): Tree {
+  readFields(limits = WHOLE): Tree {
     const { env } = this.recorder;
-    return treeOf(this.node, new Set([env, env.storage]), WHOLE);
+    return treeOf(this.node, new Set([env, env.storage]), limits);
+  }
+
+  /** The node as a page shows it. */
+  shownState(): ShownState {
+    const { id, node, timers, store, isPaused } = this;
+    return {
+      name: `node ${id}`,
+      status: node === undefined ? 'down' : isPaused ? 'paused' : undefined,
+      fields: node && this.readFields(LIMITS),
+      timers: branchOf([...timers].map(([name, { firesAt }]) => [name, `due at ${firesAt} ms`])),
+      ...storageOf(store),
+    };
   }
 
   /** How much virtual time passes while the local clock counts `ms`. */

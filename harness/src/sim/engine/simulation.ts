@@ -7,6 +7,7 @@ import { type Origin, withOutput } from '../../node/output.ts';
 import { type FirstViolation, MonitorSet } from '../monitors/monitor-set.ts';
 import { Network } from '../network/network.ts';
 import type { NetworkChange } from '../network/network-change.ts';
+import { StateRecorder } from '../traces/state-recorder.ts';
 import { StepDetailsRecorder, stateOf } from '../traces/step-details.ts';
 import type { TraceEvent } from '../traces/trace.ts';
 import { type RecordedStep, type SentMessage, TraceRecorder } from '../traces/trace-recorder.ts';
@@ -50,6 +51,7 @@ export class Simulation {
   readonly network: Network;
   readonly trace: TraceRecorder | undefined;
   readonly details: StepDetailsRecorder | undefined;
+  readonly stateRecorder: StateRecorder | undefined;
   readonly monitors: MonitorSet;
   /** How many messages were delivered so far. */
   delivered = 0;
@@ -87,6 +89,7 @@ export class Simulation {
     this.monitors = new MonitorSet(monitors);
     this.trace = tracing === 'off' ? undefined : new TraceRecorder(nodes, this.monitors.view);
     this.details = tracing === 'places' ? new StepDetailsRecorder() : undefined;
+    this.stateRecorder = this.details && new StateRecorder(options.detailedSteps);
     this.#stepLimit = new StepLimit(maxSteps);
     this.#hosts = new Map(nodes.map((id) => [id, this.#makeHost(id)]));
   }
@@ -154,6 +157,7 @@ export class Simulation {
       host.start(() => withOutput(host.print, () => this.#options.make(host.recorder.env)));
     } catch (error) {
       this.#recordStep(host, event, undefined, this.#printed);
+      this.#recordStates(host);
       throw new HandlerError(id, 'the constructor', error);
     }
     if (this.details !== undefined) host.initialFields ??= host.readFields();
@@ -210,6 +214,7 @@ export class Simulation {
   recordFault(host: Host | undefined, event: TraceEvent): void {
     this.#steps++;
     this.trace?.addFault(this.#time, host?.id, event);
+    this.#recordStates(host);
   }
 
   /** Calls `action` after each step of a node, and after earlier actions. */
@@ -301,6 +306,7 @@ export class Simulation {
     } catch (error) {
       this.#recordStep(host, event, received, [...printedByConstructor, ...this.#printed]);
       this.#recordDetails(host, call, this.details?.takeStacks());
+      this.#recordStates(host);
       throw new HandlerError(host.id, call, error);
     }
     const effects = this.#printed.length === 0 ? all : withoutPrints(all);
@@ -318,6 +324,7 @@ export class Simulation {
     }
     if (step !== undefined && done < effects.length) step.undone = effects.length - done;
     this.#recordDetails(host, call, stacks);
+    this.#recordStates(host);
     if (crashAfter !== undefined) this.crash(host.id);
     this.#afterStep?.();
   }
@@ -390,9 +397,9 @@ export class Simulation {
   }
 
   #setTimer(host: Host, name: string, ms: number): void {
-    const setting = { ms, due: host.now + ms };
+    const setting = { ms, due: host.now + ms, firesAt: this.#time + host.toVirtualMs(ms) };
     host.timers.set(name, setting);
-    this.#schedule(this.#time + host.toVirtualMs(ms), host, () => {
+    this.#schedule(setting.firesAt, host, () => {
       if (host.timers.get(name) === setting) this.fireTimer(host.id, name);
     });
   }
@@ -413,6 +420,16 @@ export class Simulation {
     if (this.details === undefined) return;
     if (this.#options.detailedSteps?.has(this.#steps) === false) return;
     this.details.keep(this.#steps, id, handler, stacks, () => stateOf(node, store, new Set([recorder.env])));
+  }
+
+  #recordStates(changed: Host | undefined): void {
+    if (!this.stateRecorder?.shouldRecord(this.#steps)) return;
+    this.stateRecorder.add(
+      this.#steps,
+      this.ids,
+      (id) => this.host(id).shownState(),
+      changed ? [changed.id] : [],
+    );
   }
 
   #print(host: Host, line: string): Origin {

@@ -67,15 +67,18 @@ export function callersOf(frame: Frame, { byVisit }: Frames): readonly number[] 
   return callers.reverse();
 }
 
-/** The visit to show first of a step: a line of the chain, or else the start of the call in which most lines ran. */
+/** The visit to show first of a step: a line of the chain, the line at `place`, or else the start of the call in which most lines ran. */
 export function openingVisit(
   step: number,
   { recording, byVisit, byStep, leads }: Frames,
+  place?: Pick<Call, 'path' | 'line'>,
 ): number | undefined {
   const lineCount = ({ visits }: Frame): number =>
     new Set(visits.map((at) => recording.visits[at]?.line)).size;
+  const inFile = byStep.get(step)?.flatMap(({ call, visits }) => (call.path === place?.path ? visits : []));
   return (
     leads.find((at) => byVisit.get(at)?.call.step === step) ??
+    inFile?.findLast((at) => recording.visits[at]?.line === place?.line) ??
     byStep.get(step)?.toSorted((a, b) => lineCount(b) - lineCount(a))[0]?.visits[0]
   );
 }

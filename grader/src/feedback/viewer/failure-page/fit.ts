@@ -11,6 +11,7 @@ const MAX_CALLS = 100;
 const REDUCTIONS: readonly ((page: PageData) => PageData)[] = [
   (page) => ({ ...page, prints: page.prints?.slice(-MAX_CALLS) ?? [] }),
   (page) => ({ ...page, recording: undefined }),
+  (page) => ({ ...page, states: page.states && { trees: [], nodes: [], steps: {} } }),
   (page) => ({ ...page, files: undefined }),
   (page) => withShortTexts(page),
   ({ trace: _trace, labels: _labels, history: _history, ...page }) => page,

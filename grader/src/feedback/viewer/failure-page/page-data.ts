@@ -1,4 +1,4 @@
-import type { HistoryReport, Recording, Trace } from 'harness/trace';
+import type { HistoryReport, Recording, States, Trace } from 'harness/trace';
 import type { Explanation } from '../../explanation/explanation.ts';
 import { type Key, labelOf, type MessageLabels, type Run } from '../../picture/run.ts';
 import type { StudentFiles } from '../code/code-view.tsx';
@@ -26,6 +26,8 @@ export interface PageData extends StudentFiles {
   readonly explanation?: Explanation | undefined;
   /** The code that ran, for the debugger. Its steps have the numbers of `trace`. */
   readonly recording?: Recording | undefined;
+  /** Its steps have the numbers of `trace`, or without one, those of `recording`. */
+  readonly states?: States | undefined;
   /** The command that repeats the run. */
   readonly replay?: string | undefined;
   readonly wrong?: { readonly step: number; readonly node: number; readonly text: string } | undefined;

@@ -1,7 +1,8 @@
 import { LOG_STYLE } from '../logs/style.ts';
+import { STATE_STYLE } from '../states/style.ts';
 
 /** The styles of pages with a run. Their colors are those of `THEME`. */
-export const PAGE_STYLE = `${LOG_STYLE}
+export const PAGE_STYLE = `${LOG_STYLE}${STATE_STYLE}
 html,body,#root{height:100%}
 .page{display:flex;flex-direction:column;min-height:100%}
 .page>header{padding:14px 24px 12px;border-bottom:1px solid var(--line)}
@@ -37,10 +38,6 @@ button[aria-pressed=true]:not(.link){background:var(--ink);border-color:var(--in
 .side .step-title{font-size:15px;color:var(--ink)}.step-title small{font-weight:400;color:var(--soft);white-space:nowrap}
 .message code{color:var(--soft)}
 .effects{font-size:14px;margin:0;padding-left:20px}
-.changes table{border-collapse:collapse;width:100%;font:12.5px/1.5 var(--mono)}
-.changes th,.changes td{text-align:left;vertical-align:top;font-weight:400;padding:4px 12px 4px 0;border-top:1px solid var(--line)}
-.changes th{width:38%}
-.changes del{color:var(--soft)}.changes ins{text-decoration:none;font-weight:600}
 .page p.replay{margin:10px 0 0;font-size:14px;overflow-wrap:anywhere}.replay code{user-select:all}
 .timeline{display:flex;align-items:center;gap:10px;padding:8px 24px;border-top:1px solid var(--line)}
 .timeline button{min-width:36px;padding:5px 0}

@@ -109,7 +109,8 @@ export class Stepping {
       event.type === 'request' ? [event.request] : [],
     );
     const labels = { ...page.labels, ...messageLabels(this.#lab.manifest, requests) };
-    const run = { page: { ...page, trace, labels }, view: shown, explorations: this.#explorations };
+    const states = report.run?.states;
+    const run = { page: { ...page, trace, labels, states }, view: shown, explorations: this.#explorations };
     this.#current = { check, failure, run };
     return { run, search, stopped, error };
   }
@@ -122,10 +123,8 @@ export class Stepping {
     const command = this.#again(saved.fileOf(check));
     saved.save(check, true, failure);
     const picture = saved.pictureOf(check);
-    writePicturePage(
-      picture,
-      pageOf(this.#lab, check, failure, { replay: command, code: this.#loaded.code }),
-    );
+    const page = pageOf(this.#lab, check, failure, { replay: command, code: this.#loaded.code });
+    writePicturePage(picture, { ...page, states: run.page.states });
     return { saved: { picture, command } };
   }
 }

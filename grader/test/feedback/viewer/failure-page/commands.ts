@@ -51,9 +51,8 @@ describe('the picture of a failed check', () => {
     expect(await side.locator('.effects li').allTextContents()).toContainEqual(
       expect.stringMatching(/^sends accept\(round \d+, "[a-z]+[\d.]*"\) to 0\b.*, 1\b.*, 2\b/),
     );
-    expect(await side.locator('tr.changed th').allTextContents()).toContainEqual(
-      expect.stringMatching(/^proposer\.promises\(\d\)$/),
-    );
+    const changed = page.locator('.states tr:has(.changed) th');
+    expect(await changed.allTextContents()).toContain('promises');
   });
 
   it('follows a field of a message to the line of its sender, and returns', async () => {

@@ -29,6 +29,7 @@ it('keeps the named steps, the recorded ones and those nearest to the failure', 
 
 it.each([
   ['a value', { recording: { ...RECORDING, calls: [{ name: LONG }] } }, ['explanation', 'trace', 'files']],
+  ['a state', { states: { trees: [LONG], nodes: [], steps: {} } }, ['explanation', 'trace', 'files']],
   ['a file', { files: { 'node.ts': LONG } }, ['explanation', 'trace']],
   ['the sentence', { explanation: { ...explanation, sentence: LONG } }, ['explanation', 'trace']],
 ])('stays within its size if %s is too long', (_, more, parts) => {

@@ -2,7 +2,6 @@ import { stalledRequest } from 'harness/trace';
 import { describe, expect, it } from 'vitest';
 import { excerptsOf } from '../../../../src/feedback/viewer/code/excerpts.ts';
 import { causesOf } from '../../../../src/feedback/viewer/failure-page/related-steps.ts';
-import { changesBetween, statesOf } from '../../../../src/feedback/viewer/failure-page/state-changes.ts';
 import { type Draft, PINGED, run, send } from '../runs.ts';
 
 describe('excerptsOf', () => {
@@ -59,40 +58,9 @@ describe('excerptsOf', () => {
   });
 });
 
-describe('changesBetween', () => {
-  it('lists changed fields, and new objects as one change', () => {
-    const before = { round: '1', same: '2', 'votes(1).from': '1' };
-    const after = {
-      round: '3',
-      same: '2',
-      'votes(1).from': '1',
-      'votes(2).from': '2',
-      'votes(2).value': '"a"',
-    };
-    expect(changesBetween(before, after)).toEqual([
-      { path: 'round', before: '1', after: '3' },
-      { path: 'votes(2)', before: undefined, after: '{ from: 2, value: "a" }' },
-    ]);
-  });
-});
-
 describe('causesOf', () => {
   it('returns the steps that happened before, and faults', () => {
     expect([...causesOf(PINGED.steps[10]!, PINGED)]).toEqual([1, 2, 3, 5, 6, 7, 8]);
-  });
-});
-
-describe('statesOf', () => {
-  it('does not attribute the changes of steps without details to a later step', () => {
-    const tick = { node: 0, event: { type: 'timer', name: 'tick' } };
-    const { steps } = run([{ node: 0, event: { type: 'start', again: false } }, tick, tick, tick]);
-    const details = [{ state: { n: '0' } }, undefined, { state: { n: '2' } }, {}];
-    const states = statesOf(steps.map((step, i) => ({ ...step, details: details[i] })));
-    expect([...states].map(([step, { since }]) => [step, since])).toEqual([
-      [1, undefined],
-      [3, 1],
-      [4, undefined],
-    ]);
   });
 });
 

@@ -1,3 +1,5 @@
+import { StateRecorder } from 'harness/runtime';
+import { branchOf } from 'harness/trace';
 import { describe, expect, it } from 'vitest';
 import { poll, violationsOf } from '../chromium.ts';
 import { type Draft, PINGED, run, send } from '../runs.ts';
@@ -28,6 +30,31 @@ describe('a page', () => {
     await page.keyboard.type('crashes');
     await page.keyboard.press('Enter');
     expect(await selected()).toBe('6');
+  });
+
+  it('opens on the wrong step with the state of all nodes, and says where none was recorded', async () => {
+    const recorder = new StateRecorder();
+    for (const step of [9, 10])
+      recorder.add(step, [0, 1], (id) => ({
+        name: `node ${id}`,
+        fields: branchOf([['<b>', `<i>${id * step}`]]),
+      }));
+    const page = await openPage(
+      written('states', {
+        trace: PINGED,
+        states: recorder.states,
+        explanation: { ...explanation, picture: pictureOf([11, 10, 9]) },
+        wrong: { step: 10, node: 1, text: '' },
+      }),
+    );
+    const cells = page.getByRole('row', { name: '<b>' }).locator('td');
+    expect(await cells.allTextContents()).toEqual(['<i>0', '<i>9 <i>10']);
+    await page.getByRole('button', { name: 'Fields' }).click();
+    await page.keyboard.press('ArrowLeft');
+    expect(await page.textContent('.states')).toContain('the state before was not recorded');
+    expect(await page.locator('.states tbody tr').count()).toBe(1);
+    await page.keyboard.press('End');
+    expect(await page.textContent('.states')).toBe('The state after step 11 was not recorded.');
   });
 
   it('hides message types and steps that are no causes', async () => {

@@ -82,6 +82,7 @@ describe('the stepper', () => {
     // The promise arrives although the node crashes before it is durable.
     await page.getByLabel('Crash node 1 during this step').selectOption({ index: 2 });
     await poll(() => page.locator('.event-crash').count()).toBe(1);
+    expect(await page.textContent('.states thead')).toMatch(/node 0.*node 1.*node 2/);
     await button(page, 'restart node 1').click();
     await poll(() => steps(page)).toBe(8);
     await button(page, 'Save').click();

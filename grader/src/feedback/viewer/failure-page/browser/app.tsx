@@ -8,8 +8,8 @@ import { framesOf, openingVisit } from '../../debugger/frames.ts';
 import { ExplanationView, MAX_SENTENCE } from '../../explanation/explanation-view.tsx';
 import { HistoryView } from '../../history/history-view.tsx';
 import { LogTable } from '../../logs/log-table.tsx';
+import { StateTable } from '../../states/state-table.tsx';
 import type { PageData, RunPage } from '../page-data.ts';
-import { statesOf } from '../state-changes.ts';
 import { CallDetails } from './call-details.tsx';
 import { ExampleMenu } from './example-menu.tsx';
 import { type Part, usePosition } from './position.ts';
@@ -18,10 +18,12 @@ import { StepDetailsView } from './step-details.tsx';
 
 /** Of a run without a failure, only the last events are drawn, at most this many. */
 const MAX_EVENTS = 10_000;
+/** The states of more nodes need the whole width. */
+const MAX_NODES_BESIDE_CODE = 3;
 
 /** The page for one run. */
 export function App({ data }: { readonly data: PageData }): JSX.Element {
-  const { explanation, trace, wrong, files, folder, recording, prints = [] } = data;
+  const { explanation, trace, wrong, files, folder, recording, states, prints = [] } = data;
   const picture = explanation?.picture;
   const keySteps = (picture?.rows ?? [])
     .toSorted((a, b) => a.rank - b.rank)
@@ -35,16 +37,16 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
     if (trace === undefined) return undefined;
     return { ...data, trace: explanation ? trace : { ...trace, steps: trace.steps.slice(-MAX_EVENTS) } };
   }, [data]);
-  const states = useMemo(() => statesOf(page?.trace.steps ?? []), [page]);
   const stepOf = (visit: number | undefined): number | undefined =>
     frames?.byVisit.get(visit ?? -1)?.call.step;
-  const selected =
-    position.step ??
+  const opening =
     stepOf(frames?.leads[0]) ??
+    keySteps.find((step) => step === wrong?.step && !data.lesson) ??
     keySteps[0] ??
     wrong?.step ??
     page?.trace.steps.at(explanation ? -1 : 0)?.step ??
     [...(frames?.byStep.keys() ?? [])].at(-1);
+  const selected = position.step ?? opening;
   const isInExcerpt = (step: number | undefined): boolean => keySteps.includes(step ?? -1);
   const part =
     position.part === 'excerpt' && !(picture && (position.step === undefined || isInExcerpt(selected)))
@@ -53,9 +55,12 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
   const chosen = page?.trace.steps.find(({ step }) => step === selected);
   const runPart = part === 'history' ? 'excerpt' : part;
   const select = (step: number): void => move({ part: runPart, step });
+  const place = selected === opening ? data.place : undefined;
   // The address may be that of an earlier page of the same check.
   const visit =
-    stepOf(position.visit) === selected ? position.visit : frames && openingVisit(selected ?? -1, frames);
+    stepOf(position.visit) === selected
+      ? position.visit
+      : frames && openingVisit(selected ?? -1, frames, place);
   const follow = (to: number, from: number | undefined): void =>
     jump({ part: runPart, step: stepOf(to), visit: to }, { part, step: selected, visit: from });
   const debugging: Debugging | undefined = frames && {
@@ -97,6 +102,10 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
       )}
     </section>
   );
+  const stateTable = states && selected !== undefined && (
+    <StateTable states={states} step={selected} moment={page ? `step ${selected}` : 'this call'} />
+  );
+  const isWide = (trace?.nodes.length ?? 0) > MAX_NODES_BESIDE_CODE;
   const historyView = data.history && <HistoryView history={data.history} />;
   const parts = partsOf(data);
   const show = (next: Part): void =>
@@ -123,6 +132,7 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
       <div class="below">
         <div>
           {explained}
+          {!isWide && stateTable}
           {page && <LogTable trace={page.trace} step={chosen} />}
           {prints.length > 0 && <Prints lines={prints} />}
         </div>
@@ -133,17 +143,12 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
             {chosen === undefined ? (
               debugging && <DebuggerView debugging={debugging} />
             ) : (
-              <StepDetailsView
-                key={chosen.step}
-                {...{ page, debugging }}
-                step={chosen}
-                states={states.get(chosen.step)}
-                onSelect={select}
-              />
+              <StepDetailsView key={chosen.step} {...{ page, debugging }} step={chosen} onSelect={select} />
             )}
           </aside>
         )}
       </div>
+      {isWide && stateTable}
       <p class="unseen" role="status">
         {chosen && `Step ${chosen.step}: ${label(formatStep(chosen), 200)}`}
       </p>

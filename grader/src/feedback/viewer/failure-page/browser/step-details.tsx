@@ -1,13 +1,11 @@
 import { FATES, formatEffect, formatMessage, formatStep, groupBy, type TraceStep } from 'harness/trace';
 import type { JSX } from 'preact';
-import { useMemo, useState } from 'preact/hooks';
-import { label, plainText } from '../../../../plain-text.ts';
+import { label } from '../../../../plain-text.ts';
 import { labelOf } from '../../../picture/run.ts';
 import { CodeView } from '../../code/code-view.tsx';
 import { type CodeMark, excerptsOf } from '../../code/excerpts.ts';
 import { DebuggerView, type Debugging } from '../../debugger/debugger-view.tsx';
 import type { PageData, RunPage } from '../page-data.ts';
-import { changesBetween, type State, type States } from '../state-changes.ts';
 
 /** The line where the code threw, or requested the wrong effect. */
 export function bugOf({ place }: PageData): CodeMark | undefined {
@@ -21,7 +19,6 @@ interface DetailsProps {
   readonly debugging?: Debugging | undefined;
   readonly page: RunPage;
   readonly step: TraceStep;
-  readonly states: States | undefined;
   readonly onSelect: (step: number) => void;
 }
 
@@ -33,11 +30,11 @@ const RUNS_CODE: ReadonlySet<TraceStep['event']['type']> = new Set([
   'scenario',
 ]);
 
-/** What happened in a step: the code that ran, with its effects, and the changes of the node's state. */
+/** What happened in a step: the code that ran, with its effects. */
 export function StepDetailsView(props: DetailsProps): JSX.Element {
-  const { page, step, states, onSelect, bug, debugging } = props;
+  const { page, step, onSelect, bug, debugging } = props;
   const { files = {}, folder } = page;
-  const { event, node, time } = step;
+  const { event, time } = step;
   const isWrong = page.wrong?.step === step.step;
   const marks = isWrong && bug !== undefined ? [bug, ...effectMarks(step, page)] : marksOf(step, page);
   const isRecorded = debugging?.visit !== undefined;
@@ -85,13 +82,6 @@ export function StepDetailsView(props: DetailsProps): JSX.Element {
       )}
       {step.undone === undefined ? null : (
         <p class="bad">{`The node crashed before ${step.undone} more of its effects.`}</p>
-      )}
-      {states === undefined ? null : (
-        <StateChanges
-          title={`Changes at node ${node}${states.since === undefined ? '' : ` since step ${states.since}`}`}
-          before={states.before}
-          after={states.after}
-        />
       )}
     </>
   );
@@ -153,51 +143,4 @@ function effectsOf(step: TraceStep, { labels }: RunPage): string[] {
       ? []
       : `sends ${labelOf(effect.message, labels)} to ${receivers.join(', ')}`;
   });
-}
-
-interface ChangesProps {
-  readonly title: string;
-  readonly before: State;
-  readonly after: State;
-}
-
-/** How the state of a node changed. */
-function StateChanges({ title, before, after }: ChangesProps): JSX.Element {
-  const [isWhole, setWhole] = useState(false);
-  const changes = useMemo(() => changesBetween(before, after), [before, after]);
-  const others = Object.keys(after).filter((path) => after[path] === before[path]);
-  return (
-    <section class="changes">
-      <h2>
-        {title}
-        {others.length === 0 ? null : (
-          <button type="button" class="link" aria-pressed={isWhole} onClick={() => setWhole(!isWhole)}>
-            {isWhole ? 'only changes' : 'whole state'}
-          </button>
-        )}
-      </h2>
-      {changes.length === 0 && !isWhole ? <p class="soft">Nothing changed.</p> : null}
-      <table>
-        <tbody>
-          {changes.map((change) => (
-            <tr key={change.path} class="changed">
-              <th scope="row">{label(change.path, 80)}</th>
-              <td>
-                {change.before === undefined ? null : <del>{label(change.before, 320)}</del>}{' '}
-                {change.after === undefined ? <em>deleted</em> : <ins>{label(change.after, 320)}</ins>}
-              </td>
-            </tr>
-          ))}
-          {isWhole
-            ? others.map((path) => (
-                <tr key={path}>
-                  <th scope="row">{label(path, 80)}</th>
-                  <td>{plainText((after[path] ?? '').slice(0, 2000))}</td>
-                </tr>
-              ))
-            : null}
-        </tbody>
-      </table>
-    </section>
-  );
 }

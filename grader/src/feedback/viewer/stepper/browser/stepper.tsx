@@ -10,8 +10,8 @@ import { PicturePane } from '../../failure-page/browser/picture-pane.tsx';
 import { bugOf, StepDetailsView } from '../../failure-page/browser/step-details.tsx';
 import { useStepKeys } from '../../failure-page/browser/step-keys.ts';
 import { runOf } from '../../failure-page/page-data.ts';
-import { statesOf } from '../../failure-page/state-changes.ts';
 import { LogTable } from '../../logs/log-table.tsx';
+import { StateTable } from '../../states/state-table.tsx';
 import type { PageRun } from '../messages.ts';
 import { formatSearch } from '../search-text.ts';
 import { NextEvents } from './next-events.tsx';
@@ -143,10 +143,10 @@ function Header({
   );
 }
 
-/** The run so far with everything that can happen next, and the code and state of the selected step beside it. */
+/** The run so far with everything that can happen next, and the code and state of the selected step. */
 function Run({ run, act }: PartProps): JSX.Element {
   const { page, view } = run;
-  const { trace, wrong, labels } = page;
+  const { trace, wrong, labels, states } = page;
   const { steps } = trace;
   const last = steps.at(-1)?.step;
   const [selected, setSelected] = useState(last);
@@ -156,7 +156,6 @@ function Run({ run, act }: PartProps): JSX.Element {
   }, [view, wrong, last]);
   const bug = bugOf(page);
   const picture = useMemo(() => wholePicture(runOf(page)), [page]);
-  const states = useMemo(() => statesOf(steps), [steps]);
   const chosen = steps.find(({ step }) => step === selected);
   useStepKeys(chosen, steps, wrong?.step, setSelected);
   return (
@@ -192,7 +191,6 @@ function Run({ run, act }: PartProps): JSX.Element {
               key={`${view.at}.${chosen.step}`}
               page={page}
               step={chosen}
-              states={states.get(chosen.step)}
               onSelect={setSelected}
               bug={bug}
             />
@@ -200,6 +198,7 @@ function Run({ run, act }: PartProps): JSX.Element {
           </>
         )}
       </aside>
+      {states && chosen && <StateTable states={states} step={chosen.step} moment={`step ${chosen.step}`} />}
     </div>
   );
 }

@@ -1,6 +1,7 @@
 /** The styles of the stepper, in addition to those of pages with a run. */
 export const STEPPER_STYLE = `
-@media (min-width:801px){.stepper{height:100%;min-height:600px}}
+@media (min-width:801px){.stepper{height:100%;min-height:600px}.panes{grid-template-columns:minmax(0,1.45fr) minmax(380px,1fr);grid-template-rows:1fr 1fr}}
+.panes>.pane{grid-row:span 2}.panes>.states{overflow:auto;border-left:1px solid var(--line)}
 .stepper nav{float:right;display:flex;flex-wrap:wrap;gap:8px;margin-left:16px}
 .stepper .crumbs select{margin-left:10px;padding:1px 6px;max-width:100%}
 .status{margin:0!important;padding:7px 24px;background:var(--panel);border-bottom:1px solid var(--line)}
