@@ -18,6 +18,7 @@ import { isInside } from '../sites.ts';
 import { guardOf, isConstant } from './conditions.ts';
 import { exchangeAt } from './exchange.ts';
 import { growingWrite } from './growth.ts';
+import { makerOf } from './maker.ts';
 import { stopOf, stopsIn } from './stop.ts';
 import { causesOf, stackOf, trailOf } from './trail.ts';
 
@@ -75,7 +76,7 @@ function inStep({ step, role, asked }: WrongStep, run: RecordedRun): Focus | und
   // The check itself sent what a function returned.
   if (asked.during === undefined) return atResult(step, run, field);
   const payload = payloadOf(asked.effect);
-  return atField(payload, field, run) ?? atAction(makerOf(payload, step, run) ?? asked.during, run);
+  return atField(payload, field, run) ?? atAction(makerOf(payload, asked.during, run), run);
 }
 
 /** For a wrong field of a node: the last write to it in the step, or to what its getter read. */
@@ -178,14 +179,6 @@ function atValue(start: Evaluation, run: RecordedRun): Focus {
     trail.slice(0, end < 0 ? undefined : end).findLast(({ call }) => call.step === start.call.step) ?? start;
   const isFixed = graph.readsOf(at).every((read) => isConstant(read, graph));
   return { at, kind: isFixed ? 'action' : 'value', guard: guardOf(at, run) };
-}
-
-/** Where the step gave a message its type. Helpers such as `broadcast` and an outbox only pass it on. */
-function makerOf(message: unknown, step: number, { graph }: RecordedRun): Evaluation | undefined {
-  const writer = isData(message)
-    ? graph.writerOf(message, 'type', ownValue(message, 'type'), END)
-    : undefined;
-  return writer && trailOf(writer, graph).findLast(({ call }) => call.step === step);
 }
 
 /** Some code, if a condition in its function let it run. A callback belongs to the function around it. */

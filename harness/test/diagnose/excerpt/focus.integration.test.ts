@@ -42,6 +42,12 @@ it('an effect without a condition in its function has its calls, but no excerpt'
   });
 });
 
+it('the call of a helper that only wraps its argument counts as the effect', async () => {
+  const text = nodeWith(`onRequest(client, { n }) { if (n > 0) this.decide(n); }
+    decide(value) { if (!this.isDone) this.env.emit({ type: 'is', value }); }`);
+  expect(await chainOf(text, answers([7], 'none', {}))).toMatch(/^in onRequest\n/);
+});
+
 it('a message from an outbox shows the code that chose it', async () => {
   const text = nodeWith(`outbox = [];
     post(message) { this.outbox.push({ message }); }
