@@ -73,12 +73,15 @@ export function auditLab(number: number, mutantNames: readonly string[]): void {
         expect(
           failures.every(({ counterexample, wire = [] }) => counterexample.length + wire.length > 0),
         ).toBe(true);
-        const places = failures.flatMap(({ run: simulated, place, lastCall, suspects = [] }) => [
-          ...suspects,
-          ...(simulated?.firstViolation?.places ?? []),
-          ...(place === undefined ? [] : [place]),
-          ...(lastCall === undefined ? [] : [lastCall]),
-        ]);
+        const places = failures.flatMap(
+          ({ run: simulated, place, lastCall, suspects = [], callers = [] }) => [
+            ...suspects,
+            ...callers,
+            ...(simulated?.firstViolation?.places ?? []),
+            ...(place === undefined ? [] : [place]),
+            ...(lastCall === undefined ? [] : [lastCall]),
+          ],
+        );
         expect(places.map(({ path }) => path)).toContain(mutant.file);
       });
     }

@@ -93,9 +93,3 @@ export function answers(
     }
   };
 }
-
-/** Only the recorded run fails, which saves the search for a repair. */
-export function once(check: () => void): () => void {
-  const checks = [check];
-  return () => checks.pop()?.();
-}

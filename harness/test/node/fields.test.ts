@@ -48,3 +48,12 @@ it('keeps each value within its room', () => {
     { seed: 1 },
   );
 });
+
+it.each([
+  ['sets in another order', new Set([0, 2]), new Set([2, 0]), [1]],
+  ['a callback and none', () => {}, undefined, [2]],
+  ['strings with other ends', `${'a'.repeat(200)}b`, `${'a'.repeat(200)}c`, [2]],
+  ['values that can’t be read', new Proxy({ n: 1 }, {}), new Proxy({ n: 2 }, {}), []],
+])('says "equal" only if it is true: %s', (_, a, b, counts) => {
+  expect(rowsOf({ x: a }, { x: b }).map(({ values }) => values.length)).toEqual(counts);
+});

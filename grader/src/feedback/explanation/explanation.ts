@@ -71,7 +71,9 @@ export function explain(
   const format = (message: JsonValue): string => labelIn(lab.id, message) ?? formatBriefly(message);
   const marks = marksOf(failure, hints);
   const chain = (failure.chain ?? []).map(printable);
-  const { run, counterexample } = failure;
+  const { run, counterexample, callers = [] } = failure;
+  const stack = chain[0]?.lines.filter(({ fn }) => fn !== undefined) ?? [];
+  const isStackShown = marks.length === 0 && stack.length >= callers.length;
   const requirement = requirementOf(failure);
   const namesPlace =
     run !== undefined &&
@@ -93,7 +95,7 @@ export function explain(
     ...(failure.wire && { wire: failure.wire.map(printableRow) }),
     tables: stateTables(failure),
     ending: run?.evidence?.fields?.length ? undefined : endingOf(failure, format),
-    callers: marks.length === 0 && chain[0]?.lines[0]?.fn ? undefined : callersOf(failure, pathOf),
+    callers: isStackShown ? undefined : callersOf(failure, pathOf),
     chain,
     marks: marks.map((mark) => ({ ...mark, fn: plainText(mark.fn), note: plainText(mark.note) })),
     ...(marks.length + chain.length === 0 && !namesPlace && !failure.callers && whereOf(failure, pathOf)),
@@ -189,7 +191,10 @@ function callersOf({ callers }: CheckFailure, pathOf: PathOf): string | undefine
     if (i === 0) return `${name} (${pathOf(path)}:${line})`;
     return path === callers[i - 1]?.path ? `${name}:${line}` : `${name} (${path}:${line})`;
   });
-  const shown = texts && texts.length > MAX_CALLERS ? [...texts.slice(0, MAX_CALLERS), '…'] : texts;
+  const shown =
+    texts && texts.length > MAX_CALLERS
+      ? [...texts.slice(0, MAX_CALLERS - 2), '…', ...texts.slice(-1)]
+      : texts;
   return shown && plainText(shown.toReversed().join(' → '));
 }
 

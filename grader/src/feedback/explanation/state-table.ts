@@ -16,10 +16,10 @@ export interface StateTable {
 const MAX_CELL = 60;
 
 export function stateTables({ run, restart }: CheckFailure): readonly StateTable[] {
-  const { nodes = [], fields = [] } = run?.evidence ?? {};
+  const { nodes = [], fields } = run?.evidence ?? {};
   const live = nodes.filter(({ isUp }) => isUp);
   const tables: StateTable[] = [];
-  if (live.length > 0)
+  if (live.length > 0 && fields !== undefined)
     tables.push({
       ...tableOf(['At the end', ...live.map(({ node }) => `node ${node}`)], fields),
       timers: ['pending timers', ...live.map(({ timers }) => cell(timers.join(', ') || 'none'))],

@@ -15,7 +15,7 @@ export function stateText(
   terminal: Terminal,
   room: number,
 ): string {
-  const height = Math.min(room, MAX_ROWS);
+  const height = Math.max(MIN_EQUAL_ROWS + 1, Math.min(room, MAX_ROWS));
   const equalLines = packed(equal, terminal.width - `${INDENT}equal: ,`.length);
   const shownRows = rows.slice(0, height - Math.min(MIN_EQUAL_ROWS, equalLines.length));
   const shownEqual = equalLines.slice(0, height - shownRows.length);

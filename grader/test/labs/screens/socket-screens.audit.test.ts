@@ -38,7 +38,7 @@ it.each([
     [2, 'framing.ts', 'frame-messages'],
     `export class FrameError extends Error { code = 'malformed'; }
     export class FrameDecoder { push(): void { throw new FrameError('no'); } }`,
-    /onMessage\)\s+push\(<\w+>\) → throws FrameError "malformed"\s+\S*framing.ts:2/,
+    /onMessage\)\s+push\(<\w+>\) → throws FrameError "malformed"\s+(in \w+, which threw.*\s+)?\S*framing.ts:2/,
   ],
   [
     'the missing attempt of a retry that only pauses',

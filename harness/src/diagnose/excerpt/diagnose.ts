@@ -51,7 +51,7 @@ export async function diagnose(
   return {
     chain,
     callers: effect && stackOf(effect).map((one) => words.placeOf(one)),
-    restart: wrongStep && run.restarts?.readIn(wrongStep.step, run.graph),
+    restart: wrongStep && run.restarts?.readIn(wrongStep.step, run.graph, run.steps),
     steps: run.steps.filter(({ step }) => chain.some((link) => link.step === step)),
     ran: linesOf(ran, sites),
     recording: isDrawn ? recordingOf(run, evaluations, words) : undefined,

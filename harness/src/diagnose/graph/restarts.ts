@@ -1,7 +1,9 @@
 /** Compares the fields of a node before each crash with those after its restart. */
 import { differs, type Field, fieldsOf, rowOf, WHOLE } from '../../node/state/fields.ts';
 import { keyText, partsOf, treeOf } from '../../node/state/read-tree.ts';
+import type { TraceStep } from '../../sim/traces/trace.ts';
 import type { Restart } from '../chain-records.ts';
+import { isData } from './brief.ts';
 import type { Graph } from './graph.ts';
 import type { Evaluation } from './recorder.ts';
 import { lastName } from './syntax.ts';
@@ -16,6 +18,8 @@ interface Access {
 interface Change extends Field {
   readonly restartStep: number;
   readonly accesses: readonly Access[];
+  /** The field of the node that crashed. */
+  readonly old: Access | undefined;
 }
 
 const MAX_ROWS = 20;
@@ -32,21 +36,24 @@ export class Restarts {
     if (crashed === undefined) return;
     for (const field of fieldsOf([crashed, instance].map((one) => treeOf(one, undefined, WHOLE))))
       if (differs(field.values))
-        this.#changes.push({ ...field, restartStep: step, accesses: accessesTo(field.path, instance) });
+        this.#changes.push({
+          ...field,
+          restartStep: step,
+          accesses: accessesTo(field.path, instance),
+          old: accessesTo(field.path, crashed).at(-1),
+        });
   }
 
   /** The fields that a restart changed, that no step has written since, and that this step read. */
-  readIn(step: number, graph: Graph): Restart | undefined {
-    const { node, begin = 0 } = graph.callsIn(step)[0] ?? {};
+  readIn(step: number, graph: Graph, steps: readonly TraceStep[]): Restart | undefined {
+    const { node } = graph.callsIn(step)[0] ?? {};
     const evaluations = graph.evaluationsIn(step);
-    const fields = this.#changes.flatMap(({ path, values, restartStep, accesses }) => {
+    const fields = this.#changes.flatMap(({ path, values, restartStep, accesses, old }) => {
       const own = accesses.at(-1);
       if (own === undefined || !evaluations.some((one) => isReadOf(own, one, graph))) return [];
-      const writes = [
-        graph.writes.last(own.holder, own.key, begin),
-        ...graph.writes.before(own.value, begin),
-      ];
-      if (writes.some((one) => one !== undefined && one.by.call.step > restartStep)) return [];
+      if (writingSteps(own, graph).some((one) => restartStep < one && one < step)) return [];
+      // A handler that a crash cuts short still runs to its end, so its writes may come after the crash.
+      if (old && writingSteps(old, graph).some((one) => steps[one - 1]?.undone)) return [];
       // A check can wrap the student's node in an object of its own.
       const start = accesses.findIndex(({ holder }) => graph.writes.instances.has(holder));
       return rowOf(path.slice(Math.max(0, start)).join('.'), values);
@@ -55,6 +62,15 @@ export class Restarts {
       ? undefined
       : { node, fields: fields.slice(0, MAX_ROWS) };
   }
+}
+
+/** The steps that wrote a field, or anything in its value. */
+function writingSteps({ holder, key, value }: Access, { writes }: Graph): readonly number[] {
+  const inner = new Set([value]);
+  for (const one of inner) if (isData(one)) for (const [, part] of partsOf(one, () => false)) inner.add(part);
+  return [...writes.ofState.values()]
+    .filter((one) => inner.has(one.holder) || (one.holder === holder && one.key === key))
+    .map(({ by }) => by.call.step);
 }
 
 function accessesTo([name, ...rest]: readonly string[], holder: object): readonly Access[] {

@@ -9,23 +9,32 @@ export interface TreeLimits {
   readonly maxEntries: number;
   /** Of the whole tree. */
   readonly maxValues: number;
+  /** Keeps functions and whole strings. */
+  readonly isExact?: boolean;
 }
 
 export const LIMITS: TreeLimits = { maxDepth: 7, maxEntries: 60, maxValues: 3000 };
 const KEY_LIMITS: TreeLimits = { maxDepth: 1, maxEntries: 4, maxValues: 4 };
 const MAX_TEXT = 120;
+export const UNREAD = '…';
+export const FUNCTION = 'function';
 
 /** Leaves out fields that hold no state: functions, `constants` such as the `Env`, and references to an enclosing object. */
 export function treeOf(root: unknown, constants: ReadonlySet<unknown> = new Set(), limits = LIMITS): Tree {
   let valueCount = 0;
   const read = (value: unknown, outer: readonly unknown[]): Tree => {
+    if (typeof value === 'string' && limits.isExact) return JSON.stringify(value);
     if (typeof value !== 'object' || value === null) return textOf(value);
-    if (types.isProxy(value) || constants.has(value) || outer.includes(value)) return '…';
+    if (constants.has(value) || outer.includes(value)) return '↑';
+    if (types.isProxy(value)) return UNREAD;
+    if (outer.length >= limits.maxDepth || valueCount >= limits.maxValues || types.isTypedArray(value))
+      return UNREAD;
     const path = [...outer, value];
-    const all = partsOf(value, (part) => constants.has(part) || path.includes(part));
+    const isSkipped = (part: unknown): boolean =>
+      constants.has(part) || path.includes(part) || (!limits.isExact && isCode(part));
+    const all = partsOf(value, isSkipped);
     const half = limits.maxEntries / 2;
-    const isFull = outer.length >= limits.maxDepth || valueCount >= limits.maxValues;
-    const kept = isFull ? [] : all.filter((_, i) => i < half || i >= all.length - half);
+    const kept = all.filter((_, i) => i < half || i >= all.length - half);
     valueCount += kept.length;
     const entries = kept.map(([key, part]) => [keyText(value, key), read(part, path)] as const);
     return { kind: kindOf(value), size: all.length, entries };
@@ -42,8 +51,7 @@ export function partsOf(value: object, isSkipped: (part: unknown) => boolean): [
     for (const key of Object.keys(value)) {
       const property = Object.getOwnPropertyDescriptor(value, key) ?? {};
       if (!('value' in property)) continue;
-      if (Array.isArray(value) || !(isCode(property.value) || isSkipped(property.value)))
-        parts.push([key, property.value]);
+      if (Array.isArray(value) || !isSkipped(property.value)) parts.push([key, property.value]);
     }
   return parts;
 }
@@ -51,7 +59,7 @@ export function partsOf(value: object, isSkipped: (part: unknown) => boolean): [
 /** A function, or an object with nothing but functions, such as a given election. */
 function isCode(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return typeof value === 'function';
-  if (types.isProxy(value) || Array.isArray(value)) return false;
+  if (types.isProxy(value) || Array.isArray(value) || types.isTypedArray(value)) return false;
   const keys = Object.keys(value);
   const isFunction = (key: string): boolean =>
     typeof Object.getOwnPropertyDescriptor(value, key)?.value === 'function';
@@ -74,7 +82,7 @@ export function keyText(holder: object, key: unknown): string {
 
 function textOf(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(shortened(value));
-  if (typeof value === 'function') return 'function';
+  if (typeof value === 'function') return FUNCTION;
   return shortened(typeof value === 'bigint' ? `${value}n` : String(value));
 }
 

@@ -4,7 +4,7 @@ import { exploration, explore } from '../../../src/checks/exploration.ts';
 import { Trials } from '../../../src/diagnose/trials.ts';
 import { indications } from '../../../src/explore/worlds/observer.ts';
 import { runExploration } from '../../../src/judge/run-exploration.ts';
-import { answers, bundle, chainOf, diagnoseText, load, nodeWith, once, start } from '../diagnose-text.ts';
+import { answers, bundle, chainOf, diagnoseText, load, nodeWith, start } from '../diagnose-text.ts';
 
 describe('a wrong indication', () => {
   const text = nodeWith(`onRequest(client, { n }) {
@@ -67,10 +67,7 @@ it('messages that go back and forth show both answers', async () => {
     onPing(from) { if (from === 0) this.post(from, 'pong'); }
     onPong(from) { if (from === 1) this.post(from, 'ping'); }
     post(to, type) { this.env.send(to, { type }); }`);
-  const chain = await chainOf(
-    text,
-    once(() => start(2).runFor(5000)),
-  );
+  const chain = await chainOf(text, () => start(2).runFor(5000));
   expect(chain.match(/^in \w+/gm).sort()).toEqual(['in onPing', 'in onPong']);
   expect(chain).toContain('which answered on node');
 });

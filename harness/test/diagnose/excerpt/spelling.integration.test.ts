@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { answers, chainOf, diagnoseText, nodeWith, once } from '../diagnose-text.ts';
+import { answers, chainOf, diagnoseText, nodeWith } from '../diagnose-text.ts';
 
 /** Ways to write the same node. The first of each list is the plain one. */
 const SPELLINGS = {
@@ -52,7 +52,7 @@ it.each([
   const parts = Object.entries(SPELLINGS).map(([part, all]) => [part, fc.constantFrom(...all)]);
   await fc.assert(
     fc.asyncProperty(fc.noBias(fc.record(Object.fromEntries(parts))), async (spelling: Spelling) => {
-      const { chain } = await diagnoseText(nodeIn(spelling), once(check));
+      const { chain } = await diagnoseText(nodeIn(spelling), check);
       const rows = chain.flatMap(({ text, lines }) => [
         text,
         ...lines.map(({ line, values }) => `${line} ${values}`),
@@ -79,5 +79,5 @@ it.each([
       if (n === 0) return this.env.emit({ type: 'is', value: ${read} });
       ${write}
     }`);
-  expect(await chainOf(text, once(answers([1, 2, 0], 'none')))).toContain(expected);
+  expect(await chainOf(text, answers([1, 2, 0], 'none'))).toContain(expected);
 });
