@@ -10,7 +10,7 @@ export type { SessionView } from './interactive/session.ts';
 export type { SearchReport } from './interactive/violation-search.ts';
 export type { HistoryReport } from './linearizability/history-report.ts';
 export type { FieldRow } from './node/state/fields.ts';
-export { type Branch, formatTree, type Tree } from './node/state/tree.ts';
+export { type Branch, formatTree, hasNamedFields, type Tree } from './node/state/tree.ts';
 export type { LinkFault, NetworkChange } from './sim/network/network-change.ts';
 export { happenedBefore, renumber } from './sim/traces/causal-past.ts';
 export {

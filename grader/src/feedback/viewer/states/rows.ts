@@ -4,7 +4,7 @@
  * An open row is followed by all its parts, and one that the reader has folded by none. Any other row is followed by the
  * parts that the step changed, unless its own text already shows them.
  */
-import { formatTree, type Tree } from 'harness/trace';
+import { formatTree, hasNamedFields, type Tree } from 'harness/trace';
 
 /** `undefined` where the node has no such value. Equal trees must be the same object. */
 export interface Cell {
@@ -56,12 +56,12 @@ export function omittedCount(tree: Tree | undefined): number {
   return typeof tree === 'object' ? tree.size - tree.entries.length : 0;
 }
 
-/** The fields of a node start open, and so do those of the class instances that it holds directly. */
+/** The fields of a node start open, and so do those of an object in one of them, such as an acceptor. */
 function startsOpen(path: readonly string[], cells: readonly Cell[], partCount: number): boolean {
-  if (path.length === 1) return path[0] === 'fields' || partCount <= MAX_OPEN_KEYS;
-  return (
-    path.length === 2 && cells.some(({ after }) => typeof after === 'object' && after.kind === 'instance')
-  );
+  if (path[0] !== 'fields') return path.length === 1 && partCount <= MAX_OPEN_KEYS;
+  const isGroup = ({ after }: Cell): boolean =>
+    typeof after === 'object' && after.size > 0 && hasNamedFields(after);
+  return path.length === 1 || (path.length === 2 && cells.some(isGroup));
 }
 
 /** The keys that any node has or had, each with its cells. Numbers are sorted, and names keep the order of the code. */

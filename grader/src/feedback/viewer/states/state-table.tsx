@@ -6,12 +6,12 @@ import { type Cell, hidesChange, isChanged, omittedCount, type Row, rowsOf } fro
 
 const TITLES = { timers: 'Timers', fields: 'Fields', disk: 'Disk', unsynced: 'Not synced' };
 /** The characters of a folded value: one or two lines. */
-const ROOM = 36;
+const ROOM = 30;
 
 interface TableProps {
   readonly states: States;
   readonly step: number;
-  /** Such as `step 12`. */
+  /** Such as `After step 12`. */
   readonly moment: string;
 }
 
@@ -24,7 +24,8 @@ export function StateTable({ states, step, moment }: TableProps): JSX.Element | 
     return SECTIONS.filter((section) => all.some((node) => hasParts(node[section])));
   }, [byStep]);
   const [earlier, nodes] = [byStep.get(step - 1), byStep.get(step)];
-  if (nodes === undefined) return <p class="states soft">{`The state after ${moment} was not recorded.`}</p>;
+  if (nodes === undefined)
+    return <p class="states soft">{`The state ${moment.toLowerCase()} was not recorded.`}</p>;
   if (nodes.length === 0 || sections.length === 0) return null;
   const rowView = ({ path, cells, isOpen }: Row, title: string): JSX.Element => {
     const key = JSON.stringify(path);
@@ -49,13 +50,13 @@ export function StateTable({ states, step, moment }: TableProps): JSX.Element | 
   };
   return (
     <section class="states" aria-label="State">
-      <table style={{ minWidth: `${(nodes.length + 2) * 7}em` }}>
+      <table>
         {earlier === undefined && step > 1 && (
           <caption>No changes are marked: the state before was not recorded.</caption>
         )}
         <thead>
           <tr>
-            <th scope="col">{`After ${moment}`}</th>
+            <th scope="col">{moment}</th>
             {nodes.map(({ name, status }) => (
               <th key={name} scope="col">
                 {label(name, 40)} {status && <em class="bad">{status}</em>}
@@ -94,6 +95,8 @@ function CellView({ cell, isOpen, isSection }: CellProps): JSX.Element {
 }
 
 function textOf(tree: Tree): string {
+  // Such as a promise, or the bank that a check provides: it has state, but no fields.
+  if (typeof tree === 'object' && tree.kind === 'instance' && tree.size === 0) return '{…}';
   return plainText(typeof tree === 'string' ? tree : formatTree(tree, ROOM));
 }
 

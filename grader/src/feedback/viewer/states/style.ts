@@ -10,5 +10,6 @@ export const STATE_STYLE = `
 .states button::before{content:'▸'/'';display:inline-block;width:1em;margin-left:-1em;color:var(--link)}.states [aria-expanded=true]::before{content:'▾'/''}
 .states .changed{background:var(--warn-bg);box-shadow:inset 2px 0 var(--warn)}
 .states del{color:var(--soft)}.states ins{display:inline-block;text-decoration:none;font-weight:700}
-@media (max-width:800px){.states{overflow-x:auto}}
+.below>:has(.states thead th:nth-child(5)){flex-grow:1.75}
+@media (max-width:800px){.states{overflow-x:auto}.states table{min-width:50em}}
 `;

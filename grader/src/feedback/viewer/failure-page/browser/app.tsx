@@ -18,8 +18,6 @@ import { StepDetailsView } from './step-details.tsx';
 
 /** Of a run without a failure, only the last events are drawn, at most this many. */
 const MAX_EVENTS = 10_000;
-/** The states of more nodes need the whole width. */
-const MAX_NODES_BESIDE_CODE = 3;
 
 /** The page for one run. */
 export function App({ data }: { readonly data: PageData }): JSX.Element {
@@ -102,10 +100,9 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
       )}
     </section>
   );
-  const stateTable = states && selected !== undefined && (
-    <StateTable states={states} step={selected} moment={page ? `step ${selected}` : 'this call'} />
-  );
-  const isWide = (trace?.nodes.length ?? 0) > MAX_NODES_BESIDE_CODE;
+  // Between two calls, a check may set a field, and async functions continue.
+  const isLastCall = !page && Object.keys(states?.steps ?? {}).at(-1) === String(selected);
+  const moment = page ? `After step ${selected}` : isLastCall ? 'At the end' : 'Before the next call';
   const historyView = data.history && <HistoryView history={data.history} />;
   const parts = partsOf(data);
   const show = (next: Part): void =>
@@ -132,7 +129,7 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
       <div class="below">
         <div>
           {explained}
-          {!isWide && stateTable}
+          {states && selected !== undefined && <StateTable {...{ states, moment }} step={selected} />}
           {page && <LogTable trace={page.trace} step={chosen} />}
           {prints.length > 0 && <Prints lines={prints} />}
         </div>
@@ -148,7 +145,6 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
           </aside>
         )}
       </div>
-      {isWide && stateTable}
       <p class="unseen" role="status">
         {chosen && `Step ${chosen.step}: ${label(formatStep(chosen), 200)}`}
       </p>

@@ -176,7 +176,6 @@ function Run({ run, act }: PartProps): JSX.Element {
             )
           }
         />
-        <LogTable trace={trace} step={chosen} />
       </section>
       <aside class="side" aria-label="Selected step">
         {view.isViolated && wrong === undefined && bug !== undefined ? (
@@ -198,7 +197,12 @@ function Run({ run, act }: PartProps): JSX.Element {
           </>
         )}
       </aside>
-      {states && chosen && <StateTable states={states} step={chosen.step} moment={`step ${chosen.step}`} />}
+      <div class="tables">
+        {states && chosen && (
+          <StateTable states={states} step={chosen.step} moment={`After step ${chosen.step}`} />
+        )}
+        <LogTable trace={trace} step={chosen} />
+      </div>
     </div>
   );
 }

@@ -1,7 +1,8 @@
 /** The styles of the stepper, in addition to those of pages with a run. */
 export const STEPPER_STYLE = `
-@media (min-width:801px){.stepper{height:100%;min-height:600px}.panes{grid-template-columns:minmax(0,1.45fr) minmax(380px,1fr);grid-template-rows:1fr 1fr}}
-.panes>.pane{grid-row:span 2}.panes>.states{overflow:auto;border-left:1px solid var(--line)}
+@media (min-width:801px){.stepper{height:100%;min-height:600px}.panes{grid-template-rows:minmax(0,1fr)}}
+.tables{grid-column:1/-1;display:flex;height:30vh}.tables:empty{display:none}
+.tables .states{flex:3 1 0;overflow:auto}.tables .logs{flex:2 1 0;max-height:none}
 .stepper nav{float:right;display:flex;flex-wrap:wrap;gap:8px;margin-left:16px}
 .stepper .crumbs select{margin-left:10px;padding:1px 6px;max-width:100%}
 .status{margin:0!important;padding:7px 24px;background:var(--panel);border-bottom:1px solid var(--line)}
@@ -24,5 +25,5 @@ export const STEPPER_STYLE = `
 .alternatives{display:flex;flex-direction:column;align-items:flex-start;gap:10px;font-size:13px}
 .alternatives label{max-width:100%}
 .alternatives select{display:block;max-width:100%;margin-top:4px;padding:2px 6px}
-@media (max-width:800px){.stepper nav{float:none;margin:0 0 10px}.status{padding-left:14px;padding-right:14px}}
+@media (max-width:800px){.tables{display:block;height:auto}.stepper nav{float:none;margin:0 0 10px}.status{padding-left:14px;padding-right:14px}}
 `;
