@@ -9,18 +9,15 @@ export { LabManifest } from './deprecated/manifest.ts';
 export * from './deprecated/runtime.ts';
 export { CallPlace, Chain, type Recording, Restart } from './diagnose/chain-records.ts';
 export { scaleDelays } from './diagnose/delays.ts';
-export { explainingRequirement, symptomOf } from './diagnose/questions/example.ts';
 export {
   type Diagnosis,
   type DiagnosisRequest,
-  type Example,
   LineChange,
   Lines,
   Mutation,
   Planted,
   PlantRequest,
   Prediction,
-  Symptom,
 } from './diagnose/records.ts';
 export { withInsertions } from './diagnose/sites.ts';
 export { Evidence } from './evidence/evidence.ts';

@@ -1,7 +1,7 @@
 /** `labs/<lab>/examples.json`: recorded runs that show what goes wrong without a requirement. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { courseRoot, type Example, Symptom, Trace } from 'harness/runtime';
+import { courseRoot, Trace } from 'harness/runtime';
 import * as z from 'zod';
 import { readJson } from '../files/json.ts';
 import { UsageError } from '../usage-error.ts';
@@ -19,10 +19,6 @@ const RuleExample = z.object({
   text: z.string(),
   /** How the run ends, as its check says it. */
   harm: z.string(),
-  /** The id of the guarantee that it breaks. */
-  guarantee: z.string().optional(),
-  /** The wrong step that leads there, if a rule sees one. */
-  symptom: Symptom.optional(),
   keySteps: z.array(
     z.object({ step: z.int(), role: z.enum(['wrong', 'harm']).optional(), note: z.string().optional() }),
   ),
@@ -46,34 +42,6 @@ export function readRuleExamples(lab: Pick<Lab, 'manifest'>, root: string = cour
   return readJson(file, z.array(RuleExample), { advice: ADVICE })
     .map((one) => ({ ...one, requirements: one.requirements.filter(({ stage }) => stages.includes(stage)) }))
     .filter(({ requirements }) => requirements.length > 0);
-}
-
-/** What decides which failures the examples explain. */
-export function exampleFacts(
-  examples: readonly RuleExample[],
-  { manifest, expected }: Pick<Lab, 'manifest' | 'expected'>,
-): Example[] {
-  const safety = (manifest.guarantees ?? []).filter(({ kind }) => kind === 'safety').map(({ id }) => id);
-  const factsOf = (requirements: readonly string[], guarantee: string, symptom?: Symptom): Example => {
-    const isOwn = (id: string): boolean => requirements.includes(id);
-    // Unless the symptom alone points to this example, a check must test nothing else.
-    const isUnique =
-      symptom !== undefined && examples.filter((one) => one.symptom?.rule === symptom.rule).length === 1;
-    const checks = expected
-      .filter(({ requires }) => requires.some(isOwn) && (isUnique || requires.every(isOwn)))
-      .map(({ id }) => id);
-    // Which safety guarantee a run breaks first depends on what its check watches.
-    return { requirements, symptom, guarantees: safety.includes(guarantee) ? safety : [guarantee], checks };
-  };
-  return examples.flatMap((example) => {
-    const { guarantee, symptom } = example;
-    if (guarantee === undefined) return [];
-    const ids = idsOf(example);
-    // Its bug breaks only one requirement, but the author says that its sentences explain the further ones too.
-    const further =
-      symptom && ids.length > 1 ? [{ ...factsOf(ids, guarantee), requirements: ids.slice(1) }] : [];
-    return [factsOf(ids, guarantee, symptom), ...further];
-  });
 }
 
 /** By lab. */

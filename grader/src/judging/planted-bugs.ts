@@ -13,7 +13,6 @@ import {
 } from 'harness/runtime';
 import * as z from 'zod';
 import { type JudgedLab, type Lab, modeOf } from '../course/catalogue.ts';
-import { exampleFacts, readRuleExamples } from '../course/rule-examples.ts';
 import { UsageError } from '../usage-error.ts';
 import { reportOutcome } from './explain.ts';
 import { createJob, GUARD_MS, supervision } from './job.ts';
@@ -59,7 +58,7 @@ export function withChange(
 export function scopeOf(
   lab: Lab,
   isPassed: (check: string) => boolean,
-): Pick<WantedBugs, 'checks' | 'unrelated' | 'topics' | 'examples'> {
+): Pick<WantedBugs, 'checks' | 'unrelated' | 'topics'> {
   const { topics: declared, guarantees = [] } = lab.manifest;
   const topics: Record<string, string> = Object.fromEntries(
     declared === undefined
@@ -80,7 +79,6 @@ export function scopeOf(
   for (const { id, title } of guarantees) topics[id] = title.toLowerCase();
   return {
     topics,
-    examples: exampleFacts(readRuleExamples(lab), lab),
     checks: related.map(({ id }) => id),
     unrelated: unrelated.map(({ id }) => id),
   };

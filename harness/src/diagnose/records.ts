@@ -96,22 +96,6 @@ export const Mutation = z.object({
 });
 export type Mutation = z.infer<typeof Mutation>;
 
-/** How a run goes wrong first. After a restart, code that obeys a rule can still break it, because its state is wrong. */
-export const Symptom = z.object({ rule: z.string(), isAfterRestart: z.boolean() });
-export type Symptom = z.infer<typeof Symptom>;
-
-/** The example of a requirement, as far as it decides which failures it explains. */
-export const Example = z.object({
-  requirements: z.array(z.string()).readonly(),
-  /** Undefined if no rule sees its bug, or its bug is about another requirement. */
-  symptom: Symptom.optional(),
-  /** The guarantees whose loss it explains. */
-  guarantees: z.array(z.string()).readonly(),
-  /** The checks whose failure speaks for it. */
-  checks: z.array(z.string()).readonly(),
-});
-export type Example = z.infer<typeof Example>;
-
 /** Asks a judge process for changes of one line that make a passing run fail. */
 export const PlantRequest = z.object({
   map: z.string(),
@@ -122,8 +106,6 @@ export const PlantRequest = z.object({
   unrelated: z.array(z.string()).readonly(),
   /** By the id of a requirement, a guarantee or a check: its topic. A mistake that breaks none of them is of no use. */
   topics: z.record(z.string(), z.string()),
-  /** In a lab without examples, any harm will do. */
-  examples: z.array(Example).readonly().default([]),
   /** How many of the first runs of each check are used. */
   runCount: z.int(),
   seed: z.int(),
@@ -153,15 +135,8 @@ export const Harm = z.object({
   replay: Replay,
   /** Of its failure. */
   message: z.string(),
-  /** The violation that leads to it. `text` continues "node 3". `hasExample`: the requirement's example fails in the same way. */
-  cause: z
-    .object({
-      requirement: z.string().optional(),
-      node: z.int(),
-      text: z.string(),
-      hasExample: z.boolean().optional(),
-    })
-    .optional(),
+  /** The requirement that the run breaks on its way there, if a rule names one. */
+  requirement: z.string().optional(),
   /** The mistake stalls a run without any fault. */
   isPlain: z.boolean().optional(),
   /** The first step in which the unchanged code does something else, as that code takes it. */

@@ -1,5 +1,5 @@
 /** Turns a failed run into an example: its key steps, and nothing that reveals the design of the solution. */
-import { fromJson, symptomOf } from 'harness/runtime';
+import { fromJson } from 'harness/runtime';
 import {
   formatValue,
   type JsonValue,
@@ -46,7 +46,6 @@ export function publish(lab: Lab, words: Words, played: Played): RuleExample {
       [...new Set([...keys, ...(failure.run?.shownSteps ?? [])])],
     ].find(({ length }) => length <= MAX_STEPS) ?? keys;
   const part = withRecentSlots({ ...whole, steps: whole.steps.filter(({ step }) => kept.includes(step)) });
-  const { firstViolation, originalViolation } = failure.run ?? {};
 
   return {
     requirements: entry.requirements.map((id) => ({ id, stage: firstStageOf(lab, id) })),
@@ -54,8 +53,6 @@ export function publish(lab: Lab, words: Words, played: Played): RuleExample {
     text: entry.text,
     // Without its run, a failure is described by its end, not by its first wrong step.
     harm: sentenceOf({ ...failure, counterexample: [], run: undefined }),
-    guarantee: failure.guarantee?.id,
-    symptom: firstViolation && symptomOf({ ...firstViolation, ...originalViolation }, whole.steps),
     keySteps,
     ...publicRun(lab, words, part, (problem) => invalid(lab, entry, problem), failure),
   };

@@ -8,7 +8,7 @@ import { labName } from '../../course/policy/lab-id.ts';
 import { separator } from '../../course/shell-text.ts';
 import type { Explanation } from '../../feedback/explanation/explanation.ts';
 import { aboutPlants } from '../../feedback/questions/about-code.ts';
-import { forStudent, pictureOfKey, type Question } from '../../feedback/questions/question.ts';
+import { explanationOfKey, forStudent, type Question } from '../../feedback/questions/question.ts';
 import { explanationText, ROOMY } from '../../feedback/terminal/explanation-text.ts';
 import { sha256 } from '../../files/hash.ts';
 import { writeFile, writeTree } from '../../files/write.ts';
@@ -71,7 +71,7 @@ export async function quiz(lab: Lab, folder: string, seed = randomInt(2 ** 31)):
     lines.push(`The changed code is in ${copy}/. Repair it there, until it scores the same as your code:`);
     lines.push(`  ${commandLine(id, `--check --impl ${copy}`, separator())}`);
   }
-  const story = pictureOfKey(question);
+  const story = explanationOfKey(question);
   const run = story && formatStory(story, terminalOf({}));
   writeFile(answerFile, `${plainText([...question.good, ...(run ? ['', run] : [])].join('\n'))}\n`);
   writeFile(askedFile, `${[...asked, ...namesOf(question)].join('\n')}\n`);

@@ -1,6 +1,6 @@
 /**
- * Puts planted bugs, needed lines, predictions and failed checks into questions, the best first. A key begins with the sentences of
- * `reason.ts`. `story.ts` chooses the rows of its picture, and `question.ts` decides what the student sees.
+ * Puts planted bugs, needed lines, predictions and failed checks into questions, the best first. `key.ts` words the key of a line,
+ * `story.ts` chooses the rows of its picture, and `question.ts` decides what the student sees.
  */
 
 import type { Prediction, SourceFile } from 'harness/runtime';
@@ -14,8 +14,9 @@ import type { CheckFailure, CheckResult, Result } from '../../judging/result/sch
 import { counted, label } from '../../plain-text.ts';
 import { explain, sentenceOf } from '../explanation/explanation.ts';
 import { excerptsOf } from '../viewer/code/excerpts.ts';
-import type { Offer, Question, Snippet } from './question.ts';
-import { formatReason, ownReason } from './reason.ts';
+import { keyOf } from './key.ts';
+import { asCode, type Offer, type Question, type Snippet } from './question.ts';
+import { formatEvent, hasRestarted } from './step-sentences.ts';
 import { isShort, storyOfBug, storyOfFailure } from './story.ts';
 
 export interface Code {
@@ -46,10 +47,11 @@ export function aboutPlants({ bugs, predictions }: Plants, code: Code): readonly
 /** A changed line is a bug to find. A removed one would leave a gap that gives it away, so the student is asked why it is needed. */
 function aboutBug(bug: PlantedBug, { lab, files }: Code, examples: readonly RuleExample[]): readonly Offer[] {
   const { change, topic, fn, failure } = bug;
-  const { check, replay, steps, cause, isPlain } = bug.harm;
-  const { story, original } = storyOfBug(bug, lab.manifest) ?? {};
+  const { check, replay, steps, requirement, isPlain } = bug.harm;
+  const story = storyOfBug(bug, lab.manifest);
+  const good = story && keyOf(bug, story, lab, examples);
   const trace = failure.run?.trace;
-  if (story === undefined || trace === undefined) return [];
+  if (story === undefined || good === undefined || trace === undefined) return [];
   const { path, line, before, after } = change;
   const setting = lab.expected.find(({ id }) => id === check)?.title ?? check;
   // The story is drawn from these steps.
@@ -60,18 +62,15 @@ function aboutBug(bug: PlantedBug, { lab, files }: Code, examples: readonly Rule
     change: {},
     failing: { replay },
   };
-  const common = { subject: before, topic, change, story, run };
+  const common = { subject: before, topic, change, story, run, good, requirement };
   // Without its run, a failure is about its outcome, and not about a rule.
   const harm = sentenceOf({ ...failure, run: undefined });
-  const reason = formatReason(cause ?? {}, lab, examples);
-  const effect = `${cause ? `node ${cause.node} ${cause.text}. The run` : 'a run'} ends like this: ${harm}`;
   if (after === '')
     return [
       {
         ...common,
         kind: 'needed-line',
         question: `Why is line ${line} of \`${path}\` needed? What goes wrong without it?`,
-        good: [...reason, `Without this line, ${effect}`, 'Accept any other run that fails without it.'],
         snippet: markedIn(files, path, line),
       },
     ];
@@ -81,15 +80,6 @@ function aboutBug(bug: PlantedBug, { lab, files }: Code, examples: readonly Rule
       kind: 'planted-bug',
       question: 'We changed one line of your code. Find it, and repair it.',
       given: [`A run of ${counted(trace.nodes.length, 'node')} now ends like this: ${harm}`],
-      good: [
-        // The two lines of code need the room of the rest.
-        ...reason.slice(0, 1),
-        cause
-          ? `With our change, node ${cause.node} ${cause.text}.`
-          : `With the original line, the node does this instead: ${original}.`,
-        `Line ${line} of ${path} is now ${asCode(after)}`,
-        `It was ${asCode(before)}`,
-      ],
       snippet: snippetOf(withChange(files, change), path, line - offsetOf(change), LINES.searched),
       start: handlerOf(steps.at(-1), files),
       fn,
@@ -100,12 +90,6 @@ function aboutBug(bug: PlantedBug, { lab, files }: Code, examples: readonly Rule
 
 function aboutPrediction({ change, functions, nodes, step, fields }: Prediction, { files }: Code): Question {
   const { node, event, effects } = step;
-  const what =
-    event.type === 'deliver'
-      ? `It gets ${asCode(formatMessage(event.message))} from node ${event.from}.`
-      : event.type === 'request'
-        ? `It gets ${asCode(formatMessage(event.request))} from client ${event.client}.`
-        : `Its timer \`${'name' in event ? event.name : ''}\` fires.`;
   const sends = groupBy(
     effects.filter((one) => one.type === 'send'),
     ({ message }) => formatMessage(message),
@@ -131,7 +115,7 @@ function aboutPrediction({ change, functions, nodes, step, fields }: Prediction,
     given: [
       `The nodes are ${nodes.join(', ')}. Node ${node} has this state:`,
       fields.map(({ name, value }) => asCode(`${name} = ${value}`)).join(' '),
-      what,
+      `It ${formatEvent(step, (message) => asCode(formatMessage(message)))}.`,
     ],
     good: [
       ...(outputs.length === 0 ? ['Nothing.'] : outputs),
@@ -148,12 +132,10 @@ export function aboutFailures(
   hints: Result['hints'],
   code: Code,
 ): readonly Question[] {
-  const examples = readRuleExamples(code.lab);
-  const failed = checks.filter(({ verdict }) => verdict === 'fail').map(({ id }) => id);
   const rank = ({ fn, story }: Question): number => (fn ? 0 : story ? 1 : 2);
   return checks
     .flatMap(({ verdict, failure, ...check }) =>
-      verdict === 'fail' && failure ? aboutFailure(check, failure, failed, hints, code, examples) : [],
+      verdict === 'fail' && failure ? aboutFailure(check, failure, hints, code) : [],
     )
     .sort((a, b) => rank(a) - rank(b));
 }
@@ -161,19 +143,16 @@ export function aboutFailures(
 function aboutFailure(
   { id, title }: Pick<CheckResult, 'id' | 'title'>,
   failure: CheckFailure,
-  failed: readonly string[],
   hints: Result['hints'],
   { lab, files }: Code,
-  examples: readonly RuleExample[],
 ): Question {
   const trace = failure.run?.trace;
   const story = storyOfFailure(failure, lab.manifest);
-  const { calls, requirement } = explain(failure, undefined, { lab: lab.manifest, hints });
+  const { calls } = explain(failure, undefined, { lab: lab.manifest, hints });
   const [mark] = marksOf(failure, hints);
   const place = mark ?? failure.place;
   const opened = place ?? failure.lastCall;
-  const blamed = requirement?.id ?? (failure.quotes === undefined ? failure.requirement : undefined);
-  const reason = ownReason(failure, blamed, failed, lab, examples);
+  const wrong = failure.run?.firstViolation;
   const advice = canRunRepair(lab, id)
     ? 'Run the student’s repair to judge it.'
     : 'This check can’t run in an exam, so ask why the student’s repair works.';
@@ -188,17 +167,15 @@ function aboutFailure(
       ...(calls.length <= MAX_CALLS ? calls.map((one) => asCode(label(one, MAX_SENTENCE))) : []),
     ],
     good: [
-      ...formatReason(reason, lab, examples),
       story?.sentence ?? sentence,
-      ...(reason.isAfterRestart
-        ? [
-            `Node ${failure.run?.firstViolation?.node} had crashed and restarted before that. Ask what it still knew.`,
-          ]
+      ...(wrong && hasRestarted(wrong, trace?.steps ?? [])
+        ? [`Node ${wrong.node} had restarted before its wrong step.`]
         : []),
       mark
         ? `Line ${mark.line} of ${mark.path}: ${mark.note}`
         : `We don’t know which line causes this. ${advice}`,
     ],
+    report: { lab: { id: lab.manifest.id }, failure, hints },
     story,
     snippet: place && snippetOf(files, place.path, place.line - offsetOf(place), LINES.searched),
     start: trace ? handlerOf(trace.steps.at(-1), files) : opened && { path: opened.path, line: 1 },
@@ -217,10 +194,6 @@ function functionAround({ path, line }: Mark, files: readonly SourceFile[]): Que
   ]);
   const numbers = [line, ...(excerpt?.parts.flat().map(({ number }) => number) ?? [])];
   return { path, line: Math.min(...numbers), endLine: Math.max(...numbers) };
-}
-
-function asCode(text: string): string {
-  return text.includes('`') ? `\`\` ${text} \`\`` : `\`${text}\``;
 }
 
 /** Where the code takes the event of a step. Reading can start there, and it says nothing about the bug. */

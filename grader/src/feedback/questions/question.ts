@@ -1,6 +1,7 @@
 import { LineChange, Lines, Replay, Trace } from 'harness/runtime';
 import * as z from 'zod';
-import type { Explanation } from '../explanation/explanation.ts';
+import { CheckFailure, Result } from '../../judging/result/schema.ts';
+import { type Explanation, explain } from '../explanation/explanation.ts';
 import { Story, shownStory } from './story.ts';
 
 /** An excerpt of the group's code, for paper. */
@@ -63,6 +64,12 @@ export const Question = z.object({
   given: z.array(z.string()).readonly().optional(),
   /** The key. */
   good: z.array(z.string()).readonly(),
+  /** The id of the requirement that the key names. */
+  requirement: z.string().optional(),
+  /** Of an own bug: what its report is made from. */
+  report: z
+    .object({ lab: z.object({ id: z.string() }), failure: CheckFailure, hints: Result.shape.hints })
+    .optional(),
   story: Story.optional(),
   snippet: Snippet.optional(),
   /** All of the student's functions that run in a predicted step. `snippet` is the first. */
@@ -104,8 +111,9 @@ export function hintsOf({ kind, story, fn }: Question): readonly Hint[] {
   ];
 }
 
-/** The picture that follows the sentences of a key, with its wrong step. */
-export function pictureOfKey({ story, run }: Question): Explanation | undefined {
+/** What follows the sentences of a key: the report of an own bug, or else the picture with its wrong step. */
+export function explanationOfKey({ report, topic, story, run }: Question): Explanation | undefined {
+  if (report !== undefined) return explain(report.failure, { title: topic }, report);
   return story && { ...shownStory(story, run?.trace, true), sentence: '' };
 }
 
@@ -124,4 +132,8 @@ export function forStudent(all: Question, hints: readonly Hint[] = []): Asked {
     start: marked ?? start,
     story: story && !isHidden ? shownStory(story, all.run?.trace, hints.includes('step')) : undefined,
   };
+}
+
+export function asCode(text: string): string {
+  return text.includes('`') ? `\`\` ${text} \`\`` : `\`${text}\``;
 }

@@ -1,13 +1,6 @@
 /** The explanation of a failure as a question tells it: without a line of code, and at first without its wrong step. */
 
-import {
-  type Evidence,
-  formatMessage,
-  type JsonValue,
-  type KeyStep,
-  type Trace,
-  type TraceStep,
-} from 'harness/trace';
+import { type Evidence, formatMessage, type KeyStep, type Trace, type TraceStep } from 'harness/trace';
 import * as z from 'zod';
 import type { PlantedBug } from '../../judging/planted-bugs.ts';
 import type { CheckFailure } from '../../judging/result/schema.ts';
@@ -15,6 +8,7 @@ import { type Explanation, sentenceOf } from '../explanation/explanation.ts';
 import { keysOf } from '../explanation/failure-run.ts';
 import { labelIn } from '../explanation/message-labels.ts';
 import { questionPicture } from '../picture/picture.ts';
+import type { Format } from '../picture/run.ts';
 import { StoredRow, storedPicture, storedRows } from './stored-rows.ts';
 
 export const Story = z.object({
@@ -49,11 +43,8 @@ export function storyOfFailure(failure: CheckFailure, lab: Lab): Story | undefin
   );
 }
 
-/** The run of a planted bug, and what the original code does in its wrong step. Undefined unless a reader can see that, and all that it depends on. */
-export function storyOfBug(
-  { harm, failure }: PlantedBug,
-  lab: Lab,
-): { readonly story: Story; readonly original: string } | undefined {
+/** The run of a planted bug. Undefined unless a reader can see its wrong step, and all that it depends on. */
+export function storyOfBug({ harm, failure }: PlantedBug, lab: Lab): Story | undefined {
   const { step } = harm.right;
   // Only the second role shows timers.
   for (const role of ['conflict', 'cause'] as const) {
@@ -66,15 +57,8 @@ export function storyOfBug(
     const steps = fitted(keys, harm.neededCount, [step], (some) =>
       rowsOf(failure, all, { steps: some }, lab),
     );
-    return (
-      steps && {
-        story: {
-          sentence: `At ${wrong.at} ms, your own code would do something else in node ${wrong.node}.`,
-          steps,
-        },
-        original: withoutFates(right.does),
-      }
-    );
+    const sentence = `At ${wrong.at} ms, your own code would do something else in node ${wrong.node}.`;
+    return steps && { sentence, steps };
   }
   return undefined;
 }
@@ -85,6 +69,11 @@ function withoutTimers(step: TraceStep): TraceStep {
 
 function withoutFates(does: string): string {
   return does.replace(/ \(lost\b[^()]*\)/g, '');
+}
+
+/** A key names messages as its picture does. */
+export function formatIn(lab: Lab): Format {
+  return (message) => labelIn(lab.id, message, true) ?? formatMessage(message);
 }
 
 /** Without prints and places in the code. */
@@ -100,7 +89,7 @@ function rowsOf(
     ...step,
     effects: effects.filter(({ type }) => type !== 'log'),
   }));
-  const format = (message: JsonValue): string => labelIn(lab.id, message, true) ?? formatMessage(message);
+  const format = formatIn(lab);
   const trace = { ...run.trace, steps };
   const keys = keysOf({ ...unplaced, run: { ...run, trace, evidence } });
   return storedRows(questionPicture({ trace, format, keys, background: evidence.background }));

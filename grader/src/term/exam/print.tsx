@@ -37,7 +37,7 @@ export function printedExam(
 ): string {
   const boxes = (titles: readonly string[]): string => titles.map((title) => `☐ ${title}`).join(' ');
   return page(name, facts, [
-    questions.map(({ lab, question }, i) => (
+    questions.map(({ lab, question, exam }, i) => (
       <section>
         <p>
           <span class="boxes">{boxes(MARKS)}</span>
@@ -47,7 +47,7 @@ export function printedExam(
         <p>
           <Prose text={question.question} />
         </p>
-        <Key question={question} />
+        <Key question={question} code={exam.code} />
       </section>
     )),
     <section>{boxes(['passed', 'failed', 'absent'])}</section>,

@@ -1,7 +1,8 @@
 /** How a question and its key look, in the room and on paper. */
+import type { SourceFile } from 'harness/runtime';
 import type { JSX } from 'preact';
 import { labName } from '../../course/policy/lab-id.ts';
-import { type Asked, KINDS, pictureOfKey, type Question } from '../../feedback/questions/question.ts';
+import { type Asked, explanationOfKey, KINDS, type Question } from '../../feedback/questions/question.ts';
 import { Prose } from '../../feedback/viewer/code/prose.tsx';
 import { CODE_STYLE } from '../../feedback/viewer/code/style.ts';
 import { ExplanationView } from '../../feedback/viewer/explanation/explanation-view.tsx';
@@ -47,14 +48,17 @@ export function AskedView({
 
 interface KeyProps {
   readonly question: Question;
+  /** The student's files, which a report quotes. */
+  readonly code?: readonly SourceFile[];
   /** The picture doesn't fit below the sentences, so a button opens it beside them. */
   readonly isNarrow?: boolean;
 }
 
-export function Key({ question, isNarrow }: KeyProps): JSX.Element {
+export function Key({ question, code = [], isNarrow }: KeyProps): JSX.Element {
   const { kind, good, change } = question;
-  const explanation = pictureOfKey(question);
-  const picture = explanation && <ExplanationView explanation={explanation} isCompact />;
+  const explanation = explanationOfKey(question);
+  const files = Object.fromEntries(code.map(({ path, text }) => [path, text]));
+  const picture = explanation && <ExplanationView explanation={explanation} files={files} isCompact />;
   const classOf = (line: string): string | undefined => {
     if (change === undefined) return undefined;
     if (line.endsWith(`\`${change.before}\``)) return 'original';
@@ -72,7 +76,7 @@ export function Key({ question, isNarrow }: KeyProps): JSX.Element {
       {picture && isNarrow ? (
         <>
           <button type="button" popovertarget="key-run">
-            See the picture (only you)
+            See the {question.report ? 'report' : 'picture'} (only you)
           </button>
           <div id="key-run" popover="auto">
             {picture}

@@ -1,7 +1,7 @@
 import { KINDS, type Offer, type Question, snippetsOf } from '../../feedback/questions/question.ts';
 import { sha256 } from '../../files/hash.ts';
 import type { OralQuestions } from './lab-questions.ts';
-import { type Tally, timesAsked } from './spread.ts';
+import { answerOf, type Tally, timesAsked } from './spread.ts';
 
 /** What each student needs of a lab. */
 export const WANTED = { changes: 2, removals: 3, predictions: 3 } as const;
@@ -38,7 +38,7 @@ export function drawQuestions(
     pool
       .filter((one) => one.kind === kind && drawn.every((other) => fitTogether(one, other)))
       .filter((one) => kind === 'failed-check' || !taken.has(subjectOf(one)));
-  const isAnswered = ({ good }: Question): boolean => drawn.some((one) => one.good[0] === good[0]);
+  const isAnswered = (other: Question): boolean => drawn.some((one) => answerOf(one) === answerOf(other));
   const onTopic = ({ topic }: Question): number => drawn.filter((one) => one.topic === topic).length;
   const inFile = ({ change }: Question): number =>
     drawn.filter((one) => change && one.change?.path === change.path).length;

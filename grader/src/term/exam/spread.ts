@@ -10,10 +10,19 @@ export type Tally = ReadonlyMap<string, number>;
  * What a student can pass on: the line, the topic, what was given, and the answer. Another solution has other lines, but may share the
  * rest, apart from its numbers. An own bug is no secret.
  */
-function traitsOf({ kind, subject, topic, given = [], good }: Question): readonly string[] {
+function traitsOf(question: Question): readonly string[] {
+  const { kind, subject, topic, given = [] } = question;
   if (kind === 'failed-check') return [];
-  const texts = [...given.slice(-1), ...good.slice(0, 1)];
-  return [subject, topic, ...texts.map((text) => text.replace(/\d+/g, '#'))];
+  return [subject, topic, ...given.slice(-1).map(withoutNumbers), answerOf(question)];
+}
+
+/** Equal for questions that the same knowledge answers. */
+export function answerOf({ requirement, good }: Question): string {
+  return requirement ?? withoutNumbers(good[0] ?? '');
+}
+
+function withoutNumbers(text: string): string {
+  return text.replace(/\d+/g, '#');
 }
 
 export function timesAsked(question: Question, tally: Tally): number {

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
-import { explainingRequirement } from 'harness/runtime';
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { expect, it } from 'vitest';
 import { readLab } from '../../../src/course/catalogue.ts';
-import { exampleFacts, readRuleExamples } from '../../../src/course/rule-examples.ts';
+import { readRuleExamples } from '../../../src/course/rule-examples.ts';
+import { explain } from '../../../src/feedback/explanation/explanation.ts';
 import { aboutFailures, aboutPlants } from '../../../src/feedback/questions/about-code.ts';
 import { forStudent, hintsOf, KINDS } from '../../../src/feedback/questions/question.ts';
 import { explanationText } from '../../../src/feedback/terminal/explanation-text.ts';
@@ -56,7 +56,7 @@ const failure = {
 const emit = (type) => ({ type: 'emit', indication: { type } });
 const harm = {
   ...{ check: 'a', right: stepOf(3, [emit('no')]), neededCount: 3 },
-  cause: { requirement: '9.1', node: 0, text: 'answered twice' },
+  requirement: '9.1',
   keys: [3, 2, 1].map((step) => ({ step, role: 'context' })),
   steps: trace.steps.with(2, stepOf(3, [{ type: 'log', text: 'my print' }, emit('yes')])),
 };
@@ -108,28 +108,55 @@ it('names the harm, leaves out prints, and has what the line changes as its key'
   expect(given).toEqual(['A run of 1 node now ends like this: Two values are chosen.']);
   expect(story.steps[2].does).toBe('yes');
   expect(good).toEqual([
-    '9.1: Answer once.',
-    'With our change, node 0 answered twice.',
     'Line 40 of node.ts is now `wrong();`',
     'It was `right(40);`',
+    'At 3 ms, node 0 handles its timer `t3`.',
+    'Originally: it emits no.',
+    'Now: it emits yes.',
+    'Then: Two values are chosen.',
+    '9.1: Answer once.',
   ]);
 });
 
-it('begins a key with the example of its cause only if that fits, and ends it with the picture', () => {
-  const manifest = { id: 'lab9', folder: 'lab4-paxos', stages: [{ id: 'roles' }] };
-  const keyOf = (hasExample) => {
-    const bug = {
-      ...bugAt(40, 'wrong();'),
-      harm: { ...harm, cause: { ...harm.cause, requirement: '4.1', hasExample } },
-    };
-    const [question] = aboutPlants(
-      { bugs: [bug], predictions: [] },
-      { ...code, lab: { ...code.lab, manifest } },
-    );
-    return render(h(Key, { question }));
-  };
-  expect(keyOf(true)).toMatch(/^(<[^>]*>)+A promise tells a leader.*whose bug may differ.*<svg.*wrong step/s);
-  expect(keyOf(false)).not.toContain('A promise');
+const timer = (ms) => ({ type: 'setTimer', name: 't', ms });
+
+it.each([
+  ['emits b', 'doesn’t', [emit('a'), emit('b')], [emit('a')]],
+  ['doesn’t emit b', 'emits that', [emit('a')], [emit('a'), emit('b')]],
+  ['emits a, and more', 'emits c', [emit('a'), emit('b'), timer(1)], [emit('c')]],
+  ['sets timer `t` to 2 ms', 'sets timer `t` to 1 ms', [emit('a'), timer(2)], [emit('a'), timer(1)]],
+])('tells that a node %s with the line, and %s without it', (does, doesWithout, right, wrong) => {
+  const steps = harm.steps.with(2, stepOf(3, wrong));
+  const [{ good }] = about({ ...bugAt(40, ''), harm: { ...harm, steps, right: stepOf(3, right) } });
+  expect(good.slice(1, 3)).toEqual([`With the line: it ${does}.`, `Without it: it ${doesWithout}.`]);
+});
+
+it('keeps the change, the step, the harm and last the requirement within 80 words', () => {
+  fc.assert(
+    fc.property(fc.nat(90), fc.nat(30), fc.nat(30), (wordCount, leftCount, rightCount) => {
+      const lab = { ...code.lab, requirements: [{ id: '9.1', text: `${'very '.repeat(wordCount)}long` }] };
+      const lineWith = (test) => `${'a && '.repeat(leftCount)}${test}${' && b'.repeat(rightCount)}`;
+      const bugs = [bugAt(40, lineWith('x <= y'), lineWith('x < y'))];
+      const [{ good }] = aboutPlants({ bugs, predictions: [] }, { ...code, lab });
+      expect(good.join(' ').split(' ').length).toBeLessThanOrEqual(80);
+      expect(good.join(' ')).toMatch(/x <= y.*x < y.*At 3 ms.*emits no.*emits yes.*Two values/);
+      expect(good.at(-1)).toContain('9.1');
+    }),
+    { seed: 1, numRuns: 40 },
+  );
+});
+
+it.each([
+  [4, true],
+  [5, false],
+])('adds an example of Lab %d to a key only if it tells no run of its own', (number, isGeneral) => {
+  const requirement = `${number}.1`;
+  const manifest = { ...readLab(number).manifest, id: 'lab9' };
+  const lab = { ...code.lab, manifest, requirements: [{ id: requirement, text: 'Promise.' }] };
+  const bugs = [{ ...bugAt(40, ''), harm: { ...harm, requirement } }];
+  const [question] = aboutPlants({ bugs, predictions: [] }, { ...code, lab });
+  expect(question.good.at(-1).includes(readRuleExamples(lab)[0].text)).toBe(isGeneral);
+  expect(render(h(Key, { question }))).toMatch(/^(<[^>]*>)+At 3 ms.*Promise\..*<svg.*wrong step/s);
 });
 
 it('asks no question whose steps look right, or whose needed steps do not fit', () => {
@@ -201,43 +228,21 @@ it.each([
   expect(aboutFailures(checks, [], { ...code, lab })[0].good.at(-1)).toContain(advice);
 });
 
-it.each([
-  ['wait-for-quorum', 'pr-quorum', 'durability', 'Any two majorities'],
-  ['wait-for-quorum', 'pr-count', 'agreement', '(From the example of 4.6'],
-  ['wait-for-quorum', 'pr-quorum', 'progress', '4.5: `handlePromise`'],
-  ['one-value-per-round', 'pr-quorum', 'agreement', '4.5: `handlePromise`'],
-])(
-  'begins the key of an own bug by its rule %s, a failed %s and the loss of %s',
-  (rule, id, guarantee, text) => {
-    const run = { ...failure.run, firstViolation: { ...failure.run.firstViolation, rule } };
-    const checks = [
-      {
-        id: 'a',
-        title: 'Agrees',
-        verdict: 'fail',
-        failure: { ...failure, requirement: '4.5', guarantee: { id: guarantee, title: 'It' }, run },
-      },
-      { id, verdict: 'fail' },
-    ];
-    expect(aboutFailures(checks, [], { ...code, lab: readLab(4) })[0].good[0]).toContain(text);
-  },
-);
-
-it('lets an example explain a further requirement if a check of its own fails', () => {
-  const lab = readLab(6);
-  const examples = exampleFacts(readRuleExamples(lab), lab);
-  const explained = (rule, blamed, isAfterRestart, requires) => {
-    const failed = lab.expected.filter((one) => one.requires.join() === requires).map(({ id }) => id);
-    expect(failed).not.toEqual([]);
-    return explainingRequirement(
-      { rule, blamed, isAfterRestart, guarantee: 'election-safety' },
-      examples,
-      failed,
-    );
+it('has the report of an own bug in its key, also after the packet was stored', () => {
+  const lines = [{ path, line: 40, code: 'culprit();', values: [], rank: 0 }];
+  const chained = {
+    ...failure,
+    run: { ...failure.run, steps: 3, firstViolation: undefined },
+    chain: [{ text: 'It ran:', step: 3, lines }],
   };
-  expect(explained('keeps-log', '6.27', true, '6.25,6.27')).toBe('6.27');
-  expect(explained('keeps-log', '6.27', true, '6.26,6.27')).toBeUndefined();
-  expect(explained('up-to-date', '6.19', true, '6.25,6.27')).toBeUndefined();
+  const check = { id: 'a', title: 'Elects', verdict: 'fail', failure: chained };
+  const questions = aboutFailures([check], [], code);
+  const packet = { attempt: 1, earlier: [], code: [], missing: [], seed: 1, commit: '', questions };
+  const [question] = readExam(`${folderWith({ 'a.json': JSON.stringify(packet) })}/a.json`).questions;
+  const explanation = explain(chained, check, { lab: code.lab.manifest });
+  const key = render(h(Key, { question }));
+  expect(key).toContain(render(h(ExplanationView, { explanation, isCompact: true })));
+  expect(key).toContain('culprit');
 });
 
 it('names the restart before an own wrong step, and blames no requirement', () => {
@@ -246,7 +251,7 @@ it('names the restart before an own wrong step, and blames no requirement', () =
   const [plain, afterRestart] = [failure, restarted].map((one) =>
     aboutFailures([{ id: 'a', title: 'Elects', verdict: 'fail', failure: one }], [], code)[0].good.join(),
   );
-  expect(plain).toContain('9.1');
+  expect(plain).not.toContain('restarted');
   expect(afterRestart).toContain('restarted');
   expect(afterRestart).not.toContain('9.1');
 });

@@ -10,11 +10,10 @@ import type { Subject, SubjectBody } from '../../run/subject.ts';
 import type { Observed } from '../observe.ts';
 import type { Harm } from '../records.ts';
 import { isHarm, type Trial } from '../trials.ts';
-import { brokenWithoutCrash, causeOf, ownSlips } from './cause.ts';
+import { brokenWithoutCrash, causeOf, ownSlips, requirementOf } from './cause.ts';
 import { isPlain } from './fault-free.ts';
 import { isRemoval, type Mistake } from './mistakes.ts';
 import { neededSteps } from './needed-steps.ts';
-import type { Reasons } from './reasons.ts';
 import { firstDifference, type Run, runOf, type Twins } from './twins.ts';
 
 /** The most work for one run, for a second try if it was cut, for the search in one check, and for shrinking. */
@@ -43,7 +42,8 @@ interface Setting {
   readonly faultFree: readonly Observed[];
   readonly pursuit: Pursuit;
   readonly twins: Twins;
-  readonly reasons: Reasons;
+  /** The requirements that a mistake may break: those with a topic, unless the unchanged code breaks them too. */
+  readonly askable: readonly string[];
 }
 
 /** `run` is the one that the search began with. */
@@ -53,10 +53,10 @@ type Found = FailedRun & { readonly run: Observed; readonly check: Check };
 export async function harmOf(
   mistake: Mistake,
   runs: readonly Observed[],
-  { bodies, faultFree, pursuit, twins, reasons }: Setting,
+  { bodies, faultFree, pursuit, twins, askable }: Setting,
 ): Promise<Harm | undefined> {
   const withoutCrash = (): Promise<string | undefined> => brokenWithoutCrash(mistake, runs.map(runOf), twins);
-  const found = await failedRuns(mistake, runs, { bodies, pursuit, twins, reasons });
+  const found = await failedRuns(mistake, runs, { bodies, pursuit, twins });
   const unsafe = found.filter((one) => isUnsafe(one.failure));
   const stalls = unsafe.length > 0 ? [] : found.slice(0, MAX_STALLS);
   const plain =
@@ -76,7 +76,7 @@ export async function harmOf(
       mistake,
       { body, maxCost: MAX_COST.longRun, lost: replay.lost, stopAtViolation: false },
       twins,
-      reasons,
+      askable,
       withoutCrash,
     );
     if (told !== undefined) return { ...told, check: run.check, replay, isPlain: plain };
@@ -88,16 +88,14 @@ export async function harmOf(
 async function failedRuns(
   mistake: Mistake,
   runs: readonly Observed[],
-  { bodies, pursuit, twins, reasons }: Omit<Setting, 'faultFree'>,
+  { bodies, pursuit, twins }: Omit<Setting, 'faultFree' | 'askable'>,
 ): Promise<readonly Found[]> {
   const found: Found[] = [];
   const checkOf = (run: Observed): Check => bodies.get(run.check) as Check;
   const add = (run: Observed, failed: FailedRun | undefined): void => {
     if (failed === undefined) return;
     const { values, failure } = failed;
-    // Shrinking may still change the cause of an unsafe run.
-    if (isHarm(failure) && (isUnsafe(failure) || reasons.mayExplain(mistake, failure)))
-      found.push({ run, check: checkOf(run), values, failure });
+    if (isHarm(failure)) found.push({ run, check: checkOf(run), values, failure });
   };
   const tryRun = async (run: Observed, maxCost: number): Promise<Trial> => {
     const trial = await twins.try({ body: run.body, maxCost, stopAtViolation: false }, mistake);
@@ -116,7 +114,7 @@ async function failedRuns(
           pursuit.search(check, twins.subject(mistake), MAX_COST.search),
         ),
       );
-    if (verdict === 'cut' && reasons.hasExampleOf(rule)) cut ??= run;
+    if (verdict === 'cut' && rule !== undefined) cut ??= run;
     isDangerous ||= hasLeads;
     if (found.some((one) => isUnsafe(one.failure)) || (!isDangerous && found.length >= MAX_STALLS)) break;
   }
@@ -129,7 +127,7 @@ async function tell(
   mistake: Mistake,
   run: Run,
   twins: Twins,
-  reasons: Reasons,
+  askable: Setting['askable'],
   withoutCrash: () => Promise<string | undefined>,
 ): Promise<Omit<Harm, 'check' | 'replay' | 'isPlain'> | undefined> {
   const { original, changed } = await twins.trace(run, mistake);
@@ -149,8 +147,8 @@ async function tell(
   const isInnocent = original.verdict === 'pass' || (isUnsafe(failure) && !isUnsafe(original.failure ?? {}));
   if (!isInnocent) return undefined;
   const cause = await causeOf(original, changed, wrong.step, withoutCrash);
-  const reason = await reasons.explain(mistake, cause, trace.steps, failure);
-  if (reason === undefined) return undefined;
+  const requirement = cause && requirementOf(cause);
+  if (requirement !== undefined && !askable.includes(requirement)) return undefined;
   const [a, b] = [
     await twins.graph({ ...run, index }, right),
     await twins.graph({ ...run, index }, wrong, mistake),
@@ -184,7 +182,7 @@ async function tell(
   const keys = distinct([...needed, ...context.filter((key) => !isOwnSlip(key))]);
   return {
     ...{ message: failure.message, right, keys, neededCount: needed.length },
-    ...reason,
+    requirement,
     steps: trace.steps.filter((one) => keys.some(({ step }) => step === one.step)),
   };
 }

@@ -1,8 +1,7 @@
 /**
  * Finds mistakes in the algorithm that a student's code could have had, for questions about them. `mistakes.ts` lists the candidates, and
  * `twins.ts` runs the code with and without one. If it shows, `harm.ts` follows it until users would notice, `cause.ts` names the
- * violation that leads there, `reasons.ts` finds an example that explains it, and `needed-steps.ts` the steps to show. `prediction.ts`
- * finds steps that a mistake would change.
+ * violation that leads there, and `needed-steps.ts` the steps to show. `prediction.ts` finds steps that a mistake would change.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Body } from '../../checks/lab-test.ts';
@@ -18,7 +17,6 @@ import { faultFreeRuns } from './fault-free.ts';
 import { harmOf, type Pursuit } from './harm.ts';
 import { isRemoval, type Mistake, mistakesAt } from './mistakes.ts';
 import { type Moment, momentsOf } from './prediction.ts';
-import { Reasons } from './reasons.ts';
 import { runOf, Twins } from './twins.ts';
 
 const MAX_COST_OF_RUN = 300;
@@ -88,8 +86,9 @@ export async function plant(
   }
 
   const bugs: Planted[] = [];
-  const reasons = new Reasons(request, runs, twins);
-  const setting = { bodies, pursuit, twins, reasons, faultFree: await faultFreeRuns(usable, twins) };
+  const ownSlips = runs.map(({ failure }) => failure?.run?.firstViolation?.requirement);
+  const askable = Object.keys(topics).filter((id) => !ownSlips.includes(id));
+  const setting = { bodies, pursuit, twins, askable, faultFree: await faultFreeRuns(usable, twins) };
   const addBugs = async (count: number, candidates: readonly Shown[]): Promise<void> => {
     const total = bugs.length + count;
     const plain: Planted[] = [];
@@ -100,7 +99,7 @@ export async function plant(
       if (harm === undefined) continue;
       (harm.isPlain ? plain : bugs).push({
         change: mistake.inSource,
-        topic: topics[harm.cause?.requirement ?? ''] ?? topic,
+        topic: topics[harm.requirement ?? ''] ?? topic,
         fn: sites.linesAround(mistake.site),
         harm,
       });

@@ -8,7 +8,7 @@ async function planted(text, body, wanted) {
   const { code, map } = await bundle(text);
   const request = {
     ...{ map, sources: { 'a.ts': text }, checks: ['a'], unrelated: [], topics: { a: 'all' }, runCount: 1 },
-    ...{ seed: 1, changes: 0, removals: 0, predictions: 0, avoid: [], examples: [], ...wanted },
+    ...{ seed: 1, changes: 0, removals: 0, predictions: 0, avoid: [], ...wanted },
   };
   const bodies = typeof body === 'function' ? { a: body } : body;
   return plant(request, code, new Map(Object.entries(bodies)), 1, load, pursuitWith(1));

@@ -197,7 +197,7 @@ export function examinerParts(
 }
 
 function Marking({
-  entry: { id, question },
+  entry: { id, question, exam },
   session,
 }: {
   readonly entry: Entry;
@@ -209,7 +209,7 @@ function Marking({
   return (
     <>
       <h3>Key</h3>
-      <Key question={question} isNarrow />
+      <Key question={question} code={exam.code} isNarrow />
       {hints.length > 0 && <h3>If they are stuck</h3>}
       <div class="row">
         {hints.map((hint) => (

@@ -1,0 +1,87 @@
+/** Puts one step into the sentences of a key. Each text continues "node 3" or "it". */
+import { groupBy, nameOf, type TraceStep } from 'harness/trace';
+import { formatIds } from '../picture/node-ids.ts';
+import type { Format } from '../picture/run.ts';
+
+interface Action {
+  readonly verb: 'send' | 'emit' | 'set' | 'cancel';
+  readonly object: string;
+}
+
+export function formatEvent({ event }: TraceStep, format: Format): string {
+  switch (event.type) {
+    case 'deliver':
+      return `gets ${format(event.message)} from node ${event.from}`;
+    case 'request':
+      return `gets ${format(event.request)} from client ${event.client}`;
+    case 'timer':
+      return `handles its timer \`${event.name}\``;
+    case 'start':
+      return event.again ? 'restarts' : 'starts';
+    default:
+      return `handles ${nameOf(event)}`;
+  }
+}
+
+/** Whether the node of a step has restarted in an earlier one of `steps`. */
+export function hasRestarted(
+  { node, step }: Pick<TraceStep, 'node' | 'step'>,
+  steps: readonly TraceStep[],
+): boolean {
+  return steps.some(
+    (one) => one.node === node && one.step < step && one.event.type === 'start' && one.event.again,
+  );
+}
+
+/**
+ * For each version of a step: the first thing that only it does. Timers count only if both send and emit the same. Undefined if they
+ * read alike.
+ */
+export function compareSteps(
+  first: TraceStep,
+  second: TraceStep,
+  nodes: readonly number[],
+  format: Format,
+): readonly [string, string] | undefined {
+  return (
+    compare(outputsOf(first, nodes, format), outputsOf(second, nodes, format)) ??
+    compare(timersOf(first), timersOf(second))
+  );
+}
+
+function compare(first: readonly Action[], second: readonly Action[]): readonly [string, string] | undefined {
+  const [a, ...moreOfFirst] = without(first, second);
+  const [b, ...moreOfSecond] = without(second, first);
+  if (a && b) return [formatAction(a, moreOfFirst.length), formatAction(b, moreOfSecond.length)];
+  if (a) return [formatAction(a, moreOfFirst.length), 'doesn’t'];
+  return b && [`doesn’t ${b.verb} ${b.object}`, `${b.verb}s that`];
+}
+
+function without(actions: readonly Action[], others: readonly Action[]): readonly Action[] {
+  return actions.filter(
+    ({ verb, object }) => !others.some((one) => one.verb === verb && one.object === object),
+  );
+}
+
+function formatAction({ verb, object }: Action, moreCount: number): string {
+  return `${verb}s ${object}${moreCount > 0 ? ', and more' : ''}`;
+}
+
+function outputsOf({ effects }: TraceStep, nodes: readonly number[], format: Format): readonly Action[] {
+  const emits = effects.filter((one) => one.type === 'emit');
+  const sends = effects.filter((one) => one.type === 'send');
+  return [
+    ...emits.map(({ indication }): Action => ({ verb: 'emit', object: format(indication) })),
+    ...groupBy(sends, ({ message }) => format(message)).map((copies): Action => {
+      const receivers = copies.map(({ to }) => to);
+      return { verb: 'send', object: `${format(copies[0].message)} to ${formatIds(receivers, nodes)}` };
+    }),
+  ];
+}
+
+function timersOf({ effects }: TraceStep): readonly Action[] {
+  return effects.flatMap((one): Action[] => {
+    if (one.type === 'setTimer') return [{ verb: 'set', object: `timer \`${one.name}\` to ${one.ms} ms` }];
+    return 'name' in one ? [{ verb: 'cancel', object: `timer \`${one.name}\`` }] : [];
+  });
+}
