@@ -17,16 +17,23 @@ interface InLab {
   readonly question: Pick<Question, 'kind' | 'topic'>;
 }
 
-/** `all` has the labs in order, and the best questions of each first. The time decides the kinds, which then cover as many labs as they can. */
+/**
+ * `all` has the labs in order, and the best questions of each first. The time decides the kinds, which then cover as many labs as they
+ * can. So do the questions of each kind.
+ */
 export function planExam<T extends InLab>(all: readonly T[], minutes: number): readonly T[] {
   const kinds = kindsFor(all, minutes);
   const labs = [...new Set(all.map(({ lab }) => lab))];
   const plan = onePerLab(all, labs, kinds);
   const inLab = ({ lab }: T): number => plan.filter((one) => one.lab === lab).length;
   for (const kind of plan.reduce((rest, { question }) => withoutOne(rest, question.kind), kinds)) {
+    const alikeInLab = ({ lab }: T): number => ofKind(plan, kind).filter((one) => one.lab === lab).length;
     const [best] = ofKind(all, kind)
       .filter((one) => !plan.includes(one))
-      .sort((a, b) => inLab(a) - inLab(b) || labs.indexOf(b.lab) - labs.indexOf(a.lab));
+      .sort(
+        (a, b) =>
+          alikeInLab(a) - alikeInLab(b) || inLab(a) - inLab(b) || labs.indexOf(b.lab) - labs.indexOf(a.lab),
+      );
     if (best !== undefined) plan.push(best);
   }
   return ORDER.flatMap((kind) => ofKind(all, kind).filter((one) => plan.includes(one)));

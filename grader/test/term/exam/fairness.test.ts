@@ -138,3 +138,17 @@ it('prints the code of each question, and never the original of a planted line',
     { seed: 1 },
   );
 });
+
+it('asks why lines are needed in as many labs as it can', () => {
+  const offered = ['predict', 'planted-bug', 'needed-line', 'needed-line'];
+  const entries = [...'abcd'].flatMap((lab) => offered.map((kind) => ({ lab, question: { kind } })));
+  const whyLabs = (some) =>
+    some.filter(({ question }) => question.kind === 'needed-line').map(({ lab }) => lab);
+  fc.assert(
+    fc.property(fc.subarray(entries), fc.integer({ min: 10, max: 30 }), (all, minutes) => {
+      const asked = whyLabs(planExam(all, minutes));
+      expect(new Set(asked).size).toBe(Math.min(asked.length, new Set(whyLabs(all)).size));
+    }),
+    { seed: 1, examples: [[entries.slice(0, 12), 15]] },
+  );
+});
