@@ -27,6 +27,8 @@ const Draft = z.object({
   known: z.array(z.string()).readonly(),
   /** The id of its attempt. If that is undone, the draft is back. */
   recordedAs: z.string().optional(),
+  /** Its outcome was not recorded, because another one came first. */
+  isRefused: z.literal(true).optional(),
   seconds: z.number(),
   /** By the id of the question. */
   answers: z.record(z.string(), Answer),
@@ -68,12 +70,10 @@ export function openDrafts(book: Book, login: string): readonly Draft[] {
   );
 }
 
-/** The drafts that an examiner may go on with. After a colleague's "failed" or "absent", that is the next attempt. */
+/** The drafts whose outcome can still be recorded. */
 export function unfinishedDrafts(book: Book, login: string): readonly Draft[] {
-  return draftsOf(book.folder, login).filter((draft) =>
-    recordedSince(draft, book, login).every(
-      ({ id, outcome }) => id !== draft.recordedAs && outcome !== 'passed',
-    ),
+  return draftsOf(book.folder, login).filter(
+    (draft) => draft.isRefused || recordedSince(draft, book, login).length === 0,
   );
 }
 

@@ -211,7 +211,7 @@ it.each(['new', 'discarded in another tab'])(
 );
 
 it.each(['failed', 'absent'])(
-  'keeps the questions of an examiner whose draft is older than a colleague’s "%s", until that is recorded too',
+  'starts blank after a colleague’s "%s", and keeps the new questions until their outcome is recorded',
   async (outcome) => {
     poolOf.mockImplementation(searchBySeed);
     const folder = makeTerm();
@@ -224,13 +224,35 @@ it.each(['failed', 'absent'])(
         new URLSearchParams({ outcome, form: by }),
       );
     await room().prepare(1);
-    record(await room().begin(), 'Tom');
+    const first = await room().begin();
+    await first.take({ type: 'mark', id: first.entry.id, mark: 'wrong' }, () => {});
+    first.save(() => ({ comment: 'Read it again' }));
+    record(first, 'Tom');
     const questions = await room().prepare();
     const session = await room().begin();
     expect(await room().prepare(2)).toEqual(questions);
-    // The page still warns of the colleague's outcome.
-    expect(session.draft.known).toEqual([]);
+    expect(JSON.stringify(session.draft)).not.toMatch(/wrong|Read it again/);
+    expect(() => first.save()).toThrow('the next attempt has begun');
     record(session, 'Tia');
     expect(await room().prepare(2)).not.toEqual(questions);
   },
 );
+
+it('keeps the marks of a refused outcome for its record, and asks no further question', async () => {
+  const folder = makeTerm();
+  const room = () => roomOf(folder, 'ada');
+  const record = (by, fields) => {
+    const { sitting, agenda } = room().sit();
+    const form = new URLSearchParams({ form: by, ...fields });
+    return recordOutcome(readBook(folder, course2020), { ...sitting, by }, agenda, form);
+  };
+  await room().prepare();
+  const session = await room().begin();
+  await session.take({ type: 'mark', id: session.entry.id, mark: 'partly' }, () => {});
+  record('Tom', { outcome: 'absent' });
+  expect(record('Tia', { outcome: 'passed', shown: '' })).toBe(false);
+  expect(room().sit().agenda.entries).toEqual([]);
+  expect(record('Tia', { outcome: 'passed' })).toBe(true);
+  expect(readFileSync(join(folder, 'adjustments.csv'), 'utf8')).toContain('partly');
+  expect(room().sit().draft.answers).toEqual({});
+});

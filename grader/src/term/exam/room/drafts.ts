@@ -1,4 +1,9 @@
-/** What an examiner has entered during an exam. It is saved after each change. */
+/**
+ * What an examiner has entered during an exam. It is saved after each change.
+ *
+ * A draft belongs to one attempt, and ends when any examiner records an outcome. But if its own outcome was refused for that reason, it
+ * stays until its examiner records or discards it.
+ */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { sha256 } from '../../../files/hash.ts';
@@ -15,14 +20,22 @@ export interface Sitting {
   readonly folder: string;
   readonly by: string;
   readonly examinee: Examinee;
+  /** The ids of the attempts that the examiner's page shows. By default, all. */
+  readonly shown?: readonly string[];
 }
 
 export function readDraft(sitting: Sitting): Draft {
   const known = sitting.examinee.attempts.map(({ id }) => id);
   const file = fileOf(sitting);
   const saved = existsSync(file) ? readDraftFile(file) : undefined;
-  if (saved !== undefined && !known.includes(saved.recordedAs ?? '')) return saved;
-  return { schema: SCHEMA, by: sitting.by, known, ...BLANK };
+  const blank: Draft = { schema: SCHEMA, by: sitting.by, known, ...BLANK };
+  if (saved === undefined || known.includes(saved.recordedAs ?? '')) return blank;
+  return isOvertaken(saved, sitting) && !saved.isRefused ? blank : saved;
+}
+
+/** Whether the examiner's page shows an outcome that was recorded after the draft began. */
+export function isOvertaken({ known }: Draft, { examinee, shown }: Sitting): boolean {
+  return examinee.attempts.some(({ id }) => !known.includes(id) && (shown?.includes(id) ?? true));
 }
 
 /** Starts from the file, which another tab may have changed. */

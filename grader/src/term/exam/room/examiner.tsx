@@ -11,7 +11,7 @@ import { groupBy } from '../../lookup.ts';
 import { commitOf } from '../draw.ts';
 import { formatTopic, Key } from '../question-view.tsx';
 import { isBegun } from '../saved-drafts.ts';
-import { readDraft, type Sitting } from './drafts.ts';
+import { isOvertaken, readDraft, type Sitting } from './drafts.ts';
 import type { Action } from './messages.ts';
 import { renderRoom } from './page.tsx';
 import { type Agenda, type Entry, needsQuestions } from './queue.ts';
@@ -245,6 +245,9 @@ function Overview({ session: { sitting, agenda, draft } }: { readonly session: S
   return (
     <>
       {agenda.labs.length === 0 && <p class="warn">There are no questions: no examined lab is graded.</p>}
+      {isOvertaken(draft, sitting) && (
+        <p class="warn">Record your outcome, or start over for a new attempt.</p>
+      )}
       {next && (
         <button type="button" class="primary" {...doing({ type: 'show', id: next.id })}>
           {Object.keys(draft.answers).length > 0

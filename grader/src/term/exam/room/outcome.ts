@@ -30,11 +30,13 @@ export function recordOutcome(
   if (isRecorded(book, request)) return true;
   const texts = { note: field('note'), comment: field('comment'), outcome };
   const shown = form.get('shown')?.split(' ') ?? examinee.attempts.map(({ id }) => id);
-  const { answers } = changeDraft(sitting, ({ known }) => ({
+  const isRefused = examinee.attempts.some(({ id }) => !shown.includes(id));
+  const { answers } = changeDraft({ ...sitting, shown }, ({ known }) => ({
     ...texts,
+    ...(isRefused && { isRefused }),
     known: known.filter((id) => shown.includes(id)),
   }));
-  if (examinee.attempts.some(({ id }) => !shown.includes(id))) return false;
+  if (isRefused) return false;
   // A form can also have the marks themselves, in fields such as `lab4-0`.
   const posted = labs.flatMap(({ own: { work }, exam }) =>
     (exam?.questions ?? []).map((question, i) => ({
@@ -56,7 +58,7 @@ export function recordOutcome(
     .join(' ');
   const rows = rowsOfExam({ ...texts, login, lab: undefined, by, at: now(), commits, marks });
   const [attempt] = adjust(book.folder, book.course, rows, 'a', request);
-  changeDraft(sitting, () => ({ recordedAs: attempt?.id, known: shown }));
+  changeDraft(sitting, () => ({ recordedAs: attempt?.id, known: shown, isRefused: undefined }));
   return true;
 }
 

@@ -9,7 +9,7 @@ import type { Result } from '../../../judging/result/schema.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { commitOf, savedExam } from '../draw.ts';
 import { type Answer, type Draft, questionId } from '../saved-drafts.ts';
-import { BLANK, changeDraft, readDraft, type Sitting } from './drafts.ts';
+import { BLANK, changeDraft, isOvertaken, readDraft, type Sitting } from './drafts.ts';
 import type { Action, View } from './messages.ts';
 import { type Agenda, continuing, type Entry, topicOf } from './queue.ts';
 import { isRepairable, judgeRepair, type Verdict } from './repair.ts';
@@ -35,7 +35,10 @@ export class Session {
     readonly sandbox: Sandbox['kind'],
   ) {
     this.draft = readDraft(sitting);
-    this.agenda = continuing(agenda, this.draft);
+    // Answers of the next attempt must not get into a refused draft.
+    this.agenda = isOvertaken(this.draft, sitting)
+      ? { ...agenda, entries: [], plan: [] }
+      : continuing(agenda, this.draft);
     this.view = this.#firstView();
   }
 
@@ -73,7 +76,8 @@ export class Session {
     if (action.type === 'enter') this.save(() => ({ [action.field]: action.text }));
     if (action.type === 'discard') {
       this.#startedAt = undefined;
-      this.save(() => ({ ...BLANK, known: this.sitting.examinee.attempts.map(({ id }) => id) }));
+      const known = this.sitting.examinee.attempts.map(({ id }) => id);
+      this.save(() => ({ ...BLANK, known, isRefused: undefined }));
     }
     if (action.type === 'mark' && entry !== undefined) {
       this.#answer(entry, () => ({ mark: action.mark }));
@@ -93,6 +97,8 @@ export class Session {
     this.draft = changeDraft(this.sitting, (draft) => {
       if (draft.recordedAs !== this.draft.recordedAs)
         throw new UsageError('Not saved: this exam was recorded in another tab.');
+      if (draft.known.some((id) => !this.draft.known.includes(id)))
+        throw new UsageError('Not saved: the next attempt has begun in another tab. Reload this page.');
       return { seconds: this.seconds ?? draft.seconds, ...change(draft) };
     });
   }
