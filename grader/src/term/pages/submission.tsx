@@ -141,7 +141,7 @@ interface ResultProps extends LimitProps {
 /** A result: each cause of lost points, then all checks, and everything that is needed to reproduce it. */
 function ResultView({ view, owner, graded, requests, name }: ResultProps) {
   const { result, grading, path, key } = graded;
-  const detailed = graded.load({ traces: false });
+  const detailed = graded.load();
   const failures = groupFailures(detailed);
   return (
     <>

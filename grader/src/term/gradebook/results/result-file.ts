@@ -72,22 +72,9 @@ export function formatScores({ result, digest }: Omit<ResultFile, 'isComplete'>)
   return formatJson({ ...result, schema: SCORES, digest });
 }
 
-export interface LoadOptions {
-  /** False loads only counterexamples, output and code, which is much faster. */
-  readonly traces?: boolean;
-}
-
 /** The complete result of a file that was read from `path`, even if another result has replaced it since. */
-export function loadResult(
-  path: string,
-  { result, digest }: Omit<ResultFile, 'isComplete'>,
-  { traces = true }: LoadOptions = {},
-): Result {
-  const original = parseJson(
-    readOriginal(path, digest).toString(),
-    path,
-    traces ? StoredResult : StoredUntraced,
-  );
+export function loadResult(path: string, { result, digest }: Omit<ResultFile, 'isComplete'>): Result {
+  const original = parseJson(readOriginal(path, digest).toString(), path, StoredResult);
   const checks = new Map(original.checks.map((check) => [check.id, check]));
   const code = original.grading?.code;
   // Scores always come from the plain file, so that all outputs agree.

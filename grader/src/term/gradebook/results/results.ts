@@ -4,7 +4,7 @@ import type { ValidationErrors } from '../../../files/csv.ts';
 import type { Result } from '../../../judging/result/schema.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { OWNER } from '../../names.ts';
-import { type LoadOptions, loadResult, type ResultFile, readResultFile } from './result-file.ts';
+import { loadResult, type ResultFile, readResultFile } from './result-file.ts';
 
 /** An official result. */
 export interface Graded extends Pick<ResultFile, 'result' | 'digest'> {
@@ -16,7 +16,7 @@ export interface Graded extends Pick<ResultFile, 'result' | 'digest'> {
   readonly path: string;
   readonly grading: NonNullable<Result['grading']>;
   /** Reads the complete result, each time. Throws `UsageError` if its traces are missing or damaged. */
-  readonly load: (options?: LoadOptions) => Result;
+  readonly load: () => Result;
 }
 
 /** Why a submission could not be graded at all. Undefined for other submissions. */
@@ -129,7 +129,7 @@ function readOwner(
       else if (result.lab.id !== lab || grading.owner !== owner) {
         errors.push(`${path}: contains the result of ${grading.owner} for ${result.lab.id}`);
       } else {
-        const load = (options?: LoadOptions) => loadResult(join(folder, name), file, options);
+        const load = () => loadResult(join(folder, name), file);
         return [{ lab, owner, key: name.slice(0, -'.json'.length), path, result, grading, digest, load }];
       }
       return [];
