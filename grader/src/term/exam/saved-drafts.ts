@@ -8,7 +8,7 @@ import { childrenOf } from '../gradebook/actions/archive.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import { type Attempt, attemptsIn, MARKS } from '../gradebook/tables/attempts.ts';
 
-export const SCHEMA = 'oral-draft/5';
+export const SCHEMA = 'oral-draft/8';
 
 const Answer = z.object({
   /** As the record names the question, which may be gone by then. */

@@ -1,0 +1,35 @@
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { readFailure } from '../../src/judging/result/saved-failures.ts';
+import { readDraftFile } from '../../src/term/exam/saved-drafts.ts';
+import { readPacket } from '../../src/term/exam/saved-packet.ts';
+import { formatVersionOf } from '../../src/term/gradebook/folder/folder-format.ts';
+import { formatScores, readResultFile } from '../../src/term/gradebook/results/result-file.ts';
+import { upgradeFolder } from '../../src/term/gradebook/tables/change.ts';
+import { folderWith, resultOf } from '../gradebook/folders.ts';
+
+const fileWith = (json) => join(folderWith({ 'a.json': JSON.stringify(json) }), 'a.json');
+const readScores = (file) => JSON.parse(formatScores(readResultFile(file)));
+const failure = { kind: 'property', message: 'wrong', counterexample: [] };
+
+it.each([
+  ['lab-failure', 6, readFailure, { lab: 'lab3', check: 'a', fresh: false, failure }],
+  ['lab-scores', 6, readScores, { ...resultOf({ at: '2020-01-20T10:00:00Z' }), digest: 'a'.repeat(64) }],
+  ['oral-packet', 6, readPacket, { lab: { id: 'lab3' }, group: { name: 'north' }, questions: [] }],
+  [
+    'oral-draft',
+    5,
+    readDraftFile,
+    { by: 'Tia', known: [], seconds: 9, answers: {}, note: 'late', comment: '', outcome: '' },
+  ],
+])('reads %s/%d as version 8, and refuses a newer one', (format, version, read, data) => {
+  const named = (number) => ({ ...data, schema: `${format}/${number}` });
+  expect(read(fileWith(named(version)))).toEqual(named(8));
+  expect(() => read(fileWith(named(9)))).toThrow('update the tool');
+});
+
+it('upgrades a private folder of format 7', () => {
+  const folder = folderWith({ 'format.json': '{"schema":"lab-private-folder/7"}' });
+  upgradeFolder(folder);
+  expect(formatVersionOf(folder)).toBe(8);
+});
