@@ -71,7 +71,7 @@ function outputsOf({ effects }: TraceStep, nodes: readonly number[], format: For
   const emits = effects.filter((one) => one.type === 'emit');
   const sends = effects.filter((one) => one.type === 'send');
   return [
-    ...emits.map(({ indication }): Action => ({ verb: 'emit', object: format(indication) })),
+    ...emits.map(({ indication }): Action => ({ verb: 'emit', object: `“${format(indication)}”` })),
     ...groupBy(sends, ({ message }) => format(message)).map((copies): Action => {
       const receivers = copies.map(({ to }) => to);
       return { verb: 'send', object: `${format(copies[0].message)} to ${formatIds(receivers, nodes)}` };

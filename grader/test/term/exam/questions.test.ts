@@ -111,8 +111,8 @@ it('names the harm, leaves out prints, and has what the line changes as its key'
     'Line 40 of node.ts is now `wrong();`',
     'It was `right(40);`',
     'At 3 ms, node 0 handles its timer `t3`.',
-    'Originally: it emits no.',
-    'Now: it emits yes.',
+    'Originally: it emits “no”.',
+    'Now: it emits “yes”.',
     'Then: Two values are chosen.',
     '9.1: Answer once.',
   ]);
@@ -121,9 +121,9 @@ it('names the harm, leaves out prints, and has what the line changes as its key'
 const timer = (ms) => ({ type: 'setTimer', name: 't', ms });
 
 it.each([
-  ['emits b', 'doesn’t', [emit('a'), emit('b')], [emit('a')]],
-  ['doesn’t emit b', 'emits that', [emit('a')], [emit('a'), emit('b')]],
-  ['emits a, and more', 'emits c', [emit('a'), emit('b'), timer(1)], [emit('c')]],
+  ['emits “b”', 'doesn’t', [emit('a'), emit('b')], [emit('a')]],
+  ['doesn’t emit “b”', 'emits that', [emit('a')], [emit('a'), emit('b')]],
+  ['emits “a”, and more', 'emits “c”', [emit('a'), emit('b'), timer(1)], [emit('c')]],
   ['sets timer `t` to 2 ms', 'sets timer `t` to 1 ms', [emit('a'), timer(2)], [emit('a'), timer(1)]],
 ])('tells that a node %s with the line, and %s without it', (does, doesWithout, right, wrong) => {
   const steps = harm.steps.with(2, stepOf(3, wrong));
@@ -139,7 +139,7 @@ it('keeps the change, the step, the harm and last the requirement within 80 word
       const bugs = [bugAt(40, lineWith('x <= y'), lineWith('x < y'))];
       const [{ good }] = aboutPlants({ bugs, predictions: [] }, { ...code, lab });
       expect(good.join(' ').split(' ').length).toBeLessThanOrEqual(80);
-      expect(good.join(' ')).toMatch(/x <= y.*x < y.*At 3 ms.*emits no.*emits yes.*Two values/);
+      expect(good.join(' ')).toMatch(/x <= y.*x < y.*At 3 ms.*emits “no”.*emits “yes”.*Two values/);
       expect(good.at(-1)).toContain('9.1');
     }),
     { seed: 1, numRuns: 40 },

@@ -20,6 +20,8 @@ import { firstDifference, type Run, runOf, type Twins } from './twins.ts';
 const MAX_COST = { run: 2500, longRun: 12_000, search: 4000, shrinking: 3000 };
 const MAX_STALLS = 2;
 const MAX_NEEDED_STEPS = 15;
+/** Each value up to the wrong step is recorded twice, and some thousand steps fill the judge's memory. */
+const MAX_RECORDED_STEPS = 1000;
 
 type Check = Exclude<Body<unknown>, { readonly kind: 'exploration' }>;
 interface FailedRun {
@@ -139,7 +141,7 @@ async function tell(
     changed,
     isUnsafe(failure) ? undefined : twins.isRandom ? 'names' : 'delays',
   );
-  if (difference === undefined) return undefined;
+  if (difference === undefined || difference.wrong.step > MAX_RECORDED_STEPS) return undefined;
   const { right, wrong } = difference;
   // If a node can't even start without a line, it is obvious why that is needed.
   if (isRemoval(mistake) && wrong.event.type === 'start' && !wrong.event.again) return undefined;

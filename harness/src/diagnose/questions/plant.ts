@@ -91,20 +91,21 @@ export async function plant(
   const setting = { bodies, pursuit, twins, askable, faultFree: await faultFreeRuns(usable, twins) };
   const addBugs = async (count: number, candidates: readonly Shown[]): Promise<void> => {
     const total = bugs.length + count;
-    const plain: Planted[] = [];
+    const spare: Planted[] = [];
     end = trials.spent + (2 + count) * MAX_COST.harm;
     for (const { mistake, runs: showing, topic } of inTurns(candidates, bugs, request.asked)) {
       if (bugs.length >= total || trials.spent > end) break;
       const harm = await harmOf(mistake, showing, setting);
       if (harm === undefined) continue;
-      (harm.isPlain ? plain : bugs).push({
+      const isSecondChoice = harm.isPlain || harm.requirement === undefined;
+      (isSecondChoice ? spare : bugs).push({
         change: mistake.inSource,
         topic: topics[harm.requirement ?? ''] ?? topic,
         fn: sites.linesAround(mistake.site),
         harm,
       });
     }
-    for (const bug of plain)
+    for (const bug of spare)
       if (bugs.length < total && bugs.every(({ change }) => change.before !== bug.change.before))
         bugs.push(bug);
   };
