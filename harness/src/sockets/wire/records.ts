@@ -20,6 +20,8 @@ export const Activity = z.object({
   remotePort: z.number().optional(),
   /** In base64. */
   bytes: z.string().optional(),
+  /** A client reads no more of the body of this response. */
+  maxBytes: z.int().optional(),
   text: z.string().optional(),
   stack: z.string().optional(),
 });

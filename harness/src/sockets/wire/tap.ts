@@ -154,10 +154,26 @@ function tapRequest(recorder: Recorder, request: IncomingMessage, response: Serv
     before(response, name, (_, [data]) =>
       recorder.record('responds', socket, here, name === 'write' ? data : undefined),
     );
-  before(response, 'end', ({ statusCode }, [data]) => {
-    const body = typeof data === 'function' ? undefined : (data ?? undefined);
-    recorder.record('response', socket, () => ({ text: String(statusCode), ...here() }), body);
+  // The first `write` also calls this. A status that is set later never arrives.
+  let head: { readonly status: number; readonly place: Details } | undefined;
+  after(response, 'writeHead', () => {
+    head = { status: response.statusCode, place: here() };
   });
+  before(response, 'end', ({ statusCode, writableEnded }, [data]) => {
+    if (writableEnded) return;
+    const body = typeof data === 'function' ? undefined : (data ?? undefined);
+    const status = head?.status ?? statusCode;
+    const place = status === statusCode ? here() : head?.place;
+    const maxBytes = method === 'HEAD' || status === 204 || status === 304 ? 0 : contentLengthOf(response);
+    recorder.record('response', socket, () => ({ text: String(status), maxBytes, ...place }), body);
+  });
+}
+
+/** `getHeader` doesn't know the headers that were passed to `writeHead`. */
+function contentLengthOf(response: ServerResponse): number | undefined {
+  const sent = /^content-length: (\d+)/im.exec(Reflect.get(response, '_header') ?? '')?.[1];
+  const length = Number(sent ?? response.getHeader('content-length'));
+  return Number.isSafeInteger(length) ? length : undefined;
 }
 
 function tapDatagrams(recorder: Recorder): void {

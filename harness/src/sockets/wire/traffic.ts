@@ -92,7 +92,7 @@ function rowsOf({ events, opening, connection }: End, peer: string | undefined):
   if (all('request').length > 0) {
     const responses = all('response').map((event, i, list) => {
       const parts = all('responds').filter(({ at }) => at > (list[i - 1]?.at ?? 0) && at < event.at);
-      const body = Buffer.concat([...parts, event].map(bytesOf));
+      const body = Buffer.concat([...parts, event].map(bytesOf)).subarray(0, event.maxBytes);
       return row(event, self, `${cut(event.text ?? '')} ${formatBytes(body)}`);
     });
     return [
