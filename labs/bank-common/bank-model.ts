@@ -54,14 +54,22 @@ export const bankByAccount: Model<Order, Result, Balances> = {
   partition: ({ account, transaction }) => (transaction.type === 'transfer' ? undefined : account),
 };
 
+/** Of a larger bank, a report lists only the accounts of the operation. */
+const MAX_ACCOUNTS = 4;
+
 export const bankFormat: HistoryFormat<Order, Result, Balances> = {
   operation: (order, result) =>
     `${formatOrder(order)}${result === undefined ? ', unanswered' : `, answer ${formatResult(result)}`}`,
-  state: (balances) =>
-    balances.size === 0
-      ? 'all accounts are empty'
-      : `balances: ${[...balances].map(([account, balance]) => `${account} ${balance}`).join(', ')}`,
+  state(balances, order) {
+    if (balances.size === 0) return 'all accounts are empty';
+    const accounts = order && balances.size > MAX_ACCOUNTS ? accountsOf(order) : [...balances.keys()];
+    return `balances: ${accounts.map((account) => `${account} ${balances.get(account) ?? 0}`).join(', ')}`;
+  },
 };
+
+function accountsOf({ account, transaction }: Order): readonly string[] {
+  return transaction.type === 'transfer' ? [account, transaction.to] : [account];
+}
 
 /** `12`, or `refused (overdraft), balance 3`. */
 export function formatResult(result: Result | undefined): string {

@@ -6,8 +6,8 @@ import type { Operation } from './operation.ts';
 export interface HistoryFormat<Input, Output, State> {
   /** Such as `deposit 5 to "a" → 12`. */
   readonly operation: (input: Input, output: Output | undefined) => string;
-  /** Such as `the balances are a: 12`. */
-  readonly state: (state: State) => string;
+  /** Such as `the balances are a: 12`. Of a large state, the part that `input` is about is enough. */
+  readonly state: (state: State, input?: Input) => string;
 }
 
 /** Formats values as JavaScript does. */
@@ -33,5 +33,5 @@ export function formatIllegal<Input, Output, State>(
   const { call, return: end } = blocked;
   const when = end === undefined ? `called at ${call} ms` : `called at ${call} ms, returned at ${end} ms`;
   const position = listed.length === 0 ? 'can’t come first' : `can’t come after ${listed.join('; ')}`;
-  return `${formatOperation(blocked)}${hasClock ? ` (${when})` : ''} ${position}, because then ${format.state(state)}`;
+  return `${formatOperation(blocked)}${hasClock ? ` (${when})` : ''} ${position}, because then ${format.state(state, blocked.input)}`;
 }

@@ -109,9 +109,12 @@ function reportOf<Input, Output, State>(
     omittedCount: history.length - kept.length,
     order: prefix
       .filter(({ operation }) => keptIds.has(operation.id))
-      .map(({ operation, state }) => ({ id: String(operation.id), state: format.state(state) })),
+      .map(({ operation, state }) => ({
+        id: String(operation.id),
+        state: format.state(state, operation.input),
+      })),
     blocked: String(blocked.id),
-    state: format.state(state),
+    state: format.state(state, blocked.input),
     ...(part.object === undefined ? {} : { object: String(part.object) }),
   };
 }

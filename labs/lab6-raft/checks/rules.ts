@@ -25,7 +25,8 @@ export class RaftRules implements Monitor {
   readonly view: RunView = {
     statusOf: (id) => {
       const { isLeader, term, applied } = this.history.of(id);
-      return `${isLeader ? 'leader of' : 'in'} term ${term}, applied ${applied}`;
+      const seen = term === 0 ? 'announced no term' : `sent or got term ${term}`;
+      return `${isLeader ? `announced that it leads term ${term}` : seen}, applied ${applied}`;
     },
     ...RAFT_VIEW,
   };

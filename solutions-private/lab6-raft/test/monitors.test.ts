@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { bankFormat } from '../../../labs/bank-common/bank-model.ts';
 import { deposit } from '../../../labs/bank-common/transactions.ts';
 import { RaftRules } from '../../../labs/lab6-raft/checks/rules.ts';
 import { Outcomes } from '../../../labs/lab6-raft/checks/support/outcomes.ts';
@@ -186,7 +187,7 @@ it('claims no entry after a crash, until a message confirms it', () => {
   expect(entries.get(1)).toEqual({ text: 'a + 1 (100/1)', note: 'term 2', state: 'open' });
 });
 
-it('claims no entry beyond a late message that makes its receiver write to the disk', () => {
+it('claims no entry before its reply, or beyond a late message that makes its receiver write to the disk', () => {
   const entries = new Map();
   const log = { entries, set: (index, entry) => entries.set(index, entry) };
   const stateAfter = (message, ...effects) => {
@@ -195,10 +196,13 @@ it('claims no entry beyond a late message that makes its receiver write to the d
   };
   const put = { type: 'put', key: 'log' };
   const heartbeat = { ...append(2, 2, 100), entries: [] };
-  expect(stateAfter(append(2, 2, 100), put)).toBe('open');
+  expect(stateAfter(append(2, 2, 100), put)).toBe('stale');
+  RAFT_VIEW.updateLog({ event: TIMER, effects: [send(0, confirm(2, 1))] }, log);
   expect(stateAfter(heartbeat, send(0, confirm(2, 0)))).toBe('open');
   expect(stateAfter(heartbeat, put)).toBe('stale');
-  expect(stateAfter({ ...heartbeat, prevLogIndex: 1, prevLogTerm: 2 }, put)).toBe('open');
+  expect(stateAfter({ ...heartbeat, prevLogIndex: 1, prevLogTerm: 2 }, put, send(0, confirm(2, 1)))).toBe(
+    'open',
+  );
   expect(stateAfter({ ...heartbeat, term: 3 }, put)).toBe('open');
 });
 
@@ -213,4 +217,10 @@ it('the witnesses of a lost transaction include its answer and the crash', () =>
   ];
   watch(outcomes, ...steps);
   expect(outcomes.witnesses().map(({ step }) => step.event)).toEqual(steps.map(([, event]) => event));
+});
+
+it('lists only the accounts of an operation if the bank is large', () => {
+  const balances = new Map(Array.from({ length: 400 }, (_, i) => [`a${i}`, i]));
+  const order = { account: 'a7', transaction: { type: 'transfer', to: 'b', amount: 1 } };
+  expect(bankFormat.state(balances, order)).toBe('balances: a7 7, b 0');
 });

@@ -162,9 +162,11 @@ function forgotten(
   if (life === 0) return undefined;
   for (const { message, index } of sentIn(step.effects, type)) {
     const { text, field, named = [], earlier } = check(message, step, history) ?? {};
-    if (earlier === undefined || earlier.life === life) continue;
+    if (text === undefined || earlier === undefined || earlier.life === life) continue;
     return {
-      text: `${text} before its crash`,
+      text,
+      // A node that still reports a vote may have had the wrong one before its crash, too.
+      quotes: type === 'promise' && message.vrnd !== NO_ROUND ? '4.2' : undefined,
       handlers: ['PaxosNode.onStart'],
       effect: index,
       field,
@@ -216,6 +218,7 @@ function storedTooLate(step: ObservedStep, history: History): Mistake | undefine
     return {
       text: `sent a ${message.type} for round ${rnd} ${missing}`,
       effect: put >= 0 ? put : index,
+      isUnstored: true,
       handlers: ['PaxosNode.onMessage'],
     };
   }

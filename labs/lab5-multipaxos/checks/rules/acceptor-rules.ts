@@ -153,14 +153,16 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
             type === 'promise'
               ? `promised round ${rnd}`
               : `accepted slot ${String(message.slot)} in round ${rnd}`;
-          const text = `${what}, but had promised or accepted round ${answered.rnd} before its crash`;
+          const text = `${what}, but had promised or accepted round ${answered.rnd}`;
           return { text, handlers: ['Replica.onStart'], effect, named: [answered.step, crashes.get(now.id)] };
         }
         const mistake = type === 'promise' ? wrongReport(message, now, options.nodes.length) : undefined;
         if (mistake !== undefined && mistake.life < node.life) {
           const { text, vote } = mistake;
           return {
-            text: `${text} before its crash`,
+            text,
+            // A node that still reports a vote may have had the wrong one before its crash, too.
+            quotes: mistake.isMissing ? undefined : '5.2',
             handlers: ['Replica.onStart'],
             effect,
             field: 'slots',
@@ -189,7 +191,7 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
         const isPutNow = storage === 'put' && acceptor.storageOf(message, []) === 'none';
         const isNeverSynced = isPutNow && acceptor.storageOf(message, effects) !== 'synced';
         const put = effects.findIndex((one) => one.type === 'put');
-        return { text, handlers: [], effect: isNeverSynced ? put : effect };
+        return { text, handlers: [], effect: isNeverSynced ? put : effect, isUnstored: true };
       }
       return undefined;
     },
@@ -248,7 +250,14 @@ function wrongReport(
   promise: Message,
   step: Step,
   nodeCount: number,
-): { readonly text: string; readonly life: number; readonly vote?: Vote | undefined } | undefined {
+):
+  | {
+      readonly text: string;
+      readonly life: number;
+      readonly vote?: Vote | undefined;
+      readonly isMissing?: true;
+    }
+  | undefined {
   const { rnd, slots } = promise;
   const { node } = step;
   const first = askedSlots(promise, step).at(-1) ?? Number.POSITIVE_INFINITY;
@@ -270,7 +279,7 @@ function wrongReport(
     if (isLast && (isOwn || isSameValue(node.accepts.get(placeIn(slot, vrnd)), vval))) continue;
     const known = isLast
       ? 'it had received no such accept'
-      : `its last vote there was for ${formatRequest(vote.val)} in round ${vote.vrnd}`;
+      : `the last vote that it announced there was for ${formatRequest(vote.val)} in round ${vote.vrnd}`;
     const text = `reported ${formatRequest(vval)} of round ${vrnd} for slot ${slot}, but ${known}`;
     return { text, life: vote?.life ?? node.life, vote };
   }
@@ -279,7 +288,7 @@ function wrongReport(
     // A promise that is sent late lacks the votes since then.
     if (slot < first || reported.has(slot) || vrnd >= Number(rnd)) continue;
     const text = `promised round ${String(rnd)} without reporting slot ${slot}, where it had voted in round ${vrnd}`;
-    return { text, life, vote };
+    return { text, life, vote, isMissing: true };
   }
   return undefined;
 }

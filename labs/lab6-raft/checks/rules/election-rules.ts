@@ -40,7 +40,7 @@ export const ELECTION_RULES: readonly RaftRule[] = [
     hint: 'Store each new term, and load it in onStart.',
     check: figure2('State: currentTerm is persistent', ({ node, message }) => {
       if (message === undefined || message.term >= node.termAtCrash) return undefined;
-      const text = `sent ${message.type} in term ${message.term}, but was in term ${node.termAtCrash}`;
+      const text = `sent ${message.type} in term ${message.term}, but had announced term ${node.termAtCrash}`;
       return forgotten(node, { text, field: 'term', named: [node.termAtCrashIn] });
     }),
   },
@@ -57,7 +57,7 @@ export const ELECTION_RULES: readonly RaftRule[] = [
           ? message?.type === 'vote' && message.voteGranted
           : message?.type === 'append-reply' && message.success;
       if (request === undefined || !isAccepted || request.term >= promisedTerm) return undefined;
-      const text = `accepted ${request.type} of term ${request.term}, but was in term ${promisedTerm}`;
+      const text = `accepted ${request.type} of term ${request.term}, but had announced term ${promisedTerm}`;
       return { text, field: message?.type === 'vote' ? 'voteGranted' : 'success', named: [node.promisedIn] };
     }),
   },
@@ -125,10 +125,10 @@ export const ELECTION_RULES: readonly RaftRule[] = [
       const end = { index: request.lastLogIndex, term: request.lastLogTerm };
       // A repeated vote changes nothing.
       if (!isAhead(stored, end) || node.votes.has(message.term)) return undefined;
-      const text = `voted for node ${to}, whose log ends at index ${end.index} in term ${end.term}, but has stored ${formatPosition(stored)}`;
+      const text = `voted for node ${to}, whose log ends at index ${end.index} in term ${end.term}, but had confirmed ${formatPosition(stored)}`;
       const field = 'voteGranted';
       return node.storedAtCrashCount < node.crashCount
-        ? { text: `${text} before its crash`, field, named: [node.storedIn, node.crashedIn] }
+        ? { text, field, named: [node.storedIn, node.crashedIn] }
         : { text, field, named: [node.storedIn] };
     }),
   },

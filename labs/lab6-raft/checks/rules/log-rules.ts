@@ -13,7 +13,7 @@ function lostEntry({ node, history, message }: Act): Details | undefined {
     const end = { index: message.lastLogIndex, term: message.lastLogTerm };
     if (!isAhead(stored, end) || !history.entries.contains(stored, end) || message.term < node.term)
       return undefined;
-    const text = `asked for votes with a log that ends at index ${end.index}, but had stored ${formatPosition(stored)}`;
+    const text = `asked for votes with a log that ends at index ${end.index}, but had confirmed ${formatPosition(stored)}`;
     return { text, field: 'lastLogIndex', named: [node.storedIn] };
   }
   if (message?.type !== 'append-reply' || message.success || request?.type !== 'append-entries')
@@ -25,7 +25,7 @@ function lostEntry({ node, history, message }: Act): Details | undefined {
     (previous.index <= history.committed.index && history.entries.get(previous)?.val.noop);
   const isKept = !mayBeApplied && history.entries.contains(stored, previous);
   if (request.term !== message.term || !isKept) return undefined;
-  const text = `rejected entries after ${formatPosition(previous)}, but had stored that entry`;
+  const text = `rejected entries after ${formatPosition(previous)}, but had confirmed that entry`;
   return { text, field: 'success', named: [node.storedIn] };
 }
 

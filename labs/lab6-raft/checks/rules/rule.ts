@@ -48,10 +48,10 @@ export function figure2(place: string, check: (act: Act) => string | Details | u
   };
 }
 
-/** A mistake in what a node stores or loads. */
+/** A node contradicts what it sent before a crash. The report shows the crash, but doesn't claim that it is the cause. */
 export function forgotten({ crashedIn }: NodeFacts, { text, field, named = [] }: Details): Details {
   return {
-    text: `${text} before its crash`,
+    text,
     handlers: ['Replica.onStart'],
     field,
     named: [...named, crashedIn],
@@ -61,6 +61,6 @@ export function forgotten({ crashedIn }: NodeFacts, { text, field, named = [] }:
 /** Says why something that a node relies on is not on its disk. */
 export function unstored({ node, step }: Pick<Act, 'node' | 'step'>, deed: string): Details {
   return node.hasUnsyncedPut || step.effects.some(({ type }) => type === 'put')
-    ? { text: `${deed} before it synced` }
+    ? { text: `${deed} before it synced`, isUnstored: true }
     : { text: `${deed} without putting it into the storage`, isUnstored: true };
 }

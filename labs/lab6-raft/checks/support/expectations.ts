@@ -19,8 +19,11 @@ export { expectOneBank, expectProgress, expectServed, LONG, restartAll };
 export function leaderAmong({ history, leaders }: Raft, ids: readonly NodeId[]): NodeId | string {
   const term = Math.max(...ids.map((id) => history.of(id).term));
   const leader = leaders.find((id) => ids.includes(id) && history.of(id).term === term);
-  if (leader === undefined)
-    return `${ids.length === 1 ? `${formatNodes(ids)} is not the leader` : `there is no leader among ${formatNodes(ids)}`} in term ${term}. A leader emits “leader” or sends append-entries`;
+  if (leader === undefined) {
+    const problem = ids.length === 1 ? `${formatNodes(ids)} doesn't act` : `none of ${formatNodes(ids)} acts`;
+    const latest = term === 0 ? '' : ` of term ${term}, the latest that was announced`;
+    return `${problem} as the leader${latest}. A leader emits “leader” or sends append-entries`;
+  }
   const strays = ids.filter((id) => history.of(id).followedTerm !== term);
   return strays.length === 0
     ? leader

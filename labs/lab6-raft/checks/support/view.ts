@@ -5,9 +5,9 @@ import { fieldsOf } from '../../../bank-common/values.ts';
 import { type AppendEntries, isCount, type RaftMessage, toRaftMessage, toValue } from '../interface.ts';
 
 const APPLIED = ', applied';
-const REPLACED = 'applied, then replaced by';
+const REPLACED = 'applied, then confirmed';
 
-/** Clients and logs in pictures. A log shows what its replica has sent, accepted and applied, so it fits every design. */
+/** Clients and logs in pictures. A log shows what its replica has sent, confirmed and applied, so it fits every design. */
 export const RAFT_VIEW: RunView = {
   clientOf,
   isProgress: (indication) => fieldsOf(indication).type === 'apply',
@@ -20,10 +20,11 @@ export const RAFT_VIEW: RunView = {
     const hasStored = effects.some(({ type }) => type === 'put');
     // A replica may store entries now, and confirm them later.
     const isAccepted = reply?.success ?? hasStored;
-    if (received?.type === 'append-entries' && isAccepted) addEntries(log, received);
+    if (received?.type === 'append-entries' && isAccepted) addEntries(log, received, reply !== undefined);
     if (received?.type === 'append-entries' && isAccepted && hasStored) doubtNewerEntries(log, received);
     for (const message of sent) {
-      if (message.type === 'append-entries') addEntries(log, message);
+      if (message.type === 'append-entries') addEntries(log, message, true);
+      if (message.type === 'append-reply' && message.success) confirm(log, message.matchIndex, message.term);
       if (message.type !== 'request-vote') continue;
       deleteFrom(log, message.lastLogIndex + 1);
       confirm(log, message.lastLogIndex, message.lastLogTerm);
@@ -63,13 +64,19 @@ function confirm(log: ShownLog, last: number, term: number): void {
     if (index <= last && entry.state === 'stale') log.set(index, { ...entry, state: 'open' });
 }
 
-function addEntries(log: ShownLog, { prevLogIndex, prevLogTerm, entries }: AppendEntries): void {
-  confirm(log, prevLogIndex, prevLogTerm);
+/** New entries are stale until their replica confirms them. */
+function addEntries(
+  log: ShownLog,
+  { prevLogIndex, prevLogTerm, entries }: AppendEntries,
+  isConfirmed: boolean,
+): void {
+  if (isConfirmed) confirm(log, prevLogIndex, prevLogTerm);
   let index = prevLogIndex;
   for (const { term, command } of entries) {
     index++;
     const [text, note] = [formatEntry(toValue(command)), `term ${term}`];
     const known = log.entries.get(index);
+    if (!isConfirmed && (known?.state === 'final' || known?.note === note)) continue;
     if (known?.state === 'final') {
       if (known.text === text && !known.note.startsWith(REPLACED)) continue;
       // The lane goes on with the new entry, and the log with the applied one.
@@ -78,7 +85,7 @@ function addEntries(log: ShownLog, { prevLogIndex, prevLogTerm, entries }: Appen
       continue;
     }
     if (known !== undefined && known.note !== note) deleteFrom(log, index);
-    log.set(index, { text, note, state: 'open' });
+    log.set(index, { text, note, state: isConfirmed ? 'open' : 'stale' });
   }
 }
 
