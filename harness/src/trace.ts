@@ -3,7 +3,8 @@
 export * from './deprecated/trace.ts';
 export type { Chain, Recording } from './diagnose/chain-records.ts';
 export type { Evidence, KeyStep } from './evidence/evidence.ts';
-export { groupBy, nameOf } from './evidence/steps.ts';
+export { MAX_ROWS, stepsToShow } from './evidence/shown.ts';
+export { groupBy, isLost, nameOf, sendOf } from './evidence/steps.ts';
 export type { Choice } from './explore/choice.ts';
 export type { PositionView } from './interactive/interactive-run.ts';
 export type { SessionView } from './interactive/session.ts';
@@ -13,6 +14,7 @@ export type { FieldRow } from './node/state/fields.ts';
 export { type Branch, formatTree, hasNamedFields, type Tree } from './node/state/tree.ts';
 export type { LinkFault, NetworkChange } from './sim/network/network-change.ts';
 export { happenedBefore, renumber } from './sim/traces/causal-past.ts';
+export { beginsCut, cutBehind, withDownNodes } from './sim/traces/faults.ts';
 export {
   FATES,
   formatEffect,

@@ -34,6 +34,7 @@ export class Subject extends Node {
   override onMessage(from, { type, value }) {
     if (type === 'ask' && value === 'boom') throw new Error('boom');
     if (type === 'ask') this.env.send(from, { type: value === 'unwanted' ? 'no' : 'yes' });
+    if (type === 'no' && this.bug === 'insists' && from !== 0) this.env.send(from, { type: 'ask', value: this.value });
     if (type !== 'yes' || ++this.votes !== 2) return;
     if (this.bug !== 'keeps-asking') this.env.cancelTimer('retry');
     this.env.emit({ type: 'decide', value: this.value });
@@ -125,6 +126,20 @@ const checks = `
     run.crash(1, { afterEffects: 2 });
     run.deliver(2, 1, { type: 'yes' });
   });
+  labTest('loop', () => {
+    const run = start('insists');
+    run.propose(0, 'unwanted');
+    run.runFor(5000);
+  });
+  labTest('early-faults', () => {
+    const run = start('');
+    run.crash(2);
+    run.isolate(1);
+    run.propose(1, 'unwanted');
+    run.crash(1);
+    run.propose(0, 'unwanted');
+    never(run);
+  });
   labTest('exception', () => {
     const run = start('');
     run.runFor(500);
@@ -194,6 +209,7 @@ it('shows the counted messages, and the first that is too many', () => {
     kind: 'expectation',
     expected: 'at most 6',
     received: '9',
+    run: { isTooCostly: true },
   });
   expect(stepsOf('count', 'counted').map((text) => Number.parseInt(text, 10))).toEqual([0, 100]);
   expect(stepsOf('count', 'excess')).toEqual([expect.stringMatching(/^200 .* → ask/)]);
@@ -222,3 +238,14 @@ it.each(['conflict', 'stall', 'lost-timer', 'count', 'exception'])(
     expect(stepsOf(id).join()).not.toContain('beat');
   },
 );
+
+it('shows the loop that the failure names', () => {
+  const { message, run } = judged.outcome('loop').failure;
+  const named = [...message.matchAll(/node (\d)/g)].map(([, node]) => Number(node));
+  const { node, event } = run.trace.steps[run.evidence.steps[0].step - 1];
+  expect(new Set([node, event.from])).toEqual(new Set(named));
+});
+
+it('says which nodes are down at each reported step', () => {
+  expect(judged.outcome('early-faults').failure.run.trace.steps.at(-1).down).toEqual([1, 2]);
+});

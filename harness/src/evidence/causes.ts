@@ -1,8 +1,9 @@
 /** The steps that led to some key steps, as far as the messages and faults tell. */
 import { isFault, isIdle } from '../sim/traces/causal-past.ts';
-import type { TraceStep } from '../sim/traces/trace.ts';
+import { beginsCut, cutBehind } from '../sim/traces/faults.ts';
+import type { Trace, TraceStep } from '../sim/traces/trace.ts';
 import type { KeyStep } from './evidence.ts';
-import { asContext, distinct, outputsOf, siblingsOf } from './steps.ts';
+import { asContext, distinct, nameOf, outputsOf, siblingsOf } from './steps.ts';
 
 /** A run with so few steps is shown whole. */
 const MAX_WHOLE = 10;
@@ -26,6 +27,24 @@ export function withCauses(keys: readonly KeyStep[], steps: readonly TraceStep[]
   return distinct([...keys, ...[...causes, ...rest].map(asContext)]);
 }
 
+/** A picture shows a cut only with a message that it lost. So a cut that lost none of the key steps' messages brings its first one. */
+export function withLosses(
+  keys: readonly KeyStep[],
+  trace: Trace,
+  background: readonly string[] = [],
+): readonly KeyStep[] {
+  const steps = trace.steps.filter((one) => keys.some(({ step }) => step === one.step));
+  const senders = steps.filter(beginsCut).flatMap((cut) => {
+    const hasLoss = (one: TraceStep): boolean =>
+      one.step > cut.step &&
+      one.effects.some(
+        (effect) => !background.includes(nameOf(effect)) && cutBehind(effect, one, trace) === cut,
+      );
+    return steps.some(hasLoss) ? [] : (trace.steps.find(hasLoss) ?? []);
+  });
+  return [...keys, ...distinct(senders.map(asContext))];
+}
+
 /** The last crash and restart of a step's node, and the last put that the crash lost. */
 function lastRestart({ node, step }: TraceStep, steps: readonly TraceStep[]): readonly TraceStep[] {
   const own = steps.filter((one) => one.node === node && one.step <= step);
@@ -46,7 +65,7 @@ function obstacles({ node, step, effects }: TraceStep, steps: readonly TraceStep
   return effects.flatMap((effect) => {
     if (effect.type !== 'send') return [];
     if (effect.fate === 'cut')
-      return steps.findLast((one) => one.step < step && cuts(one, node, effect.to)) ?? [];
+      return steps.findLast((one) => one.step < step && mayCut(one, node, effect.to)) ?? [];
     if (effect.fate !== 'down') return [];
     const own = steps.filter((one) => one.node === effect.to);
     const start = own.findLast((one) => one.step <= step && one.event.type === 'start')?.step ?? 0;
@@ -54,7 +73,8 @@ function obstacles({ node, step, effects }: TraceStep, steps: readonly TraceStep
   });
 }
 
-function cuts({ event }: TraceStep, from: number | undefined, to: number): boolean {
+/** Only a candidate: a picture asks `cutBehind`. Shrinking counts these steps, so a stricter test would change its results. */
+function mayCut({ event }: TraceStep, from: number | undefined, to: number): boolean {
   if (event.type !== 'network' || event.isOver) return false;
   const { change } = event;
   if (change.type === 'cut') return change.from === from && change.to === to;

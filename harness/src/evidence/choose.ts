@@ -1,6 +1,6 @@
 /** Chooses the evidence of a failure by what the failed expectation is about. */
 
-import type { ClientOperation, Topic } from '../sim/engine/topic.ts';
+import type { ClientOperation, Link, Topic } from '../sim/engine/topic.ts';
 import type { FirstViolation } from '../sim/monitors/monitor-set.ts';
 import { isFault } from '../sim/traces/causal-past.ts';
 import type { RunView } from '../sim/traces/run-view.ts';
@@ -55,7 +55,7 @@ function keysOf(steps: readonly TraceStep[], topic: Topic, wrong: FirstViolation
   const isOverdue = liveness || (cause !== undefined && due !== undefined);
   if (wrong !== undefined && !isOverdue)
     keys.push({ step: wrong.step, role: 'wrong', ...(cause === undefined && about) });
-  if (topic.type === 'thrown') keys.push({ step: last, role: 'threw' });
+  if (topic.type === 'thrown') keys.push({ step: lastAnswerOn(topic.loop, steps) ?? last, role: 'threw' });
   if (topic.type === 'conflict') {
     const crashes = new Set(steps.filter(isFault).map(({ step }) => step));
     // A crash within the harmful handler is a later step.
@@ -71,6 +71,16 @@ function keysOf(steps: readonly TraceStep[], topic: Topic, wrong: FirstViolation
   if (cause !== undefined && wrong?.causeStep !== undefined)
     keys.push({ step: wrong.causeStep, role: 'cause', ...about });
   return [...keys, ...(wrong?.namedSteps ?? []).map((step): KeyStep => ({ step, role: 'context' }))];
+}
+
+/** Several pairs of nodes can be in a loop at once, and the failure names one of them. */
+function lastAnswerOn(link: Link | undefined, steps: readonly TraceStep[]): number | undefined {
+  return steps.findLast(
+    ({ node, event, effects }) =>
+      event.type === 'deliver' &&
+      node === link?.from &&
+      effects.some((one) => one.type === 'send' && one.to === link?.to),
+  )?.step;
 }
 
 /** The steps that answered operations, and the arrival of the first one's request. */

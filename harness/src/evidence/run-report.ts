@@ -14,9 +14,11 @@ import {
   withoutDeadEnds,
   withoutRepeats,
 } from '../sim/traces/causal-past.ts';
+import { withDownNodes } from '../sim/traces/faults.ts';
 import { formatTrace } from '../sim/traces/format-trace.ts';
 import type { States } from '../sim/traces/states.ts';
 import { Trace, type TraceStep, toJson } from '../sim/traces/trace.ts';
+import { withLosses } from './causes.ts';
 import { chooseSteps } from './choose.ts';
 import { Evidence, type KeyStep, type NodeStatus } from './evidence.ts';
 import { liveFields } from './live-fields.ts';
@@ -39,6 +41,8 @@ export const RunReport = z.object({
   isUnshrunk: z.literal(true).optional(),
   /** The clients that got no answer, if no step broke a rule. */
   waitingClients: z.array(z.int()).readonly().optional(),
+  /** The nodes sent more messages than the check's upper limit. */
+  isTooCostly: z.literal(true).optional(),
   /** The steps that led to the failure. */
   trace: Trace.optional(),
   /** The steps of `trace` that show the failure. */
@@ -95,6 +99,8 @@ export interface Focus {
 const MAX_REPORTED_STEPS = 2000;
 /** A longer trace leaves out heartbeats, and steps that only set timers. */
 const MAX_PLAIN_STEPS = 20;
+/** The last steps of a loop, besides its key steps. */
+const MAX_LOOP_STEPS = 12;
 /** The most steps of a run in which something never happens, or of another safe one without losses. */
 const MAX_LIVENESS_STEPS = 25;
 /** A longer trace of an unsafe run leaves steps out. */
@@ -132,7 +138,12 @@ export function reportRun(simulation: Simulation, focus: Focus): RunReport {
   return {
     steps,
     ...(waitingClients !== undefined && waitingClients.length > 0 && { waitingClients }),
-    ...(isShort && { trace: renumber(details === undefined ? shown : details.addTo(shown)) }),
+    ...(isShort && {
+      trace: renumber(
+        details === undefined ? shown : details.addTo(whole ? withDownNodes(shown, whole) : shown),
+      ),
+    }),
+    ...(focus.topic?.type === 'count' && focus.topic.counted.isLimit && { isTooCostly: true }),
     ...(evidence && { evidence }),
     ...(shownSteps && { shownSteps }),
     ...(whole && { states: simulation.stateRecorder?.states }),
@@ -209,7 +220,7 @@ function relevantTrace(simulation: Simulation, focus: Focus): Trace | undefined 
   // Nodes that contradict each other may never have heard of each other, so the causal past isn't enough.
   if (isUnsafe) return reportable(withoutIdle(whole, firstViolation?.step));
   if (firstViolation === undefined) {
-    if (focus.isLoop === true) return lastStepsAndFaults(whole, MAX_PLAIN_STEPS);
+    if (focus.isLoop === true) return keyStepsAnd(lastStepsAndFaults(whole, MAX_LOOP_STEPS).steps);
     if (whole.steps.length <= Math.min(maxSteps, MAX_LIVENESS_STEPS)) return whole;
     const rest = withoutRepeats(whole);
     if (topic === undefined) return lastStepsAndFaults(rest, maxSteps);
@@ -240,14 +251,16 @@ function keyStepsOf(
   trace: Trace,
   { topic, firstViolation }: Focus,
 ): readonly KeyStep[] {
-  return chooseSteps(trace, topic ?? { type: 'other' }, firstViolation, simulation.monitors.view);
+  const { view } = simulation.monitors;
+  const keys = chooseSteps(trace, topic ?? { type: 'other' }, firstViolation, view);
+  return simulation.details ? withLosses(keys, trace, view?.background) : keys;
 }
 
 /** The evidence in the numbers of `shown`. Only a stall and a count need the steps that it leaves out. */
 function evidenceOf(simulation: Simulation, shown: Trace, focus: Focus): Evidence {
   const { topic, firstViolation, isLoop } = focus;
   const isStall = firstViolation === undefined ? topic?.type === 'stall' : firstViolation.violation.liveness;
-  const needsAll = !isLoop && (firstViolation === undefined || isStall || topic?.type === 'count');
+  const needsAll = firstViolation === undefined || (!isLoop && (isStall || topic?.type === 'count'));
   const numbers = new Map(shown.steps.map(({ step }, i) => [step, i + 1]));
   const steps = keyStepsOf(simulation, (needsAll && simulation.trace?.trace()) || shown, focus).flatMap(
     (key) => {

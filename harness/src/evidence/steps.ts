@@ -20,6 +20,16 @@ export function foreground(steps: readonly TraceStep[], background: readonly str
   );
 }
 
+/** The number of the step that sent the message of this one. */
+export function sendOf({ event }: TraceStep): number | undefined {
+  return event.type === 'deliver' ? event.send : undefined;
+}
+
+/** Shrinking withholds messages that don't matter. To the nodes, that is a loss. */
+export function isLost(effect: TraceEffect): boolean {
+  return effect.type === 'send' && effect.fate !== 'sent' && effect.fate !== 'duplicated';
+}
+
 /** What other nodes or clients can see of a step. */
 export function outputsOf({ effects }: TraceStep): readonly TraceEffect[] {
   return effects.filter(({ type }) => type === 'send' || type === 'emit');

@@ -65,7 +65,7 @@ export function describeFailure(error: unknown, log: CallLog): Failure {
 type Description = Omit<Failure, 'counterexample' | 'call' | 'run'>;
 
 /** What a failure is about, so that its report can choose the steps that show it. */
-function topicOf(error: unknown, { history, liveness, kind }: Description, log: CallLog): Topic {
+function topicOf(error: unknown, { history, liveness, kind, isLoop }: Description, log: CallLog): Topic {
   const simulation = log.reported?.simulation;
   if (history !== undefined) {
     const ids = [history.blocked, history.order.at(-1)?.id];
@@ -74,6 +74,7 @@ function topicOf(error: unknown, { history, liveness, kind }: Description, log: 
       operations: ids.flatMap((id) => history.operations.filter((one) => one.id === id)),
     };
   }
+  if (isLoop && error instanceof TooManySteps) return { type: 'thrown', loop: error.link };
   if (kind === 'thrown' || kind === 'not-implemented') return { type: 'thrown' };
   if (error instanceof WrongCount) return { type: 'count', counted: error.counted };
   const claim = error instanceof PropertyViolation ? error.claim : '';

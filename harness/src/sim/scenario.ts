@@ -383,7 +383,12 @@ export class Scenario {
     const received = this.sent(type) - since;
     const [max, relation] = 'atMost' in count ? [count.atMost, 'at most '] : [count.exactly, ''];
     if (received > max || ('exactly' in count && received < max))
-      throw new WrongCount(what, `${relation}${max}`, received, { type, since, max });
+      throw new WrongCount(what, `${relation}${max}`, received, {
+        type,
+        since,
+        max,
+        isLimit: 'atMost' in count,
+      });
   }
 
   #route(router: Router | undefined, change: NetworkChange): void {

@@ -1,12 +1,11 @@
 /** The pictures in a handout: for a stage, a short correct run of the reference solution. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Trace } from 'harness/trace';
+import { MAX_ROWS, type Trace } from 'harness/trace';
 import type { Lab } from '../../course/catalogue.ts';
 import { exampleRun } from '../../feedback/examples/example-page.ts';
 import { pictureLines } from '../../feedback/picture/draw/text.ts';
 import type { Picture } from '../../feedback/picture/row.ts';
-import { MAX_ROWS } from '../../feedback/picture/select.ts';
 import { pictureSvg } from '../../feedback/viewer/export/svg.tsx';
 import { terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';

@@ -1,13 +1,13 @@
 /** Puts the evidence of a run into words: why each key step matters, and how a stall ends. */
-import { groupBy, type KeyStep, type TraceStep } from 'harness/trace';
+import { groupBy, type KeyStep, MAX_ROWS, type TraceStep } from 'harness/trace';
 import { harmOf } from '../../judging/result/failure-text.ts';
 import type { CheckFailure } from '../../judging/result/schema.ts';
 import { counted, label, plainText } from '../../plain-text.ts';
+import { shrunk } from '../picture/gaps.ts';
 import { formatNodes } from '../picture/node-ids.ts';
 import { keyPicture } from '../picture/picture.ts';
-import { type Picture, shrunk } from '../picture/row.ts';
+import type { Picture } from '../picture/row.ts';
 import { type Format, isOutput, type Key } from '../picture/run.ts';
-import { MAX_ROWS } from '../picture/select.ts';
 
 export type PathOf = (path: string) => string;
 

@@ -1,9 +1,18 @@
-/** Which effects of a step a reader needs. */
-import { groupBy, nameOf, type TraceEffect, type TraceStep } from 'harness/trace';
+/**
+ * Which effects of a step its row tells. If any of them may be the mistake, it tells all. Otherwise it tells the effect that the
+ * failure is about, the *chosen* one, and each other kind by its own rule:
+ *
+ * - An indication, unless another output is chosen.
+ * - A message that is news, unless an arrow shows it. For a step that only leads to others, one arrow stands for all that no cut
+ *   lost. A blamed step and a question also tell what arrows show.
+ * - Puts and syncs, if a crash can lose them.
+ * - Timers, if the step's note can be about them.
+ */
+import { groupBy, isLost, nameOf, type TraceEffect, type TraceStep } from 'harness/trace';
 import type { Facts, Sent } from './facts.ts';
-import { isLost, isOutput } from './run.ts';
+import { isOutput } from './run.ts';
 
-/** In their order. A message that a row draws is left out, unless it may be the mistake. */
+/** In their order. */
 export function effectsToTell(
   step: TraceStep,
   isDrawn: (message: Sent) => boolean,
@@ -14,22 +23,21 @@ export function effectsToTell(
   const all = step.effects.filter(({ type }) => type !== 'log');
   const front = all.filter((one) => (chosen && nameOf(one) === nameOf(chosen)) || !isBackground(one, facts));
   const isQuestion = facts.detail === 'question';
-  const isInFull = isQuestion ? isBlamed || !front.some(isOutput) : isBlamed && chosen === undefined;
-  if (isInFull) return front.length > 0 ? front : all;
-  const showsStorage = needsStorage(step, facts);
-  // One drawn message is enough to follow a step that only leads to others.
+  const isSilent = !front.some(isOutput);
+  const mayAllBeWrong = isQuestion ? isBlamed || isSilent : isBlamed && chosen === undefined;
+  if (mayAllBeWrong) return front.length > 0 ? front : all;
+
+  const tellsIndications = chosen === undefined || !isOutput(chosen);
   const isFollowed = facts.detail === 'brief' && !note && !chosen && facts.sentBy(step).some(isDrawn);
-  const sends = new Set(
-    messagesToTell(step, facts)
-      .filter((message) => isQuestion || isBlamed || !(isFollowed || isDrawn(message)))
-      .flatMap(({ copies }) => copies),
-  );
+  const isShown = (one: Sent): boolean => isDrawn(one) || (isFollowed && !isCutOff(one));
+  const messages = newsOf(step, facts).filter((one) => isQuestion || isBlamed || !isShown(one));
+  const tellsStorage = needsStorage(step, facts);
+  const tellsTimers = Boolean(note) && chosen === undefined && (step.event.type === 'timer' || isSilent);
   return front.filter((one) => {
-    if (one.type === 'send') return sends.has(one);
+    if (one.type === 'send') return messages.some(({ copies }) => copies.includes(one));
     if (one === chosen) return true;
-    if (one.type === 'emit') return chosen === undefined || !isOutput(chosen);
-    if (one.type === 'put' || one.type === 'sync') return showsStorage;
-    return Boolean(note) && chosen === undefined && (step.event.type === 'timer' || !front.some(isOutput));
+    if (one.type === 'emit') return tellsIndications;
+    return one.type === 'put' || one.type === 'sync' ? tellsStorage : tellsTimers;
   });
 }
 
@@ -37,7 +45,7 @@ export function effectsToTell(
 export function lostBy(steps: readonly TraceStep[], facts: Facts): readonly (readonly [Sent, ...Sent[]])[] {
   const lost = steps
     .filter((step) => !facts.keyOf(step)?.isBlamed && chosenEffect(step, facts) === undefined)
-    .map((step) => messagesToTell(step, facts))
+    .map((step) => newsOf(step, facts))
     .filter((messages) => facts.detail === 'whole' || messages.every(({ copies }) => copies.every(isLost)))
     .flat()
     .filter(({ copies, arrivals }) => copies.every(isLost) && arrivals.length === 0);
@@ -48,23 +56,32 @@ export function chosenEffect(step: TraceStep, { keyOf }: Facts): TraceEffect | u
   return step.effects.filter(({ type }) => type !== 'log')[keyOf(step)?.effect ?? -1];
 }
 
-function messagesToTell(step: TraceStep, facts: Facts): readonly Sent[] {
+/** If an output is chosen, only that is news. Otherwise all messages are, but a brief picture skips the routine of unblamed steps. */
+function newsOf(step: TraceStep, facts: Facts): readonly Sent[] {
   const chosen = chosenEffect(step, facts);
   const all = facts.sentBy(step);
   if (chosen && isOutput(chosen)) return all.filter(({ copies }) => copies.some((one) => one === chosen));
-  const front = all.filter(({ copies }) => !isBackground(copies[0], facts));
-  const key = facts.keyOf(step);
-  if (facts.detail !== 'brief' || key?.isBlamed) return front;
-  // An indication or a vote says more than the messages that announce it.
-  if (step.effects.some(({ type }) => type === 'emit')) return [];
-  if (step.event.type !== 'deliver') return front;
-  const [logStart, logEnd] = step.logRange ?? [];
-  if (key === undefined || logStart !== logEnd) return [];
-  // A reply that arrives is routine.
-  return front.filter(({ copies }) => key.note || copies.length > 1 || copies.every(isLost));
+  const skipsRoutine = facts.detail === 'brief' && !facts.keyOf(step)?.isBlamed;
+  return all.filter((one) => !isBackground(one.copies[0], facts) && !(skipsRoutine && isRoutine(one, facts)));
 }
 
-export function isBackground(part: TraceEffect | TraceStep['event'], { background = [] }: Facts): boolean {
+/** A routine message announces its step's indication or vote, or is a plain reply. One that a key step lost to a cut never is. */
+function isRoutine(message: Sent, { keyOf }: Facts): boolean {
+  const { step, copies } = message;
+  const key = keyOf(step);
+  if (key && isCutOff(message)) return false;
+  if (step.effects.some(({ type }) => type === 'emit')) return true;
+  if (step.event.type !== 'deliver') return false;
+  const hasVoted = step.logRange?.[0] !== step.logRange?.[1];
+  const isPlainReply = key === undefined || (!key.note && copies.length === 1 && !isLost(copies[0]));
+  return hasVoted || isPlainReply;
+}
+
+function isCutOff({ copies }: Sent): boolean {
+  return copies.some(({ fate }) => fate === 'cut');
+}
+
+function isBackground(part: TraceEffect, { background = [] }: Facts): boolean {
   return background.includes(nameOf(part));
 }
 

@@ -1,6 +1,6 @@
-import { groupBy, type JsonValue, type TraceStep } from 'harness/trace';
+import { groupBy, type JsonValue, sendOf, type TraceStep } from 'harness/trace';
 import { type Lanes, lanesOf } from './lanes.ts';
-import { type Key, type Run, type Send, sendOf } from './run.ts';
+import type { Key, Run, Send } from './run.ts';
 
 /** How much the rows say. `brief`: what matters. `whole`: every message, once. `question`: each step lists all that it sent. */
 export type Detail = 'brief' | 'whole' | 'question';

@@ -1,7 +1,7 @@
 /** Which steps share a row. */
-import { happenedBefore, type TraceStep } from 'harness/trace';
+import { happenedBefore, sendOf, type TraceStep } from 'harness/trace';
 import { type Facts, isMadeUp } from './facts.ts';
-import { isOutput, sendOf } from './run.ts';
+import { isOutput } from './run.ts';
 import { eventText } from './step-text.ts';
 
 export type Group = readonly [TraceStep, ...TraceStep[]];

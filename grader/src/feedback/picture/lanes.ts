@@ -1,5 +1,5 @@
-/** What each node holds in the one slot that a picture is about. */
-import type { Trace, TraceStep } from 'harness/trace';
+/** Whether each node is up, and what it has last announced for the one slot that a picture is about. */
+import type { TraceStep } from 'harness/trace';
 import { label } from '../../plain-text.ts';
 import type { Lane } from './row.ts';
 import type { Run } from './run.ts';
@@ -10,8 +10,8 @@ export interface Lanes {
   readonly values: readonly string[];
   /** By step, in the order of the nodes. */
   readonly after: ReadonlyMap<number, readonly Lane[]>;
-  /** The steps that give their node another value. */
-  readonly changing: ReadonlySet<TraceStep>;
+  /** The steps that change their node's lane, each with that lane before it. */
+  readonly before: ReadonlyMap<TraceStep, Lane>;
 }
 
 const MAX_VALUE = 40;
@@ -22,7 +22,8 @@ export function lanesOf(run: Run): Lanes {
   const slot = slotOf(run);
   const values = new Set<string>();
   const after = new Map<number, readonly Lane[]>();
-  const changing = new Set<TraceStep>();
+  const before = new Map<TraceStep, Lane>();
+  let down: readonly number[] = [];
   const lanes = nodes.map((): Lane => ({}));
   const finals = new Map<number, string | undefined>();
   let appliedCount = 0;
@@ -41,30 +42,26 @@ export function lanesOf(run: Run): Lanes {
     }
   };
   for (const step of steps) {
-    const own = nodes.indexOf(step.node ?? -1);
+    const { node = -1, event, logRange } = step;
+    const own = nodes.indexOf(node);
     // The trace also has the changes of steps that it leaves out.
-    applyUpTo(step.logRange?.[0]);
-    if (step.event.type === 'start' && lanes[own]?.isDown) lanes[own] = {};
-    const before = lanes[own]?.value;
-    applyUpTo(step.logRange?.[1]);
-    if (step.event.type === 'crash') lanes[own] = { isDown: !hasHiddenRestart(step, trace) };
-    if (![undefined, before].includes(lanes[own]?.value)) changing.add(step);
-    after.set(step.step, step.logRange ? [...lanes] : lanes.map(({ isDown }) => (isDown ? { isDown } : {})));
+    applyUpTo(logRange?.[0]);
+    const wasDown = event.type === 'start' && (event.again || down.includes(node));
+    const old: Lane = wasDown ? { isDown: true } : (lanes[own] ?? {});
+    applyUpTo(logRange?.[1]);
+    if (event.type === 'crash') lanes[own] = {};
+    down = step.down ?? downAfter(step, down);
+    const now = lanes.map((lane, i): Lane => (down.includes(nodes[i] ?? -1) ? { isDown: true } : lane));
+    if (wasDown || event.type === 'crash' || old.value !== now[own]?.value) before.set(step, old);
+    after.set(step.step, now);
   }
   const isLog = trace.hasClients || logChanges.some((one) => 'slot' in one && one.slot !== 1);
-  return { slot: isLog ? slot : undefined, values: [...values], after, changing };
+  return { slot: isLog ? slot : undefined, values: [...values], after, before };
 }
 
-/** Whether the node runs again, but the trace doesn't say since when. */
-function hasHiddenRestart(crash: TraceStep, { nodes, steps }: Trace): boolean {
-  const own = nodes.indexOf(crash.node ?? -1);
-  const next = steps.find(
-    ({ step, node, event, clock }) =>
-      step > crash.step &&
-      event.type !== 'lose' &&
-      (node === crash.node || (clock[own] ?? 0) > (crash.clock[own] ?? 0)),
-  );
-  return next !== undefined && next.event.type !== 'start';
+function downAfter({ node, event }: TraceStep, down: readonly number[]): readonly number[] {
+  if (node === undefined || event.type === 'lose') return down;
+  return event.type === 'crash' ? [...down, node] : down.filter((other) => other !== node);
 }
 
 /** A slot that the key steps change: one with rival values, the blamed step's, or else the lowest, since later ones only reveal the harm. */

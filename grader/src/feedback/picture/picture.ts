@@ -1,19 +1,28 @@
 /**
  * Turns a run into the one list of rows (`row.ts`) that every report shows. All of this is pure, and also runs in the browser.
  *
- * `select.ts` adds what explains the key steps, while there is room. `groups.ts` joins the steps that got one message. Each group
+ * The harness's `evidence/shown.ts` chooses the steps. `groups.ts` joins the steps that got one message. Each group
  * becomes a row, with words from `effects.ts` and `step-text.ts`, and the nodes' values from `lanes.ts`. A row states only what the
  * trace has, and stays true if other rows are left out. `draw/` renders the rows as text or as SVG, and never sees the trace.
  */
-import { groupBy, type TraceStep } from 'harness/trace';
+import {
+  beginsCut,
+  cutBehind,
+  groupBy,
+  isLost,
+  MAX_ROWS,
+  sendOf,
+  stepsToShow,
+  type TraceStep,
+} from 'harness/trace';
 import { plainText } from '../../plain-text.ts';
 import { effectsToTell, lostBy } from './effects.ts';
 import { type Facts, factsOf, isLate, isMadeUp, receivedBy, type Sent } from './facts.ts';
+import { changeText, withGaps } from './gaps.ts';
 import { type Group, groupsOf } from './groups.ts';
 import { formatNodes } from './node-ids.ts';
-import { type Arrow, type Picture, type Row, takesPart } from './row.ts';
-import { isLost, isOutput, type Run, sendOf } from './run.ts';
-import { MAX_ROWS, selectSteps } from './select.ts';
+import type { Arrow, Lane, Picture, Row } from './row.ts';
+import { isOutput, type Run } from './run.ts';
 import { effectsText, eventText } from './step-text.ts';
 
 /** A message can have thousands. */
@@ -31,17 +40,59 @@ const KINDS: Partial<Record<TraceStep['event']['type'], Row['kind']>> = {
 /** The key steps, and what explains them. */
 export function keyPicture(run: Run): Picture {
   const facts = factsOf(run, 'brief');
-  const picture = pictureOf(selectSteps(facts), facts);
+  const keys = run.keys.flatMap(({ step }) => facts.numbered(step) ?? []);
+  const shown = stepsToShow(keys, run.trace, {
+    background: run.background ?? [],
+    rowCount: (steps) => rowCountOf(groupsOf(steps, facts), facts),
+    hasNote: (step) => Boolean(facts.keyOf(step)?.note),
+    isLate: (arrival, among) => isLate(arrival, among, facts),
+    standsOut: (step) => facts.lanes.before.has(step) || isMadeUp(step, facts),
+  });
+  return withGaps(withoutBystanders(pictureOf(shown, facts)));
+}
+
+function rowCountOf(groups: readonly Group[], facts: Facts): number {
+  const gaps = lanesAround(groups, facts).filter(({ before }, i, all) =>
+    before.some((lane, k) => changeText(all[i - 1]?.after[k] ?? {}, lane, facts.lanes.slot) !== ''),
+  );
+  return groups.length + gaps.length + groups.flatMap((group) => lostBy(group, facts)).length;
+}
+
+/** The lanes before and after the steps of each group. A step that has moved up takes its lane along. */
+function lanesAround(
+  groups: readonly Group[],
+  { trace: { nodes }, lanes }: Facts,
+): readonly Record<'before' | 'after', readonly Lane[]>[] {
+  const latest = new Map<number | undefined, number>();
+  return groups.map((group) => {
+    for (const { node, step } of group) latest.set(node, step);
+    const after = nodes.map(
+      (node, k) => lanes.after.get(Math.max(group[0].step, latest.get(node) ?? 0))?.[k] ?? {},
+    );
+    const before = after.map((lane, k) => {
+      const own = group.filter(({ node }) => node === nodes[k]);
+      return own.map((step) => lanes.before.get(step)).find(Boolean) ?? lane;
+    });
+    return { before, after };
+  });
+}
+
+function withoutBystanders(picture: Picture): Picture {
   if (picture.nodes.length <= MAX_LANES) return picture;
   const isIn = (node: number | undefined, row: Row): boolean =>
-    takesPart(node, row) || row.arrows.some(({ to }) => to === node);
+    row.steps.some((one) => one.node === node) ||
+    row.arrows.some(({ from, to }) => from === node || to === node);
   const isKept = (_: unknown, i: number): boolean => picture.rows.some((row) => isIn(picture.nodes[i], row));
-  const rows = picture.rows.map((row) => ({ ...row, lanes: row.lanes.filter(isKept) }));
+  const rows = picture.rows.map((row) => ({
+    ...row,
+    lanes: row.lanes.filter(isKept),
+    lanesBefore: row.lanesBefore?.filter(isKept),
+  }));
   return { ...picture, nodes: picture.nodes.filter(isKept), rows };
 }
 
 export function wholePicture(run: Run, steps: readonly TraceStep[] = run.trace.steps): Picture {
-  return pictureOf(new Set(steps), factsOf(run, 'whole'));
+  return withGaps(pictureOf(new Set(steps), factsOf(run, 'whole')));
 }
 
 /** Only the key steps, with all that they sent. A stored question has its own `groups`. */
@@ -58,13 +109,13 @@ function pictureOf(shown: ReadonlySet<TraceStep>, facts: Facts, groups = groupsO
   const lost = new Set(losses.flat(2));
   const isDrawn = (message: Sent): boolean =>
     lost.has(message) || message.arrivals.some((one) => shown.has(one));
-  /** By node. A step that has moved up takes its lane along. */
-  const latest = new Map<number | undefined, number>();
+  const around = lanesAround(groups, facts);
+  const cuts = new Map<Row, readonly TraceStep[]>();
   const rows = groups.flatMap((group, i): Row[] => {
     const [first] = group;
-    for (const { node, step } of group) latest.set(node, step);
     const keys = group.map(facts.keyOf);
     const arrows = arrowsOf(group, shown, facts);
+    const { before, after = [] } = around[i] ?? {};
     const row: Row = {
       kind: KINDS[first.event.type] ?? 'local',
       steps: group.map(({ step, node }) => ({ step, node })),
@@ -74,11 +125,12 @@ function pictureOf(shown: ReadonlySet<TraceStep>, facts: Facts, groups = groupsO
       does: oneLine(doesText(group, isDrawn, facts)),
       note: oneLine(keys.find((key) => key?.note)?.note ?? ''),
       isWrong: keys.some((key) => key?.isWrong),
-      lanes: trace.nodes.map(
-        (node, k) => lanes.after.get(Math.max(first.step, latest.get(node) ?? 0))?.[k] ?? {},
-      ),
+      lanes: after,
+      lanesBefore: facts.detail === 'question' ? undefined : before,
       rank: Math.min(...group.map((step) => ranks.get(step) ?? 0)),
     };
+    if (facts.detail === 'brief')
+      cuts.set(row, cutsShownBy(group, row, losses[i]?.flat() ?? [], isDrawn, facts));
     return [row, ...(losses[i] ?? []).map((messages) => lostRow(messages, row))];
   });
   const hasValues = rows.some((row) => row.lanes.some(({ value }) => value !== undefined));
@@ -88,8 +140,31 @@ function pictureOf(shown: ReadonlySet<TraceStep>, facts: Facts, groups = groupsO
     needsTimes: rows.filter(({ kind }) => kind === 'timer').length > 1,
     slot: hasValues ? lanes.slot : undefined,
     values: lanes.values,
-    rows,
+    rows: facts.detail === 'brief' ? rows.flatMap((row) => tiedToLoss(row, cuts, facts)) : rows,
   };
+}
+
+/** The cuts behind the losses that a group shows: in its words, as crosses, or in the rows of its `lost` messages. */
+function cutsShownBy(
+  group: Group,
+  row: Row,
+  lost: readonly Sent[],
+  isDrawn: (message: Sent) => boolean,
+  facts: Facts,
+): readonly TraceStep[] {
+  const told = group.map((step) => ({ step, copies: effectsToTell(step, isDrawn, facts) }));
+  const crossed = row.arrows.some((one) => one.isLost) ? receivedBy(group[0], facts) : undefined;
+  return [...told, ...lost, ...(crossed ? [crossed] : [])].flatMap(({ step, copies }) =>
+    copies.flatMap((one) => cutBehind(one, step, facts.trace) ?? []),
+  );
+}
+
+/** A cut without a note only explains losses. It ranks after the first row with one, so no picture has it alone. */
+function tiedToLoss(row: Row, cuts: ReadonlyMap<Row, readonly TraceStep[]>, facts: Facts): readonly Row[] {
+  const step = facts.numbered(row.steps[0]?.step);
+  if (step === undefined || !beginsCut(step) || row.note !== '') return [row];
+  const ranks = [...cuts].filter(([, shown]) => shown.includes(step)).map(([{ rank }]) => rank);
+  return ranks.length === 0 ? [] : [{ ...row, rank: Math.max(row.rank, Math.min(...ranks) + 0.5) }];
 }
 
 /** When a row begins, or when its noted step happens. A question must not single one out. */
@@ -110,7 +185,17 @@ function lostRow(messages: readonly [Sent, ...Sent[]], sender: Row): Row {
   const arrows = messages.flatMap(lostArrows);
   const text = oneLine(messages[0].text);
   const does = arrows.length > 1 ? 'all lost' : 'lost';
-  return { ...sender, kind: 'message', steps: [], text, arrows, does, note: '', isWrong: false };
+  return {
+    ...sender,
+    kind: 'message',
+    steps: [],
+    text,
+    arrows,
+    does,
+    note: '',
+    isWrong: false,
+    lanesBefore: sender.lanes,
+  };
 }
 
 function arrowsOf(group: Group, shown: ReadonlySet<TraceStep>, facts: Facts): readonly Arrow[] {

@@ -12,9 +12,9 @@ export interface Picture {
   readonly rows: readonly Row[];
 }
 
-/** A message with all its receivers or all its senders, or another event. */
+/** A message with all its receivers or all its senders, another event, or a gap: steps that are left out. */
 export interface Row {
-  readonly kind: 'message' | 'timer' | 'crash' | 'network' | 'local';
+  readonly kind: 'message' | 'timer' | 'crash' | 'network' | 'local' | 'gap';
   /** None if the message was lost everywhere. A change of the network has no node. */
   readonly steps: readonly { readonly step: number; readonly node?: number | undefined }[];
   /** Such as `410` or `101–103`. */
@@ -28,6 +28,8 @@ export interface Row {
   readonly isWrong: boolean;
   /** After the row, in the order of the nodes. */
   readonly lanes: readonly Lane[];
+  /** Without the changes of the row's own steps. Absent in a question, whose stored rows have no gaps. */
+  readonly lanesBefore?: readonly Lane[] | undefined;
   /** A short picture leaves out the rows with the highest ranks. */
   readonly rank: number;
 }
@@ -47,15 +49,10 @@ export interface Lane {
   readonly isDown?: boolean;
 }
 
-/** Keeps the most important rows. */
-export function shrunk(picture: Picture, maxRows: number): Picture {
-  const kept = new Set(picture.rows.toSorted((a, b) => a.rank - b.rank).slice(0, Math.max(0, maxRows)));
-  return { ...picture, rows: picture.rows.filter((row) => kept.has(row)) };
-}
-
-/** Whether the node takes a step in the row, or sent its message. */
-export function takesPart(node: number | undefined, { steps, arrows }: Row): boolean {
-  return steps.some((step) => step.node === node) || arrows.some(({ from }) => from === node);
+/** What the colors of the lanes mean, if they have any. They come from a node's outputs, and not from its memory. */
+export function captionOf({ rows, slot }: Picture): string {
+  if (rows.every(({ lanes }) => lanes.every(({ value }) => value === undefined))) return '';
+  return slot === undefined ? 'colors: last announced' : `colors: confirmed in slot ${slot}`;
 }
 
 /** The index of each step's row. */

@@ -1,4 +1,4 @@
-import { formatMessage, type JsonValue, type Trace, type TraceEffect, type TraceStep } from 'harness/trace';
+import { formatMessage, type JsonValue, type Trace, type TraceEffect } from 'harness/trace';
 
 /** Formats a message, request or indication. */
 export type Format = (message: JsonValue) => string;
@@ -43,16 +43,6 @@ export function typeOf(message: JsonValue): string {
   return typeof type === 'string' ? type : '?';
 }
 
-/** Shrinking withholds messages that don't matter. To the nodes, that is a loss. */
-export function isLost({ fate }: Send): boolean {
-  return fate !== 'sent' && fate !== 'duplicated';
-}
-
 export function isOutput({ type }: TraceEffect): boolean {
   return type === 'send' || type === 'emit';
-}
-
-/** The number of the step that sent the message of this one. */
-export function sendOf({ event }: TraceStep): number | undefined {
-  return event.type === 'deliver' ? event.send : undefined;
 }

@@ -5,6 +5,7 @@ import {
   formatStep,
   formatValue,
   groupBy,
+  isLost,
   nameOf,
   type TraceEffect,
   type TraceStep,
@@ -12,7 +13,7 @@ import {
 import { chosenEffect } from './effects.ts';
 import { type Facts, isMadeUp } from './facts.ts';
 import { formatIds } from './node-ids.ts';
-import { isLost, isOutput, type Send } from './run.ts';
+import { isOutput, type Send } from './run.ts';
 
 /** Of more messages or indications of one type, a step shows only the first. */
 const MAX_OF_TYPE = { minor: 2, noted: 3 };

@@ -27,7 +27,12 @@ export function nextFailure(result: Scored): NextFailure | undefined {
   const isTooEarly = ({ check }: NextFailure): boolean =>
     result.stages !== undefined &&
     result.checks.some((one) => isUnwritten(one) && positionOf(one, result) < positionOf(check, result));
-  return [limitingCause(result, failures), failures[0]].find((one) => one !== undefined && !isTooEarly(one));
+  const next = [limitingCause(result, failures), failures[0]].find(
+    (one) => one !== undefined && !isTooEarly(one),
+  );
+  const basic = failures.find((one) => one.check.isBasic && one.check.verdict === 'fail' && !isTooEarly(one));
+  // Nodes that make no progress keep trying, so too many messages may be only a symptom.
+  return next?.failure.run?.isTooCostly ? (basic ?? next) : next;
 }
 
 /** The run that cuts the score, or an earlier and simpler failure: a direct call, or a run with the same cause. */

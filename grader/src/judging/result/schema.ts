@@ -126,6 +126,8 @@ export const CheckFailure = z.object({
       isUnshrunk: z.literal(true).optional(),
       /** The clients that got no answer, if no step broke a rule. */
       waitingClients: z.array(z.int()).readonly().optional(),
+      /** The nodes sent more messages than the check's upper limit. */
+      isTooCostly: z.literal(true).optional(),
       /** The steps that led to the violation. */
       trace: Trace.optional(),
       /** The numbers that the steps of `trace` have in the whole run, if they differ. */

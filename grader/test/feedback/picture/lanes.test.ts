@@ -4,6 +4,7 @@ import { readLab } from '../../../src/course/catalogue.ts';
 import { idsOf, readRuleExamples } from '../../../src/course/rule-examples.ts';
 import { examplePage } from '../../../src/feedback/examples/example-page.ts';
 import { pictureLines } from '../../../src/feedback/picture/draw/text.ts';
+import { pictureSvg } from '../../../src/feedback/viewer/export/svg.tsx';
 
 const examples = [5, 6]
   .map((number) => readLab(number))
@@ -28,17 +29,10 @@ it('shows the slot of a lost deposit, and not that of the read that reveals the 
   expect(['5.34', '6.34'].map((id) => pictureOf(id).slot)).toEqual([1, 2]);
 });
 
-it('names a new value of a lane in the terminal, unless its row does', () => {
-  const lines = pictureLines(pictureOf('6.13'), { width: 200, colour: new Chalk({ level: 0 }) });
-  expect(lines.filter((line) => line.includes('['))).toEqual([
-    expect.stringMatching(/append\(term 1, entry 1.*\[node 1, slot 1: a \+ 1 \(100\/1\)\]/),
-  ]);
-});
-
-it('gives neither text nor color to a value that no row is about', () => {
-  const picture = pictureOf('6.13');
-  const rows = picture.rows.filter(({ text }) => text.startsWith('append'));
-  const linesOf = (values) =>
-    pictureLines({ ...picture, rows, values }, { width: 200, colour: new Chalk({ level: 1 }) });
-  expect(linesOf(picture.values)).toEqual(linesOf([]));
+it('says what the colors mean, and states no value that a row lacks', () => {
+  const textOf = (level) =>
+    pictureLines(pictureOf('6.13'), { width: 200, colour: new Chalk({ level }) }).join('\n');
+  expect(textOf(1)).toContain('colors: confirmed in slot 1');
+  expect(pictureSvg(pictureOf('6.13'))).toContain('colors: confirmed in slot 1');
+  expect(textOf(0)).not.toContain('slot 1');
 });

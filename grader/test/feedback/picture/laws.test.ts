@@ -5,8 +5,9 @@ import stringWidth from 'string-width';
 import { expect, it } from 'vitest';
 import { layOut } from '../../../src/feedback/picture/draw/layout.ts';
 import { pictureLines } from '../../../src/feedback/picture/draw/text.ts';
+import { shrunk } from '../../../src/feedback/picture/gaps.ts';
 import { keyPicture, wholePicture } from '../../../src/feedback/picture/picture.ts';
-import { rowsByStep, shrunk } from '../../../src/feedback/picture/row.ts';
+import { rowsByStep } from '../../../src/feedback/picture/row.ts';
 import { pictureSvg } from '../../../src/feedback/viewer/export/svg.tsx';
 import { runs } from './random-runs.ts';
 

@@ -131,3 +131,31 @@ it('escapes and shortens the text of a submission', () => {
   expect(svg).toContain('&lt;/style>&lt;script>');
   expect(svg.length).toBeLessThan(30_000);
 });
+
+it('shows the cut that lost a message, and no other', () => {
+  const change = (one, more) => [undefined, { type: 'network', change: one, ...more }];
+  const isolation = { type: 'isolate', node: 1, direction: 'both' };
+  const trace = traceOf(
+    change({ type: 'cut', from: 0, to: 1 }),
+    change({ type: 'partition', groups: [[0, 1], [2]] }),
+    change(isolation),
+    change(isolation, { isOver: true }),
+    [0, TIMER, send(1, ASK, 'cut')],
+  );
+  const { rows } = pictureOf(trace, { step: 5, role: 'wrong' }, { step: 2, role: 'context' });
+  expect(rows.map(({ steps }) => steps[0].step)).toEqual([1, 5]);
+});
+
+it('says that steps are left out where a lane changes without its step', () => {
+  const { steps, ...trace } = traceOf([0, TIMER], [1, TIMER]);
+  const short = { ...trace, steps: [steps[0], { ...steps[1], down: [2] }] };
+  const picture = pictureOf(short, { step: 2, role: 'wrong' }, { step: 1, role: 'context' });
+  expect(textOf(picture)).toMatch(/│ {4}│ {7}steps left out +node 2: down\n/);
+});
+
+it('draws a sender as a ring and a receiver as a dot, as the terminal does', () => {
+  const svg = pictureSvg(STALL);
+  expect(svg).toContain('<circle class="ring"');
+  expect(svg).toContain('class="mark mark-message"');
+  expect(svg).toContain('.ring{fill:var(--paper)}');
+});

@@ -69,6 +69,14 @@ describe('the sheet', () => {
     expect(nextFailure(result)?.name).toBe('c1');
   });
 
+  it('explains a failed basic scenario before too many messages', () => {
+    const result = scored([
+      { points: 1, failure: broken('3.2', { run: { steps: 1, isTooCostly: true } }) },
+      { points: 1, stage: 'second', isBasic: true, failure: STUCK },
+    ]);
+    expect(nextFailure(result)?.name).toBe('c1');
+  });
+
   it('explains first the check with sockets that another one builds on', () => {
     const result = scored([
       { points: 1, failure: broken('3.1') },

@@ -1,6 +1,6 @@
 import { type Claim, titleOf } from '../../node/guarantee.ts';
 import type { NodeId } from '../../node/node.ts';
-import type { Counted } from './topic.ts';
+import type { Counted, Link } from './topic.ts';
 
 /** Thrown when a property of a run is violated. */
 export class PropertyViolation extends Error {
@@ -57,6 +57,8 @@ export class TooManySteps extends Error {
     readonly call: string,
     message: string,
     readonly isLoop = false,
+    /** Where the message of the loop was about to arrive. */
+    readonly link?: Link,
   ) {
     super(message);
     this.name = 'TooManySteps';

@@ -73,6 +73,7 @@ export class StepLimit {
       call,
       `messages go back and forth without progress: ${texts.join(', and ')}`,
       true,
+      { from: hop.from, to: hop.to },
     );
   }
 }

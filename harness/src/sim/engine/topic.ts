@@ -9,9 +9,15 @@ export type Topic =
   | { readonly type: 'history'; readonly operations: readonly ClientOperation[] }
   | { readonly type: 'stall'; readonly waiting?: Waiting | undefined }
   | { readonly type: 'count'; readonly counted: Counted }
-  | { readonly type: 'thrown' }
+  /** With `loop`, messages went back and forth, and the run was stopped before one arrived on this link. */
+  | { readonly type: 'thrown'; readonly loop?: Link | undefined }
   /** The check didn't say. */
   | { readonly type: 'other' };
+
+export interface Link {
+  readonly from: number;
+  readonly to: number;
+}
 
 /** A client has had no answer since this time. */
 export interface Waiting {
@@ -32,4 +38,6 @@ export interface Counted {
   /** So many of them were sent before the count began. */
   readonly since: number;
   readonly max: number;
+  /** Fewer messages would pass too. */
+  readonly isLimit?: boolean;
 }

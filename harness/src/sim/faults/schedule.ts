@@ -1,5 +1,6 @@
 import type { NodeId } from '../../node/node.ts';
 import type { Simulation } from '../engine/simulation.ts';
+import { cutLinks, mapNodes } from '../network/cut-links.ts';
 import type { Conditions } from '../network/network.ts';
 import type { LinkFault } from '../network/network-change.ts';
 import type { AdversaryPlan } from './adversary-plan.ts';
@@ -84,7 +85,7 @@ function begin(fault: Fault, run: Simulation, stableAt: number): void {
 
 function beginLinkFault(fault: LinkFault, run: Simulation, end: (action: () => void) => void): void {
   const { network } = run;
-  const change = withIds(fault, run);
+  const change = mapNodes(fault, (position) => idAt(run, position));
   run.recordNetworkChange(change);
   if (fault.type === 'slow') {
     const { from, to, ms } = fault;
@@ -105,49 +106,4 @@ function beginLinkFault(fault: LinkFault, run: Simulation, end: (action: () => v
 
 function idAt({ ids }: Simulation, position: number): NodeId {
   return ids[position] ?? position;
-}
-
-/** The network knows nodes by their positions, and a trace by their ids. */
-function withIds(fault: LinkFault, run: Simulation): LinkFault {
-  const id = (position: number): NodeId => idAt(run, position);
-  if ('groups' in fault) return { ...fault, groups: fault.groups.map((group) => group.map(id)) };
-  if ('from' in fault) return { ...fault, from: id(fault.from), to: id(fault.to) };
-  return 'node' in fault ? { ...fault, node: id(fault.node) } : fault;
-}
-
-type Cut = Exclude<LinkFault, { type: 'slow' }>;
-
-/** The links that a fault cuts, one way each. */
-export function cutLinks(fault: Cut, count: number): [number, number][] {
-  const isCut = (from: number, to: number): boolean => {
-    switch (fault.type) {
-      case 'partition': {
-        const groupOf = (node: number) => {
-          const at = fault.groups.findIndex((group) => group.includes(node));
-          return at < 0 ? fault.groups.length - 1 : at;
-        };
-        return groupOf(from) !== groupOf(to);
-      }
-      case 'cut':
-        return from === fault.from && to === fault.to;
-      case 'isolate':
-        return (
-          (from === fault.node && fault.direction !== 'in') ||
-          (to === fault.node && fault.direction !== 'out')
-        );
-      case 'bridge': {
-        const half = (node: number) => ((node - fault.node + count) % count) * 2 <= count;
-        return from !== fault.node && to !== fault.node && half(from) !== half(to);
-      }
-      case 'ring': {
-        const apart = (from - to + count) % count;
-        return apart !== 1 && apart !== count - 1;
-      }
-    }
-  };
-  const links: [number, number][] = [];
-  for (let from = 0; from < count; from++) {
-    for (let to = 0; to < count; to++) if (from !== to && isCut(from, to)) links.push([from, to]);
-  }
-  return links;
 }

@@ -178,6 +178,8 @@ export const TraceStep = z.strictObject({
   clock: z.array(z.int()).readonly(),
   /** How many of the trace's `logChanges` had happened before and after the step. */
   logRange: z.tuple([z.int(), z.int()]).readonly().optional(),
+  /** The nodes that are down after the step. Only a shortened trace needs it. */
+  down: z.array(NodeId).readonly().optional(),
   details: StepDetails.optional(),
   /** @deprecated Only in printed results; use `details`. */
   inside: StepDetails.optional(),

@@ -1,14 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { schedules } from '../../../src/sim/faults/random-schedules.ts';
-import {
-  cutLinks,
-  type Fault,
-  plan,
-  type Schedule,
-  STABLE,
-  stabilize,
-} from '../../../src/sim/faults/schedule.ts';
+import { type Fault, plan, type Schedule, STABLE, stabilize } from '../../../src/sim/faults/schedule.ts';
+import { cutLinks } from '../../../src/sim/network/cut-links.ts';
 import { ALL_FAULTS } from '../random-traces.ts';
 import { simulate, startAll, traceOf } from '../scripted-node.ts';
 

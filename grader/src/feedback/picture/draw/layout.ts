@@ -1,5 +1,5 @@
 /** The four columns of a picture, in px: time, event, lanes, and what the nodes did. Long texts wrap, and their row grows. */
-import { type Lane, type Picture, type Row, rowsByStep, takesPart } from '../row.ts';
+import { captionOf, type Lane, type Picture, type Row, rowsByStep } from '../row.ts';
 import { BOLD, widthOf, wrap } from './measure.ts';
 
 export interface Layout {
@@ -70,7 +70,7 @@ export function layOut(picture: Picture, maxWidth: number, spacing: keyof typeof
   const timeEnd = PADDING + widest([picture.unit, ...rows.map(({ at }) => at)].map(widthOf));
   const room = Math.max(2 * MIN_TEXT, maxWidth - timeEnd - pitch * nodes.length - 2 * PADDING);
   const textNeed = widest(rows.map(({ text }) => widthOf(text)));
-  const doesNeed = Math.max(MIN_TEXT, widest(rows.map(named).map(remarkWidth)));
+  const doesNeed = Math.max(MIN_TEXT, widthOf(captionOf(picture)), widest(rows.map(named).map(remarkWidth)));
   const textWidth =
     spacing === 'growing' ? room / 2 : Math.min(textNeed, Math.max(room / 2, room - doesNeed));
   const doesWidth = Math.min(doesNeed, room - textWidth);
@@ -103,7 +103,7 @@ export function layOut(picture: Picture, maxWidth: number, spacing: keyof typeof
   };
 }
 
-/** A color begins with a badge. A value from a step that is left out waits for a row in which its node takes part. */
+/** A color begins with a badge. */
 function lanesOf(
   row: Row,
   above: PlacedRow | undefined,
@@ -115,7 +115,7 @@ function lanesOf(
     const acts = row.steps.some(({ node }) => node === nodes[i]);
     const isNew = lane.value !== before?.value || (acts && lane.isFinal && !before?.isFinal);
     if (lane.value === undefined || !isNew) return lane;
-    return takesPart(nodes[i], row) ? { ...lane, badge: badges.get(lane.value) ?? [] } : {};
+    return { ...lane, badge: badges.get(lane.value) ?? [] };
   });
 }
 

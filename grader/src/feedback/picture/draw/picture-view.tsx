@@ -1,6 +1,6 @@
 /** Draws a picture as SVG. The page must include `THEME` and `PICTURE_STYLE`. */
 import type { ComponentChildren, JSX, SVGAttributes } from 'preact';
-import { coloredPieces, type Row } from '../row.ts';
+import { captionOf, coloredPieces, type Row } from '../row.ts';
 import { HEADING, type Layout, LINE, NOTE_GAP } from './layout.ts';
 import { Arrows, Lanes, Marks, type RowProps } from './shapes.tsx';
 import { colorClass } from './style.ts';
@@ -57,7 +57,8 @@ export function PictureView({ layout, sight, selected, onSelect }: PictureProps)
 
 /** It stands above y = 0. */
 export function Heading({ layout }: { readonly layout: Layout }): JSX.Element {
-  const { nodes, unit, slot } = layout.picture;
+  const { nodes, unit } = layout.picture;
+  const caption = captionOf(layout.picture);
   return (
     <g transform="translate(0 -10)">
       <text class="time" x={layout.timeEnd}>
@@ -66,7 +67,11 @@ export function Heading({ layout }: { readonly layout: Layout }): JSX.Element {
       {nodes.map((node) => (
         <text key={node} class="name" x={layout.xOf(node)}>{`node ${node}`}</text>
       ))}
-      {slot !== undefined && <text class="caption" x={layout.doesStart}>{`lanes show slot ${slot}`}</text>}
+      {caption && (
+        <text class="caption" x={layout.doesStart}>
+          {caption}
+        </text>
+      )}
     </g>
   );
 }

@@ -74,7 +74,7 @@ function Arrival({ layout, placed, arrow: { from, to, since } }: ArrowProps): JS
         d={`M${start} ${origin.y}${isBent ? `L${near} ${origin.y + origin.height / 2}L${far} ${y - 8}l${4 * side} 8` : ''}L${end} ${y}`}
       />
       <path d="M1 0l-10 -4.5v9z" transform={`translate(${end} ${y}) rotate(${Math.round(angle)})`} />
-      <circle cx={xOf(from)} cy={origin.y} r={4} />
+      <circle class="ring" cx={xOf(from)} cy={origin.y} r={4.5} />
     </g>
   );
 }
@@ -105,7 +105,7 @@ function Loss({ layout: { xOf }, placed: { y, row }, arrow: { from, to } }: Arro
       {row.arrows.every(({ since }) => since === undefined) && (
         <>
           <path class="shaft" d={`M${xOf(from)} ${y}H${end}`} />
-          <circle cx={xOf(from)} cy={y} r={4} />
+          <circle class="ring" cx={xOf(from)} cy={y} r={4.5} />
         </>
       )}
       <path d={cross(end, isPassed ? y + 8 : y, 4)} />
@@ -113,7 +113,7 @@ function Loss({ layout: { xOf }, placed: { y, row }, arrow: { from, to } }: Arro
   );
 }
 
-/** A ring receives and a dot sends, so a message to oneself is a dot in a ring. */
+/** As in the terminal, a dot takes a step and a ring sends. So a message to oneself is a dot in a ring. */
 export function Marks({
   layout,
   placed,
@@ -132,7 +132,7 @@ export function Marks({
       return (
         acts && (
           <g key={node}>
-            <path class={`mark mark-${row.kind}${state}`} d={markPath(placed, x)} />
+            <path class={`mark mark-${row.kind}${isOwn ? ' ring' : ''}${state}`} d={markPath(placed, x)} />
             {isOwn && <circle cx={x} cy={y} r={3} />}
           </g>
         )

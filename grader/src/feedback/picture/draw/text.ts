@@ -1,8 +1,13 @@
-/** Draws a picture for a terminal. `●` takes a step, `○` sent the message, and `×` didn't get it. */
+/**
+ * Draws a picture for a terminal. A row has its time, its lanes, and three texts: the event, what the nodes did, and the note. Each
+ * text continues the line if it fits there whole, and otherwise starts a new one.
+ */
 import stringWidth from 'string-width';
 import { abridged, type Terminal } from '../../../terminal-text.ts';
-import { formatIds, formatNodes } from '../node-ids.ts';
-import { coloredPieces, type Picture, type Row, rowsByStep, shrunk, takesPart } from '../row.ts';
+import { shrunk } from '../gaps.ts';
+import { formatIds } from '../node-ids.ts';
+import { captionOf, coloredPieces, type Picture, type Row } from '../row.ts';
+import { gridOf } from './text-grid.ts';
 
 const INDENT = '  ';
 const GAP = 2;
@@ -20,11 +25,11 @@ export function pictureLines(
   terminal: Terminal,
   maxRows = whole.rows.length,
 ): readonly string[] {
-  const picture = withValuesInWords(shrunk(whole, maxRows));
+  const picture = shrunk(whole, maxRows);
   const { nodes, rows, values } = picture;
   if (rows.length === 0) return [];
   const pitch = nodes.length * PITCH * 4 > terminal.width ? NARROW_PITCH : PITCH;
-  const times = rows.map(({ at }) => (picture.needsTimes && picture.unit === 'ms' ? `${at} ms  ` : ''));
+  const times = rows.map(({ at }) => (at && picture.needsTimes && picture.unit === 'ms' ? `${at} ms  ` : ''));
   const timeWidth = Math.max(...times.map(({ length }) => length));
   const start = (time = ''): string => INDENT + terminal.colour.dim(time.padStart(timeWidth));
   const grid = gridOf(picture, pitch);
@@ -39,78 +44,10 @@ export function pictureLines(
       return `${start(k === 0 ? times[i] : '')}${cells.join('')}${' '.repeat(cells.length > 0 ? GAP : 0)}${text}`;
     }),
   );
-  const names = nodes
-    .map((node) => `${node}`.padEnd(pitch))
-    .join('')
-    .trimEnd();
+  const caption =
+    terminal.colour.level > 0 && captionOf(picture).length + pitch <= width ? captionOf(picture) : '';
+  const names = `${nodes.map((node) => `${node}`.padEnd(pitch)).join('')}${caption}`.trimEnd();
   return nodes.length === 0 ? body : [start() + terminal.colour.dim(names), ...body];
-}
-
-/** A lane gets its color in a row that its node takes part in, and that row names the value. A value that no row is about is left out. */
-function withValuesInWords(picture: Picture): Picture {
-  const { nodes, values, slot } = picture;
-  const namedBy = (row: Row): string[] =>
-    coloredPieces(`${row.text} ${row.does}`, values).map(({ text }) => text);
-  const named = new Set<string | undefined>(picture.rows.flatMap(namedBy));
-  const rows: Row[] = [];
-  for (const row of picture.rows) {
-    const isNew = row.lanes.map(({ value }, i) => value && value !== rows.at(-1)?.lanes[i]?.value);
-    const canBegin = row.lanes.map(({ value }, i) => named.has(value) && takesPart(nodes[i], row));
-    const lanes = row.lanes.map((lane, i) => (isNew[i] && !canBegin[i] ? {} : lane));
-    const states = values.flatMap((value) => {
-      const holders = nodes.filter((_, i) => isNew[i] && lanes[i]?.value === value);
-      if (holders.length === 0 || namedBy(row).includes(value)) return [];
-      return `[${formatNodes(holders)}${slot === undefined ? '' : `, slot ${slot}`}: ${value}]`;
-    });
-    rows.push({ ...row, lanes, does: [row.does, ...states].join(' ').trim() });
-  }
-  return { ...picture, rows };
-}
-
-/** The characters of a row's lanes: in its first line, and in further ones. */
-interface Cells {
-  readonly own: string[];
-  readonly below: string[];
-}
-
-function gridOf({ nodes, rows }: Picture, pitch: number): readonly Cells[] {
-  const columnOf = (node: number): number => nodes.indexOf(node) * pitch;
-  const indexes = rowsByStep(rows);
-  const grid: Cells[] = [];
-  for (const [i, { kind, lanes, arrows, steps }] of rows.entries()) {
-    const below = [...lanes.map(({ isDown }) => (isDown ? ' ' : '│')).join(' '.repeat(pitch - 1))];
-    const own = below.map((cell) => (kind === 'network' ? '┄' : cell));
-    const arrived = arrows.filter(({ from, to, isLost }) => !isLost && from !== to);
-    const ends = arrived.map(({ from, to, since }) => {
-      const side = Math.sign(columnOf(to) - columnOf(from));
-      const passed = grid.slice((indexes.get(since) ?? i) + 1);
-      const tail = columnOf(from) + (passed.length > 0 ? 2 * side : 0);
-      const head = columnOf(to) - side;
-      drawDelay(passed, tail, side);
-      own.fill('─', Math.min(tail, head), Math.max(tail, head) + 1);
-      return { tail, head, side, isLate: passed.length > 0 };
-    });
-    for (const { node } of steps) if (node !== undefined) own[columnOf(node)] = '●';
-    if (arrows.every(({ isLost }) => isLost)) for (const { from } of arrows) own[columnOf(from)] = '○';
-    for (const { to, isLost } of arrows) if (isLost) own[columnOf(to)] = '×';
-    for (const { tail, head, side, isLate } of ends) {
-      if (isLate) own[tail] = side > 0 ? '╰' : '╯';
-      else if (own[tail] !== '●') own[tail] = '○';
-      own[head] = side > 0 ? '▶' : '◀';
-    }
-    grid.push({ own, below });
-  }
-  return grid;
-}
-
-/** A late message leaves its lane, and runs down beside it. */
-function drawDelay(passed: readonly Cells[], column: number, side: number): void {
-  const slant = side > 0 ? '╲' : '╱';
-  for (const [i, { own, below }] of passed.entries()) {
-    if (i === 0 && [' ', slant].includes(own[column - side] ?? '')) own[column - side] = slant;
-    else if ([' ', '─', '┄'].includes(own[column] ?? '')) own[column] = '┆';
-    below[column] = '┆';
-  }
 }
 
 /** By row. What the nodes did lines up in a second column, as far as the lengths allow. */

@@ -1,5 +1,5 @@
-import type { Trace } from 'harness/trace';
-import { isLost, type Send } from '../../picture/run.ts';
+import { isLost, type Trace } from 'harness/trace';
+import type { Send } from '../../picture/run.ts';
 
 interface Fates {
   /** The steps whose message had already arrived, or was duplicated by the network. */

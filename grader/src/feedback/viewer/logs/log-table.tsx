@@ -10,7 +10,7 @@ interface LogTableProps {
   readonly step: TraceStep | undefined;
 }
 
-/** The logs of all nodes after a step: a row for each node, and a column for each slot. */
+/** What the nodes' messages and indications have confirmed of their logs: a row for each node, and a column for each slot. */
 export function LogTable({ trace, step }: LogTableProps): JSX.Element | null {
   const box = useRef<HTMLElement>(null);
   const all = useMemo(() => slotsOf(trace), [trace]);
@@ -34,7 +34,7 @@ export function LogTable({ trace, step }: LogTableProps): JSX.Element | null {
       <table>
         <thead>
           <tr>
-            <th scope="col">{`Logs after step ${step.step}`}</th>
+            <th scope="col">{`Confirmed up to step ${step.step}`}</th>
             {slots.map((slot, i) => (
               <th key={slot} scope="col" class={conflicts.has(slot) ? 'bad' : ''}>
                 {slot > (slots[i - 1] ?? 0) + 1 ? '… ' : ''}

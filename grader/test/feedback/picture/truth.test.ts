@@ -1,0 +1,100 @@
+/** Each example is the whole run of a mutant. These laws hold however much of it a report and a screen leave out. */
+import fc from 'fast-check';
+import { beginsCut, withDownNodes } from 'harness/trace';
+import { expect, it } from 'vitest';
+import { readLab } from '../../../src/course/catalogue.ts';
+import { readRuleExamples } from '../../../src/course/rule-examples.ts';
+import { exampleRun } from '../../../src/feedback/examples/example-page.ts';
+import { shrunk } from '../../../src/feedback/picture/gaps.ts';
+import { keyPicture } from '../../../src/feedback/picture/picture.ts';
+import { labelOf } from '../../../src/feedback/picture/run.ts';
+
+const examples = [4, 5, 6]
+  .flatMap((number) => readRuleExamples(readLab(number)))
+  .map((example) => ({ ...example, ...exampleRun(example) }));
+
+/** The examples drop messages by script. Here, cuts at the start stand for the losses between nodes 0 and 2. */
+function withCuts(trace) {
+  const cuts = [0, 2].map((from, i) => ({
+    ...{ step: i - 3, time: 0, effects: [], clock: [], logRange: [0, 0] },
+    event: { type: 'network', change: { type: 'cut', from, to: 2 - from } },
+  }));
+  const steps = trace.steps.map((one) => ({
+    ...one,
+    effects: one.effects.map((effect) => (effect.fate === 'lost' ? { ...effect, fate: 'cut' } : effect)),
+  }));
+  return { ...trace, steps: [...cuts, ...steps] };
+}
+
+const cases = examples.flatMap(({ trace: scripted, labels, title }, seed) => {
+  const trace = withCuts(scripted);
+  const [some] = fc.sample(
+    fc.shuffledSubarray([...trace.steps], { minLength: 3, maxLength: Math.min(12, trace.steps.length) }),
+    { seed, numRuns: 1 },
+  );
+  const keys = [...new Set([...trace.steps.filter(beginsCut), ...some])];
+  const part = withDownNodes({ ...trace, steps: trace.steps.filter((one) => keys.includes(one)) }, trace);
+  const picture = keyPicture({ trace: part, keys, format: (message) => labelOf(message, labels) });
+  const stepsOf = (row) => row.steps.map(({ step }) => trace.steps.find((one) => one.step === step));
+  return [3, 6, 15].map((maxRows) => ({ title, trace, stepsOf, ...shrunk(picture, maxRows) }));
+});
+
+it('draws a node as up only if it is up', () => {
+  const wrong = cases.filter(({ trace, rows, nodes }) =>
+    rows.some(({ steps, lanes }) =>
+      nodes.some((node, i) => {
+        const end = (steps.findLast((one) => one.node === node) ?? steps[0])?.step ?? 0;
+        const last = trace.steps.findLast((one) => one.node === node && one.step <= end);
+        return last?.event.type === 'crash' && !lanes[i].isDown;
+      }),
+    ),
+  );
+  expect(wrong.map(({ title }) => title)).toEqual([]);
+});
+
+it('changes a lane only in a step that changes it, or in a gap', () => {
+  const isChange = ({ event, logRange }) =>
+    ['crash', 'start'].includes(event.type) || logRange[0] < logRange[1];
+  const wrong = cases.filter(({ rows, nodes, stepsOf }) =>
+    rows.some((row, i) =>
+      row.lanes.some(({ value, isDown }, k) => {
+        const above = rows[i - 1]?.lanes[k] ?? {};
+        if (row.kind === 'gap' || (value === above.value && isDown === above.isDown)) return false;
+        return !stepsOf(row).some((one) => one.node === nodes[k] && isChange(one));
+      }),
+    ),
+  );
+  expect(wrong.map(({ title }) => title)).toEqual([]);
+});
+
+it('shows a cut only above a message that was lost on its link', () => {
+  const cuts = cases.flatMap(({ title, rows, stepsOf }) =>
+    rows.flatMap((row, i) =>
+      stepsOf(row)
+        .filter(beginsCut)
+        .map(({ event }) => ({ title, ...event.change, below: rows.slice(i + 1) })),
+    ),
+  );
+  const hasLoss = ({ from, to, below }) =>
+    below.some(
+      ({ arrows, steps, does }) =>
+        arrows.some((one) => one.isLost && one.from === from && one.to === to) ||
+        (steps.some(({ node }) => node === from) && does.includes('(lost')),
+    );
+  expect(cuts.length).toBeGreaterThan(10);
+  expect(cuts.filter((cut) => !hasLoss(cut)).map(({ title }) => title)).toEqual([]);
+});
+
+it('draws each node that the sentence names', () => {
+  const missing = examples.flatMap(({ harm, picture: { rows } }) => {
+    const named = [...harm.matchAll(/\bnodes? (\d+(?:(?:, | and )\d+)*)/gi)].flatMap(([, ids]) =>
+      ids.split(/\D+/),
+    );
+    const drawn = rows.flatMap(({ steps, arrows }) => [
+      ...steps.map(({ node }) => node),
+      ...arrows.flatMap(({ from, to }) => [from, to]),
+    ]);
+    return named.filter((node) => !drawn.includes(Number(node))).map((node) => `${node}: ${harm}`);
+  });
+  expect(missing).toEqual([]);
+});
