@@ -9,7 +9,7 @@
  */
 import { cutBehind } from '../sim/traces/faults.ts';
 import type { Trace, TraceStep } from '../sim/traces/trace.ts';
-import { isLost, nameOf, sendOf } from './steps.ts';
+import { groupBy, isLost, nameOf, sendOf } from './steps.ts';
 
 /** What fits on a slide. */
 export const MAX_ROWS = 15;
@@ -47,7 +47,9 @@ export function stepsToShow(
 
   const cuts = keys.flatMap((key) => key.effects.flatMap((one) => cutBehind(one, key, trace) ?? []));
   const surprises = [otherEnds(keys, past, canvas), cuts, past.filter(canvas.standsOut)];
-  for (const step of surprises.flatMap(untried)) offer([step], MAX_ROWS);
+  // The receivers of one broadcast share a row, so they join together.
+  const rows = groupBy(surprises.flatMap(untried), (one) => String(sendOf(one) ?? `at ${one.step}`));
+  for (const row of rows) offer(row, MAX_ROWS);
   offer(withSenders(shown, past), MAX_STORY_ROWS);
   for (const step of untried([...shown].flatMap((one) => companionsOf(one, past, canvas))))
     offer([step], rowCount);

@@ -1,4 +1,4 @@
-/** Each example is the whole run of a mutant. These laws hold however much of it a report and a screen leave out. */
+/** Each example is a run of a mutant. These laws hold however much of it a report and a screen leave out. */
 import fc from 'fast-check';
 import { beginsCut, withDownNodes } from 'harness/trace';
 import { expect, it } from 'vitest';

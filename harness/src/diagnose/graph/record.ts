@@ -16,6 +16,7 @@ import type { Subject, SubjectBody } from '../../run/subject.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import type { Findings } from '../../sim/findings.ts';
 import type { FirstViolation } from '../../sim/monitors/monitor-set.ts';
+import { withDownNodes } from '../../sim/traces/faults.ts';
 import { StateRecorder } from '../../sim/traces/state-recorder.ts';
 import type { States } from '../../sim/traces/states.ts';
 import type { TraceStep } from '../../sim/traces/trace.ts';
@@ -143,7 +144,7 @@ async function recordCheck(
   const wrong = findings?.causeOf(log.ending);
   return {
     ...{ wrong, compared, run: simulation, measured: findings?.measured, isTimed: true },
-    steps: trace?.steps ?? [],
+    steps: trace ? withDownNodes(trace, trace).steps : [],
     callStates: simulation ? undefined : stateRecorder.states,
     keys: trace === undefined ? [] : chooseSteps(trace, log.ending.topic ?? { type: 'other' }, wrong, view),
     restarts: restarts.get(simulation),

@@ -35,11 +35,13 @@ export function cutBehind(
 /** Notes in each step of `part` which nodes are down after it, because `part` may lack the crashes and starts of the `whole` run. */
 export function withDownNodes(part: Trace, whole: Trace): Trace {
   const turns = whole.steps.filter(({ event }) => event.type === 'crash' || event.type === 'start');
+  const startTimes = new Map(whole.steps.toReversed().map(({ node, time }) => [node, time]));
   const isDown = (node: number, { step, time }: TraceStep): boolean => {
-    const own = turns.filter((one) => one.node === node);
-    const last = own.findLast((one) => one.step <= step);
+    const last = turns.findLast((one) => one.node === node && one.step <= step);
     // Nodes that start at the same time count as starting together.
-    return last === undefined ? own[0]?.time !== time : last.event.type === 'crash';
+    return last === undefined
+      ? time < (startTimes.get(node) ?? Number.POSITIVE_INFINITY)
+      : last.event.type === 'crash';
   };
   const steps = part.steps.map((one) => ({ ...one, down: whole.nodes.filter((node) => isDown(node, one)) }));
   return { ...part, steps };
