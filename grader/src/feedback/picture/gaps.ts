@@ -7,7 +7,7 @@ export function withGaps(picture: Picture): Picture {
   const rows = picture.rows.flatMap((row, i): Row[] => {
     const { lanesBefore: lanes = [], rank } = row;
     const changes = lanes.flatMap((lane, k) => {
-      const text = changeText(picture.rows[i - 1]?.lanes[k] ?? {}, lane, picture.slot);
+      const text = changeText(picture.rows[i - 1]?.lanes[k], lane, picture.slot);
       return text === '' ? [] : { node: picture.nodes[k] ?? k, text };
     });
     const does = groupBy(changes, ({ text }) => text)
@@ -38,10 +38,14 @@ export function shrunk(picture: Picture, maxRows: number): Picture {
   }
 }
 
-/** Empty if the lane looks the same. */
-export function changeText(before: Lane, { value, isDown }: Lane, slot: number | undefined): string {
-  if (isDown) return before.isDown ? '' : 'down';
-  if (value === before.value) return before.isDown ? 'up' : '';
-  if (value === undefined) return `${before.value} is no longer confirmed`;
+/** Empty if the lane looks the same. A picture can begin with a node that is down: it may never have started. */
+export function changeText(
+  before: Lane | undefined,
+  { value, isDown }: Lane,
+  slot: number | undefined,
+): string {
+  if (isDown) return before === undefined || before.isDown ? '' : 'down';
+  if (value === before?.value) return before?.isDown ? 'up' : '';
+  if (value === undefined) return `${before?.value} is no longer confirmed`;
   return slot === undefined ? `announced ${value}` : `confirmed ${value}`;
 }

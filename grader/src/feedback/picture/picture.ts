@@ -53,7 +53,7 @@ export function keyPicture(run: Run): Picture {
 
 function rowCountOf(groups: readonly Group[], facts: Facts): number {
   const gaps = lanesAround(groups, facts).filter(({ before }, i, all) =>
-    before.some((lane, k) => changeText(all[i - 1]?.after[k] ?? {}, lane, facts.lanes.slot) !== ''),
+    before.some((lane, k) => changeText(all[i - 1]?.after[k], lane, facts.lanes.slot) !== ''),
   );
   return groups.length + gaps.length + groups.flatMap((group) => lostBy(group, facts)).length;
 }

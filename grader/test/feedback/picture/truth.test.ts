@@ -58,7 +58,7 @@ it('changes a lane only in a step that changes it, or in a gap', () => {
   const wrong = cases.filter(({ rows, nodes, stepsOf }) =>
     rows.some((row, i) =>
       row.lanes.some(({ value, isDown }, k) => {
-        const above = rows[i - 1]?.lanes[k] ?? {};
+        const above = rows[i - 1]?.lanes[k] ?? { isDown };
         if (row.kind === 'gap' || (value === above.value && isDown === above.isDown)) return false;
         return !stepsOf(row).some((one) => one.node === nodes[k] && isChange(one));
       }),

@@ -30,7 +30,10 @@ export function Lanes({ layout, placed }: RowProps): JSX.Element {
     });
   return (
     <g>
-      {half(layout.rows[index - 1]?.lanes ?? [], y - height / 2)}
+      {half(
+        layout.rows[index - 1]?.lanes ?? (row.lanesBefore ?? lanes).map(({ isDown = false }) => ({ isDown })),
+        y - height / 2,
+      )}
       {half(lanes, y)}
       {row.kind === 'network' && (
         <path class="fault" d={`M${layout.textEnd + 12} ${y}H${layout.doesStart - 12}`} />
