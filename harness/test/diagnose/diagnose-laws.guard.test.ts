@@ -102,7 +102,7 @@ async function falseStatements(text: string, check: Check, kinds = new Set<strin
   const probed = await runWithProbes(text, check);
   if (probed.isEndless || plain.failure.cause !== undefined) return undefined;
   const recorded = await record({ id: '' }, check, new Sites(code, new SourceMap(map), ['a.ts']), load);
-  expect(recorded.steps).toEqual(plain.steps);
+  expect(recorded.steps.map(({ down: _, ...step }) => step)).toEqual(plain.steps);
   expect(recorded.hasThrown).toBe(plain.failure.kind === 'thrown');
   expect(probed.steps).toEqual(plain.steps);
   const { chain, recording } = await diagnoseText(text, check, { isDrawn: true });
