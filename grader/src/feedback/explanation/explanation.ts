@@ -13,9 +13,11 @@ import type { CheckFailure, CheckResult, Result } from '../../judging/result/sch
 import { counted, plainText } from '../../plain-text.ts';
 import type { Picture } from '../picture/row.ts';
 import { type Compared, describeComparison, withBareKeys } from './comparison.ts';
-import { endingOf, failurePicture, type PathOf } from './failure-run.ts';
+import { endingOf, failurePicture } from './failure-run.ts';
 import { labelIn } from './message-labels.ts';
 import { type StateTable, stateTables } from './state-table.ts';
+
+type PathOf = (path: string) => string;
 
 /** All texts are safe to print. */
 export interface Explanation {
@@ -40,7 +42,7 @@ export interface Explanation {
   readonly chain: Chain;
   /** At most one line, which the run has confirmed. */
   readonly marks: readonly Mark[];
-  /** Where the failure showed, if nothing is marked and no step names a line. It need not be where the mistake is. */
+  /** Where the failure showed, if nothing is marked and no calls are known. It need not be where the mistake is. */
   readonly where?: string | undefined;
   readonly requirement?: { readonly id: string; readonly text: string } | undefined;
   /** How to see the run that needs the requirement. */
@@ -75,9 +77,7 @@ export function explain(
   const stack = chain[0]?.lines.filter(({ fn }) => fn !== undefined) ?? [];
   const isStackShown = marks.length === 0 && stack.length >= callers.length;
   const requirement = requirementOf(failure);
-  const namesPlace =
-    run !== undefined &&
-    (failure.place === undefined || run.evidence?.steps.some(({ role }) => role === 'threw'));
+  const needsPlace = callers.length === 0 && (run === undefined || failure.place !== undefined);
   const { text, values } = comparisonOf(failure) ?? {};
   const gravity = failure.isWithoutPart
     ? " This run doesn't use the optional part."
@@ -90,7 +90,7 @@ export function explain(
     ),
     ...(values && { values: { expected: plainText(values.expected), received: plainText(values.received) } }),
     rule: ruleOf(failure, check?.title),
-    picture: failurePicture(failure, format, pathOf),
+    picture: failurePicture(failure, format),
     calls: run?.trace === undefined ? counterexample.map(plainText).map(withBareKeys) : [],
     ...(failure.wire && { wire: failure.wire.map(printableRow) }),
     tables: stateTables(failure),
@@ -98,7 +98,7 @@ export function explain(
     callers: isStackShown ? undefined : callersOf(failure, pathOf),
     chain,
     marks: marks.map((mark) => ({ ...mark, fn: plainText(mark.fn), note: plainText(mark.note) })),
-    ...(marks.length + chain.length === 0 && !namesPlace && !failure.callers && whereOf(failure, pathOf)),
+    ...(marks.length + chain.length === 0 && needsPlace && whereOf(failure, pathOf)),
     ...(requirement && { requirement }),
     ...(requirement && hasExample(lab.id, requirement.id) && { why: `--example ${requirement.id}` }),
   };

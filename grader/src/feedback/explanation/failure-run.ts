@@ -2,26 +2,24 @@
 import { groupBy, type KeyStep, MAX_ROWS, type TraceStep } from 'harness/trace';
 import { harmOf } from '../../judging/result/failure-text.ts';
 import type { CheckFailure } from '../../judging/result/schema.ts';
-import { counted, label, plainText } from '../../plain-text.ts';
+import { counted, label } from '../../plain-text.ts';
 import { shrunk } from '../picture/gaps.ts';
 import { formatNodes } from '../picture/node-ids.ts';
 import { keyPicture } from '../picture/picture.ts';
 import type { Picture } from '../picture/row.ts';
 import { type Format, isOutput, type Key } from '../picture/run.ts';
 
-export type PathOf = (path: string) => string;
-
 const LAST_STEPS = 6;
 const MAX_STATUS = 120;
 
-export function failurePicture(failure: CheckFailure, format: Format, pathOf?: PathOf): Picture | undefined {
+export function failurePicture(failure: CheckFailure, format: Format): Picture | undefined {
   const { trace, evidence } = failure.run ?? {};
-  const keys = keysOf(failure, pathOf);
+  const keys = keysOf(failure);
   if (trace === undefined || keys.length === 0) return undefined;
   return shrunk(keyPicture({ trace, format, keys, background: evidence?.background }), MAX_ROWS);
 }
 
-export function keysOf(failure: CheckFailure, pathOf: PathOf = plainText): readonly Key[] {
+export function keysOf(failure: CheckFailure): readonly Key[] {
   const { trace, evidence } = failure.run ?? {};
   const all = evidence?.steps ?? lastSteps(failure, trace?.steps ?? []);
   return all.flatMap((key, i): Key[] => {
@@ -36,9 +34,7 @@ export function keysOf(failure: CheckFailure, pathOf: PathOf = plainText): reado
       {
         step: key.step,
         effect,
-        note: isOmission
-          ? 'progress was due here'
-          : noteOf({ ...key, role: shownRole }, step, failure, pathOf),
+        note: isOmission ? 'progress was due here' : noteOf({ ...key, role: shownRole }, failure),
         isBlamed,
         isWrong: ['wrong', 'threw', 'harm', 'excess'].includes(shownRole),
         isUnfinished: role === 'threw',
@@ -69,19 +65,10 @@ function lastSteps(failure: CheckFailure, steps: readonly TraceStep[]): readonly
     : keys.toSpliced(1, 0, { step: harm, role: 'harm' });
 }
 
-function noteOf(
-  { role, count = 1, effect = 0 }: KeyStep,
-  step: TraceStep,
-  failure: CheckFailure,
-  pathOf: PathOf,
-): string {
-  const { run, guarantee, place, chain } = failure;
-  const hasExcerpt = chain?.some(({ lines }) => lines.length > 0);
-  const lineOf = (at: { path?: string | undefined; line: number } | null | undefined): string =>
-    hasExcerpt || at?.path === undefined ? '' : ` (${pathOf(at.path)}:${at.line})`;
+function noteOf({ role, count = 1 }: KeyStep, { guarantee }: CheckFailure): string {
   switch (role) {
     case 'wrong':
-      return `wrong step${lineOf(run?.firstViolation?.places?.[0])}`;
+      return 'wrong step';
     case 'cause':
       return 'leads to the wrong step';
     case 'harm':
@@ -96,12 +83,10 @@ function noteOf(
       return 'never set again';
     case 'counted':
       return count > 1 ? `${counted(count, 'message')} like this` : 'counted';
-    case 'excess': {
-      const places = step.details?.asked?.filter((_, i) => step.effects[i]?.type !== 'log');
-      return `too many from here on${lineOf(places?.[effect])}`;
-    }
+    case 'excess':
+      return 'too many from here on';
     case 'threw':
-      return `stops here${lineOf(place)}`;
+      return 'stops here';
     case 'conflict':
     case 'context':
       return '';

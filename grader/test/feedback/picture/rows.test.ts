@@ -106,10 +106,10 @@ it('says "sends nothing" only of a handler that returned', () => {
   expect(['wrong', 'threw'].map(does)).toEqual(['sends nothing', '']);
 });
 
-it('names the place of a wrong step, unless an excerpt shows code', () => {
+it('names no line beside a wrong step, since its place can be a guess', () => {
   const failed = { trace: ROUND, firstViolation: { step: 1, places: [{ path: 'a.ts', line: 7 }] } };
   const note = (chain) => failurePicture({ run: failed, chain }, formatMessage).rows[0].note;
-  expect([note([]), note([{ lines: [{}] }])]).toEqual(['wrong step (a.ts:7)', 'wrong step']);
+  expect([note([]), note([{ lines: [{}] }])]).toEqual(['wrong step', 'wrong step']);
 });
 
 it('names nodes with the same state together', () => {
