@@ -11,7 +11,7 @@ import type { Tree } from '../../node/state/tree.ts';
 import { mapSections, type PackedTree, type ShownState, type States } from './states.ts';
 
 const MAX_VALUES_OF_SHOWN = 200_000;
-const MAX_VALUES_OF_LAST = 100_000;
+const MAX_VALUES_OF_LAST = 50_000;
 /** As JSON: a third of a page. Half of it is reserved for the steps that are shown. */
 const MAX_CHARACTERS = 1_000_000;
 

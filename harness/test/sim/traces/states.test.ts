@@ -79,7 +79,7 @@ describe('the states of a simulation', () => {
     const options = { tracing: 'places', detailedSteps: new Set([50, 202]) } as const;
     const run = startAndRun(simulate(2, large, options), 1000);
     const byStep = unpackStates(run.stateRecorder.states);
-    expect([49, 50, 100, 190, 202].filter((step) => !byStep.has(step))).toEqual([100]);
+    expect([49, 50, 100, 195, 202].filter((step) => !byStep.has(step))).toEqual([100]);
     const counts = [0, 0];
     for (const { step, node, event } of traceOf(run).steps) {
       if (event.type === 'timer') counts[node]++;

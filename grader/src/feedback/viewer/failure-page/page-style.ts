@@ -20,7 +20,7 @@ fieldset{border:0;padding:0;margin:0;display:flex;flex-wrap:wrap;gap:2px 12px;mi
 .choice button:first-of-type{border-radius:7px 0 0 7px}.choice button:last-of-type{border-radius:0 7px 7px 0}
 button[aria-pressed=true]:not(.link){background:var(--ink);border-color:var(--ink);color:var(--paper)}
 .pane{display:flex;flex-direction:column;flex:1;min-height:0;min-width:0}
-.panes{display:grid;grid-template-columns:minmax(0,2.2fr) minmax(380px,1fr);flex:1;min-height:0}
+.panes{display:grid;grid-template-columns:minmax(0,2.55fr) minmax(380px,1fr);flex:1;min-height:0}
 .toolbar{display:flex;flex-wrap:wrap;gap:6px 16px;align-items:center;padding:4px 12px;font-size:13px;color:var(--soft)}
 .toolbar label{white-space:nowrap}.toolbar input[type=checkbox]{vertical-align:-2px;margin:0 5px 0 0}
 .find{width:110px}
