@@ -65,7 +65,8 @@ describe('a page', () => {
     await page.getByLabel('heartbeat').check();
     await page.getByLabel('only causes').check();
     // The step and its causes, with all faults and a row for the lost heartbeat.
-    expect(await page.locator('.event').count()).toBe(9);
+    expect(await page.locator('.event', { hasNotText: 'left out' }).count()).toBe(9);
+    expect(await page.locator('.event', { hasText: 'left out' }).count()).toBe(1);
   });
 
   it('reads its rows to a screen reader', async () => {
