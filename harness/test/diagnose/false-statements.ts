@@ -33,6 +33,7 @@ const SENTENCES: Record<string, [RegExp, (context: Context, ...words: string[]) 
     /^, which answered$/,
     ({ step: { event, effects } }) => effects.some(({ type, to }) => type === 'send' && to === event.from),
   ],
+  lacks: [/^, which made the object that lacks the field$/, ({ link }) => link.lines[0].code.includes('{')],
   threw: [/^, which threw$/, ({ steps, step }) => step === steps.at(-1)],
 };
 

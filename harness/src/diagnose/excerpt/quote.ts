@@ -100,6 +100,8 @@ export class Quoter {
   #deedOf({ at, read }: Origin): string {
     const { graph } = this.#run;
     const name = this.#words.nameOf(read.site);
+    if (read.value === undefined && at.site.node.type === 'ObjectExpression')
+      return 'made the object that lacks the field';
     if (graph.originsOf(read)[0] !== at || !isWriteOf(at, read, graph)) return `supplied ${name}`;
     return `${graph.writes.ofState.get(at)?.value === GONE ? 'changed' : 'wrote'} ${name}`;
   }
