@@ -16,7 +16,7 @@ it('limits an unsafe submission, shows only known lines of it, and gives the ref
   const html = readFileSync(/browser: +(.*)/.exec(stdout)?.[1] ?? '', 'utf8');
   const page = JSON.parse(/<script[^>]*application\/json[^>]*>(.*?)<\/script>/s.exec(html)?.[1] ?? '');
   expect(page.explanation.picture.rows.length).toBeGreaterThan(0);
-  expect([page.files, page.recording]).toEqual([{}, undefined]);
+  expect([page.files, page.recording, page.states]).toEqual([{}, undefined, undefined]);
   const lines = page.explanation.chain.flatMap(({ lines }) => lines);
   // The terminal shows the main place last, and names each file once, above its lines.
   const quoted = [...stdout.matchAll(/([\w-]+\.ts):\d+.*\n((?:.+\n)+)/g)].flatMap(([, path, rows]) =>

@@ -57,3 +57,8 @@ it.each([
 ])('says "equal" only if it is true: %s', (_, a, b, counts) => {
   expect(rowsOf({ x: a }, { x: b }).map(({ values }) => values.length)).toEqual(counts);
 });
+
+it('stops reading a large value that a state refers to many times', () => {
+  const tree = treeOf(new Array(1000).fill('x'.repeat(60_000)), undefined, WHOLE);
+  expect(JSON.stringify(tree).length).toBeLessThan(2_000_000);
+});

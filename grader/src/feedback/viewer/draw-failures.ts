@@ -104,7 +104,8 @@ export function pageOf(
   return {
     ...whole,
     recording: recording && { ...recording, states: undefined },
-    states: recorded?.states ?? recording?.states,
+    // A page that hides the code hides its fields too.
+    states: code && (recorded?.states ?? recording?.states),
     prints: printsOf(whole.trace, judged?.outcomes.find((outcome) => outcome.id === id)?.output),
     labels: messageLabels(manifest, messagesIn(whole.trace)),
     folder: code?.folder,

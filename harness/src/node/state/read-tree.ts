@@ -16,17 +16,24 @@ export interface TreeLimits {
 export const LIMITS: TreeLimits = { maxDepth: 7, maxEntries: 60, maxValues: 3000 };
 const KEY_LIMITS: TreeLimits = { maxDepth: 1, maxEntries: 4, maxValues: 4 };
 const MAX_TEXT = 120;
+/** In entries that are looked at. A small state can refer to one large value many times. */
+const MAX_WORK = 100_000;
+const CHARACTERS_PER_ENTRY = 16;
 export const UNREAD = '…';
 export const FUNCTION = 'function';
 
 /** Leaves out fields that hold no state: functions, `constants` such as the `Env`, and references to an enclosing object. */
 export function treeOf(root: unknown, constants: ReadonlySet<unknown> = new Set(), limits = LIMITS): Tree {
   let valueCount = 0;
+  let work = 0;
   const read = (value: unknown, outer: readonly unknown[]): Tree => {
-    if (typeof value === 'string' && limits.isExact) return JSON.stringify(value);
+    if (typeof value === 'string' && limits.isExact) {
+      work += value.length / CHARACTERS_PER_ENTRY;
+      return work > MAX_WORK ? UNREAD : JSON.stringify(value);
+    }
     if (typeof value !== 'object' || value === null) return textOf(value);
     if (constants.has(value) || outer.includes(value)) return '↑';
-    if (types.isProxy(value)) return UNREAD;
+    if (types.isProxy(value) || work + (Array.isArray(value) ? value.length : 0) > MAX_WORK) return UNREAD;
     if (outer.length >= limits.maxDepth || valueCount >= limits.maxValues || types.isTypedArray(value))
       return UNREAD;
     const path = [...outer, value];
@@ -36,6 +43,7 @@ export function treeOf(root: unknown, constants: ReadonlySet<unknown> = new Set(
     const half = limits.maxEntries / 2;
     const kept = all.filter((_, i) => i < half || i >= all.length - half);
     valueCount += kept.length;
+    work += all.length;
     const entries = kept.map(([key, part]) => [keyText(value, key), read(part, path)] as const);
     return { kind: kindOf(value), size: all.length, entries };
   };

@@ -136,7 +136,7 @@ export const LEADER_DUTIES: readonly Rule<RunHistory>[] = [
         isEndedBy,
         handlers: [],
         due: 'apply',
-        quotes: '5.23',
+        quotes: '5.24',
         named: node.learnedIn(slot, node.crnd, acceptors),
       };
     }),

@@ -21,7 +21,7 @@ export function leaderAmong({ history, leaders }: Raft, ids: readonly NodeId[]):
   const leader = leaders.find((id) => ids.includes(id) && history.of(id).term === term);
   if (leader === undefined) {
     const problem = ids.length === 1 ? `${formatNodes(ids)} doesn't act` : `none of ${formatNodes(ids)} acts`;
-    const latest = term === 0 ? '' : ` of term ${term}, the latest that was announced`;
+    const latest = term === 0 ? '' : ` of term ${term}`;
     return `${problem} as the leader${latest}. A leader emits “leader” or sends append-entries`;
   }
   const strays = ids.filter((id) => history.of(id).followedTerm !== term);
