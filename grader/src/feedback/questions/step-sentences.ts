@@ -54,7 +54,7 @@ function compare(first: readonly Action[], second: readonly Action[]): readonly 
   const [b, ...moreOfSecond] = without(second, first);
   if (a && b) return [formatAction(a, moreOfFirst.length), formatAction(b, moreOfSecond.length)];
   if (a) return [formatAction(a, moreOfFirst.length), 'doesn’t'];
-  return b && [`doesn’t ${b.verb} ${b.object}`, `${b.verb}s that`];
+  return b && [`doesn’t ${b.verb} ${b.object}`, 'does'];
 }
 
 function without(actions: readonly Action[], others: readonly Action[]): readonly Action[] {

@@ -122,7 +122,7 @@ const timer = (ms) => ({ type: 'setTimer', name: 't', ms });
 
 it.each([
   ['emits “b”', 'doesn’t', [emit('a'), emit('b')], [emit('a')]],
-  ['doesn’t emit “b”', 'emits that', [emit('a')], [emit('a'), emit('b')]],
+  ['doesn’t emit “b”', 'does', [emit('a')], [emit('a'), emit('b')]],
   ['emits “a”, and more', 'emits “c”', [emit('a'), emit('b'), timer(1)], [emit('c')]],
   ['sets timer `t` to 2 ms', 'sets timer `t` to 1 ms', [emit('a'), timer(2)], [emit('a'), timer(1)]],
 ])('tells that a node %s with the line, and %s without it', (does, doesWithout, right, wrong) => {
