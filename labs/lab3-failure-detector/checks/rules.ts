@@ -185,7 +185,8 @@ const DETECTOR_RULES: readonly Rule<History>[] = [
       const actual = set === undefined ? 'no timer' : `timer ${formatValue(set.name)} to ${set.ms} ms`;
       const expected = isDue ? `"${TIMEOUT}" to ${formatDelay(step, history)}` : 'no timer';
       const named = history.lastReplies(step, history.restored(step));
-      return { ...mistake(step, history, `set ${actual}; expected ${expected}`, index), named };
+      const field = isDue && set?.name === TIMEOUT ? 'ms' : undefined;
+      return { ...mistake(step, history, `set ${actual}; expected ${expected}`, index), named, field };
     },
   },
 ];

@@ -36,6 +36,8 @@ export function testScreens(number: number): void {
     if (report === undefined) throw new Error(`mistakes.json has no mistake for ${file} without "reported"`);
     // The first line ends with the time that the checks took, and is padded to fit it.
     const timeless = report.text.replace(/ +(\d+ of \d+ points), .*/, '  $1');
-    await expect(`${timeless}\n`, OUTDATED).toMatchFileSnapshot(join(folder, file));
+    // The check ran in a scratch folder, so the path to the handout depends on the checkout.
+    const portable = timeless.replace(/(Hints: ).*\/(?=labs\/lab)/, '$1');
+    await expect(`${portable}\n`, OUTDATED).toMatchFileSnapshot(join(folder, file));
   });
 }

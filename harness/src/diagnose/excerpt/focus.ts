@@ -76,7 +76,8 @@ function inStep({ step, role, asked }: WrongStep, run: RecordedRun): Focus | und
   // The check itself sent what a function returned.
   if (asked.during === undefined) return atResult(step, run, field);
   const payload = payloadOf(asked.effect);
-  return atField(payload, field, run) ?? atAction(makerOf(payload, asked.during, run), run);
+  const value = atField(payload, field, run) ?? atArgument(asked, field, run);
+  return value ?? atAction(makerOf(payload, asked.during, run), run);
 }
 
 /** For a wrong field of a node: the last write to it in the step, or to what its getter read. */
@@ -161,6 +162,17 @@ function atField(holder: unknown, field: string | undefined, run: RecordedRun): 
   if (field === undefined || !isData(holder)) return undefined;
   const writer = run.graph.writerOf(holder, field, ownValue(holder, field), END);
   return writer && atValue(writer, run);
+}
+
+/** A timer or a callback of the check gets its wrong value as an argument. */
+function atArgument(
+  { effect, during }: Asked,
+  field: string | undefined,
+  run: RecordedRun,
+): Focus | undefined {
+  const wrong = field && ownValue(payloadOf(effect) ?? effect, field);
+  const last = during?.parts?.at(-1);
+  return last && wrong !== undefined && last.value === wrong ? atValue(last, run) : undefined;
 }
 
 /** Where the step computed a value, or took it from its state or its message. Only a condition can explain a constant. */

@@ -1,12 +1,13 @@
 /** Compares the fields of a node before each crash with those after its restart. */
-import { differs, type Field, fieldsOf, rowOf, WHOLE } from '../../node/state/fields.ts';
-import { keyText, partsOf, treeOf } from '../../node/state/read-tree.ts';
+import { differs, entriesAt, type Field, fieldsOf, rowOf, WHOLE } from '../../node/state/fields.ts';
+import { keyText, kindOf, partsOf, treeOf } from '../../node/state/read-tree.ts';
 import type { TraceStep } from '../../sim/traces/trace.ts';
 import type { Restart } from '../chain-records.ts';
 import { isData } from './brief.ts';
 import type { Graph } from './graph.ts';
 import type { Evaluation } from './recorder.ts';
 import { lastName } from './syntax.ts';
+import { ALL } from './writes.ts';
 
 interface Access {
   readonly holder: unknown;
@@ -51,9 +52,9 @@ export class Restarts {
     const fields = this.#changes.flatMap(({ path, values, restartStep, accesses, old }) => {
       const own = accesses.at(-1);
       if (own === undefined || !evaluations.some((one) => isReadOf(own, one, graph))) return [];
-      if (writingSteps(own, graph).some((one) => restartStep < one && one < step)) return [];
+      if (writingSteps(own, values, graph).some((one) => restartStep < one && one < step)) return [];
       // A handler that a crash cuts short still runs to its end, so its writes may come after the crash.
-      if (old && writingSteps(old, graph).some((one) => steps[one - 1]?.undone)) return [];
+      if (old && writingSteps(old, values, graph).some((one) => steps[one - 1]?.undone)) return [];
       // A check can wrap the student's node in an object of its own.
       const start = accesses.findIndex(({ holder }) => graph.writes.instances.has(holder));
       return rowOf(path.slice(Math.max(0, start)).join('.'), values);
@@ -64,12 +65,23 @@ export class Restarts {
   }
 }
 
-/** The steps that wrote a field, or anything in its value. */
-function writingSteps({ holder, key, value }: Access, { writes }: Graph): readonly number[] {
+/** The steps that wrote a field, or anything in its value except entries that the restart kept. */
+function writingSteps(
+  { holder, key, value }: Access,
+  values: Field['values'],
+  { writes }: Graph,
+): readonly number[] {
+  const hasKeys = isData(value) && kindOf(value) !== 'set';
+  const isKeptEntry = (one: Access): boolean =>
+    hasKeys &&
+    one.holder === value &&
+    one.key !== ALL &&
+    !differs(entriesAt(values, keyText(value, one.key)));
   const inner = new Set([value]);
   for (const one of inner) if (isData(one)) for (const [, part] of partsOf(one, () => false)) inner.add(part);
   return [...writes.ofState.values()]
     .filter((one) => inner.has(one.holder) || (one.holder === holder && one.key === key))
+    .filter((one) => !isKeptEntry(one))
     .map(({ by }) => by.call.step);
 }
 

@@ -35,7 +35,7 @@ export interface Violation {
   readonly explains?: readonly string[];
   /** Index of the wrong effect, if there is one. */
   readonly effect?: number;
-  /** The wrong field of that effect's message or, without `effect`, of the node. Without it, reports follow the conditions that led to the effect. */
+  /** The wrong field of that effect's message or timer or, without `effect`, of the node. Without it, reports follow the conditions that led to the effect. */
   readonly field?: string | undefined;
   /** The type of the message or indication that is missing. Reports look for the code that would send or emit it. */
   readonly due?: string | undefined;

@@ -72,6 +72,14 @@ it('messages that go back and forth show both answers', async () => {
   expect(chain).toContain('which answered on node');
 });
 
+it('a wrong duration shows the line that computed it', async () => {
+  const text = nodeWith(`onRequest(client, { n }) {
+    this.env.setTimer('t', 2 * n);
+    this.env.emit({ type: 'is' });
+  }`);
+  expect(await chainOf(text, answers([7], 'none', { effect: 0, field: 'ms' }))).toMatch(/3 │ .* │ n = 7/);
+});
+
 it('a wrong field of a node shows its write', async () => {
   const text = nodeWith(`onRequest(client, { n }) {
     this.grow(n);

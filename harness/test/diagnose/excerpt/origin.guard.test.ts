@@ -52,6 +52,17 @@ describe('after a crash', () => {
   });
 });
 
+it('a lost entry is shown although a later step added another one', async () => {
+  const text = nodeWith(`votes = new Map();
+    onRequest(client, { n }) {
+      if (n > 0) this.votes.set(n, true);
+      else this.env.emit({ type: 'is', value: this.votes.size });
+    }`);
+  const restartAfter = async (n) => (await diagnoseText(text, answers([1, 'restart', n, 0], 'none'))).restart;
+  expect((await restartAfter(2)).fields).toEqual([{ name: 'votes', values: ['{1: true}', '{}'] }]);
+  expect(await restartAfter(1)).toBeUndefined();
+});
+
 it('a missing put has no excerpt', async () => {
   const text = nodeWith(`onRequest(client, { n }) { if (n > 0) this.env.emit({ type: 'is' }); }`);
   expect(await chainOf(text, answers([1], 'none', {}))).toContain('n = 1');

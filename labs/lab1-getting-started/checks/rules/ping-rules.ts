@@ -192,7 +192,11 @@ function timerRule(retransmitMs: number): NodeRule {
         if (one.type !== 'setTimer') continue;
         const timer = `the timer ${formatValue(one.name)} to ${one.ms} ms`;
         if (one.name !== RETRANSMIT || one.ms !== retransmitMs)
-          return { text: `set ${timer}; expected "${RETRANSMIT}" and ${retransmitMs} ms`, effect };
+          return {
+            text: `set ${timer}; expected "${RETRANSMIT}" and ${retransmitMs} ms`,
+            effect,
+            field: one.name === RETRANSMIT ? 'ms' : undefined,
+          };
         if (unanswered.length === 0) return { text: `set ${timer}, but no ping is unanswered`, effect };
         if (isRunning)
           return { text: `set ${timer} again before it fired`, effect, named: [node.timerSetIn] };
