@@ -122,6 +122,7 @@ export type { CasRegisterInput, RegisterInput, RegisterValue } from './lineariza
 export type { NodeHandlers } from './node/handlers.ts';
 export type { Storage } from './node/node.ts';
 export type { Snapshot } from './node/state/snapshot.ts';
+export type { Branch, Tree } from './node/state/tree.ts';
 export type { PropertyViolation } from './sim/engine/errors.ts';
 export type { Router } from './sim/engine/simulation-options.ts';
 export type { Waiting } from './sim/engine/topic.ts';

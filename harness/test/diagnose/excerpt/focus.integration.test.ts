@@ -108,7 +108,9 @@ it('an exception shows its call stack, and the lookup that found nothing', async
 
 it('an object is not said to have supplied a field that it lacks', async () => {
   const text = nodeWith('s = { all: [] };\nonRequest() { return this.s.none.length; }');
-  expect(await chainOf(text, answers([7], 'none'))).toContain('made the object that lacks the field\n2 │');
+  expect(await chainOf(text, answers([7], 'none'))).toContain(
+    'made the object that lacks the field at 0 ms\n2 │',
+  );
 });
 
 describe('a direct call', () => {
