@@ -49,12 +49,15 @@ export class Restarts {
   readIn(step: number, graph: Graph, steps: readonly TraceStep[]): Restart | undefined {
     const { node } = graph.callsIn(step)[0] ?? {};
     const evaluations = graph.evaluationsIn(step);
+    // A handler that a crash cuts short still runs to its end. Only its writes up to its last effect count as before the crash.
+    const isAfterCrash = ({ call, end }: Evaluation): boolean =>
+      Boolean(steps[call.step - 1]?.undone) && end > (graph.effectsIn(call.step).at(-1)?.during?.end ?? 0);
     const fields = this.#changes.flatMap(({ path, values, restartStep, accesses, old }) => {
       const own = accesses.at(-1);
       if (own === undefined || !evaluations.some((one) => isReadOf(own, one, graph))) return [];
-      if (writingSteps(own, values, graph).some((one) => restartStep < one && one < step)) return [];
-      // A handler that a crash cuts short still runs to its end, so its writes may come after the crash.
-      if (old && writingSteps(old, values, graph).some((one) => steps[one - 1]?.undone)) return [];
+      if (writesTo(own, values, graph).some(({ call }) => restartStep < call.step && call.step < step))
+        return [];
+      if (old && writesTo(old, values, graph).some(isAfterCrash)) return [];
       // A check can wrap the student's node in an object of its own.
       const start = accesses.findIndex(({ holder }) => graph.writes.instances.has(holder));
       return rowOf(path.slice(Math.max(0, start)).join('.'), values);
@@ -65,12 +68,12 @@ export class Restarts {
   }
 }
 
-/** The steps that wrote a field, or anything in its value except entries that the restart kept. */
-function writingSteps(
+/** The expressions that wrote a field, or anything in its value except entries that the restart kept. */
+function writesTo(
   { holder, key, value }: Access,
   values: Field['values'],
   { writes }: Graph,
-): readonly number[] {
+): readonly Evaluation[] {
   const hasKeys = isData(value) && kindOf(value) !== 'set';
   const isKeptEntry = (one: Access): boolean =>
     hasKeys &&
@@ -82,7 +85,7 @@ function writingSteps(
   return [...writes.ofState.values()]
     .filter((one) => inner.has(one.holder) || (one.holder === holder && one.key === key))
     .filter((one) => !isKeptEntry(one))
-    .map(({ by }) => by.call.step);
+    .map(({ by }) => by);
 }
 
 function accessesTo([name, ...rest]: readonly string[], holder: object): readonly Access[] {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answers, chainOf, diagnoseText, nodeWith } from '../diagnose-text.ts';
+import { answers, chainOf, diagnoseText, nodeWith, start } from '../diagnose-text.ts';
 
 describe('after a crash', () => {
   const text = nodeWith(`onStart() { this.total = this.env.storage.get('sum') ?? 0; }
@@ -61,6 +61,29 @@ it('a lost entry is shown although a later step added another one', async () => 
   const restartAfter = async (n) => (await diagnoseText(text, answers([1, 'restart', n, 0], 'none'))).restart;
   expect((await restartAfter(2)).fields).toEqual([{ name: 'votes', values: ['{1: true}', '{}'] }]);
   expect(await restartAfter(1)).toBeUndefined();
+});
+
+it('a crash within a handler shows only the writes before it', async () => {
+  const text = nodeWith(`early = 0; late = 0;
+    onRequest(client, { n }) {
+      if (n === 0) return this.env.emit({ type: 'is', value: this.early + this.late });
+      this.early = n;
+      this.env.storage.put('n', n);
+      this.env.storage.sync();
+      this.late = n;
+    }`);
+  const wrong = { rule: 'answer', text: 'answered', handlers: [], effect: 0 };
+  const { restart } = await diagnoseText(text, () => {
+    const run = start(1, {
+      monitors: [{ step: ({ effects }) => (effects[0]?.type === 'emit' ? wrong : undefined) }],
+    });
+    run.expectRules('Answers');
+    run.crash(0, { afterEffects: 1 });
+    run.request(9, 0, { type: 'n', n: 5 });
+    run.restart(0);
+    run.request(9, 0, { type: 'n', n: 0 });
+  });
+  expect(restart.fields).toEqual([{ name: 'early', values: ['5', '0'] }]);
 });
 
 it('a missing put has no excerpt', async () => {
