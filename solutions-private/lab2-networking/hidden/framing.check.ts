@@ -50,6 +50,7 @@ check(
       stream[offset] = (stream[offset] ?? 0) ^ xor;
       student.tell(`byte ${offset} of the stream is changed`);
       const expected = decodeWhole(stream);
+      if (!isJson(expected.messages)) return;
       const decoded = await decode(student, split(stream, where), { isEnd: true });
       expect(decoded.errors, 'the error codes').toEqual(expected.errors);
       expect(decoded.messages.flat(), 'the messages before the error').toEqual(expected.messages);
@@ -57,6 +58,15 @@ check(
     { runs: 60 },
   ),
 );
+
+/**
+ * Whether a parsed value is `Json`, which `JSON.stringify` leaves unchanged. A changed digit can make `-0`, or `1e999`, which is Infinity.
+ * These would arrive from the student's process as 0 and null.
+ */
+function isJson(value: unknown): boolean {
+  if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0);
+  return typeof value !== 'object' || value === null || Object.values(value).every(isJson);
+}
 
 /** What a decoder should do with a whole stream. */
 function decodeWhole(stream: Buffer): { readonly messages: unknown[]; readonly errors: string[] } {
