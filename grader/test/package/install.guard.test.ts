@@ -74,6 +74,14 @@ function snapshot(folder) {
   });
 }
 
+/** Each run draws other secret seeds, so a failure can't be repeated without them. */
+function formatFailures({ lab, grading, checks }) {
+  const failures = checks
+    .filter(({ verdict }) => verdict !== 'pass')
+    .map(({ id, verdict, reason, failure }) => `${id} (${verdict}): ${reason ?? failure?.message}`);
+  return [`${lab.id} with seeds ${grading?.seeds.join(', ')}`, ...failures].join('\n');
+}
+
 describe.each([
   { from: 'a tarball', source: tarball, isStaff: false },
   { from: 'a git URL', source: gitUrl, isStaff: true },
@@ -143,7 +151,8 @@ describe.each([
     };
     for (const [lab, folder] of Object.entries(solutions)) {
       const { stdout } = await dsLabs(`grade ${folder} --lab ${lab} --private ../private --json`);
-      expect([JSON.parse(stdout)].flat()).toMatchObject([
+      const results = [JSON.parse(stdout)].flat();
+      expect(results, results.map(formatFailures).join('\n')).toMatchObject([
         { points: 100, unofficial: [], grading: { sandbox: 'bubblewrap' } },
       ]);
     }
