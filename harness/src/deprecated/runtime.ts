@@ -11,6 +11,7 @@ import type { StructureError, StructureOptions } from '../load/structure/index.t
 import type { Replay } from '../run/failure.ts';
 import { renamed, withAliases } from './rename.ts';
 
+export { type Example, explainingRequirement, Symptom, symptomOf } from './examples.ts';
 export { CheckEntry, HiddenManifest } from './manifest.ts';
 
 /** @deprecated Use `CLUSTER_COMMANDS`. */
