@@ -24,6 +24,7 @@ interface Change extends Field {
 }
 
 const MAX_ROWS = 20;
+const UNKNOWN = '(not recorded)';
 
 export class Restarts {
   readonly #instances = new Map<number, object>();
@@ -57,10 +58,10 @@ export class Restarts {
       if (own === undefined || !evaluations.some((one) => isReadOf(own, one, graph))) return [];
       if (writesTo(own, values, graph).some(({ call }) => restartStep < call.step && call.step < step))
         return [];
-      if (old && writesTo(old, values, graph).some(isAfterCrash)) return [];
+      const isUnknown = old !== undefined && writesTo(old, values, graph).some(isAfterCrash);
       // A check can wrap the student's node in an object of its own.
       const start = accesses.findIndex(({ holder }) => graph.writes.instances.has(holder));
-      return rowOf(path.slice(Math.max(0, start)).join('.'), values);
+      return rowOf(path.slice(Math.max(0, start)).join('.'), isUnknown ? values.with(0, UNKNOWN) : values);
     });
     return node === undefined || fields.length === 0
       ? undefined

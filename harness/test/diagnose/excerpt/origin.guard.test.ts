@@ -83,7 +83,10 @@ it('a crash within a handler shows only the writes before it', async () => {
     run.restart(0);
     run.request(9, 0, { type: 'n', n: 0 });
   });
-  expect(restart.fields).toEqual([{ name: 'early', values: ['5', '0'] }]);
+  expect(restart.fields).toEqual([
+    { name: 'early', values: ['5', '0'] },
+    { name: 'late', values: ['(not recorded)', '0'] },
+  ]);
 });
 
 it('a missing put has no excerpt', async () => {
