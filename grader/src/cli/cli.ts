@@ -1,5 +1,6 @@
 /** All `npm run` commands, called by bin/run.mjs. Exit codes: 0, 1, and 2 for errors that the user can fix. */
 
+import { ignoreClosedOutput } from 'harness/files';
 import { courseRoot, enterCourse, findCourse, hasCourse } from 'harness/runtime';
 import yargs from 'yargs';
 import { requireNamedTool } from '../authoring/course/installed-tool.ts';
@@ -104,7 +105,7 @@ export function runForEditor(action: 'check' | 'debug', file: string): Promise<n
 }
 
 async function printingErrors(run: () => Promise<number>): Promise<number> {
-  process.stdout.off('error', ignoreClosedPipe).on('error', ignoreClosedPipe);
+  ignoreClosedOutput();
   process
     .off('uncaughtExceptionMonitor', exitIfOutOfDescriptors)
     .on('uncaughtExceptionMonitor', exitIfOutOfDescriptors);
@@ -139,9 +140,4 @@ function needsCourse(args: readonly string[]): boolean {
   if (name === 'init' || name === 'help' || args.includes('--version')) return false;
   // The options of a lab depend on its manifest.
   return !args.includes('--help') || /^lab\d/.test(name);
-}
-
-/** A reader such as `head` may stop early. The command still finishes its work. */
-function ignoreClosedPipe(error: NodeJS.ErrnoException): void {
-  if (error.code !== 'EPIPE') throw error;
 }

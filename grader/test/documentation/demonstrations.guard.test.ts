@@ -80,7 +80,8 @@ it.each([3, 4, 5, 6])('the demonstration of Lab %i prints what its handout shows
     expect(printed, command).toEqual(expected);
   }
   cluster.stdin.end();
-  await lines.return?.();
+  // Ending the iteration early would close the pipe, and hide the last lines.
+  while (!(await lines.next()).done);
   const { stdout, exitCode } = await cluster;
   expect(exitCode, stdout).toBe(0);
   expect(stdout).not.toMatch(/: (apply|reply|redirect|decide)\(.*\n.* ms\)/);

@@ -5,10 +5,12 @@ import { measureLoad } from '../cluster/load.ts';
 import { CommandError } from '../cluster/mistakes.ts';
 import { runNode } from '../cluster/node-process.ts';
 import { ClusterJob } from '../cluster/records.ts';
+import { ignoreClosedOutput } from '../system/closed-pipe.ts';
 import { lineReader, RECORD_FD } from '../system/json-lines.ts';
 import * as author from './author.ts';
 
 async function coordinate(): Promise<void> {
+  ignoreClosedOutput();
   // Windows can't close half of a pipe, and may report its end as an error, so the job ends with a line break.
   const job = ClusterJob.parse(JSON.parse(lineReader(RECORD_FD)() ?? ''));
   try {

@@ -115,3 +115,12 @@ it('replaces replicas while the bank serves clients', async () => {
   expect(stdout).not.toContain('First wrong step');
   expect(exitCode).toBe(0);
 });
+
+it('finishes its commands and writes the trace when nobody reads its output', async () => {
+  const args = [join(root, 'grader', 'bin', 'run.mjs'), 'lab3', '--cluster', '--solution'];
+  const running = execa(process.execPath, args, { cwd: home, input: 'kill leader\n', reject: false });
+  running.stdout.destroy();
+  const { exitCode, stderr } = await running;
+  expect(exitCode, stderr).toBe(0);
+  expect(existsSync(join(home, '.lab', 'cluster-lab3.json'))).toBe(true);
+});
