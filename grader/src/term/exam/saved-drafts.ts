@@ -20,7 +20,7 @@ const Answer = z.object({
 });
 export type Answer = z.infer<typeof Answer>;
 
-const Draft = z.object({
+const SingleDraft = z.object({
   schema: z.literal(SCHEMA),
   by: z.string(),
   /** The ids of the attempts that were recorded when it began. */
@@ -35,6 +35,11 @@ const Draft = z.object({
   note: z.string(),
   comment: z.string(),
   outcome: z.string(),
+});
+
+const Draft = SingleDraft.extend({
+  /** Earlier drafts that a colleague's outcome ended, the oldest first. That outcome may yet be undone. */
+  overtaken: z.array(SingleDraft).readonly().optional(),
 });
 export type Draft = z.infer<typeof Draft>;
 
@@ -70,22 +75,48 @@ export function isBegun({ answers, note, comment, outcome }: Draft): boolean {
   return Object.keys(answers).length > 0 || note + comment + outcome !== '';
 }
 
+/** Takes back each overtaken draft that no outcome ends any more. Texts are joined, and of two marks the later one counts. */
+export function restored({ overtaken = [], ...draft }: Draft, attempts: readonly Attempt[]): Draft {
+  const back = overtaken.filter((one) => isCurrent(one, attempts));
+  return { ...back.reduceRight(joined, draft), overtaken: overtaken.filter((one) => !back.includes(one)) };
+}
+
+function joined(later: Draft, earlier: Draft): Draft {
+  const answers = { ...earlier.answers };
+  for (const [id, answer] of Object.entries(later.answers)) {
+    const hints = [...new Set([...(answers[id]?.hints ?? []), ...answer.hints])];
+    answers[id] = { ...answers[id], ...answer, hints };
+  }
+  return {
+    ...later,
+    answers,
+    seconds: earlier.seconds + later.seconds,
+    note: [earlier.note, later.note].filter(Boolean).join('\n'),
+    comment: [earlier.comment, later.comment].filter(Boolean).join('\n'),
+    outcome: later.outcome || earlier.outcome,
+  };
+}
+
 /** The drafts of an attempt of this student that has begun, and has no outcome yet. */
 export function openDrafts(book: Book, login: string): readonly Draft[] {
-  return draftsOf(book.folder, login).filter(
-    (draft) => isBegun(draft) && recordedSince(draft, book, login).length === 0,
+  return unfinishedDrafts(book, login).filter(
+    (draft) => isBegun(draft) && isCurrent(draft, examsOf(book, login)),
   );
 }
 
 /** The drafts whose outcome can still be recorded. */
 export function unfinishedDrafts(book: Book, login: string): readonly Draft[] {
-  return draftsOf(book.folder, login).filter(
-    (draft) => draft.isRefused || recordedSince(draft, book, login).length === 0,
-  );
+  const attempts = examsOf(book, login);
+  return draftsOf(book.folder, login)
+    .map((draft) => restored(draft, attempts))
+    .filter((draft) => draft.isRefused || isCurrent(draft, attempts));
 }
 
-function recordedSince({ known }: Draft, { adjustments }: Book, login: string): readonly Attempt[] {
-  return attemptsIn(adjustments.filter((row) => row.login === login)).filter(
-    ({ id, isOral }) => isOral && !known.includes(id),
-  );
+/** Whether no outcome was recorded since the draft began. */
+function isCurrent({ known }: Draft, attempts: readonly Attempt[]): boolean {
+  return attempts.every(({ id }) => known.includes(id));
+}
+
+function examsOf({ adjustments }: Book, login: string): readonly Attempt[] {
+  return attemptsIn(adjustments.filter((row) => row.login === login)).filter(({ isOral }) => isOral);
 }

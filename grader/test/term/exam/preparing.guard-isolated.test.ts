@@ -6,7 +6,7 @@ import { packetFile, prepareExams } from '../../../src/term/exam/draw.ts';
 import { planExam } from '../../../src/term/exam/plan.ts';
 import { poolOf, readCode } from '../../../src/term/exam/pool.ts';
 import { subjectOf } from '../../../src/term/exam/questions.ts';
-import { recordOutcome } from '../../../src/term/exam/room/outcome.ts';
+import { recordOutcome, undoOutcome } from '../../../src/term/exam/room/outcome.ts';
 import { agendaOf, examineeOf } from '../../../src/term/exam/room/queue.ts';
 import { formatReadiness } from '../../../src/term/exam/room/readiness.ts';
 import { Session } from '../../../src/term/exam/room/session.ts';
@@ -231,7 +231,7 @@ it.each(['failed', 'absent'])(
     const questions = await room().prepare();
     const session = await room().begin();
     expect(await room().prepare(2)).toEqual(questions);
-    expect(JSON.stringify(session.draft)).not.toMatch(/wrong|Read it again/);
+    expect(JSON.stringify({ ...session.draft, overtaken: undefined })).not.toMatch(/wrong|Read it again/);
     expect(() => first.save()).toThrow('the next attempt has begun');
     record(session, 'Tia');
     expect(await room().prepare(2)).not.toEqual(questions);
@@ -256,3 +256,27 @@ it('keeps the marks of a refused outcome for its record, and asks no further que
   expect(readFileSync(join(folder, 'adjustments.csv'), 'utf8')).toContain('partly');
   expect(room().sit().draft.answers).toEqual({});
 });
+
+it.each(['', 'later'])(
+  'brings a draft back when a colleague’s outcome is undone, after the note "%s" was saved',
+  async (note) => {
+    const folder = makeTerm();
+    const room = () => roomOf(folder, 'ada');
+    const asTom = () => [readBook(folder, course2020), { ...room().sit().sitting, by: 'Tom' }];
+    await room().prepare();
+    const session = await room().begin();
+    const { id } = session.entry;
+    await session.take({ type: 'mark', id, mark: 'partly' }, () => {});
+    session.save(() => ({ note: 'earlier' }));
+    recordOutcome(...asTom(), session.agenda, new URLSearchParams({ outcome: 'absent' }));
+    const reloaded = note === '' ? room().sit() : await room().begin();
+    reloaded.save(() => ({ note }));
+    undoOutcome(...asTom(), reloaded.sitting.examinee.attempts[0].id);
+    expect(room().readiness()).toContain('Tia');
+    room().sit().save();
+    expect(room().sit().draft).toMatchObject({
+      note: `earlier\n${note}`.trim(),
+      answers: { [id]: { mark: 'partly' } },
+    });
+  },
+);

@@ -2,14 +2,14 @@
  * What an examiner has entered during an exam. It is saved after each change.
  *
  * A draft belongs to one attempt, and ends when any examiner records an outcome. But if its own outcome was refused for that reason, it
- * stays until its examiner records or discards it.
+ * stays until its examiner records or discards it. Otherwise the next draft keeps it, and it is back if that outcome is undone.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { sha256 } from '../../../files/hash.ts';
 import { writeJson } from '../../../files/json.ts';
 import { changeFolder } from '../../gradebook/tables/change.ts';
-import { type Draft, draftFolder, readDraftFile, SCHEMA } from '../saved-drafts.ts';
+import { type Draft, draftFolder, readDraftFile, restored, SCHEMA } from '../saved-drafts.ts';
 import type { Examinee } from './queue.ts';
 
 export const BLANK = { seconds: 0, answers: {}, note: '', comment: '', outcome: '' } as const;
@@ -30,7 +30,9 @@ export function readDraft(sitting: Sitting): Draft {
   const saved = existsSync(file) ? readDraftFile(file) : undefined;
   const blank: Draft = { schema: SCHEMA, by: sitting.by, known, ...BLANK };
   if (saved === undefined || known.includes(saved.recordedAs ?? '')) return blank;
-  return isOvertaken(saved, sitting) && !saved.isRefused ? blank : saved;
+  if (saved.isRefused || !isOvertaken(saved, sitting)) return restored(saved, sitting.examinee.attempts);
+  const { overtaken = [], ...ended } = saved;
+  return { ...blank, overtaken: [...overtaken, ended] };
 }
 
 /** Whether the examiner's page shows an outcome that was recorded after the draft began. */
