@@ -1,8 +1,9 @@
 /** Finds the broken requirement that leads from a mistake to its harm. */
 import { isUnsafe } from '../../run/failure.ts';
 import { canBreak, type FirstViolation } from '../../sim/monitors/monitor-set.ts';
+import type { Observed } from '../observe.ts';
 import type { Mistake } from './mistakes.ts';
-import { firstDifference, type Run, type Traced, type Twins } from './twins.ts';
+import { firstDifference, runOf, type Traced, type Twins } from './twins.ts';
 
 export function requirementOf({ violation }: FirstViolation): string | undefined {
   const { requirement, quotes = requirement } = violation;
@@ -31,11 +32,11 @@ export async function causeOf(
 /** The requirement that a mistake breaks in a node that has never crashed, at the very step that it changes. */
 export async function brokenWithoutCrash(
   mistake: Mistake,
-  runs: readonly Run[],
+  runs: readonly Observed[],
   twins: Twins,
 ): Promise<string | undefined> {
   for (const run of runs) {
-    const { original, changed } = await twins.trace({ ...run, stopAtViolation: false }, mistake);
+    const { original, changed } = await twins.trace({ ...runOf(run), stopAtViolation: false }, mistake);
     const step = firstDifference(original, changed, 'delays')?.wrong.step;
     const wrong = newViolations(original, changed).find((one) => one.step === step);
     if (wrong !== undefined && !hasCrashed(changed, wrong)) return requirementOf(wrong);

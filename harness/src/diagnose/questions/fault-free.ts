@@ -1,10 +1,9 @@
 /** Finds the mistakes that stall a run although nothing goes wrong around it. Anyone can see why, even without knowing the algorithm. */
-import { groupBy } from '../../evidence/steps.ts';
 import { isUnsafe } from '../../run/failure.ts';
 import type { Observed } from '../observe.ts';
 import { isHarm } from '../trials.ts';
 import type { Mistake } from './mistakes.ts';
-import { runOf, type Traced, type Twins } from './twins.ts';
+import { firstOfEachCheck, runOf, type Traced, type Twins } from './twins.ts';
 
 const MAX_RUNS = 4;
 /** One stall isn't enough: slow links or rival leaders can cause it. */
@@ -13,7 +12,7 @@ const MIN_STALLS = 2;
 /** The first run of a few checks without faults. */
 export async function faultFreeRuns(runs: readonly Observed[], twins: Twins): Promise<readonly Observed[]> {
   const found: Observed[] = [];
-  for (const [run] of groupBy(runs, ({ check }) => check))
+  for (const run of firstOfEachCheck(runs))
     if (found.length < MAX_RUNS && isFaultFree(await twins.traceOne({ ...runOf(run), index: 0 })))
       found.push(run);
   return found;
@@ -27,10 +26,7 @@ export async function isPlain(
   twins: Twins,
 ): Promise<boolean> {
   let stallCount = 0;
-  for (const [{ body }] of groupBy(
-    runs.filter(({ hits }) => hits[mistake.site.id]),
-    ({ check }) => check,
-  )) {
+  for (const { body } of firstOfEachCheck(runs.filter(({ hits }) => hits[mistake.site.id]))) {
     const changed = await twins.traceOne({ body, maxCost, stopAtViolation: false }, mistake);
     const { failure } = changed;
     if (failure && isHarm(failure) && !isUnsafe(failure) && isFaultFree(changed)) stallCount++;

@@ -4,7 +4,7 @@ import type { Property } from '../../checks/property.ts';
 import { withCauses } from '../../evidence/causes.ts';
 import { chooseSteps } from '../../evidence/choose.ts';
 import type { KeyStep } from '../../evidence/evidence.ts';
-import { distinct } from '../../evidence/steps.ts';
+import { asContext, distinct } from '../../evidence/steps.ts';
 import { type Failure, isUnsafe, type Replay } from '../../run/failure.ts';
 import type { Subject, SubjectBody } from '../../run/subject.ts';
 import type { Observed } from '../observe.ts';
@@ -14,7 +14,7 @@ import { brokenWithoutCrash, causeOf, ownSlips, requirementOf } from './cause.ts
 import { isPlain } from './fault-free.ts';
 import { isRemoval, type Mistake } from './mistakes.ts';
 import { neededSteps } from './needed-steps.ts';
-import { firstDifference, type Run, runOf, type Twins } from './twins.ts';
+import { firstDifference, type Run, type Twins } from './twins.ts';
 
 /** The most work for one run, for a second try if it was cut, for the search in one check, and for shrinking. */
 const MAX_COST = { run: 2500, longRun: 12_000, search: 4000, shrinking: 3000 };
@@ -55,10 +55,10 @@ type Found = FailedRun & { readonly run: Observed; readonly check: Check };
 export async function harmOf(
   mistake: Mistake,
   runs: readonly Observed[],
-  { bodies, faultFree, pursuit, twins, askable }: Setting,
+  setting: Setting,
 ): Promise<Harm | undefined> {
-  const withoutCrash = (): Promise<string | undefined> => brokenWithoutCrash(mistake, runs.map(runOf), twins);
-  const found = await failedRuns(mistake, runs, { bodies, pursuit, twins });
+  const { faultFree, pursuit, twins } = setting;
+  const found = await failedRuns(mistake, runs, setting);
   const unsafe = found.filter((one) => isUnsafe(one.failure));
   const stalls = unsafe.length > 0 ? [] : found.slice(0, MAX_STALLS);
   const plain =
@@ -74,13 +74,8 @@ export async function harmOf(
     const replay: Replay = JSON.parse(JSON.stringify({ ...input, drawn: values, stopAtViolation: false }));
     const body: SubjectBody =
       typeof check === 'function' ? check : (student) => check.run(student, ...replay.values);
-    const told = await tell(
-      mistake,
-      { body, maxCost: MAX_COST.longRun, lost: replay.lost, stopAtViolation: false },
-      twins,
-      askable,
-      withoutCrash,
-    );
+    const whole = { body, maxCost: MAX_COST.longRun, lost: replay.lost, stopAtViolation: false };
+    const told = await tell(mistake, whole, runs, setting);
     if (told !== undefined) return { ...told, check: run.check, replay, isPlain: plain };
   }
   return undefined;
@@ -90,14 +85,12 @@ export async function harmOf(
 async function failedRuns(
   mistake: Mistake,
   runs: readonly Observed[],
-  { bodies, pursuit, twins }: Omit<Setting, 'faultFree' | 'askable'>,
+  { bodies, pursuit, twins }: Setting,
 ): Promise<readonly Found[]> {
   const found: Found[] = [];
   const checkOf = (run: Observed): Check => bodies.get(run.check) as Check;
   const add = (run: Observed, failed: FailedRun | undefined): void => {
-    if (failed === undefined) return;
-    const { values, failure } = failed;
-    if (isHarm(failure)) found.push({ run, check: checkOf(run), values, failure });
+    if (failed && isHarm(failed.failure)) found.push({ ...failed, run, check: checkOf(run) });
   };
   const tryRun = async (run: Observed, maxCost: number): Promise<Trial> => {
     const trial = await twins.try({ body: run.body, maxCost, stopAtViolation: false }, mistake);
@@ -128,12 +121,11 @@ async function failedRuns(
 async function tell(
   mistake: Mistake,
   run: Run,
-  twins: Twins,
-  askable: Setting['askable'],
-  withoutCrash: () => Promise<string | undefined>,
+  showing: readonly Observed[],
+  { twins, askable }: Setting,
 ): Promise<Omit<Harm, 'check' | 'replay' | 'isPlain'> | undefined> {
   const { original, changed } = await twins.trace(run, mistake);
-  const { failure, trace, log, index } = changed;
+  const { failure, trace, log, index, simulation } = changed;
   if (!trace || !failure || !isHarm(failure)) return undefined;
   // No timer makes correct code unsafe.
   const difference = firstDifference(
@@ -148,7 +140,9 @@ async function tell(
   // Without the messages that shrinking removed, correct code may get stuck.
   const isInnocent = original.verdict === 'pass' || (isUnsafe(failure) && !isUnsafe(original.failure ?? {}));
   if (!isInnocent) return undefined;
-  const cause = await causeOf(original, changed, wrong.step, withoutCrash);
+  const cause = await causeOf(original, changed, wrong.step, () =>
+    brokenWithoutCrash(mistake, showing, twins),
+  );
   const requirement = cause && requirementOf(cause);
   if (requirement !== undefined && !askable.includes(requirement)) return undefined;
   const [a, b] = [
@@ -156,7 +150,6 @@ async function tell(
     await twins.graph({ ...run, index }, wrong, mistake),
   ];
   if (a === undefined || b === undefined) return undefined;
-  const { simulation } = log?.reported ?? {};
   const ofHarm = chooseSteps(
     trace,
     log?.ending.topic ?? { type: 'other' },
@@ -177,7 +170,7 @@ async function tell(
   if (needed.length > MAX_NEEDED_STEPS || needed.some(isOwnSlip)) return undefined;
   const isRestart = (step: number): boolean =>
     /^(crash|start)$/.test(trace.steps[step - 1]?.event.type ?? '');
-  const context = [...withCauses([{ step: wrong.step, role: 'context' }], trace.steps), ...ofHarm].filter(
+  const context = [...withCauses([asContext(wrong)], trace.steps), ...ofHarm].filter(
     // Unless the mistake needs a restart, crashes are only noise in an unsafe run.
     ({ step }) => !isUnsafe(failure) || own.some(isRestart) || !isRestart(step),
   );

@@ -17,7 +17,7 @@ import { faultFreeRuns } from './fault-free.ts';
 import { harmOf, type Pursuit } from './harm.ts';
 import { isRemoval, type Mistake, mistakesAt } from './mistakes.ts';
 import { type Moment, momentsOf } from './prediction.ts';
-import { runOf, Twins } from './twins.ts';
+import { firstOfEachCheck, runOf, Twins } from './twins.ts';
 
 const MAX_COST_OF_RUN = 300;
 const MAX_RUNS_OF_MISTAKE = 7;
@@ -203,9 +203,7 @@ function runsFor({ id }: Site, runs: readonly Observed[]): readonly Observed[] {
     ...reaching.slice(0, 1),
     ...reaching.toSorted((a, b) => (b.hits[id] ?? 0) - (a.hits[id] ?? 0)),
   ];
-  return ordered
-    .filter((run, i) => ordered.findIndex(({ check }) => check === run.check) === i)
-    .slice(0, MAX_RUNS_OF_MISTAKE);
+  return firstOfEachCheck(ordered).slice(0, MAX_RUNS_OF_MISTAKE);
 }
 
 /** Whether only checks of other requirements call it directly, as they do with the application of a replicated service. */

@@ -190,3 +190,22 @@ it('offers a bug whose line a prediction does not show', async () => {
   expect(await linesWith(0)).not.toContain('this.isReady = false;');
   expect(await linesWith(1)).toContain('this.isReady = false;');
 });
+
+it.each([
+  [1000, [1000]],
+  [1002, []],
+])('asks about no wrong step after the 1,000th: step %d gives %j', async (step, expected) => {
+  const body = () => {
+    const run = start();
+    for (const n of [3, 5]) run.request(9, 0, { type: 'n', n });
+    // These steps call no code, so no other limit ends the run.
+    for (let next = 4; next < step; next += 2) {
+      run.pause(0);
+      run.resume(0);
+    }
+    run.request(9, 0, { type: 'n', n: 5 });
+    run.expectNow('One vote', () => run.emitted(0).length <= 2 || 'it voted again');
+  };
+  const { bugs } = await planted(VOTER, body, { changes: 1 });
+  expect(bugs.map(({ harm }) => harm.right.step)).toEqual(expected);
+});
