@@ -4,9 +4,8 @@
  */
 
 import type { Prediction, SourceFile } from 'harness/runtime';
-import { formatMessage, groupBy, nameOf, type TraceStep } from 'harness/trace';
+import { formatMessage, type JsonValue, nameOf, type TraceStep } from 'harness/trace';
 import { type Lab, modeOf } from '../../course/catalogue.ts';
-import { type RuleExample, readRuleExamples } from '../../course/rule-examples.ts';
 import { sha256 } from '../../files/hash.ts';
 import { type PlantedBug, type Plants, withChange } from '../../judging/planted-bugs.ts';
 import { type Mark, marksOf } from '../../judging/result/marks.ts';
@@ -15,9 +14,9 @@ import { counted, label } from '../../plain-text.ts';
 import { explain, sentenceOf } from '../explanation/explanation.ts';
 import { excerptsOf } from '../viewer/code/excerpts.ts';
 import { keyOf } from './key.ts';
-import { asCode, type Offer, type Question, type Snippet } from './question.ts';
-import { formatEvent, hasRestarted } from './step-sentences.ts';
-import { isShort, storyOfBug, storyOfFailure } from './story.ts';
+import { asCode, type Offer, type Question, type Snippet, withTrace } from './question.ts';
+import { formatEvent, hasRestarted, outputsOf } from './step-sentences.ts';
+import { storyOfBug, storyOfFailure } from './story.ts';
 
 export interface Code {
   readonly lab: Pick<Lab, 'manifest' | 'requirements' | 'expected'>;
@@ -28,6 +27,8 @@ export interface Code {
 const LINES = { searched: 24, marked: 11 } as const;
 /** What a question about an own failure has room for. */
 const [MAX_SENTENCE, MAX_CALLS] = [300, 10];
+/** A shorter story gives the line away. */
+const MIN_ROWS = 3;
 const HANDLERS: Readonly<Record<string, string>> = {
   deliver: 'onMessage',
   timer: 'onTimer',
@@ -36,22 +37,21 @@ const HANDLERS: Readonly<Record<string, string>> = {
 };
 
 export function aboutPlants({ bugs, predictions }: Plants, code: Code): readonly Offer[] {
-  const examples = readRuleExamples(code.lab);
   const isUnsafe = ({ failure }: PlantedBug): number => Number(failure.guarantee?.kind === 'safety');
   return [
-    ...bugs.toSorted((a, b) => isUnsafe(b) - isUnsafe(a)).flatMap((bug) => aboutBug(bug, code, examples)),
+    ...bugs.toSorted((a, b) => isUnsafe(b) - isUnsafe(a)).flatMap((bug) => aboutBug(bug, code) ?? []),
     ...predictions.map((one) => aboutPrediction(one, code)),
   ];
 }
 
 /** A changed line is a bug to find. A removed one would leave a gap that gives it away, so the student is asked why it is needed. */
-function aboutBug(bug: PlantedBug, { lab, files }: Code, examples: readonly RuleExample[]): readonly Offer[] {
+function aboutBug(bug: PlantedBug, { lab, files }: Code): Offer | undefined {
   const { change, topic, fn, failure } = bug;
   const { check, replay, steps, requirement, isPlain } = bug.harm;
   const story = storyOfBug(bug, lab.manifest);
-  const good = story && keyOf(bug, story, lab, examples);
+  const good = story && keyOf(bug, story, lab);
   const trace = failure.run?.trace;
-  if (story === undefined || good === undefined || trace === undefined) return [];
+  if (story === undefined || good === undefined || trace === undefined) return undefined;
   const { path, line, before, after } = change;
   const setting = lab.expected.find(({ id }) => id === check)?.title ?? check;
   // The story is drawn from these steps.
@@ -66,43 +66,28 @@ function aboutBug(bug: PlantedBug, { lab, files }: Code, examples: readonly Rule
   // Without its run, a failure is about its outcome, and not about a rule.
   const harm = sentenceOf({ ...failure, run: undefined });
   if (after === '')
-    return [
-      {
-        ...common,
-        kind: 'needed-line',
-        question: `Why is line ${line} of \`${path}\` needed? What goes wrong without it?`,
-        snippet: markedIn(files, path, line),
-      },
-    ];
-  return [
-    {
+    return {
       ...common,
-      kind: 'planted-bug',
-      question: 'We changed one line of your code. Find it, and repair it.',
-      given: [`A run of ${counted(trace.nodes.length, 'node')} now ends like this: ${harm}`],
-      snippet: snippetOf(withChange(files, change), path, line - offsetOf(change), LINES.searched),
-      start: handlerOf(steps.at(-1), files),
-      fn,
-      isEasy: isPlain || isShort(story),
-    },
-  ];
+      kind: 'needed-line',
+      question: `Why is line ${line} of \`${path}\` needed? What goes wrong without it?`,
+      snippet: markedIn(files, path, line),
+    };
+  return {
+    ...common,
+    kind: 'planted-bug',
+    question: 'We changed one line of your code. Find it, and repair it.',
+    given: [`A run of ${counted(trace.nodes.length, 'node')} now ends like this: ${harm}`],
+    snippet: snippetOf(withChange(files, change), path, line - offsetOf(change), LINES.searched),
+    start: handlerOf(steps.at(-1), files),
+    fn,
+    isEasy: isPlain || story.steps.length < MIN_ROWS,
+  };
 }
 
 function aboutPrediction({ change, functions, nodes, step, fields }: Prediction, { files }: Code): Question {
-  const { node, event, effects } = step;
-  const sends = groupBy(
-    effects.filter((one) => one.type === 'send'),
-    ({ message }) => formatMessage(message),
-  );
-  const outputs = [
-    ...sends.map(
-      (same) =>
-        `It sends ${asCode(formatMessage(same[0].message))} to ${same.map(({ to }) => to).join(', ')}.`,
-    ),
-    ...effects.flatMap((one) =>
-      one.type === 'emit' ? `It emits ${asCode(formatMessage(one.indication))}.` : [],
-    ),
-  ];
+  const { node, event } = step;
+  const format = (message: JsonValue): string => asCode(formatMessage(message));
+  const outputs = outputsOf(step, nodes, format, format).map(({ verb, object }) => `It ${verb}s ${object}.`);
   const snippets = functions.map(({ path, line, endLine }) =>
     snippetOf(files, path, line, endLine - line + 1),
   );
@@ -115,7 +100,7 @@ function aboutPrediction({ change, functions, nodes, step, fields }: Prediction,
     given: [
       `The nodes are ${nodes.join(', ')}. Node ${node} has this state:`,
       fields.map(({ name, value }) => asCode(`${name} = ${value}`)).join(' '),
-      `It ${formatEvent(step, (message) => asCode(formatMessage(message)))}.`,
+      `It ${formatEvent(step, format)}.`,
     ],
     good: [
       ...(outputs.length === 0 ? ['Nothing.'] : outputs),
@@ -175,7 +160,7 @@ function aboutFailure(
         ? `Line ${mark.line} of ${mark.path}: ${mark.note}`
         : `We don’t know which line causes this. ${advice}`,
     ],
-    report: { lab: { id: lab.manifest.id }, failure, hints },
+    report: { lab: { id: lab.manifest.id }, failure: withTrace(failure, undefined), hints },
     story,
     snippet: place && snippetOf(files, place.path, place.line - offsetOf(place), LINES.searched),
     start: trace ? handlerOf(trace.steps.at(-1), files) : opened && { path: opened.path, line: 1 },

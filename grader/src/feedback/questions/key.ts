@@ -2,12 +2,11 @@
  * The key of a changed or missing line. It tells the step that the picture marks: the event, and what the node does with the line and
  * without it. Then come the harm, and the requirement that the run breaks.
  *
- * An examiner reads it while the student talks, so it has at most `MAX_WORDS`. A longer key gives up, in this order: the requirement's
- * general reason, the unchanged parts of the line, and the requirement's text.
+ * An examiner reads it while the student talks, so it has at most `MAX_WORDS`. A longer key gives up, in this order: the unchanged parts of
+ * the line, the requirement's later sentences, and its first one.
  */
 import type { LineChange } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
-import { idsOf, type RuleExample } from '../../course/rule-examples.ts';
 import type { PlantedBug } from '../../judging/planted-bugs.ts';
 import { sentenceOf } from '../explanation/explanation.ts';
 import { asCode } from './question.ts';
@@ -15,57 +14,37 @@ import { compareSteps, formatEvent, hasRestarted } from './step-sentences.ts';
 import { formatIn, type Story } from './story.ts';
 
 const MAX_WORDS = 80;
+const LATER_SENTENCES = /\. [A-Z`].*/s;
 
 /** Undefined if the step can't be told in so few words. */
 export function keyOf(
-  bug: PlantedBug,
-  story: Story,
-  lab: Pick<Lab, 'manifest' | 'requirements'>,
-  examples: readonly RuleExample[],
-): readonly string[] | undefined {
-  const run = formatRun(bug, story, lab.manifest);
-  if (run === undefined) return undefined;
-  const broken = lab.requirements.filter(({ id }) => id === bug.harm.requirement);
-  const quoted = broken.map(({ id, text }) => `${id}: ${text}`);
-  const named = broken.map(({ id }) => `See requirement ${id}.`);
-  const reasons = broken.flatMap(({ id }) => generalReasons(id, examples));
-  const wholeLine = formatChange(bug.change);
-  const changedPart = formatChange(narrowed(bug.change));
-  return [
-    [...wholeLine, ...run, ...quoted, ...reasons],
-    [...wholeLine, ...run, ...quoted],
-    [...changedPart, ...run, ...quoted],
-    [...changedPart, ...run, ...named],
-  ].find((lines) => lines.join(' ').split(/\s+/).length <= MAX_WORDS);
-}
-
-function formatRun(
   { change, harm, failure }: PlantedBug,
   story: Story,
-  lab: Lab['manifest'],
+  lab: Pick<Lab, 'manifest' | 'requirements'>,
 ): readonly string[] | undefined {
-  const format = formatIn(lab);
+  const format = formatIn(lab.manifest);
   const shown = harm.steps.filter(({ step }) => story.steps.some(({ steps }) => steps.includes(step)));
   const wrong = shown.find(({ step }) => step === harm.right.step);
   const does = wrong && compareSteps(harm.right, wrong, failure.run?.trace?.nodes ?? [], format);
   if (wrong === undefined || does === undefined) return undefined;
   const restart = hasRestarted(wrong, shown) ? ' after a restart,' : '';
   const isRemoved = change.after === '';
-  // The requirement follows, so the guarantee needs no name.
-  const ending = sentenceOf({ ...failure, run: undefined }, failure.guarantee?.text && failure.property);
-  return [
+  const run = [
     `At ${wrong.time} ms,${restart} node ${wrong.node} ${formatEvent(wrong, format)}.`,
     `${isRemoved ? 'With the line' : 'Originally'}: it ${does[0]}.`,
     `${isRemoved ? 'Without it' : 'Now'}: it ${does[1]}.`,
-    `Then: ${ending}`,
+    // The requirement follows, so the property needs no name.
+    `Then: ${sentenceOf({ ...failure, run: undefined }, failure.property)}`,
   ];
-}
-
-/** An example with a number in it tells the nodes and rounds of another run. */
-function generalReasons(requirement: string, examples: readonly RuleExample[]): readonly string[] {
-  return examples
-    .filter((one) => idsOf(one).includes(requirement) && !/\d/.test(one.text))
-    .map(({ text }) => `In general: ${text}`);
+  const broken = lab.requirements.filter(({ id }) => id === harm.requirement);
+  const quoted = broken.map(({ id, text }) => `${id}: ${text}`);
+  const short = [...formatChange(narrowed(change)), ...run];
+  return [
+    [...formatChange(change), ...run, ...quoted],
+    [...short, ...quoted],
+    [...short, ...quoted.map((text) => text.replace(LATER_SENTENCES, '…'))],
+    [...short, ...broken.map(({ id }) => `See requirement ${id}.`)],
+  ].find((lines) => lines.join(' ').split(/\s+/).length <= MAX_WORDS);
 }
 
 /** The question itself names a missing line. */
@@ -74,7 +53,7 @@ function formatChange({ path, line, before, after }: LineChange): readonly strin
 }
 
 /** The words that differ, and one more on each side. */
-function narrowed(change: LineChange): LineChange {
+export function narrowed(change: LineChange): LineChange {
   const before = change.before.split(' ');
   const after = change.after.split(' ');
   const start = spareCount(before, after);

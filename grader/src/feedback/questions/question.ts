@@ -66,7 +66,7 @@ export const Question = z.object({
   good: z.array(z.string()).readonly(),
   /** The id of the requirement that the key names. */
   requirement: z.string().optional(),
-  /** Of an own bug: what its report is made from. */
+  /** Of an own bug: what its report is made from. The failure's trace is in `run`. */
   report: z
     .object({ lab: z.object({ id: z.string() }), failure: CheckFailure, hints: Result.shape.hints })
     .optional(),
@@ -87,17 +87,13 @@ export type Question = z.infer<typeof Question>;
 /** A question that may be drawn. It is easy if it can be answered without knowing the algorithm. */
 export type Offer = Question & { readonly isEasy?: boolean };
 
-export interface Asked
-  extends Pick<Question, 'kind' | 'question' | 'given' | 'snippet' | 'snippets' | 'start'> {
+export interface Asked extends Pick<Question, 'kind' | 'question' | 'given' | 'snippet' | 'start'> {
   readonly story?: Explanation | undefined;
   /** The lines to highlight. */
   readonly marked?: z.infer<typeof Lines> | undefined;
 }
 
-export function snippetsOf({
-  snippet,
-  snippets,
-}: Pick<Question, 'snippet' | 'snippets'>): readonly Snippet[] {
+export function snippetsOf({ snippet, snippets }: Question): readonly Snippet[] {
   return snippets ?? (snippet === undefined ? [] : [snippet]);
 }
 
@@ -113,12 +109,16 @@ export function hintsOf({ kind, story, fn }: Question): readonly Hint[] {
 
 /** What follows the sentences of a key: the report of an own bug, or else the picture with its wrong step. */
 export function explanationOfKey({ report, topic, story, run }: Question): Explanation | undefined {
-  if (report !== undefined) return explain(report.failure, { title: topic }, report);
+  if (report !== undefined) return explain(withTrace(report.failure, run?.trace), { title: topic }, report);
   return story && { ...shownStory(story, run?.trace, true), sentence: '' };
 }
 
+export function withTrace(failure: CheckFailure, trace: Trace | undefined): CheckFailure {
+  return { ...failure, run: failure.run && { ...failure.run, trace } };
+}
+
 export function forStudent(all: Question, hints: readonly Hint[] = []): Asked {
-  const { kind, question, given, snippet, snippets, story, fn, start } = all;
+  const { kind, question, given, snippet, story, fn, start } = all;
   const line = snippet?.marked;
   const marked = hints.includes('function')
     ? fn
@@ -128,7 +128,7 @@ export function forStudent(all: Question, hints: readonly Hint[] = []): Asked {
   // There, the run is the answer.
   const isHidden = kind === 'needed-line' && !hints.includes('run');
   return {
-    ...{ kind, question, given, snippet, snippets, marked },
+    ...{ kind, question, given, snippet, marked },
     start: marked ?? start,
     story: story && !isHidden ? shownStory(story, all.run?.trace, hints.includes('step')) : undefined,
   };

@@ -8,10 +8,10 @@ interface Action {
   readonly object: string;
 }
 
-export function formatEvent({ event }: TraceStep, format: Format): string {
+export function formatEvent({ node, event }: TraceStep, format: Format): string {
   switch (event.type) {
     case 'deliver':
-      return `gets ${format(event.message)} from node ${event.from}`;
+      return `gets ${format(event.message)} from ${event.from === node ? 'itself' : `node ${event.from}`}`;
     case 'request':
       return `gets ${format(event.request)} from client ${event.client}`;
     case 'timer':
@@ -49,6 +49,10 @@ export function compareSteps(
   );
 }
 
+export function hasSameOutputs(first: TraceStep, second: TraceStep, format: Format): boolean {
+  return compare(outputsOf(first, [], format), outputsOf(second, [], format)) === undefined;
+}
+
 function compare(first: readonly Action[], second: readonly Action[]): readonly [string, string] | undefined {
   const [a, ...moreOfFirst] = without(first, second);
   const [b, ...moreOfSecond] = without(second, first);
@@ -67,11 +71,16 @@ function formatAction({ verb, object }: Action, moreCount: number): string {
   return `${verb}s ${object}${moreCount > 0 ? ', and more' : ''}`;
 }
 
-function outputsOf({ effects }: TraceStep, nodes: readonly number[], format: Format): readonly Action[] {
+export function outputsOf(
+  { effects }: TraceStep,
+  nodes: readonly number[],
+  format: Format,
+  formatIndication: Format = (indication) => `“${format(indication)}”`,
+): readonly Action[] {
   const emits = effects.filter((one) => one.type === 'emit');
   const sends = effects.filter((one) => one.type === 'send');
   return [
-    ...emits.map(({ indication }): Action => ({ verb: 'emit', object: `“${format(indication)}”` })),
+    ...emits.map(({ indication }): Action => ({ verb: 'emit', object: formatIndication(indication) })),
     ...groupBy(sends, ({ message }) => format(message)).map((copies): Action => {
       const receivers = copies.map(({ to }) => to);
       return { verb: 'send', object: `${format(copies[0].message)} to ${formatIds(receivers, nodes)}` };

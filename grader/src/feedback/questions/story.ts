@@ -9,6 +9,7 @@ import { keysOf } from '../explanation/failure-run.ts';
 import { labelIn } from '../explanation/message-labels.ts';
 import { questionPicture } from '../picture/picture.ts';
 import type { Format } from '../picture/run.ts';
+import { hasSameOutputs } from './step-sentences.ts';
 import { StoredRow, storedPicture, storedRows } from './stored-rows.ts';
 
 export const Story = z.object({
@@ -20,7 +21,6 @@ export type Story = z.infer<typeof Story>;
 
 /** What fits above the code on a small screen, and into one screen of a terminal. */
 const ROOM = { lines: 14, characters: 84, linesOfRow: 3 };
-const MIN_ROWS = 3;
 
 type Lab = { readonly id: string };
 
@@ -45,30 +45,22 @@ export function storyOfFailure(failure: CheckFailure, lab: Lab): Story | undefin
 
 /** The run of a planted bug. Undefined unless a reader can see its wrong step, and all that it depends on. */
 export function storyOfBug({ harm, failure }: PlantedBug, lab: Lab): Story | undefined {
-  const { step } = harm.right;
-  // Only the second role shows timers.
-  for (const role of ['conflict', 'cause'] as const) {
-    const [wrong, right] = [harm.steps, [harm.right]].flatMap((steps) =>
-      rowsOf(failure, role === 'cause' ? steps : steps.map(withoutTimers), { steps: [{ step, role }] }, lab),
-    );
-    if (!wrong || !right || withoutFates(wrong.does) === withoutFates(right.does)) continue;
-    const keys = harm.keys.map((key) => (key.step === step ? { step, role } : key));
-    const all = harm.steps.map((one) => (role === 'cause' ? one : withoutTimers(one)));
-    const steps = fitted(keys, harm.neededCount, [step], (some) =>
-      rowsOf(failure, all, { steps: some }, lab),
-    );
-    const sentence = `At ${wrong.at} ms, your own code would do something else in node ${wrong.node}.`;
-    return steps && { sentence, steps };
-  }
-  return undefined;
+  const { step, time, node } = harm.right;
+  const isAboutTimers = harm.steps.some(
+    (one) => one.step === step && hasSameOutputs(one, harm.right, formatIn(lab)),
+  );
+  // Only the row of a cause shows timers.
+  const wrong: KeyStep = { step, role: isAboutTimers ? 'cause' : 'conflict' };
+  const keys = harm.keys.map((key) => (key.step === step ? wrong : key));
+  const all = isAboutTimers ? harm.steps : harm.steps.map(withoutTimers);
+  const steps = fitted(keys, harm.neededCount, [step], (some) => rowsOf(failure, all, { steps: some }, lab));
+  return (
+    steps && { sentence: `At ${time} ms, your own code would do something else in node ${node}.`, steps }
+  );
 }
 
 function withoutTimers(step: TraceStep): TraceStep {
   return { ...step, effects: step.effects.filter((one) => !('name' in one)) };
-}
-
-function withoutFates(does: string): string {
-  return does.replace(/ \(lost\b[^()]*\)/g, '');
 }
 
 /** A key names messages as its picture does. */
@@ -76,22 +68,17 @@ export function formatIn(lab: Lab): Format {
   return (message) => labelIn(lab.id, message, true) ?? formatMessage(message);
 }
 
-/** Without prints and places in the code. */
 function rowsOf(
   failure: CheckFailure,
-  all: readonly TraceStep[],
+  steps: readonly TraceStep[],
   evidence: Evidence,
   lab: Lab,
 ): readonly StoredRow[] {
-  const { run, place: _, ...unplaced } = failure;
+  const { run } = failure;
   if (run?.trace === undefined) return [];
-  const steps = all.map(({ details: _details, effects, ...step }) => ({
-    ...step,
-    effects: effects.filter(({ type }) => type !== 'log'),
-  }));
   const format = formatIn(lab);
   const trace = { ...run.trace, steps };
-  const keys = keysOf({ ...unplaced, run: { ...run, trace, evidence } });
+  const keys = keysOf({ ...failure, run: { ...run, trace, evidence } });
   return storedRows(questionPicture({ trace, format, keys, background: evidence.background }));
 }
 
@@ -115,11 +102,6 @@ function fitted(
       return rows;
   }
   return undefined;
-}
-
-/** A shorter story gives the line away. */
-export function isShort({ steps }: Story): boolean {
-  return steps.length < MIN_ROWS;
 }
 
 export function shownStory(

@@ -2,7 +2,14 @@
 import type { SourceFile } from 'harness/runtime';
 import type { JSX } from 'preact';
 import { labName } from '../../course/policy/lab-id.ts';
-import { type Asked, explanationOfKey, KINDS, type Question } from '../../feedback/questions/question.ts';
+import { narrowed } from '../../feedback/questions/key.ts';
+import {
+  type Asked,
+  asCode,
+  explanationOfKey,
+  KINDS,
+  type Question,
+} from '../../feedback/questions/question.ts';
 import { Prose } from '../../feedback/viewer/code/prose.tsx';
 import { CODE_STYLE } from '../../feedback/viewer/code/style.ts';
 import { ExplanationView } from '../../feedback/viewer/explanation/explanation-view.tsx';
@@ -55,19 +62,21 @@ interface KeyProps {
 }
 
 export function Key({ question, code = [], isNarrow }: KeyProps): JSX.Element {
-  const { kind, good, change } = question;
+  const { kind, good, change, report } = question;
   const explanation = explanationOfKey(question);
   const files = Object.fromEntries(code.map(({ path, text }) => [path, text]));
   const picture = explanation && <ExplanationView explanation={explanation} files={files} isCompact />;
+  const quotes = change ? [change, narrowed(change)] : [];
   const classOf = (line: string): string | undefined => {
-    if (change === undefined) return undefined;
-    if (line.endsWith(`\`${change.before}\``)) return 'original';
-    return line.endsWith(`\`${change.after}\``) ? 'planted' : undefined;
+    if (quotes.some(({ before }) => line.endsWith(asCode(before)))) return 'original';
+    return quotes.some(({ after }) => line.endsWith(asCode(after))) ? 'planted' : undefined;
   };
+  // The first line of an own bug's key stands in for a report that is out of sight.
+  const lines = report && !isNarrow ? good.slice(1) : good;
   return (
     <>
       <ul class={`key ${kind}`}>
-        {good.map((line) => (
+        {lines.map((line) => (
           <li class={classOf(line)}>
             <Prose text={line} />
           </li>
@@ -76,7 +85,7 @@ export function Key({ question, code = [], isNarrow }: KeyProps): JSX.Element {
       {picture && isNarrow ? (
         <>
           <button type="button" popovertarget="key-run">
-            See the {question.report ? 'report' : 'picture'} (only you)
+            See the {report ? 'report' : 'picture'} (only you)
           </button>
           <div id="key-run" popover="auto">
             {picture}

@@ -2,8 +2,6 @@ import fc from 'fast-check';
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { expect, it } from 'vitest';
-import { readLab } from '../../../src/course/catalogue.ts';
-import { readRuleExamples } from '../../../src/course/rule-examples.ts';
 import { explain } from '../../../src/feedback/explanation/explanation.ts';
 import { aboutFailures, aboutPlants } from '../../../src/feedback/questions/about-code.ts';
 import { forStudent, hintsOf, KINDS } from '../../../src/feedback/questions/question.ts';
@@ -137,7 +135,9 @@ it('keeps the change, the step, the harm and last the requirement within 80 word
       const lab = { ...code.lab, requirements: [{ id: '9.1', text: `${'very '.repeat(wordCount)}long` }] };
       const lineWith = (test) => `${'a && '.repeat(leftCount)}${test}${' && b'.repeat(rightCount)}`;
       const bugs = [bugAt(40, lineWith('x <= y'), lineWith('x < y'))];
-      const [{ good }] = aboutPlants({ bugs, predictions: [] }, { ...code, lab });
+      const [question] = aboutPlants({ bugs, predictions: [] }, { ...code, lab });
+      const { good } = question;
+      expect(render(h(Key, { question }))).toMatch(/class="planted">Line 40.*class="original">It was/);
       expect(good.join(' ').split(' ').length).toBeLessThanOrEqual(80);
       expect(good.join(' ')).toMatch(/x <= y.*x < y.*At 3 ms.*emits “no”.*emits “yes”.*Two values/);
       expect(good.at(-1)).toContain('9.1');
@@ -146,17 +146,39 @@ it('keeps the change, the step, the harm and last the requirement within 80 word
   );
 });
 
+it('quotes the first sentence of a long requirement, and then shows the picture', () => {
+  const lab = { ...code.lab, requirements: [{ id: '9.1', text: `Keep 9.2. Be ${'very '.repeat(80)}sure.` }] };
+  const [question] = aboutPlants({ bugs: [bugAt(40, '')], predictions: [] }, { ...code, lab });
+  expect(question.good.at(-1)).toBe('9.1: Keep 9.2…');
+  expect(render(h(Key, { question }))).toMatch(/^(<[^>]*>)+At 3 ms.*Keep.*<svg.*wrong step/s);
+});
+
+it('tells the harm without the name of its property', () => {
+  const named = { ...failure, property: 'All agree', message: 'All agree: two values are chosen' };
+  expect(about({ ...bugAt(40, ''), failure: named })[0].good).toContain('Then: Two values are chosen.');
+});
+
+it('shows the timer that a key tells, also if the step stores something else', () => {
+  const right = stepOf(3, [{ type: 'put', key: 'ms', value: 2 }, timer(2)]);
+  const steps = harm.steps.with(2, stepOf(3, [timer(1)]));
+  expect(about({ ...bugAt(40, ''), harm: { ...harm, steps, right } })[0].story.steps[2].does).toContain(
+    '1 ms',
+  );
+});
+
 it.each([
-  [4, true],
-  [5, false],
-])('adds an example of Lab %d to a key only if it tells no run of its own', (number, isGeneral) => {
-  const requirement = `${number}.1`;
-  const manifest = { ...readLab(number).manifest, id: 'lab9' };
-  const lab = { ...code.lab, manifest, requirements: [{ id: requirement, text: 'Promise.' }] };
-  const bugs = [{ ...bugAt(40, ''), harm: { ...harm, requirement } }];
-  const [question] = aboutPlants({ bugs, predictions: [] }, { ...code, lab });
-  expect(question.good.at(-1).includes(readRuleExamples(lab)[0].text)).toBe(isGeneral);
-  expect(render(h(Key, { question }))).toMatch(/^(<[^>]*>)+At 3 ms.*Promise\..*<svg.*wrong step/s);
+  [0, 'itself'],
+  [1, 'node 1'],
+])('says that node 0 gets a message of node %d from %s', (from, sender) => {
+  const message = { type: 'ask' };
+  const step = {
+    ...stepOf(1, [emit('a'), { type: 'send', to: 1, message }]),
+    event: { type: 'deliver', from, message },
+  };
+  const predictions = [{ ...bugAt(40, ''), functions: [], nodes: [0, 1], step, fields: [] }];
+  const [{ given, good }] = aboutPlants({ bugs: [], predictions }, code);
+  expect(given.at(-1)).toBe(`It gets \`ask\` from ${sender}.`);
+  expect(good.slice(0, 2)).toEqual(['It emits `a`.', 'It sends `ask` to 1.']);
 });
 
 it('asks no question whose steps look right, or whose needed steps do not fit', () => {
@@ -243,6 +265,8 @@ it('has the report of an own bug in its key, also after the packet was stored', 
   const key = render(h(Key, { question }));
   expect(key).toContain(render(h(ExplanationView, { explanation, isCompact: true })));
   expect(key).toContain('culprit');
+  expect(key.match(/Two values are chosen/g)).toHaveLength(1);
+  expect(JSON.stringify(questions).match(/trace\/1/g)).toHaveLength(1);
 });
 
 it('names the restart before an own wrong step, and blames no requirement', () => {
