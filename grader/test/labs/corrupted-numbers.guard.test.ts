@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { runCommand } from '../../../grader/test/run-command.ts';
-import { scratchFolder } from '../../../grader/test/scratch-folder.ts';
+import { runCommand } from '../run-command.ts';
+import { scratchFolder } from '../scratch-folder.ts';
 
 it.each([
   { number: '-190e660523', seed: '5' },
