@@ -93,7 +93,7 @@ export function claimsAbout(
   wrong: FirstViolation | undefined,
 ): Pick<Failure, 'quotes' | 'hasEarlierViolation'> {
   if (wrong === undefined) return {};
-  const { requirement, quotes = requirement } = wrong.violation;
+  const { requirement, isAcrossCrash, quotes = isAcrossCrash ? null : requirement } = wrong.violation;
   return { ...(quotes !== undefined && { quotes }), ...(wrong.isLater && { hasEarlierViolation: true }) };
 }
 

@@ -169,6 +169,14 @@ describe('what a report may claim', () => {
     });
   });
 
+  it('quotes no requirement about a crash that need not be the cause', async () => {
+    const mistakes = `[{ rule: 'a', requirement: '1.1', isAcrossCrash: true }]`;
+    expect(await failureOf(mistakes, `run.expectRules('A', 'a');`)).toMatchObject({
+      quotes: null,
+      run: { firstViolation: { requirement: '1.1' } },
+    });
+  });
+
   it('quotes no requirement for a stall or an exception in a run', async () => {
     const stall = await failureOf('[]', `run.expectEventually('Answer', () => 'none', { within: 100 });`);
     expect(stall?.quotes).toBeNull();

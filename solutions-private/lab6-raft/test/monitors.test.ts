@@ -36,12 +36,12 @@ describe('the rules', () => {
     [2, deliver(1, ask(1, more)), SYNC, send(1, grant(1, more))],
   ];
 
-  it('tell a second vote from a forgotten one, and name their places in Figure 2', () => {
+  it('name the place of a second vote in Figure 2, unless a crash may or may not be its cause', () => {
     expect(violations(...voteTwice([]))).toMatchObject([
       { requirement: '6.3', text: expect.stringContaining('Figure 2, RequestVote, rule 2') },
     ]);
     expect(violations(...voteTwice([[2, { type: 'crash' }]]))).toMatchObject([
-      { requirement: '6.26', text: expect.stringContaining('Figure 2, State') },
+      { requirement: '6.26', isAcrossCrash: true, text: expect.not.stringContaining('Figure 2') },
     ]);
   });
 

@@ -31,6 +31,8 @@ export interface Violation {
   readonly requirement?: string;
   /** The requirement to quote if `requirement` doesn't describe this mistake; `null` if none does. Points follow `requirement`. */
   readonly quotes?: string | null | undefined;
+  /** The step contradicts one before a crash. That need not be the cause, so reports don't quote `requirement`. */
+  readonly isAcrossCrash?: true;
   /** The ids of the guarantees that this step can lead to break. See `Rule`. */
   readonly explains?: readonly string[];
   /** Index of the wrong effect, if there is one. */

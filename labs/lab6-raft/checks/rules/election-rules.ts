@@ -4,7 +4,7 @@ import { PROGRESS, TWO_LEADERS, WRONG_LOG } from '../../guarantees.ts';
 import { invalidField, isCount, isFromLeader, RAFT_TYPES } from '../interface.ts';
 import { formatPosition, isAhead } from '../support/entries.ts';
 import { voteName } from './history.ts';
-import { type Act, figure2, forgotten, type RaftRule, unstored } from './rule.ts';
+import { type Act, checkOf, figure2, forgotten, type RaftRule, unstored } from './rule.ts';
 
 /** The earlier vote of a node that now votes for another candidate in the same term. */
 function otherVote({ node, message, to }: Act) {
@@ -38,7 +38,7 @@ export const ELECTION_RULES: readonly RaftRule[] = [
     requirement: '6.26',
     explains: TWO_LEADERS,
     hint: 'Store each new term, and load it in onStart.',
-    check: figure2('State: currentTerm is persistent', ({ node, message }) => {
+    check: checkOf(({ node, message }) => {
       if (message === undefined || message.term >= node.termAtCrash) return undefined;
       const text = `sent ${message.type} in term ${message.term}, but had announced term ${node.termAtCrash}`;
       return forgotten(node, { text, field: 'term', named: [node.termAtCrashIn] });
@@ -93,7 +93,7 @@ export const ELECTION_RULES: readonly RaftRule[] = [
     requirement: '6.26',
     explains: TWO_LEADERS,
     hint: 'Store each vote, also that of a candidate for itself, and load it in onStart.',
-    check: figure2('State: votedFor is persistent', (act) => {
+    check: checkOf((act) => {
       const vote = otherVote(act);
       if (!vote?.hasCrashed) return undefined;
       return forgotten(act.node, vote.mistake);

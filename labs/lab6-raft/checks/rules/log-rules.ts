@@ -4,7 +4,7 @@ import { PROGRESS, WRONG_LOG } from '../../guarantees.ts';
 import type { Position } from '../interface.ts';
 import { toValue } from '../interface.ts';
 import { formatPosition, isAhead, keyOf, positionsIn } from '../support/entries.ts';
-import { type Act, type Details, figure2, forgotten, type RaftRule, unstored } from './rule.ts';
+import { type Act, checkOf, type Details, figure2, forgotten, type RaftRule, unstored } from './rule.ts';
 
 /** How a node shows that it lacks an entry that it has confirmed. */
 function lostEntry({ node, history, message }: Act): Details | undefined {
@@ -127,7 +127,7 @@ export const LOG_RULES: readonly RaftRule[] = [
     requirement: '6.13',
     explains: WRONG_LOG,
     hint: 'Delete entries only from one that has another term than the leader’s. A late or repeated message must not shorten the log.',
-    check: figure2('AppendEntries, rule 3', (act) => {
+    check: checkOf((act) => {
       const lost = act.node.storedAtCrashCount === act.node.crashCount ? lostEntry(act) : undefined;
       // It may still have the entry, and only compare or report it wrongly.
       return lost && { ...lost, quotes: null };
@@ -139,7 +139,7 @@ export const LOG_RULES: readonly RaftRule[] = [
     requirement: '6.27',
     explains: WRONG_LOG,
     hint: 'Store each change of the log, also on the leader, and load it in onStart.',
-    check: figure2('State: the log is persistent', (act) => {
+    check: checkOf((act) => {
       const lost = act.node.storedAtCrashCount < act.node.crashCount ? lostEntry(act) : undefined;
       return lost && forgotten(act.node, lost);
     }),

@@ -33,17 +33,22 @@ export function handlerOf({ event }: ObservedStep): string {
   return `Replica.${Reflect.get(HANDLERS, event.type) ?? 'onTimer'}`;
 }
 
-/**
- * Creates the `check` of a rule with this place in Figure 2. If the effect is wrong, `check` returns a text that follows "node 1",
- * alone or with details.
- */
-export function figure2(place: string, check: (act: Act) => string | Details | undefined): RaftRule['check'] {
+/** If the effect is wrong, it returns a text that follows "node 1", alone or with details. */
+type ActCheck = (act: Act) => string | Details | undefined;
+
+/** Creates the `check` of a rule with this place in Figure 2. */
+export function figure2(place: string, check: ActCheck): RaftRule['check'] {
+  return checkOf(check, ` (Figure 2, ${place})`);
+}
+
+/** Creates the `check` of a rule. It has no `source` if several mistakes look the same from outside. */
+export function checkOf(check: ActCheck, source = ''): RaftRule['check'] {
   return (step, act) => {
     const found = check(act);
     if (found === undefined) return undefined;
     const handlers = [handlerOf(step)];
     const mistake: Details = typeof found === 'string' ? { text: found } : found;
-    const text = mistake.quotes === null ? mistake.text : `${mistake.text} (Figure 2, ${place})`;
+    const text = mistake.quotes === null ? mistake.text : mistake.text + source;
     return { handlers, effect: act.effect, ...mistake, text };
   };
 }
@@ -55,6 +60,7 @@ export function forgotten({ crashedIn }: NodeFacts, { text, field, named = [] }:
     handlers: ['Replica.onStart'],
     field,
     named: [...named, crashedIn],
+    isAcrossCrash: true,
   };
 }
 
