@@ -1,13 +1,13 @@
 /** Chooses the evidence of a failure by what the failed expectation is about. */
-
+import { withoutPrints } from '../node/effect.ts';
 import type { ClientOperation, Link, Topic } from '../sim/engine/topic.ts';
 import type { FirstViolation } from '../sim/monitors/monitor-set.ts';
 import { isFault } from '../sim/traces/causal-past.ts';
 import type { RunView } from '../sim/traces/run-view.ts';
 import type { Trace, TraceStep } from '../sim/traces/trace.ts';
-import { withCauses } from './causes.ts';
 import { countedSteps } from './counted.ts';
 import type { KeyStep } from './evidence.ts';
+import { withCauses } from './shown.ts';
 import { lostTimer, missedRetry, type Stall, stallSteps } from './stall.ts';
 import { asContext, distinct, foreground, outputsOf } from './steps.ts';
 
@@ -22,16 +22,17 @@ export function chooseSteps(
   const keys = keysOf(trace.steps, topic, wrong);
   const front = new Set(foreground(trace.steps, background));
   const steps = trace.steps.filter((one) => front.has(one) || keys.some(({ step }) => step === one.step));
+  const run = { ...trace, steps };
   const stall: Stall = {
     waiting: topic.type === 'stall' ? topic.waiting : undefined,
     isProgress: view.isProgress ?? (() => true),
   };
   const end = (): readonly KeyStep[] => {
     const last = steps.findLast((step) => outputsOf(step).length > 0);
-    return withCauses([...steps.slice(-1), ...(last ? [last] : [])].map(asContext), steps);
+    return withCauses([...steps.slice(-1), ...(last ? [last] : [])].map(asContext), run);
   };
   if (topic.type === 'count') {
-    const counted = countedSteps(trace.steps, steps, topic.counted);
+    const counted = countedSteps(trace.steps, run, topic.counted);
     // Missing messages have no step.
     return distinct([...keys, ...counted, ...(counted.some(({ role }) => role === 'excess') ? [] : end())]);
   }
@@ -39,10 +40,10 @@ export function chooseSteps(
     const { due } = wrong.violation;
     const before = steps.filter(({ step }) => step <= wrong.step);
     const retry = due === undefined ? [] : missedRetry(before, wrong.node, due, background);
-    if (retry.length > 0) return withCauses([...retry, ...keys], before);
+    if (retry.length > 0) return withCauses([...retry, ...keys], { ...trace, steps: before });
     return distinct([...(due === undefined ? lostTimer(before) : []), ...keys, ...stallSteps(before, stall)]);
   }
-  if (keys.length > 0) return withCauses(keys, steps);
+  if (keys.length > 0) return withCauses(keys, run);
   return topic.type === 'stall' ? distinct([...lostTimer(steps), ...stallSteps(steps, stall)]) : end();
 }
 
@@ -87,9 +88,7 @@ function lastAnswerOn(link: Link | undefined, steps: readonly TraceStep[]): numb
 function answersTo(operations: readonly ClientOperation[], steps: readonly TraceStep[]): KeyStep[] {
   return operations.flatMap(({ client, call, return: end = -1 }, i): KeyStep[] => {
     const effectOf = ({ effects }: TraceStep): number =>
-      effects
-        .filter(({ type }) => type !== 'log')
-        .findLastIndex((effect) => effect.type === 'emit' && String(effect.client) === client);
+      withoutPrints(effects).findLastIndex((one) => one.type === 'emit' && String(one.client) === client);
     const answer = steps.findLast((step) => step.time <= end && effectOf(step) >= 0);
     const request = steps.find(
       ({ time, event }) => time >= call && event.type === 'request' && String(event.client) === client,

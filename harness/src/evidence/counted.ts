@@ -1,9 +1,9 @@
 /** The evidence of a wrong number of messages. */
 import { withoutPrints } from '../node/effect.ts';
 import type { Counted } from '../sim/engine/topic.ts';
-import type { TraceStep } from '../sim/traces/trace.ts';
-import { withCauses } from './causes.ts';
+import type { Trace, TraceStep } from '../sim/traces/trace.ts';
 import type { KeyStep } from './evidence.ts';
+import { withCauses } from './shown.ts';
 import { distinct, groupBy, nameOf } from './steps.ts';
 
 /** If more steps sent the messages, one of each kind stands for the others. */
@@ -14,7 +14,7 @@ const MIN_SHARE = 0.05;
 /** The first message that was too many, and the steps that sent the others. */
 export function countedSteps(
   steps: readonly TraceStep[],
-  foreground: readonly TraceStep[],
+  foreground: Trace,
   { type, since, max }: Counted,
 ): readonly KeyStep[] {
   const sends = steps

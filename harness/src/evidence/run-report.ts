@@ -18,10 +18,10 @@ import { withDownNodes } from '../sim/traces/faults.ts';
 import { formatTrace } from '../sim/traces/format-trace.ts';
 import type { States } from '../sim/traces/states.ts';
 import { Trace, type TraceStep, toJson } from '../sim/traces/trace.ts';
-import { withLosses } from './causes.ts';
 import { chooseSteps } from './choose.ts';
 import { Evidence, type KeyStep, type NodeStatus } from './evidence.ts';
 import { liveFields } from './live-fields.ts';
+import { withLosses } from './shown.ts';
 import { foreground, nameOf } from './steps.ts';
 import { wholeRun } from './whole-run.ts';
 

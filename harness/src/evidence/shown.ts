@@ -1,21 +1,94 @@
 /**
- * Which steps a picture shows. It has all key steps, which come from `choose.ts` or from the author of an example, and ends with the
- * last of them. Other steps join in this order, as long as they fit:
+ * Which steps explain a failure. `choose.ts`, or the author of an example, names those that it consists of. Others join in this
+ * order, and a short picture leaves out the last ones:
  *
- * 1. Surprises, up to `MAX_ROWS`: the other end of a key step's late or partly lost message, then the cut that lost it,
- *    then changes of a lane and messages from the check.
- * 2. The senders of all shown messages, back to the beginning, if the whole story fits in `MAX_STORY_ROWS`.
- * 3. The rest of a shown broadcast or quorum, if it needs no further row.
+ * 1. The last crash and restart of their nodes, and the senders of their messages, up to `MAX_HOPS` back. Each step brings the cuts
+ *    and crashes that lost its messages. A short run joins whole.
+ * 2. For a cut that lost none of these steps' messages, the first step whose message it lost.
+ * 3. Up to `MAX_ROWS`: the other end of a late or partly lost message, the cut that lost it, changes of a lane, and messages from
+ *    the check.
+ * 4. The senders of all shown messages, back to the beginning, if the whole story fits in `MAX_STORY_ROWS`.
+ * 5. The rest of a shown broadcast or quorum, if it needs no further row.
+ *
+ * 1 and 2 need the whole run, so the judge applies them, and a result stores their *key steps*. The others count rows, so they apply
+ * when a picture is drawn, and add nothing after the last key step. An example skips 1 and 2.
  */
-import { cutBehind } from '../sim/traces/faults.ts';
+import { isFault, isIdle } from '../sim/traces/causal-past.ts';
+import { beginsCut, cutBehind } from '../sim/traces/faults.ts';
 import type { Trace, TraceStep } from '../sim/traces/trace.ts';
-import { groupBy, isLost, nameOf, sendOf } from './steps.ts';
+import type { KeyStep } from './evidence.ts';
+import { asContext, distinct, groupBy, isLost, nameOf, outputsOf, sendOf, siblingsOf } from './steps.ts';
 
+/** A run with so few steps is shown whole. */
+const MAX_WHOLE = 10;
+/** Two round trips. */
+const MAX_HOPS = 4;
 /** What fits on a slide. */
 export const MAX_ROWS = 15;
 const MAX_STORY_ROWS = 12;
 /** Each try draws the picture, so a long run offers only so many steps of a kind. */
 const MAX_TRIES = 30;
+
+/** Rule 1. */
+export function withCauses(keys: readonly KeyStep[], trace: Trace): readonly KeyStep[] {
+  const { steps } = trace;
+  const numbered = new Map<number | undefined, TraceStep>(steps.map((one) => [one.step, one]));
+  let reached = keys.flatMap(({ step }) => numbered.get(step) ?? []);
+  const causes = reached.flatMap((one) => [...lastRestart(one, steps), ...obstacles(one, trace)]);
+  for (let hop = 0; hop < MAX_HOPS; hop++) {
+    reached = reached.flatMap((one) => numbered.get(sendOf(one)) ?? []);
+    causes.push(...reached.flatMap((one) => [one, ...siblingsOf(one, steps), ...obstacles(one, trace)]));
+  }
+  const isQuiet = (one: TraceStep): boolean =>
+    !isFault(one) &&
+    (isIdle(one) || (one.event.type === 'start' && !one.event.again && outputsOf(one).length === 0));
+  const eventful = steps.filter((one) => !isQuiet(one));
+  const rest = eventful.length <= MAX_WHOLE ? eventful.toReversed() : [];
+  return distinct([...keys, ...[...causes, ...rest].map(asContext)]);
+}
+
+/** Rule 2, because a picture shows a cut only with a message that it lost. */
+export function withLosses(
+  keys: readonly KeyStep[],
+  trace: Trace,
+  background: readonly string[] = [],
+): readonly KeyStep[] {
+  const steps = trace.steps.filter((one) => keys.some(({ step }) => step === one.step));
+  const senders = steps.filter(beginsCut).flatMap((cut) => {
+    const hasLoss = (one: TraceStep): boolean =>
+      one.step > cut.step &&
+      one.effects.some(
+        (effect) => !background.includes(nameOf(effect)) && cutBehind(effect, one, trace) === cut,
+      );
+    return steps.some(hasLoss) ? [] : (trace.steps.find(hasLoss) ?? []);
+  });
+  return [...keys, ...distinct(senders.map(asContext))];
+}
+
+/** The last crash and restart of a step's node, and the last put that the crash lost. */
+function lastRestart({ node, step }: TraceStep, steps: readonly TraceStep[]): readonly TraceStep[] {
+  const own = steps.filter((one) => one.node === node && one.step <= step);
+  const index = own.findLastIndex(({ event }) => event.type === 'crash');
+  const crash = own[index]?.event;
+  if (crash?.type !== 'crash') return [];
+  const puts = own
+    .slice(0, index)
+    .filter(({ effects }) => effects.some((one) => one.type === 'put' && crash.lost.includes(one.key)));
+  return [
+    ...own.slice(index).filter(({ event }) => ['crash', 'start'].includes(event.type)),
+    ...puts.slice(-1),
+  ];
+}
+
+/** The partitions and crashes that kept the messages of a step from arriving. */
+function obstacles(sender: TraceStep, trace: Trace): readonly TraceStep[] {
+  return sender.effects.flatMap((effect) => {
+    if (effect.type !== 'send' || effect.fate !== 'down') return cutBehind(effect, sender, trace) ?? [];
+    const own = trace.steps.filter((one) => one.node === effect.to);
+    const start = own.findLast((one) => one.step <= sender.step && one.event.type === 'start')?.step ?? 0;
+    return own.find((one) => one.step > start && one.event.type === 'crash') ?? [];
+  });
+}
 
 /** What the choice must know about the drawing. */
 export interface Canvas {
@@ -27,7 +100,7 @@ export interface Canvas {
   standsOut(step: TraceStep): boolean;
 }
 
-/** The most important first. */
+/** Rules 3 to 5. The most important step is first. */
 export function stepsToShow(
   keys: readonly TraceStep[],
   trace: Trace,

@@ -48,13 +48,12 @@ export function siblingsOf(one: TraceStep, steps: readonly TraceStep[]): readonl
   const text = JSON.stringify(event);
   const alike = steps.filter(
     (other) =>
-      other.event.type === 'deliver' &&
-      other.event.send === event.send &&
+      sendOf(other) === event.send &&
       other.node !== one.node &&
       JSON.stringify(other.event) === text &&
       kindOf(other) === kindOf(one),
   );
-  return alike.filter((other) => alike.find(({ node }) => node === other.node) === other);
+  return groupBy(alike, ({ node }) => String(node)).map(([first]) => first);
 }
 
 export function groupBy<T>(

@@ -1,9 +1,9 @@
 /** Lets a mistake run on until it does harm, and chooses the steps that show how. */
 import type { Body } from '../../checks/lab-test.ts';
 import type { Property } from '../../checks/property.ts';
-import { withCauses } from '../../evidence/causes.ts';
 import { chooseSteps } from '../../evidence/choose.ts';
 import type { KeyStep } from '../../evidence/evidence.ts';
+import { withCauses } from '../../evidence/shown.ts';
 import { asContext, distinct } from '../../evidence/steps.ts';
 import { type Failure, isUnsafe, type Replay } from '../../run/failure.ts';
 import type { Subject, SubjectBody } from '../../run/subject.ts';
@@ -170,7 +170,7 @@ async function tell(
   if (needed.length > MAX_NEEDED_STEPS || needed.some(isOwnSlip)) return undefined;
   const isRestart = (step: number): boolean =>
     /^(crash|start)$/.test(trace.steps[step - 1]?.event.type ?? '');
-  const context = [...withCauses([asContext(wrong)], trace.steps), ...ofHarm].filter(
+  const context = [...withCauses([asContext(wrong)], trace), ...ofHarm].filter(
     // Unless the mistake needs a restart, crashes are only noise in an unsafe run.
     ({ step }) => !isUnsafe(failure) || own.some(isRestart) || !isRestart(step),
   );
