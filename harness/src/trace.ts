@@ -13,7 +13,7 @@ export type { HistoryReport } from './linearizability/history-report.ts';
 export type { FieldRow } from './node/state/fields.ts';
 export { type Branch, formatTree, hasNamedFields, type Tree } from './node/state/tree.ts';
 export type { LinkFault, NetworkChange } from './sim/network/network-change.ts';
-export { happenedBefore, renumber } from './sim/traces/causal-past.ts';
+export { happenedBefore, renumber, runsHandler, typeOf } from './sim/traces/causal-past.ts';
 export { beginsCut, cutBehind, withDownNodes } from './sim/traces/faults.ts';
 export {
   FATES,
@@ -26,7 +26,7 @@ export {
   formatTrace,
   formatValue,
 } from './sim/traces/format-trace.ts';
-export { logsAt, type NodeLog, withRecentSlots } from './sim/traces/shown-logs.ts';
+export { hasFirstChanges, logsAt, type NodeLog, withRecentSlots } from './sim/traces/shown-logs.ts';
 export { branchOf, SECTIONS, type ShownState, type States, unpackStates } from './sim/traces/states.ts';
 export type {
   JsonValue,

@@ -69,6 +69,21 @@ describe('the steps of a chain', () => {
     expect(run.firstViolation.step).toBe(4);
   });
 
+  it.each([
+    [3, [1, 2]],
+    [100, undefined],
+  ])('keep their changes of the logs, unless a report with %i slots may lack some', (length, expected) => {
+    const logChanges = Array.from({ length }, (_, slot) => ({ node: 0, slot }));
+    const steps = shortened.trace.steps.map((one, i) => ({ ...one, logRange: i === 0 ? [0, 1] : [3, 3] }));
+    const trace = { ...shortened.trace, steps, logChanges };
+    const { run } = diagnosed(
+      { steps: [{ ...stepOf(20, 20), logRange: [1, 2] }] },
+      {},
+      { ...shortened, trace },
+    );
+    expect(run.trace.steps[1].logRange).toEqual(expected);
+  });
+
   it('rank after the failure and before its context, and keep their roles', () => {
     expect(run.evidence.steps).toEqual([
       { step: 4, role: 'wrong' },

@@ -47,5 +47,5 @@ export function changeText(
   if (isDown) return before === undefined || before.isDown ? '' : 'down';
   if (value === before?.value) return before?.isDown ? 'up' : '';
   if (value === undefined) return `${before?.value} is no longer confirmed`;
-  return slot === undefined ? `announced ${value}` : `confirmed ${value}`;
+  return `${before?.isDown ? 'up, ' : ''}${slot === undefined ? 'announced' : 'confirmed'} ${value}`;
 }

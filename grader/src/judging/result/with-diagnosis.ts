@@ -1,6 +1,6 @@
 /** Puts what the recording of a run found into its failure. */
 import type { Diagnosis } from 'harness/runtime';
-import { type Chain, type KeyStep, renumber, type TraceStep } from 'harness/trace';
+import { type Chain, hasFirstChanges, type KeyStep, renumber, type TraceStep } from 'harness/trace';
 import { functionAt, type Outline } from './outline.ts';
 import type { CheckFailure, Suspect } from './schema.ts';
 
@@ -58,8 +58,9 @@ function withSteps(run: Run, added: readonly TraceStep[]): Run {
     const send = event.type === 'deliver' && event.send !== undefined ? { send: inWhole(event.send) } : {};
     return { ...rest, step: inWhole(step), event: { ...event, ...send } };
   });
-  // The logs at an added step are known only if they are the same at the steps around it.
-  const withLogs = ({ logRange: _, ...one }: TraceStep): TraceStep => {
+  const withLogs = ({ logRange, ...one }: TraceStep): TraceStep => {
+    if (logRange && hasFirstChanges(trace, logRange[1])) return { ...one, logRange };
+    // Otherwise, its logs are known only if they are the same at the steps around it.
     const end = shown.findLast(({ step }) => step < one.step)?.logRange?.[1] ?? 0;
     const next = shown.find(({ step }) => step > one.step)?.logRange?.[0];
     return next === end ? { ...one, logRange: [end, end] } : one;

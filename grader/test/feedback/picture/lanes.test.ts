@@ -4,6 +4,7 @@ import { readLab } from '../../../src/course/catalogue.ts';
 import { idsOf, readRuleExamples } from '../../../src/course/rule-examples.ts';
 import { examplePage } from '../../../src/feedback/examples/example-page.ts';
 import { pictureLines } from '../../../src/feedback/picture/draw/text.ts';
+import { changeText } from '../../../src/feedback/picture/gaps.ts';
 import { pictureSvg } from '../../../src/feedback/viewer/export/svg.tsx';
 
 const examples = [5, 6]
@@ -35,4 +36,8 @@ it('says what the colors mean, and states no value that a row lacks', () => {
   expect(textOf(1)).toContain('colors: confirmed in slot 1');
   expect(pictureSvg(pictureOf('6.13'))).toContain('colors: confirmed in slot 1');
   expect(textOf(0)).not.toContain('slot 1');
+});
+
+it('says that a node is up again if it also gets a value in the same gap', () => {
+  expect(changeText({ isDown: true }, { value: 'tea' }, 1)).toBe('up, confirmed tea');
 });

@@ -88,9 +88,13 @@ function withNumber(step: TraceStep, number: number, numbers: ReadonlyMap<number
   return { ...step, step: number, event: known === undefined ? rest : { ...rest, send: known } };
 }
 
-/** Whether a step is a fault or its end, and ran no handler. */
-export function isFault({ event }: TraceStep): boolean {
-  return !['start', 'deliver', 'timer', 'request', 'scenario'].includes(event.type);
+export function runsHandler({ event }: TraceStep): boolean {
+  return ['start', 'deliver', 'timer', 'request', 'scenario'].includes(event.type);
+}
+
+/** Whether a step is a fault or its end. */
+export function isFault(step: TraceStep): boolean {
+  return !runsHandler(step);
 }
 
 /** Faults, restarts, and messages that the check made up. */

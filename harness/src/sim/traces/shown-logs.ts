@@ -72,6 +72,12 @@ export function logsAt({ nodes, logChanges = [] }: Trace, { logRange = [0, 0] }:
   return logs;
 }
 
+/** Whether `withRecentSlots` left the first `count` changes of the whole run as they were. */
+export function hasFirstChanges({ logChanges = [] }: Trace, count: number): boolean {
+  const slots = new Set(logChanges.flatMap((change) => ('slot' in change ? change.slot : [])));
+  return count <= logChanges.length && slots.size < MAX_SLOTS;
+}
+
 /** Keeps a report small: only the slots that changed last remain, each with all its changes up to the last step. */
 export function withRecentSlots(trace: Trace): Trace {
   if (trace.logChanges === undefined) return trace;
