@@ -1,16 +1,11 @@
+import { groupBy as groupsOf } from 'harness/trace';
+
 /** Groups values by a key. Both the groups and their values keep their order. */
 export function groupBy<T>(
   all: readonly T[],
   keyOf: (one: T) => string,
 ): ReadonlyMap<string, readonly [T, ...T[]]> {
-  const groups = new Map<string, [T, ...T[]]>();
-  for (const one of all) {
-    const key = keyOf(one);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [one]);
-    else group.push(one);
-  }
-  return groups;
+  return new Map(groupsOf(all, keyOf).map((group) => [keyOf(group[0]), group]));
 }
 
 /** Returns a function that finds the rows of a lab and owner, ignoring the case of the owner. */

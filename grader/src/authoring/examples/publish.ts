@@ -6,6 +6,7 @@ import {
   type Trace,
   type TraceEffect,
   type TraceEvent,
+  typeOf,
   withRecentSlots,
 } from 'harness/trace';
 import type { Lab } from '../../course/catalogue.ts';
@@ -13,7 +14,6 @@ import type { RuleExample } from '../../course/rule-examples.ts';
 import { mapMessages } from '../../feedback/examples/example-page.ts';
 import { sentenceOf } from '../../feedback/explanation/explanation.ts';
 import { labelIn } from '../../feedback/explanation/message-labels.ts';
-import { typeOf } from '../../feedback/picture/run.ts';
 import { invalid, type Words } from './plan.ts';
 import type { Failure, Played } from './play.ts';
 

@@ -1,7 +1,8 @@
+import { groupBy } from 'harness/trace';
 import { gravestChecks } from '../../judging/points/limit.ts';
 import { wasJudged } from '../../judging/result/final.ts';
 import { causesOf, mayCause } from '../../judging/result/same-cause.ts';
-import type { CheckResult, Result } from '../../judging/result/schema.ts';
+import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
 import { annotatedPlace, checksInScope, formatDetails, shownPlace, wrongStepsOf } from './check-text.ts';
 import { countedChecks } from './counted-checks.ts';
@@ -73,25 +74,31 @@ function toAnnotations(result: Result, folder: string): Annotation[] {
   );
   const unwritten = checks.filter(({ failure }) => failure?.kind === 'not-implemented');
   const failed = checks.filter((check) => !unwritten.includes(check));
+  const placed = (place: CheckFailure['place']) =>
+    place && { ...at(place.path), line: place.line, column: place.column };
   return [
     ...problems,
-    ...failed.map((check): Annotation => {
-      const place = annotatedPlace(explaining(check, failed, result), result);
-      return {
+    ...failed.map(
+      (check): Annotation => ({
         kind: check.verdict === 'fail' ? 'error' : 'warning',
         weight: gravestChecks(result).includes(check.id) ? result.of : check.points - check.earned,
         title: `${check.title} (${check.earned} of ${check.points} points)`,
         text: formatDetails(check, result),
-        ...(place === undefined ? {} : { ...at(place.path), line: place.line, column: place.column }),
-      };
-    }),
+        ...placed(annotatedPlace(explaining(check, failed, result), result)),
+      }),
+    ),
     ...wrongStepsOf(result).map(
       ({ title, points, details, place }): Annotation => ({
         ...{ kind: 'warning', weight: points, title, text: details },
-        ...(place === undefined ? {} : { ...at(place.path), line: place.line, column: place.column }),
+        ...placed(place),
       }),
     ),
-    ...unwrittenAnnotations(unwritten, result, at),
+    // One for each function that is not implemented yet.
+    ...groupBy(unwritten, ({ failure }) => failure?.message ?? '').map((same): Annotation => {
+      const weight = same.reduce((sum, { points }) => sum + points, 0);
+      const text = `${plainText(same[0].failure?.message ?? '')}. It is worth ${weight} points.`;
+      return { kind: 'notice', weight, title: 'To do', text, ...placed(annotatedPlace(same[0], result)) };
+    }),
   ];
 }
 
@@ -105,28 +112,6 @@ function explaining(check: CheckResult, failed: readonly CheckResult[], result: 
     shownPlace(one.failure, result) !== undefined &&
     (causesOf([one, check]).length === 1 || (failure.run !== undefined && mayCause(one.failure, failure)));
   return [check, ...failed].find(explains) ?? check;
-}
-
-/** Groups checks by the function that is not implemented yet. */
-function unwrittenAnnotations(
-  checks: readonly CheckResult[],
-  result: Result,
-  at: (path: string) => { readonly file?: string },
-): Annotation[] {
-  const messages = [...new Set(checks.map(({ failure }) => failure?.message ?? ''))];
-  return messages.map((message): Annotation => {
-    const own = checks.filter(({ failure }) => failure?.message === message);
-    const [first] = own;
-    const place = first === undefined ? undefined : annotatedPlace(first, result);
-    const weight = own.reduce((sum, { points }) => sum + points, 0);
-    return {
-      kind: 'notice',
-      weight,
-      title: 'To do',
-      text: `${plainText(message)}. It is worth ${weight} points.`,
-      ...(place === undefined ? {} : { ...at(place.path), line: place.line, column: place.column }),
-    };
-  });
 }
 
 function formatCommand({ kind, title, text, file, line, column }: Annotation): string {

@@ -1,8 +1,8 @@
+import { sum } from '../../course/stages.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { formatScore } from '../terminal/score-text.ts';
 import { formatMessage } from './check-text.ts';
 import { countedChecks } from './counted-checks.ts';
-import type { Variables } from './variables.ts';
 
 /**
  * Formats `result.json` for Classroom 50 (`classroom50/result/v1`). The variables of its runner name the
@@ -11,7 +11,7 @@ import type { Variables } from './variables.ts';
  */
 export function classroom50(
   result: Result,
-  variables: Variables,
+  variables: NodeJS.ProcessEnv,
   times: { readonly submittedAt: string; readonly gradedAt: string },
 ): string {
   const { GITHUB_SERVER_URL = '', GITHUB_REPOSITORY = 'local/local', GITHUB_SHA = 'local' } = variables;
@@ -52,8 +52,4 @@ export function classroom50(
     null,
     2,
   );
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, number) => total + number, 0);
 }

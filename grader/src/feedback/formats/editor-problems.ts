@@ -6,11 +6,7 @@ import { sentenceOf } from '../explanation/explanation.ts';
 import { currentFinding } from '../terminal/findings.ts';
 import { shownPlace } from './check-text.ts';
 
-interface Place {
-  readonly path: string;
-  readonly line: number;
-  readonly column: number;
-}
+type Place = Pick<Result['problems'][number], 'path' | 'line' | 'column'>;
 
 /**
  * What to fix or write next, as lines for the problem matcher in `.vscode/tasks.json`. The editor needs a file for

@@ -6,7 +6,6 @@ import { classroom50 } from './classroom50.ts';
 import { gradescope } from './gradescope.ts';
 import { junit } from './junit.ts';
 import { markdown } from './markdown.ts';
-import type { Variables } from './variables.ts';
 
 export const FORMATS = [
   'json',
@@ -21,7 +20,7 @@ export type Format = (typeof FORMATS)[number];
 
 /** What some formats contain in addition to the result. */
 export interface FormatContext {
-  readonly variables: Variables;
+  readonly variables: NodeJS.ProcessEnv;
   /** The lab's folder relative to the repository, with forward slashes. */
   readonly folder: string;
   /** Times in ISO 8601, UTC. */

@@ -5,7 +5,7 @@ import { ts } from 'ts-morph';
 import { listFiles } from '../../files/list.ts';
 
 /** The code of one check, without the rest of its file. */
-export interface CheckSource {
+interface CheckSource {
   /** The imports and declarations that it needs, for a file in the student's folder. */
   readonly imports: readonly string[];
   readonly declarations: readonly string[];

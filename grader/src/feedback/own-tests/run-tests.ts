@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
@@ -47,7 +48,7 @@ export function listOwnTests(folder: string): readonly string[] {
   );
 }
 
-function runVitest(folder: string, except: readonly string[]): Promise<boolean> {
+async function runVitest(folder: string, except: readonly string[]): Promise<boolean> {
   const root = toolRoot();
   const vitest = join(
     dirname(createRequire(join(root, 'package.json')).resolve('vitest/package.json')),
@@ -62,8 +63,6 @@ function runVitest(folder: string, except: readonly string[]): Promise<boolean> 
       stdio: 'inherit',
     },
   );
-  return new Promise((done, fail) => {
-    child.once('error', fail);
-    child.once('exit', (code) => done(code === 0));
-  });
+  const [code] = await once(child, 'exit');
+  return code === 0;
 }

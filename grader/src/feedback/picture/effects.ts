@@ -1,12 +1,15 @@
 /**
- * Which effects of a step its row tells. If any of them may be the mistake, it tells all. Otherwise it tells the effect that the
- * failure is about, the *chosen* one, and each other kind by its own rule:
+ * Which effects of a step its row tells. Prints never count, and background effects only if the failure is about their type.
  *
- * - An indication, unless another output is chosen.
+ * The effect that the failure is about is *chosen*. A blamed step without one tells all, or else its background, because any may be
+ * the mistake. In a question, each blamed or silent step does. Other steps tell each kind by its own rule:
+ *
  * - A message that is news, unless an arrow shows it. For a step that only leads to others, one arrow stands for all that no cut
  *   lost. A blamed step and a question also tell what arrows show.
+ * - Any other effect that is chosen.
+ * - An indication, unless another output is chosen.
  * - Puts and syncs, if a crash can lose them.
- * - Timers, if the step's note can be about them.
+ * - Timers, if the step's note can be about them: nothing is chosen, and a timer fired or the step is silent.
  */
 import { groupBy, isLost, nameOf, type TraceEffect, type TraceStep } from 'harness/trace';
 import type { Facts, Sent } from './facts.ts';

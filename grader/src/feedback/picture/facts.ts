@@ -3,7 +3,7 @@ import { type Lanes, lanesOf } from './lanes.ts';
 import type { Key, Run, Send } from './run.ts';
 
 /** How much the rows say. `brief`: what matters. `whole`: every message, once. `question`: each step lists all that it sent. */
-export type Detail = 'brief' | 'whole' | 'question';
+type Detail = 'brief' | 'whole' | 'question';
 
 /** A message of one step, with all its copies. */
 export interface Sent {

@@ -11,6 +11,7 @@ import {
   groupBy,
   isLost,
   MAX_ROWS,
+  runsHandler,
   sendOf,
   stepsToShow,
   type TraceStep,
@@ -243,9 +244,8 @@ function silenceText(step: TraceStep, { keyOf, detail }: Facts): string {
   const { type } = step.event;
   if (type === 'lose') return 'lost';
   if (isUnfinished || step.effects.some(isOutput)) return '';
-  const hasHandler = ['start', 'deliver', 'timer', 'request', 'scenario'].includes(type);
   const isExpected = isBlamed || detail === 'question' || (note && (type === 'timer' || type === 'request'));
-  return hasHandler && isExpected ? 'sends nothing' : '';
+  return runsHandler(step) && isExpected ? 'sends nothing' : '';
 }
 
 /** Keeps the end of a long text, which names the receivers. */

@@ -37,12 +37,6 @@ export function labelOf(message: JsonValue, labels: MessageLabels | undefined): 
   return labels?.[JSON.stringify(message)] ?? formatMessage(message);
 }
 
-/** The `type` of a message, or `?` if it has none. */
-export function typeOf(message: JsonValue): string {
-  const type: unknown = Object(message).type;
-  return typeof type === 'string' ? type : '?';
-}
-
 export function isOutput({ type }: TraceEffect): boolean {
   return type === 'send' || type === 'emit';
 }

@@ -1,6 +1,7 @@
 import { budgetsOf } from 'harness/runtime';
 import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
 import { highestFailing, type PassMark, passes } from '../../course/policy/pass-mark.ts';
+import { sum } from '../../course/stages.ts';
 import type { ReportedOutcome } from '../result/judging-records.ts';
 import type { CheckFailure, CheckResult, Reason, Result } from '../result/schema.ts';
 import { type ChargedCheck, type Deducted, deduct } from './deductions.ts';
@@ -241,8 +242,4 @@ function countDeclared(declared: readonly string[]): Map<string, number> {
   const times = new Map<string, number>();
   for (const id of declared) times.set(id, (times.get(id) ?? 0) + 1);
   return times;
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, number) => total + number, 0);
 }

@@ -57,6 +57,7 @@ function textLines({ rows, values }: Picture, terminal: Terminal): readonly (rea
     coloredPieces(line, values)
       .map(({ text, color }) => painted(text, color, terminal))
       .join('');
+  // The column starts after the longest event, but not so far right that a row which fits on one line would wrap.
   const ranges = rows
     .map((row) => ({
       first: stringWidth(eventOf(row)) + GAP,

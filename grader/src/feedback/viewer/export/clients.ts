@@ -1,33 +1,14 @@
-import type { JsonValue, Trace, TraceStep } from 'harness/trace';
+import type { Trace, TraceEffect, TraceStep } from 'harness/trace';
 
-/** A request that a node gets in a step, or an answer that it gives. */
-export interface Exchange {
-  readonly client: number;
-  readonly message: JsonValue;
-  readonly isRequest: boolean;
-  readonly isLost: boolean;
+type Emit = Extract<TraceEffect, { readonly type: 'emit' }>;
+
+/** What a step answers to clients; nothing if the lab gives clients no lanes. */
+export function answersOf({ effects }: TraceStep, { hasClients }: Trace): readonly Emit[] {
+  return effects.filter((one) => one.type === 'emit').filter((one) => hasClients && one.client !== undefined);
 }
 
-/** The request and the answers of a step; none if the lab gives clients no lanes. */
-export function exchangesOf({ event, effects }: TraceStep, { hasClients }: Trace): Exchange[] {
-  if (hasClients !== true) return [];
-  const answers = effects.flatMap((effect): Exchange[] =>
-    effect.type === 'emit' && effect.client !== undefined
-      ? [
-          {
-            client: effect.client,
-            message: effect.indication,
-            isRequest: false,
-            isLost: effect.isLost === true,
-          },
-        ]
-      : [],
-  );
-  if (event.type !== 'request') return answers;
-  return [{ client: event.client, message: event.request, isRequest: true, isLost: false }, ...answers];
-}
-
-/** The clients of a run, in order of first appearance. */
-export function clientsOf(trace: Trace): number[] {
-  return [...new Set(trace.steps.flatMap((step) => exchangesOf(step, trace).map(({ client }) => client)))];
+/** The clients that have lanes, in order of first appearance. */
+export function clientsOf({ steps, hasClients }: Trace): number[] {
+  const parts = hasClients ? steps.flatMap(({ event, effects }) => [event, ...effects]) : [];
+  return [...new Set(parts.flatMap((part) => ('client' in part ? (part.client ?? []) : [])))];
 }

@@ -1,7 +1,7 @@
 import { FATES, formatStep, type Trace } from 'harness/trace';
 import { label } from '../../../plain-text.ts';
 import { labelOf, type MessageLabels } from '../../picture/run.ts';
-import { clientsOf, exchangesOf } from './clients.ts';
+import { answersOf, clientsOf } from './clients.ts';
 import { fatesOf } from './messages.ts';
 
 interface LabeledRun {
@@ -33,18 +33,17 @@ export function mermaidDiagram({ trace, wrong, labels }: LabeledRun, violated?: 
       lines.push(`  n${event.from}->>n${node}: ${escapeText(labelOf(event.message, labels))}${twice}`);
     } else if (event.type === 'lose' && node !== undefined) {
       lines.push(`  n${event.from}-xn${node}: ${escapeText(labelOf(event.message, labels))}${FATES.lost}`);
-    } else if (event.type !== 'request' || trace.hasClients !== true) {
+    } else if (event.type === 'request' && trace.hasClients) {
+      lines.push(`  c${event.client}->>n${node}: ${escapeText(labelOf(event.request, labels))}`);
+    } else {
       lines.push(`  Note over ${node === undefined ? all : `n${node}`}: ${escapeText(formatStep(step))}`);
     }
-    const exchanges = exchangesOf(step, trace);
-    for (const { client, message } of exchanges.filter(({ isRequest }) => isRequest))
-      lines.push(`  c${client}->>n${node}: ${escapeText(labelOf(message, labels))}`);
     for (const effect of effects) {
       if (effect.type === 'emit' && effect.client === undefined && node !== undefined)
         lines.push(`  Note over n${node}: ${escapeText(labelOf(effect.indication, labels))}`);
     }
-    for (const { client, message, isLost } of exchanges.filter(({ isRequest }) => !isRequest)) {
-      const text = escapeText(labelOf(message, labels));
+    for (const { client, indication, isLost } of answersOf(step, trace)) {
+      const text = escapeText(labelOf(indication, labels));
       lines.push(
         isLost ? `  n${node}--xc${client}: ${text}${FATES.lost}` : `  n${node}-->>c${client}: ${text}`,
       );

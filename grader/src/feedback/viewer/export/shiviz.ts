@@ -1,6 +1,6 @@
-import { formatMessage, formatTrace, type Trace } from 'harness/trace';
+import { formatMessage, formatTrace, sendOf, type Trace } from 'harness/trace';
 import { label } from '../../../plain-text.ts';
-import { clientsOf, exchangesOf } from './clients.ts';
+import { answersOf, clientsOf } from './clients.ts';
 
 /** A vector clock, in the order of the hosts. */
 type Clock = readonly number[];
@@ -33,20 +33,18 @@ export function shivizLog(trace: Trace): string {
     const { node, event } = step;
     // Network events have no host.
     if (node === undefined || !trace.nodes.includes(node)) continue;
-    const exchanges = exchangesOf(step, trace);
-    const request = exchanges.find(({ isRequest }) => isRequest);
+    const answers = answersOf(step, trace);
     const received =
-      event.type === 'deliver'
-        ? after.get(event.send ?? -1)
-        : request &&
-          addEvent(`client${request.client}`, `sends node ${node} ${formatMessage(request.message)}`);
-    const lost = exchanges.flatMap(({ client, isLost }) =>
+      event.type === 'request' && trace.hasClients
+        ? addEvent(`client${event.client}`, `sends node ${node} ${formatMessage(event.request)}`)
+        : after.get(sendOf(step) ?? -1);
+    const lost = answers.flatMap(({ client, isLost }) =>
       isLost ? `(answer to client ${client} lost) ` : [],
     );
     const clock = addEvent(`node${node}`, lost.join('') + (descriptions[i]?.trim() ?? ''), received);
     after.set(step.step, clock);
-    for (const { client, message, isRequest, isLost } of exchanges)
-      if (!isRequest && !isLost) addEvent(`client${client}`, `receives ${formatMessage(message)}`, clock);
+    for (const { client, indication, isLost } of answers)
+      if (!isLost) addEvent(`client${client}`, `receives ${formatMessage(indication)}`, clock);
   }
   return `${lines.join('\n')}\n`;
 }

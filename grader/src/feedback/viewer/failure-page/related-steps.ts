@@ -20,34 +20,3 @@ export function causesOf(chosen: TraceStep, trace: Trace): ReadonlySet<number> {
   }
   return new Set([...causes].reverse());
 }
-
-/** A call of a check has no event. */
-export type ChosenStep = Pick<TraceStep, 'step'> & Partial<Pick<TraceStep, 'event'>>;
-
-/** The step that a key selects. `undefined` for other keys. */
-export function stepAfterKey(
-  key: string,
-  chosen: ChosenStep | undefined,
-  events: readonly { readonly step: number }[],
-  wrong: number | undefined,
-): number | undefined {
-  const at = chosen === undefined ? -1 : events.findIndex(({ step }) => step >= chosen.step);
-  switch (key) {
-    case 'ArrowRight':
-    case 'ArrowDown':
-      return events[Math.min(at + 1, events.length - 1)]?.step;
-    case 'ArrowLeft':
-    case 'ArrowUp':
-      return events[at < 0 ? events.length - 1 : Math.max(at - 1, 0)]?.step;
-    case 'Home':
-      return events[0]?.step;
-    case 'End':
-      return events.at(-1)?.step;
-    case 'c':
-      return chosen?.event?.type === 'deliver' ? chosen.event.send : undefined;
-    case 'w':
-      return wrong;
-    default:
-      return undefined;
-  }
-}

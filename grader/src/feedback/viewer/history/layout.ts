@@ -1,4 +1,3 @@
-import { scalePoint } from 'd3-scale';
 import type { HistoryReport } from 'harness/trace';
 import { label } from '../../../plain-text.ts';
 
@@ -46,10 +45,7 @@ export function layOutHistory(history: HistoryReport, object?: string): HistoryL
   );
   // Simultaneous calls and returns are concurrent, so they have the same x.
   const end = GUTTER + Math.max(1, times.length) * STEP;
-  const scale = scalePoint<number>()
-    .domain(times)
-    .range([GUTTER, Math.max(GUTTER, end - STEP)]);
-  const xOf = (time: number) => scale(time) ?? GUTTER;
+  const xOf = (time: number) => GUTTER + times.indexOf(time) * STEP;
   const yOf = new Map(clients.map((client, i) => [client, TOP + i * ROW]));
   const ordered = new Set(history.order.map(({ id }) => id));
   const boxes = shown.map((one): BoxShape => {

@@ -1,5 +1,6 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
-import { createServer, type IncomingMessage, type Server } from 'node:http';
+import { once } from 'node:events';
+import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { UsageError } from '../../../usage-error.ts';
@@ -83,11 +84,8 @@ export async function serveLocally({ answer, connect }: Handlers): Promise<Local
       socket.end('HTTP/1.1 403 Forbidden\r\nconnection: close\r\n\r\n', () => socket.destroy());
     else connect(request, socket, head);
   });
-  await new Promise<void>((resolve, reject) => {
-    server.once('error', reject);
-    server.listen(0, LOOPBACK, resolve);
-  });
-  const base = baseAt(portOf(server));
+  await once(server.listen(0, LOOPBACK), 'listening');
+  const base = baseAt((server.address() as AddressInfo).port);
   return {
     address: `${base.href}${token}/`,
     close: () =>
@@ -116,10 +114,6 @@ async function readForm(request: IncomingMessage): Promise<URLSearchParams> {
   }
   // Browsers send each line break as CRLF.
   return new URLSearchParams(Buffer.concat(chunks).toString().replaceAll('%0D%0A', '%0A'));
-}
-
-function portOf(server: Server): number {
-  return (server.address() as AddressInfo | null)?.port ?? 0;
 }
 
 /** Where a browser finds each port of this machine. Throws `UsageError`. */

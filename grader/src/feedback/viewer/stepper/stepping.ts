@@ -48,10 +48,10 @@ export class Stepping {
     const answer = await this.#process.ask({
       type: 'begin',
       job,
-      ...(check === undefined ? {} : { check }),
-      ...(path === undefined ? {} : { path: [...path] }),
-      ...(trace === undefined ? {} : { trace }),
-      ...(timed === undefined ? {} : { timed }),
+      check,
+      path: path && [...path],
+      trace,
+      timed,
     });
     this.#explorations = (answer.explorations ?? []).map((id) => ({
       id,

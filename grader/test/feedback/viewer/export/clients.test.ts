@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { Trace } from 'harness/runtime';
+import { typeOf } from 'harness/trace';
 import { describe, expect, it } from 'vitest';
 import { exampleFile, readLab } from '../../../../src/course/catalogue.ts';
 import { wholePicture } from '../../../../src/feedback/picture/picture.ts';
-import { typeOf } from '../../../../src/feedback/picture/run.ts';
 import { mermaidDiagram } from '../../../../src/feedback/viewer/export/mermaid.ts';
 import { shivizLog } from '../../../../src/feedback/viewer/export/shiviz.ts';
 import { pictureSvg } from '../../../../src/feedback/viewer/export/svg.tsx';

@@ -1,10 +1,9 @@
-import { formatStepWithEffects, type Trace, type TraceStep } from 'harness/trace';
+import { formatStepWithEffects, type Trace, type TraceStep, typeOf } from 'harness/trace';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { label } from '../../../../plain-text.ts';
 import { wholePicture } from '../../../picture/picture.ts';
 import type { Picture } from '../../../picture/row.ts';
-import { typeOf } from '../../../picture/run.ts';
 import { type RunPage, runOf } from '../page-data.ts';
 import { causesOf } from '../related-steps.ts';
 import { PicturePane } from './picture-pane.tsx';

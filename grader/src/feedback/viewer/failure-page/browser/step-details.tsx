@@ -1,16 +1,19 @@
-import { FATES, formatEffect, formatMessage, formatStep, groupBy, type TraceStep } from 'harness/trace';
+import {
+  FATES,
+  formatEffect,
+  formatMessage,
+  formatStep,
+  groupBy,
+  runsHandler,
+  type TraceStep,
+} from 'harness/trace';
 import type { JSX } from 'preact';
 import { label } from '../../../../plain-text.ts';
 import { labelOf } from '../../../picture/run.ts';
 import { CodeView } from '../../code/code-view.tsx';
 import { type CodeMark, excerptsOf } from '../../code/excerpts.ts';
 import { DebuggerView, type Debugging } from '../../debugger/debugger-view.tsx';
-import type { PageData, RunPage } from '../page-data.ts';
-
-/** The line where the code threw, or requested the wrong effect. */
-export function bugOf({ place }: PageData): CodeMark | undefined {
-  return place && { ...place, isWrong: true };
-}
+import type { RunPage } from '../page-data.ts';
 
 interface DetailsProps {
   /** The line to mark in the wrong step. */
@@ -22,14 +25,6 @@ interface DetailsProps {
   readonly onSelect: (step: number) => void;
 }
 
-const RUNS_CODE: ReadonlySet<TraceStep['event']['type']> = new Set([
-  'start',
-  'deliver',
-  'timer',
-  'request',
-  'scenario',
-]);
-
 /** What happened in a step: the code that ran, with its effects. */
 export function StepDetailsView(props: DetailsProps): JSX.Element {
   const { page, step, onSelect, bug, debugging } = props;
@@ -40,8 +35,8 @@ export function StepDetailsView(props: DetailsProps): JSX.Element {
   const isRecorded = debugging?.visit !== undefined;
   const hasCode = !isRecorded && marks.some(({ path }) => Object.hasOwn(files, path));
   const message = 'message' in event ? event.message : 'request' in event ? event.request : undefined;
-  const unplaced = hasCode ? (effectsByPlace(step).get(undefined) ?? []) : step.effects;
-  const effects = effectsOf({ ...step, effects: unplaced }, page);
+  const unplaced = hasCode ? step.effects.filter((_, i) => !placeOf(step, i)) : step.effects;
+  const effects = effectsOf(unplaced, page);
   return (
     <>
       <section class="event-details">
@@ -62,7 +57,7 @@ export function StepDetailsView(props: DetailsProps): JSX.Element {
           </button>
         )}
       </section>
-      {debugging && !isRecorded && RUNS_CODE.has(event.type) && (
+      {debugging && !isRecorded && runsHandler(step) && (
         <p class="soft">The lines and values of this step were not recorded.</p>
       )}
       {isRecorded ? (
@@ -92,8 +87,6 @@ function titleOf(step: TraceStep, { labels }: RunPage): string {
   return label(text.charAt(0).toUpperCase() + text.slice(1), 300);
 }
 
-type Effects = TraceStep['effects'];
-
 /** The lines that requested effects; without effects, the handler. */
 function marksOf(step: TraceStep, page: RunPage): CodeMark[] {
   const marks = effectMarks(step, page);
@@ -102,38 +95,25 @@ function marksOf(step: TraceStep, page: RunPage): CodeMark[] {
 }
 
 function effectMarks(step: TraceStep, page: RunPage): CodeMark[] {
-  return [...effectsByPlace(step)].flatMap(([key, effects]) => {
-    if (key === undefined) return [];
-    const [path = '', line] = key.split('\n');
-    const notes = effectsOf({ ...step, effects }, page);
-    return notes.map((note) => ({ path, line: Number(line), note: label(note, 300) }));
+  const placed = step.effects.map((effect, i) => ({ effect, at: placeOf(step, i) }));
+  return groupBy(placed, ({ at }) => `${at?.path}:${at?.line}`).flatMap((same) => {
+    const [{ at }] = same;
+    const effects = same.map(({ effect }) => effect);
+    return at ? effectsOf(effects, page).map((note) => ({ ...at, note: label(note, 300) })) : [];
   });
 }
 
-/** The effects by the place that requested them, as path and line. The key is `undefined` if it is unknown. */
-function effectsByPlace({
-  details,
-  effects,
-  undone = 0,
-}: TraceStep): ReadonlyMap<string | undefined, Effects> {
-  const asked = details?.asked ?? [];
-  // Effects of the constructor come first and have no entry in `asked`.
-  const offset = effects.length + undone - asked.length;
-  const places = new Map<string | undefined, Effects>();
-  for (const [i, effect] of effects.entries()) {
-    const at = asked[i - offset];
-    const key = at?.path === undefined ? undefined : `${at.path}\n${at.line}`;
-    places.set(key, [...(places.get(key) ?? []), effect]);
-  }
-  return places;
+/** The line that requested an effect, if it is known. */
+function placeOf({ details, effects, undone = 0 }: TraceStep, index: number): CodeMark | undefined {
+  // Effects of the constructor come first and have no entry in `asked`, so this counts from the end.
+  const at = details?.asked?.at(index - effects.length - undone);
+  return at?.path === undefined ? undefined : { path: at.path, line: at.line };
 }
 
-function effectsOf(step: TraceStep, { labels }: RunPage): string[] {
-  const sent = groupBy(
-    step.effects.filter((one) => one.type === 'send'),
-    ({ message }) => labelOf(message, labels),
-  );
-  return step.effects.flatMap((effect) => {
+function effectsOf(effects: TraceStep['effects'], { labels }: RunPage): string[] {
+  const sends = effects.filter((one) => one.type === 'send');
+  const sent = groupBy(sends, ({ message }) => labelOf(message, labels));
+  return effects.flatMap((effect) => {
     if (effect.type === 'emit')
       return `emits ${labelOf(effect.indication, labels)}${effect.isLost ? FATES.lost : ''}`;
     if (effect.type !== 'send') return formatEffect(effect);

@@ -7,7 +7,7 @@ import { labelOf } from '../../../picture/run.ts';
 import { CodeView } from '../../code/code-view.tsx';
 import { excerptsOf } from '../../code/excerpts.ts';
 import { PicturePane } from '../../failure-page/browser/picture-pane.tsx';
-import { bugOf, StepDetailsView } from '../../failure-page/browser/step-details.tsx';
+import { StepDetailsView } from '../../failure-page/browser/step-details.tsx';
 import { useStepKeys } from '../../failure-page/browser/step-keys.ts';
 import { runOf } from '../../failure-page/page-data.ts';
 import { LogTable } from '../../logs/log-table.tsx';
@@ -154,7 +154,7 @@ function Run({ run, act }: PartProps): JSX.Element {
     const isNew = wrong !== undefined && wrong.step > (view.positions.at(-2)?.step ?? 0);
     setSelected(isNew ? wrong.step : last);
   }, [view, wrong, last]);
-  const bug = bugOf(page);
+  const bug = page.place && { ...page.place, isWrong: true };
   const picture = useMemo(() => wholePicture(runOf(page)), [page]);
   const chosen = steps.find(({ step }) => step === selected);
   useStepKeys(chosen, steps, wrong?.step, setSelected);

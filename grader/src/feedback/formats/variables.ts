@@ -1,2 +1,0 @@
-/** Environment variables. */
-export type Variables = Readonly<Record<string, string | undefined>>;
