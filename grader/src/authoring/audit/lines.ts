@@ -99,8 +99,12 @@ export function baseOf(lab: Lab, fault: Fault): readonly SourceFile[] {
     : readBase(lab, fault);
 }
 
-/** Runs the students' command in a fresh folder, so that it sees no saved failures. */
-export async function reportOf(lab: Lab, fault: Fault): Promise<MarkedReport> {
+/** Runs the students' command in a fresh folder, so that it sees no saved failures. `inspect` sees what it left there. */
+export async function reportOf(
+  lab: Lab,
+  fault: Fault,
+  inspect?: (folder: string) => void,
+): Promise<MarkedReport> {
   const base = baseOf(lab, fault);
   const files = mutated(base, fault);
   const { exitCode, stdout, stderr } = await withScratch('lines', async (cwd) => {
@@ -120,7 +124,9 @@ export async function reportOf(lab: Lab, fault: Fault): Promise<MarkedReport> {
       '--impl',
       'impl',
     ];
-    return execa(process.execPath, args, { cwd, reject: false, env: { NO_COLOR: '1' } });
+    const ended = await execa(process.execPath, args, { cwd, reject: false, env: { NO_COLOR: '1' } });
+    inspect?.(cwd);
+    return ended;
   });
   if (stdout === '' || (exitCode !== 0 && exitCode !== 1))
     throw new UsageError(`Can't measure ${fault.name}, because --check gave no verdict:\n${stdout}${stderr}`);

@@ -8,6 +8,7 @@ import { exampleRun } from '../../../src/feedback/examples/example-page.ts';
 import { shrunk } from '../../../src/feedback/picture/gaps.ts';
 import { keyPicture } from '../../../src/feedback/picture/picture.ts';
 import { labelOf } from '../../../src/feedback/picture/run.ts';
+import { downNodesDrawnAsUp, namedNodesNotDrawn } from './truth.ts';
 
 const examples = [4, 5, 6]
   .flatMap((number) => readRuleExamples(readLab(number)))
@@ -40,15 +41,7 @@ const cases = examples.flatMap(({ trace: scripted, labels, title }, seed) => {
 });
 
 it('draws a node as up only if it is up', () => {
-  const wrong = cases.filter(({ trace, rows, nodes }) =>
-    rows.some(({ steps, lanes }) =>
-      nodes.some((node, i) => {
-        const end = (steps.findLast((one) => one.node === node) ?? steps[0])?.step ?? 0;
-        const last = trace.steps.findLast((one) => one.node === node && one.step <= end);
-        return last?.event.type === 'crash' && !lanes[i].isDown;
-      }),
-    ),
-  );
+  const wrong = cases.filter((one) => downNodesDrawnAsUp(one, one.trace).length > 0);
   expect(wrong.map(({ title }) => title)).toEqual([]);
 });
 
@@ -86,15 +79,5 @@ it('shows a cut only above a message that was lost on its link', () => {
 });
 
 it('draws each node that the sentence names', () => {
-  const missing = examples.flatMap(({ harm, picture: { rows } }) => {
-    const named = [...harm.matchAll(/\bnodes? (\d+(?:(?:, | and )\d+)*)/gi)].flatMap(([, ids]) =>
-      ids.split(/\D+/),
-    );
-    const drawn = rows.flatMap(({ steps, arrows }) => [
-      ...steps.map(({ node }) => node),
-      ...arrows.flatMap(({ from, to }) => [from, to]),
-    ]);
-    return named.filter((node) => !drawn.includes(Number(node))).map((node) => `${node}: ${harm}`);
-  });
-  expect(missing).toEqual([]);
+  expect(examples.flatMap(({ harm, picture }) => namedNodesNotDrawn(picture, harm))).toEqual([]);
 });

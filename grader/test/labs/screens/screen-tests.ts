@@ -10,17 +10,30 @@ import { countMarks, type MarkedReport, reportOf } from '../../../src/authoring/
 import { privateFolder, readLab } from '../../../src/course/catalogue.ts';
 import { OUTDATED } from '../../generate/advice.ts';
 import { HANG_MS } from '../guard-lab.ts';
+import { judgePictures } from './drawn-pages.ts';
 import { reportFaults } from './report-faults.ts';
 
-export function testScreens(number: number): void {
+/** The pictures of the mistakes in `drawn` are also compared with their whole runs. */
+export function testScreens(number: number, drawn: readonly string[] = []): void {
   const lab = readLab(number);
   const folder = join(privateFolder(lab), 'transcripts');
   const reports: MarkedReport[] = [];
+  const pictures = new Map<string, string[][]>();
 
   beforeAll(async () => {
-    for (const mistake of readMistakes(lab))
-      if (mistake.reported === undefined) reports.push(await reportOf(lab, mistake));
+    for (const mistake of readMistakes(lab)) {
+      const inspect = (cwd: string): void => {
+        if (drawn.includes(mistake.name)) pictures.set(mistake.name, judgePictures(join(cwd, '.lab')));
+      };
+      if (mistake.reported === undefined) reports.push(await reportOf(lab, mistake, inspect));
+    }
   }, HANG_MS);
+
+  for (const name of drawn)
+    it(`the pictures of ${name} are true to their runs`, () => {
+      expect(pictures.get(name)).not.toHaveLength(0);
+      expect(pictures.get(name).flat()).toEqual([]);
+    });
 
   it('the reports are short, and mark the right lines', () => {
     expect(reportFaults(countMarks(reports))).toEqual([]);
