@@ -1,3 +1,3 @@
 import { testScreens } from './screens/screen-tests.ts';
 
-testScreens(3, ['timer-set-with-old-delay']);
+testScreens(3);

@@ -1,3 +1,3 @@
 import { testScreens } from './screens/screen-tests.ts';
 
-testScreens(4, ['retry-timer-not-set', 'sync-before-put']);
+testScreens(4);

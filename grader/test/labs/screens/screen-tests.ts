@@ -13,8 +13,7 @@ import { HANG_MS } from '../guard-lab.ts';
 import { judgePictures } from './drawn-pages.ts';
 import { reportFaults } from './report-faults.ts';
 
-/** The pictures of the mistakes in `drawn` are also compared with their whole runs. */
-export function testScreens(number: number, drawn: readonly string[] = []): void {
+export function testScreens(number: number): void {
   const lab = readLab(number);
   const folder = join(privateFolder(lab), 'transcripts');
   const reports: MarkedReport[] = [];
@@ -23,17 +22,16 @@ export function testScreens(number: number, drawn: readonly string[] = []): void
   beforeAll(async () => {
     for (const mistake of readMistakes(lab)) {
       const inspect = (cwd: string): void => {
-        if (drawn.includes(mistake.name)) pictures.set(mistake.name, judgePictures(join(cwd, '.lab')));
+        pictures.set(mistake.name, judgePictures(join(cwd, '.lab')));
       };
       if (mistake.reported === undefined) reports.push(await reportOf(lab, mistake, inspect));
     }
   }, HANG_MS);
 
-  for (const name of drawn)
-    it(`the pictures of ${name} are true to their runs`, () => {
-      expect(pictures.get(name)).not.toHaveLength(0);
-      expect(pictures.get(name).flat()).toEqual([]);
-    });
+  it('the pictures are true to their whole runs', () => {
+    expect([...pictures.values()].flat()).not.toHaveLength(0);
+    expect([...pictures].filter(([, faults]) => faults.flat().length > 0)).toEqual([]);
+  });
 
   it('the reports are short, and mark the right lines', () => {
     expect(reportFaults(countMarks(reports))).toEqual([]);
