@@ -260,6 +260,7 @@ function keyStepsOf(
 function evidenceOf(simulation: Simulation, shown: Trace, focus: Focus): Evidence {
   const { topic, firstViolation, isLoop } = focus;
   const isStall = firstViolation === undefined ? topic?.type === 'stall' : firstViolation.violation.liveness;
+  const isMissedDuty = firstViolation?.violation.cause && firstViolation.violation.effect === undefined;
   const needsAll = firstViolation === undefined || (!isLoop && (isStall || topic?.type === 'count'));
   const numbers = new Map(shown.steps.map(({ step }, i) => [step, i + 1]));
   const steps = keyStepsOf(simulation, (needsAll && simulation.trace?.trace()) || shown, focus).flatMap(
@@ -273,7 +274,7 @@ function evidenceOf(simulation: Simulation, shown: Trace, focus: Focus): Evidenc
   return {
     steps,
     ...(background && { background }),
-    ...(isStall && !focus.isUnsafe && { nodes, fields: liveFields(simulation) }),
+    ...((isStall || isMissedDuty) && !focus.isUnsafe && { nodes, fields: liveFields(simulation) }),
   };
 }
 

@@ -20,3 +20,18 @@ it('a stall has the real fields of the live nodes: differing ones first, and unt
     { name: 'limit', values: ['9'] },
   ]);
 });
+
+it('a missed duty has the fields too', async () => {
+  const missed = (cause) => ({ rule: 'duty', text: 'waits', handlers: [], due: 'ping', cause });
+  const waits = () => {
+    const run = start(1, {
+      monitors: [{ step: (one) => (one.event.type === 'request' ? missed(one) : undefined) }],
+    });
+    run.expectRules('Duties');
+    run.request(9, 0, { type: 'n' });
+  };
+  const trials = new Trials();
+  const subject = load((await bundle(nodeWith('term = 3; onRequest() {}'))).code, trials.counter)();
+  const { failure } = await trials.run(subject, waits, 1000, { tracing: 'places', isTrial: false });
+  expect(failure.run.evidence.fields).toEqual([{ name: 'term', values: ['3'] }]);
+});

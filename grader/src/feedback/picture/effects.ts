@@ -7,7 +7,7 @@
  * - A message that is news, unless an arrow shows it. For a step that only leads to others, one arrow stands for all that no cut
  *   lost. A blamed step and a question also tell what arrows show.
  * - Any other effect that is chosen.
- * - An indication, unless another output is chosen.
+ * - An indication, unless another output is chosen. A blamed step still tells the later ones of that type.
  * - Puts and syncs, if a crash can lose them.
  * - Timers, if the step's note can be about them: nothing is chosen, and a timer fired or the step is silent.
  */
@@ -30,7 +30,10 @@ export function effectsToTell(
   const mayAllBeWrong = isQuestion ? isBlamed || isSilent : isBlamed && chosen === undefined;
   if (mayAllBeWrong) return front.length > 0 ? front : all;
 
-  const tellsIndications = chosen === undefined || !isOutput(chosen);
+  const isToldIndication = (one: TraceEffect): boolean =>
+    !chosen ||
+    !isOutput(chosen) ||
+    (isBlamed && nameOf(one) === nameOf(chosen) && all.indexOf(one) > all.indexOf(chosen));
   const isFollowed = facts.detail === 'brief' && !note && !chosen && facts.sentBy(step).some(isDrawn);
   const isShown = (one: Sent): boolean => isDrawn(one) || (isFollowed && !isCutOff(one));
   const messages = newsOf(step, facts).filter((one) => isQuestion || isBlamed || !isShown(one));
@@ -39,7 +42,7 @@ export function effectsToTell(
   return front.filter((one) => {
     if (one.type === 'send') return messages.some(({ copies }) => copies.includes(one));
     if (one === chosen) return true;
-    if (one.type === 'emit') return tellsIndications;
+    if (one.type === 'emit') return isToldIndication(one);
     return one.type === 'put' || one.type === 'sync' ? tellsStorage : tellsTimers;
   });
 }

@@ -98,6 +98,7 @@ it('shows the one effect that is in conflict, however many the step has', () => 
   const emits = [1, 2, 3, 4, 5].map((slot) => ({ type: 'emit', indication: { type: 'apply', slot } }));
   const does = (key) => pictureOf(traceOf([0, TIMER, ...emits]), { step: 1, ...key }).rows[0].does;
   expect(does({ role: 'conflict', effect: 3 })).toBe('apply(slot: 4)');
+  expect(does({ role: 'wrong', effect: 3 })).toBe('apply(slot: 4); apply(slot: 5)');
   expect(does({ role: 'context' })).toBe('apply(slot: 1); and 4 more');
 });
 

@@ -35,7 +35,9 @@ export function namedNodesNotDrawn({ rows }: Picture, sentence: string): string[
   const named = [...sentence.matchAll(/\bnodes? (\d+(?:(?:, | and )\d+)*)/gi)].flatMap(([, ids]) =>
     ids.split(/\D+/),
   );
-  const drawn = rows.flatMap(({ steps, arrows }) => [
+  const drawn = rows.flatMap(({ steps, arrows, does }) => [
+    // Lab 3's indications are about nodes: suspect(id: 4).
+    ...[...does.matchAll(/\(id: (\d+)/g)].map(([, id]) => Number(id)),
     ...steps.map(({ node }) => node),
     ...arrows.flatMap(({ from, to }) => [from, to]),
   ]);
