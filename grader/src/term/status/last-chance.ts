@@ -1,0 +1,46 @@
+/** Until when a student can repair a lab. Her page, her notifications and the list for staff all name the same time. */
+
+import { type Repair, repairsOf, rivalsOf } from '../../course/policy/what-if/repairs.ts';
+import type { Book } from '../gradebook/book/book.ts';
+import { oncePerLab } from '../gradebook/book/once-per-lab.ts';
+import type { StudentEntry } from '../gradebook/term.ts';
+import { isFailing, knownTo, noticeOf } from './notices.ts';
+
+/** The repairs of one lab, past ones included, and the other failed labs whose late days they allow for. */
+export interface Offer {
+  readonly lab: string;
+  readonly repairs: readonly Repair[];
+  readonly rivals: readonly string[];
+}
+
+const offersIn = oncePerLab(() => new WeakMap<StudentEntry, Offer>());
+
+/** It uses only what the student may know. */
+export function offerOf(book: Book, student: StudentEntry, lab: string): Offer {
+  const cached = offersIn(book, lab).get(student);
+  if (cached !== undefined) return cached;
+  const { record } = knownTo(book, student);
+  const failed = student.labs.flatMap((one) => (isFailing(noticeOf(book, one)) ? one.work.lab : []));
+  const rivals = rivalsOf(book.course, record, lab, failed);
+  const offer = { lab, rivals, repairs: repairsOf(book.course, record, lab, rivals) };
+  offersIn(book, lab).set(student, offer);
+  return offer;
+}
+
+/** If late days fail the labs, more points in her last released lab may still outweigh another late day. */
+export function labToImprove(book: Book, student: StudentEntry): string | undefined {
+  const latest = student.labs.findLast(({ score }) => score.released?.points !== undefined);
+  const isWorthIt = latest && !noticeOf(book, latest) && knownTo(book, student).lost === 'yes';
+  return isWorthIt ? latest.work.lab : undefined;
+}
+
+/**
+ * The last instant, in milliseconds, at which a push can pass this lab and the labs. It may be past.
+ * Undefined if the lab isn't due, if she needs no repair, or if no late work could pass. That may depend on unreleased points.
+ */
+export function lastChanceOf(book: Book, student: StudentEntry, lab: string): number | undefined {
+  const one = student.labs.find(({ work }) => work.lab === lab);
+  if (one === undefined) return undefined;
+  const needsRepair = noticeOf(book, one) ? !one.assessment.line.passed : labToImprove(book, student) === lab;
+  return needsRepair ? offerOf(book, student, lab).repairs.at(-1)?.by.epochMilliseconds : undefined;
+}
