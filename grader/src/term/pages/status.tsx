@@ -2,10 +2,16 @@ import { labName } from '../../course/policy/lab-id.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { seenIn } from '../gradebook/age/sources.ts';
 import type { StudentLabEntry } from '../gradebook/term.ts';
-import { WHY_DISPUTED, whyAwaited } from '../status/lab-plan.ts';
 import type { NextStep } from '../status/next-step.ts';
 import { commandsOf, formatMoment, headlineOf } from '../status/next-step.ts';
-import { STATUS_COLUMNS, statusCells, statusOf, whyNotFinal } from '../status/status.ts';
+import {
+  STATUS_COLUMNS,
+  statusCells,
+  statusOf,
+  WHY_DISPUTED,
+  whyAwaited,
+  whyNotFinal,
+} from '../status/status.ts';
 import type { View } from './frame/site-view.tsx';
 
 /** The table of `deadline`. */

@@ -22,9 +22,11 @@ import type { Source } from '../gradebook/tables/seen.ts';
 import { readUploads } from '../gradebook/tables/uploads.ts';
 import type { LabEntry, StudentEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 import { labsOf } from '../gradebook/term.ts';
+import { failedTasks } from './failed-steps.ts';
 import { canRepair } from './notices.ts';
 import { isUnpublished, untold } from './published.ts';
-import { rosterGaps } from './roster-gaps.ts';
+import { lacksGroups, rosterGaps, toWithdraw } from './roster-gaps.ts';
+import type { Step } from './step.ts';
 
 export interface TermFacts {
   readonly now: number;
@@ -35,6 +37,7 @@ export interface TermFacts {
   readonly hasWarnings: boolean;
   /** The gaps of the roster that keep the term from being final. */
   readonly gapCount: number;
+  readonly withdrawals: readonly Step[];
   readonly labs: readonly LabFacts[];
   readonly students: readonly StudentFacts[];
 }
@@ -60,14 +63,21 @@ export interface LabFacts {
   readonly sources: readonly Source[];
   /** An earlier download came with `--times`. */
   readonly hadTimes: boolean;
-  readonly untoldCount: number;
-  readonly unreleasedCount: number;
-  readonly unpublishedCount: number;
+  readonly lacksGroups: boolean;
+  /** Earlier releases didn't record what they published, and collecting comes first. */
+  readonly knowsPages: boolean;
   readonly entries: readonly EntryFacts[];
 }
 
+/** What hasn't reached a student yet: a verdict, a score, or a page. */
+interface Undelivered {
+  readonly isUntold: boolean;
+  readonly isUnreleased: boolean;
+  readonly isUnpublished: boolean;
+}
+
 /** One student in one lab. */
-export interface EntryFacts {
+export interface EntryFacts extends Undelivered {
   readonly login: string;
   readonly owner: string;
   /** With the student's extension. */
@@ -76,6 +86,8 @@ export interface EntryFacts {
   readonly awaited: Unseen | undefined;
   readonly hasWork: boolean;
   readonly hasFailedFetch: boolean;
+  /** What `deadline` has tried in vain today. */
+  readonly failedTasks: readonly string[];
   readonly isUngraded: boolean;
   /** Grading again may settle something, such as a provisional result. */
   readonly canGrade: boolean;
@@ -92,7 +104,15 @@ export interface EntryFacts {
 /** `deadline` settles these without staff. */
 const UNGRADED: readonly FindingKind[] = ['not-graded', 'punctual-not-graded', 'other-conditions'];
 
+const known = new WeakMap<Term, TermFacts>();
+
 export function factsOf(term: Term): TermFacts {
+  const facts = known.get(term) ?? termFacts(term);
+  known.set(term, facts);
+  return facts;
+}
+
+function termFacts(term: Term): TermFacts {
   const { book } = term;
   const { course, folder } = book;
   const now = Date.parse(book.now);
@@ -117,6 +137,7 @@ export function factsOf(term: Term): TermFacts {
       )
         ? 0
         : gaps.length,
+    withdrawals: toWithdraw(book),
     labs,
     students: term.students.map((entry) => ({
       login: entry.student.login,
@@ -150,8 +171,9 @@ function labFacts(term: Term, { id, deadline, release, owners }: LabEntry): LabF
   const { course } = book;
   const own = labsOf(term.students, [id]);
   const sources = sourcesOf(book, id);
-  // Earlier releases didn't record what they published, and collecting comes first.
-  const knowsPages = knowsItsAge(book) || own.every(({ awaited }) => awaited === undefined);
+  const verdicts = new Set(untold(term, id));
+  const scores = new Set(unreleased(term, id));
+  const pages = new Set(owners.flatMap((one) => (isUnpublished(term, one) ? one.labs : [])));
   return {
     lab: id,
     dueAt: dueAt(course, id),
@@ -170,14 +192,19 @@ function labFacts(term: Term, { id, deadline, release, owners }: LabEntry): LabF
     hadTimes:
       sources.includes('download') &&
       readUploads(book.folder).uploads.some(({ lab, times }) => lab === id && times.length > 0),
-    untoldCount: untold(term, id).length,
-    unreleasedCount: unreleased(term, id).length,
-    unpublishedCount: knowsPages ? owners.filter((one) => isUnpublished(term, one)).length : 0,
-    entries: own.map((one) => entryFacts(book, one)),
+    lacksGroups: lacksGroups(book, id),
+    knowsPages: knowsItsAge(book) || own.every(({ awaited }) => awaited === undefined),
+    entries: own.map((one) =>
+      entryFacts(book, one, {
+        isUntold: verdicts.has(one),
+        isUnreleased: scores.has(one),
+        isUnpublished: pages.has(one),
+      }),
+    ),
   };
 }
 
-function entryFacts(book: Book, one: StudentLabEntry): EntryFacts {
+function entryFacts(book: Book, one: StudentLabEntry, undelivered: Undelivered): EntryFacts {
   const { course } = book;
   const { login, work, assessment, findings, awaited, isDisputed, isFinal } = one;
   const [search] = book.searchesOf(work.lab, work.owner);
@@ -194,6 +221,7 @@ function entryFacts(book: Book, one: StudentLabEntry): EntryFacts {
       knowsItsAge(book) &&
       search?.repository !== undefined &&
       search.findings.some(({ kind }) => kind === 'unfetchable' || kind === 'missing-repository'),
+    failedTasks: failedTasks(book, work.lab, work.owner),
     isUngraded: forStaff.length < findings.length,
     canGrade: findings.some(({ remedies }) =>
       remedies?.some(({ type }) => type === 'grade' || type === 'grade-lab'),
@@ -206,5 +234,6 @@ function entryFacts(book: Book, one: StudentLabEntry): EntryFacts {
     isReleased: one.release !== undefined,
     isDisputed,
     isFinal,
+    ...undelivered,
   };
 }

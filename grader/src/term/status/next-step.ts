@@ -5,39 +5,19 @@ import { labNumber } from '../../course/policy/lab-id.ts';
 import { quote, separator } from '../../course/shell-text.ts';
 import { toUtc } from '../../files/times.ts';
 import type { GivenOptions } from '../gradebook/remedies/command.ts';
+import type { Kind, Step } from './step.ts';
 
-/** The most urgent first. `update` is what `deadline` does by itself, and `enter` stands for marks, approvals and exams. */
-const KINDS = ['update', 'decide', 'download', 'hand-out', 'wait', 'enter', 'done'] as const;
-
+/** Steps as staff read them. */
 export interface NextStep {
-  readonly kind: (typeof KINDS)[number];
+  readonly steps: readonly Step[];
+  readonly kind: Kind;
   readonly text: string;
   /** Alternatives, each as a command and its arguments. */
   readonly commands: readonly (readonly [name: string, args?: string])[];
-  /** For `update`: the step of `deadline` that does it. */
-  readonly task?: Task | undefined;
   /** For `wait`: until when, in milliseconds. */
-  readonly at?: number;
+  readonly at?: number | undefined;
   /** For `wait`: why it ends so soon. */
-  readonly because?: string;
-}
-
-export type Task = 'collect' | 'grade' | 'release' | 'tell' | 'publish';
-
-export function update(text: string, task?: Task): NextStep {
-  return { kind: 'update', text, commands: [['deadline']], task };
-}
-
-export function wait(text: string, at: number): NextStep {
-  return { ...update(text), kind: 'wait', at };
-}
-
-export function decision(text: string): NextStep {
-  return { kind: 'decide', text, commands: [['report', '--serve']] };
-}
-
-export function byUrgency(a: NextStep, b: NextStep): number {
-  return KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) || (a.at ?? 0) - (b.at ?? 0);
+  readonly because?: string | undefined;
 }
 
 /** The last millisecond of the local day of `at`, or of that many `days` later. */

@@ -5,13 +5,20 @@ import { labName } from '../../course/policy/lab-id.ts';
 import { isBy } from '../../course/policy/submissions.ts';
 import { plainText } from '../../plain-text.ts';
 import { hasRepository, sourcesOf } from '../gradebook/age/sources.ts';
-import { accessOf, hasAdjustment, lateStart, strayAccess } from '../gradebook/book/access.ts';
+import {
+  accessOf,
+  hasAdjustment,
+  lateStart,
+  type StrayAccess,
+  strayAccess,
+} from '../gradebook/book/access.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import { isConfirmed } from '../gradebook/book/confirmed.ts';
-import type { Step } from '../gradebook/remedies/action.ts';
+import type { Step as Remedy } from '../gradebook/remedies/action.ts';
 import { commandOf, type GivenOptions } from '../gradebook/remedies/command.ts';
 import { withoutGroup } from '../gradebook/tables/owners.ts';
 import { groupBy } from '../lookup.ts';
+import { type Step, stepOf } from './step.ts';
 
 export interface RosterGap {
   readonly kind: 'no-login' | 'no-group' | 'no-repository' | 'no-access' | 'late-start' | 'stray-access';
@@ -25,7 +32,7 @@ export interface RosterGap {
 }
 
 type Gap = Pick<RosterGap, 'kind' | 'text' | 'remedy'> & {
-  readonly step?: Pick<Step, 'type'> & Partial<Step>;
+  readonly step?: Pick<Remedy, 'type'> & Partial<Remedy>;
 };
 
 /** Labs that are not handed out have no gaps. */
@@ -59,6 +66,11 @@ function missingLogins({ enrollment }: Book): Gap[] {
     remedy: "Add the login to the roster. For a student who doesn't take the course:",
     step: { type: 'left', values: { login } },
   }));
+}
+
+/** Whether a group lab has no groups at all. */
+export function lacksGroups(book: Book, lab: string): boolean {
+  return book.groups.every((one) => one.lab !== lab) && missingGroups(book, lab).length > 0;
 }
 
 /** Students may work alone, so the release of a lab ends this. */
@@ -129,6 +141,22 @@ function strayHolders(book: Book): Gap[] {
       ? `Correct the roster or groups.csv, or agree when \`${hasMovedOn ? 'deadline' : 'repositories create'}\` offers to withdraw it.`
       : 'Correct the roster or groups.csv, or remove the access on GitHub.',
   }));
+}
+
+export interface Withdrawal extends Step, StrayAccess {}
+
+/**
+ * The tool withdraws only access that it gave. `--yes` must not turn a mistake in a table into lost access, so unless the command
+ * `isAttended`, the student must also have left or have another repository.
+ */
+export function toWithdraw(book: Book, isAttended = false): Withdrawal[] {
+  return strayAccess(book)
+    .filter(({ holder, hasMovedOn }) => holder.grantedAt !== undefined && (hasMovedOn || isAttended))
+    .map((access) => {
+      const { lab, owner } =
+        book.searches.findLast((one) => one.repository?.name === access.repository) ?? {};
+      return { ...stepOf('withdraw', lab, [{ login: access.holder.login, owner }]), ...access };
+    });
 }
 
 function takesLab(book: Book, lab: string, login: string): boolean {

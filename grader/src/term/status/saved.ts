@@ -17,12 +17,14 @@ import { comparisonPath } from '../gradebook/results/saved-pairs.ts';
 import { isSource, readSeen, SEEN_FILE } from '../gradebook/tables/seen.ts';
 import type { Term } from '../gradebook/term.ts';
 import { endOfDay } from './next-step.ts';
-import type { Plan } from './plan.ts';
+import type { Status } from './status.ts';
 
 const FILE = join('report', 'status.json');
 
 export interface SavedStatus {
-  readonly status: Plan;
+  readonly status: Status;
+  /** Whether a person has something to settle. */
+  readonly isOpen: boolean;
   /** The lists "Roster" and "Needs attention", and the options that their commands have. */
   readonly attention: { readonly lines: readonly string[]; readonly options: string };
 }
@@ -111,7 +113,7 @@ export function saveStatus(term: Term, files: string, saved: SavedStatus): void 
 export function savedStatus(
   folder: string,
   course: DatedCourse,
-  isWanted: (status: Plan) => boolean,
+  isWanted: (status: Status) => boolean,
 ): SavedStatus | undefined {
   try {
     const saved: Stamped = JSON.parse(readFileSync(join(folder, FILE), 'utf8'));

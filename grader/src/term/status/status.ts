@@ -1,25 +1,112 @@
-/** The plan of a term, and its table. */
+/** The plan of a term in words: a row for each lab, and what to do next. */
 
+import type { Unseen } from '../gradebook/age/sources.ts';
 import type { Seen } from '../gradebook/tables/seen.ts';
 import { isSource } from '../gradebook/tables/seen.ts';
 import type { Term } from '../gradebook/term.ts';
 import { groupBy } from '../lookup.ts';
+import type { EntryFacts, LabFacts, TermFacts } from './facts.ts';
 import { factsOf } from './facts.ts';
-import type { LabPlan } from './lab-plan.ts';
-import { labNames } from './next-step.ts';
+import { isEarlyIn, isRepairing, lacksRepositories, waitingIn } from './lab-plan.ts';
+import type { NextStep } from './next-step.ts';
+import { formatMoment, labNames } from './next-step.ts';
 import type { Plan } from './plan.ts';
 import { planOf } from './plan.ts';
+import type { Step } from './step.ts';
+import { kindOf } from './step.ts';
+import { describeChore, describeJob, taskText } from './step-text.ts';
 
-const known = new WeakMap<Term, Plan>();
+export interface Status extends Pick<Plan, 'steps' | 'isFinal'> {
+  readonly labs: readonly LabStatus[];
+  readonly next: NextStep;
+  readonly also: readonly NextStep[];
+}
 
-export function statusOf(term: Term): Plan {
-  const plan = known.get(term) ?? planOf(factsOf(term));
-  known.set(term, plan);
-  return plan;
+interface LabStatus {
+  readonly lab: string;
+  /** Of students or groups. */
+  readonly ownerCount: number;
+  readonly workCount: number;
+  readonly releasedCount: number;
+  readonly isEarly: boolean;
+  /** Why it keeps grades from being final, unless that is among the findings that hold students back. */
+  readonly whyOpen: string | undefined;
+  readonly summary: string;
+}
+
+const known = new WeakMap<Term, Status>();
+
+export function statusOf(term: Term): Status {
+  const status = known.get(term) ?? statusFrom(factsOf(term));
+  known.set(term, status);
+  return status;
+}
+
+export function statusFrom(term: TermFacts): Status {
+  const { steps, isFinal, next, also } = planOf(term);
+  return {
+    steps,
+    isFinal,
+    labs: term.labs.map((lab) => labStatus(term, lab, steps)),
+    next: describeJob(term, next),
+    also: also.map((job) => describeChore(term, job)),
+  };
+}
+
+function labStatus(term: TermFacts, lab: LabFacts, steps: readonly Step[]): LabStatus {
+  const ownerCount = countOwners(lab, () => true);
+  return {
+    lab: lab.lab,
+    ownerCount,
+    workCount: countOwners(lab, (one) => one.hasWork),
+    releasedCount: ownerCount - countOwners(lab, (one) => !one.isReleased),
+    isEarly: isEarlyIn(term, lab),
+    whyOpen: whyOpen(term, lab),
+    summary: summaryOf(term, lab, steps),
+  };
+}
+
+function countOwners({ entries }: LabFacts, fits: (one: EntryFacts) => boolean): number {
+  return new Set(entries.filter(fits).map(({ owner }) => owner)).size;
+}
+
+function summaryOf(term: TermFacts, lab: LabFacts, steps: readonly Step[]): string {
+  if (term.now <= lab.dueAt && lacksRepositories(term, lab)) return 'not handed out';
+  const own = steps.filter((step) => step.lab === lab.lab && !step.isRoutine);
+  // The run that prints the table does these next, so they would hide the state of the lab.
+  const first = own.find(({ task }) => task !== 'tell' && task !== 'publish');
+  if (first === undefined) return lab.entries.some((one) => one.needsApproval) ? 'record approvals' : 'final';
+  const text = taskText(term, [first]);
+  const { length } = lab.entries.filter((one) => isRepairing(term, one) && !one.isHeldBack);
+  if (kindOf(first) !== 'wait' || length === 0) return text;
+  return `${length} ${length === 1 ? "doesn't" : "don't"} pass yet; ${text}`;
+}
+
+function whyOpen({ now, timeZone }: TermFacts, lab: LabFacts): string | undefined {
+  const waiting = waitingIn(lab);
+  if (waiting.length > 0 && !lab.isPractice)
+    return now <= lab.dueAt ? 'not due yet' : whyAwaited(now, timeZone, waiting);
+  return lab.entries.some((one) => one.isDisputed) ? WHY_DISPUTED : undefined;
+}
+
+export const WHY_DISPUTED = 'a regrade request or a suspicion of copying is open';
+
+/** The reason of the students who are closest to being final. */
+export function whyAwaited(
+  now: number,
+  timeZone: string,
+  waiting: readonly { readonly awaited: Unseen }[],
+): string {
+  const format = (at: number): string => formatMoment(at, timeZone);
+  const until = Math.min(...waiting.map(({ awaited }) => awaited.until));
+  if (now <= until) return `work is accepted until ${format(until)}`;
+  const seenAt = Math.min(...waiting.map(({ awaited }) => awaited.seenAt));
+  if (seenAt > until) return 'the last download is not confirmed';
+  return `work was accepted until ${format(until)}, and ${seenAt === 0 ? 'no collection is recorded since' : `was last collected on ${format(seenAt)}`}`;
 }
 
 /** One sentence for all labs with the same reason. */
-export function whyNotFinal(labs: readonly Pick<LabPlan, 'lab' | 'whyOpen'>[]): string[] {
+export function whyNotFinal(labs: readonly Pick<LabStatus, 'lab' | 'whyOpen'>[]): string[] {
   return [...groupBy(labs, ({ whyOpen = '' }) => whyOpen)].flatMap(([why, same]) =>
     why === '' ? [] : `${labNames(same)} ${same.length === 1 ? 'is' : 'are'} not final: ${why}.`,
   );
@@ -29,7 +116,7 @@ export const STATUS_COLUMNS = ['collected', 'work', 'released', 'next'] as const
 
 /** A row of the table. `format` gets the time of the last collection. */
 export function statusCells(
-  { lab, workCount, ownerCount, releasedCount, summary }: LabPlan,
+  { lab, workCount, ownerCount, releasedCount, summary }: LabStatus,
   seen: readonly Seen[],
   format: (at: number) => string,
 ): string[] {

@@ -3,14 +3,14 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { repositoriesCommand } from '../../../src/cli/staff/term/repositories.ts';
 import { connect } from '../../../src/platforms/github/organization.ts';
 import { publishLabs } from '../../../src/platforms/github/publish.ts';
-import { reviewAccess } from '../../../src/platforms/github/roster/access.ts';
+import { reviewAccess, withdrawAccess } from '../../../src/platforms/github/roster/access.ts';
 import { findMembers } from '../../../src/platforms/github/tenure.ts';
 import { openAnomalies } from '../../../src/term/gradebook/actions/confirm.ts';
 import { readBook } from '../../../src/term/gradebook/book/book.ts';
 import { perform, undo } from '../../../src/term/gradebook/remedies/actions.ts';
 import { storeCollected } from '../../../src/term/gradebook/tables/collected.ts';
 import { termOf } from '../../../src/term/gradebook/term.ts';
-import { rosterGaps } from '../../../src/term/status/roster-gaps.ts';
+import { rosterGaps, toWithdraw } from '../../../src/term/status/roster-gaps.ts';
 import { folderWith, resultFiles, writeInto } from '../../gradebook/folders.ts';
 import { course2020, daysAfter } from '../../gradebook/records.ts';
 import { FakeGitHub } from '../server.ts';
@@ -40,7 +40,8 @@ async function review(answer: boolean, isAttended = false) {
   const access = connect(variables());
   const all = await access.github.repositories('course');
   server.requests.length = 0;
-  return reviewAccess(access, ORGANIZATION, all, folder, course2020, () => answer, { isAttended });
+  await reviewAccess(access, ORGANIZATION, all, book());
+  return withdrawAccess(access, ORGANIZATION, all, book(), toWithdraw(book(), isAttended), () => answer);
 }
 
 function pushed(...pushes: [login: string, days: number][]) {

@@ -23,6 +23,8 @@ const ADA = { 'alderada_11_1_a.ts': '40' };
 const BO = { 'birchbo_22_2_a.ts': '90' };
 const run = (term, line) => runCommand(term.folder, ...line.split(' '), '--private', term.folder);
 const labsOf = (term) => statusOf(termOf(term.book())).labs;
+const firstTask = (term, id) =>
+  statusOf(termOf(term.book())).steps.find(({ lab, isRoutine }) => lab === id && !isRoutine).task;
 const outcome = (term) => [term.ada().isFinal, term.ada().grades.labPartPassed, term.ada().grades.letter];
 const OPEN = [false, undefined, undefined];
 const FAILED = [true, false, 'F'];
@@ -83,8 +85,8 @@ describe('a download', () => {
     });
     await term.at('2020-02-07T09:00').collect(ADA);
     await term.publish();
-    expect(['12', '19'].map((day) => labsOf(term.at(`2020-02-${day}T09:00`))[0].steps[0].kind)).toEqual([
-      'wait',
+    expect(['12', '19'].map((day) => firstTask(term.at(`2020-02-${day}T09:00`), 'lab3'))).toEqual([
+      'await-close',
       'download',
     ]);
   });
@@ -93,7 +95,7 @@ describe('a download', () => {
     const term = new DownloadTerm().upload('lab4', '2020-02-20T10:00', 80);
     await term.collect(ADA);
     expect(termOf(term.book()).students.map(({ labs }) => labs[1].isFinal)).toEqual([true, false, false]);
-    expect(labsOf(term)[1].steps[0].kind).toBe('download');
+    expect(firstTask(term, 'lab4')).toBe('find-work');
   });
 });
 

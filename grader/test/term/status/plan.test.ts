@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import type { EntryFacts, LabFacts, TermFacts } from '../../../src/term/status/facts.ts';
 import { commandsOf, endOfDay, headlineOf } from '../../../src/term/status/next-step.ts';
-import { labsWith, planOf } from '../../../src/term/status/plan.ts';
+import { statusFrom } from '../../../src/term/status/status.ts';
+import { labsIn, withTask } from '../../../src/term/status/step.ts';
 
 const ZONE = 'Europe/Oslo';
 const morning = (day: number) => Date.UTC(2026, 0, day, 7);
@@ -17,6 +18,8 @@ interface Given {
   lab?: Partial<LabFacts>;
   ann?: Partial<EntryFacts>;
   lab2?: Partial<LabFacts>;
+  /** Lab 2 is in the same state as Lab 1. */
+  hasTwin?: boolean;
 }
 
 /** Lab 1 is due on day 22 of January, released on day 28, and closed after day 50. It was just collected, and Ann passes. */
@@ -30,6 +33,10 @@ function planOn(day: number, given: Given = {}) {
     awaited: isFinal ? undefined : seenOn(day),
     hasWork: true,
     hasFailedFetch: false,
+    failedTasks: [],
+    isUntold: false,
+    isUnreleased: false,
+    isUnpublished: false,
     isUngraded: false,
     canGrade: false,
     isHeldBack: false,
@@ -52,9 +59,8 @@ function planOn(day: number, given: Given = {}) {
     isUnderway: true,
     sources: ['github'],
     hadTimes: false,
-    untoldCount: 0,
-    unreleasedCount: 0,
-    unpublishedCount: 0,
+    lacksGroups: false,
+    knowsPages: true,
     entries: [ann],
     ...given.lab,
   };
@@ -66,7 +72,7 @@ function planOn(day: number, given: Given = {}) {
     sources: [],
     entries: [],
   };
-  const plan = planOf({
+  const plan = statusFrom({
     now: morning(day),
     timeZone: ZONE,
     isArchive: false,
@@ -74,15 +80,26 @@ function planOn(day: number, given: Given = {}) {
     hasEarlyVerdict: true,
     hasWarnings: false,
     gapCount: 0,
-    labs: given.lab2 ? [lab, { ...lab, ...later, ...given.lab2 }] : [lab],
+    withdrawals: [],
+    labs: [
+      lab,
+      ...(given.lab2 ? [{ ...lab, ...later, ...given.lab2 }] : []),
+      ...(given.hasTwin ? [{ ...lab, lab: 'lab2' }] : []),
+    ],
     students: [{ login: 'ann', lacks: ann.isFinal ? undefined : 'marks', needsQuestions: false }],
     ...given.term,
   });
   return { ...plan, headline: headlineOf(plan.next, ZONE, morning(day)) };
 }
 
+const labsWith = ({ steps }, task) => labsIn(withTask(steps, task));
+
 const SILENT = { hasEarlyVerdict: false };
-const UNKNOWN = { term: { usesGitHub: false }, lab: { sources: [], isHandedOut: false, entries: [] } };
+const UNKNOWN = {
+  term: { usesGitHub: false },
+  lab: { sources: [], isHandedOut: false },
+  ann: { awaited: { source: undefined, until: end(50), seenAt: 0 } },
+};
 const FAILS = { canRepair: true };
 const REPAIR = 'Next, tomorrow, because 1 student can still repair Lab 1:';
 
@@ -116,7 +133,7 @@ it.each<[string, number, Given, string]>([
 });
 
 it('tells verdicts at once, and releases after the free slip days', () => {
-  const given = { lab: { untoldCount: 1, unreleasedCount: 1, isReleased: false }, ann: FAILS };
+  const given = { lab: { isReleased: false }, ann: { ...FAILS, isUntold: true, isUnreleased: true } };
   const plan = planOn(23, given);
   expect([labsWith(plan, 'tell'), labsWith(plan, 'release')]).toEqual([['lab1'], []]);
   expect(plan.labs[0].summary).toBe("1 doesn't pass yet; release on Wed 28 January");
@@ -152,17 +169,59 @@ it('lists held students, approvals and exams while it waits', () => {
 });
 
 it('releases a closing download, and asks staff to confirm it', () => {
-  const { labs, isFinal } = planOn(51, {
-    lab: { sources: ['download'], unreleasedCount: 1 },
-    ann: { awaited: seenOn(51, 'download'), isFinal: false, isReleased: false },
-  });
-  const [first, second] = labs[0].steps;
-  expect([isFinal, first.task, second.commands.at(-1)]).toEqual([false, 'release', ['complete', '--lab 1']]);
+  const lab = { sources: ['download'] };
+  const ann = { awaited: seenOn(51, 'download'), isFinal: false };
+  const { steps, isFinal } = planOn(51, { lab, ann: { ...ann, isReleased: false, isUnreleased: true } });
+  expect([isFinal, ...steps.map(({ task }) => task)]).toEqual([false, 'release', 'confirm-download']);
+  expect(planOn(51, { lab, ann }).next.commands.at(-1)).toEqual(['complete', '--lab 1']);
 });
 
 it('keeps the term open for a request about a practice lab', () => {
   const plan = planOn(51, { lab: { isPractice: true }, ann: { isDisputed: true, needsDecision: true } });
   expect(plan).toMatchObject({ isFinal: false, next: { kind: 'decide' } });
+});
+
+it.each([
+  ['isUngraded', 'grade 2 submissions'],
+  ['isUnreleased', 'release 2 scores'],
+  ['isUntold', 'tell 1 student whether they pass'],
+  ['isUnpublished', 'publish 2 pages'],
+  ['needsDecision', 'decide 2 cases'],
+])('counts over all labs for a student who %s in two', (fact, text) => {
+  expect(planOn(30, { hasTwin: true, ann: { [fact]: true } }).next.text).toBe(`${text} (Labs 1, 2)`);
+});
+
+it.each([
+  ['grade', { isUngraded: true }],
+  ['release', { isUnreleased: true }],
+  ['publish', { isUnpublished: true }],
+  ['fetch-again', { awaited: seenOn(49), hasFailedFetch: true }],
+])('leaves a failed %s to a person and to the next day, and hides no other job', (task, facts) => {
+  const ann = { ...facts, isFinal: false };
+  expect(planOn(51, { ann }).next.steps).toMatchObject([{ task, lab: 'lab1', owners: ['ann'] }]);
+  const { next, also } = planOn(51, { ann: { ...ann, failedTasks: [task] } });
+  expect(next).toMatchObject({ kind: 'wait', at: end(51) });
+  expect(also).toMatchObject([
+    { kind: 'decide', text: expect.stringContaining('ann') },
+    { steps: [{ task: 'enter-marks' }] },
+  ]);
+});
+
+it.each([
+  ['connect', 23],
+  ['find-work', 51],
+])('offers another command after %s has found no repository', (task, day) => {
+  const first = (failedTasks) =>
+    planOn(day, { ...UNKNOWN, ann: { ...UNKNOWN.ann, failedTasks } }).next.commands[0][1];
+  expect([first([]), first([task])]).toEqual(['--org NAME', '--org NAME --names PATTERN']);
+});
+
+it.each(['github', 'download'])('asks for groups before a group lab is handed out (%s)', (source) => {
+  const given = { lab: { sources: [source] }, lab2: { isHandedOut: false, lacksGroups: true }, ann: FAILS };
+  expect(planOn(20, given).next.kind).toBe('wait');
+  const { headline, also } = planOn(23, given);
+  expect(headline).toContain('Next: list the groups of Lab 2 in groups.csv');
+  expect(also).toMatchObject([{ at: end(23) }]);
 });
 
 it('ends a day at local midnight when the clocks change', () => {

@@ -19,7 +19,6 @@ import {
 import { dueAt } from '../../../term/gradebook/age/moments.ts';
 import { isPastTerm } from '../../../term/gradebook/age/results.ts';
 import { awaitedBy, seenIn } from '../../../term/gradebook/age/sources.ts';
-import { canBeSettled } from '../../../term/gradebook/attention/finding.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
 import { openBook, readBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
@@ -29,18 +28,21 @@ import { rememberResults } from '../../../term/gradebook/results/results.ts';
 import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
 import { changeFolder } from '../../../term/gradebook/tables/change.ts';
 import type { Policy } from '../../../term/gradebook/tables/policy.ts';
-import type { Term } from '../../../term/gradebook/term.ts';
+import type { StudentEntry, Term } from '../../../term/gradebook/term.ts';
 import { labsOf, termOf } from '../../../term/gradebook/term.ts';
 import { batch } from '../../../term/grading/batch.ts';
-import { recordChecks, rowsToGrade } from '../../../term/grading/outdated.ts';
+import { recordChecks } from '../../../term/grading/outdated.ts';
+import { Agenda } from '../../../term/status/agenda.ts';
+import { recordFailures } from '../../../term/status/failed-steps.ts';
 import { formatMoment, someNames } from '../../../term/status/next-step.ts';
 import { knownTo } from '../../../term/status/notices.ts';
-import type { Plan } from '../../../term/status/plan.ts';
-import { labsWith } from '../../../term/status/plan.ts';
-import { isOnGitHub, untold } from '../../../term/status/published.ts';
+import { isOnGitHub } from '../../../term/status/published.ts';
 import type { SavedStatus } from '../../../term/status/saved.ts';
 import { savedStatus } from '../../../term/status/saved.ts';
+import type { Status } from '../../../term/status/status.ts';
 import { statusOf } from '../../../term/status/status.ts';
+import type { Step } from '../../../term/status/step.ts';
+import { isForDeadline, isSearch, labsIn, withTask } from '../../../term/status/step.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { nameOf } from '../../parsing/options.ts';
 import { askInTerminal } from '../ask.ts';
@@ -53,6 +55,7 @@ import type { PlatformOptions } from './platforms.ts';
 import { Platforms } from './platforms.ts';
 import {
   findingsAbout,
+  isOpen,
   optionsKey,
   printColumns,
   printNext,
@@ -64,8 +67,6 @@ import {
 } from './status.ts';
 
 interface DeadlineOptions extends PlatformOptions, GivenOptions {
-  /** By default, all labs that are due. */
-  readonly labs?: readonly number[] | undefined;
   readonly canvas?: string | undefined;
   readonly column?: readonly string[] | undefined;
   readonly yes: boolean;
@@ -76,7 +77,7 @@ interface DeadlineOptions extends PlatformOptions, GivenOptions {
 type Ask = typeof askInTerminal;
 
 /**
- * `npm run deadline`: carries out the plan of `term/status/plan.ts`. Each step does only what is left, so it can be run on any day.
+ * `npm run deadline`: carries out the steps of `term/status/agenda.ts`. They are only what is left, so it can be run on any day.
  * Returns the exit code: 1 if something needs attention.
  */
 export async function deadlineCommand(
@@ -99,12 +100,12 @@ class DeadlineRun {
   readonly #ask: Ask;
   readonly #by: string;
   readonly #named: readonly string[] | undefined;
-  /** The named labs, or else all that are due. Final ones too, because requests and pushes can still come. */
-  readonly #labs: readonly string[];
+  readonly #agenda: Agenda;
   readonly #canvas: CanvasFile | undefined;
   readonly #begun = Date.now();
   readonly #results = rememberResults();
   readonly #released: string[] = [];
+  readonly #tried: Step[] = [];
   #problemCount = 0;
 
   constructor(folder: string, policy: Policy, options: DeadlineOptions, platforms: Platforms, ask: Ask) {
@@ -115,14 +116,20 @@ class DeadlineRun {
     this.#ask = ask;
     this.#by = nameOf(options.by, options.yes ? 'deadline --yes' : undefined);
     this.#named = options.labs?.map((number) => `lab${number}`);
-    this.#labs = this.#named ?? policy.course.labs.map(({ id }) => id).filter((id) => this.#isDue(id));
-    this.#canvas = canvasForDeadline(options, policy.course, this.#labs);
+    this.#agenda = new Agenda(policy.course, this.#named, this.#begun);
+    this.#canvas = canvasForDeadline(options, policy.course, this.#agenda.labs);
   }
 
   async run(): Promise<number> {
     await this.#collect();
+    await this.#withdraw();
     const unchanged = this.#unchangedStatus();
-    if (unchanged !== undefined) return this.#repeatReport(unchanged);
+    const needsPerson = unchanged ? this.#repeatReport(unchanged) : await this.#update();
+    return Number(needsPerson || this.#problemCount > 0);
+  }
+
+  /** Returns whether a person has something to settle afterwards. */
+  async #update(): Promise<boolean> {
     await this.#grade();
     const term = await this.#release();
     if (term !== undefined) await this.#publish(term);
@@ -131,14 +138,16 @@ class DeadlineRun {
 
   async #collect(): Promise<void> {
     const { from, yes } = this.#options;
-    if (await this.#platforms.collect(this.#open(), this.#labs, this.#named !== undefined))
-      this.#problemCount++;
-    this.#problemCount += await this.#platforms.review(
-      this.#open(),
-      this.#named ?? this.#policy.course.labs.map(({ id }) => id),
-      (question) => this.#agrees(question),
-    );
-    if (from !== undefined && !yes) for (const lab of this.#labs) await this.#confirmDownload(lab);
+    const steps = this.#agenda.toCollect();
+    if (await this.#platforms.collect(this.#open(), steps)) this.#problemCount++;
+    await this.#platforms.review(this.#open());
+    if (from !== undefined && !yes) for (const lab of labsIn(steps)) await this.#confirmDownload(lab);
+  }
+
+  async #withdraw(): Promise<void> {
+    const book = this.#open();
+    const steps = this.#agenda.toWithdraw(book);
+    this.#problemCount += await this.#platforms.withdraw(book, steps, (question) => this.#agrees(question));
   }
 
   /** Copying changes the date of a file, so only a person knows when it was downloaded. */
@@ -158,9 +167,31 @@ class DeadlineRun {
     changeFolder(this.#folder, () => recordCompletion(this.#open(), own, { by: this.#by, at: now() }, false));
   }
 
+  /** A result can show that another push matters too, so this goes on until each needed row has had its turn. */
   async #grade(): Promise<void> {
-    const book = this.#open();
-    const labs = this.#labs.filter((lab) =>
+    const { sandbox } = this.#options;
+    this.#recordChecks(this.#open());
+    const steps = this.#agenda.toGrade(this.#open(), sandbox);
+    if (steps.length === 0) return;
+    const labs = labsIn(steps).map(labNumber).join();
+    const done = new Set<string>();
+    let rows = steps.flatMap((step) => step.rows);
+    do {
+      await batch(this.#policy.course, {
+        private: this.#folder,
+        labs,
+        sandbox,
+        pseudonyms: false,
+        only: new Set(rows),
+      });
+      for (const row of rows) done.add(row);
+      const left = rows.length === 0 ? [] : this.#agenda.toGrade(this.#open(), sandbox);
+      rows = left.flatMap((step) => step.rows).filter((row) => !done.has(row));
+    } while (rows.length > 0);
+  }
+
+  #recordChecks(book: Book): void {
+    const labs = this.#agenda.labs.filter((lab) =>
       book.work.some((one) => one.lab === lab && one.pushes.length > 0),
     );
     if (labs.length === 0) return;
@@ -179,21 +210,13 @@ class DeadlineRun {
       book.course,
       unnoted.map((lab) => readLab(labNumber(lab))),
     );
-    await batch(book.course, {
-      private: this.#folder,
-      labs: labs.map(labNumber).join(),
-      sandbox: this.#options.sandbox,
-      pseudonyms: false,
-      only: rowsToGrade(this.#open(), labs, this.#options.sandbox),
-    });
   }
 
   /** Shows the plan, and asks before students learn anything new. Returns the term afterwards, or undefined if staff didn't agree. */
   async #release(): Promise<Term | undefined> {
     const term = this.#term();
-    const plan = statusOf(term);
     const listed = findingsAbout(term, this.#named);
-    this.#show(plan, [
+    this.#show(statusOf(term), [
       ...(this.#options.from === undefined ? [] : ignoredUploadLines(listed)),
       ...problemLines(term.book, listed, this.#options),
     ]);
@@ -201,13 +224,16 @@ class DeadlineRun {
     for (const lab of empty) console.log(`${lab} has no results to release.`);
     this.#problemCount += empty.length;
 
-    const labs = this.#named ?? labsWith(plan, 'release').filter((lab) => this.#labs.includes(lab));
+    const steps = this.#agenda.stepsIn(term);
+    this.#tried.push(...withTask(steps, 'fetch-again', 'grade'));
+    if (this.#platforms.hasOrganization) this.#tried.push(...steps.filter(isSearch));
+    const labs = labsIn(withTask(steps, 'release'));
     const changes = changesIn(term, labs);
-    // A release tells its students anyway. A personal page has the verdicts of all labs, named or not.
-    const verdicts = labsWith(plan, 'tell').flatMap((lab) =>
-      changes.labs.includes(lab) ? [] : untold(term, lab),
+    // A release tells its students anyway.
+    const toTell = this.#reachedBy(
+      term,
+      withTask(steps, 'tell').filter(({ lab = '' }) => !labs.includes(lab)),
     );
-    const toTell = term.students.filter(({ labs: own }) => own.some((one) => verdicts.includes(one)));
     const verdictCount = toTell.length;
     const lost = toTell.filter((one) => isLostToDays(term.book.course, knownTo(term.book, one).grade));
     if (lost.length > 0)
@@ -223,7 +249,18 @@ class DeadlineRun {
     }
     if (verdictCount > 0)
       console.log(`Telling ${counted(verdictCount, 'student')} whether they pass so far.`);
-    return changes.count === 0 ? term : this.#record(term, labs, changes);
+    this.#tried.push(...withTask(steps, 'release'));
+    return changes.count === 0 ? term : this.#record(term, changes);
+  }
+
+  #reachedBy({ book, students }: Term, steps: readonly Step[]): StudentEntry[] {
+    return students.filter(({ labs }) =>
+      labs.some(
+        ({ login, work }) =>
+          steps.some(({ lab, logins }) => lab === work.lab && logins.includes(login)) &&
+          this.#platforms.reaches(book, work),
+      ),
+    );
   }
 
   async #propose({ book }: Term, { labs, count, rows }: Changes, verdictCount: number): Promise<boolean> {
@@ -245,9 +282,9 @@ class DeadlineRun {
     );
   }
 
-  #record(term: Term, labs: readonly string[], changes: Changes): Term {
+  #record(term: Term, changes: Changes): Term {
     return changeFolder(this.#folder, () => {
-      if (changesIn(this.#term(), labs).key !== changes.key)
+      if (changesIn(this.#term(), changes.labs).key !== changes.key)
         throw new UsageError(
           'Nothing was released, because scores have changed since they were shown. Repeat the command.',
         );
@@ -266,44 +303,41 @@ class DeadlineRun {
 
   async #publish(term: Term): Promise<void> {
     this.#problemCount += this.#canvas?.write(term) ?? 0;
-    this.#problemCount += await this.#platforms.publish(term, this.#labs, this.#named !== undefined);
+    const steps = withTask(this.#agenda.stepsIn(term), 'tell', 'publish');
+    this.#tried.push(...steps);
+    this.#problemCount += await this.#platforms.publish(term, steps);
     if (this.#canvas === undefined && !this.#released.every((lab) => isOnGitHub(term.book, lab)))
       console.log(`Hand out the scores with \`${commandLine('canvas')}\` or \`${commandLine('moodle')}\`.`);
   }
 
-  #report(): number {
-    const term = updateReport(this.#folder, this.#policy, this.#options, this.#results);
-    const plan = statusOf(term);
+  #report(): boolean {
+    const write = (): Term => updateReport(this.#folder, this.#policy, this.#options, this.#results);
+    let term = write();
+    // Only a run for the whole term tries all that "Next" can ask of it.
+    if (!this.#named && recordFailures(term.book, this.#tried, statusOf(term).steps)) term = write();
     const report = join(this.#folder, 'report');
-    if (this.#canvas === undefined) printNext(plan, this.#policy.course, this.#options, report);
+    if (this.#canvas === undefined) printNext(statusOf(term), this.#policy.course, this.#options, report);
     else printStatus(term, this.#options, report);
-    const isOpen =
-      term.book.warnings().length > 0 ||
-      findingsAbout(term, this.#named).some(canBeSettled) ||
-      (!this.#named && plan.next.kind === 'decide');
-    return Number(isOpen || this.#problemCount > 0);
+    return isOpen(term, this.#named);
   }
 
   /** The last run's status, if collecting changed no fact, and its plan leaves nothing for this command. */
   #unchangedStatus(): SavedStatus | undefined {
     if (this.#named || this.#canvas) return undefined;
-    const saved = savedStatus(
-      this.#folder,
-      this.#policy.course,
-      ({ next, labs }) => next.kind !== 'update' && !labs.some(({ canGrade }) => canGrade),
-    );
+    const saved = savedStatus(this.#folder, this.#policy.course, ({ steps }) => !steps.some(isForDeadline));
     return saved?.attention.options === optionsKey(this.#options) ? saved : undefined;
   }
 
-  #repeatReport({ status, attention }: SavedStatus): number {
+  #repeatReport(saved: SavedStatus): boolean {
+    const { status, attention } = saved;
     this.#show(status, attention.lines);
     console.log(NO_CHANGES);
     printNext(status, this.#policy.course, this.#options, join(this.#folder, 'report'));
-    return Number(status.next.kind === 'decide' || this.#problemCount > 0);
+    return saved.isOpen;
   }
 
-  #show(plan: Plan, problems: readonly string[]): void {
-    printTable(this.#folder, this.#policy.course, plan, this.#begun);
+  #show(status: Status, problems: readonly string[]): void {
+    printTable(this.#folder, this.#policy.course, status, this.#begun);
     for (const line of problems) console.log(line);
   }
 

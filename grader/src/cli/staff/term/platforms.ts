@@ -11,16 +11,21 @@ import { locate } from '../../../platforms/github/locate.ts';
 import type { Access, Organization, OrganizationOptions } from '../../../platforms/github/organization.ts';
 import { connect, findOrganization, targetsOf } from '../../../platforms/github/organization.ts';
 import { publishLabs } from '../../../platforms/github/publish.ts';
-import { reviewAccess } from '../../../platforms/github/roster/access.ts';
+import { reviewAccess, withdrawAccess } from '../../../platforms/github/roster/access.ts';
 import { ofThisTerm } from '../../../platforms/github/tenure.ts';
-import { isUnderway, sourcesOf } from '../../../term/gradebook/age/sources.ts';
-import type { Book } from '../../../term/gradebook/book/book.ts';
+import { hasRepository, isUnderway, sourcesOf } from '../../../term/gradebook/age/sources.ts';
+import type { Book, OwnerWork } from '../../../term/gradebook/book/book.ts';
 import { recordSeen } from '../../../term/gradebook/tables/seen.ts';
 import type { OwnerEntry, Term } from '../../../term/gradebook/term.ts';
 import { once } from '../../../term/lookup.ts';
-import { isOnGitHub, isUnpublished } from '../../../term/status/published.ts';
+import { homeOf, isOnGitHub } from '../../../term/status/published.ts';
+import type { Withdrawal } from '../../../term/status/roster-gaps.ts';
+import type { Step } from '../../../term/status/step.ts';
+import { labsIn } from '../../../term/status/step.ts';
 
 export interface PlatformOptions extends OrganizationOptions {
+  /** The labs that staff have named. */
+  readonly labs?: readonly number[] | undefined;
   readonly from?: string | undefined;
   readonly times?: string | undefined;
 }
@@ -30,6 +35,8 @@ export class Platforms {
   readonly #folder: string;
   readonly #options: PlatformOptions;
   readonly #gitHub: () => Promise<readonly [Access, Organization, Repositories]>;
+  /** The repositories whose access GitHub didn't show. Undefined until it is asked. */
+  #unread: readonly string[] | undefined;
 
   constructor(
     folder: string,
@@ -45,30 +52,36 @@ export class Platforms {
     });
   }
 
-  /** `areNamed`: staff asked for these labs. Returns whether something was printed that needs review. */
-  async collect(book: Book, labs: readonly string[], areNamed: boolean): Promise<boolean> {
-    const { from, times } = this.#options;
+  get hasOrganization(): boolean {
+    return this.#options.org !== undefined || existsSync(join(this.#folder, 'github.json'));
+  }
+
+  /** A run with a download leaves GitHub alone. */
+  reaches(book: Book, work: OwnerWork): boolean {
+    return this.#options.from === undefined || !hasRepository(book, work);
+  }
+
+  /** Returns whether something was printed that needs review. */
+  async collect(book: Book, steps: readonly Step[]): Promise<boolean> {
+    const { from, times, labs: named } = this.#options;
+    const labs = labsIn(steps);
     if (from !== undefined) {
       await collectDownload(this.#folder, book.course, labs.map(labNumber), { from, times });
       return false;
     }
     const pushed: Lab[] = [];
-    for (const lab of labs)
-      if (await this.#isPushed(book, lab, areNamed)) pushed.push(readLab(labNumber(lab)));
+    for (const lab of labs) if (await this.#isPushed(book, lab)) pushed.push(readLab(labNumber(lab)));
     return (
       pushed.length > 0 &&
-      collectLabs(...(await this.#gitHub()), this.#folder, book.course, pushed, { isQuiet: !areNamed })
+      collectLabs(...(await this.#gitHub()), this.#folder, book.course, pushed, { isQuiet: !named })
     );
   }
 
-  /** Notes which later labs are handed out, and compares access with the roster. Returns the number of problems. */
-  async review(
-    book: Book,
-    labs: readonly string[],
-    agree: (question: string) => Promise<boolean>,
-  ): Promise<number> {
-    const { from, org } = this.#options;
-    if (from !== undefined || (org === undefined && !labs.some((lab) => isOnGitHub(book, lab)))) return 0;
+  /** Notes which later labs are handed out, and who has access to each repository. */
+  async review(book: Book): Promise<void> {
+    const { from, org, labs: named } = this.#options;
+    const labs = book.course.labs.filter(({ id }) => !named || this.#isNamed(id));
+    if (from !== undefined || (org === undefined && !labs.some(({ id }) => isOnGitHub(book, id)))) return;
     const [access, organization, repositories] = await this.#gitHub();
     const current = ofThisTerm(repositories, book);
     const found = book.course.labs
@@ -79,18 +92,32 @@ export class Platforms {
         this.#folder,
         found.map(({ id }) => ({ lab: id, what: 'handout' })),
       );
-    return reviewAccess(access, organization, repositories, this.#folder, book.course, agree);
+    this.#unread = await reviewAccess(access, organization, repositories, book);
   }
 
-  /** Unless the labs `areNamed`, only pages that are out of date are written. Returns the number of problems. */
-  async publish(term: Term, labs: readonly string[], areNamed: boolean): Promise<number> {
+  /** Withdraws only access that `review` has just seen. Returns the number of problems. */
+  async withdraw(
+    book: Book,
+    steps: readonly Withdrawal[],
+    agree: (question: string) => Promise<boolean>,
+  ): Promise<number> {
+    const seen = steps.filter(({ repository }) => this.#unread?.includes(repository) === false);
+    return seen.length === 0 ? 0 : withdrawAccess(...(await this.#gitHub()), book, seen, agree);
+  }
+
+  /** The pages of a named lab come with the personal ones, whichever lab has these. Returns the number of problems. */
+  async publish(term: Term, steps: readonly Pick<Step, 'lab' | 'owners'>[]): Promise<number> {
     const { book } = term;
-    const isWanted = (owner: OwnerEntry): boolean => areNamed || isUnpublished(term, owner);
+    const isPlanned = ({ work }: OwnerEntry): boolean =>
+      steps.some(({ lab, owners }) => lab === work.lab && owners.includes(work.owner));
+    const homes = new Set(this.#options.labs && term.students.map((one) => homeOf(book, one)));
+    const isWanted = (owner: OwnerEntry): boolean => isPlanned(owner) || homes.has(owner.work);
     const pushed: string[] = [];
     const written: string[] = [];
     for (const { id, owners } of term.labs) {
-      if (!labs.includes(id) || !owners.some(isWanted)) continue;
-      if (this.#options.from === undefined && (await this.#isPushed(book, id, areNamed))) pushed.push(id);
+      const isReached = this.#isNamed(id) || owners.some(({ work }) => this.reaches(book, work));
+      if (!isReached || !owners.some(isPlanned)) continue;
+      if (this.#options.from === undefined && (await this.#isPushed(book, id))) pushed.push(id);
       if (!pushed.includes(id) || sourcesOf(book, id).includes('download')) written.push(id);
     }
     const problemCount =
@@ -99,13 +126,17 @@ export class Platforms {
     return problemCount;
   }
 
+  #isNamed(lab: string): boolean {
+    return this.#options.labs?.includes(labNumber(lab)) ?? false;
+  }
+
   /** A lab without a source is on GitHub if the term's organization has a repository for it. */
-  async #isPushed(book: Book, lab: string, isNamed: boolean): Promise<boolean> {
-    const { org } = this.#options;
-    if (isNamed && org !== undefined) return true;
+  async #isPushed(book: Book, lab: string): Promise<boolean> {
+    const isNamed = this.#isNamed(lab);
+    if (isNamed && this.#options.org !== undefined) return true;
     if (sourcesOf(book, lab).length > 0) return isOnGitHub(book, lab);
     if (isNamed && !isUnderway(book, lab)) return true;
-    if (org === undefined && !existsSync(join(this.#folder, 'github.json'))) return false;
+    if (!this.hasOrganization) return false;
     const [{ github }, organization, repositories] = await this.#gitHub();
     return (await locate(github, organization, repositories, book, lab)).some(
       ({ repository }) => repository !== undefined,

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { labNumber } from '../../../course/policy/lab-id.ts';
 import { untilInterrupted } from '../../../feedback/viewer/page/local-server.ts';
 import { now } from '../../../files/times.ts';
 import { writeFile } from '../../../files/write.ts';
@@ -120,11 +121,12 @@ export const TERM_COMMANDS: readonly Command[] = [
     run: async ({ lab, org, names, private: folder }) => {
       const { Platforms } = await import('./platforms.ts');
       const term = termOf(bookAt(folder));
-      const problemCount = await new Platforms(term.book.folder, { org, names }).publish(
-        term,
-        labIds(lab),
-        true,
-      );
+      const ids = labIds(lab);
+      const steps = term.labs
+        .filter(({ id }) => ids.includes(id))
+        .map(({ id, owners }) => ({ lab: id, owners: owners.map(({ work }) => work.owner) }));
+      const platforms = new Platforms(term.book.folder, { org, names, labs: ids.map(labNumber) });
+      const problemCount = await platforms.publish(term, steps);
       return problemCount === 0 ? 0 : 1;
     },
   }),

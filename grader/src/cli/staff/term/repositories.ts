@@ -19,7 +19,7 @@ import {
   rememberOrganization,
 } from '../../../platforms/github/organization.ts';
 import { preflight, quotaNote } from '../../../platforms/github/preflight.ts';
-import { recordGrant, reviewAccess } from '../../../platforms/github/roster/access.ts';
+import { recordGrant, reviewAccess, withdrawAccess } from '../../../platforms/github/roster/access.ts';
 import {
   createRepository,
   type RepositoryChanges,
@@ -32,7 +32,7 @@ import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { changeFolder } from '../../../term/gradebook/tables/change.ts';
 import { type Member, storeCollected } from '../../../term/gradebook/tables/collected.ts';
 import { recordSeen } from '../../../term/gradebook/tables/seen.ts';
-import { missingGroups, rosterGaps, rosterLines } from '../../../term/status/roster-gaps.ts';
+import { missingGroups, rosterGaps, rosterLines, toWithdraw } from '../../../term/status/roster-gaps.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { askInTerminal } from '../ask.ts';
 
@@ -153,7 +153,10 @@ export async function repositoriesCommand(
   if (what === 'update') return Number(problemCount > 0);
   if (!isDryRun) {
     const all = await access.github.repositories(org);
-    problemCount += await reviewAccess(access, organization, all, folder, course, ask, { isAttended: true });
+    const unread = await reviewAccess(access, organization, all, openBook(folder, course));
+    const reviewed = openBook(folder, course);
+    const steps = toWithdraw(reviewed, true).filter(({ repository }) => !unread.includes(repository));
+    if (ask) problemCount += await withdrawAccess(access, organization, all, reviewed, steps, ask);
   }
   const gaps = rosterGaps(openBook(folder, course), options);
   for (const line of rosterLines(gaps)) console.log(line);

@@ -8,6 +8,7 @@ import { plainText } from '../../../plain-text.ts';
 import { repositoryUrls } from '../../../platforms/github/organization.ts';
 import { freeUntil } from '../../../term/gradebook/age/moments.ts';
 import { awaitedBy } from '../../../term/gradebook/age/sources.ts';
+import { canBeSettled } from '../../../term/gradebook/attention/finding.ts';
 import type { ListedFinding } from '../../../term/gradebook/attention/list.ts';
 import { listFindings } from '../../../term/gradebook/attention/list.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
@@ -30,15 +31,28 @@ import {
   formatDay,
   formatMoment,
   headlineOf,
+  type NextStep,
   someNames,
-  update,
 } from '../../../term/status/next-step.ts';
-import type { Plan } from '../../../term/status/plan.ts';
+import { isStuck } from '../../../term/status/plan.ts';
 import { rosterGaps, rosterLines } from '../../../term/status/roster-gaps.ts';
 import { filesStamp, savedStatus, saveStatus } from '../../../term/status/saved.ts';
-import { STATUS_COLUMNS, statusCells, statusOf, whyNotFinal } from '../../../term/status/status.ts';
+import {
+  STATUS_COLUMNS,
+  type Status,
+  statusCells,
+  statusOf,
+  whyNotFinal,
+} from '../../../term/status/status.ts';
 import { paragraph, terminalOf } from '../../../terminal-text.ts';
 import { attentionLines } from './attention.ts';
+
+const UPDATE: NextStep = {
+  steps: [],
+  kind: 'update',
+  text: "bring grades and students' pages up to date",
+  commands: [['deadline']],
+};
 
 /** Writes the report in the private folder, and saves the status with it. */
 export function updateReport(
@@ -53,9 +67,20 @@ export function updateReport(
       repositoryUrl: repositoryUrls(folder),
     });
     const lines = problemLines(term.book, findingsAbout(term), given);
-    saveStatus(term, files, { status: statusOf(term), attention: { lines, options: optionsKey(given) } });
+    saveStatus(term, files, {
+      status: statusOf(term),
+      isOpen: isOpen(term),
+      attention: { lines, options: optionsKey(given) },
+    });
     return term;
   });
+}
+
+/** Whether a person has something to settle in the `named` labs, or else in the term. */
+export function isOpen(term: Term, named?: readonly string[]): boolean {
+  if (term.book.warnings().length > 0 || findingsAbout(term, named).some(canBeSettled)) return true;
+  const { next, steps } = statusOf(term);
+  return named === undefined && (next.kind === 'decide' || steps.some(isStuck));
 }
 
 export function problemLines(book: Book, listed: readonly ListedFinding[], given: GivenOptions): string[] {
@@ -64,7 +89,7 @@ export function problemLines(book: Book, listed: readonly ListedFinding[], given
 
 /** Equal if printed commands look the same. */
 export function optionsKey(given: GivenOptions): string {
-  return commandsOf(update(''), given).join();
+  return commandsOf(UPDATE, given).join();
 }
 
 /**
@@ -87,7 +112,7 @@ export function findingsAbout(term: Term, named?: readonly string[]): ListedFind
 }
 
 /** `since`: when the command began. */
-export function printTable(folder: string, { timeZone }: DatedCourse, { labs }: Plan, since: number): void {
+export function printTable(folder: string, { timeZone }: DatedCourse, { labs }: Status, since: number): void {
   const seen = readSeen(folder);
   const format = (at: number): string =>
     at > since - 1000 ? 'just now' : formatDay(at, timeZone).replace(/^\w+ (\d+ \w{3}).*/, '$1');
@@ -118,7 +143,7 @@ export function printColumns(rows: readonly (readonly string[])[]): void {
 
 /** `report`: the folder of a report that is up to date, if there is one. */
 export function printNext(
-  { next, also }: Pick<Plan, 'next' | 'also'>,
+  { next, also }: Pick<Status, 'next' | 'also'>,
   { timeZone }: Course,
   given: GivenOptions,
   report?: string,
@@ -150,12 +175,7 @@ export function printNextStep(given: GivenOptions): void {
   const course = readCourseOf(folder);
   if (!hasDates(course) || isArchive(folder)) return;
   const saved = savedStatus(folder, course, ({ next }) => next.kind === 'done');
-  printNext(
-    saved?.status ?? { next: update("bring grades and students' pages up to date"), also: [] },
-    course,
-    given,
-    join(folder, 'report'),
-  );
+  printNext(saved?.status ?? { next: UPDATE, also: [] }, course, given, join(folder, 'report'));
 }
 
 /** Says who could still use the hidden checks that feedback names. */

@@ -1,8 +1,7 @@
 /** Records who has access to the term's repositories, and withdraws what the tool gave and no longer fits. */
 
-import type { DatedCourse } from '../../../course/policy/course.ts';
 import { plainText } from '../../../plain-text.ts';
-import { isAccountOf, ownersOfRepository, strayAccess } from '../../../term/gradebook/book/access.ts';
+import { isAccountOf, ownersOfRepository, type StrayAccess } from '../../../term/gradebook/book/access.ts';
 import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
 import {
   type Holder,
@@ -23,33 +22,38 @@ import { followAccess } from './starts.ts';
 /** A base permission can open each repository to the whole class. A few names show that. */
 const MAX_OUTSIDERS = 5;
 
-/** Takes one request for each repository that is as it should be. Returns the number of withdrawals that GitHub refused. */
+/** Takes one request for each repository that is as it should be. Returns the names of those whose access GitHub didn't show. */
 export async function reviewAccess(
   { github }: Access,
   { organization: org }: Organization,
   repositories: Repositories,
-  folder: string,
-  course: DatedCourse,
-  /** Undefined if staff can't be asked. */
-  agree: ((question: string) => boolean | Promise<boolean>) | undefined,
-  /** Whether a person answers. `--yes` must not turn a mistake in a table into lost access. */
-  { isAttended = false }: { readonly isAttended?: boolean } = {},
-): Promise<number> {
-  const open = (): Book => openBook(folder, course, { withChoices: false });
-  const before = open();
+  before: Book,
+): Promise<string[]> {
   const known = new Set(before.collected.accounts.map(({ login }) => login));
   const students = before.students.filter(({ login }) => !known.has(login.toLowerCase()));
   // A new login may be that of a known account, which must keep its access.
-  storeCollected(folder, {
+  storeCollected(before.folder, {
     accounts: await findAccounts(github, { ...before, students }),
     searches: followRenames(before.collected.searches, repositories),
   });
-  const unread = await recordAccess(github, org, repositories, open());
-  const ours = strayAccess(open()).filter(
-    ({ repository, holder, hasMovedOn }) =>
-      holder.grantedAt !== undefined && (hasMovedOn || isAttended) && !unread.includes(repository),
-  );
-  if (ours.length === 0 || agree === undefined) return 0;
+  return recordAccess(github, org, repositories, reopen(before));
+}
+
+function reopen({ folder, course }: Book): Book {
+  return openBook(folder, course, { withChoices: false });
+}
+
+/** Asks first. Returns the number of withdrawals that GitHub refused. */
+export async function withdrawAccess(
+  { github }: Access,
+  { organization: org }: Organization,
+  repositories: Repositories,
+  book: Book,
+  ours: readonly StrayAccess[],
+  agree: (question: string) => boolean | Promise<boolean>,
+): Promise<number> {
+  if (ours.length === 0) return 0;
+  const { folder } = book;
   console.log('\nThis access no longer fits the roster or groups.csv:');
   for (const { repository, holder } of ours) console.log(plainText(`  ${holder.login} in ${repository}`));
   if (!(await agree('Withdraw it? GitHub also deletes their forks of these repositories.'))) return 0;
@@ -58,14 +62,14 @@ export async function reviewAccess(
     const found = repositories.get(repository);
     if (found === undefined) continue;
     try {
-      await recordAuthor(github, org, found, open(), holder);
+      await recordAuthor(github, org, found, reopen(book), holder);
       await withdraw(github, org, repository, holder);
       const access = (readCollected(folder).access ?? [])
         .filter(({ name, isUnlisted }) => name === repository && !isUnlisted)
         .map((one) => ({ ...one, holders: one.holders.filter((other) => !isSameUser(other, holder)) }));
       storeCollected(folder, {
         access,
-        searches: await followAccess(github, org, found, open(), [holder], []),
+        searches: await followAccess(github, org, found, reopen(book), [holder], []),
       });
       console.log(plainText(`${repository}: removed ${holder.login}`));
     } catch (error) {

@@ -28,7 +28,10 @@ export interface Unseen {
 
 /** The lines of `seen.jsonl`, with today's names. Those about a whole lab have the owner ''. */
 export const seenIn = oncePerBook(({ folder, withOwnerNow }) => {
-  const lines = readSeen(folder).map((line) => withOwnerNow({ ...line, owner: line.owner ?? '' }));
+  // A failed step has seen nothing, so it must not end the rules for terms without recorded times.
+  const lines = readSeen(folder)
+    .filter(({ what }) => what !== 'failed')
+    .map((line) => withOwnerNow({ ...line, owner: line.owner ?? '' }));
   return { lines, of: byOwner(lines) };
 });
 

@@ -16,13 +16,15 @@ const Line = z.strictObject({
   /**
    * `github` and `download` are sources of work. `checks`: the lab was graded. `pages`: a release was published. `notices`: so were verdicts and costs.
    * `handout`: the lab has repositories that the tool didn't create. `inherited`: see `results/inherited.ts`.
+   * `failed`: `deadline` couldn't do these `tasks`.
    */
-  what: z.enum(['github', 'download', 'checks', 'pages', 'notices', 'handout', 'inherited']),
+  what: z.enum(['github', 'download', 'checks', 'pages', 'notices', 'handout', 'inherited', 'failed']),
   /** Without an owner, the line only says that the lab has this source. */
   owner: z.string().optional(),
   at: z.iso.datetime().optional(),
   /** Identifies the download, or what the pages show. */
   hash: z.string().optional(),
+  tasks: z.array(z.string()).optional(),
   /** `at` is only the date of a file, so it makes no grade final. */
   isFileDate: z.literal(true).optional(),
 });
@@ -68,8 +70,8 @@ export function recordSeen(folder: string, lines: readonly Seen[]): void {
 export function formatSeen(lines: readonly Seen[]): string {
   return lines
     .map(
-      ({ lab, what, owner, at, hash, isFileDate }) =>
-        `${JSON.stringify({ lab, what, owner, at, hash, isFileDate })}\n`,
+      ({ lab, what, owner, at, hash, tasks, isFileDate }) =>
+        `${JSON.stringify({ lab, what, owner, at, hash, tasks, isFileDate })}\n`,
     )
     .join('');
 }

@@ -1,0 +1,201 @@
+/** The words and commands for the steps of a plan. */
+
+import { labNumber } from '../../course/policy/lab-id.ts';
+import { quote } from '../../course/shell-text.ts';
+import { counted } from '../../plain-text.ts';
+import type { LabFacts, TermFacts } from './facts.ts';
+import { lacksRepositories } from './lab-plan.ts';
+import type { NextStep } from './next-step.ts';
+import { endOfDay, formatAfter, formatDay, labNames, someNames } from './next-step.ts';
+import type { Job, Step, Task } from './step.ts';
+import { isSearch, kindOf, labsIn, loginsIn } from './step.ts';
+
+type Command = NextStep['commands'][number];
+
+/** The sentences of these tasks name their labs. All others are followed by them. */
+const NAME_THEIR_LABS: readonly Task[] = ['watch', 'unblock', 'form-groups', 'hand-out', 'check-handout'];
+
+export function describeJob(term: TermFacts, job: Job): NextStep {
+  const [step] = job;
+  const labs = labsOf(term, job);
+  const text = step.hasFailed ? failureText(job) : taskText(term, job);
+  return {
+    steps: job,
+    kind: step.hasFailed && !isSearch(step) ? 'decide' : kindOf(step),
+    text: labs.length === 0 || NAME_THEIR_LABS.includes(step.task) ? text : `${text} (${labNames(labs)})`,
+    commands: commandsFor(term, step, labs),
+    at: step.at,
+    because: step.task === 'watch' || step.task === 'retry' ? text : undefined,
+  };
+}
+
+/** Beside the next step, a wait says when to run `deadline` again. */
+export function describeChore(term: TermFacts, job: Job): NextStep {
+  const chore = describeJob(term, job);
+  if (chore.at === undefined) return chore;
+  const reason = chore.because === undefined ? '' : `, because ${chore.because}`;
+  return { ...chore, text: `run again ${formatAfter(chore.at, term.timeZone)}${reason}` };
+}
+
+function labsOf(term: TermFacts, steps: readonly Step[]): LabFacts[] {
+  return term.labs.filter(({ lab }) => labsIn(steps).includes(lab));
+}
+
+export function taskText(term: TermFacts, job: Job): string {
+  const { timeZone } = term;
+  const [{ task, closesAt = 0 }] = job;
+  const labs = labsOf(term, job);
+  const owners = job.flatMap((step) => step.owners);
+  const students = counted(loginsIn(job).length, 'student');
+  const names = someNames(loginsIn(job));
+  switch (task) {
+    case 'collect':
+      return labs.every(({ isUnderway }) => isUnderway) ? 'collect again' : 'collect the work';
+    case 'withdraw':
+      return `withdraw the old access of ${names}`;
+    case 'grade':
+      return `grade ${counted(owners.length, 'submission')}`;
+    case 'release':
+      return `release ${counted(job.flatMap(({ logins }) => logins).length, 'score')}`;
+    case 'tell':
+      return `tell ${students} whether they pass`;
+    case 'publish':
+      return `publish ${counted(owners.length, 'page')}`;
+    case 'archive-again':
+      return 'finish the term in its own folder, and make a new archive';
+    case 'fetch-again':
+      return `fetch the work of ${someNames(owners)} again, or say that no more will come`;
+    case 'decide':
+      return `decide ${counted(owners.length, 'case')}`;
+    case 'unblock':
+      return `look at ${students} held back in ${labNames(labs)}`;
+    case 'fix-files':
+      return 'correct the files that need attention';
+    case 'close-cases':
+      return 'decide the open cases';
+    case 'connect':
+      return 'collect the work';
+    case 'find-work':
+      return 'collect the work, or say that none will come';
+    case 'download':
+      return 'get a new download';
+    case 'download-last':
+      return 'get a new download, and confirm it';
+    case 'confirm-download': {
+      const orLater = closesAt === endOfDay(closesAt, timeZone) ? ' or later' : '';
+      return `confirm a download made ${formatAfter(closesAt, timeZone)}${orLater}`;
+    }
+    case 'form-groups':
+      return `list the groups of ${labNames(labs)} in groups.csv (lab, group, login), and then hand it out`;
+    case 'hand-out':
+      return `hand out ${labNames(labs)}`;
+    case 'check-handout':
+      return `hand out ${labNames(labs)}, unless students have it`;
+    case 'watch': {
+      const repairs = job.filter(({ logins }) => logins.length > 0);
+      return repairs.length > 0
+        ? `${students} can still repair ${labNames(labsOf(term, repairs))}`
+        : `late work can still come for ${labNames(labs)}`;
+    }
+    case 'retry':
+      return 'a step of the last run failed';
+    case 'await-deadline':
+      return `due ${formatDay(Math.min(...labs.map(({ deadline }) => deadline)), timeZone)}`;
+    case 'await-release':
+      return `release ${formatAfter(Math.min(...labs.map(({ freeUntil }) => freeUntil)), timeZone)}`;
+    case 'await-close':
+      return `open until ${formatDay(closesAt, timeZone)}`;
+    case 'approve':
+      return `record the approvals of ${students}`;
+    case 'prepare-exam':
+      return `prepare the oral exam of ${students}`;
+    case 'fix-roster':
+      return `fix ${counted(term.gapCount, 'problem')} of the roster`;
+    case 'enter-approval':
+      return `record the approvals for ${names}`;
+    case 'enter-exam':
+      return `record the oral exam or a final absence for ${names}`;
+    case 'enter-score':
+      return `replace an exemption with a carried-over score for ${names}`;
+    case 'enter-marks':
+      return `fill in marks.csv (0 to 100, or \`absent\`) for ${names}`;
+    case 'done':
+      return term.students.length === 1
+        ? 'The grade is final'
+        : `All ${term.students.length} grades are final`;
+  }
+}
+
+function failureText(job: Job): string {
+  const [step] = job;
+  const names = someNames([...new Set(job.flatMap(({ owners }) => owners))]);
+  if (isSearch(step)) return 'say where the work is, because no repository was found';
+  if (step.task === 'fetch-again')
+    return `restore access to the repository of ${names}, or say that no more work will come`;
+  return `fix the error that \`deadline\` prints when it tries to ${step.task} for ${names}`;
+}
+
+const DEADLINE: Command = ['deadline'];
+const CONNECT: Command = ['deadline', '--org NAME'];
+const SERVE: Command = ['report', '--serve'];
+const FINAL_ABSENCE: Command = ['adjust', '--student LOGIN --kind oral-absent --value final --reason TEXT'];
+
+function commandsFor(term: TermFacts, step: Step, labs: readonly LabFacts[]): Command[] {
+  const complete = (more = ''): Command[] => labs.map((lab) => ['complete', labOption(lab) + more]);
+  switch (step.task) {
+    case 'archive-again':
+    case 'done':
+      return [];
+    case 'fetch-again':
+      return [DEADLINE, ...step.owners.flatMap((owner) => complete(` --student ${quote(owner)}`))];
+    case 'connect':
+      return [...searchCommands(term, step), ...labs.map(withDownload)];
+    case 'find-work':
+      return [...searchCommands(term, step), ...labs.map(withDownload), ...complete()];
+    case 'download':
+      return labs.map(withDownload);
+    case 'download-last':
+    case 'confirm-download':
+      return [...labs.map(withDownload), ...complete()];
+    case 'form-groups':
+    case 'hand-out':
+    case 'check-handout':
+      return labs.flatMap((lab) => handOutCommands(term, lab));
+    case 'watch': {
+      const downloads = labs.filter(({ sources }) => !sources.includes('github')).map(withDownload);
+      return downloads.length < labs.length ? [DEADLINE, ...downloads] : downloads;
+    }
+    case 'prepare-exam':
+      return [['oral']];
+    case 'enter-exam':
+      return [SERVE, FINAL_ABSENCE];
+    case 'approve':
+    case 'enter-approval':
+    case 'enter-score':
+      return [SERVE];
+    default:
+      return [kindOf(step) === 'decide' ? SERVE : DEADLINE];
+  }
+}
+
+function searchCommands({ labs }: TermFacts, { hasFailed }: Step): Command[] {
+  if (hasFailed) return [['deadline', '--org NAME --names PATTERN']];
+  const sources = labs.flatMap((one) => one.sources);
+  if (sources.length === 0) return [CONNECT];
+  return sources.includes('github') ? [DEADLINE] : [];
+}
+
+function handOutCommands(term: TermFacts, lab: LabFacts): Command[] {
+  const create: Command = ['repositories', `create ${term.usesGitHub ? '' : '--org NAME '}${labOption(lab)}`];
+  if (lacksRepositories(term, lab)) return [create];
+  const mayUseGitHub = term.usesGitHub || term.labs.every(({ sources }) => sources.length === 0);
+  return [...(mayUseGitHub ? [create] : []), ['handout', `--out FOLDER ${labOption(lab)}`]];
+}
+
+function withDownload(lab: LabFacts): Command {
+  return ['deadline', `${labOption(lab)} --from FILE${lab.hadTimes ? ' --times FILE' : ''}`];
+}
+
+function labOption({ lab }: LabFacts): string {
+  return `--lab ${labNumber(lab)}`;
+}
