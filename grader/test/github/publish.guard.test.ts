@@ -291,7 +291,7 @@ describe('pages', () => {
     give('north', '1', 'draft');
     await publish();
     expect(show('feedback:lab3.md')).toMatch(/commit a{12}.*\*\*16 of 100.*The part \| 16/s);
-    expect(show('feedback:scores.md', 'lab1-ada')).toContain('| Lab 3 | 16 points | | | |');
+    expect(show('feedback:scores.md', 'lab1-ada')).toContain('| Lab 3 | 16 points | on time |  |  |');
   });
 
   it('stay as they are while a student is held back', async () => {

@@ -186,7 +186,7 @@ describe('the client', () => {
   it.each([403, 404, 410])('takes status %i for neither an empty list nor an answer', async (status) => {
     const issue = ask();
     server.failures.push({ status });
-    await expect(client().openIssues('course', 'lab1-ann')).rejects.toThrow(Refused);
+    await expect(client().issues('course', 'lab1-ann', 'open')).rejects.toThrow(Refused);
     server.replies.set(COMMENTS, [{ body: [] }, { status }]);
     await expect(client().answer('course', 'lab1-ann', 1, 'Yes')).rejects.toThrow(Refused);
     expect(issue.state).toBe('open');

@@ -228,6 +228,7 @@ export class FakeGitHub {
     const [, kind, org, name, what = '', id = '', more = ''] = url.pathname.split('/');
     const account = (login = '') =>
       [...this.accounts].find((one) => one.toLowerCase() === login.toLowerCase());
+    if (url.pathname === '/user') return { body: this.user('teacher') };
     if (kind === 'users' || kind === 'user') {
       const login =
         kind === 'users' ? account(org) : [...this.accounts].find((one) => this.user(one).id === Number(org));
@@ -311,7 +312,7 @@ export class FakeGitHub {
           return this.#page(
             url,
             repository.issues
-              .filter(({ state }) => state === 'open')
+              .filter(({ state }) => ['all', state].includes(url.searchParams.get('state') ?? 'open'))
               .filter(({ labels }) => url.searchParams.getAll('labels').every((one) => labels.includes(one)))
               .map((one) => ({
                 ...one,
@@ -323,10 +324,17 @@ export class FakeGitHub {
         const issue = repository.issues[Number(id) - 1];
         return this.#page(
           url,
-          (issue?.comments ?? []).map((text) => ({ body: text })),
+          (issue?.comments ?? []).map((text) => ({ body: text, user: this.user('teacher') })),
         );
       }
       case 'POST issues':
+        if (id === '') {
+          const issue = { title: String(body.title), body: String(body.body), labels: [], login: 'teacher' };
+          return {
+            status: 201,
+            body: this.openIssue(repository.name, { ...issue, created_at: '2020-01-01T00:00:00Z' }),
+          };
+        }
         if (more === 'comments') repository.issues[Number(id) - 1]?.comments.push(String(body.body));
         return { status: 201, body: {} };
       case 'PATCH issues': {

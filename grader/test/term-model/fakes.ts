@@ -5,6 +5,7 @@ import { basename, join } from 'node:path';
 import { vi } from 'vitest';
 import { readLab, skeletonFolder } from '../../src/course/catalogue.ts';
 import { GitError, gitForEach } from '../../src/git.ts';
+import { Refused } from '../../src/platforms/github/api.ts';
 import type { GitHub } from '../../src/platforms/github/client.ts';
 import type { Clone } from '../../src/platforms/github/clone.ts';
 import type { pushPages as realPushPages } from '../../src/platforms/github/feedback-branch.ts';
@@ -70,16 +71,26 @@ export const github = {
       actor: by && userOf(by),
     })),
   workflowRuns: async () => [],
-  openIssues: async (_, name) =>
-    at(name)
+  issues: async (_, name, state) => [
+    ...at(name)
       .requests.filter(({ isOpen }) => isOpen)
       .map(({ number, by, at: time }) => ({
         ...{ number, title: 'Regrade request', labels: ['regrade'], user: userOf(by) },
         ...{ created_at: utc(time), html_url: `${urlOf(name)}/issues/${number}` },
         body: `### Lab\n\n${at(name).lab}\n\n### Check\n\nany\n\n### Why is your code right?\n\nIt works.`,
       })),
+    ...(state === 'all' ? newsIn(name).slice(0, 1) : []),
+  ],
+  async createIssue(_, name, _title, text) {
+    post(name, NEWS_ISSUE + newsIn(name).length, text);
+    return required(newsIn(name).at(-1));
+  },
+  comment: async (_, name, issue, text) => post(name, issue, text),
+  async closeIssue() {},
   comments: async (_, name, issue) =>
-    required(at(name).requests[issue - 1]).comments.map((body) => ({ body })),
+    issue >= NEWS_ISSUE
+      ? newsIn(name).slice(1)
+      : required(at(name).requests[issue - 1]).comments.map((body) => ({ body })),
   async answer(_, name, issue, ...texts) {
     const request = required(at(name).requests[issue - 1]);
     for (const text of texts) {
@@ -89,6 +100,25 @@ export const github = {
     request.isOpen = false;
   },
 } satisfies Partial<GitHub>;
+
+/** Requests are numbered by their place in the list, so the tool's own issues come after them. */
+const NEWS_ISSUE = 1000;
+
+function post(name: string, issue: number, text: string) {
+  const repository = at(name);
+  if (repository.hasIssuesDisabled) throw new Refused('Issues are disabled for this repo.', 410, 'Gone');
+  world.posts.push({ repository, issue, text, at: Date.now() });
+  world.onStored?.();
+}
+
+function newsIn(name: string) {
+  return world.posts
+    .filter(({ repository }) => repository === at(name))
+    .map(({ issue: number, text: body, at: time }) => ({
+      ...{ number, body, title: 'News', user: { id: 1, login: 'staff' } },
+      ...{ created_at: utc(time), html_url: `${urlOf(name)}/issues/${number}` },
+    }));
+}
 
 const blobs = new Map<string, Buffer>();
 const trees = new Map<string, Entry[]>();
@@ -180,7 +210,7 @@ export const pushPages: typeof realPushPages = ({ name }, _, pagesFor) => {
     pages.set(path, text);
     write(at(name), path, text);
   }
-  return changed.length === 0 ? undefined : 'feedback';
+  return { branch: 'feedback', isChanged: changed.length > 0 };
 };
 
 const overlays = new Map<string, ReturnType<typeof overlay>>();

@@ -96,10 +96,20 @@ export interface Repository {
   /** It has a row in `repositories.csv`. */
   isAssigned?: boolean;
   isUnreachable?: boolean;
+  isPublic?: boolean;
+  hasIssuesDisabled?: boolean;
   otherBranch?: Push;
   hasCopy?: boolean;
   readonly requests: Request[];
   readonly pages: Map<string, string>;
+}
+
+/** A new issue or a comment, other than the answer to a request. GitHub mails it to the readers whom it mentions. */
+export interface Post {
+  readonly repository: Repository;
+  readonly issue: number;
+  readonly text: string;
+  readonly at: number;
 }
 
 export class World {
@@ -109,10 +119,14 @@ export class World {
   readonly repositories: Repository[] = [];
   readonly commits = new Map<string, Push & { lab: LabId }>();
   /** All pages and comments, with those who could read them when they were written. */
-  readonly written: { text: string; place: string; readers: Student[] }[] = [];
+  readonly written: { text: string; place: string; readers: Student[]; isPublic?: boolean }[] = [];
+  readonly posts: Post[] = [];
+  isTokenExpired = false;
   readonly rules: Rules;
   /** Called while the judge runs. */
   onJudging?: (() => unknown) | undefined;
+  /** Called when GitHub has stored a push or a post, before it replies. */
+  onStored?: (() => void) | undefined;
 
   constructor(rules: Rules, groups: readonly [string, string] = ['north', 'south']) {
     this.rules = { ...rules };

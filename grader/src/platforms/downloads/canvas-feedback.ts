@@ -1,9 +1,13 @@
 /**
  * The zip for Canvas's "Re-Upload Submissions". Canvas takes the first two numbers in a file's name as the ids of a user and of a file
  * in their current submission, and ignores other files. It attaches the file to a comment, which the user's whole group reads.
+ *
+ * Each file makes a new comment, so `canvas.zip` has only the pages that changed last. If that leaves some out, `canvas-all.zip` has all.
  */
 
-import { strToU8, type Zippable, zipSync } from 'fflate';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { strToU8, unzipSync, zipSync } from 'fflate';
 import type { UploadNote } from '../../term/gradebook/tables/uploads.ts';
 import type { LabEntry, Term } from '../../term/gradebook/term.ts';
 import { groupBy } from '../../term/lookup.ts';
@@ -11,9 +15,15 @@ import { htmlFile } from '../feedback/html-file.tsx';
 import { SCORES } from '../feedback/lab-pages.ts';
 
 type Pages = ReadonlyMap<string, string>;
+type Files = Record<string, Uint8Array>;
+
+const CHANGED = 'canvas.zip';
+const ALL = 'canvas-all.zip';
 
 interface CanvasFeedback {
-  readonly zip: Uint8Array;
+  readonly zips: readonly (readonly [name: string, bytes: Uint8Array])[];
+  /** What staff do with them. */
+  readonly advice: string;
   /** The students who get their personal page. */
   readonly reached: ReadonlySet<string>;
 }
@@ -21,14 +31,15 @@ interface CanvasFeedback {
 /** The same pages give the same bytes. */
 const FIXED_TIME = { mtime: new Date(2020, 0, 1) };
 
-/** `students` has the pages by login. Undefined if none of them can go through Canvas. */
+/** `students` has the pages by login, and `out` the earlier zips. Undefined if none of them can go through Canvas. */
 export function canvasFeedback(
   { book }: Term,
   lab: LabEntry,
   uploads: readonly UploadNote[],
   students: ReadonlyMap<string, Pages>,
+  out: string,
 ): CanvasFeedback | undefined {
-  const files: Zippable = {};
+  const files: Files = {};
   const reached = new Set<string>();
   const current = currentUploads(uploads.filter((one) => one.lab === lab.id && one.canvas !== undefined));
   // If partners are graded individually, the download has their common file once for each of them.
@@ -49,7 +60,37 @@ export function canvasFeedback(
     const [name, bytes] = attachment(lab.id, pages, canvas.file);
     files[`feedback_${canvas.userId}_${fileId}_${name}`] = bytes;
   }
-  return Object.keys(files).length === 0 ? undefined : { zip: zipSync(files, FIXED_TIME), reached };
+  return Object.keys(files).length === 0 ? undefined : { ...zipsOf(files, out), reached };
+}
+
+function zipsOf(files: Files, out: string): Omit<CanvasFeedback, 'reached'> {
+  const last = readZip(join(out, CHANGED));
+  const earlier = { ...readZip(join(out, ALL)), ...last };
+  const all = Object.entries(files);
+  const changed = all.filter(
+    ([name, bytes]) => Buffer.compare(bytes, earlier[name] ?? Buffer.alloc(0)) !== 0,
+  );
+  // Staff may not have uploaded the last zip yet, so it stays until a page changes.
+  const next = changed.length > 0 ? changed : all.filter(([name]) => name in last);
+  const zip = [CHANGED, zipSync(Object.fromEntries(next), FIXED_TIME)] as const;
+  const advice =
+    changed.length > 0
+      ? `In Canvas's assignment, choose "Re-Upload Submissions" with ${join(out, CHANGED)}`
+      : `${join(out, CHANGED)} has no new pages. Upload it only if you haven't yet.`;
+  if (next.length === all.length) return { zips: [zip], advice };
+  return {
+    zips: [zip, [ALL, zipSync(files, FIXED_TIME)]],
+    advice: `${advice}\nIt has only the pages that changed. If you skipped an earlier zip, upload ${ALL} instead.`,
+  };
+}
+
+function readZip(path: string): Files {
+  try {
+    return unzipSync(readFileSync(path));
+  } catch {
+    // If it is missing or damaged, its pages count as new.
+    return {};
+  }
 }
 
 function isInDoubt({ unassigned }: UploadNote): boolean {

@@ -19,8 +19,6 @@ import { canvasFeedback } from './canvas-feedback.ts';
 
 type Pages = ReadonlyMap<string, string>;
 
-const CANVAS_ZIP = 'canvas.zip';
-
 /** Writes the released results of some labs to `feedback/` in the private folder, and prints where they are. */
 export function publishToFolder(term: Term, labs: readonly string[]): void {
   const { folder } = term.book;
@@ -37,7 +35,7 @@ export function publishToFolder(term: Term, labs: readonly string[]): void {
       continue;
     }
     const { folders, reached } = moodleFolders(term, lab, uploads, students);
-    const canvas = canvasFeedback(term, lab, uploads.uploads, students);
+    const canvas = canvasFeedback(term, lab, uploads.uploads, students, out);
     const filesIn = (parent: string, all: ReadonlyMap<string, Pages>): [string, string][] =>
       [...all].map(([name, pages]) => [`${parent}/${name}/${lab.id}.html`, htmlFile(lab.id, pages)]);
     const kept = [...students].flatMap(([login, pages]) =>
@@ -49,7 +47,7 @@ export function publishToFolder(term: Term, labs: readonly string[]): void {
           ...kept,
           ...filesIn('students', students),
           ...filesIn('moodle', folders),
-          ...(canvas ? [[CANVAS_ZIP, canvas.zip] as const] : []),
+          ...(canvas?.zips ?? []),
         ]),
       ),
     );
@@ -58,8 +56,7 @@ export function publishToFolder(term: Term, labs: readonly string[]): void {
       `${lab.id}: the pages of ${counted(students.size, 'student')} are in ${join(out, 'students')}`,
     );
     if (canvas === undefined && folders.size === 0) continue;
-    if (canvas !== undefined)
-      console.log(`In Canvas's assignment, choose "Re-Upload Submissions" with ${join(out, CANVAS_ZIP)}`);
+    if (canvas !== undefined) console.log(canvas.advice);
     if (folders.size > 0)
       console.log(
         `For Moodle, zip the folders in ${join(out, 'moodle')}, and choose "Upload multiple feedback files in a zip".`,
@@ -93,7 +90,7 @@ function studentPages(term: Term, lab: LabEntry, { uploads }: Uploads, out: stri
       const own = join(out, member.student.login);
       const old = new Map(listFiles(own).map((path) => [path, readFileSync(join(own, path), 'utf8')]));
       const pages = new Map(shared.size > 0 ? shared : old);
-      const scores = scoresPage(term.book, member, old.get(SCORES) ?? '') ?? old.get(SCORES);
+      const scores = scoresPage(term.book, member, { isPublished: old.has(SCORES) }) ?? old.get(SCORES);
       if (scores !== undefined) pages.set(SCORES, scores);
       if (
         pages.has(`${lab.id}.md`) ||

@@ -48,7 +48,8 @@ function personalPlace(book: Book, { members, work }: OwnerEntry, medium: Medium
   return `\`${SCORES}\` on the feedback branch of your ${lab === undefined ? 'first individual repository' : `repository for ${labName(lab)}`}`;
 }
 
-const VERDICT_PAGE_END = 'for your late days, and how long you can repair a lab.';
+/** Marks a page that has no released result, and so may be replaced at any time. */
+const UNRELEASED = '<!-- unreleased -->';
 
 /** The page of a lab until `labPages` replaces the `published` one. It has a verdict only if all members have the same. */
 export function verdictPage(
@@ -59,7 +60,10 @@ export function verdictPage(
   published: string | undefined,
 ): string | undefined {
   const isDue = book.course.earlyVerdict && owner.labs.some((one) => !one.release && noticeOf(book, one));
-  if (published === undefined ? !isDue : !published.trimEnd().endsWith(VERDICT_PAGE_END)) return undefined;
+  // Earlier versions wrote no mark.
+  const hasNoResult =
+    published?.includes(UNRELEASED) || (book.course.earlyVerdict && owner.labs.every((one) => !one.release));
+  if (!(published === undefined ? isDue : hasNoResult)) return undefined;
   const verdict = common(
     owner.members.map((member) => {
       const one = member.labs.find(({ work }) => work.lab === lab.id);
@@ -71,7 +75,8 @@ export function verdictPage(
     `# ${titleOf(lab)}`,
     ...(verdict ? [verdict] : []),
     ...lostToDays(book, lab, owner),
-    `See ${personalPlace(book, owner, medium)} ${VERDICT_PAGE_END}`,
+    `See ${personalPlace(book, owner, medium)} for your late days, and how long you can repair a lab.`,
+    UNRELEASED,
   ].join('\n\n')}\n`;
 }
 
@@ -175,11 +180,11 @@ function describeScore(
   if (isShared && released.every(({ score }) => score.points === result?.points.toString())) {
     if (owner.labs.every((one) => noticeOf(book, one)?.state === 'failed'))
       return [...shown, `See ${where} for what a repair costs.`];
+    if (lab.work === 'individual') return shown;
     // All groups read this sentence, so it tells nothing about a member.
-    const hasDayCosts = lab.work === 'group' && lateRuleOf(book.course, lab.id)?.cost !== undefined;
-    return hasDayCosts
-      ? [...shown, `Passing the labs also depends on your own late days: see ${where}.`]
-      : shown;
+    return lateRuleOf(book.course, lab.id)?.cost === undefined
+      ? [...shown, `See ${where} for all your scores and deadlines.`]
+      : [...shown, `Passing the labs also depends on your own late days: see ${where}.`];
   }
   const checks =
     result === undefined

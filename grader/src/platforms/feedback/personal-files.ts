@@ -16,7 +16,7 @@ export function writePersonalFiles(book: Book, students: readonly StudentEntry[]
   if (students.length === 0 || isArchive(book.folder)) return [];
   return changeFolder(book.folder, () =>
     students.flatMap((one) => {
-      const page = scoresPage(book, one, '');
+      const page = scoresPage(book, one);
       if (page === undefined) return [];
       const path = join(book.folder, PERSONAL_FOLDER, `${one.student.login}.html`);
       const html = htmlFile(undefined, new Map([[SCORES, page]]));

@@ -1,23 +1,21 @@
 /**
  * A student's personal page.
  *
- * `standing-section.ts` writes its top, with sentences from `verdict-text.ts` and costs from `repair-table.ts`.
+ * `standing-section.ts` writes its top, with sentences from `verdict-text.ts` and costs from `repair-section.ts`.
  * `released-lab.ts` says what has been released, and `lab-grade-section.ts` explains the lab grade. What a whole group may
  * read is in `lab-pages.ts`. Students without a repository of their own get their page from `personal-files.ts`.
  */
 import type { DatedCourse } from '../../course/policy/course.ts';
-import { dayCount, plainTime } from '../../course/policy/dates.ts';
-import type { LabAssessment } from '../../course/policy/grades/grades.ts';
+import { plainTime } from '../../course/policy/dates.ts';
 import { isPractice } from '../../course/policy/grades/lab-grade.ts';
-import { tooLateText } from '../../course/policy/grades/late-text.ts';
 import { labName } from '../../course/policy/lab-id.ts';
+import { type LedgerLine, slipLedger } from '../../course/policy/ledger.ts';
 import { escapeInline } from '../../feedback/formats/markdown-text.ts';
 import { counted } from '../../plain-text.ts';
 import { runningUntil } from '../../term/gradebook/age/moments.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
-import { describeLimit } from '../../term/gradebook/scores/limit-text.ts';
 import { formatScore, releasedVerdict } from '../../term/gradebook/scores/score.ts';
-import { reasonForStudent } from '../../term/gradebook/tables/adjustment-rows.ts';
+import { releasedDetails, scoreDetails } from '../../term/gradebook/scores/score-details.ts';
 import { decisiveExam } from '../../term/gradebook/tables/attempts.ts';
 import type { StudentEntry } from '../../term/gradebook/term.ts';
 import { noticeOf } from '../../term/status/notices.ts';
@@ -25,26 +23,33 @@ import { labGradeSection } from './lab-grade-section.ts';
 import { changesOf, isCurrent, isHeld, type ReleasedLab, releasedLab } from './released-lab.ts';
 import { standingSection } from './standing-section.ts';
 
-/** A student's verdicts, costs, deadlines and released scores. No one else may read it. `published` is its last version. */
-export function scoresPage(book: Book, student: StudentEntry, published: string): string | undefined {
+/** A student's verdicts, costs, deadlines and released scores. No one else may read it. Undefined if there is nothing to write. */
+export function scoresPage(
+  book: Book,
+  student: StudentEntry,
+  {
+    isPublished = false,
+    hasNews = false,
+  }: { readonly isPublished?: boolean; readonly hasNews?: boolean } = {},
+): string | undefined {
   const released = student.labs.flatMap((one) => releasedLab(one) ?? []);
   const hasNotices = student.labs.some((one) => noticeOf(book, one) || runningUntil(book, one.assessment));
   // A page from before the first release must lose a notice that no longer applies.
-  if (released.every(isHeld) && !hasNotices && (released.length > 0 || published === '')) return undefined;
+  const isWritable = released.length === 0 ? isPublished : !released.every(isHeld);
+  if (!(isWritable || hasNotices || hasNews)) return undefined;
   return `${[
     '# All scores and late days',
     ...standingSection(book, student),
-    ...(released.length === 0 ? [] : [releasedSection(book, student, released, published)]),
+    ...(released.length === 0 ? [] : [releasedSection(book, student, released)]),
   ].join('\n\n')}\n`;
 }
 
-function releasedSection(
-  book: Book,
-  student: StudentEntry,
-  released: readonly ReleasedLab[],
-  published: string,
-): string {
+function releasedSection(book: Book, student: StudentEntry, released: readonly ReleasedLab[]): string {
   const { free } = book.course.slipDays;
+  const ledger = slipLedger(
+    free,
+    released.map(({ release, score }) => ({ lab: release.lab, days: score.days ?? 0 })),
+  );
   const changes = released.flatMap((one) =>
     changesOf(book, one, formatScore).map((line) => `- ${labName(one.release.lab)}, ${line}`),
   );
@@ -63,7 +68,7 @@ function releasedSection(
     '',
     `| Lab | Score | Submitted | ${free === 0 ? 'Late' : 'Slip'} days | Adjustments |`,
     '| --- | --- | --- | --- | --- |',
-    ...released.map((one) => rowOf(book.course, one, published)),
+    ...released.map((one) => rowOf(book.course, one, ledger)),
     ...(passed.length === 0 ? [] : ['', `Passed: ${passed.join(', ')}.`]),
     ...(failed.length === 0 ? [] : ['', `Not passed: ${failed.join(', ')}.`]),
     ...student.grades.labs.flatMap(({ lab, resits }) =>
@@ -78,36 +83,27 @@ function releasedSection(
   ].join('\n');
 }
 
-function submittedText(
-  course: DatedCourse,
-  { counted: { submission, because }, dueDates, daysLate, adjustment }: LabAssessment,
-): string {
-  if (adjustment.isCarried) return 'carried over';
-  if (because === 'resit') return 'in the resit';
-  if (because === 'all-too-late') return `only ${tooLateText(course, dueDates)}`;
-  if (submission === undefined) return 'no';
-  return daysLate === 0 ? 'on time' : `${dayCount(daysLate)} late`;
+/** While a score has a later draft, its row shows only what the releases recorded. */
+function rowOf(course: DatedCourse, one: ReleasedLab, releasedDays: readonly LedgerLine[]): string {
+  const { assessment, login } = one.lab;
+  const { submitted, reasons } = isCurrent(one)
+    ? scoreDetails(course, assessment)
+    : releasedDetails(one.release, login);
+  const days = isCurrent(one)
+    ? assessment.line.ledger
+    : releasedDays.find(({ lab }) => lab === assessment.lab);
+  const cells = [
+    labName(assessment.lab),
+    formatScore(one.score),
+    submitted,
+    chargedText(course, days),
+    reasons.map(escapeInline).join('; '),
+  ];
+  return `| ${cells.join(' | ')} |`;
 }
 
-function rowOf(course: DatedCourse, one: ReleasedLab, published: string): string {
-  const { lab, line, adjustment, approval } = one.lab.assessment;
-  const start = `| ${labName(lab)} | ${formatScore(one.score)} |`;
-  // A release doesn't record the other cells, and their current values are drafts.
-  if (!isCurrent(one)) return published.split('\n').find((row) => row.startsWith(start)) ?? `${start} | | |`;
-  const late = submittedText(course, one.lab.assessment);
-  const { days, free, extra } = line.ledger;
-  const charged =
-    days === 0
-      ? ''
-      : course.slipDays.free === 0
-        ? days
-        : `${free} free${extra > 0 ? `, ${extra} extra` : ''}`;
-  const reasons = adjustment.rows
-    .filter(({ kind }) => kind === 'points')
-    .map((row) => `${Number(row.value) > 0 ? '+' : ''}${row.value}: ${escapeInline(reasonForStudent(row))}`);
-  const limit = describeLimit(one.lab.assessment);
-  if (limit !== undefined) reasons.push(escapeInline(limit));
-  for (const [index, { reason }] of (approval?.attempts ?? []).entries())
-    reasons.push(`Attempt ${index + 1}: ${escapeInline(reason)}`);
-  return `${start} ${late} | ${charged} | ${reasons.join('; ')} |`;
+function chargedText({ slipDays }: DatedCourse, line: LedgerLine | undefined): string {
+  if (line === undefined || line.days === 0) return '';
+  if (slipDays.free === 0) return `${line.days}`;
+  return `${line.free} free${line.extra > 0 ? `, ${line.extra} extra` : ''}`;
 }

@@ -5,6 +5,7 @@ import type { DatedCourse } from '../../course/policy/course.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { lateRuleOf } from '../../course/policy/late-rule.ts';
 import { markText, passMarkOf } from '../../course/policy/pass-mark.ts';
+import { escapeInline } from '../../feedback/formats/markdown-text.ts';
 import { toUtc } from '../../files/times.ts';
 import { endedPublicly } from '../../judging/result/audience.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
@@ -13,7 +14,7 @@ import { freeUntil } from '../../term/gradebook/age/moments.ts';
 import { hasRepository } from '../../term/gradebook/age/sources.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import type { StudentLabEntry } from '../../term/gradebook/term.ts';
-import type { Known, Notice } from '../../term/status/notices.ts';
+import { type Known, type Notice, ownHolds } from '../../term/status/notices.ts';
 import { shortTime } from './repair-table.ts';
 
 const VERBS = {
@@ -23,7 +24,14 @@ const VERBS = {
   failed: "doesn't pass",
 } as const;
 
-export function verdictText(
+export function verdictText(book: Book, one: StudentLabEntry, notice: Notice, known: Known): string {
+  const holds = ownHolds(book, one).map(
+    ({ text, advice }) => `Please check: ${escapeInline(text)}. ${advice}`,
+  );
+  return [stateText(book, one, notice, known), ...holds].join('\n\n');
+}
+
+function stateText(
   book: Book,
   { work, release, assessment }: StudentLabEntry,
   { state, submission }: Notice,

@@ -14,6 +14,8 @@ export interface ApiOptions {
   readonly token: string;
   /** The length of a second in ms, for all waits. Shorter in tests. */
   readonly secondMs?: number;
+  /** Lower in tests. */
+  readonly maxCreatedPerHour?: number;
   /** The environment, for the proxy and certificates. */
   readonly variables?: Variables;
 }
@@ -44,15 +46,20 @@ export async function unless<T>(statuses: readonly number[], request: Promise<T>
 const MAX_RETRIES = 5;
 /** GitHub's limits last up to an hour. */
 const MAX_WAIT_SECONDS = 70 * 60;
+/** GitHub allows 500 new issues, comments and other content in an hour. The pause between writes keeps to its 80 in a minute. */
+const MAX_CREATED_PER_HOUR = 500;
 const Client = Octokit.plugin(throttling, retry);
 
 /** Sends requests to GitHub. It repeats them after errors, waits at rate limits, and throws for every request that fails. */
 export class Api {
   readonly #octokit: InstanceType<typeof Client>;
   readonly #secondMs: number;
+  readonly #maxCreatedPerHour: number;
+  readonly #createdAt: number[] = [];
 
-  constructor({ url, token, secondMs = 1000, variables = process.env }: ApiOptions) {
+  constructor({ url, token, secondMs = 1000, maxCreatedPerHour, variables = process.env }: ApiOptions) {
     this.#secondMs = secondMs;
+    this.#maxCreatedPerHour = maxCreatedPerHour ?? MAX_CREATED_PER_HOUR;
     /** One request at a time, with a pause after each, as GitHub asks for. */
     const oneEvery = (seconds: number) =>
       new Bottleneck.Group({ maxConcurrent: 1, minTime: seconds * secondMs });
@@ -103,10 +110,13 @@ export class Api {
   /** Creates something once. GitHub may have stored it despite a server error, so `find` looks for it before each retry. */
   async create(route: string, parameters: object, find: () => Promise<unknown>): Promise<unknown> {
     for (let attempt = 1; ; attempt++) {
+      await this.#waitForQuota();
       try {
         return (await this.#octokit.request(route, { ...parameters, request: { retries: 0 } })).data;
       } catch (error) {
         if (!(error instanceof RequestError) || error.status < 500 || attempt > MAX_RETRIES) fail(error);
+      } finally {
+        this.#createdAt.push(performance.now());
       }
       await sleep(attempt ** 2 * this.#secondMs);
       const found = await find();
@@ -127,11 +137,20 @@ export class Api {
           throw new UsageError(
             "GitHub's rate limit lasts more than an hour. Try again later: the command does only what is left.",
           );
-        if (seconds > 10)
-          console.log(`GitHub's rate limit is reached. Waiting ${Math.ceil(seconds / 60)} min.`);
-        await sleep(seconds * this.#secondMs);
+        await this.#wait(seconds);
       }
     }
+  }
+
+  async #waitForQuota(): Promise<void> {
+    const oldest = this.#createdAt.at(-this.#maxCreatedPerHour);
+    const seconds = oldest === undefined ? 0 : 3600 - (performance.now() - oldest) / this.#secondMs;
+    if (seconds > 0) await this.#wait(seconds);
+  }
+
+  async #wait(seconds: number): Promise<void> {
+    if (seconds > 10) console.log(`GitHub's rate limit is reached. Waiting ${Math.ceil(seconds / 60)} min.`);
+    await sleep(Math.ceil(seconds * this.#secondMs));
   }
 }
 

@@ -36,6 +36,9 @@ const Repository = z.looseObject({
   id: Id,
   name: z.string(),
   private: z.boolean().optional(),
+  /** All members of the enterprise can read an `internal` one, although it is `private`. */
+  visibility: z.string().optional(),
+  has_issues: z.boolean().optional(),
   archived: z.boolean().optional(),
   created_at: z.string().nullish(),
   pushed_at: z.string().nullish(),
@@ -71,6 +74,7 @@ const Issue = z.looseObject({
   labels: z
     .array(z.union([z.string(), z.object({ name: z.string() }).transform(({ name }) => name)]))
     .optional(),
+  state: z.string().optional(),
   state_reason: z.string().nullish(),
   pull_request: z.unknown().optional(),
 });
@@ -93,6 +97,7 @@ const RULESET = 'Keep the history of submissions';
 /** What the commands ask of GitHub. A method throws `Refused` if GitHub refuses, unless it says otherwise. */
 export class GitHub {
   readonly #api: Api;
+  #viewer: Promise<User | undefined> | undefined;
 
   constructor(options: ApiOptions) {
     this.#api = new Api(options);
@@ -153,6 +158,14 @@ export class GitHub {
   async user(login: string): Promise<User | undefined> {
     const found = await unless([404], this.#api.request('GET /users/{username}', { username: login }));
     return found && parseReply(User, found.data);
+  }
+
+  /** The account of the token. An app's token has none. */
+  viewer(): Promise<User | undefined> {
+    this.#viewer ??= unless([403, 404], this.#api.request('GET /user')).then(
+      (found) => User.safeParse(found?.data).data,
+    );
+    return this.#viewer;
   }
 
   async userById(id: number): Promise<User | undefined> {
@@ -242,13 +255,43 @@ export class GitHub {
     await this.#api.create('POST /repos/{owner}/{repo}/labels', { ...target, ...look }, find);
   }
 
-  /** The open issues of a repository, oldest first. */
-  async openIssues(org: string, repo: string): Promise<readonly Issue[]> {
-    const issues = await this.#api.list(Issue, 'GET /repos/{owner}/{repo}/issues', {
-      ...{ owner: org, repo, state: 'open' },
-      ...{ sort: 'created', direction: 'asc' },
-    });
+  /** The issues of a repository, oldest first. */
+  async issues(org: string, repo: string, state: 'open' | 'all'): Promise<readonly Issue[]> {
+    const query = { owner: org, repo, state, sort: 'created', direction: 'asc' };
+    const issues = await this.#api.list(Issue, 'GET /repos/{owner}/{repo}/issues', query);
     return issues.filter((issue) => issue.pull_request === undefined);
+  }
+
+  /** After a server error, `find` looks whether GitHub has stored it. */
+  async createIssue(
+    org: string,
+    repo: string,
+    title: string,
+    body: string,
+    find: () => Promise<Issue | undefined>,
+  ): Promise<Issue> {
+    const issue = { owner: org, repo, title, body };
+    return parseReply(Issue, await this.#api.create('POST /repos/{owner}/{repo}/issues', issue, find));
+  }
+
+  async closeIssue(org: string, repo: string, issue: number): Promise<void> {
+    const change = { owner: org, repo, issue_number: issue, state: 'closed' };
+    await this.#api.request('PATCH /repos/{owner}/{repo}/issues/{issue_number}', change);
+  }
+
+  /** After a server error, it is posted again unless it `isPosted`. */
+  async comment(
+    org: string,
+    repo: string,
+    issue: number,
+    body: string,
+    isPosted: () => Promise<boolean>,
+  ): Promise<void> {
+    await this.#api.create(
+      'POST /repos/{owner}/{repo}/issues/{issue_number}/comments',
+      { owner: org, repo, issue_number: issue, body },
+      async () => (await isPosted()) || undefined,
+    );
   }
 
   comments(org: string, repo: string, issue: number): Promise<readonly Comment[]> {
@@ -261,14 +304,12 @@ export class GitHub {
 
   /** Adds the comments that an issue doesn't have yet, and closes the issue. */
   async answer(org: string, repo: string, issue: number, ...texts: readonly string[]): Promise<void> {
-    const target = { owner: org, repo, issue_number: issue };
-    const path = '/repos/{owner}/{repo}/issues/{issue_number}';
     for (const text of texts) {
-      const find = async () =>
-        (await this.comments(org, repo, issue)).find(({ body }) => body?.trim() === text.trim());
-      if (!(await find())) await this.#api.create(`POST ${path}/comments`, { ...target, body: text }, find);
+      const isPosted = async () =>
+        (await this.comments(org, repo, issue)).some(({ body }) => body?.trim() === text.trim());
+      if (!(await isPosted())) await this.comment(org, repo, issue, text, isPosted);
     }
-    await this.#api.request(`PATCH ${path}`, { ...target, state: 'closed' });
+    await this.closeIssue(org, repo, issue);
   }
 
   /** All pushes to the default branch, oldest first. Undefined if they are not available. */

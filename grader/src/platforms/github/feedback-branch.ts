@@ -12,15 +12,17 @@ export const FEEDBACK_BRANCHES: readonly string[] = ['feedback', 'lab-feedback']
 
 const PAGE = /^(lab\d+|scores)\.md$/;
 
-/**
- * Adds or replaces pages on the branch with a repository's results, and keeps all other files.
- * Returns the branch, or undefined if nothing changed.
- */
+export interface Pushed {
+  readonly branch: string;
+  readonly isChanged: boolean;
+}
+
+/** Adds or replaces pages on the branch with a repository's results, and keeps all other files. */
 export function pushPages(
   { clone_url: url, default_branch: defaultBranch }: Repository,
   token: string,
   pagesFor: (published: Published) => ReadonlyMap<string, string>,
-): string | undefined {
+): Pushed {
   const env = gitAccess(url, token);
   return withScratch('feedback', (folder) => {
     git(folder, ['init', '-q', '--bare', '--template=', 'git']);
@@ -29,15 +31,16 @@ export function pushPages(
     const { branch, head } = findBranch(run, url, defaultBranch);
     const present = head === undefined ? [] : namesIn(run, head);
     const pages = pagesFor((path) => (present.includes(path) ? run('show', `${head}:${path}`) : undefined));
-    if (pages.size === 0) return undefined;
+    if (pages.size === 0) return { branch, isChanged: false };
     writeFiles(join(folder, 'pages'), new Map([...pages].map(([path, text]) => [path, Buffer.from(text)])));
     const over = head === undefined ? undefined : { commit: head, removed: [] };
     const tree = storeTree(bare, [...pages.keys()], join(folder, 'pages'), over);
-    if (head !== undefined && run('rev-parse', `${head}^{tree}`) === tree) return undefined;
+    if (head !== undefined && run('rev-parse', `${head}^{tree}`) === tree)
+      return { branch, isChanged: false };
     const date = toUtc(Date.now());
     const commit = storeCommit(bare, tree, head === undefined ? [] : [head], 'Publish results', date);
     run('push', '-q', url, `${commit}:refs/heads/${branch}`);
-    return branch;
+    return { branch, isChanged: true };
   });
 }
 

@@ -1,5 +1,6 @@
 import { rulesPage } from '../../feedback/formats/rules-page.ts';
 import type { Term } from '../../term/gradebook/term.ts';
+import { newsFor } from '../../term/status/heard.ts';
 import { homeOf } from '../../term/status/published.ts';
 import { labPages, type Medium, SCORES, titleOf, verdictPage } from '../feedback/lab-pages.ts';
 import { scoresPage } from '../feedback/scores-page.ts';
@@ -8,7 +9,7 @@ const INTRODUCTION = `# Feedback
 
 Staff publish your results on this branch. Don't change it: your changes would be overwritten. Pushing to it doesn't submit anything.
 `;
-const RULES = 'rules.md';
+export const RULES = 'rules.md';
 
 /** The text of a page that is already published. */
 export type Published = (path: string) => string | undefined;
@@ -30,7 +31,11 @@ export function feedbackPages(
     if (verdict !== undefined) pages.set(`${lab.id}.md`, verdict);
     for (const [path, text] of labPages(term, lab, entry, medium)) pages.set(path, text);
     const student = entry.members.find((one) => homeOf(term.book, one) === entry.work);
-    const scores = student && scoresPage(term.book, student, published(SCORES) ?? '');
+    // A notification needs a page to link to, even before the first result.
+    const hasNews = newsFor(term, entry) !== undefined;
+    if (hasNews) pages.set(RULES, rulesPage(term.book.course));
+    const isPublished = published(SCORES) !== undefined;
+    const scores = student && scoresPage(term.book, student, { isPublished, hasNews });
     if (scores !== undefined) pages.set(SCORES, scores);
   }
   if (pages.size === 0) return pages;

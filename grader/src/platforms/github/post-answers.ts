@@ -35,7 +35,7 @@ export async function postAnswers(
       (one) => ![escapeLines, String].some((format) => posted.includes(commentFor(one, format))),
     );
     if (missing.length === 0) {
-      const open = await github.openIssues(org, repository);
+      const open = await github.issues(org, repository, 'open');
       if (open.some(({ number, state_reason: why }) => number === request.issue && why === 'reopened')) {
         reopened.push(request.issue);
         continue;

@@ -11,13 +11,14 @@ import type { Repositories, Repository } from './client.ts';
 import { FEEDBACK_BRANCHES, pushPages } from './feedback-branch.ts';
 import { feedbackPages } from './feedback-pages.ts';
 import { locate } from './locate.ts';
+import { type Delivery, notify } from './notify.ts';
 import { type Access, type Organization, targetsOf } from './organization.ts';
 import { postAnswers } from './post-answers.ts';
 import { ofThisTerm } from './tenure.ts';
 
 const MAX_NAMED = 10;
 
-/** Publishes the pages of some labs, answers regrade requests, and prints what happened. Returns the number of problems. */
+/** Publishes the pages of some labs, answers regrade requests, notifies students, and prints what happened. Returns the number of problems. */
 export async function publishLabs(
   { github, token }: Access,
   organization: Organization,
@@ -26,12 +27,15 @@ export async function publishLabs(
   labs: readonly string[],
   isWanted: (owner: OwnerEntry) => boolean = () => true,
 ): Promise<number> {
-  const published: OwnerEntry[] = [];
+  const deliveries: Delivery[] = [];
   const { organization: org, names } = organization;
   const homes = new Set(term.students.map((one) => homeOf(term.book, one)));
   const stray = strayAccess(term.book);
-  const branches: (string | undefined)[] = [];
   let [answerCount, problemCount] = [0, 0];
+  const reportIn = ({ name }: Repository, problem: string): void => {
+    problemCount++;
+    console.log(`${name}: ${problem}`);
+  };
   // As when collecting, a repository may be found under a new name.
   const located = new Map<string, Repository | undefined>();
   for (const lab of labs)
@@ -40,10 +44,7 @@ export async function publishLabs(
   const current = ofThisTerm(repositories, term.book);
   const found = ownersByRepository(term, names, (name) => current.get(name) ?? located.get(name));
   for (const [repository, all] of found) {
-    const report = (problem: string): void => {
-      problemCount++;
-      console.log(`${repository.name}: ${problem}`);
-    };
+    const report = (problem: string): void => reportIn(repository, problem);
     const readers = new Set(all.flatMap(({ work }) => work.members));
     const owners = all
       .filter((one) => (labs.includes(one.work.lab) || homes.has(one.work)) && isWanted(one))
@@ -57,6 +58,12 @@ export async function publishLabs(
       });
     const [first] = owners;
     if (first === undefined) continue;
+    if (repository.private === false || repository.visibility === 'internal') {
+      report(
+        `not published, because it is ${repository.private ? 'internal' : 'public'}; make it private, and run \`npm run deadline\``,
+      );
+      continue;
+    }
     const outsiders = stray.flatMap((one) => (one.repository === repository.name ? one.holder.login : []));
     if (outsiders.length > 0 && owners.some(({ work }) => homes.has(work))) {
       report(
@@ -66,12 +73,10 @@ export async function publishLabs(
     }
     try {
       const own = owners.map(({ work }) => work.lab);
-      branches.push(
-        pushPages(repository, token, (published) =>
-          feedbackPages(term, own, first.work.owner, repository.html_url, published),
-        ),
+      const pushed = pushPages(repository, token, (published) =>
+        feedbackPages(term, own, first.work.owner, repository.html_url, published),
       );
-      published.push(...owners);
+      deliveries.push({ ...pushed, repository, owners });
       for (const owner of owners.filter(({ work }) => labs.includes(work.lab))) {
         const { answered, reopened } = await postAnswers(github, org, repository.name, term, owner);
         answerCount += answered.length;
@@ -85,21 +90,30 @@ export async function publishLabs(
       report(`can't publish: ${error.message.split('\n').at(-1)}`);
     }
   }
-  recordPublished(term, published);
+  recordPublished(
+    term,
+    deliveries.flatMap(({ owners }) => owners),
+  );
+  printUpdates(deliveries);
+  writeUnreached(term, [...found.values()].flat());
+  const open = term.book.regradeRequests.filter(({ lab }) => labs.includes(lab));
+  if (open.length > 0) console.log(`${answerCount} of ${counted(open.length, 'regrade request')} answered`);
+  // GitHub's limits can delay these for an hour, so all pages come first.
+  await notify(github, org, term, deliveries, reportIn);
+  return problemCount;
+}
+
+function printUpdates(deliveries: readonly Delivery[]): void {
   const [usual, other] = FEEDBACK_BRANCHES;
-  const updated = branches.filter((branch) => branch !== undefined);
-  const otherCount = updated.filter((branch) => branch === other).length;
+  const updated = deliveries.filter(({ isChanged }) => isChanged);
+  const otherCount = updated.filter(({ branch }) => branch === other).length;
   console.log(
-    `${counted(updated.length, 'repository', 'repositories')} updated, ${branches.length - updated.length} unchanged`,
+    `${counted(updated.length, 'repository', 'repositories')} updated, ${deliveries.length - updated.length} unchanged`,
   );
   if (otherCount > 0)
     console.log(
       `In ${otherCount} of them, the results are on the branch ${other}, because ${usual} has other contents`,
     );
-  writeUnreached(term, [...found.values()].flat());
-  const open = term.book.regradeRequests.filter(({ lab }) => labs.includes(lab));
-  if (open.length > 0) console.log(`${answerCount} of ${counted(open.length, 'regrade request')} answered`);
-  return problemCount;
 }
 
 /** A personal page never goes to a group's repository. Collecting a later lab doesn't look for the student's own. */

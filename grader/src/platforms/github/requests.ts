@@ -1,6 +1,7 @@
 import type { Book } from '../../term/gradebook/book/book.ts';
 import { type RegradeRequest, readRegradeRequests } from '../../term/gradebook/tables/regrades.ts';
 import { type GitHub, type Issue, REGRADE, type Repository } from './client.ts';
+import { isNews } from './news-issue.ts';
 import { type Organization, targetsOf } from './organization.ts';
 
 /** GitHub writes each field of regrade.yml below its label. Only the last field can have several lines, or headings of its own. */
@@ -16,7 +17,9 @@ export async function requestsIn(
   owner: string,
 ): Promise<RegradeRequest[]> {
   if (repository.open_issues_count === 0) return [];
-  const issues = await github.openIssues(organization, repository.name);
+  const issues: Issue[] = [];
+  for (const issue of await github.issues(organization, repository.name, 'open'))
+    if (!(await isNews(github, book, issue))) issues.push(issue);
   return issues.flatMap((issue) => {
     const request = parseRequest(issue, owner);
     if (request === undefined) return [];

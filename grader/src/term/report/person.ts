@@ -7,6 +7,7 @@ import { isAccountOf } from '../gradebook/book/access.ts';
 import { type Book, findStudent } from '../gradebook/book/book.ts';
 import { ledgerText } from '../gradebook/scores/ledger-text.ts';
 import { formatMark, partField } from '../gradebook/tables/marks.ts';
+import { forLogin } from '../gradebook/tables/releases.ts';
 import { readSeen } from '../gradebook/tables/seen.ts';
 import { readUploads } from '../gradebook/tables/uploads.ts';
 import { readWritten } from '../gradebook/tables/written-grades.ts';
@@ -42,6 +43,10 @@ export function personJson(book: Book, login: string): string {
     student,
     grades: entry && studentJson({ ...entry, labs: entry.labs.map(withoutSecrets) }),
     ledger: entry === undefined ? [] : ledgerText(book.course, entry.grades, book.releases),
+    releasedDetails: book.releases.flatMap(({ lab, at, details }) => {
+      const found = forLogin(details, student.login);
+      return found ? { lab, at, ...found } : [];
+    }),
     extensions: record.extensions,
     exemptions: record.exemptions,
     adjustments: record.adjustments,

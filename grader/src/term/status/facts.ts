@@ -23,6 +23,7 @@ import { readUploads } from '../gradebook/tables/uploads.ts';
 import type { LabEntry, StudentEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 import { labsOf } from '../gradebook/term.ts';
 import { failedTasks } from './failed-steps.ts';
+import { newsFor } from './heard.ts';
 import { canRepair } from './notices.ts';
 import { isUnpublished, untold } from './published.ts';
 import { lacksGroups, rosterGaps, toWithdraw } from './roster-gaps.ts';
@@ -173,7 +174,9 @@ function labFacts(term: Term, { id, deadline, release, owners }: LabEntry): LabF
   const sources = sourcesOf(book, id);
   const verdicts = new Set(untold(term, id));
   const scores = new Set(unreleased(term, id));
-  const pages = new Set(owners.flatMap((one) => (isUnpublished(term, one) ? one.labs : [])));
+  const pages = new Set(
+    owners.flatMap((one) => (isUnpublished(term, one) || newsFor(term, one) ? one.labs : [])),
+  );
   return {
     lab: id,
     dueAt: dueAt(course, id),

@@ -1,14 +1,14 @@
 /** Until when a student can repair a lab. Her page, her notifications and the list for staff all name the same time. */
 
-import { type Repair, repairsOf, rivalsOf } from '../../course/policy/what-if/repairs.ts';
+import { isBy } from '../../course/policy/submissions.ts';
+import { costsPoints, type Repair, repairsOf, rivalsOf } from '../../course/policy/what-if/repairs.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import { oncePerLab } from '../gradebook/book/once-per-lab.ts';
-import type { StudentEntry } from '../gradebook/term.ts';
-import { isFailing, knownTo, noticeOf } from './notices.ts';
+import type { StudentEntry, StudentLabEntry } from '../gradebook/term.ts';
+import { hasCosts, isFailing, knownTo, noticeOf } from './notices.ts';
 
 /** The repairs of one lab, past ones included, and the other failed labs whose late days they allow for. */
-export interface Offer {
-  readonly lab: string;
+interface Offer {
   readonly repairs: readonly Repair[];
   readonly rivals: readonly string[];
 }
@@ -22,16 +22,24 @@ export function offerOf(book: Book, student: StudentEntry, lab: string): Offer {
   const { record } = knownTo(book, student);
   const failed = student.labs.flatMap((one) => (isFailing(noticeOf(book, one)) ? one.work.lab : []));
   const rivals = rivalsOf(book.course, record, lab, failed);
-  const offer = { lab, rivals, repairs: repairsOf(book.course, record, lab, rivals) };
+  const offer = { rivals, repairs: repairsOf(book.course, record, lab, rivals) };
   offersIn(book, lab).set(student, offer);
   return offer;
 }
 
-/** If late days fail the labs, more points in her last released lab may still outweigh another late day. */
-export function labToImprove(book: Book, student: StudentEntry): string | undefined {
+/** Whether her page offers a repair. If late days fail the labs, more points in her last released lab may outweigh another day. */
+export function hasOffer(book: Book, student: StudentEntry, one: StudentLabEntry): boolean {
+  const notice = noticeOf(book, one);
+  if (notice) return hasCosts(notice);
   const latest = student.labs.findLast(({ score }) => score.released?.points !== undefined);
-  const isWorthIt = latest && !noticeOf(book, latest) && knownTo(book, student).lost === 'yes';
-  return isWorthIt ? latest.work.lab : undefined;
+  return one === latest && knownTo(book, student).lost === 'yes';
+}
+
+/** A page isn't pushed each day. It drops the days that cost no points when all of them are over, and likewise the others. */
+export function shownRepairs({ now }: Book, { repairs }: Offer): readonly Repair[] {
+  const firstCostly = Math.max(0, repairs.findIndex(costsPoints));
+  const periods = [repairs.slice(0, firstCostly), repairs.slice(firstCostly)];
+  return periods.filter((days) => days.some(({ by }) => isBy(now, by))).flat();
 }
 
 /**
@@ -41,6 +49,6 @@ export function labToImprove(book: Book, student: StudentEntry): string | undefi
 export function lastChanceOf(book: Book, student: StudentEntry, lab: string): number | undefined {
   const one = student.labs.find(({ work }) => work.lab === lab);
   if (one === undefined) return undefined;
-  const needsRepair = noticeOf(book, one) ? !one.assessment.line.passed : labToImprove(book, student) === lab;
+  const needsRepair = noticeOf(book, one) ? !one.assessment.line.passed : hasOffer(book, student, one);
   return needsRepair ? offerOf(book, student, lab).repairs.at(-1)?.by.epochMilliseconds : undefined;
 }

@@ -9,6 +9,9 @@ import { isBy, lastPushed, type Submission } from '../../course/policy/submissio
 import { isLostToDays, repairAt, supposedPush } from '../../course/policy/what-if/repairs.ts';
 import { dueAt } from '../gradebook/age/moments.ts';
 import { isUnderway } from '../gradebook/age/sources.ts';
+import type { Finding } from '../gradebook/attention/finding.ts';
+import type { FindingKind } from '../gradebook/attention/kinds.ts';
+import { BLOCKING, findingsOf } from '../gradebook/attention/rules.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import { oncePerBook } from '../gradebook/book/once-per-lab.ts';
 import { pointsOf, releasedVerdict } from '../gradebook/scores/score.ts';
@@ -71,6 +74,25 @@ export function noticeOf(book: Book, one: StudentLabEntry): Notice | undefined {
   const isUnseen = !submission && awaited !== undefined && awaited.seenAt <= due.epochMilliseconds;
   if (!course.earlyVerdict || isUnseen) return { state: 'open' };
   return { state: assessment.passed ? 'passes' : assessment.line.passed ? 'enough' : 'fails', submission };
+}
+
+/** How a student ends a hold herself. None of these depends on hidden checks. */
+const OWN_REMEDIES: Partial<Record<FindingKind, string>> = {
+  'other-branch': 'To submit it, merge it into the default branch, and push.',
+  'wrong-folder': 'To submit it, put your files into that folder, and push.',
+  'second-repository': 'If it is yours, push it to the repository that we gave you for this lab.',
+  'lost-push': 'If you still have it, push it.',
+  invitation: 'Accept the invitation on GitHub, or ask us for a new one.',
+};
+
+/** What keeps her work or her repair from being graded, if she can fix it herself. */
+export function ownHolds(book: Book, one: StudentLabEntry): (Finding & { readonly advice: string })[] {
+  const state = noticeOf(book, one)?.state;
+  if (state !== 'held' && state !== 'failed') return [];
+  return findingsOf(book, one, BLOCKING).flatMap((finding) => {
+    const advice = OWN_REMEDIES[finding.kind];
+    return advice !== undefined && BLOCKING.includes(finding.category) ? { ...finding, advice } : [];
+  });
 }
 
 /** The last work of each attempt, oldest first. Naming the best one would give hidden points away. */

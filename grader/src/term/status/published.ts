@@ -12,7 +12,8 @@ import { recordSeen } from '../gradebook/tables/seen.ts';
 import { isUpload } from '../gradebook/tables/submissions.ts';
 import type { OwnerEntry, StudentEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 import { byLogin } from '../lookup.ts';
-import { hasCosts, hasPassedLabs, isAsReleased, isVerdict, knownTo, noticeOf } from './notices.ts';
+import { hasOffer, offerOf, shownRepairs } from './last-chance.ts';
+import { hasCosts, hasPassedLabs, isAsReleased, isVerdict, knownTo, noticeOf, ownHolds } from './notices.ts';
 
 const rulesOf = oncePerBook(({ course: { $schema: _, ...rules } }) => hashJson(rules));
 const adjustmentsOf = oncePerBook(({ adjustments }) => byLogin(adjustments));
@@ -22,7 +23,7 @@ export function isOnGitHub(book: Book, lab: string): boolean {
 }
 
 /** False for a lab on GitHub without a repository. */
-function hasPlace(book: Book, work: OwnerWork): boolean {
+export function hasPlace(book: Book, work: OwnerWork): boolean {
   if (!isOnGitHub(book, work.lab)) return true;
   if (!hasRepository(book, work)) return work.pushes.some(isUpload);
   const [search] = book.searchesOf(work.lab, work.owner);
@@ -70,7 +71,8 @@ function pagesHash({ book }: Term, { work, members, labs: own }: OwnerEntry): st
 function noticeKey(book: Book, one: StudentLabEntry): unknown {
   const notice = noticeOf(book, one);
   const result = isVerdict(notice) ? one.work.resultOf(notice.submission)?.digest : undefined;
-  return [one.login, notice?.state, notice?.submission?.first.commit, result];
+  const holds = ownHolds(book, one).map(({ key }) => key);
+  return [one.login, notice?.state, notice?.submission?.first.commit, result, ...holds];
 }
 
 /** The start of `noticesHash`. */
@@ -98,12 +100,15 @@ function noticesHash(book: Book, entry: OwnerEntry): string {
       const adjusted = rows
         .map(({ id }) => id)
         .filter((id) => record.adjustments.some((row) => row.id === id));
+      // Time alone outdates only pages that the tool delivers itself.
+      const offers = isPushed && hasOffer(book, member, one) ? [offerOf(book, member, one.work.lab)] : [];
       return [
         noticeKey(book, one),
         terms,
         adjusted.sort(),
         resits.map(({ row }) => row.value),
         one.score.released,
+        ...offers.map((offer) => shownRepairs(book, offer).length),
       ];
     });
     return [shared, labs, hasPassedLabs(book, member), grade.labs.map(({ ledger }) => ledger.days)];

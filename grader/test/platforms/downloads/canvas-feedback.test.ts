@@ -6,7 +6,8 @@ import { DownloadTerm, zip } from '../download-term.ts';
 afterEach(() => vi.useRealTimers());
 
 const NORTH = 'lab3,north,ada\nlab3,north,bo\n';
-const filesOf = ({ folder }: DownloadTerm) => unzipSync(readFileSync(`${folder}/feedback/lab3/canvas.zip`));
+const filesOf = ({ folder }: DownloadTerm, name = 'canvas') =>
+  unzipSync(readFileSync(`${folder}/feedback/lab3/${name}.zip`));
 
 it('addresses the latest file of each student, and names the students without one', async () => {
   const term = new DownloadTerm();
@@ -22,6 +23,17 @@ it('addresses the latest file of each student, and names the students without on
   expect(Object.keys(files)).toEqual(['feedback_11_5_lab3.html', 'feedback_22_2_lab3.zip']);
   expect(strFromU8(files['feedback_11_5_lab3.html'])).toContain(pageOf('ada'));
   expect(strFromU8(unzipSync(files['feedback_22_2_lab3.zip'])['lab3.html'])).toBe(pageOf('bo'));
+});
+
+it('repeats no page in the next zip, and keeps all of them for staff who skipped one', async () => {
+  const term = new DownloadTerm();
+  await term.collect({ 'alderada_11_1_a.ts': '80', 'birchbo_22_2_a.ts': '70' });
+  await term.publish();
+  term.decide('points', 'lab3', '5');
+  expect((await term.publish()).stdout).toContain('canvas-all.zip');
+  expect((await term.publish()).stdout).toContain('has no new pages');
+  expect(Object.keys(filesOf(term))).toEqual(['feedback_11_1_lab3.html']);
+  expect(Object.keys(filesOf(term, 'canvas-all'))).toHaveLength(2);
 });
 
 it.each([[['north_11_1_a.ts']], [['alderada_11_1_a.ts']], [['alderada_11_1_a.ts', 'birchbo_22_1_a.ts']]])(

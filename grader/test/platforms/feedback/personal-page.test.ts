@@ -10,7 +10,7 @@ import { isUnpublished, recordPublished, untold } from '../../../src/term/status
 import { COURSE, Uploads } from '../../gradebook/doubt.ts';
 import { ROSTER, resultFiles, resultOf, writeInto } from '../../gradebook/folders.ts';
 import { oslo } from '../../gradebook/records.ts';
-import { namedCost } from './named-cost.ts';
+import { cellsOn, costIn } from './named-cost.ts';
 
 afterEach(() => {
   vi.useRealTimers();
@@ -56,7 +56,7 @@ class Class extends Uploads {
   }
 }
 
-it('tells a student that she fails, what a repair costs and until when, in the same words on any day', () => {
+it('tells a student that she fails, what a repair costs and until when, and when that time is over', () => {
   const one = new Class().push('05', 40);
   const pages = one.pages();
   expect(pages['scores.md']).toMatchInlineSnapshot(`
@@ -81,7 +81,13 @@ it('tells a student that she fails, what a repair costs and until when, in the s
     "
   `);
   expect(pages['lab3.md']).toMatch(/doesn't pass.*scores\.md/s);
-  expect(one.at('2020-02-19T12:00').pages()).toEqual(pages);
+  expect(one.at('2020-02-11T23:59').pages()).toEqual(pages);
+  const costly = one.at('2020-02-12T00:00').pages();
+  expect(costly['scores.md']).not.toMatch(/11 February|costs no points/);
+  expect(one.at('2020-02-18T23:59').pages()).toEqual(costly);
+  const over = one.at('2020-02-19T00:00').pages()['scores.md'];
+  expect(over).toContain('The time for a repair is over: it ended on Tue 18 February 23:59. Talk to us.');
+  expect(over).not.toMatch(/You can repair|it costs/);
   expect(one.at('2020-02-06T23:59').pages()).toEqual({});
 });
 
@@ -156,7 +162,7 @@ it('names the last day and the total cost of repairing two labs', () => {
     failed().push(day, 100).upload('lab4', `2020-02-${day}T12:00`, 100).at('2020-02-15T08:00').ada().grades
       .grade;
   expect([repaired('13').passed, repaired('14').passed]).toEqual([true, false]);
-  expect(namedCost(page.split('Lab 3 and Lab 4 together')[1], '2020-02-13T12:00')).toEqual({
+  expect(costIn(cellsOn(page, '2020-02-13T12:00').at(-1))).toEqual({
     'slip days': 5,
     'lab grade': repaired('13').slipCost.toNumber(),
   });
@@ -206,6 +212,15 @@ it('shows an extension that is granted after a pass', () => {
   const one = new Class().push('05', 90).release().write('extensions.csv', EXTENSION);
   one.decide('points', 'lab3', '+5');
   expect(one.pages()['scores.md']).toContain('16 February 2020 23:59 (your extension)');
+});
+
+it('keeps the released reasons and days of a score while it has a draft', () => {
+  const one = new Class().push('07', 90);
+  one.decide('points', 'lab3', '+5');
+  const row = '| Lab 3 | 95 points, 1 day charged | 1 day late | 1 free | +5: why |';
+  expect(one.release().pages()['scores.md']).toContain(row);
+  one.at('2020-02-09T08:00').push('09', 100).decide('points', 'lab3', '-20');
+  expect(one.pages()['scores.md']).toContain(row);
 });
 
 it('names late days as the reason when they fail a lab', () => {

@@ -16,7 +16,7 @@ import {
   push,
   recordOf,
 } from '../../gradebook/records.ts';
-import { namedCost } from './named-cost.ts';
+import { cellsOn, namedCost } from './named-cost.ts';
 
 const someDays = fc.constantFrom(0, 0, 0, 1, 3);
 const students = fc.record({
@@ -26,7 +26,7 @@ const students = fc.record({
   forgiven: someDays,
 });
 
-it('names the cost that a repair has on each day, and the last day that passes, under each policy', () => {
+it('names the cost and the points of a repair on each day, and the last day that passes, under each policy', () => {
   const kinds = new Set<string>();
   fc.assert(
     fc.property(policies, students, ({ course }, { index, late, extended, forgiven }) => {
@@ -44,13 +44,21 @@ it('names the cost that a repair has on each day, and the last day that passes, 
       const unchanged = recordOf(work, favors);
       const before = gradesOf(course, unchanged);
       const repairs = repairsOf(course, unchanged, lab);
-      const table = repairTable(course, repairs, 'push');
+      const table = repairTable(course, unchanged, lab, repairs, 'push');
       for (let day = Math.max(daysIn(index), extended, 1); day < 20; day++) {
         const at = oslo(dayEnd(day));
-        const repaired = recordOf({ [lab]: [...work[lab], push(100, at)] }).work;
-        const after = gradesOf(course, { ...unchanged, work: new Map([...unchanged.work, ...repaired]) });
+        const withPoints = (points: number) => {
+          const repaired = recordOf({ [lab]: [...work[lab], push(points, at)] }).work;
+          return gradesOf(course, { ...unchanged, work: new Map([...unchanged.work, ...repaired]) });
+        };
+        const after = withPoints(100);
         expect(repairs.some(({ by }) => isBy(at, by))).toBe(after.grade.passed);
         if (!after.grade.passed) continue;
+        const needed = Number(cellsOn(table, dayEnd(day))[1]);
+        expect(
+          [needed - 1, needed].map((points) => withPoints(points).grade.passed),
+          table,
+        ).toEqual([false, true]);
         const lost = ({ labs }, i: number) => deductionOf(labs[i])?.toNumber() ?? 0;
         const paid = [
           ['slip days', freeDaysLeft(course, before) - freeDaysLeft(course, after)],
@@ -66,13 +74,19 @@ it('names the cost that a repair has on each day, and the last day that passes, 
   expect([...kinds].sort()).toEqual(['Lab', 'lab grade', 'own', 'slip days']);
 });
 
+it('names the score that later labs need after a late repair of a pass/fail lab', () => {
+  const record = recordOf({});
+  const table = repairTable(course2020, record, 'lab1', repairsOf(course2020, record, 'lab1'), 'push');
+  expect(table).toMatch(/35 points of your lab grade \| 61 \| 96 \|$/);
+});
+
 it('names a resit with its start and its cap', () => {
   const value = '2020-08-15T23:59 cap 70 from 2020-08-01T00:00';
   const record = recordOf(
     {},
     { adjustments: [adjustment('resit', { lab: 'lab3', value, at: '2020-06-01' })] },
   );
-  expect(repairTable(course2020, repairsOf(course2020, record, 'lab3'), 'push')).toContain(
+  expect(repairTable(course2020, record, 'lab3', repairsOf(course2020, record, 'lab3'), 'push')).toContain(
     '| Sat 15 August 23:59 | nothing, in the resit after Fri 31 July 23:59, for at most 70 points |',
   );
 });

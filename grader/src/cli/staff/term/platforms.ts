@@ -18,6 +18,7 @@ import type { Book, OwnerWork } from '../../../term/gradebook/book/book.ts';
 import { recordSeen } from '../../../term/gradebook/tables/seen.ts';
 import type { OwnerEntry, Term } from '../../../term/gradebook/term.ts';
 import { once } from '../../../term/lookup.ts';
+import { startRecords } from '../../../term/status/heard.ts';
 import { homeOf, isOnGitHub } from '../../../term/status/published.ts';
 import type { Withdrawal } from '../../../term/status/roster-gaps.ts';
 import type { Step } from '../../../term/status/step.ts';
@@ -108,6 +109,7 @@ export class Platforms {
   /** The pages of a named lab come with the personal ones, whichever lab has these. Returns the number of problems. */
   async publish(term: Term, steps: readonly Pick<Step, 'lab' | 'owners'>[]): Promise<number> {
     const { book } = term;
+    startRecords(term);
     const isPlanned = ({ work }: OwnerEntry): boolean =>
       steps.some(({ lab, owners }) => lab === work.lab && owners.includes(work.owner));
     const homes = new Set(this.#options.labs && term.students.map((one) => homeOf(book, one)));

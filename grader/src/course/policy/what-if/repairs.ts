@@ -11,7 +11,7 @@ import type { Resit } from '../resits.ts';
 import { distinctSubmissions, isBy, lastPushed, type Submission } from '../submissions.ts';
 import { timeCache } from '../time-cache.ts';
 
-const FULL = 100;
+export const FULL = 100;
 const cached = timeCache<readonly Submission[]>();
 
 /** A push with full points that passes its lab, and with which the labs can be passed. */
@@ -26,6 +26,18 @@ export interface Repair {
   readonly scoreCosts: ReadonlyMap<string, Rational>;
   /** The total if the other failed labs are repaired at the same time. */
   readonly together?: Repair;
+  /** The other labs that have a weight, and no passing score yet. */
+  readonly openLabs: readonly string[];
+  /** The lab grade after all repairs, with full points in each lab that isn't passed yet. */
+  readonly outcome: LabGrade;
+}
+
+export function costsPoints(repair: Repair): boolean {
+  const { resit, gradeCost, scoreCosts } = repair.together ?? repair;
+  return (
+    resit?.cap !== undefined ||
+    [gradeCost, ...scoreCosts.values()].some((cost) => cost.exceeds(Rational.ZERO))
+  );
 }
 
 /** New code with these points. It is later than any real push of the same time. */
@@ -105,6 +117,9 @@ export function repairAt(
   const { grade: current } = labResultsOf(course, record);
   const settled = current.labs.flatMap((line) => (line.passed || line.lab === lab ? line.lab : []));
   const before = atBest(course, current);
+  const openLabs = before.labs.flatMap((line) =>
+    line.weight && !settled.includes(line.lab) ? line.lab : [],
+  );
   return (by) => {
     const pushed = cached(`${by.epochMilliseconds}`, () => supposedPush(by.toString(), FULL));
     const submissions = [...(record.work.get(lab)?.submissions ?? []), ...pushed];
@@ -113,11 +128,15 @@ export function repairAt(
     const own = labs.find((one) => one.counted.submission === pushed[0]);
     const after = atBest(course, grade, (line) => settled.includes(line.lab));
     if (!(own?.passed || own?.isWaiting) || after.passed === false) return undefined;
-    const alone = { by, resit: own.resit, ...costOf(course, lab, before, after) };
+    const alone = { by, resit: own.resit, openLabs, outcome: after, ...costOf(course, lab, before, after) };
     if (rivals.length === 0 || own.resit) return alone;
     const all = delayed(course, record, after, rivals, by.toString());
     if (all.passed === false) return undefined;
-    return { ...alone, together: { ...alone, ...costOf(course, lab, before, all) } };
+    return {
+      ...alone,
+      outcome: all,
+      together: { ...alone, outcome: all, ...costOf(course, lab, before, all) },
+    };
   };
 }
 
@@ -126,7 +145,7 @@ function costOf(
   lab: string,
   before: LabGrade,
   after: LabGrade,
-): Omit<Repair, 'by' | 'resit'> {
+): Pick<Repair, 'slipDays' | 'gradeCost' | 'scoreCosts'> {
   const scoreCosts = after.labs.map((line, index): [string, Rational] => {
     const old = line.lab === lab ? undefined : before.labs[index];
     return [line.lab, lossOf(course, line).minus(old ? lossOf(course, old) : Rational.ZERO)];

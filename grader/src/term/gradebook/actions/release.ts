@@ -12,6 +12,7 @@ import type { Book } from '../book/book.ts';
 import { findOriginal } from '../results/originals.ts';
 import type { Graded } from '../results/results.ts';
 import { releasedScore } from '../scores/score.ts';
+import { detailsToRelease } from '../scores/score-details.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { studentLab } from '../scores/student-lab.ts';
 import { changeFolder } from '../tables/change.ts';
@@ -64,6 +65,7 @@ export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 're
         graded === undefined ? [] : [[login.toLowerCase(), graded.digest]],
       ),
     ),
+    details: detailsToRelease(book.course, ready),
   };
   changeFolder(book.folder, () => {
     keepCourse(book.folder, book.course);

@@ -48,6 +48,9 @@ export const ReleasedScore = z.strictObject({
 });
 export type ReleasedScore = z.infer<typeof ReleasedScore>;
 
+const ScoreDetails = z.strictObject({ submitted: z.string(), reasons: z.array(z.string()) });
+export type ScoreDetails = z.infer<typeof ScoreDetails>;
+
 /** A line of `releases.jsonl`. */
 export const Release = z.strictObject({
   lab: z.string(),
@@ -60,6 +63,8 @@ export const Release = z.strictObject({
   scores: z.record(z.string(), ReleasedScore).optional(),
   /** The digest of the result behind each score, by lowercase login. Absent in releases of earlier versions. */
   results: z.record(z.string(), z.string()).optional(),
+  /** By lowercase login: see `scores/score-details.ts`. Absent in releases of earlier versions. */
+  details: z.record(z.string(), ScoreDetails).optional(),
   /** Higher than that of all releases that the folder had then. It orders releases after a merge, whatever the clocks say. */
   sequence: z.int().positive().optional(),
 });

@@ -51,7 +51,7 @@ export function currentName(
 }
 
 export function withCurrentLogins(release: Release, loginNow: (login: string) => string): Release {
-  const { held, scores, results } = release;
+  const { held, scores, results, details } = release;
   const renamed = <T>(byLogin: Record<string, T>): Record<string, T> =>
     Object.fromEntries(Object.entries(byLogin).map(([login, value]) => [loginNow(login), value]));
   return {
@@ -59,5 +59,6 @@ export function withCurrentLogins(release: Release, loginNow: (login: string) =>
     ...(held && { held: held.map(loginNow) }),
     ...(scores && { scores: renamed(scores) }),
     ...(results && { results: renamed(results) }),
+    ...(details && { details: renamed(details) }),
   };
 }

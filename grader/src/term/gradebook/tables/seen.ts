@@ -16,9 +16,19 @@ const Line = z.strictObject({
   /**
    * `github` and `download` are sources of work. `checks`: the lab was graded. `pages`: a release was published. `notices`: so were verdicts and costs.
    * `handout`: the lab has repositories that the tool didn't create. `inherited`: see `results/inherited.ts`.
-   * `failed`: `deadline` couldn't do these `tasks`.
+   * `news`: see `status/heard.ts`. `failed`: `deadline` couldn't do these `tasks`.
    */
-  what: z.enum(['github', 'download', 'checks', 'pages', 'notices', 'handout', 'inherited', 'failed']),
+  what: z.enum([
+    'github',
+    'download',
+    'checks',
+    'pages',
+    'notices',
+    'news',
+    'handout',
+    'inherited',
+    'failed',
+  ]),
   /** Without an owner, the line only says that the lab has this source. */
   owner: z.string().optional(),
   at: z.iso.datetime().optional(),

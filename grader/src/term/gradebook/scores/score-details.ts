@@ -1,0 +1,49 @@
+/** What a student reads beside a score. A release records it, so that her page shows no later draft. */
+
+import { isDeepStrictEqual } from 'node:util';
+import type { DatedCourse } from '../../../course/policy/course.ts';
+import { dayCount } from '../../../course/policy/dates.ts';
+import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
+import { tooLateText } from '../../../course/policy/grades/late-text.ts';
+import { reasonForStudent } from '../tables/adjustment-rows.ts';
+import { forLogin, type Release, type ScoreDetails } from '../tables/releases.ts';
+import { describeLimit } from './limit-text.ts';
+import type { StudentLab } from './student-lab.ts';
+
+const USUAL: ScoreDetails = { submitted: 'on time', reasons: [] };
+
+export function scoreDetails(course: DatedCourse, assessment: LabAssessment): ScoreDetails {
+  const { adjustment, approval } = assessment;
+  const points = adjustment.rows
+    .filter(({ kind }) => kind === 'points')
+    .map((row) => `${Number(row.value) > 0 ? '+' : ''}${row.value}: ${reasonForStudent(row)}`);
+  const attempts = (approval?.attempts ?? []).map(({ reason }, index) => `Attempt ${index + 1}: ${reason}`);
+  return {
+    submitted: submittedText(course, assessment),
+    reasons: points.concat(describeLimit(assessment) ?? [], attempts),
+  };
+}
+
+/** Each release lists the whole class, so it leaves out the usual details. */
+export function detailsToRelease(course: DatedCourse, ready: readonly StudentLab[]): Release['details'] {
+  return Object.fromEntries(
+    ready
+      .map(({ login, assessment }) => [login.toLowerCase(), scoreDetails(course, assessment)] as const)
+      .filter(([, details]) => !isDeepStrictEqual(details, USUAL)),
+  );
+}
+
+export function releasedDetails({ details }: Release, login: string): ScoreDetails {
+  return details === undefined ? { submitted: '', reasons: [] } : (forLogin(details, login) ?? USUAL);
+}
+
+function submittedText(
+  course: DatedCourse,
+  { counted: { submission, because }, dueDates, daysLate, adjustment }: LabAssessment,
+): string {
+  if (adjustment.isCarried) return 'carried over';
+  if (because === 'resit') return 'in the resit';
+  if (because === 'all-too-late') return `only ${tooLateText(course, dueDates)}`;
+  if (submission === undefined) return 'no';
+  return daysLate === 0 ? USUAL.submitted : `${dayCount(daysLate)} late`;
+}

@@ -1,0 +1,113 @@
+/** Which news students have heard. For each repository, `seen.jsonl` has the last announced value of each topic. */
+
+import { isDeepStrictEqual } from 'node:util';
+import { recordedAt } from '../../course/policy/recorded-order.ts';
+import { seenIn } from '../gradebook/age/sources.ts';
+import type { Book } from '../gradebook/book/book.ts';
+import { isArchive } from '../gradebook/folder/folder-format.ts';
+import { forLogin, releaseFor } from '../gradebook/tables/releases.ts';
+import { recordSeen, type Seen } from '../gradebook/tables/seen.ts';
+import type { OwnerEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
+import { labsOf } from '../gradebook/term.ts';
+import { sameName } from '../names.ts';
+import { type Audience, audienceOf, type Topic, usualDeadline } from './news.ts';
+import { isVerdict, noticeOf } from './notices.ts';
+import { untold } from './published.ts';
+
+/** Such as `lab3/verdict=1f2e3d4c`. */
+export function stampOf({ lab, kind, value }: Topic): string {
+  return `${lab}/${kind}=${value}`;
+}
+
+/** The last stamp of each topic. */
+export function lastStamps(stamps: readonly string[]): string[] {
+  return [...new Map(stamps.map((stamp) => [stamp.split('=')[0], stamp])).values()];
+}
+
+/** The audience of an owner's repository, with only the topics that it hasn't heard. Undefined if there are none. */
+export function newsFor(term: Term, entry: OwnerEntry): Audience | undefined {
+  const audience = audienceOf(term.book, entry);
+  if (audience === undefined) return undefined;
+  const heard = heardBy(term, entry, audience);
+  const topics = audience.topics.filter((one) => !heard.includes(stampOf(one)));
+  return topics.length === 0 || isArchive(term.book.folder) ? undefined : { ...audience, topics };
+}
+
+/** The line for `seen.jsonl` after `announced` was posted. */
+export function heardLine(term: Term, entry: OwnerEntry, announced: readonly Topic[]): Seen {
+  const { lab, owner } = entry.work;
+  const audience = audienceOf(term.book, entry);
+  const stamps = [...(audience ? heardBy(term, entry, audience) : []), ...announced.map(stampOf)];
+  return { lab, what: 'news', owner, at: term.book.now, hash: lastStamps(stamps).join(' ') };
+}
+
+/** Call it before any page is published. Without a record, all that is published counts as heard. */
+export function startRecords(term: Term): void {
+  const { book } = term;
+  const lines = term.labs
+    .flatMap(({ owners }) => owners)
+    .filter((entry) => !lastLine(book, entry, ['news']) && audienceOf(book, entry))
+    .map((entry) => heardLine(term, entry, []));
+  if (lines.length > 0 && !isArchive(book.folder)) recordSeen(book.folder, lines);
+}
+
+/** Students know the usual deadlines from the rules. */
+function heardBy(term: Term, entry: OwnerEntry, { students, topics }: Audience): string[] {
+  const usual = topics.flatMap(({ lab, kind }) => (kind === 'deadline' ? usualDeadline(term.book, lab) : []));
+  const recorded =
+    lastLine(term.book, entry, ['news'])?.hash?.split(' ') ??
+    topics
+      .filter(({ lab, kind }) => labsOf(students, [lab]).every((one) => wasPublished(term, entry, one, kind)))
+      .map(stampOf);
+  return lastStamps([...usual.map(stampOf), ...recorded]);
+}
+
+/** Earlier versions, and terms without `earlyVerdict`, publish without notifications. A page has the facts from before it. */
+function wasPublished(term: Term, entry: OwnerEntry, one: StudentLabEntry, kind: Topic['kind']): boolean {
+  const { book } = term;
+  const {
+    login,
+    work: { lab },
+  } = one;
+  if (kind === 'hold' || kind === 'last-chance') return false;
+  if (kind === 'verdict' && isVerdict(noticeOf(book, one))) return !untold(term, lab).includes(one);
+
+  const times = [entry, one].flatMap((own) => lastLine(book, own, ['pages', 'notices'])?.at ?? []);
+  const isEarlier = (fact: { readonly at: string }): boolean =>
+    times.some((at) => recordedAt(fact, book.course.timeZone) <= Date.parse(at));
+  // The earliest versions recorded neither what they published, nor the details of a release.
+  const releases = book.releases.filter(
+    times.length > 0 ? isEarlier : ({ details }) => details === undefined,
+  );
+  if (kind === 'deadline')
+    return times.length > 0 ? grantsOf(book, one).every(isEarlier) : releases.length > 0;
+  const shown = releaseFor(releases, lab, login);
+  return (
+    shown !== undefined &&
+    isDeepStrictEqual(forLogin(shown.scores, login), forLogin(one.release?.scores, login))
+  );
+}
+
+/** The decisions that gave her more time. A row that staff typed into `extensions.csv` has no date. */
+function grantsOf(
+  { log }: Book,
+  { login, assessment: { lab, resits } }: StudentLabEntry,
+): { readonly at: string }[] {
+  const extensions = log.lines.filter(
+    ({ table, row }) => table === 'extensions.csv' && row.lab === lab && sameName(row.login ?? '', login),
+  );
+  return [...extensions, ...resits.map(({ row }) => row)];
+}
+
+/** An owner who was renamed has lines under both names. */
+function lastLine(
+  book: Book,
+  { work }: Pick<OwnerEntry, 'work'>,
+  kinds: readonly Seen['what'][],
+): Seen | undefined {
+  return seenIn(book)
+    .of(work.lab, work.owner)
+    .filter(({ what }) => kinds.includes(what))
+    .sort((a, b) => Date.parse(a.at ?? '') - Date.parse(b.at ?? ''))
+    .at(-1);
+}

@@ -1,0 +1,109 @@
+/**
+ * What students are notified of. Each topic, such as the verdict in Lab 3, has a value, and is news when that value changes.
+ *
+ * All topics of a student go to the repository with her personal page. If she has none, her group's repository gets the topics that
+ * are the same for all members. `heard.ts` records which values were announced.
+ */
+
+import { hashJson } from '../../course/checks-hash.ts';
+import { lastInstant } from '../../course/policy/lateness.ts';
+import { isBy } from '../../course/policy/submissions.ts';
+import { hasRepository } from '../gradebook/age/sources.ts';
+import type { Book, OwnerWork } from '../gradebook/book/book.ts';
+import { releasedVerdict } from '../gradebook/scores/score.ts';
+import type { OwnerEntry, StudentEntry, StudentLabEntry } from '../gradebook/term.ts';
+import { hasOffer, offerOf } from './last-chance.ts';
+import { isFailing, isVerdict, noticeOf, ownHolds } from './notices.ts';
+import { hasPlace, homeOf } from './published.ts';
+
+const REMINDER_MS = 48 * 3_600_000;
+
+export interface Topic {
+  readonly lab: string;
+  /** `release` is a group's first result, whatever the scores of its members. */
+  readonly kind: 'verdict' | 'score' | 'release' | 'deadline' | 'hold' | 'last-chance';
+  /** A hash of facts that the page shows. */
+  readonly value: string;
+}
+
+export interface Audience {
+  readonly students: readonly StudentEntry[];
+  readonly isPersonal: boolean;
+  readonly topics: readonly Topic[];
+}
+
+/** The students who are notified in an owner's repository. Undefined if there are none. */
+export function audienceOf(book: Book, entry: OwnerEntry): Audience | undefined {
+  const isFound = (work: OwnerWork | undefined): boolean =>
+    work !== undefined && hasRepository(book, work) && hasPlace(book, work);
+  if (!book.course.earlyVerdict || !isFound(entry.work)) return undefined;
+  const student = entry.members.find((one) => homeOf(book, one) === entry.work);
+  if (student) return { students: [student], isPersonal: true, topics: personalTopics(book, student) };
+  const students = entry.members.filter((one) => !isFound(homeOf(book, one)));
+  return students.length > 0 ? { students, isPersonal: false, topics: groupTopics(book, entry) } : undefined;
+}
+
+function personalTopics(book: Book, student: StudentEntry): Topic[] {
+  return student.labs.flatMap((one) => {
+    const { lab, dueDates, resits, exemption } = one.assessment;
+    const deadline = topic(lab, 'deadline', dueDates.deadline.local, ...resits.map(({ until }) => until));
+    return [
+      ...(exemption ? [] : [deadline]),
+      ...verdictOf(book, one, dueDates.deadline.local),
+      ...scoreOf(book, one),
+      ...holdOf(book, one),
+      ...reminderOf(book, student, one),
+    ];
+  });
+}
+
+/** A group's page has a verdict until all members have a release, and a result only while none is held back. */
+function groupTopics(book: Book, { work: { lab }, labs }: OwnerEntry): Topic[] {
+  const deadline = usualDeadline(book, lab);
+  const isReleased = labs.every(({ release }) => release !== undefined);
+  const [first = [], ...others] = labs.map((one) => {
+    if (!isReleased) return [...verdictOf(book, one, deadline.value), ...holdOf(book, one)];
+    if (one.blockers.length > 0) return [];
+    return [topic(lab, 'release'), topic(lab, 'score', one.score.released?.points)];
+  });
+  const shared = first.filter(({ value }) => others.every((own) => own.some((one) => one.value === value)));
+  return [deadline, ...shared];
+}
+
+export function usualDeadline({ course }: Book, lab: string): Topic {
+  return topic(lab, 'deadline', course.labs.find(({ id }) => id === lab)?.deadline);
+}
+
+/** A failure is news again when a moved deadline has passed, because late days start then. */
+function verdictOf(book: Book, one: StudentLabEntry, deadline: string): Topic[] {
+  const { lab, dueDates } = one.assessment;
+  const notice = noticeOf(book, one);
+  const commit = notice?.submission?.first.commit;
+  if (isBy(book.now, lastInstant(dueDates.deadline, book.course.slipDays.graceMinutes))) return [];
+  if (isFailing(notice)) return [topic(lab, 'verdict', 'fails', commit, deadline)];
+  return isVerdict(notice) ? [topic(lab, 'verdict', notice.state, commit)] : [];
+}
+
+function scoreOf({ course }: Book, { work: { lab }, score }: StudentLabEntry): Topic[] {
+  if (score.released === undefined) return [];
+  const { points, days } = score.released;
+  return [topic(lab, 'score', points, days, releasedVerdict(course, lab, score))];
+}
+
+/** Further commits on the same branch are no news. A hold after another submission is. */
+function holdOf(book: Book, one: StudentLabEntry): Topic[] {
+  const kinds = [...new Set(ownHolds(book, one).map(({ kind }) => kind))];
+  return kinds.length === 0 ? [] : [topic(one.work.lab, 'hold', kinds, one.work.pushes.length)];
+}
+
+function reminderOf(book: Book, student: StudentEntry, one: StudentLabEntry): Topic[] {
+  const { lab } = one.work;
+  if (!hasOffer(book, student, one) || noticeOf(book, one)?.state === 'open') return [];
+  const last = offerOf(book, student, lab).repairs.at(-1)?.by.epochMilliseconds ?? 0;
+  const left = last - Date.parse(book.now);
+  return left >= 0 && left <= REMINDER_MS ? [topic(lab, 'last-chance', last)] : [];
+}
+
+function topic(lab: string, kind: Topic['kind'], ...facts: readonly unknown[]): Topic {
+  return { lab, kind, value: hashJson([lab, kind, facts]).slice(0, 8) };
+}
