@@ -1,0 +1,21 @@
+import { PassThrough } from 'node:stream';
+import { afterEach, expect, it, vi } from 'vitest';
+import { askInTerminal } from '../../src/cli/staff/ask.ts';
+
+afterEach(() => vi.restoreAllMocks());
+
+it.each([
+  ['yes', 'Yes \r', true, []],
+  ['Enter', '\r', false, []],
+  ['Ctrl+D', '\x04', false, []],
+  ['Ctrl+C', '\x03\r', false, [[process.pid, 'SIGINT']]],
+])('takes %s at a question', async (_, keys, isAgreed, signals) => {
+  const [input, output] = [0, 1].map(() => Object.assign(new PassThrough(), { isTTY: true }));
+  vi.spyOn(process, 'stdin', 'get').mockReturnValue(input as never);
+  vi.spyOn(process, 'stdout', 'get').mockReturnValue(output as never);
+  vi.spyOn(console, 'log').mockImplementation(() => {});
+  const kill = vi.spyOn(process, 'kill').mockReturnValue(true);
+  const answer = askInTerminal('Release?');
+  input.write(keys);
+  expect([await answer, kill.mock.calls]).toEqual([isAgreed, signals]);
+});
