@@ -1,3 +1,4 @@
+import { isStaff } from '../../term/gradebook/book/access.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import type { Account } from '../../term/gradebook/tables/collected.ts';
 import { sameName } from '../../term/names.ts';
@@ -26,11 +27,10 @@ export function studentLogin({ enrollment, collected }: Book, { id, login }: Use
   return student === undefined ? [] : [student.login.toLowerCase()];
 }
 
-/** Whether an account is or was in the roster. */
-export function isEverStudent({ enrollment, collected }: Book, { id, login }: User): boolean {
-  return (
-    enrollment.byLogin.has(login) ||
-    enrollment.isFormer(login) ||
-    (id !== undefined && collected.accounts.some((one) => one.id === id))
-  );
+/** Whether an account is or was a student's. Assistants who tried the course as students don't count. */
+export function isEverStudent(book: Book, { id, login }: User): boolean {
+  const { enrollment, collected } = book;
+  if (enrollment.byLogin.has(login)) return true;
+  if (isStaff(book, { id, login })) return false;
+  return enrollment.isFormer(login) || (id !== undefined && collected.accounts.some((one) => one.id === id));
 }

@@ -123,9 +123,10 @@ function lacksSource({ usesGitHub, labs }: TermFacts): boolean {
   return !usesGitHub && labs.every(({ isHandedOut }) => !isHandedOut);
 }
 
-/** Verdicts can't wait for the release, so the term's source is needed right after the first deadline. */
+/** Verdicts can't wait for the release, so a lab's source is needed right after its deadline. */
 function toConnect(term: TermFacts, lab: LabFacts): Step[] {
-  const isNeeded = term.hasEarlyVerdict && lab.dueAt < term.now && lacksSource(term);
+  const isNeeded =
+    term.hasEarlyVerdict && lab.dueAt < term.now && (lacksSource(term) || lacksRepositories(term, lab));
   return stepsFor('connect', lab, () => isNeeded);
 }
 

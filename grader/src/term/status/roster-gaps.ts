@@ -139,7 +139,7 @@ function strayHolders(book: Book): Gap[] {
     text: `${login} has access to ${repository}, which is not theirs.`,
     remedy: grantedAt
       ? `Correct the roster or groups.csv, or agree when \`${hasMovedOn ? 'deadline' : 'repositories create'}\` offers to withdraw it.`
-      : 'Correct the roster or groups.csv, or remove the access on GitHub.',
+      : 'Correct the roster or groups.csv, or remove the access on GitHub. List staff in the roster, with `ta` in a column `role`.',
   }));
 }
 

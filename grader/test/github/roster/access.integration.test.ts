@@ -10,6 +10,7 @@ import { readBook } from '../../../src/term/gradebook/book/book.ts';
 import { perform, undo } from '../../../src/term/gradebook/remedies/actions.ts';
 import { storeCollected } from '../../../src/term/gradebook/tables/collected.ts';
 import { termOf } from '../../../src/term/gradebook/term.ts';
+import { Agenda } from '../../../src/term/status/agenda.ts';
 import { rosterGaps, toWithdraw } from '../../../src/term/status/roster-gaps.ts';
 import { folderWith, resultFiles, writeInto } from '../../gradebook/folders.ts';
 import { course2020, daysAfter } from '../../gradebook/records.ts';
@@ -118,6 +119,32 @@ describe('access that no longer fits', () => {
     expect(printed).toMatch(/lab1-ann: not published, because bob .*\n0 repositories updated, 1 unchanged/);
   });
 
+  it.each(['login,name,email', 'username,first_name,last_name'])(
+    'leaves out staff who were students (%s)',
+    async (columns) => {
+      await create(1);
+      server.invite('lab1-ann', 'bob', 'accepted');
+      await review(false);
+      const gapsAs = (role: string) => {
+        writeInto(folder, {
+          'roster.csv': `${columns},role\nann,,,\nbob,,,${role}\n`,
+          'left.csv': 'login\nbob\n',
+        });
+        return gaps();
+      };
+      expect(gapsAs('dropped')).toContain('stray-access');
+      expect(gapsAs('ta')).toEqual([]);
+    },
+  );
+
+  it('is on the agenda of `deadline`, unless another lab is named', async () => {
+    await create();
+    writeInto(folder, { 'left.csv': 'login\nbob\n' });
+    const stepsFor = (named?: string[]) => new Agenda(course2020, named, 0).toWithdraw(book());
+    const step = { task: 'withdraw', lab: 'lab3', owners: ['north'], logins: ['bob'] };
+    expect([stepsFor(), stepsFor(['lab3']), stepsFor(['lab1'])]).toMatchObject([[step], [step], []]);
+  });
+
   it('includes the stranger behind a mistyped login, but no renamed account or group', async () => {
     await create();
     server.renameUser('ann', 'anna');
@@ -143,6 +170,17 @@ describe('handing out a lab', () => {
     await expect(create(4, { names: '{owner}' })).rejects.toThrow('groups.csv');
     await create(4, { names: '{owner}', dryRun: true });
     expect(printed).toContain('you must agree');
+  });
+
+  it.each([
+    ['groups', '"A, B"', 4, 'may be several groups'],
+    ['groups', 'B', 3, 'only groups.csv counts'],
+    ['groups', 'A', 1, 'lab1 is individual work'],
+    ['team', 'A', 4, 'name it Groups'],
+  ])("says why it doesn't use the roster's column %s with %s for Lab %i", async (column, cell, lab, why) => {
+    writeInto(folder, { 'roster.csv': `login,${column}\nann,A\nbob,${cell}\n` });
+    await create(lab, { dryRun: true });
+    expect(printed).toContain(why);
   });
 
   it('invites a member who can only read', async () => {

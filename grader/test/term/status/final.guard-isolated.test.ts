@@ -60,3 +60,21 @@ it('lets only a person confirm the closing download', async () => {
   expect([await letterAfter(true), await letterAfter(false)]).toEqual(['', 'A']);
   expect(ask.mock.calls).toEqual([['Did you download all of Lab 3 after Fri 14 February 2020 23:59?', null]]);
 });
+
+it("moves on from a page that can't be published, and publishes it once it can", async () => {
+  const { play, on, submit } = start('github');
+  await submit('ann', 0, 1);
+  const { readers, pages } = play.repositoryOf({ who: 'ann', lab: 'lab3' });
+  const bob = play.world.students.find(({ login }) => login === 'Bob');
+  const run = () => play.run('deadline', '--org', 'course', '--by', 'ta', '--yes');
+  readers.add(bob);
+  on('20');
+  const stuck = expect.stringMatching(/publish for ann \(Lab 3\).*\nNext, tomorrow/s);
+  expect(await run()).toMatchObject({ exitCode: 1, printed: stuck });
+  expect((await play.run('report')).printed).toEqual(stuck);
+  on('21');
+  expect((await play.run('report')).printed).toContain('Next: publish 1 page');
+  await run();
+  readers.delete(bob);
+  expect([(await run()).exitCode, pages.has('lab3.md')]).toEqual([0, true]);
+});

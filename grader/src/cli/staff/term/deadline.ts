@@ -137,11 +137,10 @@ class DeadlineRun {
   }
 
   async #collect(): Promise<void> {
-    const { from, yes } = this.#options;
     const steps = this.#agenda.toCollect();
     if (await this.#platforms.collect(this.#open(), steps)) this.#problemCount++;
     await this.#platforms.review(this.#open());
-    if (from !== undefined && !yes) for (const lab of labsIn(steps)) await this.#confirmDownload(lab);
+    if (this.#options.from !== undefined) for (const lab of labsIn(steps)) await this.#confirmDownload(lab);
   }
 
   async #withdraw(): Promise<void> {
@@ -162,7 +161,12 @@ class DeadlineRun {
     });
     if (closed.length === 0) return;
     const end = formatMoment(Math.max(...closed.map(({ until }) => until)), book.course.timeZone);
-    if (!(await this.#ask(`Did you download all of ${labName(lab)} after ${end}?`, null))) return;
+    const question = `Did you download all of ${labName(lab)} after ${end}?`;
+    if (this.#options.yes) {
+      console.log(`${question} --yes doesn't answer that; \`complete\` does.`);
+      return;
+    }
+    if (!(await this.#ask(question, null))) return;
     const own = closed.map(({ one }) => one);
     changeFolder(this.#folder, () => recordCompletion(this.#open(), own, { by: this.#by, at: now() }, false));
   }

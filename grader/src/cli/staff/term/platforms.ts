@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Lab } from '../../../course/catalogue.ts';
 import { readLab } from '../../../course/catalogue.ts';
+import { commandLine } from '../../../course/command-line.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { collectDownload } from '../../../platforms/downloads/collect.ts';
 import { publishToFolder } from '../../../platforms/downloads/publish.ts';
@@ -85,9 +86,18 @@ export class Platforms {
     if (from !== undefined || (org === undefined && !labs.some(({ id }) => isOnGitHub(book, id)))) return;
     const [access, organization, repositories] = await this.#gitHub();
     const current = ofThisTerm(repositories, book);
-    const found = book.course.labs
-      .filter(({ id }) => sourcesOf(book, id).length === 0)
-      .filter(({ id }) => targetsOf(book, [id], organization.names).some(({ name }) => current.has(name)));
+    const withRepositories = book.course.labs.filter(
+      ({ id }) =>
+        !isOnGitHub(book, id) &&
+        targetsOf(book, [id], organization.names).some(({ name }) => current.has(name)),
+    );
+    const found = withRepositories.filter(({ id }) => sourcesOf(book, id).length === 0);
+    // A repository for all labs says nothing about where one of them is submitted.
+    if (organization.names.includes('{lab}'))
+      for (const { id } of withRepositories.filter((lab) => !found.includes(lab)))
+        console.log(
+          `Note: ${id} has repositories on GitHub, but only its downloads count. To add them, run \`${commandLine('collect', `--lab ${labNumber(id)}`)}\`.`,
+        );
     if (found.length > 0)
       recordSeen(
         this.#folder,

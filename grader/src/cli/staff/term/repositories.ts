@@ -32,7 +32,13 @@ import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { changeFolder } from '../../../term/gradebook/tables/change.ts';
 import { type Member, storeCollected } from '../../../term/gradebook/tables/collected.ts';
 import { recordSeen } from '../../../term/gradebook/tables/seen.ts';
-import { missingGroups, rosterGaps, rosterLines, toWithdraw } from '../../../term/status/roster-gaps.ts';
+import {
+  lacksGroups,
+  missingGroups,
+  rosterGaps,
+  rosterLines,
+  toWithdraw,
+} from '../../../term/status/roster-gaps.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { askInTerminal } from '../ask.ts';
 
@@ -93,8 +99,10 @@ export async function repositoriesCommand(
     organization.names.includes('{lab}')
       ? targets.some((one) => one.labs.includes(lab) && existing.has(one.name))
       : current.searches.some((one) => one.lab === lab && one.repository);
-  if (what === 'create')
+  if (what === 'create') {
+    printOnce(whyGroupsAreUnused(current, ids).map((note) => `Note: ${note}`));
     for (const lab of ids) if (!isHandedOut(lab)) await checkGroups(current, lab, isDryRun, ask);
+  }
   if (checked !== undefined && targets.some(({ name }) => !existing.has(name)))
     console.log(quotaNote(checked.plan, Math.max(1, students.size)));
   // An assignment that can't be handed out must not leave an empty repository behind.
@@ -161,6 +169,23 @@ export async function repositoriesCommand(
   const gaps = rosterGaps(openBook(folder, course), options);
   for (const line of rosterLines(gaps)) console.log(line);
   return Number(problemCount > 0 || gaps.some(({ kind, keepsOpen }) => keepsOpen || kind === 'stray-access'));
+}
+
+/** Staff who see groups in the roster expect a repository for each. */
+function whyGroupsAreUnused(book: Book, labs: readonly string[]): string[] {
+  const { groups, otherGroupColumn } = book.roster;
+  const individual = book.course.labs.filter(({ id, work }) => labs.includes(id) && work !== 'group');
+  const notes = individual.length < labs.length ? book.groupNotes() : [];
+  if (groups.size > 0)
+    return [
+      ...notes,
+      ...individual.map(
+        ({ id }) => `${id} is individual work in course.json, so the roster's groups are not used for it`,
+      ),
+    ];
+  return otherGroupColumn !== undefined && labs.some((lab) => lacksGroups(book, lab))
+    ? [`the roster's column ${otherGroupColumn} is not used for groups; name it Groups, or write groups.csv`]
+    : [];
 }
 
 /** Throws `UsageError` before a group lab is first handed out to single students, unless that seems to be meant. */

@@ -38,6 +38,10 @@ export function isAccountOf(book: Book, user: Pick<Holder, 'id' | 'login'>, logi
     : id === user.id;
 }
 
+export function isStaff(book: Book, user: Pick<Holder, 'id' | 'login'>): boolean {
+  return book.roster.staff.some((login) => isAccountOf(book, user, login));
+}
+
 /** The students to whom a repository belongs now, in any lab. */
 export function ownersOfRepository(book: Book, name: string): string[] {
   return (indexOf(book).uses.get(name) ?? []).flatMap(({ work }) => work.members);
@@ -56,12 +60,13 @@ export interface StrayAccess {
   readonly hasMovedOn: boolean;
 }
 
-/** Access and invitations to repositories that aren't the holder's own. */
+/** Access and invitations to repositories that aren't the holder's own. Staff may have any. */
 export function strayAccess(book: Book): StrayAccess[] {
   return indexOf(book).access.flatMap(({ name, holders }) => {
     const owners = ownersOfRepository(book, name);
     return holders
       .filter((one) => one.state !== 'expired' && !owners.some((login) => isAccountOf(book, one, login)))
+      .filter((one) => !isStaff(book, one))
       .flatMap((holder) => {
         const work = workInstead(book, holder, name);
         const isWaiting = work.some((one) => repositoryOf(book, one) === undefined);

@@ -14,6 +14,7 @@ import { type Owner, ownersOf } from '../tables/owners.ts';
 import { type RegradeRequest, readRegradeRequests } from '../tables/regrades.ts';
 import type { Student } from '../tables/roster.ts';
 import type { SubmissionRow } from '../tables/submissions.ts';
+import { contradictionsOf } from './contradictions.ts';
 import { type Facts, openFacts, readAll } from './facts.ts';
 import { historiesOf } from './history.ts';
 import { ignoredOf, notesOf, warningsOf } from './notes.ts';
@@ -50,7 +51,7 @@ export interface Book extends Omit<Facts, 'readSubmissions' | 'listResults'> {
   readonly repositoryOf: (lab: string, owner: string, names: string) => string | undefined;
   /** Problems of the private folder that need attention. */
   readonly warnings: () => readonly string[];
-  /** Notes about rows of students who left, and about columns that are ignored. */
+  /** Notes about rows of students who left, columns that are ignored, and facts that others overrule. */
   readonly ignored: () => readonly string[];
   /** Remarks about the private folder, including `ignored`. */
   readonly notes: () => readonly string[];
@@ -119,7 +120,11 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
   const membershipsOf = byLogin(work.flatMap((one) => one.members.map((login) => ({ login, one }))));
   const workOf = (login: string): OwnerWork[] => membershipsOf(login).map(({ one }) => one);
   const recordWith = recordsOf(withChoices ? facts : { ...facts, choices: [] });
-  const ignored = (): string[] => [...ignoredOf(facts), ...leftoverNotes(facts.decidedRows())];
+  const ignored = (): string[] => [
+    ...ignoredOf(facts),
+    ...contradictionsOf(facts, rows()),
+    ...leftoverNotes(facts.decidedRows()),
+  ];
   const searchesOf = byOwner(searches);
   const assignedTo = byOwner(facts.assigned);
   const assignedRepository: Book['assignedRepository'] = (lab, owner) => assignedTo(lab, owner)[0]?.name;

@@ -24,7 +24,7 @@ import { type Owner, ownersOf, readGroups, unknownOwner } from '../tables/owners
 import { type Release, readReleases } from '../tables/releases.ts';
 import { currentName, withCurrentLogins } from '../tables/renames.ts';
 import { type Roster, readRoster } from '../tables/roster.ts';
-import { rosterGroups } from '../tables/roster-groups.ts';
+import { overruledGroups, rosterGroups } from '../tables/roster-groups.ts';
 import {
   type ChoiceRow,
   type KnownNames,
@@ -67,6 +67,8 @@ export interface Facts {
   readonly decidedRows: () => readonly DecidedRow[];
   /** A note for each table with columns that are ignored. */
   readonly unreadColumns: () => string[];
+  /** Why groups in the roster are not used. */
+  readonly groupNotes: () => string[];
   readonly isOwner: (lab: string, name: string) => boolean;
   /** Replaces an earlier name of a student or group. */
   readonly withOwnerNow: <T extends Pick<Owner, 'lab' | 'owner'>>(row: T) => T;
@@ -175,14 +177,17 @@ export function openFacts(
         .filter((file) => log.lines.some(({ table }) => table === file))
         .flatMap(decidedIn),
     unreadColumns: () =>
-      [...tables]
-        .flatMap(([file, table]) => {
-          const names = table.rows.every((row) => isFormer(loginIn(row)))
-            ? []
-            : (table.unreadColumns?.() ?? []).filter((name) => !OF_CLASSROOM.test(name));
-          return names.length === 0 ? [] : [`${file}: these columns are not used: ${names.join(', ')}`];
-        })
-        .concat(inRoster.notes),
+      [...tables].flatMap(([file, table]) => {
+        const names = table.rows.every((row) => isFormer(loginIn(row)))
+          ? []
+          : (table.unreadColumns?.() ?? []).filter((name) => !OF_CLASSROOM.test(name));
+        return names.length === 0 ? [] : [`${file}: these columns are not used: ${names.join(', ')}`];
+      }),
+    groupNotes: () => {
+      // The roster has today's groups, which may have changed since a release.
+      const current = listed.filter(({ lab }) => releases.every((one) => one.lab !== lab));
+      return [...inRoster.notes, ...overruledGroups({ ...roster, students }, current)];
+    },
     isOwner,
     withOwnerNow,
     readSubmissions: (found) => readRows('submissions.csv', readSubmissions, found).map(withOwnerNow),

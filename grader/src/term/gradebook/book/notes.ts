@@ -61,7 +61,12 @@ export function warningsOf({ folder, course, enrollment, isOwner }: Facts): stri
 
 /** Notes about the rows and columns of tables that have no effect. */
 export function ignoredOf(facts: Facts): string[] {
-  return [...departuresOf(facts), ...facts.unreadColumns(), ...ignoredMarksNotes(facts.course, facts.marks)];
+  return [
+    ...departuresOf(facts),
+    ...facts.unreadColumns(),
+    ...facts.groupNotes(),
+    ...ignoredMarksNotes(facts.course, facts.marks),
+  ];
 }
 
 /** One note for each student who left and still has rows. */

@@ -14,6 +14,8 @@ export interface Enrollment {
   readonly students: readonly Student[];
   /** Those in the roster who have no login, and have not left. */
   readonly withoutLogin: readonly Unlinked[];
+  /** Those in both the roster and `left.csv`. */
+  readonly listedButLeft: readonly Student[];
   /** By current and earlier logins. */
   readonly byLogin: NameMap<Student>;
   readonly renames: Renames;
@@ -71,7 +73,8 @@ export function readEnrollment(
     !byLogin.has(login) &&
     currentName(renames, login, (name) => everEnrolled().has(name)) !== undefined;
   const withoutLogin = roster.unlinked.filter(({ keys }) => !keys.some((key) => left.has(key)));
-  return { students, withoutLogin, byLogin, renames, left, loginNow, isFormer };
+  const listedButLeft = roster.students.filter(({ login }) => !isCurrent(login));
+  return { students, withoutLogin, listedButLeft, byLogin, renames, left, loginNow, isFormer };
 }
 
 /** The roster at the time of a release. */

@@ -62,3 +62,18 @@ export function rosterGroups(
   });
   return { groups, notes };
 }
+
+/** A note for each lab in which groups.csv gives students other partners than the roster does. The groups' names may differ. */
+export function overruledGroups({ students, groups: titles }: Roster, listed: readonly Owner[]): string[] {
+  const logins = students.flatMap(({ login }) => (titles.has(login) ? login : []));
+  const byTitle = groupBy(logins, (login) => groupName(titles.get(login) ?? ''));
+  return [...groupBy(listed, ({ lab }) => lab)].flatMap(([lab, groups]) => {
+    const [first, ...others] = [...byTitle.values()].filter((team) => {
+      const members = groups.find((one) => one.members.includes(team[0]))?.members ?? [team[0]];
+      return members.toSorted().join() !== team.toSorted().join();
+    });
+    if (first === undefined) return [];
+    const who = `${first[0]}${others.length > 0 ? ' and others' : ''}`;
+    return `groups.csv gives ${who} other partners for ${lab} than the roster's column Groups; only groups.csv counts for this lab`;
+  });
+}

@@ -29,6 +29,12 @@ export interface Roster {
   readonly unlinked: readonly Unlinked[];
   /** Moodle's column "Groups", by login. */
   readonly groups: ReadonlyMap<string, string>;
+  /** A column with another name that seems to have groups. */
+  readonly otherGroupColumn?: string | undefined;
+  /** The lowercase logins of those whose role lets them read all repositories. */
+  readonly staff: readonly string[];
+  /** Classroom's column `github_id`, by lowercase login. */
+  readonly gitHubIds: ReadonlyMap<string, number>;
   /** About ignored rows and damaged ids. */
   readonly notes: readonly string[];
 }
@@ -109,6 +115,9 @@ function readClassroomRow(row: Row, identifier: string): Person {
   };
 }
 
+const STAFF_ROLES = ['ta', 'hta', 'assistant', 'teacher', 'instructor', 'staff'];
+const OTHER_GROUP_COLUMNS = ['group', 'group_name', 'team'];
+
 export function readRoster(table: Table, errors: ValidationErrors): Roster {
   const format = FORMATS.find(({ columns }) =>
     columns.every((name) => table.columns.includes(columnKey(name))),
@@ -119,12 +128,13 @@ export function readRoster(table: Table, errors: ValidationErrors): Roster {
         `${table.source}: column "login" is missing (columns: name, studentId, login, email, section)`,
       );
     }
-    return { students: [], unlinked: [], groups: new Map(), notes: [] };
+    return { students: [], unlinked: [], groups: new Map(), staff: [], gitHubIds: new Map(), notes: [] };
   }
   const hasRowPerAssignment = format.columns.includes('roster_identifier');
   const students: Student[] = [];
   const withoutLogin: UnlinkedRow[] = [];
   const groups = new Map<string, string>();
+  const gitHubIds = new Map<string, number>();
   const notes: string[] = [];
   const seen = new Map<string, string>();
   for (const row of table.rows) {
@@ -169,6 +179,7 @@ export function readRoster(table: Table, errors: ValidationErrors): Roster {
     }
     const group = row.cell('groups').normalize().replace(/\s+/g, ' ');
     if (group !== '') groups.set(read.login, group);
+    if (/^\d+$/.test(row.cell('github_id'))) gitHubIds.set(login, Number(row.cell('github_id')));
     students.push({
       name: read.name || read.login,
       studentId,
@@ -182,7 +193,19 @@ export function readRoster(table: Table, errors: ValidationErrors): Roster {
   }
   if (students.length === 0 && errors.length === 0)
     errors.push(`${table.workbook ?? 'roster.csv'} has no students`);
-  return { students, unlinked: unlinkedAmong(withoutLogin, seen), groups, notes };
+  const staff = table.rows
+    .filter((row) => STAFF_ROLES.includes(row.cell('role').toLowerCase()))
+    .map((row) => firstOf(row, 'login', 'github_username', 'username').toLowerCase());
+  const otherGroupColumn = OTHER_GROUP_COLUMNS.find((name) => table.columns.includes(columnKey(name)));
+  return {
+    students,
+    unlinked: unlinkedAmong(withoutLogin, seen),
+    groups,
+    otherGroupColumn,
+    staff,
+    gitHubIds,
+    notes,
+  };
 }
 
 type UnlinkedRow = Pick<Student, 'name' | 'studentId' | 'email' | 'source'>;
