@@ -49,7 +49,7 @@ function student() {
   const collect = async () => {
     const found = await collectOne(
       { github, token: '', org: 'course', lab, book: readBook(folder, course2020) },
-      'ada',
+      { owner: 'ada', members: ['ada'] },
       { name: 'lab1-ada', default_branch: 'main', clone_url: `file://${own}`, html_url: '' },
     );
     addLines(folder, found.lines);
@@ -64,6 +64,22 @@ function student() {
 }
 
 describe('collected pushes', () => {
+  it('include a deleted branch once it is squashed, and stay the same afterwards', async () => {
+    const { run, push, collect, listed } = student();
+    const a = push('a', -3);
+    run('checkout', '-qb', 'work');
+    const b = push('b');
+    listed.pushes.push({ commit: b, at: day(-2), isForced: false, otherBranch: 'work' });
+    run('checkout', '-q', 'main');
+    run('branch', '-D', 'work');
+    push('a', -1);
+    expect((await collect()).commits).toEqual([a]);
+    const squashed = push('b', 7);
+    const { commits, rows, text } = await collect();
+    expect([commits, rows[1].submittedAt]).toEqual([[a, b, squashed], day(-2)]);
+    expect((await collect()).text).toBe(text);
+  });
+
   it('include a force push back within a second, and a deleted lab, but not the starter code again', async () => {
     const { push, reset, collect } = student();
     const [a, b] = [push('a', 0), push('b', 0)];

@@ -216,6 +216,11 @@ export const CASES: Record<(typeof FINDING_KINDS)[number] | keyof typeof VARIANT
     clone: 'clones/ada',
     pushedAt: ON_TIME,
   }),
+  'merged-branch': {
+    ...rows(`3,ada,clones/ada,${B},${LATE},push,1`),
+    ...later(),
+    ...seen({ kind: 'merged-branch', name: 'work', commit: B, pushedAt: ON_TIME }),
+  },
   'lost-push': seen({ kind: 'lost-push', name: B }),
   'wrong-folder': seen({ kind: 'wrong-folder', name: 'src/a.ts', expected: 'skeletons/lab3' }),
   invitation: seen({ kind: 'invitation', name: 'ada', isExpired: true }),

@@ -7,6 +7,7 @@ import { needsGitHub, perform, undo } from '../../src/term/gradebook/remedies/ac
 import { commandOf } from '../../src/term/gradebook/remedies/command.ts';
 import { missingFields, offersOf } from '../../src/term/gradebook/remedies/offers.ts';
 import { describeScores, previewOf } from '../../src/term/gradebook/remedies/preview.ts';
+import { siteOf } from '../../src/term/pages/site.ts';
 import { UndoLog } from '../../src/term/report/undo-log.ts';
 import { folderWith, resultFiles, writeInto } from '../gradebook/folders.ts';
 import { runCommand } from '../run-command.ts';
@@ -28,6 +29,7 @@ import {
   termWith,
   VARIANTS,
 } from './cases.ts';
+import { Desk } from './desk.ts';
 import { wordsOf } from './words.ts';
 
 beforeEach(() => vi.setSystemTime(NOW));
@@ -139,6 +141,26 @@ describe('enter', () => {
     });
   const enter = (folder: string, words: string) =>
     runCommand(folder, 'enter', ...words.split(' '), '--lab', '3', '--private', folder);
+
+  it("offers one member's extension to the group, without her reason", async () => {
+    const folder = group();
+    const { stdout } = await enter(folder, 'extension --student ada --until 2020-03-20T12:00 --reason ill');
+    expect(stdout).toMatch(/keep their deadline: bob.*personal extension of ada/s);
+    const forAll = await runCommand(folder, ...wordsOf(/whole group:\n +(.*)/.exec(stdout)[1]));
+    expect(forAll.stdout).not.toMatch(/keep their|personal/);
+    expect(termIn(folder).book.extensions).toMatchObject([
+      { login: 'ada', reason: 'ill' },
+      { login: 'bob', until: '2020-03-20T12:00', reason: 'Extended for the whole group' },
+    ]);
+  });
+
+  it('makes the same offer on the pages', () => {
+    const folder = group();
+    const desk = new Desk(folder).send({ action: 'extension', until: '2020-03-20T12:00' });
+    expect(desk.takeActivity().message).toContain('keep their deadline: bob');
+    const page = siteOf(termIn(folder), '', { isServed: true }).get('submissions/lab3-north.html')();
+    expect(page).toContain('Extend it for the whole group</button>');
+  });
 
   it('offers one remedy to a whole group, and shows its effect', () => {
     const folder = group();

@@ -112,6 +112,10 @@ describe('an attempt', () => {
     expect(await run()).toMatchObject({ exitCode: 2, stderr: expect.stringContaining('already approved') });
   });
 
+  it('is refused with the commands that fetch missing work', () => {
+    expect(() => setUp().give('Cleo', 'lab3', 'approved')).toThrow(/collect.*batch --lab 3 --student Cleo/);
+  });
+
   const FAILED = 'ada,lab1,not-approved';
   it.each([
     ['needs no approval', 'ada', 'lab2', []],

@@ -1,15 +1,18 @@
 import { createInterface } from 'node:readline';
 
 /**
- * Asks yes or no. Without a terminal, the answer is no. `option` agrees instead, if any does. Ctrl+D says no, and Ctrl+C ends the command,
- * as it does at any other time.
+ * Asks yes or no. Undefined for any other answer, for Ctrl+D, and without a terminal. `option` agrees instead, if any does.
+ * Ctrl+C ends the command, as it does at any other time.
  */
-export async function askInTerminal(question: string, option: string | null = '--yes'): Promise<boolean> {
+export async function askInTerminal(
+  question: string,
+  option: string | null = '--yes',
+): Promise<boolean | undefined> {
   if (!process.stdin.isTTY) {
     if (option !== null) console.log(`${question} Add ${option} to agree without a terminal.`);
-    return false;
+    return undefined;
   }
-  if (process.stdin.readableEnded) return false;
+  if (process.stdin.readableEnded) return undefined;
   const terminal = createInterface({ input: process.stdin, output: process.stdout });
   const answer = await new Promise<string | undefined>((resolve) => {
     terminal.once('close', () => resolve(undefined));
@@ -22,5 +25,6 @@ export async function askInTerminal(question: string, option: string | null = '-
   });
   terminal.close();
   if (answer === undefined) console.log('');
-  return /^y(es)?$/i.test(answer?.trim() ?? '');
+  const word = answer?.trim() ?? '';
+  return /^(y|yes|n|no)$/i.test(word) ? /^y/i.test(word) : undefined;
 }

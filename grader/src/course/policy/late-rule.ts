@@ -42,3 +42,10 @@ export function lateRuleOf(course: Course, lab: string): LateRule | undefined {
 export function canFailByDays(course: Course, lab: string): boolean {
   return (lateRuleOf(course, lab)?.fails ?? 'never') !== 'never';
 }
+
+/** Whether the score or verdict of a late lab depends on the free days that the earlier labs leave. */
+export function dependsOnEarlierLabs(course: Course, lab: string): boolean {
+  const { free, mode } = course.slipDays;
+  const costsScore = mode === 'lab-score' && costOfExtraDay(course) !== undefined;
+  return free > 0 && (costsScore || canFailByDays(course, lab));
+}

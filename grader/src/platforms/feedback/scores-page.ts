@@ -5,6 +5,7 @@
  * `released-lab.ts` says what has been released, and `lab-grade-section.ts` explains the lab grade. What a whole group may
  * read is in `lab-pages.ts`. Students without a repository of their own get their page from `personal-files.ts`.
  */
+
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { plainTime } from '../../course/policy/dates.ts';
 import { isPractice } from '../../course/policy/grades/lab-grade.ts';
@@ -13,6 +14,7 @@ import { type LedgerLine, slipLedger } from '../../course/policy/ledger.ts';
 import { escapeInline } from '../../feedback/formats/markdown-text.ts';
 import { counted } from '../../plain-text.ts';
 import { runningUntil } from '../../term/gradebook/age/moments.ts';
+import { editedRules } from '../../term/gradebook/age/rules.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import { formatScore, releasedVerdict } from '../../term/gradebook/scores/score.ts';
 import { releasedDetails, scoreDetails } from '../../term/gradebook/scores/score-details.ts';
@@ -62,6 +64,7 @@ function releasedSection(book: Book, student: StudentEntry, released: readonly R
   const passed = released.flatMap(({ lab: { score }, release: { lab } }) =>
     releasedVerdict(book.course, lab, score) === 'passed' ? labName(lab) : [],
   );
+  const scores = new Map(released.map(({ release, score }) => [release.lab, score]));
   const exam = decisiveExam(book.adjustments.filter(({ login }) => login === student.student.login));
   return [
     '## Released scores',
@@ -78,7 +81,7 @@ function releasedSection(book: Book, student: StudentEntry, released: readonly R
       ]),
     ),
     ...(exam === undefined ? [] : ['', `Oral exam: ${exam.outcome}. ${escapeInline(exam.comment)}`.trim()]),
-    ...labGradeSection(book.course, new Map(released.map(({ release, score }) => [release.lab, score]))),
+    ...(editedRules(book).isLabPartWaiting ? [] : labGradeSection(book.course, scores)),
     ...(changes.length === 0 ? [] : ['', '## Changes since the first release', '', ...changes]),
   ].join('\n');
 }

@@ -10,6 +10,7 @@ import { Rational } from '../../course/policy/rational.ts';
 import { freeDaysUsed } from '../../course/policy/what-if/repairs.ts';
 import { formatDate } from '../../course/rules/rules.ts';
 import { counted } from '../../plain-text.ts';
+import { editedRules, waitsForRules } from '../../term/gradebook/age/rules.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import type { StudentEntry, StudentLabEntry } from '../../term/gradebook/term.ts';
 import { hasOffer } from '../../term/status/last-chance.ts';
@@ -26,6 +27,7 @@ export const LOST_TO_DAYS: Readonly<Record<Known['lost'], readonly string[]>> = 
 
 /** Paragraphs of Markdown. */
 export function standingSection(book: Book, student: StudentEntry): string[] {
+  if (editedRules(book).isLabPartWaiting) return verdictsOnly(book, student);
   const known = knownTo(book, student);
   return [
     ...outcomeText(book, student, known).map((text) => `**${text}**`),
@@ -34,6 +36,18 @@ export function standingSection(book: Book, student: StudentEntry): string[] {
     deadlineList(book, student),
     [...daysText(book.course, known.grade), ...caveats(book, student)].join(' '),
   ].filter((text) => text !== '');
+}
+
+/** What holds whether or not an edit of the rules applies to this term. */
+function verdictsOnly(book: Book, student: StudentEntry): string[] {
+  const verdicts = student.labs.flatMap((one) => {
+    const notice = waitsForRules(book, one.work.lab) ? undefined : noticeOf(book, one);
+    return notice ? verdictText(book, one, notice, knownTo(book, student)) : [];
+  });
+  return [
+    ...verdicts,
+    'We are reviewing a change to the dates or rules. Your deadlines and the costs of a repair follow after that, but late days still count.',
+  ];
 }
 
 function labBlocks(book: Book, student: StudentEntry, one: StudentLabEntry): string[] {

@@ -80,18 +80,20 @@ const Issue = z.looseObject({
 });
 export type Issue = z.infer<typeof Issue>;
 
-/** A push to the default branch. */
 export interface PushEvent {
   /** The new head of the branch. */
   readonly commit: string;
   readonly at: string;
   readonly isForced: boolean;
+  /** Undefined for the default branch. */
+  readonly otherBranch?: string | undefined;
   /** The account that pushed. Unlike the author of a commit, it can't be forged. */
   readonly actor?: User | undefined;
 }
 
 /** The label of issues that ask for a regrade. */
 export const REGRADE = 'regrade';
+const HEADS = 'refs/heads/';
 const RULESET = 'Keep the history of submissions';
 
 /** What the commands ask of GitHub. A method throws `Refused` if GitHub refuses, unless it says otherwise. */
@@ -312,28 +314,31 @@ export class GitHub {
     await this.closeIssue(org, repo, issue);
   }
 
-  /** All pushes to the default branch, oldest first. Undefined if they are not available. */
+  /** The pushes to the default branch, or to all branches including deleted ones, oldest first. Undefined if they are not available. */
   async pushes(
     org: string,
     { name, default_branch: branch }: Repository,
+    branches: 'default' | 'all' = 'default',
   ): Promise<readonly PushEvent[] | undefined> {
-    const ref = `refs/heads/${branch}`;
+    const ref = HEADS + branch;
     const target = { owner: org, repo: name };
     const all = await unless(
       [403, 404],
       this.#api.list(Activity, 'GET /repos/{owner}/{repo}/activity', {
         ...target,
         direction: 'asc',
-        ref,
+        ...(branches === 'default' && { ref }),
       }),
     );
     return all
-      ?.filter((one) => one.ref === ref && !/^0+$/.test(one.after))
-      .map(({ after, timestamp, activity_type: type, actor }) => ({
+      ?.filter((one) => (branches === 'all' ? one.ref.startsWith(HEADS) : one.ref === ref))
+      .filter((one) => !/^0+$/.test(one.after))
+      .map(({ after, timestamp, activity_type: type, actor, ref: own }) => ({
         commit: after,
         at: toUtc(timestamp),
         isForced: type === 'force_push',
         actor: actor ?? undefined,
+        otherBranch: own === ref ? undefined : own.slice(HEADS.length),
       }))
       .sort((a, b) => a.at.localeCompare(b.at));
   }

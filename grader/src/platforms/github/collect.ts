@@ -118,6 +118,27 @@ export async function collectLabs(
   return needsReview;
 }
 
+/** Adds the submissions of one student or group. The lab doesn't count as collected, so nobody else seems to lack work. */
+export async function collectSubmissions(
+  access: Access,
+  organization: Organization,
+  book: Book,
+  lab: Lab,
+  owner: string,
+): Promise<void> {
+  const { github } = access;
+  const org = organization.organization;
+  const all = await locate(github, organization, await github.repositories(org), book, lab.manifest.id);
+  const located = all.find((one) => one.owner === owner);
+  if (located?.repository === undefined) return;
+  const { lines, notes } = await collectOne({ ...access, org, lab, book }, located, located.repository);
+  for (const note of notes) console.log(plainText(note));
+  addLines(
+    book.folder,
+    lines.map((line) => withStoredOwner(book, line)),
+  );
+}
+
 function isSameRequests(a: readonly RegradeRequest[], b: readonly RegradeRequest[]): boolean {
   const asOnGitHub = ({ otherRequestAt: _, ...request }: RegradeRequest): RegradeRequest => request;
   return isDeepStrictEqual(a.map(asOnGitHub), b.map(asOnGitHub));
@@ -226,12 +247,16 @@ async function collectOwner(
 
 type Work = Pick<Found, 'lines' | 'needsReview' | 'snapshot'> & { readonly observed: readonly Observation[] };
 
-async function fetchWork(
-  inspection: Inspection,
-  { owner, others }: Located,
-  repository: Repository,
-): Promise<Work> {
-  const { notes, lost, branches, fetchError, ...work } = await collectOne(inspection, owner, repository);
+async function fetchWork(inspection: Inspection, located: Located, repository: Repository): Promise<Work> {
+  const { owner, others } = located;
+  const {
+    notes,
+    lost,
+    branches,
+    merges = [],
+    fetchError,
+    ...work
+  } = await collectOne(inspection, located, repository);
   for (const note of notes) console.log(plainText(note));
   const observed = lost.map(
     ({ commit, at }): Observation => ({ kind: 'lost-push', name: commit, pushedAt: at }),
@@ -240,7 +265,7 @@ async function fetchWork(
   if (fetchError === undefined)
     observed.push(...(await findStrayWork(inspection, owner, repository, others, commits, branches)));
   else observed.push({ kind: 'unfetchable', name: repository.name });
-  return { ...work, observed };
+  return { ...work, observed: [...observed, ...merges] };
 }
 
 /** The work in a repository that hasn't changed. The owner's other repositories may have. */
@@ -254,7 +279,7 @@ async function recallWork(
   );
   const commits = lines.map(({ commit }) => commit);
   const observed = [
-    ...before.filter(({ kind }) => kind === 'other-branch' || kind === 'wrong-folder'),
+    ...before.filter(({ kind }) => ['other-branch', 'wrong-folder', 'merged-branch'].includes(kind)),
     ...(await findStrayWork(inspection, owner, repository, others, commits)),
   ];
   return { lines, needsReview: false, observed };

@@ -66,7 +66,7 @@ export function rememberOrganization(
     changeFolder(folder, () => writeJson(join(folder, FILE), found));
 }
 
-function rememberedOrganization(folder: string): Organization | undefined {
+export function rememberedOrganization(folder: string): Organization | undefined {
   const path = join(folder, FILE);
   return existsSync(path) ? readJson(path, Organization) : undefined;
 }

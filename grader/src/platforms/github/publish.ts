@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { GitError } from '../../git.ts';
 import { counted } from '../../plain-text.ts';
+import { waitsForRules } from '../../term/gradebook/age/rules.ts';
 import { strayAccess } from '../../term/gradebook/book/access.ts';
 import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
 import { homeOf, recordPublished } from '../../term/status/published.ts';
@@ -48,6 +49,7 @@ export async function publishLabs(
     const readers = new Set(all.flatMap(({ work }) => work.members));
     const owners = all
       .filter((one) => (labs.includes(one.work.lab) || homes.has(one.work)) && isWanted(one))
+      .filter(({ work }) => !waitsForRules(term.book, work.lab))
       .filter(({ work }) => {
         const others = [...readers].filter((login) => !work.members.includes(login));
         if (others.length > 0)

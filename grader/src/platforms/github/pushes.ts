@@ -7,13 +7,17 @@ import { GitError } from '../../git.ts';
 import { wantedOf } from '../../submissions/overlay.ts';
 import { starterHistory } from '../../submissions/starter-history.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
+import type { Observation } from '../../term/gradebook/tables/collected.ts';
+import type { Owner } from '../../term/gradebook/tables/owners.ts';
 import { compareRows, isFromPlatform, pushHistory } from '../../term/gradebook/tables/push-history.ts';
 import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
 import { studentLogin } from './accounts.ts';
 import { type Branch, unmergedBranches } from './branches.ts';
 import type { PushEvent, Repository, User } from './client.ts';
 import { Clone } from './clone.ts';
+import { FEEDBACK_BRANCHES } from './feedback-branch.ts';
 import { fetchedHeads, type Head } from './heads.ts';
+import { findMerges } from './merges.ts';
 import type { Access } from './organization.ts';
 import { isTemplate, Starter } from './starter.ts';
 import { type Version, type VersionFile, versionAt } from './versions.ts';
@@ -36,6 +40,8 @@ interface Collected {
   /** Undefined if the repository changed while it was collected. */
   readonly snapshot?: Snapshot | undefined;
   readonly fetchError?: string;
+  /** Late merges that didn't keep the time of their branch. */
+  readonly merges?: readonly Observation[];
   /** Pushes whose commit was removed before it could be collected. */
   readonly lost: readonly Pick<PushEvent, 'commit' | 'at'>[];
 }
@@ -65,11 +71,11 @@ export function clonePath({ manifest }: Lab, owner: string): string {
 
 /**
  * Fetches the repository of `owner` and lists the submissions of a lab: each push to the default branch that changed the student's
- * files, even back to an earlier version of their work.
+ * files, even back to an earlier version of their work. `merges.ts` says when a push to another branch is one too.
  */
 export async function collectOne(
   inspection: Inspection,
-  owner: string,
+  { owner, members }: Omit<Owner, 'lab'>,
   repository: Repository,
 ): Promise<Collected> {
   const { github, org, lab, book, token } = inspection;
@@ -79,25 +85,24 @@ export async function collectOne(
   try {
     const clone = new Clone(join(book.folder, place.repository), url, token);
     const head = clone.fetchBranch(url, repository.default_branch);
-    const events = await github.pushes(org, repository);
-    const read = (commit: string): Version | undefined =>
-      clone.fetchCommit(url, commit) ? versionAt(clone, commit, lab) : undefined;
+    const all = await github.pushes(org, repository, 'all');
+    const events = all?.filter(({ otherBranch }) => otherBranch === undefined);
+    const versions = new Map<string, Version | undefined>();
+    const read = (commit: string): Version | undefined => {
+      if (!versions.has(commit))
+        versions.set(commit, clone.fetchCommit(url, commit) ? versionAt(clone, commit, lab) : undefined);
+      return versions.get(commit);
+    };
     let starter = Starter.of(starterHistory(lab, book.folder));
     const [first] = events ?? [];
     if (first && repository.created_at && !isByStudent(book, first)) {
       const version = read(first.commit);
       if (version && isTemplate(repository, first, clone, version)) starter = starter.with(version);
     }
-    const found =
-      head === undefined
-        ? { ...NOTHING, notes: [`${owner}: the repository is empty`] }
-        : submissionsAmong(
-            await findPushes(inspection, place, repository, clone, head, events),
-            inspection,
-            owner,
-            starter,
-            read,
-          );
+    const pushes = head && (await findPushes(inspection, place, repository, clone, head, events));
+    const found = pushes
+      ? submissionsOnAllBranches(pushes, all ?? [], inspection, { place, members }, starter, read)
+      : { ...NOTHING, notes: [`${owner}: the repository is empty`] };
     const branches = unmergedBranches(clone, url, head, lab, starter, found.lines);
     const heads = fetchedHeads(join(book.folder, place.repository));
     const isSteady = heads && heads.find(({ name }) => name === repository.default_branch)?.commit === head;
@@ -185,6 +190,45 @@ function merge(
         return { ...push, sequence };
       }),
   );
+}
+
+function submissionsOnAllBranches(
+  pushes: readonly Pushed[],
+  all: readonly PushEvent[],
+  inspection: Inspection,
+  { place, members }: { readonly place: Place; readonly members: readonly string[] },
+  starter: Starter,
+  read: (commit: string) => Version | undefined,
+): Omit<Collected, 'branches'> {
+  const { book } = inspection;
+  // The rows that earlier merges added are not part of the default branch's history.
+  const stored = pushes.filter(({ commit, submittedAt }) => {
+    const same = all.filter((one) => one.commit === commit && one.at === submittedAt);
+    return same.length > 0 && same.every(({ otherBranch }) => otherBranch !== undefined);
+  });
+  const own = pushes.filter((push) => !stored.includes(push));
+  const found = submissionsAmong(own, inspection, place.owner, starter, read);
+  const workAt = (commit: string): string | undefined => {
+    const version = read(commit);
+    // A commit that is gone may have had any work.
+    if (version === undefined) return commit;
+    return starter.covers(version) ? undefined : version.files;
+  };
+  const events = all.filter(
+    (one) => !FEEDBACK_BRANCHES.includes(one.otherBranch ?? '') || isByStudent(book, one),
+  );
+  const { punctual, observed } = findMerges(
+    book,
+    { ...place, members },
+    { events, lines: found.lines, workAt },
+  );
+  const added = punctual.map(({ commit, at }): SubmissionLine => {
+    // A number of its own would renumber the later pushes.
+    const sequence = own.findLast(({ submittedAt }) => submittedAt < at)?.sequence ?? 0;
+    return { ...place, commit, submittedAt: at, timeSource: 'push', sequence };
+  });
+  const merged = [...stored, ...added].map((line) => ({ ...line, codeHash: read(line.commit)?.codeHash() }));
+  return { ...found, lines: [...merged, ...found.lines], merges: observed };
 }
 
 /** `read` returns undefined for a commit that no longer exists. */

@@ -3,6 +3,7 @@ import { needsApproval } from '../../course/policy/approval.ts';
 import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { counted, plainText } from '../../plain-text.ts';
+import { dueAt } from '../gradebook/age/moments.ts';
 import { whyNotEnough } from '../gradebook/attention/approvals.ts';
 import { approvalSummary, formatApproval } from '../gradebook/scores/verdict.ts';
 import type { LabEntry, OwnerEntry, StudentLabEntry } from '../gradebook/term.ts';
@@ -80,6 +81,7 @@ export function ApprovalCard({ view, owner }: { readonly view: View; readonly ow
   const { work, labs: members } = owner;
   if (!needsApproval(view.term.book.course, work.lab)) return null;
   const isOpen = members.some(canAttempt);
+  const isEarly = Date.parse(view.term.book.now) <= dueAt(view.term.book.course, work.lab);
   return (
     <>
       <h2 id="approval">Approval</h2>
@@ -88,7 +90,10 @@ export function ApprovalCard({ view, owner }: { readonly view: View; readonly ow
           {members.map((member) => (
             <Attempts view={view} member={member} />
           ))}
-          {isOpen && !view.isServed && (
+          {isOpen && isEarly && (
+            <p>The lab isn’t due yet. For work on GitHub, this command first fetches the latest push:</p>
+          )}
+          {isOpen && (isEarly || !view.isServed) && (
             <pre>{commandLine('approve', `--student ${work.owner} --lab ${labNumber(work.lab)}`)}</pre>
           )}
         </header>

@@ -6,6 +6,7 @@ import { formatVersion, idOfRow, rowName, versionName } from '../gradebook/atten
 import type { Book, OwnerWork } from '../gradebook/book/book.ts';
 import type { Step, Values } from '../gradebook/remedies/action.ts';
 import { ACTIONS } from '../gradebook/remedies/actions.ts';
+import { groupExtension } from '../gradebook/remedies/favors.ts';
 import type { Offer } from '../gradebook/remedies/offers.ts';
 import { basisOfStep } from '../gradebook/remedies/seen-facts.ts';
 import { sameName } from '../names.ts';
@@ -100,6 +101,7 @@ export function Decisions({ view, work, login }: DecisionsProps) {
               <span class="who">{login === undefined ? plainText(step.name) : labName(step.lab)}</span>
               <span>{plainText(text)}</span>
               {view.isServed && <RemedyForm view={view} offer={step} />}
+              <GroupExtension view={view} decision={step} />
             </li>
           ))}
         </ul>
@@ -113,6 +115,16 @@ export function Decisions({ view, work, login }: DecisionsProps) {
           />
         ))}
     </>
+  );
+}
+
+function GroupExtension({ view, decision }: { readonly view: View; readonly decision: Step }) {
+  const group = groupExtension(view.term.book, { ...decision, values: { until: decision.values.until } });
+  if (group === undefined) return null;
+  return (
+    <div class="commands">
+      <span class="warn">{plainText(group.text)}</span> <RemedyForm view={view} offer={group.offer} />
+    </div>
   );
 }
 

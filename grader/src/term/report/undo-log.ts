@@ -7,6 +7,7 @@ import type { Book } from '../gradebook/book/book.ts';
 import type { Step } from '../gradebook/remedies/action.ts';
 import { canUndo, needsGrading, perform, undo } from '../gradebook/remedies/actions.ts';
 import type { Edit } from '../gradebook/remedies/edit.ts';
+import { groupExtension } from '../gradebook/remedies/favors.ts';
 import { describeScores } from '../gradebook/remedies/preview.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
 import type { Activity, Change } from '../pages/frame/activity.tsx';
@@ -77,6 +78,7 @@ export class UndoLog {
       if (!isGrading) this.#message = 'Nothing was changed: this is already recorded or settled.';
       return;
     }
+    if (step?.type === 'extension') this.#message = groupExtension(book, step)?.text;
     if (step?.type === 'release')
       this.#message = `Released, but students don't see it yet. \`${commandLine('deadline')}\` publishes it.`;
     const [name, lab] = [fieldOf(form, 'owner'), fieldOf(form, 'lab')];

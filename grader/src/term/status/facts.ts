@@ -11,6 +11,8 @@ import { examinedLabs, examineeOf } from '../exam/room/queue.ts';
 import { isPrepared } from '../exam/room/readiness.ts';
 import { unreleased } from '../gradebook/actions/release.ts';
 import { checkpointsOf, dueAt, freeUntil } from '../gradebook/age/moments.ts';
+import type { RuleChange } from '../gradebook/age/rule-changes.ts';
+import { editedRules, waitsForRules } from '../gradebook/age/rules.ts';
 import type { Unseen } from '../gradebook/age/sources.ts';
 import { isUnderway, knowsItsAge, seenIn, sourcesOf } from '../gradebook/age/sources.ts';
 import { canBeSettled } from '../gradebook/attention/finding.ts';
@@ -36,6 +38,8 @@ export interface TermFacts {
   readonly usesGitHub: boolean;
   readonly hasEarlyVerdict: boolean;
   readonly hasWarnings: boolean;
+  /** The edits of labs/course.json that staff haven't decided about. */
+  readonly ruleChanges: readonly RuleChange[];
   /** The gaps of the roster that keep the term from being final. */
   readonly gapCount: number;
   readonly withdrawals: readonly Step[];
@@ -65,6 +69,7 @@ export interface LabFacts {
   /** An earlier download came with `--times`. */
   readonly hadTimes: boolean;
   readonly lacksGroups: boolean;
+  readonly waitsForRules: boolean;
   /** Earlier releases didn't record what they published, and collecting comes first. */
   readonly knowsPages: boolean;
   readonly entries: readonly EntryFacts[];
@@ -138,6 +143,7 @@ function termFacts(term: Term): TermFacts {
       )
         ? 0
         : gaps.length,
+    ruleChanges: editedRules(book).undecided,
     withdrawals: toWithdraw(book),
     labs,
     students: term.students.map((entry) => ({
@@ -196,6 +202,7 @@ function labFacts(term: Term, { id, deadline, release, owners }: LabEntry): LabF
       sources.includes('download') &&
       readUploads(book.folder).uploads.some(({ lab, times }) => lab === id && times.length > 0),
     lacksGroups: lacksGroups(book, id),
+    waitsForRules: waitsForRules(book, id),
     knowsPages: knowsItsAge(book) || own.every(({ awaited }) => awaited === undefined),
     entries: own.map((one) =>
       entryFacts(book, one, {

@@ -2,6 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { recordedAt } from '../../course/policy/recorded-order.ts';
+import { editedRules } from '../gradebook/age/rules.ts';
 import { seenIn } from '../gradebook/age/sources.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import { isArchive } from '../gradebook/folder/folder-format.ts';
@@ -29,8 +30,15 @@ export function newsFor(term: Term, entry: OwnerEntry): Audience | undefined {
   const audience = audienceOf(term.book, entry);
   if (audience === undefined) return undefined;
   const heard = heardBy(term, entry, audience);
-  const topics = audience.topics.filter((one) => !heard.includes(stampOf(one)));
+  const topics = audience.topics.filter(
+    (one) => !heard.includes(stampOf(one)) && !dependsOnEdit(term.book, one),
+  );
   return topics.length === 0 || isArchive(term.book.folder) ? undefined : { ...audience, topics };
+}
+
+function dependsOnEdit(book: Book, { lab, kind }: Topic): boolean {
+  const { waitingLabs, isLabPartWaiting } = editedRules(book);
+  return waitingLabs.includes(lab) || (isLabPartWaiting && (kind === 'last-chance' || kind === 'deadline'));
 }
 
 /** The line for `seen.jsonl` after `announced` was posted. */

@@ -12,6 +12,8 @@ type Waiting = EntryFacts & { readonly awaited: Unseen };
 /** The most urgent first. A lab that `isNamed` with `--lab` is released without waiting, and all its pages are written again. */
 export function labSteps(term: TermFacts, lab: LabFacts, isNamed = false): Step[] {
   const behind = behindIn(term, lab);
+  const toUpdate = lab.dueAt < term.now ? [...toFetch(term, lab, behind), ...toGrade(term, lab)] : [];
+  if (lab.waitsForRules) return toUpdate.sort(byUrgency);
   // A release now would tell students about work that is known to be out of date.
   const lacksWork = behind.some(
     (one) => one.awaited.source !== 'github' && !one.isReleased && !one.isHeldBack,
@@ -21,7 +23,7 @@ export function labSteps(term: TermFacts, lab: LabFacts, isNamed = false): Step[
   const canPagesWait = !lab.knowsPages || (lacksWork && !lab.isReleased);
   const pages = stepsFor('publish', lab, (one) => isNamed || one.isUnpublished);
   return [
-    ...(lab.dueAt < term.now ? [...toFetch(term, lab, behind), ...toGrade(term, lab)] : []),
+    ...toUpdate,
     ...stepsFor('release', lab, (one) => canRelease && one.isUnreleased),
     ...stepsFor('tell', lab, (one) => one.isUntold),
     ...(canPagesWait ? pages.map(asRoutine) : pages),

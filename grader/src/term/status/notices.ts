@@ -8,6 +8,7 @@ import { lastInstant } from '../../course/policy/lateness.ts';
 import { isBy, lastPushed, type Submission } from '../../course/policy/submissions.ts';
 import { isLostToDays, repairAt, supposedPush } from '../../course/policy/what-if/repairs.ts';
 import { dueAt } from '../gradebook/age/moments.ts';
+import { editedRules } from '../gradebook/age/rules.ts';
 import { isUnderway } from '../gradebook/age/sources.ts';
 import type { Finding } from '../gradebook/attention/finding.ts';
 import type { FindingKind } from '../gradebook/attention/kinds.ts';
@@ -154,7 +155,8 @@ export function knownTo(book: Book, student: StudentEntry): Known {
       work.set(one.work.lab, { submissions: knownWork(book, one, isCharged(one)), choice: undefined });
     const record = { ...all, work, adjustments };
     const { grade } = labResultsOf(book.course, record);
-    return { record, grade, lost: isLostToDays(book.course, grade) ? 'yes' : 'no' };
+    const isLost = isLostToDays(book.course, grade) && !editedRules(book).isLabPartWaiting;
+    return { record, grade, lost: isLost ? 'yes' : 'no' };
   };
   const isDecided = (one: StudentLabEntry): boolean =>
     isVerdict(noticeOf(book, one)) &&

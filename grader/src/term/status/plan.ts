@@ -37,12 +37,15 @@ export function planOf(term: TermFacts): Plan {
   const steps = term.labs.flatMap((lab) => labSteps(term, lab));
   const isFinal =
     term.gapCount === 0 &&
+    term.ruleChanges.length === 0 &&
     term.students.every(({ lacks }) => lacks === undefined) &&
     !term.labs.some(({ entries }) => entries.some((one) => one.isDisputed));
   if (term.isArchive) return { steps, isFinal, next: [stepOf(isFinal ? 'done' : 'archive-again')], also: [] };
 
   const [watches, handOuts] = [toWatch(term), toHandOut(term)];
+  const rules = term.ruleChanges.length > 0 ? [stepOf('settle-rules')] : [];
   const queue = [
+    ...rules,
     ...watches,
     ...steps.filter((step) => !step.isRoutine && !isStuck(step)),
     ...(steps.some(isStuck) ? [{ ...stepOf('retry'), at: endOfDay(term.now, term.timeZone) }] : []),
@@ -58,6 +61,7 @@ export function planOf(term: TermFacts): Plan {
 
   const areLabsOver = queue.every((step) => kindOf(step) === 'enter' || step.task === 'retry');
   const chores = [
+    ...rules,
     // A verdict is told by a page, so both fail together.
     ...steps.filter((step) => isStuck(step) && step.task !== 'tell'),
     ...term.withdrawals,

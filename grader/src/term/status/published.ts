@@ -1,6 +1,7 @@
 /** Whether students' pages show the last release, and today's verdicts and costs. */
 
 import { hashJson } from '../../course/checks-hash.ts';
+import { editedRules } from '../gradebook/age/rules.ts';
 import { hasRepository, seenIn, sourcesOf } from '../gradebook/age/sources.ts';
 import { answersTo, requestsOf } from '../gradebook/book/answers.ts';
 import type { Book, OwnerWork } from '../gradebook/book/book.ts';
@@ -132,6 +133,9 @@ function hasNotices(book: Book, { work, members, labs }: OwnerEntry): boolean {
   return shown.some(({ awaited }) => awaited) && shown.some((one) => one.release || noticeOf(book, one));
 }
 
+/** Ends the hash of pages that left out what depends on an edit of the rules. They are written again after the answer. */
+const PARTIAL = '-partial';
+
 function newLines(term: Term, entry: OwnerEntry): Seen[] {
   const { book } = term;
   const { lab, owner } = entry.work;
@@ -139,10 +143,14 @@ function newLines(term: Term, entry: OwnerEntry): Seen[] {
     ['pages', pagesHash(term, entry)],
     ['notices', hasNotices(book, entry) ? noticesHash(book, entry) : undefined],
   ] as const;
+  const { isLabPartWaiting } = editedRules(book);
+  const lines = seenIn(book)
+    .of(lab, owner)
+    .filter(({ hash }) => isLabPartWaiting || !hash?.endsWith(PARTIAL));
   return hashes.flatMap(([what, hash]) =>
-    hash === undefined || isRecorded(book, entry.work, what, hash)
+    hash === undefined || lines.some((line) => line.what === what && line.hash?.startsWith(hash))
       ? []
-      : { lab, what, owner, at: book.now, hash },
+      : { lab, what, owner, at: book.now, hash: isLabPartWaiting ? hash + PARTIAL : hash },
   );
 }
 

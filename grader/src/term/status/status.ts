@@ -71,6 +71,7 @@ function countOwners({ entries }: LabFacts, fits: (one: EntryFacts) => boolean):
 }
 
 function summaryOf(term: TermFacts, lab: LabFacts, steps: readonly Step[]): string {
+  if (lab.waitsForRules) return 'waits for your answer about the rules';
   if (term.now <= lab.dueAt && lacksRepositories(term, lab)) return 'not handed out';
   const own = steps.filter((step) => step.lab === lab.lab && !step.isRoutine);
   // The run that prints the table does these next, so they would hide the state of the lab.

@@ -1,8 +1,10 @@
 /** The words and commands for the steps of a plan. */
 
+import { FILE } from '../../course/course-here.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { quote } from '../../course/shell-text.ts';
 import { counted } from '../../plain-text.ts';
+import { formatChange } from '../gradebook/age/rule-changes.ts';
 import type { LabFacts, TermFacts } from './facts.ts';
 import { lacksRepositories } from './lab-plan.ts';
 import type { NextStep } from './next-step.ts';
@@ -63,6 +65,8 @@ export function taskText(term: TermFacts, job: Job): string {
       return `publish ${counted(owners.length, 'page')}`;
     case 'archive-again':
       return 'finish the term in its own folder, and make a new archive';
+    case 'settle-rules':
+      return `say in a terminal whether the edit of ${FILE} applies to this term (${term.ruleChanges.map(formatChange).join('; ')})`;
     case 'fetch-again':
       return `fetch the work of ${someNames(owners)} again, or say that no more will come`;
     case 'decide':
@@ -146,6 +150,8 @@ function commandsFor(term: TermFacts, step: Step, labs: readonly LabFacts[]): Co
     case 'archive-again':
     case 'done':
       return [];
+    case 'settle-rules':
+      return [DEADLINE];
     case 'fetch-again':
       return [DEADLINE, ...step.owners.flatMap((owner) => complete(` --student ${quote(owner)}`))];
     case 'connect':

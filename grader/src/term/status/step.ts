@@ -13,6 +13,7 @@ const TASKS = {
   publish: 'update',
   'archive-again': 'update',
 
+  'settle-rules': 'decide',
   'fetch-again': 'decide',
   decide: 'decide',
   unblock: 'decide',

@@ -79,6 +79,7 @@ function planOn(day: number, given: Given = {}) {
     usesGitHub: true,
     hasEarlyVerdict: true,
     hasWarnings: false,
+    ruleChanges: [],
     gapCount: 0,
     withdrawals: [],
     labs: [

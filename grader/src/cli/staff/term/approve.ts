@@ -1,12 +1,20 @@
+import { readLab } from '../../../course/catalogue.ts';
+import { needsApproval } from '../../../course/policy/approval.ts';
+import { labNumber } from '../../../course/policy/lab-id.ts';
 import { now } from '../../../files/times.ts';
 import { plainText } from '../../../plain-text.ts';
+import { connect, rememberedOrganization } from '../../../platforms/github/organization.ts';
 import { openAnomalies } from '../../../term/gradebook/actions/confirm.ts';
 import { decide } from '../../../term/gradebook/actions/decide.ts';
-import { openBook } from '../../../term/gradebook/book/book.ts';
+import { dueAt } from '../../../term/gradebook/age/moments.ts';
+import { sourcesOf } from '../../../term/gradebook/age/sources.ts';
+import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
+import { subjectsOf } from '../../../term/gradebook/remedies/action.ts';
 import { formatScore, releasedScore } from '../../../term/gradebook/scores/score.ts';
 import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
 import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
+import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, flag, text } from '../../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../../parsing/options.ts';
 
@@ -24,10 +32,12 @@ export const APPROVE_COMMAND: Command = command({
     by: BY,
     private: PRIVATE,
   }),
-  run: ({ student, lab: number, reject, reason = '', note, commit = '', by, private: named }) => {
+  run: async ({ student, lab: number, reject, reason = '', note, commit = '', by, private: named }) => {
     const folder = privateFolderAt(named);
     const { course } = readPolicy(folder);
     const lab = labId(number);
+    const author = nameOf(by);
+    await fetchEarlyWork(openBook(folder, course), student, lab);
     const { rows, notes } = decide(folder, course, {
       name: student,
       lab,
@@ -35,7 +45,7 @@ export const APPROVE_COMMAND: Command = command({
       value: commit,
       reason,
       note,
-      by: nameOf(by),
+      by: author,
       at: now(),
     });
     const book = openBook(folder, course);
@@ -51,3 +61,33 @@ export const APPROVE_COMMAND: Command = command({
     return 0;
   },
 });
+
+/** `deadline` collects only labs that are due. If fetching fails, work that is already graded can still be approved. */
+async function fetchEarlyWork(book: Book, name: string, lab: string): Promise<void> {
+  const { folder, course } = book;
+  const { owner } = subjectsOf(book, { name, lab }).work;
+  if (!needsApproval(course, lab) || dueAt(course, lab) < Date.parse(book.now)) return;
+  const organization = rememberedOrganization(folder);
+  if (organization === undefined || sourcesOf(book, lab)[0] === 'download') return;
+  const { collectSubmissions } = await import('../../../platforms/github/collect.ts');
+  const { batch } = await import('../../../term/grading/batch.ts');
+  const { rowsToGrade } = await import('../../../term/grading/outdated.ts');
+  const number = labNumber(lab);
+  const sandbox = 'bubblewrap';
+  try {
+    await collectSubmissions(connect(), organization, book, readLab(number), owner);
+    const only = rowsToGrade(openBook(folder, course, { withChoices: false }), [lab], sandbox);
+    if (only.size > 0)
+      await batch(course, {
+        private: folder,
+        labs: String(number),
+        student: owner,
+        sandbox,
+        pseudonyms: false,
+        only,
+      });
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    console.log(`Warning: the latest work of ${owner} is not graded. ${error.message}`);
+  }
+}

@@ -51,6 +51,7 @@ import type { CanvasFile } from './canvas.ts';
 import { canvasForDeadline } from './canvas.ts';
 import type { Changes } from './changes.ts';
 import { changesIn } from './changes.ts';
+import { settleRules } from './edited-rules.ts';
 import type { PlatformOptions } from './platforms.ts';
 import { Platforms } from './platforms.ts';
 import {
@@ -88,7 +89,8 @@ export async function deadlineCommand(
 ): Promise<number> {
   requireListed(options.labs ?? [], policy.course);
   const folder = privateFolderAt(options.private);
-  const run = new DeadlineRun(folder, policy, options, new Platforms(folder, options, variables), ask);
+  const settled = await settleRules(folder, policy, options.yes ? undefined : ask);
+  const run = new DeadlineRun(folder, settled, options, new Platforms(folder, options, variables), ask);
   return withLock(join(folder, 'deadline.lock'), () => run.run());
 }
 
@@ -346,7 +348,7 @@ class DeadlineRun {
   }
 
   async #agrees(question: string): Promise<boolean> {
-    return this.#options.yes || this.#ask(question);
+    return this.#options.yes || (await this.#ask(question)) === true;
   }
 
   #isDue(lab: string): boolean {

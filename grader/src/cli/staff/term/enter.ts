@@ -6,7 +6,8 @@ import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { type Field, type Step, subjectsOf } from '../../../term/gradebook/remedies/action.ts';
 import { ACTIONS, needsGrading, perform } from '../../../term/gradebook/remedies/actions.ts';
-import type { GivenOptions } from '../../../term/gradebook/remedies/command.ts';
+import { commandOf, type GivenOptions } from '../../../term/gradebook/remedies/command.ts';
+import { groupExtension } from '../../../term/gradebook/remedies/favors.ts';
 import { describeScores } from '../../../term/gradebook/remedies/preview.ts';
 import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
 import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
@@ -128,6 +129,11 @@ export function printOutcome(book: Book, step: Step, given: GivenOptions): void 
   const { logins } = subjectsOf(book, step);
   const records = logins.map((login) => book.recordOf(login));
   console.log(plainText(`${name}, ${lab}: ${describeScores(book, records, lab)}`));
+  const group = groupExtension(book, step);
+  if (group !== undefined) {
+    console.log(plainText(`${group.text} ${group.offer.label}:`));
+    console.log(plainText(`  ${commandOf(group.offer, given)}`));
+  }
   const labs = logins.map((login) => studentLab(book, login, lab));
   printAttention(book, listFindings(labs.map((one) => ({ ...one, findings: findingsOf(book, one) }))), given);
 }

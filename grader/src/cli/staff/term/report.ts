@@ -8,6 +8,7 @@ import { repositoryUrls } from '../../../platforms/github/organization.ts';
 import { archive } from '../../../term/gradebook/actions/archive.ts';
 import { planPurge, purge } from '../../../term/gradebook/actions/purge.ts';
 import { describeRelease, release } from '../../../term/gradebook/actions/release.ts';
+import { requireDecidedRules } from '../../../term/gradebook/age/rules.ts';
 import { listFindings } from '../../../term/gradebook/attention/list.ts';
 import { type Book, openBook, readBook } from '../../../term/gradebook/book/book.ts';
 import { PrivateFolderError } from '../../../term/gradebook/folder/folder-errors.ts';
@@ -95,6 +96,7 @@ export const TERM_COMMANDS: readonly Command[] = [
       private: PRIVATE,
     }),
     run: ({ lab, by, reveal, private: folder }) => {
+      requireDecidedRules(bookAt(folder, openBook), labIds(lab));
       for (const id of labIds(lab)) {
         const { book, released } = changeFolder(privateFolderAt(folder), () => {
           const book = bookAt(folder, openBook);
@@ -122,6 +124,7 @@ export const TERM_COMMANDS: readonly Command[] = [
       const { Platforms } = await import('./platforms.ts');
       const term = termOf(bookAt(folder));
       const ids = labIds(lab);
+      requireDecidedRules(term.book, ids);
       const steps = term.labs
         .filter(({ id }) => ids.includes(id))
         .map(({ id, owners }) => ({ lab: id, owners: owners.map(({ work }) => work.owner) }));

@@ -61,7 +61,9 @@ export async function repositoriesCommand(
   options: RepositoriesOptions,
   makeTree: (labs: readonly Lab[]) => Promise<Tree>,
   variables?: Readonly<Record<string, string | undefined>>,
-  ask: Ask | undefined = process.stdin.isTTY ? askInTerminal : undefined,
+  ask: Ask | undefined = process.stdin.isTTY
+    ? async (question) => (await askInTerminal(question)) === true
+    : undefined,
 ): Promise<number> {
   const { what, labs, dryRun: isDryRun } = options;
   requireListed(labs);

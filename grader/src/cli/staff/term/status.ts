@@ -7,6 +7,7 @@ import { labName } from '../../../course/policy/lab-id.ts';
 import { plainText } from '../../../plain-text.ts';
 import { repositoryUrls } from '../../../platforms/github/organization.ts';
 import { freeUntil } from '../../../term/gradebook/age/moments.ts';
+import { waitsForRules } from '../../../term/gradebook/age/rules.ts';
 import { awaitedBy } from '../../../term/gradebook/age/sources.ts';
 import { canBeSettled } from '../../../term/gradebook/attention/finding.ts';
 import type { ListedFinding } from '../../../term/gradebook/attention/list.ts';
@@ -79,6 +80,7 @@ export function updateReport(
 /** Whether a person has something to settle in the `named` labs, or else in the term. */
 export function isOpen(term: Term, named?: readonly string[]): boolean {
   if (term.book.warnings().length > 0 || findingsAbout(term, named).some(canBeSettled)) return true;
+  if (named?.some((lab) => waitsForRules(term.book, lab))) return true;
   const { next, steps } = statusOf(term);
   return named === undefined && (next.kind === 'decide' || steps.some(isStuck));
 }

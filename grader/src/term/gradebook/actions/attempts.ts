@@ -2,7 +2,7 @@ import { needsApproval } from '../../../course/policy/approval.ts';
 import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { hasCommit } from '../../../course/policy/limit.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { whyNoAttempt, whyNotEnough } from '../attention/approvals.ts';
+import { howToFetch, whyNoAttempt, whyNotEnough } from '../attention/approvals.ts';
 import type { Book } from '../book/book.ts';
 import { studentLab } from '../scores/student-lab.ts';
 import { adjust, isRecorded, type NewAdjustment, type Recorded } from './adjust.ts';
@@ -28,7 +28,7 @@ export function recordAttempt(
   if (key !== undefined && isRecorded(book, key)) return { rows: [], notes: [] };
   if (lab === undefined) throw new UsageError(`${kind} requires --lab.`);
   if (attendees.length === 0) throw new UsageError('Nothing was recorded: select at least one student.');
-  const all = attendees.map((one) => ({ ...one, assessment: studentLab(book, one.login, lab).assessment }));
+  const all = attendees.map((one) => ({ ...studentLab(book, one.login, lab), ...one }));
   if (!needsApproval(course, lab))
     throw new UsageError(`Nothing was recorded: ${lab} needs no approval. See "approval" in course.json.`);
   const open = all.filter(
@@ -43,6 +43,8 @@ export function recordAttempt(
   });
   if (refusals.length > 0) {
     const advice = refusals.length < open.length ? ['Record the other members on their own.'] : [];
+    const lacking = open.find(({ assessment }) => !assessment.line.passed);
+    if (lacking !== undefined) advice.push(howToFetch(lacking.work));
     throw new UsageError([`Nothing was recorded for ${lab}:`, ...refusals, ...advice].join('\n'));
   }
   const reason = given.reason.trim() || (kind === 'approved' ? 'Approved' : 'Not approved');

@@ -19,7 +19,7 @@ import { originalsOf } from '../results/originals.ts';
 import { changeFolder } from '../tables/change.ts';
 import { COLLECTED_FILE } from '../tables/collected.ts';
 import { LOG_FILE } from '../tables/decision-log.ts';
-import { RELEASED_COURSE } from '../tables/policy.ts';
+import { DECLINED_RULES, RELEASED_COURSE } from '../tables/policy.ts';
 import { formatSeen, readSeen, SEEN_FILE } from '../tables/seen.ts';
 import { UPLOADS_FILE } from '../tables/uploads.ts';
 import { formatWritten, readWritten, WRITTEN_FILE } from '../tables/written-grades.ts';
@@ -57,7 +57,7 @@ interface PurgePlan {
 const GENERATED = ['report', 'oral', 'similarity', 'feedback'];
 
 /** What the tool notes about a term. The next term in the same folder must not inherit it. */
-const SETTINGS = [RELEASED_COURSE, FORMAT_FILE];
+const SETTINGS = [DECLINED_RULES, RELEASED_COURSE, FORMAT_FILE];
 
 /** Files with dates are deleted last, in this order. The dates are needed to repeat an interrupted purge. */
 const DATED = [

@@ -4,6 +4,7 @@ import { readInput } from '../../../files/limits.ts';
 import { writeFile } from '../../../files/write.ts';
 import { counted, plainText } from '../../../plain-text.ts';
 import { UsageError } from '../../../usage-error.ts';
+import { requireDecidedRules, waitsForRules } from '../age/rules.ts';
 import { awaitedBy } from '../age/sources.ts';
 import { type ListedFinding, listFindings } from '../attention/list.ts';
 import { BLOCKING, findingsOf } from '../attention/rules.ts';
@@ -37,6 +38,7 @@ interface Released {
 export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 'reveal'>): Released {
   const { lab } = row;
   if (!book.course.labs.some(({ id }) => id === lab)) throw new UsageError(`The course has no ${lab}.`);
+  requireDecidedRules(book, [lab]);
   const own = book.students.map(({ login }) => {
     const one = studentLab(book, login, lab);
     const findings = findingsOf(book, one, BLOCKING);
@@ -91,6 +93,7 @@ export function hasResults(book: Book, own: readonly StudentLab[]): boolean {
 
 /** The students for whom a release now would change something. */
 export function unreleased(term: Term, lab: string): StudentLabEntry[] {
+  if (waitsForRules(term.book, lab)) return [];
   const own = labsOf(term.students, [lab]);
   return (hasResults(term.book, own) ? own : []).filter(
     ({ login, blockers, release: last, score, graded }) =>

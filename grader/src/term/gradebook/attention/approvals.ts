@@ -1,10 +1,13 @@
+import { commandLine } from '../../../course/command-line.ts';
 import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import { needsApproval } from '../../../course/policy/approval.ts';
 import type { Course } from '../../../course/policy/course.ts';
 import { type LabAssessment, scoreOf } from '../../../course/policy/grades/grades.ts';
+import { labNumber } from '../../../course/policy/lab-id.ts';
 import { hasCommit, limitedScore } from '../../../course/policy/limit.ts';
 import { markText, passes, passMarkOf } from '../../../course/policy/pass-mark.ts';
 import type { Submission } from '../../../course/policy/submissions.ts';
+import { quote } from '../../../course/shell-text.ts';
 import { counted } from '../../../plain-text.ts';
 import type { Book } from '../book/book.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
@@ -40,6 +43,13 @@ export function whyNotEnough(course: Course, assessment: LabAssessment, commit =
   return score === undefined || passes(score, mark)
     ? undefined
     : `commit ${commit.slice(0, 12)} scores ${score.toDecimal()}, ${needed}`;
+}
+
+/** How to get work that the private folder lacks, without grading the class or releasing anything. */
+export function howToFetch({ lab, owner }: StudentLab['work']): string {
+  const option = `--lab ${labNumber(lab)}`;
+  const grade = commandLine('grade', `batch ${option} --student ${quote(owner)}`);
+  return `If there is newer work, run \`${commandLine('collect', option)}\` (with --from for a download), and then \`${grade}\`.`;
 }
 
 /** Attempts that don't count, and an approval that doesn't fit the work that counts. */

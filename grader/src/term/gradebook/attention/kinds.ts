@@ -24,6 +24,7 @@ export const FINDING_KINDS = [
   'unfetchable',
   'second-repository',
   'other-branch',
+  'merged-branch',
   'lost-push',
   'wrong-folder',
   'invitation',

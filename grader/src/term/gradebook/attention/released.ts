@@ -1,6 +1,7 @@
 /** Rules about scores that are released, or about to be. */
 
 import { plainTime } from '../../../course/policy/dates.ts';
+import { dueDatesOf } from '../../../course/policy/grades/due-dates.ts';
 import { scoreOf } from '../../../course/policy/grades/grades.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
@@ -20,7 +21,10 @@ import { choices } from './version-text.ts';
 export function runningAttempts(one: StudentLab, book: Book): Found[] {
   const until = runningUntil(book, one.assessment);
   if (until === undefined || isComplete(book, one)) return [];
-  const text = `the ${until === one.assessment.dueDates.deadline.local ? 'extension' : 'resit'} runs until ${plainTime(until)}, so more work may come`;
+  const isExtended = (login: string): boolean =>
+    dueDatesOf(book.course, one.work.lab, book.extensionsOf(login)).deadline.local === until;
+  const extension = one.work.members.every(isExtended) ? 'extension' : `personal extension of ${one.login}`;
+  const text = `the ${isExtended(one.login) ? extension : 'resit'} runs until ${plainTime(until)}, so more work may come`;
   const remedies: Remedy[] = [{ type: 'confirm', label: 'Allow a release before then' }];
   return [{ kind: 'running-attempt', subject: until, text, remedies }];
 }

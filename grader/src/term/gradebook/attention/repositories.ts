@@ -1,6 +1,7 @@
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { dayCount } from '../../../course/policy/dates.ts';
 import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
+import { lastInstant } from '../../../course/policy/lateness.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import { sameName } from '../../names.ts';
 import { accessOf, lateStart } from '../book/access.ts';
@@ -17,7 +18,9 @@ const isCollected = oncePerLab((book, lab) => book.searches.some((one) => one.la
 const toUse = (name: string): Remedy => ({ type: 'repository', repository: name, label: `Use ${name}` });
 
 /** Work that `collect` may have missed. */
-export function missedWork({ login, assessment, work: { lab, owner } }: StudentLab, book: Book): Found[] {
+export function missedWork(one: StudentLab, book: Book): Found[] {
+  const { login, assessment } = one;
+  const { lab, owner } = one.work;
   const rows = book.rowsOf(lab, owner);
   const hasWork = rows.length + assessment.submissions.length > 0;
   const search = book.searchesOf(lab, owner).find(({ isPending }) => !isPending);
@@ -51,6 +54,16 @@ export function missedWork({ login, assessment, work: { lab, owner } }: StudentL
         const remedies: Remedy[] = [
           { type: 'submission', repository: clone, commit, at: pushedAt, label: `Grade “${name}”` },
           { type: 'confirm', label: 'Ignore the branch' },
+        ];
+        return [{ kind, subject: commit, text, remedies }];
+      }
+      case 'merged-branch': {
+        const { commit, pushedAt } = seen;
+        if (!isLateByMerge(book, one, commit, pushedAt)) return [];
+        const text = `the work was merged late, but was on the branch “${name}” before the deadline`;
+        const remedies: Remedy[] = [
+          { type: 'time', commit, at: pushedAt, label: 'Count it as on time' },
+          { type: 'confirm', label: 'Count it as late' },
         ];
         return [{ kind, subject: commit, text, remedies }];
       }
@@ -105,6 +118,20 @@ export function lateRepository({ login, work, assessment }: StudentLab, book: Bo
     { type: 'confirm', label: 'Count these days as late' },
   ];
   return [{ kind: 'late-repository', text, remedies }];
+}
+
+/** Whether work that matters would be punctual with the time of its branch. A released score isn't questioned. */
+function isLateByMerge(
+  { course }: Book,
+  { login, assessment, release }: StudentLab,
+  commit: string,
+  pushedAt: string,
+): boolean {
+  const { counted, dueDates } = assessment;
+  const due = lastInstant(dueDates.deadline, course.slipDays.graceMinutes);
+  const merged = [counted.submission, ...counted.tooLate].find((one) => one?.commits.includes(commit));
+  if (merged === undefined || shownScore(release, login, assessment).status === 'released') return false;
+  return isBy(pushedAt, due) && !isBy(merged.first.at, due);
 }
 
 function notCollected(subject = ''): Found[] {

@@ -1,5 +1,5 @@
 import type { LabLine } from '../../../course/policy/grades/lab-grade.ts';
-import { canFailByDays } from '../../../course/policy/late-rule.ts';
+import { dependsOnEarlierLabs } from '../../../course/policy/late-rule.ts';
 import type { Book } from '../book/book.ts';
 import { isConfirmed } from '../book/confirmed.ts';
 import { oncePerLab } from '../book/once-per-lab.ts';
@@ -141,9 +141,7 @@ function withConfirmation(remedies: readonly Remedy[], { status, current }: Show
 
 /** What a late lab costs depends on the free days that the earlier labs leave. */
 function undecidedDays({ login, assessment: { lab, line }, grades }: StudentLab, book: Book): Found[] {
-  const { free, mode, pointsPerExtraDay, percentPerExtraDay } = book.course.slipDays;
-  const costsScore = mode === 'lab-score' && (pointsPerExtraDay > 0 || percentPerExtraDay !== undefined);
-  if (free === 0 || line.ledger.days === 0 || !(costsScore || canFailByDays(book.course, lab))) return [];
+  if (line.ledger.days === 0 || !dependsOnEarlierLabs(book.course, lab)) return [];
   const earlier = grades.labs.slice(
     0,
     grades.labs.findIndex((one) => one.lab === lab),

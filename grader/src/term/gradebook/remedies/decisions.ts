@@ -5,6 +5,7 @@ import { formatResit } from '../../../course/policy/resits.ts';
 import { confirmationsFor, dismissalsFor, openAnomalies } from '../actions/confirm.ts';
 import { decide, parseRequestName } from '../actions/decide.ts';
 import { needsRelease, release, wasRevealed } from '../actions/release.ts';
+import { requireDecidedRules } from '../age/rules.ts';
 import type { Finding } from '../attention/finding.ts';
 import type { Book } from '../book/book.ts';
 import { studentLab } from '../scores/student-lab.ts';
@@ -144,6 +145,7 @@ export const RELEASE: Action = {
   label: 'Release the lab',
   command: ['release'],
   apply: (book, { lab }, { by, at }) => {
+    requireDecidedRules(book, [lab]);
     const term = termOf(book);
     if (book.releases.some((one) => one.lab === lab) && !needsRelease(term, lab)) return [];
     release(book, { lab, by, at, reveal: wasRevealed(term, lab) });

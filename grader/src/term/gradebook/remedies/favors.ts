@@ -1,7 +1,10 @@
 /** Actions that change the terms of a lab for a student or group. */
+
 import { plainTime } from '../../../course/policy/dates.ts';
+import { dueDatesOf } from '../../../course/policy/grades/due-dates.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { type Action, localTimeIn, required, subjectsOf } from './action.ts';
+import type { Book } from '../book/book.ts';
+import { type Action, localTimeIn, required, type Step, subjectsOf } from './action.ts';
 import { replaceRows } from './edit.ts';
 
 export const EXTENSION: Action = {
@@ -37,6 +40,30 @@ export const EXTENSION: Action = {
     return edit({ old, rows: old.map(() => ({ until, reason: values.reason || undefined })) });
   },
 };
+
+interface GroupExtension {
+  readonly text: string;
+  readonly offer: Step & { readonly label: string };
+}
+
+/** If `step` gave an extension that other members of the group lack: a note that says so, and the step that gives it to all. */
+export function groupExtension(book: Book, step: Step): GroupExtension | undefined {
+  const { type, lab, values } = step;
+  if (type !== 'extension' || values.remove) return undefined;
+  const { owner, members } = subjectsOf(book, step).work;
+  const until = localTimeIn(book, step, 'until');
+  const others = members.flatMap((login) => {
+    const { local } = dueDatesOf(book.course, lab, book.extensionsOf(login)).deadline;
+    return local < until ? `${login} (${plainTime(local)})` : [];
+  });
+  if (others.length === 0) return undefined;
+  // The others would read the member's own reason, which may be private.
+  const reason = 'Extended for the whole group';
+  return {
+    text: `The other members of ${owner} keep their deadline: ${others.join(', ')}.`,
+    offer: { type, lab, name: owner, values: { until, reason }, label: 'Extend it for the whole group' },
+  };
+}
 
 export const EXEMPTION: Action = {
   scope: 'work',

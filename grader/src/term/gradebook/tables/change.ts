@@ -15,7 +15,7 @@ import { inheritedLines } from '../results/inherited.ts';
 import { migrateResults } from '../results/migrate.ts';
 import { DECIDED_TABLES } from './decided.ts';
 import { LOG_FILE } from './decision-log.ts';
-import { keepReleasedCourse } from './policy.ts';
+import { DECLINED_RULES, keepReleasedCourse } from './policy.ts';
 
 /** With these lines, git keeps the rows that both sides added, and shares no locks or reports. */
 const GIT_SETTINGS: Readonly<Record<string, readonly string[]>> = {
@@ -24,7 +24,7 @@ const GIT_SETTINGS: Readonly<Record<string, readonly string[]>> = {
     '/releases.jsonl merge=union',
     '/canvas.jsonl merge=union',
     '/seen.jsonl merge=union',
-    ...[...Object.keys(DECIDED_TABLES), LOG_FILE].map((file) => `/${file} merge=union`),
+    ...[...Object.keys(DECIDED_TABLES), LOG_FILE, DECLINED_RULES].map((file) => `/${file} merge=union`),
   ],
   '.gitignore': ['/*.lock.*', '*.scratch', '/report/'],
 };
@@ -79,7 +79,8 @@ function upgrade(folder: string): void {
   writeJson(join(folder, FORMAT_FILE), FORMAT);
 }
 
-function addLines(path: string, lines: readonly string[]): void {
+/** Adds the lines that a file lacks. */
+export function addLines(path: string, lines: readonly string[]): void {
   const text = existsSync(path) ? readFileSync(path, 'utf8') : '';
   const missing = lines.filter((line) => !text.split(/\r?\n/).includes(line));
   if (missing.length > 0) writeFile(path, `${text.replace(/[^\n]$/, '$&\n')}${missing.join('\n')}\n`);

@@ -26,6 +26,8 @@ const Observation = z.discriminatedUnion('kind', [
     clone: z.string(),
     pushedAt: z.string().optional(),
   }),
+  /** The files of the submission `commit` were on this branch since `pushedAt`. */
+  z.object({ kind: z.literal('merged-branch'), name: z.string(), commit: z.string(), pushedAt: z.string() }),
   z.object({ kind: z.literal('wrong-folder'), name: z.string(), expected: z.string() }),
   z.object({ kind: z.literal('invitation'), name: z.string(), isExpired: z.boolean() }),
 ]);

@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { Temporal } from 'temporal-polyfill';
 import { FILE, readCourseHere, textHere } from '../../../course/course-here.ts';
 import { type Course, type DatedCourse, hasDates, readDatedCourse } from '../../../course/policy/course.ts';
@@ -13,6 +12,8 @@ import { readSubmissions } from './submissions.ts';
 
 /** The dates and rules of a term at its first release, unless the folder has its own `course.json`. */
 export const RELEASED_COURSE = 'released-course.json';
+/** The edits of `labs/course.json` that don't apply to this term, one on each line. */
+export const DECLINED_RULES = 'declined-rules.jsonl';
 
 /** The policy for the grades in a private folder. */
 export interface Policy {
@@ -26,8 +27,7 @@ export function readPolicy(folder: string): Policy {
   const text = own === undefined ? textHere() : readText(own, 'json');
   const course = readDatedCourse(text, own ?? FILE);
   if (own === undefined) requireSameTerm(folder, course);
-  else if (own === join(folder, RELEASED_COURSE)) warnOfChanges(own, course);
-  else warnOfUnseenLimit(own, course);
+  else if (!hasSavedRules(folder)) warnOfUnseenLimit(own, course);
   return { text, course };
 }
 
@@ -45,6 +45,10 @@ export function keepCourse(folder: string, { $schema: _, ...course }: DatedCours
 export function keepReleasedCourse(folder: string): void {
   if (ownPolicyFile(folder) !== undefined || !existsSync(join(folder, 'releases.jsonl'))) return;
   if (hasDates(readCourseHere())) keepCourse(folder, readPolicy(folder).course);
+}
+
+export function hasSavedRules(folder: string): boolean {
+  return ownPolicyFile(folder) === join(folder, RELEASED_COURSE);
 }
 
 function ownPolicyFile(folder: string): string | undefined {
@@ -72,23 +76,6 @@ function requireSameTerm(folder: string, course: DatedCourse): void {
 
 const warned = new Set<string>();
 
-/** A deadline that staff move during the term must not be ignored in silence. */
-function warnOfChanges(path: string, kept: DatedCourse): void {
-  const here = readCourseHere();
-  const [now, then] = [
-    { safetyLimit: false, earlyVerdict: false, counts: 'last', ...here },
-    { safetyLimit: false, earlyVerdict: false, counts: 'last', ...kept },
-  ];
-  const changed = (Object.keys({ ...now, ...then }) as (keyof Course)[]).filter(
-    (key) => key !== '$schema' && !isDeepStrictEqual(now[key], then[key]),
-  );
-  if (isLaterTerm(here, kept) || changed.length === 0 || warned.has(path)) return;
-  warned.add(path);
-  console.error(
-    `Warning: ${FILE} differs from the dates and rules of this term in: ${changed.join(', ')}. Grades use ${path}. If the change is for this term, make it there too.`,
-  );
-}
-
 /** Assignment repositories get the course of the checkout, and students must see a limit before they submit. */
 function warnOfUnseenLimit(path: string, own: DatedCourse): void {
   if (own.safetyLimit !== true || warned.has(path)) return;
@@ -97,8 +84,4 @@ function warnOfUnseenLimit(path: string, own: DatedCourse): void {
   console.error(
     `Warning: safetyLimit is on in ${path}, but off in ${FILE}, so students don't see the limit before they submit. Turn it on there too, and update the assignment repositories.`,
   );
-}
-
-function isLaterTerm({ labs }: Course, { lastDay }: DatedCourse): boolean {
-  return labs.every(({ deadline }) => deadline === undefined || deadline > lastDay);
 }

@@ -1,0 +1,44 @@
+import { join } from 'node:path';
+import { FILE } from '../../../course/course-here.ts';
+import { now } from '../../../files/times.ts';
+import { plainText } from '../../../plain-text.ts';
+import { settingName } from '../../../term/gradebook/age/rule-changes.ts';
+import {
+  applyChanges,
+  declineChanges,
+  formatChanges,
+  readEditedRules,
+} from '../../../term/gradebook/age/rules.ts';
+import { openBook } from '../../../term/gradebook/book/book.ts';
+import { DECLINED_RULES, type Policy, readPolicy } from '../../../term/gradebook/tables/policy.ts';
+import { termOf } from '../../../term/gradebook/term.ts';
+import { startRecords } from '../../../term/status/heard.ts';
+import type { askInTerminal } from '../ask.ts';
+
+/** Asks whether the edits of `labs/course.json` apply to this term, unless the run is unattended. Returns the term's policy afterwards. */
+export async function settleRules(
+  folder: string,
+  policy: Policy,
+  ask: typeof askInTerminal | undefined,
+): Promise<Policy> {
+  const { undecided, declined } = readEditedRules({ folder, course: policy.course, now: now() });
+  if (declined.length > 0)
+    console.log(
+      plainText(`Note: ${DECLINED_RULES} keeps this term's own ${declined.map(settingName).join(', ')}.`),
+    );
+  if (undecided.length === 0 || ask === undefined) return policy;
+  console.log(formatChanges(undecided));
+  const answer = await ask('Does this apply to this term? Enter alone decides nothing.', null);
+  if (answer === undefined) return policy;
+  if (answer) {
+    // Without a record of the old deadlines, a moved one would count as known.
+    startRecords(termOf(openBook(folder, policy.course, { withChoices: false })));
+    applyChanges(folder, undecided);
+    console.log('This term now has these rules.');
+  } else {
+    declineChanges(folder, undecided);
+    console.log(`This term keeps its rules, but labs that you hand out show those in ${FILE}.`);
+    console.log(`To be asked again, delete the lines in ${join(folder, DECLINED_RULES)}.`);
+  }
+  return readPolicy(folder);
+}
