@@ -150,13 +150,13 @@ export const generalCommands = (
       sandbox: SANDBOX,
       private: PRIVATE,
     }),
-    run: async ({ lab, private: folder, ...options }) => {
+    run: async ({ lab, ...options }) => {
       const { deadlineCommand } = await import('./staff/term/deadline.ts');
-      return deadlineCommand(await policyAt(folder), {
-        ...options,
-        labs: lab === undefined ? undefined : parseLabs(lab),
-        private: folder,
-      });
+      const { supervise } = await import('./staff/term/cron/supervise.ts');
+      const labs = lab === undefined ? undefined : parseLabs(lab);
+      return supervise({ ...options, labs }, (policy, mail) =>
+        deadlineCommand(policy, { ...options, labs, mail }),
+      );
     },
   }),
   command({

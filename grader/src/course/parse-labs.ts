@@ -37,7 +37,7 @@ function workingLabs(
   return { labs, problems };
 }
 
-function readGradable(course: Course, number: number): Lab {
+export function readGradable(course: Course, number: number): Lab {
   const lab = readLabOf(course, number);
   requireValidPoints(lab);
   return lab;

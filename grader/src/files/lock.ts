@@ -83,6 +83,6 @@ function hostId(): string {
 
 function inUse(claim: string): UsageError {
   return new UsageError(
-    `Another process is using this folder. Try again. If none is running, delete ${claim}.`,
+    `Another process is using this folder, and may be waiting for an answer in a terminal. Try again. If none is running, delete ${claim}.`,
   );
 }

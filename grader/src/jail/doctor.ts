@@ -277,7 +277,9 @@ export function suggestFixes(stderr: string, missing: readonly string[] = []): r
     ['user/max_user_namespaces', '0', '15000'],
   ] as const) {
     if (setting(path) === forbidding)
-      remedies.push(`Allow user namespaces:  sudo sysctl -w ${path.replace('/', '.')}=${allowing}`);
+      remedies.push(
+        `Allow user namespaces, also after a restart:  echo ${path.replace('/', '.')}=${allowing} | sudo tee -a /etc/sysctl.d/99-ds-labs.conf && sudo sysctl --system`,
+      );
   }
   const inContainer = existsSync('/.dockerenv') || existsSync('/run/.containerenv');
   if (inContainer && /namespace|uid.?map|mount|pivot/i.test(stderr)) {

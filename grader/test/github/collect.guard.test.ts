@@ -210,6 +210,17 @@ lab3,alpha,repositories/lab3/alpha.git,${oneAgain},2026-02-24T10:00:00Z,push,5
     expect(submissions()).toEqual([]);
   });
 
+  it.each([451, 500])('collects the other repositories if one keeps getting status %d', async (status) => {
+    const [alpha, beta] = [await repository('lab3-alpha'), await repository('lab3-beta')];
+    const commit = await beta.commit(`${FOLDER}/leader-node.ts`, 'beta\n');
+    respond('/orgs/course/repos', { body: [alpha.entry, beta.entry] });
+    respond('/repos/course/lab3-alpha/activity', { status });
+    respond('/repos/course/lab3-beta/activity', { body: [push(commit, '2026-02-01T10:00:00Z')] });
+    expect(await collect()).toBe(1);
+    expect(submissions()).toMatchObject([{ commit }]);
+    expect(printed).toContainEqual(expect.stringContaining("lab3-alpha can't be fetched"));
+  });
+
   it('gives up after six attempts and changes no submissions', async () => {
     respond('/orgs/course/repos', { status: 503 });
     const before = github.requests.length;

@@ -70,7 +70,7 @@ describe('anomalies', () => {
     writeInto(folder, { 'roster.csv': ROSTER.replace(',ada,', ',Countess,') });
     expect(released().held).toEqual(['countess']);
     writeInto(folder, { 'renames.csv': 'old,new\nada,countes\n' });
-    expect(book().warnings()).toEqual([expect.stringContaining('renames.csv, row 2')]);
+    expect(book().warnings()).toMatchObject([{ text: expect.stringContaining('renames.csv, row 2') }]);
     writeInto(folder, { 'renames.csv': 'old,new\nada,lady\nlady,countess\n' });
     expect(needsRelease(termOf(book()), 'lab3')).toBe(false);
     expect(released().scores?.countess).toEqual({ points: '80', verdict: 'passed' });

@@ -12,7 +12,6 @@ const HEADERS = {
   'exemptions.csv': 'lab,login,reason',
   'adjustments.csv': 'id,login,lab,kind,value,reason,by,at',
   'choices.csv': 'lab,owner,commit,reason',
-  'marks.csv': 'login,project,exam',
   'submissions.csv': 'lab,owner,repository,commit,submittedAt,timeSource,sequence',
 } as const;
 
@@ -43,7 +42,6 @@ describe('the private folder', () => {
       /row 3: .*id 1/,
     ],
     ['choices.csv', 'an invalid commit id', 'lab3,ada,zzz,r', /row 2: "zzz"/],
-    ['marks.csv', 'a mark above 100', 'ada,101,50', /row 2: .*"101"/],
     ['submissions.csv', 'an invalid time', 'lab3,ada,r,abc,yesterday,push,0', /row 2: .*"yesterday"/],
     [
       'submissions.csv',
@@ -68,14 +66,25 @@ describe('the private folder', () => {
     expect(errorsOf(files)).toMatch(/extensions\.csv, row 1: .*reason/);
   });
 
+  it.each([
+    [{ 'marks.csv': 'login,project,exam\nada,101,50\nbob,1,2\n' }, /marks\.csv, row 2: .*"101"/],
+    [{ 'marks.csv': 'login,project,exam\ndan,1,2\n' }, /"dan" is not in the roster/],
+    [{ 'marks.csv': 'login,project\nada,80\n' }, /missing columns: exam/],
+    [{ 'marks.csv/x': '' }, /marks\.csv can't be read: .*folder/],
+  ])('has a warning instead of any marks with %j', (files, message) => {
+    const book = bookOf({ 'roster.csv': ROSTER, ...files });
+    expect(book.marks).toEqual([]);
+    expect(book.warnings()).toEqual([{ subject: 'marks.csv', text: expect.stringMatching(message) }]);
+  });
+
   it('is rejected if a release is invalid', () => {
     const files = { 'roster.csv': ROSTER, 'releases.jsonl': '{"lab":"lab3"}\n' };
     expect(errorsOf(files)).toMatch(/releases\.jsonl, row 1/);
   });
 
   it('is rejected if a CSV file is a folder', () => {
-    expect(errorsOf({ 'roster.csv': ROSTER, 'marks.csv/x': '' })).toMatch(
-      /marks\.csv can't be read: .*folder/,
+    expect(errorsOf({ 'roster.csv': ROSTER, 'exemptions.csv/x': '' })).toMatch(
+      /exemptions\.csv can't be read: .*folder/,
     );
   });
 

@@ -2,6 +2,7 @@
 import type { FINDING_KINDS } from '../../src/term/gradebook/attention/kinds.ts';
 import { listFindings } from '../../src/term/gradebook/attention/list.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
+import { FORMAT } from '../../src/term/gradebook/folder/folder-format.ts';
 import { readPolicy } from '../../src/term/gradebook/tables/policy.ts';
 import { labsOf, termOf } from '../../src/term/gradebook/term.ts';
 import { COURSE } from '../gradebook/doubt.ts';
@@ -153,6 +154,13 @@ export const CASES: Record<(typeof FINDING_KINDS)[number] | keyof typeof VARIANT
   'undecided-days': {
     ...result({ more: { provisional: true } }),
     ...result({ lab: 'lab4', at: oslo('2020-02-21T12:00') }),
+  },
+  'failed-by-days': {
+    ...course({ slipDays: { free: 2, pointsPerExtraDay: 10, mode: 'lab-grade' } }),
+    ...result({ at: VERY_LATE, points: 80 }),
+    ...result({ lab: 'lab4', points: 80 }),
+    'format.json': JSON.stringify(FORMAT),
+    'seen.jsonl': '{"lab":"lab3","what":"pages"}\n',
   },
   'unread-file': {
     ...later(),

@@ -50,7 +50,10 @@ describe('named parts of the final grade', () => {
   });
 
   it('each need a column', () => {
-    expect(() => report('login,midtrem,quiz\nada,1,2\n')).toThrow(/missing columns: midterm/);
+    const { book, textOf, rows } = report('login,midtrem,quiz\nada,1,2\n');
+    expect(textOf('index.html')).toContain('missing columns: midterm');
+    expect(rows[0]).toMatchObject({ quiz: '', letter: '' });
+    expect(() => personJson(book, 'ada')).toThrow(/missing columns: midterm/);
   });
 
   it('are the only columns whose points are read without a note', () => {

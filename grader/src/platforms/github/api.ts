@@ -34,11 +34,14 @@ export class Refused extends UsageError {
 }
 
 /** The result of a request, or undefined if GitHub refused it with one of `statuses`. */
-export async function unless<T>(statuses: readonly number[], request: Promise<T>): Promise<T | undefined> {
+export async function unless<T>(
+  statuses: readonly number[] | 'any',
+  request: Promise<T>,
+): Promise<T | undefined> {
   try {
     return await request;
   } catch (error) {
-    if (error instanceof Refused && statuses.includes(error.status)) return undefined;
+    if (error instanceof Refused && (statuses === 'any' || statuses.includes(error.status))) return undefined;
     throw error;
   }
 }
@@ -48,12 +51,14 @@ const MAX_RETRIES = 5;
 const MAX_WAIT_SECONDS = 70 * 60;
 /** GitHub allows 500 new issues, comments and other content in an hour. The pause between writes keeps to its 80 in a minute. */
 const MAX_CREATED_PER_HOUR = 500;
+const MAX_FAILING_REPOSITORIES = 2;
 const Client = Octokit.plugin(throttling, retry);
 
 /** Sends requests to GitHub. It repeats them after errors, waits at rate limits, and throws for every request that fails. */
 export class Api {
   readonly #octokit: InstanceType<typeof Client>;
   readonly #secondMs: number;
+  readonly #failingRepositories = new Set<unknown>();
   readonly #maxCreatedPerHour: number;
   readonly #createdAt: number[] = [];
 
@@ -99,12 +104,14 @@ export class Api {
   /** All pages of a list. */
   async list<T>(item: z.ZodType<T>, route: string, parameters: object): Promise<readonly T[]> {
     const all = this.#octokit.paginate(route, { ...parameters, per_page: 100 });
-    return parseReply(z.array(item), await all.catch(fail));
+    return parseReply(z.array(item), await all.catch((error: unknown) => this.#fail(error, parameters)));
   }
 
   /** A request that does no harm if it arrives twice. */
   request(route: string, parameters: object = {}): Promise<Response> {
-    return this.#octokit.request(route, { ...parameters }).catch(fail);
+    return this.#octokit
+      .request(route, { ...parameters })
+      .catch((error: unknown) => this.#fail(error, parameters));
   }
 
   /** Creates something once. GitHub may have stored it despite a server error, so `find` looks for it before each retry. */
@@ -114,7 +121,8 @@ export class Api {
       try {
         return (await this.#octokit.request(route, { ...parameters, request: { retries: 0 } })).data;
       } catch (error) {
-        if (!(error instanceof RequestError) || error.status < 500 || attempt > MAX_RETRIES) fail(error);
+        if (!(error instanceof RequestError) || error.status < 500 || attempt > MAX_RETRIES)
+          this.#fail(error, parameters);
       } finally {
         this.#createdAt.push(performance.now());
       }
@@ -122,6 +130,13 @@ export class Api {
       const found = await find();
       if (found !== undefined) return found;
     }
+  }
+
+  /** Lasting server errors in a few repositories stop only these. In more of them, they are an outage. */
+  #fail(error: unknown, parameters: object): never {
+    const isOfRepository = error instanceof RequestError && error.status >= 500 && 'repo' in parameters;
+    if (isOfRepository) this.#failingRepositories.add(parameters.repo);
+    fail(error, !isOfRepository || this.#failingRepositories.size > MAX_FAILING_REPOSITORIES);
   }
 
   async #withinLimits<T>(send: () => Promise<T>): Promise<T> {
@@ -192,7 +207,7 @@ function unexpectedReply(what: string): UsageError {
   );
 }
 
-function fail(error: unknown): never {
+function fail(error: unknown, mayBeOutage: boolean): never {
   if (!(error instanceof RequestError)) throw error;
   const { status, request, response } = error;
   const { host, pathname } = new URL(request.url);
@@ -204,7 +219,7 @@ function fail(error: unknown): never {
   if (status === 401)
     throw new UsageError(`${host} rejected the token in $GITHUB_TOKEN. It may have expired.`);
   const text = `GitHub returned status ${status} for ${request.method} ${pathname}: ${reason}.`;
-  if (status >= 500) throw new UsageError(`${text} Try again later.`);
+  if (status >= 500 && mayBeOutage) throw new UsageError(`${text} Try again later.`);
   if (status === 403 && response.headers['x-github-sso'] !== undefined)
     throw new UsageError(`${text} Authorize the token for the organization's single sign-on.`);
   const needed = response.headers['x-accepted-github-permissions'];

@@ -17,6 +17,7 @@ import {
 import { readSeen, recordSeen } from '../../term/gradebook/tables/seen.ts';
 import { addLines, type SubmissionLine } from '../../term/grading/submissions-file.ts';
 import { once } from '../../term/lookup.ts';
+import { printNeed } from '../../term/status/staff/need.ts';
 import { findAccounts, studentLogin } from './accounts.ts';
 import { Refused, unless } from './api.ts';
 import type { Repositories, Repository } from './client.ts';
@@ -70,7 +71,9 @@ export async function collectLabs(
     for (const located of owners)
       all.push({
         located,
-        ...(await collectOwner(inspection, organization, located, unchanged.has(located))),
+        ...(await collectOwner(inspection, organization, located, unchanged.has(located)).catch(
+          (error: unknown) => refusedOwner(inspection, organization, located, error),
+        )),
       });
     const lines = all.flatMap((one) => one.lines);
     changeFolder(folder, () => {
@@ -151,6 +154,32 @@ function isComplete({ findings, repository }: Search): boolean {
   );
 }
 
+/** A repository that GitHub refuses holds back only its owners. What was known about it stays. */
+function refusedOwner(
+  { book, lab }: Inspection,
+  { names }: Organization,
+  located: Located,
+  error: unknown,
+): Found {
+  if (!(error instanceof Refused)) throw error;
+  const { id } = lab.manifest;
+  const { owner, repository } = located;
+  const { name } = repository ?? located;
+  printNeed(`read ${name}`, `${owner}: can't be fetched: ${error.message}`);
+  const search: Search = {
+    authors: [],
+    ...book.searchesOf(id, owner)[0],
+    ...(repository && { repository: { name, id: repository.id } }),
+    lab: id,
+    owner,
+    names,
+    isPending: undefined,
+    findings: [{ kind: 'unfetchable', name }],
+  };
+  const requests = book.regradeRequests.filter((one) => one.lab === id && one.owner === owner);
+  return { search, lines: [], requests, needsReview: true };
+}
+
 async function collectOwner(
   inspection: Inspection,
   organization: Organization,
@@ -196,7 +225,7 @@ async function collectOwner(
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
       isRefused = true;
-      console.log(plainText(`${owner}: can't read the ${what}: ${error.message}`));
+      printNeed(`read ${repository.name}`, `${owner}: can't read the ${what}: ${error.message}`);
       return undefined;
     }
   };

@@ -65,7 +65,7 @@ export async function locate(
         : namesOf(owner)
             .map(unused)
             .find((one) => one !== undefined)) ??
-      unused((await unless([403], github.repository(org, name)))?.name);
+      unused((await unless([403, 451], github.repository(org, name)))?.name);
     found.set(target, repository);
     used.add(repository);
   }

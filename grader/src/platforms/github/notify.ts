@@ -21,7 +21,7 @@ export async function notify(
   org: string,
   term: Term,
   deliveries: readonly Delivery[],
-  report: (repository: Repository, problem: string) => void,
+  report: (repository: Repository, cause: string, problem: string) => void,
 ): Promise<void> {
   const lines: Seen[] = [];
   const notified = new Set<StudentEntry>();
@@ -36,7 +36,11 @@ export async function notify(
       } catch (error) {
         if (!(error instanceof Refused)) throw error;
         const logins = news.students.map(({ student }) => student.login);
-        report(repository, `the page is published, but can't notify ${logins.join(', ')}: ${error.message}`);
+        report(
+          repository,
+          'notify',
+          `the page is published, but can't notify ${logins.join(', ')}: ${error.message}`,
+        );
       }
     }
   }

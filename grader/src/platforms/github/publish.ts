@@ -6,6 +6,7 @@ import { waitsForRules } from '../../term/gradebook/age/rules.ts';
 import { strayAccess } from '../../term/gradebook/book/access.ts';
 import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
 import { homeOf, recordPublished } from '../../term/status/published.ts';
+import { printNeed } from '../../term/status/staff/need.ts';
 import { PERSONAL_FOLDER, writePersonalFiles } from '../feedback/personal-files.ts';
 import { Refused } from './api.ts';
 import type { Repositories, Repository } from './client.ts';
@@ -33,9 +34,9 @@ export async function publishLabs(
   const homes = new Set(term.students.map((one) => homeOf(term.book, one)));
   const stray = strayAccess(term.book);
   let [answerCount, problemCount] = [0, 0];
-  const reportIn = ({ name }: Repository, problem: string): void => {
+  const reportIn = ({ name }: Repository, cause: string, problem: string): void => {
     problemCount++;
-    console.log(`${name}: ${problem}`);
+    printNeed(`publish ${name} ${cause}`, `${name}: ${problem}`);
   };
   // As when collecting, a repository may be found under a new name.
   const located = new Map<string, Repository | undefined>();
@@ -45,7 +46,7 @@ export async function publishLabs(
   const current = ofThisTerm(repositories, term.book);
   const found = ownersByRepository(term, names, (name) => current.get(name) ?? located.get(name));
   for (const [repository, all] of found) {
-    const report = (problem: string): void => reportIn(repository, problem);
+    const report = (cause: string, problem: string): void => reportIn(repository, cause, problem);
     const readers = new Set(all.flatMap(({ work }) => work.members));
     const owners = all
       .filter((one) => (labs.includes(one.work.lab) || homes.has(one.work)) && isWanted(one))
@@ -54,6 +55,7 @@ export async function publishLabs(
         const others = [...readers].filter((login) => !work.members.includes(login));
         if (others.length > 0)
           report(
+            'shared',
             `${work.lab} is not published, because ${others.join(', ')} can read it too; give the group its own name and repository`,
           );
         return others.length === 0;
@@ -62,6 +64,7 @@ export async function publishLabs(
     if (first === undefined) continue;
     if (repository.private === false || repository.visibility === 'internal') {
       report(
+        'public',
         `not published, because it is ${repository.private ? 'internal' : 'public'}; make it private, and run \`npm run deadline\``,
       );
       continue;
@@ -69,6 +72,7 @@ export async function publishLabs(
     const outsiders = stray.flatMap((one) => (one.repository === repository.name ? one.holder.login : []));
     if (outsiders.length > 0 && owners.some(({ work }) => homes.has(work))) {
       report(
+        'outsiders',
         `not published, because ${outsiders.join(', ')} could read scores.md; remove that access, and run \`npm run deadline\``,
       );
       continue;
@@ -84,12 +88,13 @@ export async function publishLabs(
         answerCount += answered.length;
         for (const issue of reopened)
           report(
+            `reopened ${issue}`,
             `regrade request #${issue} was reopened; answer it with \`adjust --request ${issue}\`, or close it`,
           );
       }
     } catch (error) {
       if (!(error instanceof GitError || error instanceof Refused)) throw error;
-      report(`can't publish: ${error.message.split('\n').at(-1)}`);
+      report('refused', `can't publish: ${error.message.split('\n').at(-1)}`);
     }
   }
   recordPublished(
@@ -133,8 +138,10 @@ function writeUnreached({ book, students }: Term, found: readonly OwnerEntry[]):
   const why = lab
     ? `found no repository for ${lab.id}. To look for it, run \`npm run collect -- --lab ${labNumber(lab.id)}\``
     : 'the course has only group repositories';
-  console.log(`scores.md is not published to ${logins.slice(0, MAX_NAMED).join(', ')}${more}: ${why}.`);
-  console.log(`Send them their new pages from ${join(book.folder, PERSONAL_FOLDER)}.`);
+  printNeed(
+    `send-pages ${book.now}`,
+    `scores.md is not published to ${logins.slice(0, MAX_NAMED).join(', ')}${more}: ${why}.\nSend them their new pages from ${join(book.folder, PERSONAL_FOLDER)}.`,
+  );
 }
 
 /** The work of all labs in each repository. If its name doesn't contain the lab, different students can use it for different labs. */

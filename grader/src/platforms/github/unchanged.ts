@@ -6,6 +6,7 @@ import { withScratch } from '../../files/scratch.ts';
 import { GitError, git, line } from '../../git.ts';
 import type { Seen } from '../../term/gradebook/tables/seen.ts';
 import { NameMap } from '../../term/names.ts';
+import { unless } from './api.ts';
 import { FEEDBACK_BRANCHES } from './feedback-branch.ts';
 import { gitAccess } from './git-access.ts';
 import { fetchedHeads, type Head, remoteHeads } from './heads.ts';
@@ -53,7 +54,7 @@ export async function findUnchanged(
     }
     // A force push can go back to the same head.
     const isIdle = Date.parse(pushedAt ?? '') < Date.parse(at) - MAX_SKEW_MS;
-    if (isIdle || hash(await github.pushes(org, repository)) === pushes)
+    if (isIdle || (await unless('any', github.pushes(org, repository).then(hash))) === pushes)
       unchanged.set(located, [copy, pushes, hash(now)].join(' '));
   }
   return unchanged;

@@ -103,7 +103,10 @@ function studentEntry(book: Book, student: Student): StudentEntry {
       const [doubt, awaited] = [doubtOf(book, one, findings), awaitedBy(book, one)];
       const isSettled = !doubt && !awaited && !findings.some(({ category }) => BLOCKING.includes(category));
       const cases = isSettled ? openCases(book, one) : [];
-      const isFinal = isSettled && !cases.some((found) => concernsGrade(book, one, found));
+      const isFinal =
+        isSettled &&
+        !cases.some((found) => concernsGrade(book, one, found)) &&
+        findingsOf(book, one, ['failure']).length === 0;
       const blockers = findings.filter(({ isBlocking }) => isBlocking);
       return {
         lab,

@@ -14,6 +14,7 @@ const TAGS: Readonly<Record<Category, readonly [string, string]>> = {
   regrade: ['warn', 'regrade request'],
   blocker: ['bad', 'held back'],
   anomaly: ['warn', 'check'],
+  failure: ['bad', 'fails'],
   chore: ['warn', 'to do'],
   changed: ['warn', 'changed after release'],
   similar: ['bad', 'similar code'],
@@ -38,6 +39,7 @@ const MAX_SHOWN_OF_ONE = 3;
 /** These start with a login or the name of a file or repository, which gets no capital. */
 const STARTS_WITH_NAME: readonly FindingKind[] = [
   'unread-file',
+  'failed-by-days',
   'distant-extension',
   'idle-extension',
   'double-decision',
@@ -62,7 +64,7 @@ export function NeedsAttention(props: ListProps) {
   const { view, isAboutOne } = props;
   const findings = props.findings.filter((finding) => !isNote(finding));
   if (isAboutOne && findings.length === 0) return null;
-  const warnings = isAboutOne ? [] : view.term.book.warnings();
+  const warnings = isAboutOne ? [] : view.term.book.warnings().map(({ text }) => text);
   const max = isAboutOne ? MAX_SHOWN_OF_ONE : MAX_SHOWN;
   const held = new Set(findings.flatMap(({ isBlocking, owners }) => (isBlocking ? owners : [])));
   const rest = findings.slice(max);

@@ -5,8 +5,11 @@ import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
 import { listFindings } from '../gradebook/attention/list.ts';
 import { labsOf, type StudentEntry, type StudentLabEntry } from '../gradebook/term.ts';
+import { lastChances } from '../status/staff/last-chances.ts';
+import { readRuns } from '../status/staff/runs.ts';
 import { WaitingCounts } from './approval.tsx';
 import { formatFinal } from './final-grade.tsx';
+import { LastRun } from './frame/last-run.tsx';
 import type { Page } from './frame/page.tsx';
 import {
   LocalTime,
@@ -50,8 +53,12 @@ export function overviewPage(view: View): Page {
           {students.length} students · {passed} passed the lab part · mean lab grade{' '}
           {mean(scores)?.toFixed2() ?? '–'}, median {median(scores)?.toFixed2() ?? '–'}
         </p>
+        <LastRun failure={readRuns(term.book.folder).failure} />
         <StatusTable view={view} />
         <WhatIsNext view={view} />
+        {lastChances(term).map(({ lines }) => (
+          <p class="warn">{lines}</p>
+        ))}
         <NeedsAttention view={view} findings={listFindings(labsOf(students, ids))} labs={ids} />
         {notes.length === 0 ? null : (
           <details>

@@ -25,7 +25,7 @@ export function reportJson(term: Term): string {
     next: { kind: next.kind, text: next.text, commands: commandsOf(next), at: next.at && toUtc(next.at + 1) },
     course: book.course,
     releases: book.releases.map(({ scores: _, details: __, ...row }) => row),
-    notes: [...book.warnings(), ...book.notes()],
+    notes: [...book.warnings().map(({ text }) => text), ...book.notes()],
     students: students.map(studentJson),
     labs: labs.map((lab) => ({
       id: lab.id,

@@ -5,6 +5,7 @@ import { wasRevealed } from '../gradebook/actions/release.ts';
 import { isAboutCopying } from '../gradebook/attention/finding.ts';
 import { isAccountOf } from '../gradebook/book/access.ts';
 import { type Book, findStudent } from '../gradebook/book/book.ts';
+import { requireValid } from '../gradebook/folder/folder-errors.ts';
 import { ledgerText } from '../gradebook/scores/ledger-text.ts';
 import { formatMark, partField } from '../gradebook/tables/marks.ts';
 import { forLogin } from '../gradebook/tables/releases.ts';
@@ -22,6 +23,7 @@ import { oralOf, similarityOf } from './person-files.ts';
  * only after the lab was released with `--reveal`.
  */
 export function personJson(book: Book, login: string): string {
+  requireValid(book.folder, book.marksErrors);
   const student = findStudent(book, login);
   const record = book.recordOf(student.login);
   const term = termOf(book);

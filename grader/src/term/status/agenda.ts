@@ -23,12 +23,17 @@ export interface Grading extends Step {
 
 export class Agenda {
   /** The named labs, or else all that were due when the run began. Final ones too, because requests and pushes can still come. */
-  readonly labs: readonly string[];
+  labs: readonly string[];
   readonly #named: readonly string[] | undefined;
 
   constructor(course: DatedCourse, named: readonly string[] | undefined, begun: number) {
     this.#named = named;
     this.labs = named ?? course.labs.map(({ id }) => id).filter((id) => dueAt(course, id) < begun);
+  }
+
+  /** The lab isn't collected, graded or released in this run. */
+  leaveOut(lab: string): void {
+    this.labs = this.labs.filter((other) => other !== lab);
   }
 
   toCollect(): Step[] {

@@ -13,6 +13,9 @@ interface Offer {
   readonly rivals: readonly string[];
 }
 
+/** She and staff are told this long before her last chance ends. */
+export const REMINDER_MS = 48 * 3_600_000;
+
 const offersIn = oncePerLab(() => new WeakMap<StudentEntry, Offer>());
 
 /** It uses only what the student may know. */

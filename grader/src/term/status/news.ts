@@ -12,11 +12,9 @@ import { hasRepository } from '../gradebook/age/sources.ts';
 import type { Book, OwnerWork } from '../gradebook/book/book.ts';
 import { releasedVerdict } from '../gradebook/scores/score.ts';
 import type { OwnerEntry, StudentEntry, StudentLabEntry } from '../gradebook/term.ts';
-import { hasOffer, offerOf } from './last-chance.ts';
+import { hasOffer, offerOf, REMINDER_MS } from './last-chance.ts';
 import { isFailing, isVerdict, noticeOf, ownHolds } from './notices.ts';
 import { hasPlace, homeOf } from './published.ts';
-
-const REMINDER_MS = 48 * 3_600_000;
 
 export interface Topic {
   readonly lab: string;

@@ -31,6 +31,8 @@ export interface Plan {
   readonly next: Job;
   /** What must not wait for `next`, which can take days. */
   readonly also: readonly Job[];
+  /** What could be done now too, but is shown only after `next`. Cron's mail has it at once. */
+  readonly later?: readonly Job[];
 }
 
 export function planOf(term: TermFacts): Plan {
@@ -70,7 +72,8 @@ export function planOf(term: TermFacts): Plan {
     ...(areLabsOver ? queue : toApprove(term)),
     ...toPrepare(term),
   ].filter((step) => !next.includes(step));
-  return { steps, isFinal, next, also: [...jobsOf(chores), ...reminder(next, jobs)] };
+  const later = jobs.slice(1).filter(([step]) => kindOf(step) === 'decide' || kindOf(step) === 'download');
+  return { steps, isFinal, next, also: [...jobsOf(chores), ...reminder(next, jobs)], later };
 }
 
 /** After a failed search, staff can bring the work in another way, so that stays their next step. */

@@ -22,6 +22,8 @@ import { type Step, stepOf } from './step.ts';
 
 export interface RosterGap {
   readonly kind: 'no-login' | 'no-group' | 'no-repository' | 'no-access' | 'late-start' | 'stray-access';
+  /** Identifies each student's gap among those of its kind. */
+  readonly subjects: readonly string[];
   /** A sentence that says what is missing. */
   readonly text: string;
   /** What to do. It ends with a colon if there are commands. */
@@ -31,7 +33,7 @@ export interface RosterGap {
   readonly keepsOpen: boolean;
 }
 
-type Gap = Pick<RosterGap, 'kind' | 'text' | 'remedy'> & {
+type Gap = Pick<RosterGap, 'kind' | 'subjects' | 'text' | 'remedy'> & {
   readonly step?: Pick<Remedy, 'type'> & Partial<Remedy>;
 };
 
@@ -62,6 +64,7 @@ export function rosterLines(gaps: readonly RosterGap[]): string[] {
 function missingLogins({ enrollment }: Book): Gap[] {
   return enrollment.withoutLogin.map(({ name, source, keys: [login] }) => ({
     kind: 'no-login',
+    subjects: [login ?? name],
     text: `${name} has no login, and gets no grade without one (${source}).`,
     remedy: "Add the login to the roster. For a student who doesn't take the course:",
     step: { type: 'left', values: { login } },
@@ -83,7 +86,14 @@ export function missingGroups(book: Book, lab: string): Gap[] {
   const text = groups.some((one) => one.lab === lab)
     ? `${subject(alone)} no group for ${labName(lab)}.`
     : `${labName(lab)} is group work, but has no groups.`;
-  return [{ kind: 'no-group', text, remedy: 'Students work alone unless you add them to groups.csv.' }];
+  return [
+    {
+      kind: 'no-group',
+      subjects: inLab(lab, alone),
+      text,
+      remedy: 'Students work alone unless you add them to groups.csv.',
+    },
+  ];
 }
 
 function missingRepositories(book: Book, lab: string): Gap[] {
@@ -112,7 +122,9 @@ function missingRepositories(book: Book, lab: string): Gap[] {
   const toInvite = (kind: Gap['kind'], who: typeof open, what: string): Gap[] => {
     const text = `${subject(who)} ${what} for ${labName(lab)}.`;
     const remedy = 'Create the missing repositories and invitations:';
-    return who.length === 0 ? [] : [{ kind, text, remedy, step: { type: 'invite', lab } }];
+    return who.length === 0
+      ? []
+      : [{ kind, subjects: inLab(lab, who), text, remedy, step: { type: 'invite', lab } }];
   };
   const late = open.flatMap(({ login, work }): Gap | [] => {
     const start = lateStart(book, lab, login);
@@ -120,6 +132,7 @@ function missingRepositories(book: Book, lab: string): Gap[] {
     if (isConfirmed(book, login, lab, 'late-repository')) return [];
     return {
       kind: 'late-start',
+      subjects: inLab(lab, [{ login }]),
       text: `${login} had no repository for ${labName(lab)} until ${dayCount(start.days)} after the deadline.`,
       remedy: 'Grant an extension, or the work will be held back until you decide:',
       step: { type: 'extension', lab, name: login, values: { reason: 'Joined late' } },
@@ -136,6 +149,7 @@ function missingRepositories(book: Book, lab: string): Gap[] {
 function strayHolders(book: Book): Gap[] {
   return strayAccess(book).map(({ repository, holder: { login, grantedAt }, hasMovedOn }) => ({
     kind: 'stray-access',
+    subjects: [`${repository} ${login}`],
     text: `${login} has access to ${repository}, which is not theirs.`,
     remedy: grantedAt
       ? `Correct the roster or groups.csv, or agree when \`${hasMovedOn ? 'deadline' : 'repositories create'}\` offers to withdraw it.`
@@ -164,6 +178,10 @@ function takesLab(book: Book, lab: string, login: string): boolean {
     !book.exemptions.some((row) => row.lab === lab && row.login === login) &&
     !hasAdjustment(book, lab, login, 'carried-over')
   );
+}
+
+function inLab(lab: string, students: readonly { readonly login: string }[]): string[] {
+  return students.map(({ login }) => `${lab} ${login}`);
 }
 
 /** `ann has`, or `ann, bob have`. */

@@ -1,6 +1,6 @@
 /** Like git's index: the last status is kept with a stamp of all that it depends on, so finding that nothing is new takes no grades. */
 
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { builtFile } from 'harness/runtime';
 import { hashJson } from '../../course/checks-hash.ts';
@@ -17,6 +17,7 @@ import { comparisonPath } from '../gradebook/results/saved-pairs.ts';
 import { isSource, readSeen, SEEN_FILE } from '../gradebook/tables/seen.ts';
 import type { Term } from '../gradebook/term.ts';
 import { endOfDay } from './next-step.ts';
+import type { Need } from './staff/need.ts';
 import type { Status } from './status.ts';
 
 const FILE = join('report', 'status.json');
@@ -25,6 +26,7 @@ export interface SavedStatus {
   readonly status: Status;
   /** Whether a person has something to settle. */
   readonly isOpen: boolean;
+  readonly needs: readonly Need[];
   /** The lists "Roster" and "Needs attention", and the options that their commands have. */
   readonly attention: { readonly lines: readonly string[]; readonly options: string };
 }
@@ -107,6 +109,10 @@ export function saveStatus(term: Term, files: string, saved: SavedStatus): void 
   ].sort((a, b) => a - b);
   const stamped: Stamped = { ...saved, files, moments, times: timesStamp(folder, book.now, moments) };
   writeJson(join(folder, FILE), stamped);
+}
+
+export function forgetStatus(folder: string): void {
+  rmSync(join(folder, FILE), { force: true });
 }
 
 /** The saved status, if it still holds. Finding that out is skipped unless it `isWanted`. */

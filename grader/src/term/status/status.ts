@@ -20,6 +20,7 @@ export interface Status extends Pick<Plan, 'steps' | 'isFinal'> {
   readonly labs: readonly LabStatus[];
   readonly next: NextStep;
   readonly also: readonly NextStep[];
+  readonly later: readonly NextStep[];
 }
 
 interface LabStatus {
@@ -43,13 +44,14 @@ export function statusOf(term: Term): Status {
 }
 
 export function statusFrom(term: TermFacts): Status {
-  const { steps, isFinal, next, also } = planOf(term);
+  const { steps, isFinal, next, also, later = [] } = planOf(term);
   return {
     steps,
     isFinal,
     labs: term.labs.map((lab) => labStatus(term, lab, steps)),
     next: describeJob(term, next),
     also: also.map((job) => describeChore(term, job)),
+    later: later.map((job) => describeJob(term, job)),
   };
 }
 

@@ -7,7 +7,7 @@ import { commandOf, type GivenOptions } from '../../../term/gradebook/remedies/c
 import { offersOf } from '../../../term/gradebook/remedies/offers.ts';
 
 /** These can mean that a wrong grade is released, so none is left out. */
-const ALWAYS_SHOWN: readonly Category[] = ['anomaly', 'changed'];
+const ALWAYS_SHOWN: readonly Category[] = ['anomaly', 'failure', 'changed'];
 const MAX_OTHERS = 12;
 
 export function printAttention(book: Book, listed: readonly ListedFinding[], given: GivenOptions): void {
@@ -18,18 +18,14 @@ export function printAttention(book: Book, listed: readonly ListedFinding[], giv
 export function attentionLines(book: Book, listed: readonly ListedFinding[], given: GivenOptions): string[] {
   const findings = listed.filter((finding) => !isNote(finding));
   const notes = book.ignored().map((note) => `Note: ${plainText(note)}`);
-  const warnings = book.warnings();
+  const warnings = book.warnings().map(({ text }) => text);
   if (warnings.length + findings.length === 0) return notes;
   const omitted = new Set(
     findings.filter(({ category }) => !ALWAYS_SHOWN.includes(category)).slice(MAX_OTHERS),
   );
   const lines = findings
     .filter((finding) => !omitted.has(finding))
-    .flatMap((finding) => [
-      // With a line break, a student's file name could pose as a command.
-      `${[...finding.owners, ...finding.labs].join(', ')}: ${finding.text.replaceAll('\n', ' ')}`,
-      ...offersOf(finding).flatMap((offer) => [`  ${offer.label}:`, `    ${commandOf(offer, given)}`]),
-    ]);
+    .flatMap((finding) => findingLines(finding, given));
   const more = omitted.size > 0 ? [`… and ${omitted.size} more in the report`] : [];
   return [
     ...notes,
@@ -37,6 +33,25 @@ export function attentionLines(book: Book, listed: readonly ListedFinding[], giv
     ...[...warnings, ...lines].map((line) => plainText(line)),
     ...more,
   ];
+}
+
+/** A finding, and the commands that settle it. */
+export function findingLines(
+  finding: ListedFinding,
+  given: GivenOptions,
+  namesHeld = holdsGroup(finding),
+): string[] {
+  const logins = new Set(finding.cases.map(({ one }) => one.login));
+  return [
+    // With a line break, a student's file name could pose as a command.
+    `${[...finding.owners, ...finding.labs].join(', ')}: ${finding.text.replaceAll('\n', ' ')}`,
+    ...(namesHeld ? [`  Held back: ${[...logins].join(', ')}`] : []),
+    ...offersOf(finding).flatMap((offer) => [`  ${offer.label}:`, `    ${commandOf(offer, given)}`]),
+  ];
+}
+
+function holdsGroup({ isBlocking, owners, cases }: ListedFinding): boolean {
+  return isBlocking && cases.some(({ one }) => !owners.includes(one.login));
 }
 
 /** An upload that is too late is graded like any other, so staff would otherwise expect its points to count. */

@@ -1,7 +1,9 @@
 import { join } from 'node:path';
 import { requireListed } from '../../../authoring/handout/listed-labs.ts';
+import { BrokenLab } from '../../../course/built-labs.ts';
 import { readLab } from '../../../course/catalogue.ts';
 import { commandLine } from '../../../course/command-line.ts';
+import { readGradable } from '../../../course/parse-labs.ts';
 import { plainTime } from '../../../course/policy/dates.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { isLostToDays } from '../../../course/policy/what-if/repairs.ts';
@@ -18,7 +20,7 @@ import {
 } from '../../../term/gradebook/actions/release.ts';
 import { dueAt } from '../../../term/gradebook/age/moments.ts';
 import { isPastTerm } from '../../../term/gradebook/age/results.ts';
-import { awaitedBy, seenIn } from '../../../term/gradebook/age/sources.ts';
+import { awaitedBy, isUnderway, seenIn } from '../../../term/gradebook/age/sources.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
 import { openBook, readBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
@@ -39,6 +41,7 @@ import { knownTo } from '../../../term/status/notices.ts';
 import { isOnGitHub } from '../../../term/status/published.ts';
 import type { SavedStatus } from '../../../term/status/saved.ts';
 import { savedStatus } from '../../../term/status/saved.ts';
+import { printNeed } from '../../../term/status/staff/need.ts';
 import type { Status } from '../../../term/status/status.ts';
 import { statusOf } from '../../../term/status/status.ts';
 import type { Step } from '../../../term/status/step.ts';
@@ -51,6 +54,8 @@ import type { CanvasFile } from './canvas.ts';
 import { canvasForDeadline } from './canvas.ts';
 import type { Changes } from './changes.ts';
 import { changesIn } from './changes.ts';
+import { needsOf } from './cron/needs.ts';
+import type { Mail } from './cron/supervise.ts';
 import { settleRules } from './edited-rules.ts';
 import type { PlatformOptions } from './platforms.ts';
 import { Platforms } from './platforms.ts';
@@ -71,6 +76,7 @@ interface DeadlineOptions extends PlatformOptions, GivenOptions {
   readonly canvas?: string | undefined;
   readonly column?: readonly string[] | undefined;
   readonly yes: boolean;
+  readonly mail?: Mail | undefined;
   readonly early?: boolean;
   readonly sandbox: Sandbox['kind'];
 }
@@ -108,6 +114,8 @@ class DeadlineRun {
   readonly #results = rememberResults();
   readonly #released: string[] = [];
   readonly #tried: Step[] = [];
+  /** Errors that stop only a part of the run. It fails with them after it has done the rest. */
+  readonly #errors: string[] = [];
   #problemCount = 0;
 
   constructor(folder: string, policy: Policy, options: DeadlineOptions, platforms: Platforms, ask: Ask) {
@@ -123,19 +131,40 @@ class DeadlineRun {
   }
 
   async run(): Promise<number> {
+    this.#leaveOutBrokenLabs();
     await this.#collect();
     await this.#withdraw();
     const unchanged = this.#unchangedStatus();
     const needsPerson = unchanged ? this.#repeatReport(unchanged) : await this.#update();
+    if (this.#errors.length > 0) throw new UsageError(this.#errors.join('\n'));
     return Number(needsPerson || this.#problemCount > 0);
   }
 
   /** Returns whether a person has something to settle afterwards. */
   async #update(): Promise<boolean> {
-    await this.#grade();
+    await this.#grade().catch((error: unknown) => this.#failLater(error));
     const term = await this.#release();
     if (term !== undefined) await this.#publish(term);
     return this.#report();
+  }
+
+  #leaveOutBrokenLabs(): void {
+    for (const lab of this.#agenda.labs) {
+      try {
+        readGradable(this.#policy.course, labNumber(lab));
+      } catch (error) {
+        // A lab without work needs no folder in labs/.
+        if (!(error instanceof BrokenLab) && !isUnderway(this.#open(), lab)) continue;
+        this.#failLater(error);
+        this.#agenda.leaveOut(lab);
+      }
+    }
+  }
+
+  /** A run for named labs has nothing else to do, so it fails at once. */
+  #failLater(error: unknown): void {
+    if (this.#named || !(error instanceof UsageError)) throw error;
+    this.#errors.push(error.message);
   }
 
   async #collect(): Promise<void> {
@@ -224,7 +253,7 @@ class DeadlineRun {
     const listed = findingsAbout(term, this.#named);
     this.#show(statusOf(term), [
       ...(this.#options.from === undefined ? [] : ignoredUploadLines(listed)),
-      ...problemLines(term.book, listed, this.#options),
+      ...problemLines(term, listed, this.#options),
     ]);
     const empty = (this.#named ?? []).filter((lab) => !hasResults(term.book, labsOf(term.students, [lab])));
     for (const lab of empty) console.log(`${lab} has no results to release.`);
@@ -313,7 +342,10 @@ class DeadlineRun {
     this.#tried.push(...steps);
     this.#problemCount += await this.#platforms.publish(term, steps);
     if (this.#canvas === undefined && !this.#released.every((lab) => isOnGitHub(term.book, lab)))
-      console.log(`Hand out the scores with \`${commandLine('canvas')}\` or \`${commandLine('moodle')}\`.`);
+      printNeed(
+        `hand-out-scores ${term.book.now}`,
+        `Hand out the scores with \`${commandLine('canvas')}\` or \`${commandLine('moodle')}\`.`,
+      );
   }
 
   #report(): boolean {
@@ -321,6 +353,7 @@ class DeadlineRun {
     let term = write();
     // Only a run for the whole term tries all that "Next" can ask of it.
     if (!this.#named && recordFailures(term.book, this.#tried, statusOf(term).steps)) term = write();
+    this.#options.mail?.(needsOf(term, findingsAbout(term), this.#options));
     const report = join(this.#folder, 'report');
     if (this.#canvas === undefined) printNext(statusOf(term), this.#policy.course, this.#options, report);
     else printStatus(term, this.#options, report);
@@ -338,6 +371,7 @@ class DeadlineRun {
     const { status, attention } = saved;
     this.#show(status, attention.lines);
     console.log(NO_CHANGES);
+    this.#options.mail?.(saved.needs);
     printNext(status, this.#policy.course, this.#options, join(this.#folder, 'report'));
     return saved.isOpen;
   }

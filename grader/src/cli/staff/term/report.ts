@@ -44,7 +44,7 @@ import { ENTER_COMMAND } from './enter.ts';
 import { MOODLE_COMMAND } from './moodle.ts';
 import { RESIT_COMMAND } from './resit.ts';
 import { RULES_COMMAND } from './rules.ts';
-import { printStatus, printWhoCanSubmit, updateReport } from './status.ts';
+import { lastChanceLines, printStatus, printWhoCanSubmit, updateReport } from './status.ts';
 
 function bookAt(folder: string | undefined, read: typeof readBook = readBook): Book {
   const at = privateFolderAt(folder);
@@ -333,6 +333,7 @@ export const REPORT_COMMANDS: readonly Command[] = [
       const blocked = term.students.filter(({ labs }) => labs.some((one) => one.blockers.length > 0)).length;
       console.log(`Wrote the report: ${join(folder, 'index.html')}`);
       if (blocked > 0) console.log(`Students who need attention: ${blocked}`);
+      for (const line of lastChanceLines(term)) console.log(line);
       printAttention(term.book, listFindings(term.students.flatMap(({ labs }) => labs)), given);
       printStatus(term, given, folder);
       return 0;

@@ -6,10 +6,10 @@ import { hasDates } from '../../../course/policy/course.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { plainText } from '../../../plain-text.ts';
 import { repositoryUrls } from '../../../platforms/github/organization.ts';
-import { freeUntil } from '../../../term/gradebook/age/moments.ts';
+import { dueAt, freeUntil } from '../../../term/gradebook/age/moments.ts';
 import { waitsForRules } from '../../../term/gradebook/age/rules.ts';
 import { awaitedBy } from '../../../term/gradebook/age/sources.ts';
-import { canBeSettled } from '../../../term/gradebook/attention/finding.ts';
+import { canBeSettled, type Finding } from '../../../term/gradebook/attention/finding.ts';
 import type { ListedFinding } from '../../../term/gradebook/attention/list.ts';
 import { listFindings } from '../../../term/gradebook/attention/list.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
@@ -38,6 +38,7 @@ import {
 import { isStuck } from '../../../term/status/plan.ts';
 import { rosterGaps, rosterLines } from '../../../term/status/roster-gaps.ts';
 import { filesStamp, savedStatus, saveStatus } from '../../../term/status/saved.ts';
+import { lastChances } from '../../../term/status/staff/last-chances.ts';
 import {
   STATUS_COLUMNS,
   type Status,
@@ -47,6 +48,7 @@ import {
 } from '../../../term/status/status.ts';
 import { paragraph, terminalOf } from '../../../terminal-text.ts';
 import { attentionLines } from './attention.ts';
+import { needsOf } from './cron/needs.ts';
 
 const UPDATE: NextStep = {
   steps: [],
@@ -67,10 +69,12 @@ export function updateReport(
     const { term } = writeTermReport(readBook(folder, course, { results }), text, undefined, {
       repositoryUrl: repositoryUrls(folder),
     });
-    const lines = problemLines(term.book, findingsAbout(term), given);
+    const listed = findingsAbout(term);
+    const lines = problemLines(term, listed, given);
     saveStatus(term, files, {
       status: statusOf(term),
       isOpen: isOpen(term),
+      needs: needsOf(term, listed, given),
       attention: { lines, options: optionsKey(given) },
     });
     return term;
@@ -85,8 +89,18 @@ export function isOpen(term: Term, named?: readonly string[]): boolean {
   return named === undefined && (next.kind === 'decide' || steps.some(isStuck));
 }
 
-export function problemLines(book: Book, listed: readonly ListedFinding[], given: GivenOptions): string[] {
-  return [...rosterLines(rosterGaps(book, given)), ...attentionLines(book, listed, given)];
+export function problemLines(term: Term, listed: readonly ListedFinding[], given: GivenOptions): string[] {
+  const { book } = term;
+  return [
+    ...lastChanceLines(term),
+    ...rosterLines(rosterGaps(book, given)),
+    ...attentionLines(book, listed, given),
+  ];
+}
+
+export function lastChanceLines(term: Term): string[] {
+  const lines = lastChances(term).flatMap((need) => need.lines);
+  return lines.length === 0 ? [] : ['', ...lines];
 }
 
 /** Equal if printed commands look the same. */
@@ -94,21 +108,23 @@ export function optionsKey(given: GivenOptions): string {
   return commandsOf(UPDATE, given).join();
 }
 
-/**
- * By default, without the labs in which students can still put things right for free. The late days of one lab can change the released
- * score of another, so such changes are listed too.
- */
+/** The findings of the `named` labs, or else all that staff should look at by now. */
 export function findingsAbout(term: Term, named?: readonly string[]): ListedFinding[] {
+  const { course, now } = term.book;
   const labs = named ?? statusOf(term).labs.flatMap(({ lab, isEarly }) => (isEarly ? [] : lab));
+  const isListed = (lab: string, finding: Finding): boolean => {
+    // `deadline` shows the changes of its own labs apart. But their late days can change the released score of another.
+    if (finding.category === 'changed') return !labs.includes(lab);
+    if (labs.includes(lab) || finding.category === 'failure') return true;
+    // Other findings can wait for the release, but a student who is held back uses up slip days meanwhile.
+    return !named && finding.isBlocking && canBeSettled(finding) && dueAt(course, lab) < Date.parse(now);
+  };
   return listFindings(
     term.students
       .flatMap((entry) => entry.labs)
       .map((one) => ({
         ...one,
-        // `deadline` shows the changes of its own labs apart.
-        findings: one.findings.filter(
-          ({ category }) => labs.includes(one.work.lab) !== (category === 'changed'),
-        ),
+        findings: one.findings.filter((finding) => isListed(one.work.lab, finding)),
       })),
   );
 }

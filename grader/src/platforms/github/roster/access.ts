@@ -12,6 +12,7 @@ import {
   storeCollected,
 } from '../../../term/gradebook/tables/collected.ts';
 import { sameName } from '../../../term/names.ts';
+import { printNeed } from '../../../term/status/staff/need.ts';
 import { findAccounts, isEverStudent, studentLogin } from '../accounts.ts';
 import { Refused, unless } from '../api.ts';
 import type { GitHub, Repositories, Repository, User } from '../client.ts';
@@ -74,7 +75,10 @@ export async function withdrawAccess(
       console.log(plainText(`${repository}: removed ${holder.login}`));
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
-      console.log(plainText(`${repository}: can't remove ${holder.login}: ${error.message}`));
+      printNeed(
+        `withdraw ${repository} ${holder.login}`,
+        `${repository}: can't remove ${holder.login}: ${error.message}`,
+      );
       refusedCount++;
     }
   }
@@ -107,7 +111,7 @@ async function recordAccess(
   for (const repository of listed) {
     const { name, id } = repository;
     const old = stored.find((one) => isSameRepository(one, repository));
-    const found = await unless([403, 404], holdersOf(github, org, book, name, old?.holders ?? []));
+    const found = await unless('any', holdersOf(github, org, book, name, old?.holders ?? []));
     if (found === undefined) unread.push(name);
     else if (old || !found.isBlank) access.push({ name, id, holders: found.holders });
     if (found && old && !old.isUnlisted)
@@ -120,7 +124,8 @@ async function recordAccess(
     access: [...access, ...unlisted.map((one) => ({ ...one, isUnlisted: true as const }))],
   });
   if (unread.length > 0)
-    console.log(
+    printNeed(
+      'read-access',
       `GitHub doesn't show who has access to ${unread[0]}${unread.length > 1 ? ` and ${unread.length - 1} more` : ''}. The token needs the permission Administration, or the scope \`read:org\`.`,
     );
   return unread;

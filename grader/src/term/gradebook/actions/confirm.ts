@@ -9,9 +9,9 @@ import { studentLab } from '../scores/student-lab.ts';
 import { changeFolder } from '../tables/change.ts';
 import { CONFIRMATION_COLUMNS, type Confirmation } from '../tables/decisions.ts';
 
-/** A student's anomalies in one lab. */
+/** What staff can confirm in one lab of a student. */
 export function openAnomalies(book: Book, login: string, lab: string): readonly Finding[] {
-  return findingsOf(book, studentLab(book, login, lab), ['anomaly']);
+  return findingsOf(book, studentLab(book, login, lab), ['anomaly', 'failure']);
 }
 
 /** Records that the grades of some students are right despite their current anomalies. Read `book` within the same `changeFolder`. */

@@ -14,6 +14,7 @@ import { withScratch } from '../../../files/scratch.ts';
 import { writeFile } from '../../../files/write.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { PrivateFolderError, readBook } from '../book/book.ts';
+import { requireValid } from '../folder/folder-errors.ts';
 import { FORMAT_FILE } from '../folder/folder-format.ts';
 import { originalsOf } from '../results/originals.ts';
 import { changeFolder } from '../tables/change.ts';
@@ -224,7 +225,7 @@ function checkRemainingData(folder: string, { paths, rewritten }: PurgePlan, cou
       else writeFileSync(copy, changed.text);
     }
     try {
-      readBook(scratch, course);
+      requireValid(scratch, readBook(scratch, course).marksErrors);
     } catch (error) {
       if (!(error instanceof PrivateFolderError)) throw error;
       throw new UsageError(

@@ -10,6 +10,7 @@ export const FINDING_KINDS = [
   'distant-extension',
   'idle-extension',
   'undecided-days',
+  'failed-by-days',
   'unread-file',
   'not-graded',
   'no-time',

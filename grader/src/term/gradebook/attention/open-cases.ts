@@ -1,8 +1,6 @@
-import { isComplete, lastAccepted, seenIn } from '../age/sources.ts';
+import { wasFinalWith } from '../age/was-final.ts';
 import type { Book } from '../book/book.ts';
-import { oncePerLab } from '../book/once-per-lab.ts';
-import { formatVersionOf } from '../folder/folder-format.ts';
-import { stampOf, stampsOf } from '../results/inherited.ts';
+import { stampOf } from '../results/inherited.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import type { Finding } from './finding.ts';
 import { findingsOf } from './rules.ts';
@@ -40,24 +38,4 @@ export function concernsGrade(
 /** Whether an earlier version closed all these labs, with today's roster, marks and exams. */
 export function wasFinalTerm(book: Book, all: readonly StudentLab[]): boolean {
   return all.every((one) => wasFinalWith(book, one, ({ term }) => [term]));
-}
-
-const stampsIn = oncePerLab(({ folder }, lab) => stampsOf(folder, lab));
-
-/** Whether an earlier version called the lab final, and knew the facts with these stamps. */
-function wasFinalWith(
-  book: Book,
-  one: StudentLab,
-  pick: (all: ReturnType<typeof stampsOf>) => string[],
-): boolean {
-  const seen = seenIn(book);
-  if (seen.lines.length === 0 || formatVersionOf(book.folder) < 7) return true;
-  const { at, hash } = seen.of(one.work.lab, '').find(({ what }) => what === 'inherited') ?? {};
-  if (hash === undefined) return false;
-  const stamps = stampsIn(book, one.work.lab);
-  const wasClosed =
-    at === undefined ||
-    Date.parse(at) > lastAccepted(one.assessment) ||
-    (hash.includes(stamps.complete) && isComplete(book, one));
-  return wasClosed && pick(stamps).every((stamp) => hash.includes(stamp));
 }

@@ -9,6 +9,7 @@ import { type StudentLab, studentLab } from '../scores/student-lab.ts';
 import { approvalProblems } from './approvals.ts';
 import { identicalCode, similarCode } from './copying.ts';
 import { doubleDecisions, mistypedExtensions, openMisconduct, outdatedPoints } from './decisions.ts';
+import { failedByDays } from './failed-by-days.ts';
 import { CATEGORIES, type Category, type Finding, type Found } from './finding.ts';
 import type { FindingKind } from './kinds.ts';
 import { betterVersions, unknownRivals, unreliableRivals } from './other-work.ts';
@@ -80,6 +81,7 @@ const RULES: readonly Rule[] = [
   { category: 'anomaly', find: betterVersions },
   { category: 'anomaly', find: unknownRivals },
   { category: 'blocker', find: unreliableRivals },
+  { category: 'failure', find: failedByDays },
   { category: 'note', find: costlySubmissions },
   { category: 'regrade', find: openRequests, evenIfExempt: true },
 ];

@@ -17,7 +17,7 @@ import type { SubmissionRow } from '../tables/submissions.ts';
 import { contradictionsOf } from './contradictions.ts';
 import { type Facts, openFacts, readAll } from './facts.ts';
 import { historiesOf } from './history.ts';
-import { ignoredOf, notesOf, warningsOf } from './notes.ts';
+import { ignoredOf, notesOf, type Warning, warningsOf } from './notes.ts';
 import { checkChoices, recordsOf } from './records.ts';
 import { matchResults, OwnerWork, type Submitted } from './work.ts';
 
@@ -50,7 +50,7 @@ export interface Book extends Omit<Facts, 'readSubmissions' | 'listResults'> {
   /** The name of the repository that staff assigned, or that `collect` found with the pattern `names`. */
   readonly repositoryOf: (lab: string, owner: string, names: string) => string | undefined;
   /** Problems of the private folder that need attention. */
-  readonly warnings: () => readonly string[];
+  readonly warnings: () => readonly Warning[];
   /** Notes about rows of students who left, columns that are ignored, and facts that others overrule. */
   readonly ignored: () => readonly string[];
   /** Remarks about the private folder, including `ignored`. */
@@ -64,8 +64,8 @@ interface BookOptions {
 }
 
 /**
- * Reads the whole private folder, without traces. Throws `PrivateFolderError` if it contains any error, because grades from
- * incomplete data could be wrong.
+ * Reads the whole private folder, without traces. Throws `PrivateFolderError` if it contains any error outside the marks, because
+ * grades from incomplete data could be wrong.
  */
 export function readBook(
   folder: string,

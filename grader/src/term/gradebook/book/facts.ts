@@ -48,7 +48,9 @@ export interface Facts {
   readonly exemptions: ReturnType<typeof readExemptions>;
   readonly adjustments: readonly Adjustment[];
   readonly choices: readonly ChoiceRow[];
+  /** Empty if there are `marksErrors`. Only final grades depend on marks, so these errors stop nothing else. */
   readonly marks: readonly Marks[];
+  readonly marksErrors: ValidationErrors;
   readonly releases: readonly Release[];
   readonly enrollment: Enrollment;
   /** The ignored rows of students who left. */
@@ -111,13 +113,21 @@ export function openFacts(
   const readRows = <T>(file: string, parse: Parse<T>, found: ValidationErrors = errors): T =>
     parse(tableOf(file, found), known, found);
   const formerRows: Facts['formerRows'][number][] = [];
-  const readStudentRows = <T>(file: string, parse: Parse<T>): T =>
-    readRows(file, (table, ...rest) => {
-      for (const row of table.rows.filter((one) => isFormer(loginIn(one)))) {
-        formerRows.push({ login: loginIn(row), source: row.source, group: row.cell('group').toLowerCase() });
-      }
-      return parse({ ...table, rows: table.rows.filter((row) => !isFormer(loginIn(row))) }, ...rest);
-    });
+  const readStudentRows = <T>(file: string, parse: Parse<T>, found: ValidationErrors = errors): T =>
+    readRows(
+      file,
+      (table, ...rest) => {
+        for (const row of table.rows.filter((one) => isFormer(loginIn(one)))) {
+          formerRows.push({
+            login: loginIn(row),
+            source: row.source,
+            group: row.cell('group').toLowerCase(),
+          });
+        }
+        return parse({ ...table, rows: table.rows.filter((row) => !isFormer(loginIn(row))) }, ...rest);
+      },
+      found,
+    );
 
   requireValid(folder, errors);
   const listed = readStudentRows('groups.csv', readGroups);
@@ -152,6 +162,11 @@ export function openFacts(
     const basis = decidedIn('choices.csv').find(({ source }) => source === row.source)?.added?.work;
     return basis === undefined ? row : { ...row, basis };
   };
+  const marksErrors: ValidationErrors = [];
+  const readValidMarks = (): Marks[] => {
+    const marks = readStudentRows('marks.csv', readMarks, marksErrors);
+    return marksErrors.length === 0 ? marks : [];
+  };
   const labs = course.labs.map(({ id }) => id);
   const age = ({ lab, owner }: Search): number => (isOwner(lab, owner) ? 0 : 1);
   return {
@@ -163,7 +178,8 @@ export function openFacts(
     exemptions: readStudentRows('exemptions.csv', readExemptions),
     adjustments: readStudentRows('adjustments.csv', readAdjustments),
     choices: readRows('choices.csv', readChoices).map(withBasis).map(withOwnerNow).filter(hasOwner),
-    marks: readStudentRows('marks.csv', readMarks),
+    marks: readValidMarks(),
+    marksErrors,
     confirmations: readStudentRows('confirmations.csv', readConfirmations),
     assigned: readRows('repositories.csv', readAssignedRepositories).map(withOwnerNow).filter(hasOwner),
     releases: renames.size === 0 ? releases : releases.map((one) => withCurrentLogins(one, loginNow)),

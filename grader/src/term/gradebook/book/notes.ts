@@ -41,20 +41,36 @@ export function notesOf(
   return notes;
 }
 
+export interface Warning {
+  /** The file or name that it is about. */
+  readonly subject: string;
+  readonly text: string;
+}
+
+const MAX_MARKS_ERRORS = 5;
+
 /** Files and rows that staff probably meant to have an effect, each with its remedy. */
-export function warningsOf({ folder, course, enrollment, isOwner }: Facts): string[] {
+export function warningsOf({ folder, course, enrollment, isOwner, marksErrors }: Facts): Warning[] {
   const { renames, byLogin, isFormer } = enrollment;
   const isUsed = (name: string): boolean => course.labs.some(({ id }) => isOwner(id, name));
   const isKnown = (name: string): boolean => byLogin.has(name) || isUsed(name) || isFormer(name);
   return [
-    ...misnamedFiles(folder).map(
-      ({ name, expected }) =>
-        `${name} is not read; save its contents as ${expected} if they should count, and move it out of the private folder`,
-    ),
+    ...marksErrors
+      .slice(0, MAX_MARKS_ERRORS)
+      .map((error) => ({ subject: 'marks.csv', text: `${error}; no marks count until this is fixed` })),
+    ...misnamedFiles(folder).map(({ name, expected }) => ({
+      subject: name,
+      text: `${name} is not read; save its contents as ${expected} if they should count, and move it out of the private folder`,
+    })),
     ...[...renames].flatMap(([, { to, source }]) =>
       source === undefined || currentName(renames, to, isKnown) !== undefined
         ? []
-        : [`${source} has no effect, because ${to} is not in roster.csv or groups.csv; correct the name`],
+        : [
+            {
+              subject: to,
+              text: `${source} has no effect, because ${to} is not in roster.csv or groups.csv; correct the name`,
+            },
+          ],
     ),
   ];
 }

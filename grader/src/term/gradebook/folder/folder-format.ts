@@ -6,9 +6,13 @@ import { readJson } from '../../../files/json.ts';
 
 /** The version of a private folder. Folders of versions 1 and 2 don't have this file. */
 export const FORMAT_FILE = 'format.json';
-export const FORMAT = { schema: `lab-private-folder/${FORMAT_VERSION}` } as const;
+/** A course can follow the repository between releases, so `revision` counts the upgrades within a version. */
+export const FORMAT = { schema: `lab-private-folder/${FORMAT_VERSION}`, revision: 1 } as const;
 
-const Format = z.object({ schema: z.string().regex(/^lab-private-folder\/\d+$/) });
+const Format = z.object({
+  schema: z.string().regex(/^lab-private-folder\/\d+$/),
+  revision: z.int().default(0),
+});
 
 /** The version of a folder's format, or 1 if it names none. Throws `UsageError` if it is a later one. */
 export function formatVersionOf(folder: string): number {
@@ -21,7 +25,10 @@ export function formatVersionOf(folder: string): number {
 
 /** Whether a folder has today's format. Throws `UsageError` if it has a later one. */
 export function hasCurrentFormat(folder: string): boolean {
-  return formatVersionOf(folder) === FORMAT_VERSION;
+  return (
+    formatVersionOf(folder) === FORMAT_VERSION &&
+    readJson(join(folder, FORMAT_FILE), Format).revision >= FORMAT.revision
+  );
 }
 
 export function isArchive(folder: string): boolean {

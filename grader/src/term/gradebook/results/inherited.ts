@@ -1,6 +1,7 @@
 /**
- * Version 6 called grades final despite open requests, suspicions and missing logins. They stay so until a new fact arrives.
- * So the upgrade notes in `seen.jsonl` which facts each lab had, and until when it was collected.
+ * Version 6 called grades final despite open requests, suspicions and missing logins. Version 7 did so although only late days failed a
+ * student. They stay final until a new fact arrives. So each upgrade notes in `seen.jsonl` which facts each lab had, and
+ * until when it was collected.
  */
 
 import { existsSync, readdirSync } from 'node:fs';
@@ -12,8 +13,20 @@ import { readInput } from '../../../files/limits.ts';
 import { listFiles } from '../../../files/list.ts';
 import { comparisonPath } from './saved-pairs.ts';
 
-const Collection = z.object({ lab: z.string(), what: z.enum(['github', 'download']), at: z.iso.datetime() });
+const Collection = z.object({
+  lab: z.string(),
+  what: z.enum(['github', 'download']),
+  at: z.iso.datetime(),
+  isFileDate: z.boolean().optional(),
+});
+const Release = z.object({ lab: z.string(), at: z.string() });
 const Requests = z.array(z.object({ lab: z.string(), url: z.string() }));
+
+/** The lines about version 6, and those about version 7 or earlier. */
+export type Upgrade = 'inherited' | 'upgraded';
+
+/** The date of a file closes no lab. */
+const NEVER = '1970-01-01T00:00:00Z';
 
 export function stampOf(fact: string): string {
   return sha256(fact.replaceAll('\r', '')).slice(0, 12);
@@ -29,24 +42,31 @@ export function stampsOf(folder: string, lab: string): Record<'similar' | 'compl
   };
 }
 
-/** The lines for a folder of version 6. The readers of these files report any damage. */
-export function inheritedLines(folder: string): string[] {
+/** The readers of these files report any damage. */
+export function inheritedLines(folder: string, what: Upgrade): string[] {
   const seen = textOf(folder, 'seen.jsonl');
   const results = join(folder, 'results');
   if (seen.trim() === '' || !existsSync(results)) return [];
   const collections = seen.split('\n').flatMap((line) => parseValidJson(line, Collection) ?? []);
   const requests = parseValidJson(textOf(folder, 'regrade-requests.json'), Requests) ?? [];
+  const releases = textOf(folder, 'releases.jsonl')
+    .split('\n')
+    .flatMap((line) => parseValidJson(line, Release) ?? []);
   const labs = readdirSync(results).filter((name) => /^lab\d+$/.test(name));
   return labs.map((lab) => {
-    const times = collections.flatMap((one) => (one.lab === lab ? one.at : [])).sort();
+    const times = collections
+      .filter((one) => one.lab === lab)
+      .map(({ at, isFileDate }) => (isFileDate ? NEVER : at))
+      .sort();
     const stamps = [
       ...Object.values(stampsOf(folder, lab)),
       ...listFiles(join(results, lab)).flatMap((name) =>
         name.endsWith('.json') ? stampOf(`results/${lab}/${name}`) : [],
       ),
+      ...releases.flatMap((one) => (one.lab === lab ? stampOf(one.at) : [])),
       ...requests.flatMap((one) => (one.lab === lab ? stampOf(one.url) : [])),
     ];
-    return JSON.stringify({ lab, what: 'inherited', at: times.at(-1), hash: stamps.join(' ') });
+    return JSON.stringify({ lab, what, at: times.at(-1), hash: stamps.join(' ') });
   });
 }
 

@@ -75,7 +75,9 @@ export function upgradeFolder(folder: string): void {
 function upgrade(folder: string): void {
   keepReleasedCourse(folder);
   migrateResults(folder);
-  if (formatVersionOf(folder) === 6) addLines(join(folder, 'seen.jsonl'), inheritedLines(folder));
+  if (formatVersionOf(folder) === 6)
+    addLines(join(folder, 'seen.jsonl'), inheritedLines(folder, 'inherited'));
+  if (!hasCurrentFormat(folder)) addLines(join(folder, 'seen.jsonl'), inheritedLines(folder, 'upgraded'));
   writeJson(join(folder, FORMAT_FILE), FORMAT);
 }
 
