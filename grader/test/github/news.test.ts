@@ -80,6 +80,7 @@ it('gives a group without personal repositories only the news of all members', (
   const one = NewsTerm.ofGroup().push('05', 40, 'north');
   expect(run(one)).toEqual({ north: 'verdict' });
   expect(run(one.release())).toEqual({ north: 'release,score' });
+  expect(run(one.on('08').push('08', 40, 'north').release())).toEqual({ north: 'verdict' });
   one.decide('points', 'lab3', '5');
   expect(run(one.release()).north).toBeFalsy();
   expect(run(one.on('17')).north).toBeFalsy();

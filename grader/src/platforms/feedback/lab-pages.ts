@@ -18,7 +18,8 @@ import { formatScore, pointsOf, releasedVerdict } from '../../term/gradebook/sco
 import { VERDICT_TEXTS } from '../../term/gradebook/scores/verdict.ts';
 import type { ReleasedScore } from '../../term/gradebook/tables/releases.ts';
 import type { LabEntry, OwnerEntry, Term } from '../../term/gradebook/term.ts';
-import { knownTo, noticeOf } from '../../term/status/notices.ts';
+import { knownTo } from '../../term/status/known.ts';
+import { noticeOf } from '../../term/status/notices.ts';
 import { homeOf } from '../../term/status/published.ts';
 import {
   changesOf,

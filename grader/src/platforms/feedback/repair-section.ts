@@ -5,8 +5,9 @@ import { costsPoints, type Repair } from '../../course/policy/what-if/repairs.ts
 import { hasRepository } from '../../term/gradebook/age/sources.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import type { StudentEntry, StudentLabEntry } from '../../term/gradebook/term.ts';
+import { knownTo } from '../../term/status/known.ts';
 import { offerOf, shownRepairs } from '../../term/status/last-chance.ts';
-import { knownTo, noticeOf } from '../../term/status/notices.ts';
+import { noticeOf } from '../../term/status/notices.ts';
 import { repairTable, shortTime } from './repair-table.ts';
 
 const LIST = new Intl.ListFormat('en-GB');
@@ -31,7 +32,7 @@ export function repairSection(book: Book, student: StudentEntry, one: StudentLab
     isOpen
       ? `If it needs a repair, you have until ${end}.`
       : `You can ${notice ? 'repair it' : `improve ${labName(lab)}`} until ${end}.`,
-    'To pass the labs, you need at least the points in this table.',
+    'The table shows the points with which you still pass the labs.',
     ...(one.work.members.length > 1 ? ['Late work costs each member their own days.'] : []),
   ];
   const verb = hasRepository(book, one.work) ? 'push' : 'submit';
@@ -58,7 +59,7 @@ function assumptions({ openLabs }: Repair, all: string | undefined): string[] {
   const texts: string[] = [];
   if (openLabs.length > 0)
     texts.push(
-      `The table assumes the "score in other labs" in ${openLabs.length > 1 ? 'each of ' : ''}${namesOf(openLabs)}, and no further late days in any lab.`,
+      `It assumes that you get the points for other labs in ${openLabs.length > 1 ? 'each of ' : ''}${namesOf(openLabs)}, and use no further late days.`,
     );
   if (all)
     texts.push(

@@ -27,8 +27,8 @@ export function repairTable(
 ): string {
   const hasOthers = repairs.some(({ openLabs }) => openLabs.length > 0);
   const hasTotal = repairs.some(({ together }) => together !== undefined);
-  const header = [`if you ${verb} by`, 'it costs', 'points that it needs'];
-  if (hasOthers) header.push('score in other labs');
+  const header = [`if you ${verb} by`, 'it costs', 'points needed in this lab'];
+  if (hasOthers) header.push('in other labs');
   if (hasTotal) header.push('all repairs together cost');
   const days = repairs.map((repair) => {
     const { own, others } = neededPoints(course, record, lab, repair);

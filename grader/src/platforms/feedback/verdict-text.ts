@@ -14,7 +14,8 @@ import { freeUntil } from '../../term/gradebook/age/moments.ts';
 import { hasRepository } from '../../term/gradebook/age/sources.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import type { StudentLabEntry } from '../../term/gradebook/term.ts';
-import { type Known, type Notice, ownHolds } from '../../term/status/notices.ts';
+import type { Known } from '../../term/status/known.ts';
+import { type Notice, ownHolds } from '../../term/status/notices.ts';
 import { shortTime } from './repair-table.ts';
 
 const VERBS = {

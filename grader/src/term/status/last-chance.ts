@@ -1,11 +1,20 @@
 /** Until when a student can repair a lab. Her page, her notifications and the list for staff all name the same time. */
 
+import { Temporal } from 'temporal-polyfill';
 import { isBy } from '../../course/policy/submissions.ts';
-import { costsPoints, type Repair, repairsOf, rivalsOf } from '../../course/policy/what-if/repairs.ts';
+import {
+  costsPoints,
+  isLostToDays,
+  type Repair,
+  repairAt,
+  repairsOf,
+  rivalsOf,
+} from '../../course/policy/what-if/repairs.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import { oncePerLab } from '../gradebook/book/once-per-lab.ts';
 import type { StudentEntry, StudentLabEntry } from '../gradebook/term.ts';
-import { hasCosts, isFailing, knownTo, noticeOf } from './notices.ts';
+import { knownTo } from './known.ts';
+import { hasCosts, isFailing, isRequired, noticeOf } from './notices.ts';
 
 /** The repairs of one lab, past ones included, and the other failed labs whose late days they allow for. */
 interface Offer {
@@ -54,4 +63,13 @@ export function lastChanceOf(book: Book, student: StudentEntry, lab: string): nu
   if (one === undefined) return undefined;
   const needsRepair = noticeOf(book, one) ? !one.assessment.line.passed : hasOffer(book, student, one);
   return needsRepair ? offerOf(book, student, lab).repairs.at(-1)?.by.epochMilliseconds : undefined;
+}
+
+/** For staff: whether she fails as things stand, and a further push can still pass this lab and the labs. */
+export function canRepair(book: Book, one: StudentLabEntry): boolean {
+  const { lab, line, resits, windows } = one.assessment;
+  if (!isRequired(book, one) || !windows.some(({ end }) => isBy(book.now, end))) return false;
+  if (line.passed && !isLostToDays(book.course, one.grades.grade)) return false;
+  const times = [Temporal.Instant.from(book.now), ...resits.map(({ end }) => end)];
+  return times.filter((at) => isBy(book.now, at)).some(repairAt(book.course, book.recordOf(one.login), lab));
 }

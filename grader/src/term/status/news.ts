@@ -62,7 +62,11 @@ function groupTopics(book: Book, { work: { lab }, labs }: OwnerEntry): Topic[] {
   const [first = [], ...others] = labs.map((one) => {
     if (!isReleased) return [...verdictOf(book, one, deadline.value), ...holdOf(book, one)];
     if (one.blockers.length > 0) return [];
-    return [topic(lab, 'release'), topic(lab, 'score', one.score.released?.points)];
+    return [
+      topic(lab, 'release'),
+      topic(lab, 'score', one.score.released?.points),
+      ...verdictOf(book, one, deadline.value),
+    ];
   });
   const shared = first.filter(({ value }) => others.every((own) => own.some((one) => one.value === value)));
   return [deadline, ...shared];

@@ -5,7 +5,7 @@ import { writePersonalFiles } from '../../../src/platforms/feedback/personal-fil
 import { feedbackPages } from '../../../src/platforms/github/feedback-pages.ts';
 import { release } from '../../../src/term/gradebook/actions/release.ts';
 import { termOf } from '../../../src/term/gradebook/term.ts';
-import { canRepair } from '../../../src/term/status/notices.ts';
+import { canRepair } from '../../../src/term/status/last-chance.ts';
 import { isUnpublished, recordPublished, untold } from '../../../src/term/status/published.ts';
 import { COURSE, Uploads } from '../../gradebook/doubt.ts';
 import { ROSTER, resultFiles, resultOf, writeInto } from '../../gradebook/folders.ts';
@@ -64,13 +64,24 @@ it('tells a student that she fails, what a repair costs and until when, and when
 
     **Lab 3: your work doesn't pass.** You need more than 60 points. It has 20 of the 20 public points. To see the public checks, run \`npm run lab3 -- --check\`. Your score and the details follow from Wed 12 February.
 
-    A repair by Tue 11 February 23:59 costs no points. You can repair it until Tue 18 February 23:59. You have 5 free slip days for the whole term.
+    A repair by Tue 11 February 23:59 costs no points. You can repair it until Tue 18 February 23:59. The table shows the points with which you still pass the labs.
 
-    | if you submit by | it costs |
-    | --- | --- |
-    | Fri 7 February 23:59 | 1 slip day, and one more for each further day |
-    | Tue 11 February 23:59 | all 5 slip days |
-    | later | also 5 points of your lab grade for each day |
+    | if you submit by | it costs | points needed in this lab | in other labs |
+    | --- | --- | --- | --- |
+    | Fri 7 February 23:59 | 1 slip day | 61 | 61 |
+    | Sat 8 February 23:59 | 2 slip days | 61 | 61 |
+    | Sun 9 February 23:59 | 3 slip days | 61 | 61 |
+    | Mon 10 February 23:59 | 4 slip days | 61 | 61 |
+    | Tue 11 February 23:59 | all 5 slip days | 61 | 61 |
+    | Wed 12 February 23:59 | all 5 slip days and 5 points of your lab grade | 66 | 66 |
+    | Thu 13 February 23:59 | all 5 slip days and 10 points of your lab grade | 71 | 71 |
+    | Fri 14 February 23:59 | all 5 slip days and 15 points of your lab grade | 76 | 76 |
+    | Sat 15 February 23:59 | all 5 slip days and 20 points of your lab grade | 81 | 81 |
+    | Sun 16 February 23:59 | all 5 slip days and 25 points of your lab grade | 86 | 86 |
+    | Mon 17 February 23:59 | all 5 slip days and 30 points of your lab grade | 91 | 91 |
+    | Tue 18 February 23:59 | all 5 slip days and 35 points of your lab grade | 96 | 96 |
+
+    It assumes that you get the points for other labs in Lab 4, and use no further late days.
 
     After Tue 18 February 23:59, a repair costs so much that you can't pass the labs, even with full points. Talk to us before then.
 
@@ -78,6 +89,8 @@ it('tells a student that she fails, what a repair costs and until when, and when
 
     - Lab 3: Thu 6 February 2020 23:59
     - Lab 4: Thu 20 February 2020 23:59
+
+    You have 5 free slip days for the whole term.
     "
   `);
   expect(pages['lab3.md']).toMatch(/doesn't pass.*scores\.md/s);
@@ -240,7 +253,7 @@ it('shows an extension only to its student, and gives her no verdict while it ru
   const one = inGroup('group', 'individual').write('extensions.csv', EXTENSION);
   expect(one.pages()['scores.md']).toMatch(/no result yet.*16 February.*17 February 23:59 \| 1 slip day/s);
   expect(one.pages('bob')['scores.md']).toContain("doesn't pass");
-  expect(one.pages('bob')['scores.md']).not.toMatch(/16 February|extension/);
+  expect(one.pages('bob')).toEqual(inGroup('group', 'individual').pages('bob'));
   expect(one.pages('north')['lab3.md']).not.toMatch(/pass|February|extension|slip/);
 });
 
