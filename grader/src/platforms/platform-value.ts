@@ -2,6 +2,7 @@ import type { Course } from '../course/policy/course.ts';
 import { isPractice } from '../course/policy/grades/lab-grade.ts';
 import { passes, passMarkOf } from '../course/policy/pass-mark.ts';
 import { Rational } from '../course/policy/rational.ts';
+import { editedRules } from '../term/gradebook/age/rules.ts';
 import { formatOpenLabPart } from '../term/gradebook/scores/open-text.ts';
 import { changesSince, pointsOf, releasedVerdict } from '../term/gradebook/scores/score.ts';
 import type { StudentEntry, Term } from '../term/gradebook/term.ts';
@@ -13,9 +14,13 @@ export type PlatformValue =
   | { readonly kind: 'none' }
   | { readonly kind: 'held' };
 
-/** Whether `lab` has a release. Without `lab`, whether all labs of the lab grade have one. */
-export function isReleased({ labs, book }: Term, lab: string | undefined): boolean {
-  return labs.every(({ id, release }) => !dependsOn(book.course, lab, id) || release !== undefined);
+/** Why no student gets a value for `lab`, or for the lab grade without one. Scores are fixed by their release, but the lab grade isn't. */
+export function whySkipped({ labs, book }: Term, lab: string | undefined): string | undefined {
+  if (labs.some(({ id, release }) => dependsOn(book.course, lab, id) && release === undefined))
+    return 'not released';
+  return lab === undefined && editedRules(book).isLabPartWaiting
+    ? 'waits for your answer about the edited rules'
+    : undefined;
 }
 
 /** What a learning platform gets for `lab`, or for the lab grade without one. Adds what stays behind to `skipped`. */

@@ -6,9 +6,10 @@ afterEach(() => vi.restoreAllMocks());
 
 it.each([
   ['yes', 'Yes \r', true, []],
-  ['Enter', '\r', false, []],
-  ['Ctrl+D', '\x04', false, []],
-  ['Ctrl+C', '\x03\r', false, [[process.pid, 'SIGINT']]],
+  ['no', 'n\r', false, []],
+  ['Enter', '\r', undefined, []],
+  ['Ctrl+D', '\x04', undefined, []],
+  ['Ctrl+C', '\x03\r', undefined, [[process.pid, 'SIGINT']]],
 ])('takes %s at a question', async (_, keys, isAgreed, signals) => {
   const [input, output] = [0, 1].map(() => Object.assign(new PassThrough(), { isTTY: true }));
   vi.spyOn(process, 'stdin', 'get').mockReturnValue(input as never);

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { settleRules } from '../../src/cli/staff/term/edited-rules.ts';
 import { scoresPage } from '../../src/platforms/feedback/scores-page.ts';
+import { whySkipped } from '../../src/platforms/platform-value.ts';
 import { release } from '../../src/term/gradebook/actions/release.ts';
 import { editedRules } from '../../src/term/gradebook/age/rules.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
@@ -92,7 +93,7 @@ describe('an edit of the rules during the term', () => {
     await isAsked(folder, undefined);
     const { next, steps } = statusOf(termOf(read(folder)));
     expect(next.text).toContain('Lab 3 deadline: Thu 20 February 2020 23:59 → Thu 27 February');
-    expect(steps.filter(({ lab }) => lab === 'lab3')).toEqual([]);
+    expect(steps.filter(({ lab }) => lab === 'lab3')).toMatchObject([{ task: 'collect' }]);
     expect(() => released(folder)).toThrow('lab3 depends on this');
     expect([await isAsked(folder, true), await isAsked(folder, true)]).toEqual([true, false]);
     expect(released(folder).days).toBeUndefined();
@@ -147,6 +148,15 @@ describe('an edit of the rules during the term', () => {
     expect(isOutdated()).toBe(false);
     await isAsked(folder, false);
     expect(isOutdated()).toBe(true);
+  });
+
+  it('keeps the lab grade from Canvas and Moodle, but no released score', () => {
+    const [old, next] = [1, 2].map((weight) => withRules({ labs: [{ ...course2020.labs[2], weight }] }));
+    const now = termOf(read(edited(next, { 'released-course.json': old, ...OLD_RELEASE })));
+    expect([whySkipped(now, 'lab3'), whySkipped(now, undefined)]).toEqual([
+      undefined,
+      expect.stringContaining('rules'),
+    ]);
   });
 
   it('stops later labs too if their scores depend on the slip days that are left', () => {

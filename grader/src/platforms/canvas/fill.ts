@@ -2,7 +2,7 @@ import { Rational } from '../../course/policy/rational.ts';
 import { counted } from '../../plain-text.ts';
 import type { WrittenGrade } from '../../term/gradebook/tables/written-grades.ts';
 import type { StudentEntry, Term } from '../../term/gradebook/term.ts';
-import { isReleased, outdatedNotes, type PlatformValue, platformValue } from '../platform-value.ts';
+import { outdatedNotes, type PlatformValue, platformValue, whySkipped } from '../platform-value.ts';
 import { CanvasChanges, type Cell } from './changes.ts';
 import { findTargets, type Target } from './columns.ts';
 import { readExport } from './export.ts';
@@ -50,8 +50,9 @@ export function fillCanvas(
   const sheet = readExport(bytes, file);
   const skipped: string[] = [];
   const targets = findTargets(term.book.course, sheet, columns, only, skipped).filter(({ lab, title }) => {
-    if (isReleased(term, lab)) return true;
-    skipped.push(`${title}: not released`);
+    const why = whySkipped(term, lab);
+    if (why === undefined) return true;
+    skipped.push(`${title}: ${why}`);
     return false;
   });
   const rows = matchRows(term.students, sheet, skipped);

@@ -8,7 +8,7 @@ import type { StudentEntry, Term } from '../../term/gradebook/term.ts';
 import { sameName } from '../../term/names.ts';
 import { UsageError } from '../../usage-error.ts';
 import { formatScore } from '../canvas/numbers.ts';
-import { isReleased, outdatedNotes, platformValue } from '../platform-value.ts';
+import { outdatedNotes, platformValue, whySkipped } from '../platform-value.ts';
 
 /** The roster's column for each of Moodle's identifiers. A GitHub login could be the username of another student. */
 const ROSTER_COLUMNS = { idnumber: 'studentId', email: 'email', username: 'sisLogin' } as const;
@@ -102,8 +102,9 @@ function releasedItems(term: Term, { only, max }: MoodleOptions, skipped: string
   return all
     .filter((item) => only?.includes(item) ?? true)
     .filter((item) => {
-      if (isReleased(term, labOf(item))) return true;
-      skipped.push(`${titleOf(item)}: not released`);
+      const why = whySkipped(term, labOf(item));
+      if (why === undefined) return true;
+      skipped.push(`${titleOf(item)}: ${why}`);
       return false;
     });
 }

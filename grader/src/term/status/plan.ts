@@ -47,7 +47,6 @@ export function planOf(term: TermFacts): Plan {
   const [watches, handOuts] = [toWatch(term), toHandOut(term)];
   const rules = term.ruleChanges.length > 0 ? [stepOf('settle-rules')] : [];
   const queue = [
-    ...rules,
     ...watches,
     ...steps.filter((step) => !step.isRoutine && !isStuck(step)),
     ...(steps.some(isStuck) ? [{ ...stepOf('retry'), at: endOfDay(term.now, term.timeZone) }] : []),
@@ -57,13 +56,14 @@ export function planOf(term: TermFacts): Plan {
     ...(loginsIn(watches).length > 0 ? [] : withTask(handOuts, 'hand-out')),
     ...toFinish(term),
   ].sort(byUrgency);
-  const jobs = jobsOf(queue);
+  // `deadline` asks this before it does anything else.
+  const jobs = jobsOf([...rules, ...queue]);
   const next = jobs[0] ?? [stepOf(isFinal ? 'done' : 'close-cases')];
   if (next[0].task === 'done') return { steps, isFinal, next, also: [] };
 
-  const areLabsOver = queue.every((step) => kindOf(step) === 'enter' || step.task === 'retry');
+  const areLabsOver =
+    rules.length === 0 && queue.every((step) => kindOf(step) === 'enter' || step.task === 'retry');
   const chores = [
-    ...rules,
     // A verdict is told by a page, so both fail together.
     ...steps.filter((step) => isStuck(step) && step.task !== 'tell'),
     ...term.withdrawals,
