@@ -5,13 +5,13 @@ import { courseRoot, enterCourse, findCourse, hasCourse } from 'harness/runtime'
 import yargs from 'yargs';
 import { requireNamedTool } from '../authoring/course/installed-tool.ts';
 import { STAFF_SCRIPTS } from '../course/command-list.ts';
+import { exitIfOutOfDescriptors, systemFault } from '../files/system-fault.ts';
 import { UsageError } from '../usage-error.ts';
 import { generalCommands } from './commands.ts';
 import { aboutTool, requireCommand } from './parsing/about.ts';
 import { addCommands, type Command } from './parsing/command.ts';
 import { recoverOptions } from './parsing/npm-options.ts';
 import { labCommands } from './student/lab.ts';
-import { exitIfOutOfDescriptors, systemFault } from './system-fault.ts';
 
 /** Parses `args` and runs the command. `change` can replace the commands, for tests. Returns the exit code. */
 export async function execute(

@@ -5,7 +5,7 @@ import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
 import { listFindings } from '../gradebook/attention/list.ts';
 import { labsOf, type StudentEntry, type StudentLabEntry } from '../gradebook/term.ts';
-import { lastChances } from '../status/staff/last-chances.ts';
+import { lastChances } from '../status/at-risk.ts';
 import { readRuns } from '../status/staff/runs.ts';
 import { WaitingCounts } from './approval.tsx';
 import { formatFinal } from './final-grade.tsx';

@@ -54,9 +54,9 @@ import type { CanvasFile } from './canvas.ts';
 import { canvasForDeadline } from './canvas.ts';
 import type { Changes } from './changes.ts';
 import { changesIn } from './changes.ts';
-import { needsOf } from './cron/needs.ts';
 import type { Mail } from './cron/supervise.ts';
 import { settleRules } from './edited-rules.ts';
+import { needsOf } from './needs.ts';
 import type { PlatformOptions } from './platforms.ts';
 import { Platforms } from './platforms.ts';
 import {

@@ -27,6 +27,7 @@ import { readSeen } from '../../../term/gradebook/tables/seen.ts';
 import type { Term } from '../../../term/gradebook/term.ts';
 import { groupBy } from '../../../term/lookup.ts';
 import { writeTermReport } from '../../../term/report/report.ts';
+import { lastChances } from '../../../term/status/at-risk.ts';
 import {
   commandsOf,
   formatDay,
@@ -38,7 +39,6 @@ import {
 import { isStuck } from '../../../term/status/plan.ts';
 import { rosterGaps, rosterLines } from '../../../term/status/roster-gaps.ts';
 import { filesStamp, savedStatus, saveStatus } from '../../../term/status/saved.ts';
-import { lastChances } from '../../../term/status/staff/last-chances.ts';
 import {
   STATUS_COLUMNS,
   type Status,
@@ -48,7 +48,7 @@ import {
 } from '../../../term/status/status.ts';
 import { paragraph, terminalOf } from '../../../terminal-text.ts';
 import { attentionLines } from './attention.ts';
-import { needsOf } from './cron/needs.ts';
+import { needsOf } from './needs.ts';
 
 const UPDATE: NextStep = {
   steps: [],

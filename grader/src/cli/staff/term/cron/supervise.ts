@@ -7,6 +7,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { systemFault } from '../../../../files/system-fault.ts';
 import { now } from '../../../../files/times.ts';
 import { writeFile } from '../../../../files/write.ts';
 import { isArchive } from '../../../../term/gradebook/folder/folder-format.ts';
@@ -18,7 +19,6 @@ import { formatMoment } from '../../../../term/status/next-step.ts';
 import { forgetStatus } from '../../../../term/status/saved.ts';
 import { type Need, takePrintedNeeds } from '../../../../term/status/staff/need.ts';
 import { type RunFailure, readRuns, recordRuns } from '../../../../term/status/staff/runs.ts';
-import { systemFault } from '../../../system-fault.ts';
 import { mailNeeds } from './mail.ts';
 
 interface Options {

@@ -1,12 +1,12 @@
 /** Staff get the names of students whose last chance ends within two days. They stay listed as long afterwards, in case no run saw them. */
 
-import { labName } from '../../../course/policy/lab-id.ts';
-import { plainText } from '../../../plain-text.ts';
-import type { Term } from '../../gradebook/term.ts';
-import { groupBy } from '../../lookup.ts';
-import { lastChanceOf, REMINDER_MS } from '../last-chance.ts';
-import { formatMoment } from '../next-step.ts';
-import type { Need } from './need.ts';
+import { labName } from '../../course/policy/lab-id.ts';
+import { plainText } from '../../plain-text.ts';
+import type { Term } from '../gradebook/term.ts';
+import { groupBy } from '../lookup.ts';
+import { lastChanceOf, REMINDER_MS } from './last-chance.ts';
+import { formatMoment } from './next-step.ts';
+import type { Need } from './staff/need.ts';
 
 export function lastChances({ book, students, labs }: Term): Need[] {
   const now = Date.parse(book.now);

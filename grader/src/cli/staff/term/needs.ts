@@ -1,16 +1,17 @@
 /** All that a term needs from a person, as cron's mail says it. */
 
-import { isAboutCopying } from '../../../../term/gradebook/attention/finding.ts';
-import { isNote, type ListedFinding } from '../../../../term/gradebook/attention/list.ts';
-import type { GivenOptions } from '../../../../term/gradebook/remedies/command.ts';
-import type { Term } from '../../../../term/gradebook/term.ts';
-import { commandsOf, type NextStep } from '../../../../term/status/next-step.ts';
-import { type RosterGap, rosterGaps } from '../../../../term/status/roster-gaps.ts';
-import { lastChances } from '../../../../term/status/staff/last-chances.ts';
-import type { Need } from '../../../../term/status/staff/need.ts';
-import { statusOf } from '../../../../term/status/status.ts';
-import { withTask } from '../../../../term/status/step.ts';
-import { findingLines } from '../attention.ts';
+import { editedRules } from '../../../term/gradebook/age/rules.ts';
+import { isAboutCopying } from '../../../term/gradebook/attention/finding.ts';
+import { isNote, type ListedFinding } from '../../../term/gradebook/attention/list.ts';
+import type { GivenOptions } from '../../../term/gradebook/remedies/command.ts';
+import type { Term } from '../../../term/gradebook/term.ts';
+import { lastChances } from '../../../term/status/at-risk.ts';
+import { commandsOf, type NextStep } from '../../../term/status/next-step.ts';
+import { type RosterGap, rosterGaps } from '../../../term/status/roster-gaps.ts';
+import type { Need } from '../../../term/status/staff/need.ts';
+import { statusOf } from '../../../term/status/status.ts';
+import { type Step, withTask } from '../../../term/status/step.ts';
+import { findingLines } from './attention.ts';
 
 export function needsOf(term: Term, listed: readonly ListedFinding[], given: GivenOptions): Need[] {
   const { next, also, later } = statusOf(term);
@@ -20,7 +21,7 @@ export function needsOf(term: Term, listed: readonly ListedFinding[], given: Giv
     ...term.book.warnings().map(({ subject, text }) => ({ keys: [`warning ${subject}`], lines: [text] })),
     ...findings.map((finding) => findingNeed(finding, given)),
     ...rosterGaps(term.book, given).map(gapNeed),
-    ...[next, ...also, ...later].filter(isMailed).map((job) => jobNeed(job, given)),
+    ...[next, ...also, ...later].filter(isMailed).map((job) => jobNeed(term, job, given)),
   ];
 }
 
@@ -46,12 +47,17 @@ function isMailed({ kind, steps }: NextStep): boolean {
   return withTask(steps, 'decide', 'unblock', 'fix-files').length === 0;
 }
 
-/** A job such as recording approvals isn't new with each further student. A failure is. */
-function jobNeed(job: NextStep, given: GivenOptions): Need {
+function jobNeed(term: Term, job: NextStep, given: GivenOptions): Need {
   return {
-    keys: job.steps.flatMap(({ task, lab, owners, hasFailed }) =>
-      (hasFailed ? owners : ['']).map((owner) => `step ${task} ${lab} ${owner}`),
+    keys: job.steps.flatMap((step) =>
+      mattersOf(term, step).map((matter) => `step ${step.task} ${step.lab} ${matter}`),
     ),
     lines: [`To do: ${job.text}`, ...commandsOf(job, given).map((command) => `  ${command}`)],
   };
+}
+
+/** A step is new with each edit or failure that it is about, but not with each further student to approve or examine. */
+function mattersOf({ book }: Term, { task, owners, hasFailed }: Step): readonly string[] {
+  if (task === 'settle-rules') return editedRules(book).undecided.map((change) => JSON.stringify(change));
+  return hasFailed ? owners : [''];
 }
