@@ -109,6 +109,13 @@ describe('an edit of the rules during the term', () => {
     expect(await isAsked(folder, undefined)).toBe(true);
   });
 
+  it('can add a lab that the tables already name', async () => {
+    const labs = [...course2020.labs, { ...course2020.labs[4], id: 'lab6' }];
+    const folder = edited(withRules({ labs }), { 'groups.csv': 'lab,group,login\nlab6,north,ada\n' });
+    await isAsked(folder, true);
+    expect(read(folder).course.labs).toEqual(labs);
+  });
+
   it('is refused if the tables of the term would be invalid', async () => {
     const folder = edited(withRules({ labs: course2020.labs.filter(({ id }) => id !== 'lab3') }));
     await expect(isAsked(folder, true)).rejects.toThrow('were not changed');

@@ -9,7 +9,7 @@ import {
   formatChanges,
   readEditedRules,
 } from '../../../term/gradebook/age/rules.ts';
-import { openBook } from '../../../term/gradebook/book/book.ts';
+import { openBook, PrivateFolderError } from '../../../term/gradebook/book/book.ts';
 import { DECLINED_RULES, type Policy, readPolicy } from '../../../term/gradebook/tables/policy.ts';
 import { termOf } from '../../../term/gradebook/term.ts';
 import { startRecords } from '../../../term/status/heard.ts';
@@ -31,8 +31,7 @@ export async function settleRules(
   const answer = await ask('Does this apply to this term? Enter alone decides nothing.', null);
   if (answer === undefined) return policy;
   if (answer) {
-    // Without a record of the old deadlines, a moved one would count as known.
-    startRecords(termOf(openBook(folder, policy.course, { withChoices: false })));
+    recordOldDeadlines(folder, policy);
     applyChanges(folder, undecided);
     console.log('This term now has these rules.');
   } else {
@@ -41,4 +40,14 @@ export async function settleRules(
     console.log(`To be asked again, delete the lines in ${join(folder, DECLINED_RULES)}.`);
   }
   return readPolicy(folder);
+}
+
+/** Without a record of what students have heard, a moved deadline would count as known. */
+function recordOldDeadlines(folder: string, { course }: Policy): void {
+  try {
+    startRecords(termOf(openBook(folder, course, { withChoices: false })));
+  } catch (error) {
+    // The tables may already have rows that only the new rules allow.
+    if (!(error instanceof PrivateFolderError)) throw error;
+  }
 }
