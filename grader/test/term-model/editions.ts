@@ -1,7 +1,13 @@
 /** What staff can change during a term outside the private folder. Each number counts the changes so far. */
 import { type LabId, POINTS } from './world.ts';
 
-const first = () => ({ checks: { lab3: 0, lab4: 0 }, starter: { lab3: 0, lab4: 0 }, tool: 0 });
+const first = () => ({
+  checks: { lab3: 0, lab4: 0 },
+  starter: { lab3: 0, lab4: 0 },
+  tool: 0,
+  /** The text of `labs/course.json`, if the term takes its rules from there. */
+  course: undefined as string | undefined,
+});
 export const editions = first();
 export const resetEditions = () => Object.assign(editions, first());
 

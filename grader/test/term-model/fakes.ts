@@ -15,6 +15,7 @@ import type { readRepository as realReadRepository } from '../../src/submissions
 import type { Entry } from '../../src/submissions/selection.ts';
 import type { judgeInSandbox } from '../../src/term/grading/judge-in-sandbox.ts';
 import { NameMap } from '../../src/term/names.ts';
+import { UsageError } from '../../src/usage-error.ts';
 import { changedStarterFiles, editions, isStrict, resetEditions } from './editions.ts';
 import {
   codeText,
@@ -40,35 +41,45 @@ const find = (name: string) =>
 const at = (url: string) => required(find(required(url.split('/').at(-1))));
 const urlOf = (name: string) => `https://github.example/course/${name}`;
 const userOf = ({ id, githubLogin }: Student) => ({ id, login: githubLogin });
-const describe = ({ id, name, pushes, otherBranch, requests }: Repository) => ({
+const describe = ({ id, name, pushes, otherBranch, requests, isPublic, isNewsOpen }: Repository) => ({
   id,
   name,
+  private: !isPublic,
   created_at: utc(pushes[0].at),
   pushed_at: utc(Math.max(required(pushes.at(-1)).at, otherBranch?.at ?? 0)),
-  open_issues_count: requests.filter(({ isOpen }) => isOpen).length,
+  open_issues_count: requests.filter(({ isOpen }) => isOpen).length + (isNewsOpen ? 1 : 0),
   default_branch: 'main',
   clone_url: urlOf(name),
   html_url: urlOf(name),
 });
 
-function write({ name, readers }: Repository, place: string, text: string) {
-  world.written.push({ text, place: `${name} ${place}`, readers: [...readers] });
+function write({ name, readers, isPublic }: Repository, place: string, text: string) {
+  world.written.push({ text, place: `${name} ${place}`, readers: [...readers], isPublic });
+}
+
+function pushesTo({ pushes, otherBranch }: Repository, branches: 'default' | 'all' | undefined) {
+  return branches === 'all' && otherBranch ? [...pushes, otherBranch].sort((a, b) => a.at - b.at) : pushes;
 }
 
 export const github = {
-  repositories: async () => new NameMap(world.repositories.map((one) => [one.name, describe(one)])),
+  async repositories() {
+    if (world.isTokenExpired)
+      throw new UsageError('github.example rejected the token in $GITHUB_TOKEN. It may have expired.');
+    return new NameMap(world.repositories.map((one) => [one.name, describe(one)]));
+  },
   repository: async (_, name) => find(name) && describe(at(name)),
   user: async (login) =>
     world.accounts.map(userOf).find((one) => one.login.toLowerCase() === login.toLowerCase()),
   userById: async (id) => world.accounts.map(userOf).find((one) => one.id === id),
   collaborators: async (_, name) => [...at(name).readers].map(userOf),
   invitations: async () => [],
-  pushes: async (_, { name }) =>
-    at(name).pushes.map(({ commit, at, isForced, by }) => ({
+  pushes: async (_, { name }, branches) =>
+    pushesTo(at(name), branches).map(({ commit, at: time, isForced, by }) => ({
       commit,
-      at: utc(at),
+      at: utc(time),
       isForced,
       actor: by && userOf(by),
+      otherBranch: commit === at(name).otherBranch?.commit ? 'work' : undefined,
     })),
   workflowRuns: async () => [],
   issues: async (_, name, state) => [
@@ -79,14 +90,16 @@ export const github = {
         ...{ created_at: utc(time), html_url: `${urlOf(name)}/issues/${number}` },
         body: `### Lab\n\n${at(name).lab}\n\n### Check\n\nany\n\n### Why is your code right?\n\nIt works.`,
       })),
-    ...(state === 'all' ? newsIn(name).slice(0, 1) : []),
+    ...(state === 'all' || at(name).isNewsOpen ? newsIn(name).slice(0, 1) : []),
   ],
   async createIssue(_, name, _title, text) {
     post(name, NEWS_ISSUE + newsIn(name).length, text);
     return required(newsIn(name).at(-1));
   },
   comment: async (_, name, issue, text) => post(name, issue, text),
-  async closeIssue() {},
+  async closeIssue(_, name) {
+    at(name).isNewsOpen = false;
+  },
   comments: async (_, name, issue) =>
     issue >= NEWS_ISSUE
       ? newsIn(name).slice(1)
@@ -107,6 +120,7 @@ const NEWS_ISSUE = 1000;
 function post(name: string, issue: number, text: string) {
   const repository = at(name);
   if (repository.hasIssuesDisabled) throw new Refused('Issues are disabled for this repo.', 410, 'Gone');
+  if (newsIn(name).length === 0) repository.isNewsOpen = true;
   world.posts.push({ repository, issue, text, at: Date.now() });
   world.onStored?.();
 }
@@ -115,7 +129,13 @@ function newsIn(name: string) {
   return world.posts
     .filter(({ repository }) => repository === at(name))
     .map(({ issue: number, text: body, at: time }) => ({
-      ...{ number, body, title: 'News', user: { id: 1, login: 'staff' } },
+      ...{
+        number,
+        body,
+        title: 'News',
+        state: at(name).isNewsOpen ? 'open' : 'closed',
+        user: { id: 1, login: 'staff' },
+      },
       ...{ created_at: utc(time), html_url: `${urlOf(name)}/issues/${number}` },
     }));
 }
@@ -210,6 +230,7 @@ export const pushPages: typeof realPushPages = ({ name }, _, pagesFor) => {
     pages.set(path, text);
     write(at(name), path, text);
   }
+  if (changed.length > 0) world.onStored?.();
   return { branch: 'feedback', isChanged: changed.length > 0 };
 };
 

@@ -52,7 +52,18 @@ vi.mock(import('../../src/course/course-here.ts'), async (original) => {
   const { DUE, localTime } = await import('./world.ts');
   const course = real.readCourseHere();
   const labs = course.labs.map((lab) => (lab.id in DUE ? { ...lab, deadline: localTime(DUE[lab.id]) } : lab));
-  return { ...real, readCourseHere: () => ({ ...course, labs }) };
+  const { editions } = await import('./editions.ts');
+  const { readCourse } = await import('../../src/course/policy/course.ts');
+  return {
+    ...real,
+    textHere: () => editions.course ?? real.textHere(),
+    readCourseHere: () => (editions.course ? readCourse(editions.course, real.FILE) : { ...course, labs }),
+  };
+});
+// An assistant at a terminal agrees to everything.
+vi.mock(import('../../src/cli/staff/ask.ts'), async (original) => {
+  const real = await original();
+  return { ...real, askInTerminal: async (...args) => process.stdin.isTTY || real.askInTerminal(...args) };
 });
 
 // For speed, the tool isn't hashed, labs have three checks, each file is parsed once, and HTML that no test reads isn't rendered.

@@ -98,6 +98,8 @@ export interface Repository {
   isUnreachable?: boolean;
   isPublic?: boolean;
   hasIssuesDisabled?: boolean;
+  /** The state of the issue with the tool's posts. */
+  isNewsOpen?: boolean;
   otherBranch?: Push;
   hasCopy?: boolean;
   readonly requests: Request[];

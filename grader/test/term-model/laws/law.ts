@@ -5,7 +5,7 @@ import { type Reach, situationsOf } from './reach.ts';
 import type { Term } from './terms.ts';
 
 const { TERM_COUNT, TERM_SEED, TERM_SHRINK } = process.env;
-const PROPERTY_COUNT = 13;
+const PROPERTY_COUNT = 14;
 
 /** Returns a function that declares a law. Each must meet the `common` situations and its own. */
 export function lawsAbout<T extends Term>(

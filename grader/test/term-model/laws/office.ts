@@ -26,6 +26,8 @@ export interface Ran {
   readonly at: number;
   readonly exitCode: number;
   readonly printed: string;
+  /** The part that went to standard error, which cron mails. */
+  readonly errors: string;
 }
 export type Row = Record<string, string>;
 
@@ -44,8 +46,13 @@ export class Office {
   /** An error that isn't the user's is thrown. */
   async run(...args: string[]): Promise<Ran> {
     const lines: unknown[] = [];
+    const errors: string[] = [];
     const { log, error } = console;
-    console.log = console.error = (...parts) => lines.push(parts.join(' '));
+    console.log = (...parts) => lines.push(parts.join(' '));
+    console.error = (...parts) => {
+      console.log(...parts);
+      errors.push(parts.join(' '));
+    };
     vi.stubEnv('GITHUB_TOKEN', 'made-up');
     vi.stubEnv('LABS_PRIVATE', this.folder);
     let exitCode = 2;
@@ -53,11 +60,28 @@ export class Office {
       exitCode = await execute(args);
     } catch (thrown) {
       if (!(thrown instanceof UsageError)) throw thrown;
-      lines.push(thrown.message);
+      console.error(thrown.message);
     } finally {
       Object.assign(console, { log, error });
     }
-    return { args, at: Date.now(), exitCode, printed: stripVTControlCharacters(lines.join('\n')) };
+    return {
+      args,
+      at: Date.now(),
+      exitCode,
+      printed: stripVTControlCharacters(lines.join('\n')),
+      errors: errors.join('\n'),
+    };
+  }
+
+  async atTerminal<T>(work: () => Promise<T>): Promise<T> {
+    const { stdin, stdout } = process;
+    const before = [stdin.isTTY, stdout.isTTY];
+    stdin.isTTY = stdout.isTTY = true;
+    try {
+      return await work();
+    } finally {
+      [stdin.isTTY, stdout.isTTY] = before;
+    }
   }
 
   has = (file: string) => existsSync(join(this.folder, file));
@@ -96,11 +120,19 @@ export class Office {
 
   /** Runs `work`, and then puts the private folder back as it was. */
   async tryOut(work: () => Promise<unknown>) {
+    const restore = this.save();
+    await work();
+    restore();
+  }
+
+  /** Returns a function that puts the private folder back as it is now. */
+  save(): () => void {
     const saved = join(this.home, 'saved');
     cpSync(this.folder, saved, { recursive: true });
-    await work();
-    rmSync(this.folder, { recursive: true });
-    renameSync(saved, this.folder);
+    return () => {
+      rmSync(this.folder, { recursive: true });
+      renameSync(saved, this.folder);
+    };
   }
 
   /** Each assistant starts from the same tables. Git merges them as `.gitattributes` says, and a conflict is an error. */

@@ -2,7 +2,7 @@
 import { vi } from 'vitest';
 import { editions } from '../editions.ts';
 import { changeStarter, showWorld } from '../fakes.ts';
-import { DAY, type LabId, localTime, MINUTE, required, World } from '../world.ts';
+import { DAY, DUE, type LabId, localTime, MINUTE, required, World } from '../world.ts';
 import { downloadOf, emailOf, NAMES, userIdOf } from './downloads.ts';
 import { Office, type Ran, type Row } from './office.ts';
 import {
@@ -11,6 +11,7 @@ import {
   type Event,
   type Extension,
   endOf,
+  type Fault,
   GROUPS,
   type Login,
   type Outage,
@@ -39,6 +40,9 @@ export class Play {
   readonly world: World;
   readonly works: Work[] = [];
   readonly extensions: Extension[] = [];
+  readonly due = { ...DUE };
+  readonly faults = new Set<Fault>();
+  writesUntilKill = Infinity;
   readonly #outages: Outage[] = [];
   #movedAt = Infinity;
 
@@ -50,9 +54,31 @@ export class Play {
     this.office = new Office(term.arrangement);
     showWorld(this.world);
     const { office } = this;
-    office.write('course.json', JSON.stringify(term.rules));
+    this.#writeRules(term.rules);
     office.writeTable('left.csv', 'login', ['dee']);
     this.#writeRoster();
+  }
+
+  #writeRules(rules: object) {
+    if (this.term.hasRulesInCheckout) editions.course = JSON.stringify(rules);
+    else this.office.write('course.json', JSON.stringify(rules));
+  }
+
+  #postpone(lab: LabId, days: number) {
+    const { rules } = this.term;
+    this.due[lab] += days * DAY;
+    this.#writeRules({
+      ...rules,
+      labs: rules.labs.map((one) => ({ ...one, deadline: localTime(this.due[one.id]) })),
+    });
+  }
+
+  setFault(fault: Fault, isPresent: boolean) {
+    if (isPresent) this.faults.add(fault);
+    else this.faults.delete(fault);
+    if (fault.kind === 'expired token') this.world.isTokenExpired = isPresent;
+    else if (fault.kind === 'public repository') this.repositoryOf(fault).isPublic = isPresent;
+    else this.writeMarks();
   }
 
   #writeRoster() {
@@ -142,6 +168,7 @@ export class Play {
 
   writeMarks() {
     const rows = Object.entries(this.marks).map(([who, own]) => [who, ...Object.values(own)].join());
+    if ([...this.faults].some(({ kind }) => kind === 'bad marks')) rows.push('zoe,eighty,');
     this.office.writeTable('marks.csv', 'login,exam,exam resit', rows);
   }
 
@@ -194,6 +221,24 @@ export class Play {
         return editions.tool++;
       case 'outage':
         return this.#outages.push(event);
+      case 'postponement':
+        return this.#postpone(event.lab, event.days);
+      case 'expired token':
+      case 'bad marks':
+      case 'public repository':
+        return this.setFault(event, true);
+      case 'merged branch':
+        return this.#mergeBranch(event);
+      case 'closed issue':
+      case 'reopened issue':
+        this.repositoryOf(event).isNewsOpen = event.kind === 'reopened issue';
+        return;
+      case 'disabled issues':
+        this.repositoryOf(event).hasIssuesDisabled = true;
+        return;
+      case 'killed run':
+        this.writesUntilKill = event.writeCount;
+        return;
       case 'mark':
         this.marks[event.who][event.column] = event.mark;
         return this.writeMarks();
@@ -221,9 +266,23 @@ export class Play {
   }
 
   #push(work: Work) {
-    const { pushes } = this.repositoryOf(work);
+    const repository = this.repositoryOf(work);
     const push = this.world.commit(work.lab, work.code, 0, false, revisionOf(work));
-    pushes.push({ ...push, by: this.#accountOf(work.who) });
+    const by = this.#accountOf(work.who);
+    if (work.isOnBranch) repository.otherBranch = { ...push, by };
+    else repository.pushes.push({ ...push, by });
+  }
+
+  /** The merge is a new commit with the same files. */
+  #mergeBranch(place: Pick<Work, 'who' | 'lab'>) {
+    const { pushes, otherBranch } = this.repositoryOf(place);
+    const { code, revision, by } = otherBranch;
+    pushes.push({ ...this.world.commit(place.lab, code, 0, false, revision), by });
+  }
+
+  hasUnmergedWork(who: Login, lab: LabId): boolean {
+    const { pushes, otherBranch } = this.repositoryOf({ who, lab });
+    return otherBranch !== undefined && pushes.every(({ revision }) => revision !== otherBranch.revision);
   }
 
   async #decide(decision: Decision, by: string) {

@@ -40,7 +40,7 @@ export interface Timed {
 }
 type By<Kind, Fields, Who = Login> = Timed & { readonly kind: Kind; readonly who: Who } & Readonly<Fields>;
 
-export type Work = By<'work', { code: number; form: Form; revision?: number }, Sender>;
+export type Work = By<'work', { code: number; form: Form; revision?: number; isOnBranch?: boolean }, Sender>;
 export type Extension = By<'extension', { until: number }>;
 /** If it `isEnteredLate`, it was agreed on its day, and staff enter it after its end. */
 export type Resit = By<'resit', { days: number; cap: number | undefined; isEnteredLate: boolean }>;
@@ -58,7 +58,19 @@ export type Outage = By<'outage', { days: number }>;
 export type Request = By<'request', object>;
 /** Bob moves to Cyd's group and keeps his old access, or Eve sends her login and gets her repositories. */
 export type RosterChange = Timed & { readonly kind: 'move' | 'enrolment' };
+/** Staff move the lab's deadline by some days. */
+export type Postponement = Timed & { readonly kind: 'postponement'; readonly days: number };
+/** It lasts until staff fix it, which takes them some days from the first mail about it. */
+export type Fault = By<'expired token' | 'bad marks' | 'public repository', { days: number }>;
+/** What a student does on GitHub's pages. */
+export type Click = By<'merged branch' | 'closed issue' | 'reopened issue' | 'disabled issues', object>;
+/** Cron's run dies when GitHub has stored this many more pushes and posts. */
+export type Kill = Timed & { readonly kind: 'killed run'; readonly writeCount: number };
 export type Event =
+  | Postponement
+  | Fault
+  | Click
+  | Kill
   | Request
   | RosterChange
   | Work
@@ -131,6 +143,8 @@ export interface Term {
   readonly mishap?: Mishap;
   /** Eve is in the roster from the start. */
   readonly hasRowWithoutLogin?: boolean;
+  /** Staff keep the rules in `labs/course.json`, and not in the private folder. */
+  readonly hasRulesInCheckout?: boolean;
   readonly events: readonly Event[];
 }
 

@@ -6,6 +6,8 @@ import { findingsIn, nextIn, optionIn, timeIn, wordsOf } from '../laws/screen.ts
 import { END, type Event, timed, timeOf } from '../laws/terms.ts';
 import { DAY, DUE, type LabId, localTime, MINUTE } from '../world.ts';
 import { doChores } from './chores.ts';
+import { Cron } from './cron/cron.ts';
+import { mentionsOf } from './pages.ts';
 import { studentsWith } from './students.ts';
 import type { LazyTerm, Visit } from './terms.ts';
 
@@ -19,6 +21,10 @@ const FIRST_MORNING = DUE.lab3 - 2 * DAY + 481 * MINUTE;
 export interface Observer {
   /** Called after each command that writes the report. */
   readonly onReport?: (assistant: Assistant) => void;
+  /** Called after the assistant has done what the screen `before` said. */
+  readonly onStep?: (before: Ran, after: Ran) => void;
+  /** Called after cron's run, before the assistant reads its mail. */
+  readonly onCron?: (assistant: Assistant) => void;
   /** Called on each morning, when students read their pages. */
   readonly onMorning?: (assistant: Assistant) => void;
 }
@@ -32,6 +38,7 @@ export interface Taken {
 
 export class Assistant {
   readonly play: Play;
+  readonly cron: Cron;
   readonly taken: Taken[] = [];
   readonly #downloads = new Map<LabId, { options: string[]; visit: number }>();
   #visitCount = 0;
@@ -47,6 +54,7 @@ export class Assistant {
   ) {
     this.term = { ...term, events: [...term.events] };
     this.play = new Play(this.term);
+    this.cron = new Cron(this.play);
     if (term.hasNoShow) {
       this.play.marks.ann.exam = '';
       this.play.writeMarks();
@@ -60,10 +68,15 @@ export class Assistant {
 
   async playTerm() {
     const { play, term } = this;
-    const readPages = studentsWith(term.habits ?? [], play);
+    const readPages = studentsWith(
+      term.habits ?? [],
+      play,
+      (who) => !term.hasCron || mentionsOf(play, who, Date.now() - DAY).length > 0,
+    );
     for (let morning = FIRST_MORNING; morning < END - DAY; morning += DAY) {
       play.setTime(morning);
       if (term.isDiligent && this.#neededAt <= morning) await this.#comeAsTold();
+      if (term.hasCron) await this.#comeIfMailed();
       play.setTime(morning + 120 * MINUTE);
       this.observer.onMorning?.(this);
       term.events.push(...readPages());
@@ -77,6 +90,7 @@ export class Assistant {
       }
     }
     play.setTime(END);
+    for (const fault of play.faults) play.setFault(fault, false);
     await this.#finish('report');
     for (const one of readPages().filter(({ kind }) => kind === 'request'))
       await play.events([{ ...one, ...timed(one.lab, Date.now() + MINUTE) }]);
@@ -91,6 +105,14 @@ export class Assistant {
     else if (isWaiting && !text.startsWith('Next, tomorrow')) this.#neededAt = timeIn(text);
   }
 
+  async #comeIfMailed() {
+    const { errors: mail } = await this.cron.run();
+    this.observer.onCron?.(this);
+    const hasFixed = this.cron.fixMailedFaults();
+    if ((mail !== '' || hasFixed) && !this.play.world.isTokenExpired)
+      await this.#visit({ start: 'deadline', lab: this.term.labs[0], stepCount: MAX_STEPS });
+  }
+
   async #finish(start: Visit['start']) {
     const ran = await this.#visit({ start, lab: this.term.labs[0], stepCount: MAX_STEPS });
     expect(nextIn(ran.printed).isDone, 'the next steps lead to the end').toBe(true);
@@ -101,11 +123,11 @@ export class Assistant {
     const [name] = args;
     const needsName = !['report', 'grade', 'collect', 'publish'].includes(name) && !args.includes('--by');
     this.play.wait();
-    const ran = await this.play.run(
-      ...args,
-      ...(name === 'deadline' ? ['--yes'] : []),
-      ...(needsName ? ['--by', 'ta'] : []),
-    );
+    const words = [...args, ...(needsName ? ['--by', 'ta'] : [])];
+    // With `--yes`, the tool would take the assistant for cron.
+    const ran = await (this.term.hasCron
+      ? this.play.office.atTerminal(() => this.play.run(...words))
+      : this.play.run(...words, ...(name === 'deadline' ? ['--yes'] : [])));
     // Only `release` is typed without knowing whether it fits.
     if (name !== 'release') expect(ran.exitCode, `${name} is refused`).not.toBe(2);
     if (name === 'report' || name === 'deadline') this.observer.onReport?.(this);
@@ -121,9 +143,11 @@ export class Assistant {
       const hasWorked = ['deadline', 'report'].includes(ran.args[0]) && (await doChores(this, ran.printed));
       const args = hasWorked ? ['deadline'] : this.#nextCommand(ran);
       if (args === undefined) break;
-      const { printed } = ran;
+      const before = ran;
       ran = await this.type(args);
-      if (!hasWorked && ran.printed === printed) break;
+      if (hasWorked) continue;
+      this.observer.onStep?.(before, ran);
+      if (ran.printed === before.printed) break;
     }
     return ran;
   }
@@ -168,6 +192,8 @@ export class Assistant {
   /** The terminal has the same remedies as the page. The assistant invents no values, and can't know that a student has finished early. */
   #decide({ args: [name], printed }: Ran): string[] | undefined {
     const remedies = findingsIn(printed)
+      // The students will merge it.
+      .filter(({ text }) => Date.now() >= END || !/\bbranch\b/.test(text))
       .map(({ commands, labels }) =>
         commands.flatMap((offered, i) => {
           const command = labels[i]?.startsWith('Answer the request')

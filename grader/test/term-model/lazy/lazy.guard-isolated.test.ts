@@ -1,15 +1,13 @@
-/** Laws 7 to 12, which compare the private folder with the world. */
+/** Laws 7 to 17, which compare the private folder with the world. */
 import '../mocks.ts';
 import fc from 'fast-check';
 import { afterAll, vi } from 'vitest';
 import { lawsAbout } from '../laws/law.ts';
-import type { Reach } from '../laws/reach.ts';
-import { assisted, type Observer } from './assistant.ts';
+import { assisted } from './assistant.ts';
 import { betterWorkNeverHurts } from './better-work.ts';
-import { checkFinalGrades } from './final-is-true.ts';
-import { checkNoDecisions, checkNothingIsEarly, checkPublished } from './next-step.ts';
-import { noSurprise } from './no-surprise.ts';
-import { checkNobodyIsForgotten } from './nobody-forgotten.ts';
+import { cronTerms, LAST_CHANCES, MOVED_GROUP_LAB } from './cron/terms.ts';
+import { checkNoDecisions, checkPublished } from './next-step.ts';
+import { observer } from './observer.ts';
 import {
   BEST_OF_ITS_LAB,
   EXTENSION_AFTER_RELEASE,
@@ -27,15 +25,6 @@ afterAll(() => {
 
 const law = lawsAbout(lazyTerms, 8, ['github', 'canvas', 'moodle', 'two labs']);
 const none = fc.constant(undefined);
-/** Playing takes much longer than looking, so laws 7, 8, 11 and 12 look at the same terms. */
-const observer = (reach: Reach): Observer => ({
-  onReport(assistant) {
-    checkFinalGrades(assistant, reach);
-    checkNothingIsEarly(assistant);
-    checkNobodyIsForgotten(assistant, reach);
-  },
-  onMorning: noSurprise(reach),
-});
 
 law(
   'final is true, nobody is forgotten, and the next step leads to the end',
@@ -50,7 +39,7 @@ law(
   Object.values({ ...RARE_TERMS, ...FORGOTTEN }).map((term) => [term, undefined]),
 );
 
-lawsAbout(diligentTerms, 2, ['two labs'])(
+lawsAbout(diligentTerms, 1, ['two labs'])(
   'no surprise',
   none,
   (term, _, reach) => assisted(term, checkPublished, observer(reach)),
@@ -59,6 +48,18 @@ lawsAbout(diligentTerms, 2, ['two labs'])(
     ...['named cost', 'paid with points', 'missing approval'],
   ],
   [TWO_REPAIRS, EXTENSION_AFTER_RELEASE].map((term) => [term, undefined]),
+);
+
+lawsAbout(cronTerms, 1, [])(
+  'whoever can act is told in time',
+  none,
+  (term, _, reach) => assisted(term, checkPublished, observer(reach)),
+  [
+    ...['verdict', 'score', 'deadline', 'hold', 'last chance'].map((one) => `heard of a ${one}`),
+    ...['needed points', 'time is over', 'mailed last chance', 'mailed hold', 'confirmed failure'],
+    ...['failed run', 'weekly reminder', 'repeated after a kill'],
+  ],
+  [LAST_CHANCES, MOVED_GROUP_LAB].map((term) => [term, undefined]),
 );
 
 law(

@@ -3,7 +3,6 @@ import { expect } from 'vitest';
 import type { Reach } from '../laws/reach.ts';
 import { optionIn } from '../laws/screen.ts';
 import { STUDENTS } from '../laws/terms.ts';
-import { DUE } from '../world.ts';
 import type { Assistant } from './assistant.ts';
 
 export function checkPublished(assistant: Assistant) {
@@ -39,7 +38,7 @@ export function checkNothingIsEarly({ play, term }: Assistant) {
   const ordered = play.commands.flatMap(({ args, printed }) =>
     args[0] === 'release' && printed.includes('Feedback names hidden checks') ? `lab${args[2]}` : [],
   );
-  for (const lab of term.labs.filter((one) => Date.now() < DUE[one] && !ordered.includes(one)))
+  for (const lab of term.labs.filter((one) => Date.now() < play.due[one] && !ordered.includes(one)))
     expect(play.office.read('releases.jsonl'), 'a release before the deadline').not.toContain(
       `"lab":"${lab}"`,
     );

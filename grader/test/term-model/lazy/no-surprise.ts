@@ -3,10 +3,10 @@ import { expect } from 'vitest';
 import type { Reach } from '../laws/reach.ts';
 import { timeIn } from '../laws/screen.ts';
 import { type Login, STUDENTS, timeOf } from '../laws/terms.ts';
-import { DUE, type LabId } from '../world.ts';
+import type { LabId } from '../world.ts';
 import type { Assistant } from './assistant.ts';
 import { checkNamedCosts, checkPaidCost } from './named-costs.ts';
-import { personalPage, verdictOf } from './pages.ts';
+import { canPublish, personalPage, verdictOf } from './pages.ts';
 import { datesOf, gradeOf, resultsSoFar, worksOf } from './truth.ts';
 
 /** Returns the check for each morning of one term. */
@@ -14,15 +14,19 @@ export function noSurprise(reach: Reach): (assistant: Assistant) => void {
   const yesterday = new Map<Login, string>();
   return (assistant) => {
     const { play, term } = assistant;
-    checkGroupPages(assistant);
-    for (const who of term.isDiligent ? STUDENTS : []) {
+    checkReaders(assistant);
+    for (const who of term.isDiligent || term.hasCron ? STUDENTS : []) {
+      if (!canPublish(play, who)) {
+        yesterday.delete(who);
+        continue;
+      }
       const isFetched = (lab: LabId) => !play.repositoryOf({ who, lab }).isUnreachable;
       const labs = term.labs.filter((lab) => datesOf(assistant, who, lab).due < Date.now() && isFetched(lab));
       for (const lab of labs) checkVerdict(assistant, who, lab, reach);
-      if (Date.now() > DUE.lab3) checkDeadlines(assistant, who);
+      if (Date.now() > play.due.lab3) checkDeadlines(assistant, who);
       // All labs share the slip days, so a doubt about one is a doubt about each cost.
       const isClear = term.labs.every(
-        (lab) => isFetched(lab) && (Date.now() < DUE[lab] || play.lab(who, lab).open === ''),
+        (lab) => isFetched(lab) && (Date.now() < play.due[lab] || play.lab(who, lab).open === ''),
       );
       if (isClear) {
         for (const lab of labs)
@@ -34,10 +38,12 @@ export function noSurprise(reach: Reach): (assistant: Assistant) => void {
   };
 }
 
-function checkGroupPages({ play }: Assistant): void {
-  for (const { text, place, readers } of play.world.written.splice(0))
+function checkReaders({ play }: Assistant): void {
+  for (const { text, place, readers, isPublic } of play.world.written.splice(0)) {
+    expect(isPublic, `${place} is public`).toBeFalsy();
     if (readers.length > 1 && !place.endsWith('rules.md'))
       expect(text, `${place}, which a group reads`).not.toMatch(/it costs|You have \d+ free|Your deadline/);
+  }
 }
 
 function checkDeadlines(assistant: Assistant, who: Login): void {

@@ -1,13 +1,30 @@
 /** What a student reads in her repositories. */
 import type { Play } from '../laws/play.ts';
 import type { Login } from '../laws/terms.ts';
-import type { LabId } from '../world.ts';
+import type { LabId, Post } from '../world.ts';
 
 export const labPage = (play: Play, who: Login, lab: LabId): string =>
   play.repositoryOf({ who, lab }).pages.get(`${lab}.md`) ?? '';
 
 export const personalPage = (play: Play, who: Login): string =>
   play.repositoryOf({ who, lab: 'lab3' }).pages.get('scores.md') ?? '';
+
+/** The posts after `since` that GitHub has mailed to her. */
+export function mentionsOf({ world }: Play, who: Login, since: number): Post[] {
+  return world.posts.filter(
+    ({ at, text, repository }) =>
+      at > since &&
+      new RegExp(`@${who}\\b`, 'i').test(text) &&
+      [...repository.readers].some(({ login }) => login === who),
+  );
+}
+
+/** Whether the tool can reach her pages, and may write to them. */
+export function canPublish(play: Play, who: Login): boolean {
+  return (
+    !play.world.isTokenExpired && play.term.labs.every((lab) => !play.repositoryOf({ who, lab }).isPublic)
+  );
+}
 
 /** The part of a page from the bold line about a lab to the next one, or to the released scores. */
 export function noticeIn(page: string, lab: LabId): string {

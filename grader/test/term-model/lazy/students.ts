@@ -14,7 +14,11 @@ export interface Habit {
 }
 
 /** Returns a function that lets the students read their pages, and returns what they will do. */
-export function studentsWith(habits: readonly Habit[], play: Play): () => Event[] {
+export function studentsWith(
+  habits: readonly Habit[],
+  play: Play,
+  isLooking: (who: Login) => boolean,
+): () => Event[] {
   const left = new Set(habits.flatMap((habit) => play.term.labs.map((lab) => ({ ...habit, lab }))));
   return () =>
     [...left].flatMap((one): Event | [] => {
@@ -23,7 +27,7 @@ export function studentsWith(habits: readonly Habit[], play: Play): () => Event[
         does === 'repair'
           ? verdictOf(play, who, lab) === false
           : labPage(play, who, lab).includes('Ask for a regrade');
-      if (!hasCause) return [];
+      if (!hasCause || !isLooking(who)) return [];
       left.delete(one);
       const when = timed(lab, Date.now() + waitDays * DAY + (30 + left.size) * MINUTE);
       return does === 'repair'

@@ -31,6 +31,8 @@ export interface LazyTerm extends Term {
   readonly picks: readonly number[];
   /** The assistant also comes on each morning that the next step names, and after staff have changed something. */
   readonly isDiligent?: boolean;
+  /** Cron runs each morning. The assistant comes only after a mail, and students look only after a mention. */
+  readonly hasCron?: boolean;
   readonly habits?: readonly Habit[];
   /** This student never gets an approval. */
   readonly rejected?: Login | undefined;

@@ -10,7 +10,7 @@ import {
 import { pointsOf } from '../editions.ts';
 import { optionIn } from '../laws/screen.ts';
 import { endOf, type Login, type Resit, type Sender, timeOf, type Work } from '../laws/terms.ts';
-import { DAY, DUE, LAST_DAY, type LabId, type Rules, UNSAFE } from '../world.ts';
+import { DAY, LAST_DAY, type LabId, type Rules, UNSAFE } from '../world.ts';
 import type { Assistant, Taken } from './assistant.ts';
 
 export interface Result {
@@ -107,7 +107,7 @@ function limitOf(assistant: Assistant, who: Login, work: Work | undefined): numb
 /** A student's own deadline, and the end of her late days. */
 export function datesOf({ play, term }: Assistant, who: Login, lab: LabId): { due: number; cutoff: number } {
   const due = Math.max(
-    DUE[lab],
+    play.due[lab],
     ...play.extensions.filter((one) => one.who === who && one.lab === lab).map(endOf),
   );
   return {

@@ -10,6 +10,7 @@ import { type Login, STUDENTS, type Term, timeOf } from '../laws/terms.ts';
 import { plainTerm } from '../lazy/rare-terms.ts';
 import { type LabId, MINUTE, POINTS, required } from '../world.ts';
 import { DefaultTerm, handOut } from './default-term.ts';
+import { mailsUntil } from './mails.ts';
 
 /** Returns the output, if it has any. */
 type Action = (...parts: never[]) => unknown;
@@ -31,8 +32,8 @@ function actionsOf(play: Play): [RegExp, Action][] {
   }
 
   /** Shows the screen only if the command fails. */
-  async function runUnseen() {
-    const printed = await type('npm run deadline -- --org course --yes');
+  async function runUnseen(command: string) {
+    const printed = await type(command);
     return play.commands.at(-1).exitCode === 0 ? undefined : printed;
   }
 
@@ -43,9 +44,16 @@ function actionsOf(play: Play): [RegExp, Action][] {
     return type(finding.commands[finding.labels.indexOf(label)]);
   }
 
-  function submit(who: Login, lab: LabId, points: string) {
+  function submit(who: Login, lab: LabId, points: string, branch: string | undefined) {
     const [code, revision] = [POINTS.indexOf(Number(points)), play.works.length + 1];
-    return play.now(lab, { kind: 'work', form: 'loose', who, code, revision });
+    return play.now(lab, {
+      kind: 'work',
+      form: 'loose',
+      who,
+      code,
+      revision,
+      isOnBranch: branch !== undefined,
+    });
   }
 
   function grades() {
@@ -68,7 +76,7 @@ function actionsOf(play: Play): [RegExp, Action][] {
       (day, time) =>
         play.setTime(Temporal.ZonedDateTime.from(`${day}T${time}[Europe/Oslo]`).epochMilliseconds),
     ],
-    [/^(\w+) submits (lab\d) with (\d+) points$/, submit],
+    [/^(\w+) submits (lab\d) with (\d+) points( on a branch)?$/, submit],
     [/^the checks of (lab\d) change$/, (lab) => editions.checks[lab]++],
     [/^the starter code of (lab\d) changes$/, changeStarter],
     [/^no times are recorded$/, () => void office.write('seen.jsonl', '')],
@@ -95,7 +103,16 @@ function actionsOf(play: Play): [RegExp, Action][] {
       /^(\w+) passes the oral exam on (lab\d)$/,
       (who, lab) => play.now(lab, { kind: 'oral', who, outcome: 'passed' }),
     ],
-    [/^staff run deadline$/, runUnseen],
+    [/^staff run deadline$/, () => runUnseen('npm run deadline -- --org course --yes')],
+    [/^staff type (npm run .*)$/, runUnseen],
+    [/^cron runs until (\S+)$/, (day) => mailsUntil(play, day)],
+    [
+      /^the token (expires|is renewed)$/,
+      (what) => {
+        world.isTokenExpired = what === 'expires';
+      },
+    ],
+    [/^(\w+) merges the branch of (lab\d)$/, (who, lab) => play.now(lab, { kind: 'merged branch', who })],
     [/^add to (\S+): (.*)$/, (file, row) => void office.write(file, `${office.read(file)}${row}\n`)],
     [/^show (\S+\.csv)$/, (file) => office.read(file).trim()],
     [/^show grades$/, grades],

@@ -1,0 +1,44 @@
+/** Law 16. That a fault stops nothing else follows from laws 11 and 13, which allow only for an expired token and a public repository. */
+import { expect } from 'vitest';
+import type { Reach } from '../../laws/reach.ts';
+import { nextIn } from '../../laws/screen.ts';
+import { DAY, localTime } from '../../world.ts';
+import type { Assistant } from '../assistant.ts';
+
+const WEEK = 7 * DAY;
+
+export function checkRun({ cron, play }: Assistant, reach: Reach): void {
+  const { exitCode, errors } = cron.runs.at(-1);
+  expect(exitCode === 2, `the run fails: ${errors}`).toBe(play.world.isTokenExpired);
+  if (cron.killCount > 0) reach('repeated after a kill');
+  if (exitCode !== 2) return;
+  expect(errors, 'the mail of a failed run').toContain('token');
+  const overview = play.office.read('report/index.html').replace(/<(script|style).*?<\/\1>|<[^>]*>/gs, ' ');
+  expect(overview, 'the overview after a failed run').toMatch(/failed.*token/s);
+  reach('failed run');
+}
+
+export function checkLog({ cron }: Assistant): void {
+  const { printed, at } = cron.runs.at(-1);
+  const day = localTime(at).slice(0, 10);
+  expect(printed.trim().split('\n')[0], 'the start of the log').toMatch(
+    new RegExp(`${day}|\\b${Number(day.slice(8))} February 2020`),
+  );
+}
+
+export function checkMail({ cron, play }: Assistant, reach: Reach): void {
+  const { errors, printed, at } = cron.runs.at(-1);
+  for (const fault of play.faults) {
+    const mails = cron.mailsAbout(fault);
+    expect(mails.filter((one) => one.at > at - WEEK).length, `this week's mails about: ${fault.kind}`).toBe(
+      1,
+    );
+    if (mails.length > 1) reach('weekly reminder');
+  }
+  const week = cron.mailsSince(at - WEEK);
+  const { isDone, isWaiting, text } = nextIn(printed.replace(errors, ''));
+  if (!isDone && !isWaiting) expect(week.length, `this week's mails, with "${text}"`).toBeGreaterThan(0);
+  if (errors === '') return;
+  expect(week.filter((one) => one.errors === errors).length, `copies of the mail "${errors}"`).toBe(1);
+  expect(errors, 'a mail').not.toMatch(/^(Warning|Note|Telling|Nothing new|Next, )|repositor\w+ updated/m);
+}

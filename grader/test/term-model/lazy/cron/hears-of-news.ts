@@ -1,0 +1,89 @@
+/** Law 13. Laws 11 and 14 check that her pages are true, so a change of a result there is news. */
+import { expect } from 'vitest';
+import type { Play } from '../../laws/play.ts';
+import type { Reach } from '../../laws/reach.ts';
+import { type Login, STUDENTS } from '../../laws/terms.ts';
+import { DAY } from '../../world.ts';
+import type { Assistant } from '../assistant.ts';
+import { canPublish, labPage, mentionsOf, personalPage, verdictOf } from '../pages.ts';
+import { chancesIn, endsSoon } from './chances.ts';
+
+/** What she must hear of when it is new. Each begins with its kind. */
+function factsOf({ play, term }: Assistant, who: Login): string[] {
+  return term.labs.flatMap((lab) => {
+    const facts = {
+      verdict: verdictOf(play, who, lab),
+      score: new RegExp(`^\\| Lab ${lab.slice(3)} \\| ([\\d.]+)`, 'm').exec(personalPage(play, who))?.[1],
+      deadline: play.due[lab],
+      hold: (Date.now() > play.due[lab] && play.hasUnmergedWork(who, lab)) || undefined,
+    };
+    return Object.entries(facts).flatMap(([kind, value]) =>
+      value === undefined ? [] : `${kind} ${lab} ${value}`,
+    );
+  });
+}
+
+/** What she may hear of: the bold lines, scores and deadlines on her pages. */
+function headlinesOf(play: Play, who: Login): string {
+  const pages = [personalPage(play, who), ...play.term.labs.map((lab) => labPage(play, who, lab))];
+  return String(pages.join('\n').match(/^(\*\*.*?\*\*|[|-] Lab \d.*|Due .*)/gm));
+}
+
+function canNotify(play: Play, who: Login): boolean {
+  const repositories = play.term.labs.map((lab) => play.repositoryOf({ who, lab }));
+  return canPublish(play, who) && repositories.every((one) => !one.hasIssuesDisabled && !one.isUnreachable);
+}
+
+/** Returns the check for each morning of one term. */
+export function hearsOfNews(reach: Reach): (assistant: Assistant) => void {
+  const known = new Map<Login, { at: number; facts: string[]; headlines: string }>();
+  return (assistant) => {
+    const { play, taken } = assistant;
+    for (const who of STUDENTS.filter((one) => canNotify(play, one))) {
+      const old = known.get(who);
+      const [facts, headlines] = [factsOf(assistant, who), headlinesOf(play, who)];
+      known.set(who, { at: Date.now(), facts, headlines });
+      if (old === undefined) continue;
+      const mentions = mentionsOf(play, who, old.at).map(({ text }) => text);
+      const news = facts
+        .filter((one) => !old.facts.includes(one))
+        // These terms don't run `repositories create`, so the tool knows no repository before the first deadline.
+        .filter((one) => old.at > play.due.lab3 || !one.startsWith('deadline'));
+      if (news.length > 0) expect(mentions, `what ${who} hears of: ${news}`).not.toEqual([]);
+      else if (headlines === old.headlines && taken.every(({ at }) => at < old.at))
+        expect(
+          mentions.filter((text) => !REMINDER.test(text)),
+          `what ${who} hears without news`,
+        ).toEqual([]);
+      for (const one of news) reach(`heard of a ${one.split(' ')[0]}`);
+    }
+  };
+}
+
+const REMINDER = /last chance/i;
+
+export function checkReminders(assistant: Assistant, reach: Reach): void {
+  const { play } = assistant;
+  for (const { who, lab, last } of chancesIn(assistant).filter(endsSoon)) {
+    if (!canNotify(play, who)) continue;
+    const reminders = mentionsOf(play, who, last - 3 * DAY).filter(({ text }) => REMINDER.test(text));
+    expect(reminders.length, `reminders of ${who}'s last chance in ${lab}`).toBeGreaterThan(0);
+    reach('heard of a last chance');
+  }
+}
+
+export function checkPosts({ play: { world } }: Assistant): void {
+  for (const repository of world.repositories) {
+    const posts = world.posts.filter((one) => one.repository === repository);
+    const place = `the posts in ${repository.name}`;
+    expect(new Set(posts.map(({ issue }) => issue)).size, `the issues with ${place}`).toBeLessThan(2);
+    const texts = posts.map(({ text }) => text);
+    expect(texts, place).toEqual([...new Set(texts)]);
+    for (const text of texts) {
+      expect(text, place).toMatch(/https:\/\/github\.example\/course\/\S+\.md/);
+      expect(text, place).not.toMatch(/\d points|passes|passed|(n't|not) pass|fail/);
+      if (repository.readers.size > 1)
+        expect(text, place).not.toMatch(/extension|slip|late day|last chance/i);
+    }
+  }
+}
