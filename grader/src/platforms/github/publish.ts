@@ -17,6 +17,7 @@ import { type Delivery, notify } from './notify.ts';
 import { type Access, type Organization, targetsOf } from './organization.ts';
 import { postAnswers } from './post-answers.ts';
 import { ofThisTerm } from './tenure.ts';
+import { visibilityOf } from './visibility.ts';
 
 const MAX_NAMED = 10;
 
@@ -62,10 +63,10 @@ export async function publishLabs(
       });
     const [first] = owners;
     if (first === undefined) continue;
-    if (repository.private === false || repository.visibility === 'internal') {
+    if (visibilityOf(repository) !== 'private') {
       report(
         'public',
-        `not published, because it is ${repository.private ? 'internal' : 'public'}; make it private, and run \`npm run deadline\``,
+        `not published, because it is ${visibilityOf(repository)}; make it private, and run \`npm run deadline\``,
       );
       continue;
     }

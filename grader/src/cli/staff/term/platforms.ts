@@ -14,6 +14,7 @@ import { connect, findOrganization, targetsOf } from '../../../platforms/github/
 import { publishLabs } from '../../../platforms/github/publish.ts';
 import { reviewAccess, withdrawAccess } from '../../../platforms/github/roster/access.ts';
 import { ofThisTerm } from '../../../platforms/github/tenure.ts';
+import { reportPublic } from '../../../platforms/github/visibility.ts';
 import { hasRepository, isUnderway, sourcesOf } from '../../../term/gradebook/age/sources.ts';
 import type { Book, OwnerWork } from '../../../term/gradebook/book/book.ts';
 import { recordSeen } from '../../../term/gradebook/tables/seen.ts';
@@ -103,6 +104,7 @@ export class Platforms {
         this.#folder,
         found.map(({ id }) => ({ lab: id, what: 'handout' })),
       );
+    reportPublic(book, repositories);
     this.#unread = await reviewAccess(access, organization, repositories, book);
   }
 
