@@ -78,6 +78,7 @@ export class Play {
     else this.faults.delete(fault);
     if (fault.kind === 'expired token') this.world.isTokenExpired = isPresent;
     else if (fault.kind === 'public repository') this.repositoryOf(fault).isPublic = isPresent;
+    else if (fault.kind === 'disabled issues') this.repositoryOf(fault).hasIssuesDisabled = isPresent;
     else this.writeMarks();
   }
 
@@ -225,6 +226,7 @@ export class Play {
         return this.#postpone(event.lab, event.days);
       case 'expired token':
       case 'bad marks':
+      case 'disabled issues':
       case 'public repository':
         return this.setFault(event, true);
       case 'merged branch':
@@ -232,9 +234,6 @@ export class Play {
       case 'closed issue':
       case 'reopened issue':
         this.repositoryOf(event).isNewsOpen = event.kind === 'reopened issue';
-        return;
-      case 'disabled issues':
-        this.repositoryOf(event).hasIssuesDisabled = true;
         return;
       case 'killed run':
         this.writesUntilKill = event.writeCount;

@@ -61,9 +61,12 @@ export type RosterChange = Timed & { readonly kind: 'move' | 'enrolment' };
 /** Staff move the lab's deadline by some days. */
 export type Postponement = Timed & { readonly kind: 'postponement'; readonly days: number };
 /** It lasts until staff fix it, which takes them some days from the first mail about it. */
-export type Fault = By<'expired token' | 'bad marks' | 'public repository', { days: number }>;
+export type Fault = By<
+  'expired token' | 'bad marks' | 'public repository' | 'disabled issues',
+  { days: number }
+>;
 /** What a student does on GitHub's pages. */
-export type Click = By<'merged branch' | 'closed issue' | 'reopened issue' | 'disabled issues', object>;
+export type Click = By<'merged branch' | 'closed issue' | 'reopened issue', object>;
 /** Cron's run dies when GitHub has stored this many more pushes and posts. */
 export type Kill = Timed & { readonly kind: 'killed run'; readonly writeCount: number };
 export type Event =

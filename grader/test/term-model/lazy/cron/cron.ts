@@ -52,6 +52,7 @@ export class Cron {
       'expired token': /token/,
       'bad marks': /marks\.csv/,
       'public repository': new RegExp(`${name}.*public|public.*${name}`),
+      'disabled issues': new RegExp(`${name}.*Issues`),
     }[fault.kind];
     return this.mailsSince(timeOf(fault)).filter(({ errors }) => words.test(errors));
   }

@@ -30,6 +30,9 @@ export function checkMail({ cron, play }: Assistant, reach: Reach): void {
   const { errors, printed, at } = cron.runs.at(-1);
   for (const fault of play.faults) {
     const mails = cron.mailsAbout(fault);
+    // Disabled issues matter only with news, and the tool first looks for a repository when its lab is due.
+    if (fault.kind === 'disabled issues' && mails.length === 0) continue;
+    if (fault.kind === 'public repository' && at < play.due[fault.lab]) continue;
     expect(mails.filter((one) => one.at > at - WEEK).length, `this week's mails about: ${fault.kind}`).toBe(
       1,
     );

@@ -21,7 +21,7 @@ const mishap = fc.oneof(
   record({ ...on('killed run', 0, 2, 5), writeCount: oneOf(1, 2, 3, 4, 5, 6) }),
   record(on('merged branch', 1, 3, 6)),
   record({ ...on('closed issue', 1, 3), kind: oneOf('closed issue', 'reopened issue') }),
-  record(on('disabled issues', 0, 2)),
+  record({ ...on('disabled issues', 0, 2), days: oneOf(2, 9) }),
 );
 
 function work(who: Login, lab: LabId, day: number, code: number): Work {
@@ -100,6 +100,6 @@ export const MOVED_GROUP_LAB: LazyTerm = fromCron(
   [
     { ...at('ann', 'lab4', 0), kind: 'postponement', days: 1 },
     { ...at('cyd', 'lab4', 3), kind: 'merged branch' },
-    { ...at('ann', 'lab3', 3), kind: 'disabled issues' },
+    { ...at('ann', 'lab3', 3), kind: 'disabled issues', days: 2 },
   ],
 );
