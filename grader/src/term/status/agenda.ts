@@ -14,7 +14,7 @@ import { labSteps } from './lab-plan.ts';
 import type { Withdrawal } from './roster-gaps.ts';
 import { toWithdraw } from './roster-gaps.ts';
 import type { Step } from './step.ts';
-import { isForDeadline, stepOf } from './step.ts';
+import { isForDeadline, stepOf, withTask } from './step.ts';
 
 export interface Grading extends Step {
   /** Of submissions.csv, by their source. Without any, the longer search may still be left. */
@@ -25,6 +25,7 @@ export class Agenda {
   /** The named labs, or else all that were due when the run began. Final ones too, because requests and pushes can still come. */
   labs: readonly string[];
   readonly #named: readonly string[] | undefined;
+  readonly #leftOut: string[] = [];
 
   constructor(course: DatedCourse, named: readonly string[] | undefined, begun: number) {
     this.#named = named;
@@ -34,6 +35,14 @@ export class Agenda {
   /** The lab isn't collected, graded or released in this run. */
   leaveOut(lab: string): void {
     this.labs = this.labs.filter((other) => other !== lab);
+    this.#leftOut.push(lab);
+  }
+
+  /** The steps that fail because their lab is left out. */
+  skipped(steps: readonly Step[]): Step[] {
+    return withTask(steps, 'collect', 'fetch-again', 'grade', 'release').filter(({ lab = '' }) =>
+      this.#leftOut.includes(lab),
+    );
   }
 
   toCollect(): Step[] {

@@ -97,9 +97,10 @@ function checkpointsOf(term: TermFacts, one: EntryFacts): readonly number[] {
 /** While work is accepted, a fetch that fails is simply repeated by the next run. */
 function toFetch({ now }: TermFacts, lab: LabFacts, behind: readonly Waiting[]): Step[] {
   const own = behind.filter(({ awaited }) => awaited.source === 'github');
-  if (own.some((one) => !one.hasFailedFetch)) return [stepOf('collect', lab.lab, own)];
-  const closed = new Set<EntryFacts>(own.filter(({ awaited }) => awaited.until < now));
-  return stepsFor('fetch-again', lab, (one) => closed.has(one));
+  if (own.some((one) => !one.hasFailedFetch))
+    return stepsFor('collect', { ...lab, entries: own }, () => true);
+  const closed = own.filter(({ awaited }) => awaited.until < now);
+  return stepsFor('fetch-again', { ...lab, entries: closed }, () => true);
 }
 
 /** Grading is urgent if a verdict or a release waits for it. */

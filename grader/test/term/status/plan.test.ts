@@ -193,6 +193,7 @@ it.each([
 });
 
 it.each([
+  ['collect', { awaited: seenOn(49) }],
   ['grade', { isUngraded: true }],
   ['release', { isUnreleased: true }],
   ['publish', { isUnpublished: true }],

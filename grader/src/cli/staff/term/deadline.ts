@@ -351,8 +351,10 @@ class DeadlineRun {
   #report(): boolean {
     const write = (): Term => updateReport(this.#folder, this.#policy, this.#options, this.#results);
     let term = write();
+    const { steps } = statusOf(term);
+    this.#tried.push(...this.#agenda.skipped(steps));
     // Only a run for the whole term tries all that "Next" can ask of it.
-    if (!this.#named && recordFailures(term.book, this.#tried, statusOf(term).steps)) term = write();
+    if (!this.#named && recordFailures(term.book, this.#tried, steps)) term = write();
     this.#options.mail?.(needsOf(term, findingsAbout(term), this.#options));
     const report = join(this.#folder, 'report');
     if (this.#canvas === undefined) printNext(statusOf(term), this.#policy.course, this.#options, report);
