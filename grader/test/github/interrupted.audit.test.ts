@@ -25,6 +25,11 @@ describe('npm run deadline has the same result after it was killed', () => {
   const state = () => ({
     submissions: readFileSync(join(folder, 'submissions.csv'), 'utf8'),
     releases: readFileSync(join(folder, 'releases.jsonl'), 'utf8').replaceAll(/"at":"[^"]*"/g, ''),
+    posts: STUDENTS.map((login) =>
+      github
+        .repository(`lab1-${login}`)
+        .issues.map(({ body, comments, state }) => [state, body, ...comments]),
+    ),
     pages: STUDENTS.map((login) =>
       git(github.repository(`lab1-${login}`).folder, ['rev-parse', 'feedback^{tree}']).toString('utf8'),
     ),
@@ -51,10 +56,11 @@ describe('npm run deadline has the same result after it was killed', () => {
 
   it.each([...Array(MOMENTS).keys()])('at moment %i', async (moment) => {
     // Results are kept: grading them again would take longest, and each is written at once.
-    for (const name of ['submissions.csv', 'releases.jsonl', 'repositories', 'report'])
+    for (const name of ['submissions.csv', 'releases.jsonl', 'seen.jsonl', 'repositories', 'report'])
       rmSync(join(folder, name), { recursive: true, force: true });
     for (const login of STUDENTS)
       git(github.repository(`lab1-${login}`).folder, ['update-ref', '-d', 'refs/heads/feedback']);
+    for (const login of STUDENTS) github.repository(`lab1-${login}`).issues.length = 0;
     const running = deadline();
     const last = Math.floor((moment * count) / MOMENTS);
     requestCount = 0;

@@ -43,9 +43,10 @@ describe('release', () => {
       cleo: { verdict: 'too-few-points' },
     };
     const results = { ada: adasLab3(folder)?.graded?.digest };
+    const details = { bob: { submitted: 'no', reasons: [] }, cleo: { submitted: 'no', reasons: [] } };
     expect(lines.map((line) => JSON.parse(line))).toEqual([
-      { ...releaseOf('lab3'), held: [], scores, results, sequence: 1 },
-      { ...releaseOf('lab3', true), held: [], scores, results, sequence: 2 },
+      { ...releaseOf('lab3'), held: [], scores, results, details, sequence: 1 },
+      { ...releaseOf('lab3', true), held: [], scores, results, details, sequence: 2 },
     ]);
     const { labs } = termOf(read(folder));
     expect(labs.map((lab) => lab.release?.by)).toEqual([undefined, undefined, 'ta', undefined, undefined]);
