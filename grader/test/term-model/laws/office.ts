@@ -73,13 +73,16 @@ export class Office {
     };
   }
 
-  async atTerminal<T>(work: () => Promise<T>): Promise<T> {
+  /** Without a terminal, the tool takes `deadline --yes` for cron's run. */
+  async atTerminal<T>(work: () => Promise<T>, { isAnswering = false } = {}): Promise<T> {
     const { stdin, stdout } = process;
     const before = [stdin.isTTY, stdout.isTTY];
-    stdin.isTTY = stdout.isTTY = true;
+    [stdin.isTTY, stdout.isTTY] = [isAnswering, true];
+    const progress = vi.spyOn(stdout, 'write').mockReturnValue(true);
     try {
       return await work();
     } finally {
+      progress.mockRestore();
       [stdin.isTTY, stdout.isTTY] = before;
     }
   }

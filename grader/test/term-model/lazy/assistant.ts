@@ -124,10 +124,10 @@ export class Assistant {
     const needsName = !['report', 'grade', 'collect', 'publish'].includes(name) && !args.includes('--by');
     this.play.wait();
     const words = [...args, ...(needsName ? ['--by', 'ta'] : [])];
-    // With `--yes`, the tool would take the assistant for cron.
-    const ran = await (this.term.hasCron
-      ? this.play.office.atTerminal(() => this.play.run(...words))
-      : this.play.run(...words, ...(name === 'deadline' ? ['--yes'] : [])));
+    // `--yes` never says whether a moved deadline applies.
+    const isAnswering = this.term.hasCron;
+    if (name === 'deadline' && !isAnswering) words.push('--yes');
+    const ran = await this.play.office.atTerminal(() => this.play.run(...words), { isAnswering });
     // Only `release` is typed without knowing whether it fits.
     if (name !== 'release') expect(ran.exitCode, `${name} is refused`).not.toBe(2);
     if (name === 'report' || name === 'deadline') this.observer.onReport?.(this);

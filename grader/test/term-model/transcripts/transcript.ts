@@ -25,9 +25,8 @@ function actionsOf(play: Play): [RegExp, Action][] {
     play.wait();
     judgedCount = 0;
     world.written.length = 0;
-    const { printed, exitCode } = await play.run(
-      ...wordsOf(command).map((word) => word.replace(/^~/, office.home)),
-    );
+    const args = wordsOf(command).map((word) => word.replace(/^~/, office.home));
+    const { printed, exitCode } = await office.atTerminal(() => play.run(...args));
     return exitCode === 0 ? printed : `${printed}\n(exit code ${exitCode})`;
   }
 

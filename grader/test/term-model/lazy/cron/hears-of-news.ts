@@ -78,7 +78,9 @@ export function checkPosts({ play: { world } }: Assistant): void {
     const place = `the posts in ${repository.name}`;
     expect(new Set(posts.map(({ issue }) => issue)).size, `the issues with ${place}`).toBeLessThan(2);
     const texts = posts.map(({ text }) => text);
-    expect(texts, place).toEqual([...new Set(texts)]);
+    // A score that changes back is news again. The first post also has an introduction.
+    const repeated = texts.filter((text, i) => texts[i - 1]?.startsWith(text));
+    expect(repeated, `repetitions in ${place}`).toEqual([]);
     for (const text of texts) {
       expect(text, place).toMatch(/https:\/\/github\.example\/course\/\S+\.md/);
       expect(text, place).not.toMatch(/\d points|passes|passed|(n't|not) pass|fail/);

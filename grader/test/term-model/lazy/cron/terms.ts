@@ -26,7 +26,7 @@ const mishap = fc.oneof(
 
 function work(who: Login, lab: LabId, day: number, code: number): Work {
   const revision = 300 + 20 * STUDENTS.indexOf(who) + day;
-  return { kind: 'work', form: 'loose', minute: 0, who, lab, day, code, revision };
+  return { kind: 'work', form: 'loose', minute: 1 + STUDENTS.indexOf(who), who, lab, day, code, revision };
 }
 
 /** The owner's only work in the lab is punctual, but on a branch. */
