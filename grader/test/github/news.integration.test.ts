@@ -71,6 +71,19 @@ it.each([
   expect([await publish(), hasPages(), posts()]).toEqual([1, false, []]);
 });
 
+it("stays on one branch if a group's first news is a moved deadline", async () => {
+  github.create('lab3-north');
+  one = NewsTerm.ofGroup().on('01');
+  startRecords(one.term);
+  one.write('course.json', one.read('course.json').replace('02-06', '02-08'));
+  await publish();
+  one.on('09').push('05', 40, 'north');
+  await publish();
+  const { folder, issues } = github.repository('lab3-north');
+  expect(issues[0].body).toContain('feedback/rules.md');
+  expect(line(git(folder, ['for-each-ref', '--format=%(refname:short)']))).toBe('feedback');
+});
+
 it('publishes the page while issues are off or locked, and notifies her afterwards', async () => {
   repository().fields.has_issues = false;
   expect([await publish(), hasPages(), posts()]).toEqual([1, true, []]);

@@ -10,7 +10,7 @@ import { gitAccess } from './git-access.ts';
 /** The branches for results, the preferred one first. Classroom uses `feedback` as the base of a pull request. */
 export const FEEDBACK_BRANCHES: readonly string[] = ['feedback', 'lab-feedback'];
 
-const PAGE = /^(lab\d+|scores)\.md$/;
+const PAGE = /^(lab\d+|scores|rules)\.md$/;
 
 export interface Pushed {
   readonly branch: string;
