@@ -65,6 +65,23 @@ it('tells her of a hold only if she can end it', () => {
   expect(run(one)).toEqual({ ada: '' });
 });
 
+it.each([40, 90])(
+  'names her last chance during a hold that she can end, whatever her points (%i)',
+  (points) => {
+    const one = new NewsTerm().push('05', points).collect(branch('a'));
+    const page = feedbackPages(one.term, ['lab3'], 'ada', '').get('scores.md');
+    expect(page).toContain('If it needs a repair, you have until Tue 18 February');
+    expect([run(one), run(one.on('17'))]).toEqual([{ ada: 'hold' }, { ada: 'last-chance' }]);
+  },
+);
+
+it('keeps a released page during a hold, even if it quotes the mark of an unreleased one', () => {
+  const one = new NewsTerm().push('05', 40).release();
+  one.decide('misconduct', 'lab3', '');
+  const published = () => '```\n<!-- unreleased -->\n```';
+  expect(feedbackPages(one.term, ['lab3'], 'ada', '', published).has('lab3.md')).toBe(false);
+});
+
 it.each([false, true])(
   'announces only what an earlier version has not published (released: %s)',
   (isReleased) => {

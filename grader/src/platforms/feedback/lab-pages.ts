@@ -63,7 +63,8 @@ export function verdictPage(
   const isDue = book.course.earlyVerdict && owner.labs.some((one) => !one.release && noticeOf(book, one));
   // Earlier versions wrote no mark.
   const hasNoResult =
-    published?.includes(UNRELEASED) || (book.course.earlyVerdict && owner.labs.every((one) => !one.release));
+    published?.trimEnd().endsWith(UNRELEASED) ||
+    (book.course.earlyVerdict && owner.labs.every((one) => !one.release));
   if (!(published === undefined ? isDue : hasNoResult)) return undefined;
   const verdict = common(
     owner.members.map((member) => {

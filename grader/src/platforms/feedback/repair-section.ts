@@ -18,7 +18,7 @@ export function repairSection(book: Book, student: StudentEntry, one: StudentLab
   const { lab, windows } = one.assessment;
   const offer = offerOf(book, student, lab);
   const notice = noticeOf(book, one);
-  const isOpen = notice?.state === 'open';
+  const isOpen = notice?.state === 'open' || notice?.state === 'held';
   const repairs = shownRepairs(book, offer);
   const last = repairs.at(-1);
   const all = offer.rivals.length > 0 ? namesOf([lab, ...offer.rivals]) : undefined;

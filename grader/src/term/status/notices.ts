@@ -82,7 +82,7 @@ function earlyNotice(book: Book, one: StudentLabEntry): Notice | undefined {
 
 /** How a student ends a hold herself. None of these depends on hidden checks. */
 const OWN_REMEDIES: Partial<Record<FindingKind, string>> = {
-  'other-branch': 'To submit it, merge it into the default branch, and push.',
+  'other-branch': 'To submit it, merge it into the default branch, and push. Otherwise, ask us to ignore it.',
   'wrong-folder': 'To submit it, put your files into that folder, and push.',
   'second-repository': 'If it is yours, push it to the repository that we gave you for this lab.',
   'lost-push': 'If you still have it, push it.',
