@@ -30,10 +30,24 @@ export function plainTime(local: string): string {
   return cached(local, () => formatTime(Temporal.PlainDateTime.from(local)));
 }
 
-function formatTime(time: Temporal.PlainDateTime | Temporal.ZonedDateTime): string {
-  const { year, month, day, dayOfWeek, hour, minute } = time;
-  const two = (value: number) => String(value).padStart(2, '0');
-  return `${DAYS[dayOfWeek - 1]} ${day} ${MONTHS[month - 1]} ${year} ${two(hour)}:${two(minute)}`;
+type Time = Temporal.PlainDateTime | Temporal.ZonedDateTime;
+
+function formatTime(time: Time): string {
+  return `${formatDate(time)} ${time.year} ${formatClock(time)}`;
+}
+
+/** `Thu 19 March`. */
+export function formatDate({ dayOfWeek, day, month }: Time): string {
+  return `${DAYS[dayOfWeek - 1]} ${day} ${MONTHS[month - 1]}`;
+}
+
+/** `19 Mar`. */
+export function formatShortDate({ day, month }: Time): string {
+  return `${day} ${MONTHS[month - 1]?.slice(0, 3)}`;
+}
+
+export function formatClock({ hour, minute }: Time): string {
+  return [hour, minute].map((value) => String(value).padStart(2, '0')).join(':');
 }
 
 /** `3 days`, `1 day`. */

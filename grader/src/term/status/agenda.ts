@@ -10,7 +10,7 @@ import type { Book } from '../gradebook/book/book.ts';
 import type { Term } from '../gradebook/term.ts';
 import { rowsToGrade } from '../grading/outdated.ts';
 import { factsOf } from './facts.ts';
-import { labSteps } from './lab-plan.ts';
+import { isEarlyIn, labSteps } from './lab-plan.ts';
 import type { Withdrawal } from './roster-gaps.ts';
 import { toWithdraw } from './roster-gaps.ts';
 import type { Step } from './step.ts';
@@ -25,10 +25,12 @@ export class Agenda {
   /** The named labs, or else all that were due when the run began. Final ones too, because requests and pushes can still come. */
   labs: readonly string[];
   readonly #named: readonly string[] | undefined;
+  readonly #begun: number;
   readonly #leftOut: string[] = [];
 
   constructor(course: DatedCourse, named: readonly string[] | undefined, begun: number) {
     this.#named = named;
+    this.#begun = begun;
     this.labs = named ?? course.labs.map(({ id }) => id).filter((id) => dueAt(course, id) < begun);
   }
 
@@ -68,9 +70,14 @@ export class Agenda {
   /** What is left for this run once there are grades. */
   stepsIn(term: Term): Step[] {
     const facts = factsOf(term);
-    return facts.labs
-      .flatMap((lab) => labSteps(facts, lab, this.#named?.includes(lab.lab)))
-      .filter((step) => isForDeadline(step) && this.#includes(step));
+    return facts.labs.flatMap((lab) => {
+      const isNamed = this.#named?.includes(lab.lab);
+      // If the free slip days ended during this run, it hasn't collected their last pushes.
+      const canRelease = isNamed || !isEarlyIn({ now: this.#begun }, lab);
+      return labSteps(facts, lab, isNamed)
+        .filter((step) => isForDeadline(step) && this.#includes(step))
+        .filter(({ task }) => canRelease || task !== 'release');
+    });
   }
 
   #includes({ task, lab = '' }: Step): boolean {

@@ -64,7 +64,7 @@ function behindIn(term: TermFacts, lab: LabFacts): Waiting[] {
 }
 
 /** The lab isn't due, or its first release waits for the free slip days. */
-export function isEarlyIn({ now }: TermFacts, lab: LabFacts): boolean {
+export function isEarlyIn({ now }: Pick<TermFacts, 'now'>, lab: LabFacts): boolean {
   return now <= (lab.isReleased ? lab.dueAt : lab.freeUntil);
 }
 

@@ -1,6 +1,6 @@
 import { Temporal } from 'temporal-polyfill';
 import { commandLine } from '../../course/command-line.ts';
-import { localTime } from '../../course/policy/dates.ts';
+import { formatClock, formatDate, localTime } from '../../course/policy/dates.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { quote, separator } from '../../course/shell-text.ts';
 import { toUtc } from '../../files/times.ts';
@@ -20,9 +20,13 @@ export interface NextStep {
   readonly because?: string | undefined;
 }
 
+export function inZone(at: number, timeZone: string): Temporal.ZonedDateTime {
+  return Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(timeZone);
+}
+
 /** The last millisecond of the local day of `at`, or of that many `days` later. */
 export function endOfDay(at: number, timeZone: string, days = 0): number {
-  const day = Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(timeZone).toPlainDate();
+  const day = inZone(at, timeZone).toPlainDate();
   return day.add({ days: days + 1 }).toZonedDateTime(timeZone).epochMilliseconds - 1;
 }
 
@@ -32,14 +36,14 @@ export function formatMoment(at: number, timeZone: string): string {
 
 /** `Wed 28 January`. */
 export function formatDay(at: number, timeZone: string): string {
-  return formatMoment(at, timeZone).replace(/ \d{4} .*/, '');
+  return formatDate(inZone(at, timeZone));
 }
 
 /** When the time after `at` begins: `on Wed 28 January`, or `after Tue 27 January 12:00`. */
 export function formatAfter(at: number, timeZone: string): string {
   return at === endOfDay(at, timeZone)
     ? `on ${formatDay(at + 1, timeZone)}`
-    : `after ${formatMoment(at, timeZone).replace(/ \d{4}/, '')}`;
+    : `after ${formatDay(at, timeZone)} ${formatClock(inZone(at, timeZone))}`;
 }
 
 /** A page may be read on any day, so it passes no `now`, and never says "tomorrow". */

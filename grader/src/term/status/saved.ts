@@ -16,6 +16,7 @@ import { resultFilesIn } from '../gradebook/results/result-file.ts';
 import { comparisonPath } from '../gradebook/results/saved-pairs.ts';
 import { isSource, readSeen, SEEN_FILE } from '../gradebook/tables/seen.ts';
 import type { Term } from '../gradebook/term.ts';
+import { lastChances } from './at-risk.ts';
 import { endOfDay } from './next-step.ts';
 import type { Need } from './staff/need.ts';
 import type { Status } from './status.ts';
@@ -85,7 +86,7 @@ function timesStamp(folder: string, time: string, moments: readonly number[]): s
   ]);
 }
 
-/** While work is accepted, a plan holds only for today, and until the next late day of any student begins. */
+/** While work is accepted or a last chance is listed, a status holds only for today, and until any student's next late day begins. */
 function endsOfDays({ book: { course, now: time }, students }: Term): number[] {
   const { graceMinutes } = course.slipDays;
   const lateDays = students
@@ -99,7 +100,7 @@ export function saveStatus(term: Term, files: string, saved: SavedStatus): void 
   const { book, students } = term;
   const { course, folder } = book;
   const all = students.flatMap(({ grades }) => grades.labs.flatMap((one) => checkpointsOf(course, one)));
-  const isOver = all.every((at) => at < Date.parse(book.now));
+  const isOver = all.every((at) => at < Date.parse(book.now)) && lastChances(term).length === 0;
   const moments = [
     ...new Set([
       ...course.labs.map(({ id }) => dueAt(course, id)),

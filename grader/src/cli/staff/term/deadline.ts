@@ -56,7 +56,6 @@ import type { Changes } from './changes.ts';
 import { changesIn } from './changes.ts';
 import type { Mail } from './cron/supervise.ts';
 import { settleRules } from './edited-rules.ts';
-import { needsOf } from './needs.ts';
 import type { PlatformOptions } from './platforms.ts';
 import { Platforms } from './platforms.ts';
 import {
@@ -144,7 +143,7 @@ class DeadlineRun {
   async #update(): Promise<boolean> {
     await this.#grade().catch((error: unknown) => this.#failLater(error));
     const term = await this.#release();
-    if (term !== undefined) await this.#publish(term);
+    if (term !== undefined) await this.#publish(term).finally(() => this.#askToHandOut(term));
     return this.#report();
   }
 
@@ -341,23 +340,28 @@ class DeadlineRun {
     const steps = withTask(this.#agenda.stepsIn(term), 'tell', 'publish');
     this.#tried.push(...steps);
     this.#problemCount += await this.#platforms.publish(term, steps);
-    if (this.#canvas === undefined && !this.#released.every((lab) => isOnGitHub(term.book, lab)))
+  }
+
+  /** Only the run that releases knows of this, so it says so even if publishing fails. */
+  #askToHandOut({ book }: Term): void {
+    if (this.#canvas === undefined && !this.#released.every((lab) => isOnGitHub(book, lab)))
       printNeed(
-        `hand-out-scores ${term.book.now}`,
+        `hand-out-scores ${book.now}`,
         `Hand out the scores with \`${commandLine('canvas')}\` or \`${commandLine('moodle')}\`.`,
       );
   }
 
   #report(): boolean {
-    const write = (): Term => updateReport(this.#folder, this.#policy, this.#options, this.#results);
-    let term = write();
-    const { steps } = statusOf(term);
+    const write = () => updateReport(this.#folder, this.#policy, this.#options, this.#results);
+    const first = write();
+    const { steps } = first.saved.status;
     this.#tried.push(...this.#agenda.skipped(steps));
     // Only a run for the whole term tries all that "Next" can ask of it.
-    if (!this.#named && recordFailures(term.book, this.#tried, steps)) term = write();
-    this.#options.mail?.(needsOf(term, findingsAbout(term), this.#options));
+    const isOutdated = !this.#named && recordFailures(first.term.book, this.#tried, steps);
+    const { term, saved } = isOutdated ? write() : first;
+    this.#options.mail?.(saved.needs);
     const report = join(this.#folder, 'report');
-    if (this.#canvas === undefined) printNext(statusOf(term), this.#policy.course, this.#options, report);
+    if (this.#canvas === undefined) printNext(saved.status, this.#policy.course, this.#options, report);
     else printStatus(term, this.#options, report);
     return isOpen(term, this.#named);
   }

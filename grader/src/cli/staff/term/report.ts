@@ -11,7 +11,7 @@ import { describeRelease, release } from '../../../term/gradebook/actions/releas
 import { requireDecidedRules } from '../../../term/gradebook/age/rules.ts';
 import { listFindings } from '../../../term/gradebook/attention/list.ts';
 import { type Book, openBook, readBook } from '../../../term/gradebook/book/book.ts';
-import { PrivateFolderError } from '../../../term/gradebook/folder/folder-errors.ts';
+import { PrivateFolderError, requireValid } from '../../../term/gradebook/folder/folder-errors.ts';
 import { FORMAT, isArchive } from '../../../term/gradebook/folder/folder-format.ts';
 import { outsideRepository, privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { perform } from '../../../term/gradebook/remedies/actions.ts';
@@ -254,7 +254,9 @@ export const TERM_COMMANDS: readonly Command[] = [
       const made = archive(from, readPolicy(from).text, to);
       console.log(`Archived ${made.files} files in ${made.folder}.`);
       try {
-        printStatus(termOf(bookAt(folder)), { private: folder });
+        const book = bookAt(folder);
+        requireValid(from, book.marksErrors);
+        printStatus(termOf(book), { private: folder });
       } catch (error) {
         if (!(error instanceof PrivateFolderError)) throw error;
         console.log(`Its grades are not final. ${error.message}`);
@@ -329,7 +331,7 @@ export const REPORT_COMMANDS: readonly Command[] = [
       const { folder, term } =
         out !== undefined || isArchive(from)
           ? writeTermReport(readBook(from, policy.course), policy.text, out, { repositoryUrl })
-          : { folder: join(from, 'report'), term: updateReport(from, policy, given) };
+          : { folder: join(from, 'report'), term: updateReport(from, policy, given).term };
       const blocked = term.students.filter(({ labs }) => labs.some((one) => one.blockers.length > 0)).length;
       console.log(`Wrote the report: ${join(folder, 'index.html')}`);
       if (blocked > 0) console.log(`Students who need attention: ${blocked}`);

@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import type { Course, DatedCourse } from '../../../course/policy/course.ts';
 import { hasDates } from '../../../course/policy/course.ts';
+import { formatShortDate } from '../../../course/policy/dates.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { plainText } from '../../../plain-text.ts';
 import { repositoryUrls } from '../../../platforms/github/organization.ts';
@@ -30,15 +31,15 @@ import { writeTermReport } from '../../../term/report/report.ts';
 import { lastChances } from '../../../term/status/at-risk.ts';
 import {
   commandsOf,
-  formatDay,
   formatMoment,
   headlineOf,
+  inZone,
   type NextStep,
   someNames,
 } from '../../../term/status/next-step.ts';
 import { isStuck } from '../../../term/status/plan.ts';
 import { rosterGaps, rosterLines } from '../../../term/status/roster-gaps.ts';
-import { filesStamp, savedStatus, saveStatus } from '../../../term/status/saved.ts';
+import { filesStamp, type SavedStatus, savedStatus, saveStatus } from '../../../term/status/saved.ts';
 import {
   STATUS_COLUMNS,
   type Status,
@@ -63,21 +64,21 @@ export function updateReport(
   { course, text }: Policy,
   given: GivenOptions,
   results: ListResults = listResults,
-): Term {
+): { term: Term; saved: SavedStatus } {
   return changeFolder(folder, () => {
     const files = filesStamp(folder, course);
     const { term } = writeTermReport(readBook(folder, course, { results }), text, undefined, {
       repositoryUrl: repositoryUrls(folder),
     });
     const listed = findingsAbout(term);
-    const lines = problemLines(term, listed, given);
-    saveStatus(term, files, {
+    const saved = {
       status: statusOf(term),
       isOpen: isOpen(term),
       needs: needsOf(term, listed, given),
-      attention: { lines, options: optionsKey(given) },
-    });
-    return term;
+      attention: { lines: problemLines(term, listed, given), options: optionsKey(given) },
+    };
+    saveStatus(term, files, saved);
+    return { term, saved };
   });
 }
 
@@ -133,7 +134,7 @@ export function findingsAbout(term: Term, named?: readonly string[]): ListedFind
 export function printTable(folder: string, { timeZone }: DatedCourse, { labs }: Status, since: number): void {
   const seen = readSeen(folder);
   const format = (at: number): string =>
-    at > since - 1000 ? 'just now' : formatDay(at, timeZone).replace(/^\w+ (\d+ \w{3}).*/, '$1');
+    at > since - 1000 ? 'just now' : formatShortDate(inZone(at, timeZone));
   console.log('');
   printColumns([
     ['', ...STATUS_COLUMNS],

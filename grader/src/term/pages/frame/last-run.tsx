@@ -20,10 +20,10 @@ export function LastRun({ failure }: { readonly failure: RunFailure | undefined 
   );
 }
 
-/** What stops a run can also keep grades from being computed, so only this element of the written overview is replaced. */
+/** What stops a run can also keep grades from being computed, so only this element of the written overview is replaced or added. */
 export function withLastRun(overview: string, failure: RunFailure | undefined): string {
-  const element = <LastRun failure={failure} />;
-  return ELEMENT.test(overview)
-    ? overview.replace(ELEMENT, () => render(element))
-    : renderDocument('Overview', element, { style: STYLE });
+  const element = render(<LastRun failure={failure} />);
+  if (ELEMENT.test(overview)) return overview.replace(ELEMENT, () => element);
+  const page = overview || renderDocument('Overview', null, { style: STYLE });
+  return page.replace('<main>', (start) => start + element);
 }

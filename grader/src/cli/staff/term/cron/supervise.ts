@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { systemFault } from '../../../../files/system-fault.ts';
 import { now } from '../../../../files/times.ts';
 import { writeFile } from '../../../../files/write.ts';
+import { plainText } from '../../../../plain-text.ts';
 import { isArchive } from '../../../../term/gradebook/folder/folder-format.ts';
 import { privateFolderAt } from '../../../../term/gradebook/folder/location.ts';
 import { canHoldReport } from '../../../../term/gradebook/folder/output.ts';
@@ -47,6 +48,8 @@ export async function supervise(
     );
   } catch (error) {
     console.log(`The run failed: ${reasonOf(error)}`);
+    // The next run may not find these again.
+    for (const { lines } of takePrintedNeeds()) send(plainText(lines.join('\n')));
     throw error;
   } finally {
     console.error = send;
