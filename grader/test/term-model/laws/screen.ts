@@ -37,11 +37,14 @@ export function timeIn(text: string): number {
 /** The end of a command's output. Its commands are alternatives. */
 export function nextIn(printed: string) {
   const [, text, lines] =
-    /(?:^|\n)(Next.*|All \d+ grades are final.*|The grade is final.*)((?:\n .*)*)\s*$/.exec(printed) ?? [];
+    /(?:^|\n)(Next.*(?:\n\S.*)*|All \d+ grades are final.*|The grade is final.*)((?:\n .*)*)\s*$/.exec(
+      printed,
+    ) ?? [];
   if (text === undefined) throw new Error(`The output ends without a next step:\n${printed}`);
   const commands: string[] = lines.match(/npm run .*/g) ?? [];
   return {
-    text: text + lines,
+    // A terminal wraps long lines.
+    text: text.replaceAll('\n', ' ') + lines,
     commands,
     isDone: !text.startsWith('Next'),
     isWaiting: text.startsWith('Next, '),

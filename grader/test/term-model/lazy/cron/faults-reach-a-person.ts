@@ -26,7 +26,7 @@ export function checkLog({ cron }: Assistant): void {
   );
 }
 
-export function checkMail({ cron, play }: Assistant, reach: Reach): void {
+export function checkMail({ cron, play, taken }: Assistant, reach: Reach): void {
   const { errors, printed, at } = cron.runs.at(-1);
   for (const fault of play.faults) {
     const mails = cron.mailsAbout(fault);
@@ -42,6 +42,8 @@ export function checkMail({ cron, play }: Assistant, reach: Reach): void {
   const { isDone, isWaiting, text } = nextIn(printed.replace(errors, ''));
   if (!isDone && !isWaiting) expect(week.length, `this week's mails, with "${text}"`).toBeGreaterThan(0);
   if (errors === '') return;
-  expect(week.filter((one) => one.errors === errors).length, `copies of the mail "${errors}"`).toBe(1);
+  // A decision can end a need, which is new again when it comes back.
+  const copies = week.filter((one) => one.errors === errors && taken.every(({ at }) => at < one.at));
+  expect(copies.length, `copies of the mail "${errors}"`).toBe(1);
   expect(errors, 'a mail').not.toMatch(/^(Warning|Note|Telling|Nothing new|Next, )|repositor\w+ updated/m);
 }

@@ -23,10 +23,11 @@ function factsOf({ play, term }: Assistant, who: Login): string[] {
   });
 }
 
-/** What she may hear of: the bold lines, scores and deadlines on her pages. */
+/** What she may hear of: her resits, and the bold lines, scores and deadlines on her pages. */
 function headlinesOf(play: Play, who: Login): string {
   const pages = [personalPage(play, who), ...play.term.labs.map((lab) => labPage(play, who, lab))];
-  return String(pages.join('\n').match(/^(\*\*.*?\*\*|[|-] Lab \d.*|Due .*)/gm));
+  const resits = play.recorded.filter((one) => one.kind === 'resit' && one.who === who);
+  return resits.length + String(pages.join('\n').match(/^(\*\*.*?\*\*|[|-] Lab \d.*|Due .*)/gm));
 }
 
 function canNotify(play: Play, who: Login): boolean {
