@@ -2,6 +2,7 @@
 import { expect } from 'vitest';
 import type { Reach } from '../../laws/reach.ts';
 import { nextIn } from '../../laws/screen.ts';
+import { timeOf } from '../../laws/terms.ts';
 import { DAY, localTime } from '../../world.ts';
 import type { Assistant } from '../assistant.ts';
 
@@ -43,7 +44,11 @@ export function checkMail({ cron, play, taken }: Assistant, reach: Reach): void 
   if (!isDone && !isWaiting) expect(week.length, `this week's mails, with "${text}"`).toBeGreaterThan(0);
   if (errors === '') return;
   // A decision can end a need, which is new again when it comes back.
-  const copies = week.filter((one) => one.errors === errors && taken.every(({ at }) => at < one.at));
+  const decidedAt = Math.max(
+    ...taken.map((one) => one.at),
+    ...[...play.recorded, ...play.extensions].map(timeOf),
+  );
+  const copies = week.filter((one) => one.errors === errors && decidedAt < one.at);
   expect(copies.length, `copies of the mail "${errors}"`).toBe(1);
   expect(errors, 'a mail').not.toMatch(/^(Warning|Note|Telling|Nothing new|Next, )|repositor\w+ updated/m);
 }
