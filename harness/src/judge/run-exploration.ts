@@ -9,6 +9,7 @@ import { formatCount } from '../explore/format-summary.ts';
 import { statesOfPath } from '../explore/path-states.ts';
 import type { Result, StartState } from '../explore/result.ts';
 import { firstViolationOf, traceOf, watchPath } from '../explore/trace-of.ts';
+import type { Step } from '../explore/worlds/step.ts';
 import { broken, type Guarantee } from '../node/guarantee.ts';
 import { describeFailure } from '../run/describe-error.ts';
 import { claimsAbout, type Failure } from '../run/failure.ts';
@@ -47,8 +48,10 @@ function describeResult(
   result: Result,
   failure: NonNullable<Result['failure']>,
 ): Failure {
-  const nodeCount = 1 + Math.max(0, ...failure.steps.map(({ node }) => node));
-  const trace = traceOf(failure.steps, nodeCount, body.monitors());
+  const thrown = thrownStepOf(failure);
+  const steps = thrown ? [...failure.steps, thrown] : failure.steps;
+  const nodeCount = 1 + Math.max(0, ...steps.map(({ node }) => node));
+  const trace = traceOf(steps, nodeCount, body.monitors());
   const guarantee = failure.type === 'invariant' ? failure.guarantee : undefined;
   const wrong = firstViolationOf(failure.steps, body.monitors(), guarantee?.id);
   const evidence = { steps: chooseSteps(trace, topicOf(failure), wrong, viewOf(body.monitors())) };
@@ -92,8 +95,14 @@ function describeResult(
   }
 }
 
+/** The step that threw is not part of the path, but the report shows it. */
+function thrownStepOf(failure: NonNullable<Result['failure']>): Step | undefined {
+  if (failure.type !== 'error' || failure.event === 'inspect') return undefined;
+  return { node: failure.node, event: failure.event, effects: [] };
+}
+
 function topicOf(failure: NonNullable<Result['failure']>): Topic {
-  // The step that threw is not part of the path.
+  if (thrownStepOf(failure)) return { type: 'thrown' };
   if (failure.type !== 'invariant') return { type: 'other' };
   const { guarantee, steps } = failure;
   if (guarantee === undefined || !isChecked(guarantee)) return { type: 'conflict', events: [] };

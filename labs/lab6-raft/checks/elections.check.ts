@@ -42,7 +42,7 @@ check(
     requirement('6.5', () => {
       run.expectAlways('No election may start while the leader is up', () => {
         const rival = run.ids.find((id) => history.of(id).term > term);
-        return rival === undefined || `node ${rival} left term ${term}, which node ${leader} leads`;
+        return rival === undefined || `node ${rival} left the leader’s term ${term}`;
       });
       run.runFor(30 * MS);
     });

@@ -30,9 +30,14 @@ export function nextFailure(result: Scored): NextFailure | undefined {
   const next = [limitingCause(result, failures), failures[0]].find(
     (one) => one !== undefined && !isTooEarly(one),
   );
-  const basic = failures.find((one) => one.check.isBasic && one.check.verdict === 'fail' && !isTooEarly(one));
+  const basic = failures.find((one) => failsRequiredBasics(one, result) && !isTooEarly(one));
   // Nodes that make no progress keep trying, so too many messages may be only a symptom.
   return next?.failure.run?.isTooCostly ? (basic ?? next) : next;
+}
+
+function failsRequiredBasics({ check }: NextFailure, { parts }: Scored): boolean {
+  const part = parts.find(({ id }) => id === check.part);
+  return check.isBasic === true && check.verdict === 'fail' && !part?.isOptional;
 }
 
 /** The run that cuts the score, or an earlier and simpler failure: a direct call, or a run with the same cause. */

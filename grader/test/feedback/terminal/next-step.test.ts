@@ -75,6 +75,9 @@ describe('the sheet', () => {
       { points: 1, stage: 'second', isBasic: true, failure: STUCK },
     ]);
     expect(nextFailure(result)?.name).toBe('c1');
+    result.parts.push({ id: 'extra', isOptional: true });
+    result.checks[1].part = 'extra';
+    expect(nextFailure(result)?.name).toBe('c0');
   });
 
   it('explains first the check with sockets that another one builds on', () => {

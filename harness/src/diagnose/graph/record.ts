@@ -9,6 +9,7 @@ import { chooseSteps } from '../../evidence/choose.ts';
 import type { KeyStep } from '../../evidence/evidence.ts';
 import { repeatPath } from '../../explore/repeat-path.ts';
 import { watchPath } from '../../explore/trace-of.ts';
+import { HandlerFailure } from '../../explore/worlds/errors.ts';
 import { callNumber } from '../../node/counter.ts';
 import { watchEffects } from '../../node/effect-recorder.ts';
 import { currentOutput, type Print } from '../../node/output.ts';
@@ -161,30 +162,25 @@ async function recordPath(
 ): Promise<Facts | undefined> {
   if (path === undefined) return undefined;
   const { steps, keys } = path;
+  const hasThrown = keys.some(({ role }) => role === 'threw');
   const restarts = new Restarts();
   const repeated = await subject.explore((student) => {
     const { setup } = captureSearch(() => search(student, { within: () => ({ bound: {} }) }));
-    return repeatPath(
-      setup,
-      steps,
-      ({ step, node }) => clock.set({ run: path, node, step }),
-      (step, node, instance) => restarts.note(step, node, instance),
-    );
+    try {
+      return repeatPath(
+        setup,
+        steps,
+        ({ step, node }) => clock.set({ run: path, node, step }),
+        (step, node, instance) => restarts.note(step, node, instance),
+      );
+    } catch (error) {
+      if (hasThrown && error instanceof HandlerFailure) return [];
+      throw error;
+    }
   });
   const wrong =
     repeated && watchPath(repeated, monitors()).violations.find((one) => one.violation.rule === rule);
-  return (
-    repeated && {
-      steps,
-      keys,
-      wrong,
-      restarts,
-      run: path,
-      isTimed: false,
-      hasThrown: false,
-      isStall: false,
-    }
-  );
+  return repeated && { steps, keys, wrong, restarts, run: path, isTimed: false, hasThrown, isStall: false };
 }
 
 /** Is called before the code of a node runs. */

@@ -184,3 +184,22 @@ it.each(['return new Promise(() => {});', 'await new Promise(() => {});'])(
     expect(chain).not.toContain('which threw');
   },
 );
+
+it('an exception in the model checker shows its step and its stack', async () => {
+  const text = nodeWith(`onStart() { if (this.env.id === 0) this.env.send(1, { type: 'ping' }); }
+    onMessage() { this.look(); }
+    look() { return this.missing.term; }`);
+  const body = exploration((student) =>
+    explore({
+      nodes: 2,
+      make: (env) => new student.A(env),
+      network: { kind: 'unordered', duplicates: false },
+    }),
+  );
+  const subject = load((await bundle(text)).code, new Trials().counter)();
+  const { failure } = await runExploration(body, subject, false, { worlds: 0 }).catch((error) => error);
+  const path = { steps: failure.run.trace.steps, keys: failure.run.evidence.steps };
+  expect(path.steps.at(-1)).toMatchObject({ node: 1, event: { type: 'deliver' } });
+  expect(path.keys[0]).toEqual({ step: path.steps.length, role: 'threw' });
+  expect(await chainOf(text, body, { target: { path } })).toMatch(/^in look, which threw\n4 │ .*\n3 │/);
+});

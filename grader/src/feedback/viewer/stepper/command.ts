@@ -91,7 +91,11 @@ function beginningOf(lab: Lab, { from, only }: StepperOptions): Beginning {
   const { replay, run } = from.failure;
   const { check } = from;
   if (replay?.path !== undefined) return { check, path: replay.path };
-  if (run?.trace?.untimed === true) return { check, trace: run.trace };
+  if (run?.trace?.untimed === true) {
+    // No position follows a step that threw.
+    const hasThrown = run.evidence?.steps.some(({ role }) => role === 'threw');
+    return { check, trace: hasThrown ? { ...run.trace, steps: run.trace.steps.slice(0, -1) } : run.trace };
+  }
   const kind = lab.expected.find(({ id }) => id === check)?.kind;
   const shown =
     run === undefined || kind === undefined || from.isOutdated ? undefined : shownReplay(from, kind);
