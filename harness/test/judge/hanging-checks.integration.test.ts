@@ -1,19 +1,15 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Body } from '../../src/checks/lab-test.ts';
 import { judgeProcesses } from '../../src/judge/judge-processes.ts';
 import { Job, type Outcome } from '../../src/judge/records.ts';
 import { builtFile } from '../../src/load/source/installation.ts';
+import { WireLog } from '../../src/sockets/wire/log.ts';
 import { bundleProgram } from '../sockets/student.ts';
 
 const LIMIT_MS = 200;
 
 /** Judges checks that never end. Returns their outcomes, and how often each one ran. */
-async function judgeHanging(
-  ids: readonly string[],
-  isBusy: boolean,
-  options: Partial<Job> = {},
-  prepare = (_student) => {},
-) {
+async function judgeHanging(ids: readonly string[], isBusy: boolean, options: Partial<Job> = {}) {
   const { code, files } = await bundleProgram('export const a = 1;', 'a');
   const runs = Object.fromEntries(ids.map((id) => [id, 0]));
   const bodies = new Map<string, Body<unknown>>(
@@ -21,7 +17,6 @@ async function judgeHanging(
       id,
       async (student) => {
         runs[id] = (runs[id] ?? 0) + 1;
-        await prepare(student);
         return (student as { within(what: string, wait: Promise<void>): Promise<void> }).within(
           'no reply',
           new Promise(() => {}),
@@ -74,14 +69,16 @@ it('a timeout is a failure if nothing else runs', async () => {
   expect(runs).toEqual({ one: 1 });
 });
 
-it.concurrent.each([
+it.each([
   [true, 'fail'],
   [undefined, 'inconclusive'],
 ])(
   'with failsSilence %s, silent processes on a busy machine get the verdict %s',
   async (failsSilence, verdict) => {
-    const options = { limitMs: failsSilence ? 1000 : 400, failsSilence };
-    const { outcomes } = await judgeHanging(['one'], true, options, (student) => student.start());
+    // A real process would have to start within the limit, which depends on the machine's load.
+    const silence = vi.spyOn(WireLog.prototype, 'isSilentFor').mockReturnValue(true);
+    onTestFinished(() => silence.mockRestore());
+    const { outcomes } = await judgeHanging(['one'], true, { failsSilence });
     expect(outcomes).toMatchObject([{ verdict }]);
   },
 );
