@@ -8,5 +8,5 @@ export default {
   file: 'paxos-node.ts',
   replace: 'this.env.storage.get(STATE)',
   with: 'undefined',
-  expect: { points: 0, seen: [/reported nothing in its promise/] },
+  expect: { points: 0, seen: [/before its crash/] },
 } satisfies Attack;
