@@ -30,10 +30,11 @@ const MAX_VALUE_ROWS = 3;
 export function excerptText(
   { chain, marks: [mark] }: Pick<Explanation, 'chain' | 'marks'>,
   options: TextOptions,
+  maxPlaces: number = MAX_PLACES,
 ): string[] {
   if (mark === undefined)
     return chain
-      .slice(0, MAX_PLACES)
+      .slice(0, maxPlaces)
       .reverse()
       .map((place) => placeText(place, mark, options));
   // A mark has better evidence than any other place.

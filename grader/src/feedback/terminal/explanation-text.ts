@@ -14,6 +14,8 @@ export interface Room {
   readonly rows: number;
   /** Lines for each text. */
   readonly lines: number;
+  /** Of the excerpt. */
+  readonly places?: number;
   readonly hasAllTraffic?: boolean;
 }
 
@@ -75,7 +77,7 @@ function evidenceText(explanation: Explanation, options: TextOptions, room: Room
   ];
   return [
     ...(room.rows > 0 ? runText(explanation, terminal, room) : []),
-    ...excerptText(explanation, options),
+    ...excerptText(explanation, options, room.places),
     pointers.filter(Boolean).join('\n'),
   ].filter((text) => text !== '');
 }

@@ -74,9 +74,8 @@ export function resultText(result: Result, options: ResultOptions): string {
   const lines = isFull ? ROOMY.lines : MAX_SENTENCE_ROWS;
   const body = bodyOf(result, options);
   let head = resultHead(result, options) || headerOf(result, options);
-  let text = '';
   for (let rows = ROOMY.rows; rows >= MIN_PICTURE_ROWS; rows--) {
-    text = joined([
+    const text = joined([
       head,
       ...body({ rows, lines, hasAllTraffic: verbose === true && maxHeight === undefined }),
     ]);
@@ -84,7 +83,8 @@ export function resultText(result: Result, options: ResultOptions): string {
     // Otherwise, the head has already been printed.
     if (maxHeight !== undefined && wasJudged(result)) head = stageLine(result, terminal);
   }
-  return maxHeight === undefined ? text : lastBlocks([head, ...body({ rows: 0, lines })], maxHeight);
+  if (maxHeight === undefined) return joined([head, ...body({ rows: MIN_PICTURE_ROWS, lines, places: 1 })]);
+  return lastBlocks([head, ...body({ rows: 0, lines })], maxHeight);
 }
 
 function joined(blocks: readonly string[]): string {
