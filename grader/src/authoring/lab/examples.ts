@@ -81,7 +81,8 @@ async function recordExample(lab: Lab): Promise<string | undefined> {
  * run, and most of its state.
  */
 function published(
-  { details, effects, ...step }: TraceStep,
+  // Only the trace of a failure has `down`, and the example must be the same without one.
+  { details, effects, down: _, ...step }: TraceStep,
   steps: readonly TraceStep[],
   { state: shown }: Example,
 ): TraceStep {
