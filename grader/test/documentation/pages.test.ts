@@ -13,10 +13,10 @@ const handouts = readPages('labs', 'grader/handout/tree');
 
 /** The arguments of `npm run` in a command, split like a shell does. */
 function argumentsOf(command: string): string[] {
-  const words = command.replace(/ [<>] .*/, '').match(/(?:[^\s"']|"[^"]*"|'[^']*')+/g) ?? [];
+  const words = command.replace(/ [<>]+ .*/, '').match(/(?:[^\s"']|"[^"]*"|'[^']*')+/g) ?? [];
   return words
     .slice(2)
-    .filter((word) => !['--silent', '--', '"--"'].includes(word))
+    .filter((word) => !['--silent', '-s', '--', '"--"'].includes(word))
     .map((word) => word.replace(/["']/g, '').replace('@FIRST@', 'lab1'));
 }
 

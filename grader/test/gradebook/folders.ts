@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Result } from '../../src/judging/result/schema.ts';
 import { type Book, PrivateFolderError, readBook } from '../../src/term/gradebook/book/book.ts';
+import { requireValid } from '../../src/term/gradebook/folder/folder-errors.ts';
 import { resultId } from '../../src/term/grading/result-path.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { course2020 } from './records.ts';
@@ -27,7 +28,8 @@ export const bookOf = (files: FileContents): Book => readBook(folderWith(files),
 /** The error message for a private folder with these files, or '' if it is valid. */
 export function errorsOf(files: FileContents): string {
   try {
-    bookOf(files);
+    const { folder, marksErrors } = bookOf(files);
+    requireValid(folder, marksErrors);
   } catch (error) {
     if (error instanceof PrivateFolderError) return error.message;
     throw error;

@@ -154,6 +154,12 @@ describe('enter', () => {
     ]);
   });
 
+  it('offers no extension for a member who is exempt', async () => {
+    const folder = group({ 'exemptions.csv': 'lab,login,reason\n3,bob,abroad\n' });
+    const ran = await enter(folder, 'extension --student ada --until 2020-03-20T12:00 --reason ill');
+    expect(ran).toMatchObject({ exitCode: 0, stdout: expect.not.stringContaining('keep their') });
+  });
+
   it('makes the same offer on the pages', () => {
     const folder = group();
     const desk = new Desk(folder).send({ action: 'extension', until: '2020-03-20T12:00' });

@@ -59,7 +59,7 @@ function assumptions({ openLabs }: Repair, all: string | undefined): string[] {
   const texts: string[] = [];
   if (openLabs.length > 0)
     texts.push(
-      `It assumes that you get the points for other labs in ${openLabs.length > 1 ? 'each of ' : ''}${namesOf(openLabs)}, and use no further late days.`,
+      `"Other labs" means ${openLabs.length > 1 ? 'each of ' : ''}${namesOf(openLabs)}. The table assumes that you get those points too, and use no further late days.`,
     );
   if (all)
     texts.push(

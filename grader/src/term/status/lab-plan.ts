@@ -84,10 +84,13 @@ export function isWatched(term: TermFacts, one: EntryFacts): boolean {
   return isRepairing(term, one) || (isLate && hearsEarly(term, one));
 }
 
+function isAllOnGitHub({ usesGitHub, labs }: TermFacts): boolean {
+  return usesGitHub && labs.every((one) => one.sources[0] !== 'download');
+}
+
 /** Only GitHub shows whether students have a lab. */
-export function lacksRepositories({ usesGitHub, labs }: TermFacts, { isHandedOut }: LabFacts): boolean {
-  const isAllOnGitHub = usesGitHub && labs.every((one) => one.sources[0] !== 'download');
-  return isAllOnGitHub && !isHandedOut;
+export function lacksRepositories(term: TermFacts, { isHandedOut }: LabFacts): boolean {
+  return isAllOnGitHub(term) && !isHandedOut;
 }
 
 function checkpointsOf(term: TermFacts, one: EntryFacts): readonly number[] {
@@ -128,8 +131,8 @@ function lacksSource({ usesGitHub, labs }: TermFacts): boolean {
 
 /** Verdicts can't wait for the release, so a lab's source is needed right after its deadline. */
 function toConnect(term: TermFacts, lab: LabFacts): Step[] {
-  const isNeeded =
-    term.hasEarlyVerdict && lab.dueAt < term.now && (lacksSource(term) || lacksRepositories(term, lab));
+  const isUncollected = isAllOnGitHub(term) && lab.sources.length === 0 && !lab.isUnderway;
+  const isNeeded = term.hasEarlyVerdict && lab.dueAt < term.now && (lacksSource(term) || isUncollected);
   return stepsFor('connect', lab, () => isNeeded);
 }
 

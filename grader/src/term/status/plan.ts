@@ -10,7 +10,7 @@
  */
 
 import { groupBy } from '../lookup.ts';
-import type { TermFacts } from './facts.ts';
+import type { StudentFacts, TermFacts } from './facts.ts';
 import {
   hearsEarly,
   isEarlyIn,
@@ -54,7 +54,8 @@ export function planOf(term: TermFacts): Plan {
     ...withTask(handOuts, 'form-groups'),
     // A student pays for each day of a repair, so the daily run comes before a new lab.
     ...(loginsIn(watches).length > 0 ? [] : withTask(handOuts, 'hand-out')),
-    ...toFinish(term),
+    ...(term.gapCount > 0 ? [stepOf('fix-roster')] : []),
+    ...toEnter(term.students),
   ].sort(byUrgency);
   // `deadline` asks this before it does anything else.
   const jobs = jobsOf([...rules, ...queue]);
@@ -73,6 +74,7 @@ export function planOf(term: TermFacts): Plan {
     ...toPrepare(term),
   ].filter((step) => !next.includes(step));
   const later = jobs.slice(1).filter(([step]) => kindOf(step) === 'decide' || kindOf(step) === 'download');
+  if (!areLabsOver) later.push(...jobsOf(toEnter(finishedStudents(term))));
   return { steps, isFinal, next, also: [...jobsOf(chores), ...reminder(next, jobs)], later };
 }
 
@@ -143,10 +145,18 @@ function toPrepare({ students }: TermFacts): Step[] {
 const TO_ENTER = ['approval', 'exam', 'score', 'marks'] as const;
 
 /** What remains when the labs are final. */
-function toFinish({ students, gapCount }: TermFacts): Step[] {
-  const entries = TO_ENTER.flatMap((what) => {
+function toEnter(students: readonly StudentFacts[]): Step[] {
+  return TO_ENTER.flatMap((what) => {
     const who = students.filter(({ lacks }) => lacks === what);
     return who.length === 0 ? [] : stepOf(`enter-${what}`, undefined, who);
   });
-  return gapCount > 0 ? [stepOf('fix-roster'), ...entries] : entries;
+}
+
+/** Their exams and marks don't wait for another student's resit or open case. */
+function finishedStudents({ labs, students }: TermFacts): StudentFacts[] {
+  const open = labs.flatMap(({ entries, isReleased }) =>
+    entries.filter((one) => !(isReleased && one.isFinal)),
+  );
+  const logins = new Set(open.map(({ login }) => login));
+  return students.filter(({ login }) => !logins.has(login));
 }

@@ -81,7 +81,7 @@ it('tells a student that she fails, what a repair costs and until when, and when
     | Mon 17 February 23:59 | all 5 slip days and 30 points of your lab grade | 91 | 91 |
     | Tue 18 February 23:59 | all 5 slip days and 35 points of your lab grade | 96 | 96 |
 
-    It assumes that you get the points for other labs in Lab 4, and use no further late days.
+    "Other labs" means Lab 4. The table assumes that you get those points too, and use no further late days.
 
     After Tue 18 February 23:59, a repair costs so much that you can't pass the labs, even with full points. Talk to us before then.
 

@@ -39,7 +39,7 @@ law(
   Object.values({ ...RARE_TERMS, ...FORGOTTEN }).map((term) => [term, undefined]),
 );
 
-lawsAbout(diligentTerms, 1, ['two labs'])(
+lawsAbout(diligentTerms, 2, ['two labs'])(
   'no surprise',
   none,
   (term, _, reach) => assisted(term, checkPublished, observer(reach)),

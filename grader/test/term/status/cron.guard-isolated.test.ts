@@ -36,6 +36,7 @@ it('mails a need once and then weekly, also from the saved status, and again whe
   office.write('marks.csv', 'login,exam\nann,101\n');
   expect(await isMailed('16')).toBe(true);
   expect([play.lab('ann', 'lab3').status, play.grade('ann').letter]).toEqual(['released', '']);
+  expect((await office.run('report')).exitCode).toBe(2);
   office.write('marks.csv', 'login,exam\nBob,1\nann,101\n');
   expect(await cron('17')).toMatchObject({
     stderr: '',
@@ -58,6 +59,17 @@ it('names students who are held back before the release, and those whose last ch
   const { stdout, stderr } = await cron('13');
   for (const text of [stdout, stderr, overview()]) expect(text).toMatch(/last chance.*14 February.*\(cyd\)/);
   expect((await cron('14')).stderr).toBe('');
+});
+
+it('mails a last chance although the token has expired, and releases nothing that it could not collect', async () => {
+  const { play, cron } = await start(['ann', 'Bob']);
+  await cron('07');
+  play.world.isTokenExpired = true;
+  const { stderr, exitCode } = await cron('13');
+  expect(stderr).toMatch(/last chance.*\(cyd\).*token/s);
+  expect([exitCode, play.lab('ann', 'lab3').status]).toEqual([2, 'draft']);
+  play.world.isTokenExpired = false;
+  expect(await cron('14')).toMatchObject({ stderr: '', exitCode: 0 });
 });
 
 it.each([

@@ -98,7 +98,7 @@ const labsWith = ({ steps }, task) => labsIn(withTask(steps, task));
 const SILENT = { hasEarlyVerdict: false };
 const UNKNOWN = {
   term: { usesGitHub: false },
-  lab: { sources: [], isHandedOut: false },
+  lab: { sources: [], isHandedOut: false, isUnderway: false },
   ann: { awaited: { source: undefined, until: end(50), seenAt: 0 } },
 };
 const FAILS = { canRepair: true };
@@ -114,6 +114,12 @@ it.each<[string, number, Given, string]>([
   ],
   ['before the source is known', 20, UNKNOWN, 'Next, on Fri 23 January:'],
   ['when a lab without a source is due', 23, UNKNOWN, 'Next: collect the work (Lab 1)'],
+  [
+    'when a lab is due whose repositories were seen, but never collected',
+    23,
+    { lab: { sources: [], isUnderway: false }, ann: UNKNOWN.ann },
+    'Next: collect the work (Lab 1)',
+  ],
   ['during an extension', 23, { ann: { dueAt: end(25) } }, 'Next, on Mon 26 January:'],
   ['after a failing verdict', 23, { ann: FAILS }, REPAIR],
   [
@@ -154,6 +160,12 @@ it('lists the other jobs of the end of term beside the next one', () => {
   const students = [{ login: 'ann', lacks: 'approval', needsQuestions: false }];
   const { also } = planOn(51, { term: { gapCount: 1, students } });
   expect(also.map(({ text }) => text)).toEqual(['record the approvals for ann']);
+});
+
+it("asks for a student's marks while another one's lab is open", () => {
+  const students = ['ann', 'bob'].map((login) => ({ login, lacks: 'marks', needsQuestions: false }));
+  const { later } = planOn(51, { ann: { isFinal: false, needsDecision: true }, term: { students } });
+  expect(later).toMatchObject([{ steps: [{ task: 'enter-marks', logins: ['bob'] }] }]);
 });
 
 it('lists held students, approvals and exams while it waits', () => {

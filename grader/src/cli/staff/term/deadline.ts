@@ -131,8 +131,12 @@ class DeadlineRun {
 
   async run(): Promise<number> {
     this.#leaveOutBrokenLabs();
-    await this.#collect();
-    await this.#withdraw();
+    try {
+      await this.#collect();
+      await this.#withdraw();
+    } catch (error) {
+      this.#goOnWithoutGitHub(error);
+    }
     const unchanged = this.#unchangedStatus();
     const needsPerson = unchanged ? this.#repeatReport(unchanged) : await this.#update();
     if (this.#errors.length > 0) throw new UsageError(this.#errors.join('\n'));
@@ -158,6 +162,16 @@ class DeadlineRun {
         this.#agenda.leaveOut(lab);
       }
     }
+  }
+
+  /** A person at a terminal can fix it at once. Under cron that can take days, and downloads and the mail don't wait for it. */
+  #goOnWithoutGitHub(error: unknown): void {
+    if (this.#options.mail === undefined) throw error;
+    this.#failLater(error);
+    this.#platforms.leaveOutGitHub();
+    const book = this.#open();
+    for (const lab of this.#agenda.labs)
+      if (isOnGitHub(book, lab) || !isUnderway(book, lab)) this.#agenda.leaveOut(lab);
   }
 
   /** A run for named labs has nothing else to do, so it fails at once. */
@@ -336,7 +350,10 @@ class DeadlineRun {
   }
 
   async #publish(term: Term): Promise<void> {
-    this.#problemCount += this.#canvas?.write(term) ?? 0;
+    const missingCount = this.#canvas?.write(term) ?? 0;
+    if (missingCount > 0)
+      printNeed('canvas', `The file for Canvas lacks ${counted(missingCount, 'released score')}.`);
+    this.#problemCount += missingCount;
     const steps = withTask(this.#agenda.stepsIn(term), 'tell', 'publish');
     this.#tried.push(...steps);
     this.#problemCount += await this.#platforms.publish(term, steps);
@@ -359,7 +376,7 @@ class DeadlineRun {
     // Only a run for the whole term tries all that "Next" can ask of it.
     const isOutdated = !this.#named && recordFailures(first.term.book, this.#tried, steps);
     const { term, saved } = isOutdated ? write() : first;
-    this.#options.mail?.(saved.needs);
+    this.#options.mail?.(saved.needs, this.#errors.length > 0);
     const report = join(this.#folder, 'report');
     if (this.#canvas === undefined) printNext(saved.status, this.#policy.course, this.#options, report);
     else printStatus(term, this.#options, report);
@@ -377,7 +394,7 @@ class DeadlineRun {
     const { status, attention } = saved;
     this.#show(status, attention.lines);
     console.log(NO_CHANGES);
-    this.#options.mail?.(saved.needs);
+    this.#options.mail?.(saved.needs, this.#errors.length > 0);
     printNext(status, this.#policy.course, this.#options, join(this.#folder, 'report'));
     return saved.isOpen;
   }

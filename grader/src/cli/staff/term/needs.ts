@@ -10,7 +10,7 @@ import { commandsOf, type NextStep } from '../../../term/status/next-step.ts';
 import { type RosterGap, rosterGaps } from '../../../term/status/roster-gaps.ts';
 import type { Need } from '../../../term/status/staff/need.ts';
 import { statusOf } from '../../../term/status/status.ts';
-import { type Step, withTask } from '../../../term/status/step.ts';
+import { isForDeadline, type Step, withTask } from '../../../term/status/step.ts';
 import { findingLines } from './attention.ts';
 
 export function needsOf(term: Term, listed: readonly ListedFinding[], given: GivenOptions): Need[] {
@@ -44,7 +44,7 @@ function gapNeed({ kind, subjects, text, remedy, commands }: RosterGap): Need {
 /** Cron does the updates and the waiting. Some other tasks only count the findings and warnings, which are mailed one by one. */
 function isMailed({ kind, steps }: NextStep): boolean {
   if (kind === 'update' || kind === 'wait' || kind === 'done') return false;
-  return withTask(steps, 'decide', 'unblock', 'fix-files').length === 0;
+  return withTask(steps, 'decide', 'unblock', 'fix-files', 'fix-roster').length === 0;
 }
 
 function jobNeed(term: Term, job: NextStep, given: GivenOptions): Need {
@@ -53,6 +53,7 @@ function jobNeed(term: Term, job: NextStep, given: GivenOptions): Need {
       mattersOf(term, step).map((matter) => `step ${step.task} ${step.lab} ${matter}`),
     ),
     lines: [`To do: ${job.text}`, ...commandsOf(job, given).map((command) => `  ${command}`)],
+    isForDeadline: job.steps.every(isForDeadline),
   };
 }
 

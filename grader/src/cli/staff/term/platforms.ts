@@ -40,6 +40,8 @@ export class Platforms {
   readonly #gitHub: () => Promise<readonly [Access, Organization, Repositories]>;
   /** The repositories whose access GitHub didn't show. Undefined until it is asked. */
   #unread: readonly string[] | undefined;
+  /** A run with a download leaves GitHub alone, and so does one in which it has failed. */
+  #usesGitHub: boolean;
 
   constructor(
     folder: string,
@@ -48,6 +50,7 @@ export class Platforms {
   ) {
     this.#folder = folder;
     this.#options = options;
+    this.#usesGitHub = options.from === undefined;
     this.#gitHub = once(async () => {
       const access = connect(variables, 'Without GitHub, pass a download of Canvas or Moodle with --from.');
       const organization = findOrganization(folder, options);
@@ -59,9 +62,12 @@ export class Platforms {
     return this.#options.org !== undefined || existsSync(join(this.#folder, 'github.json'));
   }
 
-  /** A run with a download leaves GitHub alone. */
+  leaveOutGitHub(): void {
+    this.#usesGitHub = false;
+  }
+
   reaches(book: Book, work: OwnerWork): boolean {
-    return this.#options.from === undefined || !hasRepository(book, work);
+    return this.#usesGitHub || !hasRepository(book, work);
   }
 
   /** Returns whether something was printed that needs review. */
@@ -129,9 +135,9 @@ export class Platforms {
     const pushed: string[] = [];
     const written: string[] = [];
     for (const { id, owners } of term.labs) {
-      const isReached = this.#isNamed(id) || owners.some(({ work }) => this.reaches(book, work));
-      if (!isReached || !owners.some(isPlanned)) continue;
-      if (this.#options.from === undefined && (await this.#isPushed(book, id))) pushed.push(id);
+      const isReached = ({ work }: OwnerEntry): boolean => this.#isNamed(id) || this.reaches(book, work);
+      if (!owners.filter(isPlanned).some(isReached)) continue;
+      if (this.#usesGitHub && (await this.#isPushed(book, id))) pushed.push(id);
       if (!pushed.includes(id) || sourcesOf(book, id).includes('download')) written.push(id);
     }
     const problemCount =

@@ -338,6 +338,8 @@ export const REPORT_COMMANDS: readonly Command[] = [
       for (const line of lastChanceLines(term)) console.log(line);
       printAttention(term.book, listFindings(term.students.flatMap(({ labs }) => labs)), given);
       printStatus(term, given, folder);
+      // The labs are up to date, but a script must not take the final grades for complete.
+      requireValid(from, term.book.marksErrors);
       return 0;
     },
   }),

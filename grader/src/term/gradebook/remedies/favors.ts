@@ -53,6 +53,7 @@ export function groupExtension(book: Book, step: Step): GroupExtension | undefin
   const { owner, members } = subjectsOf(book, step).work;
   const until = localTimeIn(book, step, 'until');
   const others = members.flatMap((login) => {
+    if (book.exemptions.some((row) => row.lab === lab && row.login === login)) return [];
     const { local } = dueDatesOf(book.course, lab, book.extensionsOf(login)).deadline;
     return local < until ? `${login} (${plainTime(local)})` : [];
   });

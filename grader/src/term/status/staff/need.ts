@@ -6,6 +6,8 @@ export interface Need {
   /** One for each matter, such as a student's hold in a lab. A need is new if a key is, whatever its text says. */
   readonly keys: readonly string[];
   readonly lines: readonly string[];
+  /** `deadline` does this by itself, unless its run fails. */
+  readonly isForDeadline?: boolean;
 }
 
 let printed: Need[] = [];

@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import type { Reach } from '../../laws/reach.ts';
 import { nextIn } from '../../laws/screen.ts';
-import { timeOf } from '../../laws/terms.ts';
+import { STUDENTS, timeOf } from '../../laws/terms.ts';
 import { DAY, localTime } from '../../world.ts';
 import type { Assistant } from '../assistant.ts';
 
@@ -43,10 +43,14 @@ export function checkMail({ cron, play, taken }: Assistant, reach: Reach): void 
   const { isDone, isWaiting, text } = nextIn(printed.replace(errors, ''));
   if (!isDone && !isWaiting) expect(week.length, `this week's mails, with "${text}"`).toBeGreaterThan(0);
   if (errors === '') return;
-  // A decision can end a need, which is new again when it comes back.
+  // A need is new if it ended and came back. It ends with a remedy, or with decisions about all students whom it names.
+  const named = STUDENTS.filter((who) => new RegExp(`\\b${who}\\b`).test(errors));
+  const lastDecisions = named.map((who) =>
+    Math.max(...[...play.recorded, ...play.extensions].filter((one) => one.who === who).map(timeOf)),
+  );
   const decidedAt = Math.max(
     ...taken.map((one) => one.at),
-    ...[...play.recorded, ...play.extensions].map(timeOf),
+    named.length > 0 ? Math.min(...lastDecisions) : 0,
   );
   const copies = week.filter((one) => one.errors === errors && decidedAt < one.at);
   expect(copies.length, `copies of the mail "${errors}"`).toBe(1);

@@ -29,7 +29,7 @@ interface Options {
   readonly from?: string | undefined;
 }
 
-export type Mail = (needs: readonly Need[]) => void;
+export type Mail = (needs: readonly Need[], hasFailed: boolean) => void;
 
 export async function supervise(
   options: Options,
@@ -44,7 +44,9 @@ export async function supervise(
   takePrintedNeeds();
   try {
     return await recordingFailure(options, (policy, folder) =>
-      run(policy, (needs) => mailNeeds(folder, [...takePrintedNeeds(), ...needs], send)),
+      run(policy, (needs, hasFailed) =>
+        mailNeeds(folder, [...takePrintedNeeds(), ...needs], hasFailed, send),
+      ),
     );
   } catch (error) {
     console.log(`The run failed: ${reasonOf(error)}`);
