@@ -87,8 +87,10 @@ describe('an unreadable table', () => {
       uncomputed(workbook({ a: sheet(['exam'], [{ t: 'n', f: '1+1', v: 0 }]) })),
     ],
   ])('causes only the message %s', (message, file, content) => {
+    // Bad marks don't stop the reading, so the choice of an ungraded commit would be an error of its own.
+    const beside = file === 'marks.xlsx' ? { 'roster.csv': ROSTER } : others;
     expect(
-      errorsOf({ ...others, [file]: content })
+      errorsOf({ ...beside, [file]: content })
         .split('\n')
         .slice(1),
     ).toEqual([expect.stringMatching(message)]);

@@ -10,6 +10,7 @@ import type { Book } from '../../term/gradebook/book/book.ts';
 import { sameName } from '../../term/names.ts';
 import { lastStamps, stampOf } from '../../term/status/heard.ts';
 import type { Audience, Topic } from '../../term/status/news.ts';
+import { formatMoment } from '../../term/status/next-step.ts';
 import { SCORES } from '../feedback/lab-pages.ts';
 import { isEverStudent } from './accounts.ts';
 import { Refused, unless } from './api.ts';
@@ -27,7 +28,7 @@ const TEXTS: Readonly<Record<Topic['kind'], string>> = {
   release: 'you have a new score',
   deadline: 'your deadline has changed',
   hold: "your work isn't graded until you fix a problem",
-  'last-chance': 'your last chance to push ends within two days',
+  'last-chance': 'your last chance to push ends',
 };
 
 /** Students can copy the stamps, but not the author. The token's own account is staff, even if the roster has it. */
@@ -71,7 +72,7 @@ export async function postNews(
 }
 
 function formatNews(
-  { collected }: Book,
+  { collected, course }: Book,
   { students, isPersonal, topics }: Audience,
   pagesUrl: string,
 ): string {
@@ -86,7 +87,10 @@ function formatNews(
     topics.some((one) => one.lab === lab && one.kind === 'score');
   const lines = topics
     .filter((one) => !isImplied(one))
-    .map(({ lab, kind }) => `- ${labName(lab)}: ${TEXTS[kind]}.`);
+    .map(({ lab, kind, until }) => {
+      const when = until === undefined ? '' : ` on ${formatMoment(until, course.timeZone)}`;
+      return `- ${labName(lab)}: ${TEXTS[kind]}${when}.`;
+    });
   const pages = isPersonal
     ? [SCORES]
     : topics.map(({ lab, kind }) => (kind === 'deadline' ? RULES : `${lab}.md`));

@@ -108,7 +108,7 @@ export interface EntryFacts extends Undelivered {
 }
 
 /** `deadline` settles these without staff. */
-const UNGRADED: readonly FindingKind[] = ['not-graded', 'punctual-not-graded', 'other-conditions'];
+export const UNGRADED: readonly FindingKind[] = ['not-graded', 'punctual-not-graded', 'other-conditions'];
 
 const known = new WeakMap<Term, TermFacts>();
 

@@ -22,6 +22,8 @@ export interface Topic {
   readonly kind: 'verdict' | 'score' | 'release' | 'deadline' | 'hold' | 'last-chance';
   /** A hash of facts that the page shows. */
   readonly value: string;
+  /** When the last chance ends, in milliseconds. */
+  readonly until?: number;
 }
 
 export interface Audience {
@@ -103,7 +105,7 @@ function reminderOf(book: Book, student: StudentEntry, one: StudentLabEntry): To
   if (!hasOffer(book, student, one) || noticeOf(book, one)?.state === 'open') return [];
   const last = offerOf(book, student, lab).repairs.at(-1)?.by.epochMilliseconds ?? 0;
   const left = last - Date.parse(book.now);
-  return left >= 0 && left <= REMINDER_MS ? [topic(lab, 'last-chance', last)] : [];
+  return left >= 0 && left <= REMINDER_MS ? [{ ...topic(lab, 'last-chance', last), until: last }] : [];
 }
 
 function topic(lab: string, kind: Topic['kind'], ...facts: readonly unknown[]): Topic {

@@ -65,8 +65,7 @@ export function planOf(term: TermFacts): Plan {
   const areLabsOver =
     rules.length === 0 && queue.every((step) => kindOf(step) === 'enter' || step.task === 'retry');
   const chores = [
-    // A verdict is told by a page, so both fail together.
-    ...steps.filter((step) => isStuck(step) && step.task !== 'tell'),
+    ...firstFailures(steps),
     ...term.withdrawals,
     ...handOuts,
     ...toUnblock(term),
@@ -74,13 +73,21 @@ export function planOf(term: TermFacts): Plan {
     ...toPrepare(term),
   ].filter((step) => !next.includes(step));
   const later = jobs.slice(1).filter(([step]) => kindOf(step) === 'decide' || kindOf(step) === 'download');
-  if (!areLabsOver) later.push(...jobsOf(toEnter(finishedStudents(term))));
+  if (!areLabsOver) later.push(...jobsOf(toEnterEarly(term)));
   return { steps, isFinal, next, also: [...jobsOf(chores), ...reminder(next, jobs)], later };
 }
 
 /** After a failed search, staff can bring the work in another way, so that stays their next step. */
 export function isStuck(step: Step): boolean {
   return step.hasFailed === true && !isSearch(step);
+}
+
+/** One fault can fail several steps for the same work, so only the first is shown. A verdict fails with its page. */
+function firstFailures(steps: readonly Step[]): Step[] {
+  const stuck = steps.filter((step) => isStuck(step) && step.task !== 'tell');
+  const covers = (one: Step, step: Step): boolean =>
+    one.lab === step.lab && step.owners.every((owner) => one.owners.includes(owner));
+  return stuck.filter((step, index) => !stuck.slice(0, index).some((earlier) => covers(earlier, step)));
 }
 
 /** Steps make one job if they have the same task and dates, unless its command names the lab. */
@@ -152,11 +159,12 @@ function toEnter(students: readonly StudentFacts[]): Step[] {
   });
 }
 
-/** Their exams and marks don't wait for another student's resit or open case. */
-function finishedStudents({ labs, students }: TermFacts): StudentFacts[] {
+/** A student's exam and marks don't wait for another one's resit or open case. With a bad file, all marks can seem to be missing. */
+function toEnterEarly({ labs, students, hasWarnings }: TermFacts): Step[] {
   const open = labs.flatMap(({ entries, isReleased }) =>
     entries.filter((one) => !(isReleased && one.isFinal)),
   );
   const logins = new Set(open.map(({ login }) => login));
-  return students.filter(({ login }) => !logins.has(login));
+  const steps = toEnter(students.filter(({ login }) => !logins.has(login)));
+  return hasWarnings ? withTask(steps, 'enter-exam') : withTask(steps, 'enter-exam', 'enter-marks');
 }

@@ -136,7 +136,7 @@ function failureText(job: Job): string {
   if (isSearch(step)) return 'say where the work is, because no repository was found';
   if (step.task === 'fetch-again')
     return `restore access to the repository of ${names}, or say that no more work will come`;
-  return `fix the error that \`deadline\` prints when it tries to ${step.task} for ${names}`;
+  return `fix the error that the last run printed when it tried to ${step.task} for ${names}`;
 }
 
 const DEADLINE: Command = ['deadline'];

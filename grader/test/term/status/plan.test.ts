@@ -221,6 +221,11 @@ it.each([
   ]);
 });
 
+it('shows only the first of the steps that failed for the same work', () => {
+  const ann = { awaited: seenOn(29), isUnreleased: true, failedTasks: ['collect', 'release'] };
+  expect(planOn(30, { ann }).also).toMatchObject([{ steps: [{ task: 'collect' }] }]);
+});
+
 it.each([
   ['connect', 23],
   ['find-work', 51],

@@ -6,6 +6,7 @@ import { commandLine } from '../../../course/command-line.ts';
 import { readGradable } from '../../../course/parse-labs.ts';
 import { plainTime } from '../../../course/policy/dates.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
+import { dependsOnEarlierLabs } from '../../../course/policy/late-rule.ts';
 import { isLostToDays } from '../../../course/policy/what-if/repairs.ts';
 import { withLock } from '../../../files/lock.ts';
 import { now } from '../../../files/times.ts';
@@ -20,7 +21,7 @@ import {
 } from '../../../term/gradebook/actions/release.ts';
 import { dueAt } from '../../../term/gradebook/age/moments.ts';
 import { isPastTerm } from '../../../term/gradebook/age/results.ts';
-import { awaitedBy, isUnderway, seenIn } from '../../../term/gradebook/age/sources.ts';
+import { awaitedBy, isUnderway, seenIn, sourcesOf } from '../../../term/gradebook/age/sources.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
 import { openBook, readBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
@@ -138,7 +139,9 @@ class DeadlineRun {
       this.#goOnWithoutGitHub(error);
     }
     const unchanged = this.#unchangedStatus();
-    const needsPerson = unchanged ? this.#repeatReport(unchanged) : await this.#update();
+    const needsPerson = unchanged
+      ? this.#repeatReport(unchanged)
+      : await this.#update().catch((error: unknown) => this.#failLater(error));
     if (this.#errors.length > 0) throw new UsageError(this.#errors.join('\n'));
     return Number(needsPerson || this.#problemCount > 0);
   }
@@ -147,7 +150,10 @@ class DeadlineRun {
   async #update(): Promise<boolean> {
     await this.#grade().catch((error: unknown) => this.#failLater(error));
     const term = await this.#release();
-    if (term !== undefined) await this.#publish(term).finally(() => this.#askToHandOut(term));
+    if (term !== undefined)
+      await this.#publish(term)
+        .catch((error: unknown) => this.#goOnWithoutGitHub(error))
+        .finally(() => this.#askToHandOut(term));
     return this.#report();
   }
 
@@ -171,7 +177,8 @@ class DeadlineRun {
     this.#platforms.leaveOutGitHub();
     const book = this.#open();
     for (const lab of this.#agenda.labs)
-      if (isOnGitHub(book, lab) || !isUnderway(book, lab)) this.#agenda.leaveOut(lab);
+      if (sourcesOf(book, lab)[0] !== 'download' || dependsOnEarlierLabs(book.course, lab))
+        this.#agenda.leaveOut(lab);
   }
 
   /** A run for named labs has nothing else to do, so it fails at once. */

@@ -6,11 +6,12 @@ import { isNote, type ListedFinding } from '../../../term/gradebook/attention/li
 import type { GivenOptions } from '../../../term/gradebook/remedies/command.ts';
 import type { Term } from '../../../term/gradebook/term.ts';
 import { lastChances } from '../../../term/status/at-risk.ts';
+import { UNGRADED } from '../../../term/status/facts.ts';
 import { commandsOf, type NextStep } from '../../../term/status/next-step.ts';
 import { type RosterGap, rosterGaps } from '../../../term/status/roster-gaps.ts';
 import type { Need } from '../../../term/status/staff/need.ts';
 import { statusOf } from '../../../term/status/status.ts';
-import { isForDeadline, type Step, withTask } from '../../../term/status/step.ts';
+import { isSearch, kindOf, type Step, withTask } from '../../../term/status/step.ts';
 import { findingLines } from './attention.ts';
 
 export function needsOf(term: Term, listed: readonly ListedFinding[], given: GivenOptions): Need[] {
@@ -31,7 +32,11 @@ function findingNeed(listed: ListedFinding, given: GivenOptions): Need {
     const matter = finding.request || isAboutCopying(finding) ? finding.key : finding.kind;
     return `finding ${one.work.lab} ${one.login} ${matter}`;
   });
-  return { keys, lines: findingLines(listed, given, listed.isBlocking) };
+  return {
+    keys,
+    lines: findingLines(listed, given, listed.isBlocking),
+    isForDeadline: UNGRADED.includes(listed.kind),
+  };
 }
 
 function gapNeed({ kind, subjects, text, remedy, commands }: RosterGap): Need {
@@ -53,7 +58,9 @@ function jobNeed(term: Term, job: NextStep, given: GivenOptions): Need {
       mattersOf(term, step).map((matter) => `step ${step.task} ${step.lab} ${matter}`),
     ),
     lines: [`To do: ${job.text}`, ...commandsOf(job, given).map((command) => `  ${command}`)],
-    isForDeadline: job.steps.every(isForDeadline),
+    isForDeadline: job.steps.every(
+      (step) => kindOf(step) === 'update' || (isSearch(step) && !step.hasFailed),
+    ),
   };
 }
 

@@ -328,10 +328,11 @@ export const REPORT_COMMANDS: readonly Command[] = [
         return 0;
       }
       const [policy, given] = [readPolicy(from), { private: named, by }];
-      const { folder, term } =
-        out !== undefined || isArchive(from)
-          ? writeTermReport(readBook(from, policy.course), policy.text, out, { repositoryUrl })
-          : { folder: join(from, 'report'), term: updateReport(from, policy, given).term };
+      const toExport = out !== undefined || isArchive(from) ? readBook(from, policy.course) : undefined;
+      if (toExport) requireValid(from, toExport.marksErrors);
+      const { folder, term } = toExport
+        ? writeTermReport(toExport, policy.text, out, { repositoryUrl })
+        : { folder: join(from, 'report'), term: updateReport(from, policy, given).term };
       const blocked = term.students.filter(({ labs }) => labs.some((one) => one.blockers.length > 0)).length;
       console.log(`Wrote the report: ${join(folder, 'index.html')}`);
       if (blocked > 0) console.log(`Students who need attention: ${blocked}`);

@@ -26,7 +26,9 @@ export function mailNeeds(
     .filter((need) => !(hasFailed && need.isForDeadline))
     .filter((need) => hashesOf(need).some((hash) => now - mailedAt(hash) > REPEAT_MS));
   const texts = new Set(due.map(({ lines }) => lines.join('\n')));
-  if (texts.size > 0) send(plainText(['The labs need your attention:', ...texts].join('\n\n')));
+  const paragraphs = ['The labs need your attention:', ...texts];
+  if (hasFailed) paragraphs.push('This list may be out of date, because the run failed:');
+  if (texts.size > 0) send(plainText(paragraphs.join('\n\n')));
   const sent = new Set(due.flatMap(hashesOf));
   const times = needs.flatMap(hashesOf).map((hash) => [hash, sent.has(hash) ? now : mailedAt(hash)]);
   recordRuns(folder, { mailed: { ...(hasFailed ? before : {}), ...Object.fromEntries(times) } });
