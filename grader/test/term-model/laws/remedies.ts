@@ -3,11 +3,12 @@ import { expect } from 'vitest';
 import { DAY, DUE, type LabId, localTime } from '../world.ts';
 import type { Play } from './play.ts';
 import type { Reach } from './reach.ts';
-import { findingsIn, wordsOf } from './screen.ts';
+import { findingsIn, optionIn, wordsOf } from './screen.ts';
 import { STUDENTS } from './terms.ts';
 
-/** Fills in the placeholders of a command. */
-function argumentsOf(command: string, lab: LabId): string[] {
+/** Fills in the placeholders of a command. A failure by late days is listed with every lab, but its commands name one. */
+function argumentsOf(command: string, listedIn: LabId): string[] {
+  const lab = command.includes(' --lab ') ? `lab${optionIn(wordsOf(command), '--lab')}` : listedIn;
   const time = DUE[lab] + (command.includes('--until') ? DAY : 0);
   const typed = { 'YYYY-MM-DD HH:MM': localTime(time), '<points>': '5', '': 'Asked' };
   return wordsOf(command).map((word) => typed[word] ?? word);

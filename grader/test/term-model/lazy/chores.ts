@@ -38,6 +38,8 @@ export async function doChores(assistant: Assistant, printed: string): Promise<b
         'Shown',
         ...reject,
       ]);
+      // This may have used the last retry of her term, so the screen has to say who is still waiting.
+      if (who === term.rejected) break;
     }
   if (Date.now() >= END) {
     const { text } = nextIn(printed);
