@@ -49,7 +49,8 @@ function checkGrade(assistant: Assistant, who: Login, reach: Reach) {
   const describe = (results: readonly Result[]): typeof shown => {
     const { grade, points, passed: isEnough, lines } = gradeOf(rules, results);
     const passed = labPartOf(assistant, who, isEnough);
-    const { exam } = play.marks[who];
+    // No mark counts while the file has an error.
+    const exam = [...play.faults].some(({ kind }) => kind === 'bad marks') ? '' : play.marks[who].exam;
     const { final, letter } = naiveFinal(rules, passed, {
       labs: points,
       exam: exam === 'absent' ? 0 : Number(exam),
