@@ -70,6 +70,7 @@ export const BANK_CONSOLE: LabConsole = {
       parameters: { account: 'name' },
       example: 'ann',
       help: 'ask how much an account has',
+      isRead: true,
       request: bankRequest(([account = '']) => [account, { type: 'balance' }]),
     },
   },

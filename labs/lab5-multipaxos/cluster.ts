@@ -8,6 +8,7 @@ import {
 } from 'harness/author';
 import { LOAD } from '../bank-common/clients.ts';
 import { BANK_CONSOLE, bankRequest } from '../bank-common/console.ts';
+import { FreshReads } from '../bank-common/fresh-reads.ts';
 import { fieldsOf } from '../bank-common/values.ts';
 import { HeartbeatElection } from '../paxos-common/heartbeat-election.ts';
 import { type Lab5, quorumOf } from './checks/interface.ts';
@@ -74,7 +75,7 @@ function consoleOf(cluster: ClusterView): LabConsole {
 export default defineCluster<Lab5>({
   nodes: 5,
   node: (student, env, facts) => makeNode(student, env, MS, facts),
-  monitors: (_nodes, cluster) => [monitorOf(cluster)],
+  monitors: (_nodes, cluster) => [monitorOf(cluster), new FreshReads('5.22')],
   console: consoleOf,
   load: {
     node: (student, env) => new student.Replica(env, new HeartbeatElection(env, MS), MS, env.nodes),

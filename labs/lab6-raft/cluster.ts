@@ -1,6 +1,7 @@
 import { defineCluster, type Env } from 'harness/author';
 import { LOAD } from '../bank-common/clients.ts';
 import { BANK_CONSOLE } from '../bank-common/console.ts';
+import { FreshReads } from '../bank-common/fresh-reads.ts';
 import { type Lab6, majorityOf } from './checks/interface.ts';
 import { RaftRules } from './checks/rules.ts';
 import { Bank } from './checks/support/bank.ts';
@@ -15,7 +16,7 @@ export default defineCluster<Lab6>({
   nodes: 3,
   node,
   // A real process can be held up for any time.
-  monitors: (nodes) => [new RaftRules(nodes, ({ id }) => id !== 'adopts-term')],
+  monitors: (nodes) => [new RaftRules(nodes, ({ id }) => id !== 'adopts-term'), new FreshReads('6.30')],
   load: { node, ...LOAD },
   console: ({ nodes }) => {
     const observer = new RaftRules(nodes, () => false);

@@ -1,5 +1,6 @@
 import type { Message, NodeId } from '../node/node.ts';
 import { type waitOnce, waitPatiently } from '../system/machine-load.ts';
+import { Faults } from './faults.ts';
 import type { ClusterView, LabConsole, NodeFacts } from './lab-console.ts';
 
 /** Gets each indication, and `undefined` after any other change of a node. */
@@ -10,6 +11,8 @@ export class ClusterState implements ClusterView {
   readonly nodes: readonly NodeId[];
   readonly lab: LabConsole;
   readonly isUp: (node: NodeId) => boolean;
+  readonly isRunning = (node: NodeId): boolean => this.isUp(node) && !this.faults.paused.has(node);
+  readonly faults: Faults;
   readonly listeners = new Set<Listener>();
   readonly #indications = new Map<NodeId, Map<string, Message>>();
   readonly #facts = new Map<NodeId, NodeFacts>();
@@ -21,6 +24,7 @@ export class ClusterState implements ClusterView {
   ) {
     this.nodes = nodes;
     this.isUp = isUp;
+    this.faults = new Faults(nodes);
     this.lab = makeConsole?.(this) ?? {};
   }
 
@@ -28,23 +32,52 @@ export class ClusterState implements ClusterView {
     return this.lab.members?.() ?? this.nodes;
   }
 
-  /** The running node that believes that it leads. Of several, the one with the most followers. */
+  /** Like `status`, leaves out the nodes that serve no clients, unless there are only such nodes. */
+  shown(ids: readonly NodeId[]): readonly NodeId[] {
+    const members = ids.filter((id) => this.members.includes(id));
+    return members.length > 0 ? members : ids;
+  }
+
+  /** The running node that believes that it leads. Of several, the one that reaches the most followers. */
   get leader(): NodeId | undefined {
-    const up = this.members.filter(this.isUp);
-    const followerCount = (leader: NodeId): number => up.filter((id) => this.#leaderOf(id) === leader).length;
-    return up
-      .filter((id) => this.#leaderOf(id) === id)
+    const followerCount = (leader: NodeId): number =>
+      this.#reachedBy(leader).filter((id) => this.#leaderOf(id) === leader).length;
+    return this.members
+      .filter((id) => this.isRunning(id) && this.#leaderOf(id) === id)
       .sort((a, b) => followerCount(b) - followerCount(a))[0];
   }
 
-  /** Says so if too few nodes are up for even correct code to make progress. */
+  /** Says so if too few nodes reach each other for even correct code to make progress. */
   get outage(): string | undefined {
-    const { length } = this.members;
-    const upCount = this.members.filter(this.isUp).length;
-    const quorum = this.lab.quorumOf?.(length) ?? 1;
-    if (upCount >= quorum) return undefined;
-    if (upCount === 0) return `${formatNodes(this.members, 'is', 'are')} down. Try: start all`;
-    return `only ${upCount} of ${length} nodes ${upCount === 1 ? 'is' : 'are'} up, and a quorum is ${quorum}. Try: start all`;
+    const { members } = this;
+    const quorum = this.#quorum;
+    const tooFew = ({ length }: readonly NodeId[], state: string): string =>
+      `only ${length} of ${members.length} nodes ${length === 1 ? 'is' : 'are'} ${state}, and a quorum is ${quorum}.`;
+    const [up, running] = [members.filter(this.isUp), members.filter(this.isRunning)];
+    if (running.some((id) => this.#reachedBy(id).length >= quorum)) return undefined;
+    if (up.length === 0) return `${formatNodes(members, 'is', 'are')} down. Try: start all`;
+    if (up.length < quorum) return `${tooFew(up, 'up')} Try: start all`;
+    if (running.length === 0) return `${formatNodes(up, 'is', 'are')} paused. Try: resume all`;
+    if (running.length < quorum) return `${tooFew(running, 'running')} Try: resume all`;
+    return `no side of the partition has a quorum of ${quorum} running nodes. Try: heal`;
+  }
+
+  /** Likewise, for one node. */
+  outageAt(node: NodeId): string | undefined {
+    if (!this.isUp(node)) return `node ${node} is down. Try: start ${node}`;
+    if (!this.isRunning(node)) return `node ${node} is paused. Try: resume ${node}`;
+    const { length } = this.#reachedBy(node);
+    if (length >= this.#quorum) return undefined;
+    return `node ${node} reaches ${length} of ${this.members.length} nodes, and a quorum is ${this.#quorum}.`;
+  }
+
+  get #quorum(): number {
+    return this.lab.quorumOf?.(this.members.length) ?? 1;
+  }
+
+  /** The members that can answer a node, including itself. */
+  #reachedBy(node: NodeId): NodeId[] {
+    return this.members.filter((id) => this.isRunning(id) && this.faults.areConnected(node, id));
   }
 
   last(node: NodeId, type: string): Message | undefined {
@@ -75,6 +108,7 @@ export class ClusterState implements ClusterView {
 
   addCrash(node: NodeId): void {
     this.#indications.delete(node);
+    this.faults.paused.delete(node);
     this.addStep(node, []);
   }
 
@@ -103,11 +137,18 @@ export class ClusterState implements ClusterView {
   }
 
   formatStatus(): string {
+    const width = Math.max('down'.length, ...this.members.map((id) => this.#conditionOf(id).length));
     const rows = this.members.map((id) => {
-      if (!this.isUp(id)) return `node ${id}  down`;
-      return [`node ${id}`, 'up  ', this.#roleOf(id), this.lab.statusOf?.(id)].filter(Boolean).join('  ');
+      const details = this.isUp(id) ? [this.#roleOf(id), this.lab.statusOf?.(id)] : [];
+      return [`node ${id}`, this.#conditionOf(id).padEnd(width), ...details].filter(Boolean).join('  ');
     });
     return rows.map((row) => row.trimEnd()).join('\n');
+  }
+
+  #conditionOf(id: NodeId): string {
+    const isCutOff = this.faults.isCutOff(id);
+    if (this.isRunning(id)) return isCutOff ? 'cut off' : 'up';
+    return `${this.isUp(id) ? 'paused' : 'down'}${isCutOff ? ', cut off' : ''}`;
   }
 
   #roleOf(id: NodeId): string | undefined {
@@ -125,6 +166,9 @@ export class ClusterState implements ClusterView {
 
 /** `node 2 is` or `nodes 0, 1 and 2 are`. */
 export function formatNodes(ids: readonly NodeId[], singular: string, plural: string = singular): string {
-  if (ids.length === 1) return `node ${ids[0]} ${singular}`;
-  return `nodes ${ids.slice(0, -1).join(', ')} and ${ids.at(-1)} ${plural}`;
+  return `${nodeList(ids)} ${ids.length === 1 ? singular : plural}`;
+}
+
+export function nodeList(ids: readonly NodeId[]): string {
+  return ids.length === 1 ? `node ${ids[0]}` : `nodes ${ids.slice(0, -1).join(', ')} and ${ids.at(-1)}`;
 }

@@ -2,7 +2,8 @@
  * Runs a submission as a cluster of real processes.
  *
  * `terminal.ts` reads a line, `command.ts` parses it, and this file carries it out, with `client.ts` for a lab's own
- * words. `node-processes.ts` starts a `node-process.ts` for each node. These talk to each other through `mesh.ts`, store
+ * words, and `fault-commands.ts` for partitions and pauses.
+ * `node-processes.ts` starts a `node-process.ts` for each node. These talk to each other through `mesh.ts`, store
  * with `file-store.ts`, and report their steps, which `merged-run.ts` puts into one order.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -16,8 +17,9 @@ import { fromJson, type JsonValue, toJson } from '../sim/traces/trace.ts';
 import { waitOnce } from '../system/machine-load.ts';
 import { Client } from './client.ts';
 import { ClusterState, formatNodes } from './cluster-state.ts';
-import { type Command, complete, formatHelp, parseCommand } from './command.ts';
+import { type Command, complete, formatHelp, parseCommand, type Targets } from './command.ts';
 import { loadDefinition } from './definition.ts';
+import { FaultCommands } from './fault-commands.ts';
 import { MergedRun, type ReportedStep } from './merged-run.ts';
 import { CommandError } from './mistakes.ts';
 import { NodeProcesses } from './node-processes.ts';
@@ -51,6 +53,7 @@ class Coordinator {
   readonly #patienceMs: number;
   readonly #map: SourceMap;
   readonly #run: MergedRun;
+  readonly #faults: FaultCommands;
   readonly #print: (line: string) => void;
   readonly #startTime = performance.timeOrigin + performance.now();
   /** Indications would bury the answers to a lab's words, so these hide them. Commands with JSON show them again. */
@@ -89,6 +92,7 @@ class Coordinator {
     const monitors = definition.monitors?.(ids, this.#state) ?? [];
     this.#run = new MergedRun(ids, [...monitors, { step: (step) => void observe?.(step) }], this.#startTime);
     this.#run.onStep = (reported, time) => this.#printStep(reported, time);
+    this.#faults = new FaultCommands(this.#state, this.#processes, this.#run);
     if (definition.example !== undefined) this.#print(`Try:  ${definition.example}`);
   }
 
@@ -119,21 +123,25 @@ class Coordinator {
   async #execute(command: Command, signal: AbortSignal): Promise<boolean> {
     switch (command.type) {
       case 'word':
-        this.#isQuiet = true;
-        this.#lastRequest = undefined;
-        this.#print(await this.#client.ask(command.word, command.args, this.#patienceMs, signal));
+        await this.#ask(command, signal);
         return true;
       case 'status':
         this.#print(this.#state.formatStatus());
         return true;
       case 'kill':
-        await this.#kill(command.nodes);
-        return true;
-      case 'kill-leader':
-        await this.#killLeader(signal);
-        return true;
       case 'start':
-        await this.#restart(command.nodes);
+      case 'partition':
+      case 'pause':
+      case 'resume': {
+        const ids = await this.#nodesOf(command.nodes, signal);
+        if (ids.length === 0) return true;
+        if (command.type === 'kill') await this.#kill(ids);
+        else if (command.type === 'start') await this.#restart(ids);
+        else this.#printEvent(await this.#faults[command.type](ids));
+        return true;
+      }
+      case 'heal':
+        this.#printEvent(await this.#faults.heal());
         return true;
       case 'request': {
         const refusal = this.#state.lab.refusal?.(command.request);
@@ -178,22 +186,26 @@ class Coordinator {
     return first === undefined && !this.#hasFailed;
   }
 
+  async #ask({ word, args, at }: Command & { readonly type: 'word' }, signal: AbortSignal): Promise<void> {
+    this.#isQuiet = true;
+    this.#lastRequest = undefined;
+    if (at === undefined) this.#print(await this.#client.ask(word, args, this.#patienceMs, signal));
+    else
+      for (const id of await this.#nodesOf(at, signal))
+        this.#print(await this.#client.askAt(id, word, args, this.#patienceMs, signal));
+  }
+
   async #kill(ids: readonly NodeId[]): Promise<void> {
     const up = ids.filter(this.#state.isUp);
     await Promise.all(up.map((id) => this.#processes.kill(id)));
     if (up.length === 0) this.#print(`${formatNodes(ids, 'is', 'are')} already down`);
-    else if (this.#isQuiet) this.#print(`${formatNodes(this.#shown(up), 'was', 'were')} killed`);
+    else if (this.#isQuiet) this.#print(`${formatNodes(this.#state.shown(up), 'was', 'were')} killed`);
     else for (const id of up) this.#print(`${this.#clock()}  node ${id} was killed`);
   }
 
-  /** Like `status`, leaves out the nodes that serve no clients, unless there are only such nodes. */
-  #shown(ids: readonly NodeId[]): readonly NodeId[] {
-    const members = ids.filter((id) => this.#state.members.includes(id));
-    return members.length > 0 ? members : ids;
-  }
-
-  /** Waits for the end of an election first. */
-  async #killLeader(signal: AbortSignal): Promise<void> {
+  /** For the leader, it waits for the end of an election. Empty if the signal ends that wait. */
+  async #nodesOf(targets: Targets, signal: AbortSignal): Promise<readonly NodeId[]> {
+    if (targets !== 'leader') return targets;
     const state = this.#state;
     let leader: NodeId | undefined;
     const isSettled = (): boolean => {
@@ -201,16 +213,16 @@ class Coordinator {
       return leader !== undefined || state.outage !== undefined;
     };
     await state.waitFor(isSettled, this.#patienceMs, signal);
-    if (signal.aborted) return;
+    if (signal.aborted) return [];
     if (leader === undefined)
       throw new CommandError(`No node leads${state.outage ? `: ${state.outage}` : '. Try: status'}`);
-    await this.#kill([leader]);
+    return [leader];
   }
 
   async #restart(ids: readonly NodeId[]): Promise<void> {
     const down = ids.filter((id) => !this.#state.isUp(id));
     if (down.length === 0) this.#print(`${formatNodes(ids, 'is', 'are')} already up`);
-    else if (this.#isQuiet) this.#print(formatNodes(this.#shown(down), 'restarts', 'restart'));
+    else if (this.#isQuiet) this.#print(formatNodes(this.#state.shown(down), 'restarts', 'restart'));
     await this.#processes.start(down);
   }
 
@@ -255,6 +267,11 @@ class Coordinator {
         '\n',
       ),
     );
+  }
+
+  /** Among indications, it gets a time like theirs. */
+  #printEvent(text: string): void {
+    this.#print(this.#isQuiet ? text : `${this.#clock()}  ${text}`);
   }
 
   #clock(): string {

@@ -23,6 +23,8 @@ export interface ConsoleWord {
   /** Valid arguments, such as `ann 50`. Requests in JSON need the fields of some word's example. */
   readonly example: string;
   readonly help: string;
+  /** It changes nothing, so it can't take effect later either. */
+  readonly isRead?: boolean;
   /** Makes the client's request with this number, from 1. */
   readonly request: (args: readonly string[], client: number, number: number) => TypedJson;
 }
@@ -45,7 +47,7 @@ export interface LabConsole {
   readonly statusOf?: (node: NodeId) => string;
   /** The nodes that serve clients now. Default: all. */
   readonly members?: () => readonly NodeId[];
-  /** How many members must be up for an answer. Default: one. */
+  /** How many members must reach each other for an answer. Default: one. */
   readonly quorumOf?: (memberCount: number) => number;
   /** Gets each step, also crashes. */
   readonly observe?: (step: ObservedStep) => void;

@@ -1,8 +1,9 @@
 import type { NodeId } from '../node/node.ts';
 import type { Monitor } from '../sim/monitors/monitor.ts';
 import { type FirstViolation, MonitorSet } from '../sim/monitors/monitor-set.ts';
+import type { NetworkChange } from '../sim/network/network-change.ts';
 import { viewOf } from '../sim/traces/run-view.ts';
-import type { Trace } from '../sim/traces/trace.ts';
+import type { Trace, TraceEvent } from '../sim/traces/trace.ts';
 import { type SentMessage, TraceRecorder } from '../sim/traces/trace-recorder.ts';
 import { type NodeStep, parseEffect, parseEvent } from './records.ts';
 
@@ -62,6 +63,16 @@ export class MergedRun {
     this.#monitors.observe(this.#steps, { node, time, event, effects: [], done: 0 });
   }
 
+  /** Adds something that happens now, to a node or to the network. No handler runs, so monitors don't see it. */
+  addFault(node: NodeId | undefined, event: TraceEvent): void {
+    const time = this.#timeOf(performance.timeOrigin + performance.now());
+    if (++this.#steps <= MAX_KEPT) this.#recorder.addFault(time, node, event);
+  }
+
+  changeNetwork(change: NetworkChange): void {
+    this.addFault(undefined, { type: 'network', change });
+  }
+
   trace(): Trace {
     return { ...this.#recorder.trace(), length: this.#steps };
   }
@@ -95,8 +106,9 @@ export class MergedRun {
     for (const [i, effect] of effects.entries()) {
       const reportedEffect = step.effects[i];
       if (effect.type === 'send' && reportedEffect?.type === 'send') {
-        const message = recorded && this.#recorder.addSend(recorded, effect, 'sent');
-        this.#sent.set(keyOf(node, life, effect.to, reportedEffect.count), message);
+        const { count, isCut } = reportedEffect;
+        const message = recorded && this.#recorder.addSend(recorded, effect, isCut ? 'cut' : 'sent');
+        if (!isCut) this.#sent.set(keyOf(node, life, effect.to, count), message);
       } else if (effect.type !== 'send' && recorded !== undefined) {
         this.#recorder.addEffect(recorded, effect);
       }

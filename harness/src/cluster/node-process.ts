@@ -14,6 +14,7 @@ import { formatLine, makeConsole } from '../run/captured-console.ts';
 import { toJson } from '../sim/traces/trace.ts';
 import { readLines, writeRecord } from '../system/json-lines.ts';
 import { loadDefinition } from './definition.ts';
+import { EventQueue } from './event-queue.ts';
 import { FileStore } from './file-store.ts';
 import type { NodeFacts } from './lab-console.ts';
 import { Mesh } from './mesh.ts';
@@ -45,19 +46,21 @@ class NodeProcess {
   readonly #mesh: Mesh;
   readonly #recorder: EffectRecorder;
   readonly #make: () => NodeHandlers;
-  readonly #timers = new Map<string, NodeJS.Timeout>();
+  readonly #events = new EventQueue((event) => this.#handle(event));
   readonly #counts = new Map<NodeId, number>();
   /** Identifies this process: each life of a node numbers its messages from 0. */
   readonly #life = randomInt(2 ** 31);
   readonly #startTime = performance.now();
   readonly #facts: NodeFacts = {};
   #node: NodeHandlers | undefined;
+  #unreachable: readonly NodeId[];
 
   constructor(job: NodeJob, author: object) {
     this.#job = job;
+    this.#unreachable = job.unreachable;
     this.#store = new FileStore(join(job.folder, `node-${job.id}.json`));
     this.#mesh = new Mesh(job.id, job.token, (from, { life, count, message }) =>
-      this.#handle({ type: 'deliver', from, life, count, message }),
+      this.#events.add({ type: 'deliver', from, life, count, message }),
     );
     this.#recorder = new EffectRecorder({
       id: job.id,
@@ -82,16 +85,29 @@ class NodeProcess {
   }
 
   execute(command: NodeCommand): void {
-    if (command.type === 'kill') {
-      process.kill(process.pid, 'SIGKILL');
-      return;
+    switch (command.type) {
+      case 'peers':
+        for (const [id, port] of command.ports) if (id !== this.#job.id) this.#mesh.setPort(id, port);
+        if (this.#node === undefined) this.#start();
+        return;
+      case 'request':
+        this.#events.add(command);
+        return;
+      case 'kill':
+        process.kill(process.pid, 'SIGKILL');
+        return;
+      case 'cut':
+        this.#unreachable = command.nodes;
+        report({ type: 'done' });
+        return;
+      case 'pause':
+      case 'resume':
+        report({ type: 'done' });
+        this.#events[command.type]();
     }
-    if (command.type === 'request') {
-      this.#handle(command);
-      return;
-    }
-    for (const [id, port] of command.ports) if (id !== this.#job.id) this.#mesh.setPort(id, port);
-    if (this.#node !== undefined) return;
+  }
+
+  #start(): void {
     try {
       this.#node = this.#make();
     } catch (error) {
@@ -130,7 +146,12 @@ class NodeProcess {
       case 'send': {
         const count = this.#counts.get(effect.to) ?? 0;
         this.#counts.set(effect.to, count + 1);
-        return { ...effect, message: toJson(effect.message), count };
+        return {
+          ...effect,
+          message: toJson(effect.message),
+          count,
+          isCut: this.#unreachable.includes(effect.to),
+        };
       }
       case 'put':
         return { ...effect, value: toJson(effect.value) };
@@ -144,25 +165,17 @@ class NodeProcess {
   #apply(effect: Effect, reported: NodeStep['effects'][number] | undefined): void {
     switch (effect.type) {
       case 'send': {
-        if (reported?.type !== 'send') return;
+        if (reported?.type !== 'send' || reported.isCut) return;
         const frame = { life: this.#life, count: reported.count, message: reported.message };
         if (effect.to !== this.#job.id) this.#mesh.send(effect.to, frame);
-        else setImmediate(() => this.#handle({ type: 'deliver', from: effect.to, ...frame }));
+        else setImmediate(() => this.#events.add({ type: 'deliver', from: effect.to, ...frame }));
         return;
       }
       case 'setTimer':
-        clearTimeout(this.#timers.get(effect.name));
-        this.#timers.set(
-          effect.name,
-          setTimeout(() => {
-            this.#timers.delete(effect.name);
-            this.#handle({ type: 'timer', name: effect.name });
-          }, effect.ms),
-        );
+        this.#events.setTimer(effect.name, effect.ms);
         return;
       case 'cancelTimer':
-        clearTimeout(this.#timers.get(effect.name));
-        this.#timers.delete(effect.name);
+        this.#events.cancelTimer(effect.name);
         return;
       case 'put':
         this.#store.put(effect.key, effect.value);

@@ -6,7 +6,7 @@ import { CommandError } from './mistakes.ts';
 import { type ClusterJob, type NodeCommand, type NodeJob, NodeRecord, type NodeStep } from './records.ts';
 
 const START_GUARD_MS = 100_000;
-/** How long a node that is to be killed may take to finish its step. */
+/** How long a node may take to finish its step before a command. */
 const LAST_STEP_MS = 2000;
 
 /** Called for the nodes' processes. */
@@ -30,6 +30,9 @@ interface Member {
   port: number;
   life: number;
   startCount: number;
+  unreachable: NodeId[];
+  /** One for each command that the process has yet to confirm, oldest first. */
+  readonly onDone: (() => void)[];
 }
 
 /** Starts and kills the processes of a cluster's nodes. A restarted node keeps its port and its storage. */
@@ -57,6 +60,8 @@ export class NodeProcesses {
       port: 0,
       life: 0,
       startCount: 0,
+      unreachable: [],
+      onDone: [],
     }));
   }
 
@@ -96,6 +101,31 @@ export class NodeProcesses {
     await Promise.all(this.ids.map((id) => this.kill(id)));
   }
 
+  /** The node's messages to these others are lost, also after it restarts. */
+  async cutLinks(id: NodeId, unreachable: NodeId[]): Promise<void> {
+    const member = this.#members[id];
+    if (member !== undefined) member.unreachable = unreachable;
+    await this.#sendAndWait(id, { type: 'cut', nodes: unreachable });
+  }
+
+  setPaused(id: NodeId, isPaused: boolean): Promise<void> {
+    return this.#sendAndWait(id, { type: isPaused ? 'pause' : 'resume' });
+  }
+
+  /** A node in an endless loop never confirms, and must not block the console. It sends nothing either. */
+  async #sendAndWait(id: NodeId, command: NodeCommand): Promise<void> {
+    const member = this.#members[id];
+    if (member?.process === undefined) return;
+    this.send(id, command);
+    await new Promise<void>((resolve) => {
+      const cancel = waitPatiently(LAST_STEP_MS, resolve);
+      member.onDone.push(() => {
+        cancel();
+        resolve();
+      });
+    });
+  }
+
   /** A node that is down doesn't get the command. */
   send(id: NodeId, command: NodeCommand): void {
     this.#members[id]?.process?.send(command);
@@ -117,12 +147,14 @@ export class NodeProcesses {
     const job: NodeJob = {
       ...this.#job,
       ...{ id, nodes: [...this.ids], port: member.port, token: this.#token, again },
+      unreachable: member.unreachable,
     };
     child.send(job);
     child.guard(START_GUARD_MS);
     member.ended = child.ended.then(({ ending }) => {
       if (ending === 'silent') console.error(`The process of node ${id} ${formatSilence(START_GUARD_MS)}`);
       member.process = undefined;
+      for (const done of member.onDone.splice(0)) done();
       this.#events.onEnd?.(id);
     });
     await new Promise<void>((listening) => {
@@ -138,6 +170,7 @@ export class NodeProcesses {
             return;
           }
           if (record.type === 'step') this.#events.onStep(id, record, member.life);
+          else if (record.type === 'done') member.onDone.shift()?.();
           else this.#events.onError(id, record);
           started();
         };

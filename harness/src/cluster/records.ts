@@ -49,6 +49,8 @@ export const NodeJob = z.object({
   /** Proves that a process belongs to this cluster. */
   token: z.string(),
   again: z.boolean(),
+  /** The nodes behind a partition. */
+  unreachable: z.array(NodeId),
   /** `load`: all nodes are alike, and report only their indications, because reports take time. */
   purpose: z.enum(['trace', 'load']),
 });
@@ -60,6 +62,10 @@ export const NodeCommand = z.discriminatedUnion('type', [
   z.object({ type: z.literal('peers'), ports: z.array(z.tuple([NodeId, z.int()])) }),
   z.object({ type: z.literal('request'), client: NodeId, request: JsonValue }),
   z.object({ type: z.literal('kill') }),
+  /** Messages to these nodes are lost from now on. The process confirms this command and the next two with `done`. */
+  z.object({ type: z.literal('cut'), nodes: z.array(NodeId) }),
+  z.object({ type: z.literal('pause') }),
+  z.object({ type: z.literal('resume') }),
 ]);
 export type NodeCommand = z.infer<typeof NodeCommand>;
 
@@ -72,7 +78,13 @@ const ReportedEvent = z.discriminatedUnion('type', [
 ]);
 
 const ReportedEffect = z.discriminatedUnion('type', [
-  z.object({ type: z.literal('send'), to: NodeId, message: JsonValue, count: z.int() }),
+  z.object({
+    type: z.literal('send'),
+    to: NodeId,
+    message: JsonValue,
+    count: z.int(),
+    isCut: z.boolean().optional(),
+  }),
   z.object({ type: z.literal('setTimer'), name: z.string(), ms: z.number() }),
   z.object({ type: z.literal('cancelTimer'), name: z.string() }),
   z.object({ type: z.literal('put'), key: z.string(), value: JsonValue }),
@@ -84,6 +96,7 @@ const ReportedEffect = z.discriminatedUnion('type', [
 /** A record that a node's process writes to `RECORD_FD`, as a JSON line. It reports a step before it carries out its effects. */
 export const NodeRecord = z.discriminatedUnion('type', [
   z.object({ type: z.literal('listening'), port: z.int(), life: z.int() }),
+  z.object({ type: z.literal('done') }),
   z.object({
     type: z.literal('step'),
     at: z.number(),

@@ -1,6 +1,8 @@
+import fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Client } from '../../src/cluster/client.ts';
 import { ClusterState } from '../../src/cluster/cluster-state.ts';
+import type { Faults } from '../../src/cluster/faults.ts';
 import type { Message } from '../../src/node/node.ts';
 import { SHOP } from './shop.ts';
 
@@ -11,20 +13,23 @@ const SOLD = { type: 'sold' };
 const redirectTo = (to: number) => ({ type: 'elsewhere', to });
 
 /** Returns a function that sends an order to nodes that behave like this. */
-function clientOf(nodes: readonly (Message | 'silent' | 'down')[]): () => Promise<string> {
+function clientOf(
+  nodes: readonly (Message | 'silent' | 'down')[],
+  addFaults = (_: Faults) => {},
+): (at?: number) => Promise<string> {
   const state = new ClusterState(
     [0, 1, 2],
     (id) => (nodes[id] ?? 'down') !== 'down',
     () => SHOP,
   );
+  addFaults(state.faults);
   const client = new Client(state, (id, _, { seq }) => {
     const reaction = nodes[id];
     if (typeof reaction === 'object') setTimeout(() => state.addStep(id, [{ seq, ...reaction }]), 1);
   });
-  return async () => {
-    const answer = client
-      .ask(SHOP.words.order, ['tea', '1'], 10_000, new AbortController().signal)
-      .catch(String);
+  return async (at) => {
+    const args = [SHOP.words.order, ['tea', '1'], 10_000, new AbortController().signal] as const;
+    const answer = (at === undefined ? client.ask(...args) : client.askAt(at, ...args)).catch(String);
     await vi.runAllTimersAsync();
     return (await answer).replace(/, \d+ ms/, '');
   };
@@ -63,4 +68,39 @@ it.each([
   ],
 ] as const)('says why no answer comes from %j', async (nodes, reason) => {
   expect(await clientOf(nodes)()).toMatch(reason);
+});
+
+it('finds the node that answers, wherever the others redirect to', async () => {
+  const other = fc.constantFrom('silent', ...[-1, 0, 1, 2].map(redirectTo));
+  await fc.assert(
+    fc.asyncProperty(fc.tuple(other, other, other), fc.nat(2), async (others, server) => {
+      expect(await clientOf(others.with(server, SOLD))()).toMatch(/^sold 1/);
+    }),
+  );
+});
+
+const none = () => {};
+const cutOff =
+  (...ids: number[]) =>
+  (faults: Faults) => {
+    for (const id of ids) faults.cutOff([id]);
+  };
+
+it.each([
+  [SOLD, cutOff(2), 'sold 1   (node 2)'],
+  ['silent', cutOff(2), 'No answer: node 2 reaches 1 of 3 nodes, and a quorum is 2.'],
+  ['silent', ({ paused }) => paused.add(2), 'No answer: node 2 is paused. Try: resume 2'],
+  ['silent', none, 'No answer: node 2 got the request, but emitted no answer to it.'],
+  [redirectTo(0), none, 'No answer: node 2 redirected to node 0.'],
+  ['down', none, 'Not sent: node 2 is down. Try: start 2'],
+])('asks only one node, which is %j', async (node, addFaults, text) => {
+  expect((await clientOf([SOLD, SOLD, node], addFaults)(2)).split('\n')[0]).toBe(text);
+});
+
+it.each([
+  [cutOff(1, 2), /^No answer: no side .* Try: heal/],
+  [({ paused }) => paused.add(0).add(1), /^No answer: only 1 of 3 nodes is running.* Try: resume all/],
+  [cutOff(2), /^CommandError.* nodes 0 and 1 got the request.*node 2 reached no quorum/s],
+])('blames only silent nodes that have a quorum (%#)', async (addFaults, reason) => {
+  expect(await clientOf(['silent', 'silent', 'silent'], addFaults)()).toMatch(reason);
 });

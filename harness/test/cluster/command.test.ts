@@ -50,6 +50,11 @@ describe("with a lab's words", () => {
     ['order tea', 'takes ITEM COUNT'],
     ['order tea 99999999999999999', 'too large'],
     ['constructor', 'Unknown command'],
+    ['partition 0 7', 'Unknown node "7"'],
+    ['partition leader 0', 'either the ids of nodes, or only "leader"'],
+    ['heal 2', 'ends the whole partition'],
+    ['at 2 status', 'one node, and then one of: order'],
+    ['at 0,1 order tea 2', 'requires one node'],
     ['kill2', 'Did you mean: kill 2'],
     ['kill node 2', 'Did you mean 2?'],
     ['kill laeder', 'Did you mean leader?'],
@@ -71,6 +76,19 @@ describe("with a lab's words", () => {
     expect(warnings).toEqual([expect.stringContaining(warning)]);
   });
 
+  it.each([
+    ['partition 1, 0 1', { type: 'partition', nodes: [0, 1] }],
+    ['pause leader', { type: 'pause', nodes: 'leader' }],
+    ['at 2 order tea 3', { type: 'word', at: [2], args: ['tea', '3'] }],
+  ])('%s names its nodes', (line, command) => {
+    expect(parseCommand(line, NODES, SHOP)).toMatchObject(command);
+  });
+
+  it("the lab's own word `pause` keeps its meaning", () => {
+    const lab = { words: { pause: SHOP.words.order } };
+    expect(parseCommand('pause tea 2', NODES, lab)).toMatchObject({ type: 'word' });
+  });
+
   it('JSON may have any values, and fields of its own', () => {
     const request = { type: 'order', seq: 1, cart: { item: '', count: -1 }, note: 1 };
     expect(parseCommand(`request 0 ${JSON.stringify(request)}`, NODES, SHOP)).toMatchObject({ request });
@@ -80,6 +98,8 @@ describe("with a lab's words", () => {
     ['or', ['order ']],
     ['sta', ['status ', 'start ']],
     ['kill l', ['leader ']],
+    ['at 2 ', ['order ']],
+    ['at 2 order m', ['milk ']],
     ['order m', ['milk ']],
     ['order milk ', []],
   ])('"%s" is completed', (line, expected) => {

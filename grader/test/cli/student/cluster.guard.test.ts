@@ -88,6 +88,47 @@ it('reports the first wrong step', async () => {
   expect(exitCode).toBe(1);
 });
 
+it('keeps a restarted node cut off, stops a paused one, and records both', async () => {
+  const trusts = (node: string, leader: number) => `until ${node} {"type": "trust", "leader": ${leader}}`;
+  const commands = [
+    ...['partition 0', 'kill 0', 'start 0', trusts('0', 0), 'heal', trusts('all', 2)],
+    ...['pause 2', trusts('0', 1), 'resume 2', trusts('all', 2), 'pause all'],
+  ];
+  const { stdout, exitCode } = await cluster('lab3', commands, '--solution');
+  expect(exitCode, stdout).toBe(0);
+  const file = readFileSync(join(home, '.lab', 'cluster-lab3.json'), 'utf8');
+  const { steps } = ClusterRecording.parse(JSON.parse(file)).trace;
+  const restart = steps.findIndex(({ event }) => event.again);
+  const timeout = steps.slice(restart).find(({ node, event }) => node === 0 && event.type === 'timer');
+  expect(timeout.effects.flatMap(({ fate }) => fate ?? [])).toEqual(['sent', 'cut', 'cut']);
+  expect(steps.map(({ event }) => event.change?.type ?? event.type).join()).toMatch(
+    /partition.*heal.*pause.*resume/,
+  );
+});
+
+it.each([5, 6])('blames only the stale read of Lab %i after pauses and a partition', async (lab) => {
+  const impl = copySolution(home, lab);
+  const bank = lab === 5 ? 'this.state.bank' : "this.machine['bank']";
+  const fromMemory = `  override onRequest(client: NodeId, request: Request): void {
+    if (request.transaction.type !== 'balance') return this.order(client, request);
+    this.env.emit({ ...request, type: 'reply', result: ${bank}.execute(request.account, request.transaction) });
+  }
+
+  order(`;
+  replaceIn(impl, 'replica.ts', '  override onRequest(', fromMemory);
+  const commands = [
+    'pause leader',
+    'deposit bob 5',
+    'resume all',
+    'partition 2',
+    'deposit ann 50',
+    'at 2 balance ann',
+  ];
+  const { stdout, exitCode } = await cluster(`lab${lab}`, commands, '--impl', impl);
+  expect(stdout).toMatch(/First wrong step: .* node 2 answered that ann has 0; expected 50/);
+  expect(exitCode).toBe(1);
+});
+
 it('reports where a node threw', async () => {
   const impl = brokenPaxos('    this.election.onStart();', "    throw new Error('mine');");
   const { stdout, exitCode } = await cluster('lab4', ['stop'], '--impl', impl);
