@@ -17,7 +17,7 @@ const TYPES: readonly string[] = ['deposit', 'withdrawal', 'transfer', 'balance'
 const BUDGET = 200_000;
 
 /**
- * Judges each answer to a `balance` in a cluster. A read needs no place in the log, so no other rule sees a stale one.
+ * Judges each answer to a `balance` in a cluster, by whether the requests and answers so far are linearizable.
  * The order of the steps stands for their times, because the clocks of processes can differ.
  */
 export class FreshReads extends Ledger implements Monitor {

@@ -75,7 +75,8 @@ function consoleOf(cluster: ClusterView): LabConsole {
 export default defineCluster<Lab5>({
   nodes: 5,
   node: (student, env, facts) => makeNode(student, env, MS, facts),
-  monitors: (_nodes, cluster) => [monitorOf(cluster), new FreshReads('5.22')],
+  // Both can notice a stale read, and the first names the balances.
+  monitors: (_nodes, cluster) => [new FreshReads('5.22'), monitorOf(cluster)],
   console: consoleOf,
   load: {
     node: (student, env) => new student.Replica(env, new HeartbeatElection(env, MS), MS, env.nodes),

@@ -39,7 +39,7 @@ function withoutTiming(lines: readonly string[], lab: number): string[] {
 
 /** The console erases its prompt before it prints. */
 function onScreen(line: string): string {
-  return stripVTControlCharacters(line.split('\x1b[0J').at(-1)).trimEnd();
+  return stripVTControlCharacters(line.split('\x1b[0J').at(-1)).trim();
 }
 
 /** The solution without its optional stage. In Lab 5, it also takes all nodes for replicas, as the required checks allow. */
