@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { NotExamined, type Outcome } from 'harness/runtime';
 import type { Recording } from 'harness/trace';
 import type { ExpectedCheck, Lab } from '../course/catalogue.ts';
@@ -7,6 +6,7 @@ import type { Course } from '../course/policy/course.ts';
 import { passTermsOf } from '../course/policy/pass-mark.ts';
 import { DEFAULT_SEARCH_FACTOR, searchFactorOf } from '../course/policy/search-factor.ts';
 import { TOOL } from '../course/tool.ts';
+import { sha256 } from '../files/hash.ts';
 import { readStudentFiles } from '../submissions/student-files.ts';
 import { UsageError } from '../usage-error.ts';
 import { examine } from './examine.ts';
@@ -98,7 +98,7 @@ export async function judgeSubmission(
         folder: options.folder,
         files: submission.files.map(({ path, text }) => ({
           path,
-          sha256: createHash('sha256').update(text).digest('hex'),
+          sha256: sha256(text),
         })),
         outside: [...submission.outside],
       },

@@ -6,6 +6,7 @@ import type { DatedCourse } from '../../../course/policy/course.ts';
 import { plainTime } from '../../../course/policy/dates.ts';
 import { byLabNumber, labName } from '../../../course/policy/lab-id.ts';
 import { dependsOnEarlierLabs } from '../../../course/policy/late-rule.ts';
+import { type Fields, isFields } from '../../../files/formats/fields.ts';
 
 export interface RuleChange {
   /** Such as `lastDay`, `slipDays, free` or `labs, lab3, deadline`. */
@@ -13,8 +14,6 @@ export interface RuleChange {
   readonly from?: unknown;
   readonly to?: unknown;
 }
-
-type Tree = Readonly<Record<string, unknown>>;
 
 const DEFAULTS = {
   safetyLimit: false,
@@ -39,29 +38,25 @@ const UNTOLD = [
 /** These decide the lab part, but no single lab. */
 const OF_LAB_PART = ['weight', 'oralExamRequired'];
 
-function isTree(value: unknown): value is Tree {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
-function treeOf({ $schema: _, ...course }: DatedCourse): Tree {
+function treeOf({ $schema: _, ...course }: DatedCourse): Fields {
   return { ...course, labs: Object.fromEntries(course.labs.map((lab) => [lab.id, lab])) };
 }
 
 export function changesBetween(old: DatedCourse, next: DatedCourse): RuleChange[] {
   const compare = (path: readonly string[], from: unknown, to: unknown): RuleChange[] => {
     if (isDeepStrictEqual(from, to)) return [];
-    if (!isTree(from) || !isTree(to)) return [{ path, from, to }];
+    if (!isFields(from) || !isFields(to)) return [{ path, from, to }];
     return Object.keys({ ...from, ...to }).flatMap((key) => compare([...path, key], from[key], to[key]));
   };
   return compare([], { ...DEFAULTS, ...treeOf(old) }, { ...DEFAULTS, ...treeOf(next) });
 }
 
 /** The contents of course.json after some changes. They may be invalid without the others. */
-export function withChanges(course: DatedCourse, changes: readonly RuleChange[]): Tree {
+export function withChanges(course: DatedCourse, changes: readonly RuleChange[]): Fields {
   const set = (tree: unknown, [key, ...rest]: readonly string[], value: unknown): unknown =>
-    key !== undefined && isTree(tree) ? { ...tree, [key]: set(tree[key], rest, value) } : value;
-  const changed = changes.reduce((tree, { path, to }) => set(tree, path, to) as Tree, treeOf(course));
-  const labs = Object.entries(changed.labs as Tree);
+    key !== undefined && isFields(tree) ? { ...tree, [key]: set(tree[key], rest, value) } : value;
+  const changed = changes.reduce((tree, { path, to }) => set(tree, path, to) as Fields, treeOf(course));
+  const labs = Object.entries(changed.labs as Fields);
   if (labs.length > course.labs.length) labs.sort(([a], [b]) => byLabNumber(a, b));
   return { ...changed, labs: labs.flatMap(([, lab]) => lab ?? []) };
 }
