@@ -53,8 +53,11 @@ describe.each([3, 4, 5, 6].map(readLab))('the handout of $manifest.id', (lab) =>
   it('shows all of its pictures, those of a stage in its section', () => {
     const files = readdirSync(join(place, 'pictures'));
     expect(handout.match(/(?<=^!\[.+\]\(pictures\/)[^)]+/gm).sort()).toEqual(files.sort());
-    const shown = stages.filter((stage, i) => sections[i].includes(`(pictures/${stage.id}.svg)`));
-    expect(shown.map((stage) => stage.id)).toEqual(Object.keys(readPlan(lab).pictures));
+    const shown = stages.flatMap(
+      (stage, i) =>
+        sections[i].match(new RegExp(`(?<=\\(pictures/)${stage.id}(-[\\w-]+)?(?=\\.svg\\))`, 'g')) ?? [],
+    );
+    expect(shown).toEqual(Object.keys(readPlan(lab).pictures));
     for (const file of files) {
       const svg = readFileSync(join(place, 'pictures', file), 'utf8');
       expect(svg).toContain('xmlns="http://www.w3.org/2000/svg"');

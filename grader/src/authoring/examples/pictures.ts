@@ -26,7 +26,7 @@ export async function drawPictures(
   only?: readonly string[],
 ): Promise<Outdated[]> {
   const stages = Object.keys(plan.pictures).filter((stage) => only?.includes(stage) ?? true);
-  const unknown = stages.find((stage) => !lab.manifest.stages?.some(({ id }) => id === stage));
+  const unknown = stages.find((stage) => !lab.manifest.stages?.some(({ id }) => isPictureOf(id, stage)));
   if (unknown !== undefined) throw invalid(lab, unknown, 'lab.ts has no such stage. Correct or remove it.');
   const outcomes = await playCorrectRuns(
     lab,
@@ -48,6 +48,11 @@ export async function drawPictures(
       );
     return { path, text };
   });
+}
+
+/** A picture has the name of its stage. Further ones add a suffix, as in `retries-timeout`. */
+function isPictureOf(stage: string, name: string): boolean {
+  return name === stage || name.startsWith(`${stage}-`);
 }
 
 function pictureOf(lab: Lab, { words, pictures }: Plan, stage: string, trace: Trace): Picture {

@@ -43,9 +43,9 @@ export async function handoutTree(root: string, labs: readonly Lab[]): Promise<T
       `labs/${lab.manifest.folder}/README.md`,
       readLabOf(undefined, labNumber(lab.manifest.id)),
     ];
+    for (const picture of droppedPictures(text(path), whole, lab)) tree.delete(picture);
     // Without the hidden checks, only the authors know the points of a stage.
     if (lab.staff || lab.hash !== whole.hash) set(path, stagedText(text(path), whole, lab));
-    for (const picture of droppedPictures(text(path), whole, lab)) tree.delete(picture);
     if (tree.has(ruleExamplesPath(lab)))
       set(ruleExamplesPath(lab), formatRuleExamples(readRuleExamples(lab, root)));
   }

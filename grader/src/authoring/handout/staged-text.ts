@@ -5,6 +5,7 @@ type Stages = NonNullable<Lab['manifest']['stages']>;
 
 const STAGE_HEADING = /^## Stage (\d+)\b/;
 const STAGE_TABLE = /^(\| stage \|.* points \|\n.*\n)((?:\|.*\n)+)/m;
+const PICTURE = /(?<=\]\()pictures\/[\w-]+\.svg/g;
 const REQUIREMENT = /^ *[-*] \*\*(\d{1,3}\.\d+)\*\* .*\n(?:(?! *[-*] |\s*\n).+\n)*/gm;
 
 /**
@@ -40,11 +41,12 @@ export function stagedText(handout: string, whole: Lab, lab: Lab): string {
     .replace(/^## Demonstration\n/m, (heading) => heading + demonstrationNote(whole, dropped));
 }
 
-/** The paths of the dropped stages' pictures, except those that the students' `handout` still shows. */
+/** The paths of the dropped stages' pictures, except those that students still see. `handout` is that of `whole`. */
 export function droppedPictures(handout: string, whole: Lab, lab: Lab): string[] {
-  return droppedStages(whole, lab)
-    .map(({ id }) => `pictures/${id}.svg`)
-    .filter((path) => !handout.includes(path))
+  const staged = stagedText(handout, whole, lab);
+  const named = droppedStages(whole, lab).map(({ id }) => `pictures/${id}.svg`);
+  return [...new Set([...(handout.match(PICTURE) ?? []), ...named])]
+    .filter((path) => !staged.includes(path))
     .map((path) => `labs/${lab.manifest.folder}/${path}`);
 }
 
