@@ -20,6 +20,20 @@ labTest('picture-replication', () => {
   raft.heartbeat(0, [1, 2]);
 });
 
+labTest('picture-replication-repair', () => {
+  const raft = new Script({ shownSteps: 60 });
+  raft.elect(0, [1, 2]);
+  raft.deposit(0, [1, 2], 5);
+  raft.heartbeat(0, [1, 2]);
+  raft.deposit(0, [], 1);
+  raft.elect(2, [1]);
+  raft.deposit(2, [1], 7);
+  // Only a leader that wins with entry 2 in its log has to back up.
+  raft.run.crash(2);
+  raft.elect(1, [0]);
+  raft.heartbeat(1, [0]);
+});
+
 labTest('picture-persistence', () => {
   const raft = new Script();
   raft.elect(0, [1, 2]);
