@@ -3,6 +3,7 @@ import { givenScore, scoreOf } from '../../course/policy/grades/grades.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
+import { counted } from '../../plain-text.ts';
 import { listFindings } from '../gradebook/attention/list.ts';
 import { hasPassed } from '../gradebook/scores/verdict.ts';
 import { type LabEntry, labsOf, type OwnerEntry, type Term } from '../gradebook/term.ts';
@@ -34,7 +35,7 @@ export function labPage(view: View, lab: LabEntry): Page {
   const { term } = view;
   const statistics = labStatistics(term, lab.id);
   const number = labNumber(lab.id);
-  const owners = lab.work === 'group' ? 'groups' : 'students';
+  const owners = counted(lab.owners.length, lab.work === 'group' ? 'group' : 'student');
   const submitted = lab.owners.filter(({ work }) => work.submissions.length > 0).length;
   return {
     title: `Lab ${number}`,
@@ -50,8 +51,7 @@ export function labPage(view: View, lab: LabEntry): Page {
               <PolicyLink view={view} path={policyOfLab(view, lab.id, 'deadline')}>
                 {plainTime(lab.deadline)}
               </PolicyLink>{' '}
-              · {submitted} of {lab.owners.length} {owners} submitted ·{' '}
-              <Released view={view} release={lab.release} />
+              · {submitted} of {owners} submitted · <Released view={view} release={lab.release} />
             </p>
           </div>
           <ReleaseForm view={view} lab={lab} />

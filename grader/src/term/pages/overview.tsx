@@ -2,7 +2,7 @@ import { freeDaysLeft, givenScore } from '../../course/policy/grades/grades.ts';
 import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
-import { plainText } from '../../plain-text.ts';
+import { counted, plainText } from '../../plain-text.ts';
 import { listFindings } from '../gradebook/attention/list.ts';
 import { labsOf, type StudentEntry, type StudentLabEntry } from '../gradebook/term.ts';
 import { lastChances } from '../status/at-risk.ts';
@@ -50,7 +50,7 @@ export function overviewPage(view: View): Page {
       <>
         <h1>Overview</h1>
         <p class="soft">
-          {students.length} students · {passed} passed the lab part · mean lab grade{' '}
+          {counted(students.length, 'student')} · {passed} passed the lab part · mean lab grade{' '}
           {mean(scores)?.toFixed2() ?? '–'}, median {median(scores)?.toFixed2() ?? '–'}
         </p>
         <LastRun failure={readRuns(term.book.folder).failure} />
