@@ -1,7 +1,7 @@
-// Staff: `node grader/bin/screenshots.mjs [runs|term]` takes the screenshots for docs/ from the demo and a synthetic term. Needs Chromium.
+// Staff: `node grader/bin/screenshots.mjs [runs|term|exam]` takes the screenshots for docs/ from the demo and synthetic terms. Needs Chromium.
 
 import { spawn, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -12,7 +12,6 @@ import { gfm, gfmHtml } from 'micromark-extension-gfm';
 import { chromium } from 'playwright-core';
 import { root } from './build.mjs';
 
-const PROGRAM = join(root, 'grader', 'bin', 'run.mjs');
 const INTO = join(root, 'docs', 'pictures');
 /** The pictures are public, and the excerpt of the demo's bug gives no task away. */
 const MUTANT = JSON.parse(
@@ -22,15 +21,18 @@ const MUTANT = JSON.parse(
 const MARKDOWN_STYLE = `body{font:16px/1.5 system-ui;margin:28px}table{border-collapse:collapse}td,th{border:1px solid #ccc;padding:4px 12px}
 pre{background:#f5f6f8;padding:16px;overflow:auto;font-size:85%}code{font-size:inherit}img{max-width:100%}`;
 const [only] = process.argv.slice(2);
-if (![undefined, 'runs', 'term'].includes(only)) {
-  console.error(`Unknown argument: ${only}. Use runs, term, or none for both.`);
+if (![undefined, 'runs', 'term', 'exam'].includes(only)) {
+  console.error(`Unknown argument: ${only}. Use runs, term, exam, or none for all.`);
   process.exit(2);
 }
 const home = mkdtempSync(join(tmpdir(), 'lab-screenshots-'));
+/** How commands run: for the course in this checkout, or for one that has only the sample lab of `new-lab`. */
+const OUR_COURSE = { program: join(root, 'grader', 'bin', 'run.mjs'), cwd: home };
+const SAMPLE_COURSE = { program: join(root, 'grader', 'bin', 'ds-labs.mjs'), cwd: join(home, 'course') };
 
 /** Starts a command that serves pages. Returns its address and a function that stops it. */
-function serve(...args) {
-  const child = spawn(process.execPath, [PROGRAM, ...args], { cwd: home });
+function serve({ program, cwd }, ...args) {
+  const child = spawn(process.execPath, [program, ...args], { cwd });
   return new Promise((resolve, reject) => {
     let printed = '';
     child.stdout.on('data', (text) => {
@@ -56,12 +58,8 @@ async function shoot(name, url, { width = 1280, height = 860 }, act = async () =
   console.log(`docs/pictures/${name}.png`);
 }
 
-function blur(elements) {
-  for (const { style } of elements) style.filter = 'blur(5px)';
-}
-
-function run(...words) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [PROGRAM, ...words], { cwd: home });
+function run({ program, cwd }, ...words) {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [program, ...words], { cwd });
   // Exit code 1 means that something needs attention, which the term is meant to show.
   if (status !== 0 && status !== 1) throw new Error(`${words.join(' ')} failed: ${stdout}${stderr}`);
   return String(stdout);
@@ -83,18 +81,18 @@ async function loadPicturedTerm() {
 }
 
 async function shootRuns() {
-  const [, demo] = /browser: +(.*)/.exec(run('demo'));
+  const [, demo] = /browser: +(.*)/.exec(run(OUR_COURSE, 'demo'));
   await shoot('wrong-step', pathToFileURL(demo).href, { width: 1140 }, async (page) => {
     // The details of a step show what to store, which is a task.
     await page.addStyleTag({ content: '.side,.states,.replay{display:none}' });
     const { y, height } = await page.locator('.explained').boundingBox();
     await page.setViewportSize({ width: 1140, height: Math.ceil(y + height) });
   });
-  run('lab4', '--example');
+  run(OUR_COURSE, 'lab4', '--example');
   const example = pathToFileURL(join(home, '.lab', 'lab4-example.html')).href;
   // The step in which the new leader starts a round.
   await shoot('../for-students/run', `${example}#18`, {});
-  run('lab5', '--example');
+  run(OUR_COURSE, 'lab5', '--example');
   await shoot(
     '../for-students/lab5',
     pathToFileURL(join(home, '.lab', 'lab5-example.html')).href,
@@ -107,20 +105,18 @@ async function shootRuns() {
 }
 
 /** Ends the picture just below an element. */
-async function endBelow(page, selector) {
+async function endBelow(page, selector, margin = 16) {
   const bottom = await page.locator(selector).evaluate((one) => one.getBoundingClientRect().bottom + scrollY);
-  await page.setViewportSize({ ...page.viewportSize(), height: Math.ceil(bottom) + 16 });
+  await page.setViewportSize({ ...page.viewportSize(), height: Math.ceil(bottom) + margin });
 }
 
 async function shootReport(address) {
   const lab = `${address}report/labs/lab4.html`;
-  await shoot('overview', `${address}report/index.html`, {}, (page) => endBelow(page, '#students'));
   await shoot('report', lab, {}, (page) => endBelow(page, '#owners'));
-  await shoot('submission', lab, { height: 666 }, async (page) => {
+  await shoot('submission', lab, {}, async (page) => {
     await page.locator('#owners').getByRole('link', { name: 'group-01' }).click();
     await page.waitForURL(/submissions/);
-    // What to store is a task.
-    await page.locator('.calls span', { hasText: ' put ' }).evaluateAll(blur);
+    await endBelow(page, '.failure svg >> nth=0', 6);
   });
   await shoot('student', `${address}report/index.html`, {}, async (page) => {
     await page.locator('#students').getByRole('link', { name: /Cleo/i }).first().click();
@@ -129,18 +125,34 @@ async function shootReport(address) {
   });
 }
 
-async function shootExam(address) {
-  await shoot('oral-exam', address, { width: 1366, height: 768 }, async (page) => {
-    await page.getByRole('link', { name: 'Hold an exam' }).click();
-    await page.locator('tr', { hasText: 'group-02' }).getByRole('link').first().click();
-    await page.getByRole('button', { name: 'Prepare the questions' }).click({ timeout: 300_000 });
-    await page.getByRole('button', { name: /^Start/ }).click({ timeout: 300_000 });
-    const student = await browser.newPage();
-    await student.goto(await page.getByText('Open the student’s window').getAttribute('href'));
-    await page.getByRole('button', { name: /^Right/ }).waitFor();
-    // The group's code is a solution.
-    await page.locator('.files > *, code:has-text(";")').evaluateAll(blur);
-  });
+async function openQuestion(page) {
+  await page.getByRole('link', { name: 'Hold an exam' }).click();
+  await page.locator('tr', { hasText: 'Cleo' }).getByRole('link').first().click();
+  await page.getByRole('button', { name: /^Start/ }).click();
+  const student = await browser.newPage();
+  await student.goto(await page.getByText('Open the student’s window').getAttribute('href'));
+  await page.getByText('Why is this line needed?').first().click();
+  await page.getByRole('heading', { name: /line/ }).first().waitFor();
+}
+
+/** An exam shows a whole solution and its answers. The sample lab's solution comes with the tool, so it is no secret. */
+async function shootExam() {
+  const { cwd } = SAMPLE_COURSE;
+  // The jail can run as another user.
+  chmodSync(home, 0o755);
+  cpSync(join(root, 'labs', 'course.json'), join(cwd, 'labs', 'course.json'));
+  run(SAMPLE_COURSE, 'new-lab', 'lab12-broadcast');
+  process.env.LABS_PRIVATE = join(home, 'exam-term');
+  const { createExamTerm } = await loadPicturedTerm();
+  createExamTerm(process.env.LABS_PRIVATE, join(cwd, 'solutions-private', 'lab12-broadcast', 'solution'));
+  run(SAMPLE_COURSE, 'grade', 'batch');
+  run(SAMPLE_COURSE, 'oral');
+  const report = await serve(SAMPLE_COURSE, 'report', '--serve', '--by', 'Tove');
+  try {
+    await shoot('oral-exam', report.address, { width: 1366, height: 768 }, openQuestion);
+  } finally {
+    report.stop();
+  }
 }
 
 async function shootTerm() {
@@ -150,15 +162,16 @@ async function shootTerm() {
   process.env.LABS_PRIVATE = term;
   const { createPicturedTerm, picturedFeedback } = await loadPicturedTerm();
   createPicturedTerm(term, MUTANT);
-  run('grade', 'batch');
-  const report = await serve('report', '--serve', '--by', 'Tove');
+  run(OUR_COURSE, 'grade', 'batch');
+  const report = await serve(OUR_COURSE, 'report', '--serve', '--by', 'Tove');
   try {
+    // After the release, these pages would show today's date in a term of 2020.
     await shootReport(report.address);
-    await shootExam(report.address);
+    run(OUR_COURSE, 'release', '--lab', '4', '--by', 'Tove');
+    await shoot('overview', `${report.address}report/index.html`, {}, (page) => endBelow(page, '#students'));
   } finally {
     report.stop();
   }
-  run('report', 'release', '--lab', '4', '--by', 'Tove');
   const pages = picturedFeedback(term);
   const html = micromark(pages.get('lab4.md'), {
     allowDangerousHtml: true,
@@ -177,8 +190,9 @@ async function shootTerm() {
 
 try {
   mkdirSync(INTO, { recursive: true });
-  if (only !== 'term') await shootRuns();
-  if (only !== 'runs') await shootTerm();
+  for (const [name, shootAll] of Object.entries({ runs: shootRuns, term: shootTerm, exam: shootExam })) {
+    if (only === undefined || only === name) await shootAll();
+  }
 } finally {
   await browser.close();
   rmSync(home, { recursive: true, force: true });

@@ -1,6 +1,6 @@
-/** The term in the screenshots of docs/. It has only the submissions that they show, so it is graded quickly. */
+/** The terms in the screenshots of docs/. They have only the pictured submissions, so they are graded quickly. */
 
-import { rmSync } from 'node:fs';
+import { cpSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
 import { mutated, readMutants, readReference } from '../src/authoring/lab/mutants.ts';
@@ -9,6 +9,7 @@ import { readCourseHere } from '../src/course/course-here.ts';
 import { feedbackPages } from '../src/platforms/github/feedback-pages.ts';
 import { readBook } from '../src/term/gradebook/book/book.ts';
 import { readPolicy } from '../src/term/gradebook/tables/policy.ts';
+import { recordSeen } from '../src/term/gradebook/tables/seen.ts';
 import { termOf } from '../src/term/gradebook/term.ts';
 import { termCourse } from './course.ts';
 import { type PlannedPush, planTerm } from './plan.ts';
@@ -21,8 +22,13 @@ const SIZE = { students: 8, groups: 4, seed: 0 };
 export function createPicturedTerm(folder: string, mutant: string): void {
   const lab = readLab(4);
   const sampled = termLab(lab);
-  const whole = termCourse(readCourseHere());
-  const course = { ...whole, labs: whole.labs.filter(({ id }) => id === sampled.id) };
+  // Without oral exams, the pages have no empty column for them.
+  const { oralExam: _, ...whole } = termCourse(readCourseHere());
+  const course = {
+    ...whole,
+    oralExamRequired: false,
+    labs: whole.labs.filter(({ id }) => id === sampled.id),
+  };
   const [flawed] = readMutants(lab)
     .filter(({ name }) => name === mutant)
     .map((one): Sample => ({ name: one.name, kind: 'flawed', files: mutated(readReference(lab), one) }));
@@ -45,8 +51,34 @@ export function createPicturedTerm(folder: string, mutant: string): void {
     { ...push(3, good[2], '2020-03-19T17:53Z'), timeSource: 'commit-unverified' },
   ];
   createTerm(folder, course, [sampled], SIZE, { students, groups, pushes });
-  // The demo's decisions are about a course with five labs.
-  for (const table of ['extensions', 'exemptions', 'adjustments']) rmSync(join(folder, `${table}.csv`));
+  // The demo's decisions and marks are about a course with five labs.
+  for (const table of ['extensions', 'exemptions', 'adjustments', 'marks'])
+    rmSync(join(folder, `${table}.csv`));
+  recordSeen(
+    folder,
+    pushes.map(({ owner }) => ({ lab: sampled.id, what: 'github', owner, at: '2020-04-23T04:00:00Z' })),
+  );
+}
+
+/** Creates a term without results, in which one student submits the folder `solution` for Lab 12. */
+export function createExamTerm(folder: string, solution: string): void {
+  const course = termCourse(readCourseHere());
+  const lab = {
+    id: 'lab12',
+    title: 'Broadcast',
+    work: 'individual',
+    grading: 'points',
+    weight: 1,
+    hours: [2, 4],
+    deadline: course.lastDay,
+  };
+  cpSync(solution, join(folder, 'cleo'), { recursive: true });
+  writeFileSync(join(folder, 'course.json'), JSON.stringify({ ...course, labs: [lab] }));
+  writeFileSync(join(folder, 'roster.csv'), 'name,studentId,login,email\nCleo Ruud,240027,cleo,\n');
+  writeFileSync(
+    join(folder, 'submissions.csv'),
+    'lab,owner,repository,commit,submittedAt,timeSource,sequence\nlab12,cleo,cleo,,2020-03-19T12:00:00Z,staff,0\n',
+  );
 }
 
 /** The released feedback of the first group that has a picture of a failure, by path. */
