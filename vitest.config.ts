@@ -69,7 +69,7 @@ export default defineConfig({
     maxWorkers: 4,
     execArgv: V8_OPTIONS,
     sequence: { sequencer: LongestFirst },
-    // These stop a test that hangs. No test depends on how fast the machine is.
+    // These stop a test that hangs. Audits take longer, and set their own limit.
     testTimeout: 900_000,
     hookTimeout: 900_000,
     // Without isolation, test files share their worker processes, and each module is loaded once. Workers are only kept

@@ -50,7 +50,6 @@ const NOT_RUN: readonly (readonly [RegExp, string])[] = [
   [/--cluster --load$/, 'takes a minute, and load.audit.test.ts runs it'],
   [/ bench -- loops$/, 'takes minutes, and endless-loops.guard.test.ts runs its loops'],
   [/ bench -- check --against /, 'needs a second checkout'],
-  [/ bench -- linearizability$/, 'measures recorded histories that are not in this repository'],
 ];
 
 /** Real values for placeholders, and changes to commands that take long, wait for an answer, or use a fixed port. */
