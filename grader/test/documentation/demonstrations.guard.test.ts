@@ -13,7 +13,7 @@ const TIME = /^ *\d+\.\d+ s {2}/;
 /** Indications arrive at any time. `status` shows where they lead. */
 const IGNORED = /^ *(\d+\.\d+ s {2}node \d:|…|Try: |Type help |>|$)/;
 /** Only stops a cluster that never settles. */
-const MAX_POLLS = 1000;
+const MAX_POLLS = { status: 1000, at: 50 };
 
 function demonstrationOf(lab: number): { command: string; output: string[] }[] {
   const handout = readFileSync(join(root, 'labs', readLab(lab).manifest.folder, 'README.md'), 'utf8');
@@ -102,8 +102,8 @@ it.each([3, 4, 5, 6])(
       const expected = withoutTiming(step.output, lab);
       let printed = await type(command, expected.length);
       // Nodes hear of a leader or a decision later than the console.
-      const canRepeat = /^(status|at )/.test(command);
-      for (let i = 0; canRepeat && String(printed) !== String(expected) && i < MAX_POLLS; i++)
+      const maxPolls = MAX_POLLS[command.split(' ')[0]] ?? 0;
+      for (let i = 0; String(printed) !== String(expected) && i < maxPolls; i++)
         printed = await type(`wait 100\n${command}`, expected.length);
       expect(printed, command).toEqual(expected);
     }

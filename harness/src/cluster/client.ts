@@ -37,7 +37,9 @@ export class Client {
     const pending = await this.#sendAndWait(request, route, () => state.outage, maxMs, signal);
     this.#server = pending.answer?.node;
     const text = pending.formatAnswer() ?? noAnswer(word, state.outage ?? pending.formatReactions());
-    if (pending.answer !== undefined || state.outage !== undefined || signal.aborted) return text;
+    // A quorum may not be enough: new members can need their state from a node that is paused or cut off.
+    const isDue = state.outage === undefined && !state.faults.isAny && !signal.aborted;
+    if (pending.answer !== undefined || !isDue) return text;
     throw new CommandError(text);
   }
 
@@ -49,7 +51,12 @@ export class Client {
     maxMs: number,
     signal: AbortSignal,
   ): Promise<string> {
-    const outage = (): string | undefined => this.#state.outageAt(node);
+    const outage = (): string | undefined => {
+      const leader = this.#state.leaderOf(node) ?? node;
+      return (
+        this.#state.outageAt(node) ?? (leader === node ? undefined : `node ${node} follows node ${leader}.`)
+      );
+    };
     if (!this.#state.isUp(node)) return `Not sent: ${outage()}`;
 
     const request = this.#requestOf(word, args);
@@ -59,7 +66,9 @@ export class Client {
   }
 
   #requestOf(word: ConsoleWord, args: readonly string[]): TypedJson {
+    // A read starts anew, because a late answer to the earlier one may be stale by now.
     const isRetry =
+      !word.isRead &&
       this.#unanswered !== undefined &&
       this.#unanswered === JSON.stringify(word.request(args, CLIENT, this.#requestCount));
     if (!isRetry) this.#requestCount++;

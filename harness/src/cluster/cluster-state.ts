@@ -41,9 +41,9 @@ export class ClusterState implements ClusterView {
   /** The running node that believes that it leads. Of several, the one that reaches the most followers. */
   get leader(): NodeId | undefined {
     const followerCount = (leader: NodeId): number =>
-      this.#reachedBy(leader).filter((id) => this.#leaderOf(id) === leader).length;
+      this.#reachedBy(leader).filter((id) => this.leaderOf(id) === leader).length;
     return this.members
-      .filter((id) => this.isRunning(id) && this.#leaderOf(id) === id)
+      .filter((id) => this.isRunning(id) && this.leaderOf(id) === id)
       .sort((a, b) => followerCount(b) - followerCount(a))[0];
   }
 
@@ -153,12 +153,12 @@ export class ClusterState implements ClusterView {
 
   #roleOf(id: NodeId): string | undefined {
     if (this.lab.leaderOf === undefined) return undefined;
-    const leader = this.#leaderOf(id);
+    const leader = this.leaderOf(id);
     if (leader === undefined) return 'no leader';
     return leader === id ? 'leads    ' : `follows ${leader}`;
   }
 
-  #leaderOf(node: NodeId): NodeId | undefined {
+  leaderOf(node: NodeId): NodeId | undefined {
     const leader = this.lab.leaderOf?.(node);
     return this.nodes.find((id) => id === leader);
   }

@@ -158,7 +158,7 @@ function parseTargets(name: string, text: string, nodes: readonly NodeId[], lab:
   const words = targetsOf(name, lab);
   if (words.includes(text)) return text === 'leader' ? text : nodes;
   const typed = /^\d+([\s,]+\d+)*$/.test(text) ? text.split(/[\s,]+/) : [text];
-  if (words.some((word) => text.split(/[\s,]+/).includes(word)))
+  if (words.length > 0 && /\b(leader|all)\b/.test(text))
     throw new CommandError(`\`${name}\` takes either the ids of nodes, or only "${words.join('" or "')}".`);
   const ids = typed.map((one) => parseNode(one, nodes, words));
   return nodes.filter((id) => ids.includes(id));

@@ -15,6 +15,10 @@ export class Faults {
     return this.#sides.size > 0;
   }
 
+  get isAny(): boolean {
+    return this.isPartitioned || this.paused.size > 0;
+  }
+
   get groups(): NodeId[][] {
     const sides = new Set(this.#nodes.map((id) => this.#sides.get(id)));
     return [...sides].map((side) => this.#nodes.filter((id) => this.#sides.get(id) === side));

@@ -16,7 +16,7 @@ const redirectTo = (to: number) => ({ type: 'elsewhere', to });
 function clientOf(
   nodes: readonly (Message | 'silent' | 'down')[],
   addFaults = (_: Faults) => {},
-): (at?: number) => Promise<string> {
+): (at?: number, word?: object) => Promise<string> {
   const state = new ClusterState(
     [0, 1, 2],
     (id) => (nodes[id] ?? 'down') !== 'down',
@@ -27,8 +27,8 @@ function clientOf(
     const reaction = nodes[id];
     if (typeof reaction === 'object') setTimeout(() => state.addStep(id, [{ seq, ...reaction }]), 1);
   });
-  return async (at) => {
-    const args = [SHOP.words.order, ['tea', '1'], 10_000, new AbortController().signal] as const;
+  return async (at, word = SHOP.words.order) => {
+    const args = [word, ['tea', '1'], 10_000, new AbortController().signal] as const;
     const answer = (at === undefined ? client.ask(...args) : client.askAt(at, ...args)).catch(String);
     await vi.runAllTimersAsync();
     return (await answer).replace(/, \d+ ms/, '');
@@ -79,6 +79,13 @@ it('finds the node that answers, wherever the others redirect to', async () => {
   );
 });
 
+it('gives a repeated read a new number, and expects no answer from a follower', async () => {
+  const ask = clientOf(['silent', SOLD, SOLD]);
+  const read = { ...SHOP.words.order, isRead: true };
+  expect(await ask(0, read)).toBe('No answer: node 0 follows node 2.');
+  expect(await ask(2, read)).toBe('sold 2   (node 2)');
+});
+
 const none = () => {};
 const cutOff =
   (...ids: number[]) =>
@@ -100,7 +107,7 @@ it.each([
 it.each([
   [cutOff(1, 2), /^No answer: no side .* Try: heal/],
   [({ paused }) => paused.add(0).add(1), /^No answer: only 1 of 3 nodes is running.* Try: resume all/],
-  [cutOff(2), /^CommandError.* nodes 0 and 1 got the request.*node 2 reached no quorum/s],
-])('blames only silent nodes that have a quorum (%#)', async (addFaults, reason) => {
+  [cutOff(2), /^No answer: nodes 0 and 1 got the request.*node 2 reached no quorum/s],
+])('explains silence during faults, without an error (%#)', async (addFaults, reason) => {
   expect(await clientOf(['silent', 'silent', 'silent'], addFaults)()).toMatch(reason);
 });

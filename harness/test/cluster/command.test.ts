@@ -52,6 +52,7 @@ describe("with a lab's words", () => {
     ['constructor', 'Unknown command'],
     ['partition 0 7', 'Unknown node "7"'],
     ['partition leader 0', 'either the ids of nodes, or only "leader"'],
+    ['resume leader', 'or only "all"'],
     ['heal 2', 'ends the whole partition'],
     ['at 2 status', 'one node, and then one of: order'],
     ['at 0,1 order tea 2', 'requires one node'],
