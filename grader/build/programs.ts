@@ -9,6 +9,7 @@ const PROGRAMS: readonly (readonly [name: string, entry: string, options: BuildO
   ['describe-checks.cjs', 'harness/src/programs/describe-checks.ts', COMMON_JS],
   ['judge.cjs', 'harness/src/programs/judge.ts', COMMON_JS],
   ['code-cache.cjs', 'harness/src/programs/code-cache.ts', COMMON_JS],
+  ['page-server.cjs', 'grader/src/feedback/viewer/page/page-server-main.ts', COMMON_JS],
   ['stepper.mjs', 'harness/src/programs/interactive.ts', ES_MODULE],
   ['cluster.mjs', 'harness/src/programs/cluster.ts', ES_MODULE],
   // CommonJS, because loading an ES module starts the thread pool in each process of a student.

@@ -9,7 +9,14 @@ import { noticesOf } from './notices.ts';
 import { studentStarters } from './student-starters.ts';
 
 /** The files of dist/ that students get unchanged. */
-const SHARED = ['code-cache.cjs', 'picture.html', 'runner.cjs', 'stepper.html', 'student.js'];
+const SHARED = [
+  'code-cache.cjs',
+  'page-server.cjs',
+  'picture.html',
+  'runner.cjs',
+  'stepper.html',
+  'student.js',
+];
 
 const LINK_TO_MAP = /\/\/# sourceMappingURL=\S+\n$/;
 

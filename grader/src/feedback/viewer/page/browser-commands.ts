@@ -22,10 +22,11 @@ export function browserCommands(address: string, { platform, env }: Surroundings
 
 /**
  * Whether the browser is sure to see our files. A snap on Linux reads neither `/tmp` nor hidden folders of the home folder.
- * In WSL, and with the `$BROWSER` of a remote editor, it runs on another system.
+ * In WSL, and with the `$BROWSER` of a remote editor, it runs on another system. Windows doesn't decode UTF-8 in a
+ * `file:` address, which a user name may need.
  */
 export function canOpenFiles({ platform, env }: Surroundings): boolean {
-  return (platform === 'darwin' || platform === 'win32') && !env.BROWSER;
+  return platform === 'darwin' && !env.BROWSER;
 }
 
 /** An entry is a path, which may contain spaces, or a command line, in which `%s` stands for the address. */

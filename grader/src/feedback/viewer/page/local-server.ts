@@ -21,8 +21,6 @@ export type Answer =
       readonly type: string;
       readonly body: string | Buffer;
       readonly status?: number;
-      /** Called when the whole body has been sent. */
-      readonly onSent?: () => void;
     }
   | { readonly location: string };
 
@@ -36,6 +34,8 @@ export interface Handlers {
 export interface LocalServer {
   /** The address to open. It contains the access token. */
   readonly address: string;
+  /** The same for programs on this machine, without any proxy. */
+  readonly directAddress: string;
   readonly close: () => Promise<void>;
 }
 
@@ -70,7 +70,7 @@ export async function serveLocally({ answer, connect }: Handlers): Promise<Local
             'x-content-type-options': 'nosniff',
             'x-frame-options': 'DENY',
           })
-          .end(answered.body, request.method === 'HEAD' ? undefined : answered.onSent);
+          .end(answered.body);
       }
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
@@ -85,9 +85,11 @@ export async function serveLocally({ answer, connect }: Handlers): Promise<Local
     else connect(request, socket, head);
   });
   await once(server.listen(0, LOOPBACK), 'listening');
-  const base = baseAt((server.address() as AddressInfo).port);
+  const { port } = server.address() as AddressInfo;
+  const base = baseAt(port);
   return {
     address: `${base.href}${token}/`,
+    directAddress: `http://${LOOPBACK}:${port}/${token}/`,
     close: () =>
       new Promise((resolve) => {
         server.close(() => resolve());

@@ -1,19 +1,20 @@
 import { spawn } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { plainText } from '../../../plain-text.ts';
 import { browserCommands, type Command, canOpenFiles } from './browser-commands.ts';
-import { serveLocally } from './local-server.ts';
+import { pageAddress } from './page-address.ts';
 
-/** After this time, the user is told why the command hasn't ended. */
-const QUIET_MS = 3000;
-/** An editor may first ask whether to open the address. */
-const MAX_WAIT_MS = 30_000;
+/** A command that hasn't failed by now is the browser itself. */
+const MAX_START_MS = 3000;
 
 /** Whether to open a page that the user didn't ask for: a person is watching, and there is a browser to try. */
 export function shouldOpenUnasked(): boolean {
-  return process.stdout.isTTY === true && !process.env.CI && browserCommands('', process).length > 0;
+  return process.stdout.isTTY === true && !process.env.CI && hasBrowser();
+}
+
+function hasBrowser(): boolean {
+  return browserCommands('', process).length > 0;
 }
 
 /** Opens the address of a server that keeps running, without waiting for the browser. Print the address first. */
@@ -25,40 +26,21 @@ export function openAddress(address: string): void {
 
 /** Shows a self-contained HTML file in a browser, or prints how to open it. Resolves when the command may exit. */
 export async function openPage(path: string): Promise<void> {
-  const isShown = canOpenFiles(process)
-    ? await withinLimit(startBrowser(pathToFileURL(path).href))
-    : await serveUntilLoaded(path);
-  if (!isShown)
-    console.error(`No browser opened the page. Open this file in one:  ${plainText(resolve(path))}`);
+  const address = hasBrowser() ? await addressOf(path) : undefined;
+  if (address !== undefined && (await withinLimit(startBrowser(address))))
+    console.error(`Opening ${plainText(path)} at ${address}`);
+  else console.error(`No browser opened the page. Open this file in one:  ${plainText(resolve(path))}`);
 }
 
-async function serveUntilLoaded(path: string): Promise<boolean> {
-  const body = readFileSync(path);
-  let settle: (isLoaded: boolean) => void;
-  const loaded = new Promise<boolean>((done) => {
-    settle = done;
-  });
-  const page = { type: 'text/html; charset=utf-8', body, onSent: (): void => settle(true) };
-  const { address, close } = await serveLocally({ answer: async (name) => (name === '' ? page : undefined) });
-  const notice = setTimeout(
-    () => console.error(`Waiting for a browser to open this address. Press Ctrl+C to stop.\n  ${address}`),
-    QUIET_MS,
-  );
-  try {
-    return await withinLimit(
-      Promise.race([loaded, startBrowser(address).then((isStarted) => isStarted && loaded)]),
-    );
-  } finally {
-    clearTimeout(notice);
-    await close();
-  }
+async function addressOf(path: string): Promise<string | undefined> {
+  return canOpenFiles(process) ? pathToFileURL(path).href : pageAddress(path);
 }
 
 /** The timer also keeps this process alive, which the browser's process doesn't. */
-function withinLimit(isShown: Promise<boolean>): Promise<boolean> {
+function withinLimit(isStarted: Promise<boolean>): Promise<boolean> {
   return new Promise((done, reject) => {
-    const timer = setTimeout(() => done(false), MAX_WAIT_MS);
-    isShown.finally(() => clearTimeout(timer)).then(done, reject);
+    const timer = setTimeout(() => done(true), MAX_START_MS);
+    isStarted.finally(() => clearTimeout(timer)).then(done, reject);
   });
 }
 

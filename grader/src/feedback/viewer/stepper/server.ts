@@ -25,7 +25,7 @@ export async function servePage(
       sockets.handleUpgrade(request, socket, head, (page) => serveSocket(page, now, take)),
   });
   return {
-    address: server.address,
+    ...server,
     tell: (news) => {
       for (const page of sockets.clients) send(page, news);
     },

@@ -36,9 +36,9 @@ it('reads BROWSER as a list of command lines', () => {
   expect(programs('win32', { BROWSER: 'C:\\a.exe;b' })).toEqual(['C:\\a.exe', 'b', 'rundll32']);
 });
 
-it('passes files only to the default browsers of macOS and Windows', () => {
+it('passes files only to the default browser of macOS', () => {
   expect(canOpenFiles({ platform: 'darwin', env: {} })).toBe(true);
-  expect(canOpenFiles({ platform: 'win32', env: {} })).toBe(true);
+  expect(canOpenFiles({ platform: 'win32', env: {} })).toBe(false);
   expect(canOpenFiles({ platform: 'darwin', env: { BROWSER: 'editor.sh' } })).toBe(false);
   expect(canOpenFiles({ platform: 'linux', env: { DISPLAY: ':0' } })).toBe(false);
 });

@@ -1,11 +1,13 @@
 import { once } from 'node:events';
-import { writeFileSync } from 'node:fs';
+import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { serveLocally } from '../../../../src/feedback/viewer/page/local-server.ts';
 import { openPage } from '../../../../src/feedback/viewer/page/open-browser.ts';
+import { pageAddress } from '../../../../src/feedback/viewer/page/page-address.ts';
+import { readRecord } from '../../../../src/feedback/viewer/page/server-record.ts';
 import { scratchFolder } from '../../../scratch-folder.ts';
 
 /** More than a socket buffers. */
@@ -17,6 +19,8 @@ beforeEach(() => {
   page = join(folder, 'my page.html');
   writeFileSync(page, HTML);
   printed = '';
+  // A server ends when this folder is deleted.
+  vi.spyOn(process, 'cwd').mockReturnValue(folder);
   vi.spyOn(console, 'error').mockImplementation((line) => {
     printed += `${line}\n`;
   });
@@ -30,7 +34,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-it('serves the page until a browser elsewhere has all of it', async () => {
+it('serves the page to a browser elsewhere, and again when it reloads', async () => {
   const editor = createServer().listen(0, '127.0.0.1');
   onTestFinished(() => void editor.close());
   await once(editor, 'listening');
@@ -48,7 +52,36 @@ it('serves the page until a browser elsewhere has all of it', async () => {
   expect((await (await fetch(address)).text()) === HTML).toBe(true);
   await opened;
   expect(printed).not.toContain('No browser');
-  await expect(fetch(address)).rejects.toThrow();
+  expect(printed).toContain(`${page} at ${address}`);
+  writeFileSync(page, 'newer');
+  expect(await (await fetch(address)).text()).toBe('newer');
+  rmSync(page);
+  expect(await (await fetch(address)).text()).toContain('Check your code again');
+});
+
+it('shares one server, which serves no file by its name', async () => {
+  const address = await pageAddress(page);
+  const other = await pageAddress(join(folder, 'other.html'));
+  expect(new URL(other).port).toBe(new URL(address).port);
+  expect(await pageAddress(page)).toBe(address);
+  for (const name of ['my page.html', page])
+    expect((await fetch(new URL(encodeURIComponent(name), address))).status).toBe(404);
+});
+
+it('starts a new server if another program has the port of the last one', async () => {
+  await pageAddress(page);
+  const other = await serveLocally({ answer: async () => ({ type: 'text/plain', body: 'other' }) });
+  onTestFinished(other.close);
+  const records = join(folder, '.lab', 'page-servers');
+  const file = join(records, readdirSync(records)[0]);
+  writeFileSync(file, JSON.stringify({ ...readRecord(file), ...other }));
+  expect((await (await fetch(await pageAddress(page))).text()) === HTML).toBe(true);
+});
+
+it('says why no server starts', async () => {
+  vi.stubEnv('LAB_PROXY_URL', 'no address');
+  expect(await pageAddress(page)).toBeUndefined();
+  expect(printed).toContain('$LAB_PROXY_URL must be');
 });
 
 it('gives the address at the proxy of an editor in a browser', async () => {

@@ -1,0 +1,39 @@
+import { randomUUID } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { writeJson } from '../../../files/json.ts';
+import { type Answer, serveLocally } from './local-server.ts';
+import { readRecord, type ServerRecord } from './server-record.ts';
+
+const TICK_MS = 10_000;
+const MAX_IDLE_MS = 24 * 60 * 60 * 1000;
+const GONE: Answer = {
+  status: 410,
+  type: 'text/plain',
+  body: 'This page was deleted: its failure is gone or has changed. Check your code again.\n',
+};
+
+/** Writes the record `file`, and serves the pages that commands add to it. Stops after a day without a request, or if the record is deleted or replaced. */
+export async function servePages(file: string): Promise<void> {
+  const id = randomUUID();
+  let idleMs = 0;
+  const { address, directAddress, close } = await serveLocally({
+    answer: async (name) => {
+      idleMs = 0;
+      return name === '' ? { type: 'text/plain', body: id } : readPage(file, name);
+    },
+  });
+  // Counting ticks leaves out the time that a laptop sleeps.
+  const timer = setInterval(() => {
+    idleMs += TICK_MS;
+    if (idleMs < MAX_IDLE_MS && readRecord(file)?.id === id) return;
+    clearInterval(timer);
+    void close();
+  }, TICK_MS);
+  writeJson(file, { id, address, directAddress, pages: [] } satisfies ServerRecord);
+}
+
+function readPage(file: string, name: string): Answer | undefined {
+  const path = readRecord(file)?.pages.find((page) => page.name === name)?.path;
+  if (path === undefined) return undefined;
+  return existsSync(path) ? { type: 'text/html; charset=utf-8', body: readFileSync(path) } : GONE;
+}
