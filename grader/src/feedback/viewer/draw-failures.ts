@@ -13,6 +13,7 @@ import { readStudentFiles } from '../../submissions/student-files.ts';
 import { explain } from '../explanation/explanation.ts';
 import { keysOf } from '../explanation/failure-run.ts';
 import { messageLabels, messagesIn } from '../explanation/message-labels.ts';
+import { editorUrlOf } from './code/editor-url.ts';
 import type { PageData } from './failure-page/page-data.ts';
 import { type RecordedRun, withWholeRun } from './failure-page/whole-run.ts';
 import { writePicturePage } from './failure-page/write.ts';
@@ -108,7 +109,7 @@ export function pageOf(
     states: code && (recorded?.states ?? recording?.states),
     prints: printsOf(whole.trace, judged?.outcomes.find((outcome) => outcome.id === id)?.output),
     labels: messageLabels(manifest, messagesIn(whole.trace)),
-    folder: code?.folder,
+    editorUrl: code && editorUrlOf(code.folder),
     files: Object.fromEntries(files.map(({ path, text }) => [path, text])),
   };
 }

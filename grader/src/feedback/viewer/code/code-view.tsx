@@ -6,21 +6,21 @@ import { Prose } from './prose.tsx';
 export interface StudentFiles {
   /** The text of the student's files, by path. */
   readonly files?: Readonly<Record<string, string>> | undefined;
-  /** The absolute path of the files, for links to the editor. */
-  readonly folder?: string | undefined;
+  /** The address of the files' folder, for links to the editor. */
+  readonly editorUrl?: string | undefined;
 }
 
-type CodeViewProps = Pick<StudentFiles, 'folder'> & { readonly excerpts: readonly Excerpt[] };
+type CodeViewProps = Pick<StudentFiles, 'editorUrl'> & { readonly excerpts: readonly Excerpt[] };
 
 /** The student's code, with a note below each line where something happens. The page must include `CODE_STYLE`. */
-export function CodeView({ excerpts, folder }: CodeViewProps): JSX.Element {
+export function CodeView({ excerpts, editorUrl }: CodeViewProps): JSX.Element {
   return (
     <>
       {excerpts.map(({ path, title = path, line = 1, parts }) => (
         <div key={path} class="code-file">
           <p class="code-title">
             {plainText(title)}
-            <EditorLink folder={folder} path={path} line={line} />
+            <EditorLink editorUrl={editorUrl} path={path} line={line} />
           </p>
           <div class="code">
             {parts.map((lines) => (
@@ -37,14 +37,14 @@ export function CodeView({ excerpts, folder }: CodeViewProps): JSX.Element {
   );
 }
 
-interface EditorLinkProps extends Pick<StudentFiles, 'folder'> {
+interface EditorLinkProps extends Pick<StudentFiles, 'editorUrl'> {
   readonly path: string;
   readonly line: number;
 }
 
-export function EditorLink({ folder, path, line }: EditorLinkProps): JSX.Element | null {
-  return folder === undefined ? null : (
-    <a href={`vscode://file/${encodeURI(`${folder}/${path}`.replace(/^\//, ''))}:${line}`}>open in VS Code</a>
+export function EditorLink({ editorUrl, path, line }: EditorLinkProps): JSX.Element | null {
+  return editorUrl === undefined ? null : (
+    <a href={`${editorUrl}/${encodeURI(path)}:${line}`}>open in VS Code</a>
   );
 }
 

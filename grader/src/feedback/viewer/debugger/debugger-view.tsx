@@ -61,7 +61,7 @@ export function DebuggerView({ debugging }: { readonly debugging: Debugging }): 
 }
 
 function Heading({ debugging, visit, frame }: Props): JSX.Element {
-  const { frames, folder, onFollow, onTurn, onBack } = debugging;
+  const { frames, editorUrl, onFollow, onTurn, onBack } = debugging;
   const { name, path, step } = frame.call;
   const callers = callersOf(frame, frames);
   const names = callers.map((at) => frames.byVisit.get(at)?.call.name ?? '');
@@ -92,7 +92,7 @@ function Heading({ debugging, visit, frame }: Props): JSX.Element {
       />
       <span class="file">
         {`${label(path, MAX_VALUE)} `}
-        <EditorLink folder={folder} path={path} line={frames.recording.visits[visit]?.line ?? 1} />
+        <EditorLink editorUrl={editorUrl} path={path} line={frames.recording.visits[visit]?.line ?? 1} />
       </span>
     </div>
   );

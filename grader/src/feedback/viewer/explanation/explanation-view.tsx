@@ -30,7 +30,7 @@ const MAX_CALLS = 20;
 /** Renders the explanation of a failure. The page must include `CODE_STYLE` and `EXPLANATION_STYLE`. */
 export function ExplanationView(props: ExplanationProps): JSX.Element {
   const { sentence, values, picture, calls, ending, chain, marks, where, rule } = props.explanation;
-  const { files = {}, folder, context } = props;
+  const { files = {}, editorUrl, context } = props;
   const { wire = [], tables = [], callers } = props.explanation;
   const foldedCount = Math.max(0, calls.length - MAX_CALLS);
   return (
@@ -71,7 +71,7 @@ export function ExplanationView(props: ExplanationProps): JSX.Element {
             <code>{label(title, MAX_ROW)}</code> <Prose text={note} />
           </p>
         ) : (
-          <CodeView key={title} excerpts={[{ ...excerpt, title }]} folder={folder} />
+          <CodeView key={title} excerpts={[{ ...excerpt, title }]} editorUrl={editorUrl} />
         );
       })}
       {marks.length === 0 && chain.length > 0 && <ChainView chain={chain} selection={props.chainSelection} />}

@@ -21,7 +21,7 @@ const MAX_EVENTS = 10_000;
 
 /** The page for one run. */
 export function App({ data }: { readonly data: PageData }): JSX.Element {
-  const { explanation, trace, wrong, files, folder, recording, states, prints = [] } = data;
+  const { explanation, trace, wrong, files, editorUrl, recording, states, prints = [] } = data;
   const picture = explanation?.picture;
   const keySteps = (picture?.rows ?? [])
     .toSorted((a, b) => a.rank - b.rank)
@@ -62,7 +62,7 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
   const follow = (to: number, from: number | undefined): void =>
     jump({ part: runPart, step: stepOf(to), visit: to }, { part, step: selected, visit: from });
   const debugging: Debugging | undefined = frames && {
-    ...{ frames, files, folder, visit },
+    ...{ frames, files, editorUrl, visit },
     focus: position.isJump ? position : undefined,
     onFollow: follow,
     onTurn: (to) => move({ part, step: selected, visit: to }),
@@ -71,7 +71,7 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
   const explained = explanation && (
     <section class="explained" aria-label="Explanation">
       <ExplanationView
-        {...{ files, folder }}
+        {...{ files, editorUrl }}
         explanation={{ ...explanation, sentence: '', picture: page ? undefined : picture }}
         context={page || frames ? 1 : undefined}
         chainSelection={

@@ -28,7 +28,7 @@ interface DetailsProps {
 /** What happened in a step: the code that ran, with its effects. */
 export function StepDetailsView(props: DetailsProps): JSX.Element {
   const { page, step, onSelect, bug, debugging } = props;
-  const { files = {}, folder } = page;
+  const { files = {}, editorUrl } = page;
   const { event, time } = step;
   const isWrong = page.wrong?.step === step.step;
   const marks = isWrong && bug !== undefined ? [bug, ...effectMarks(step, page)] : marksOf(step, page);
@@ -63,7 +63,7 @@ export function StepDetailsView(props: DetailsProps): JSX.Element {
       {isRecorded ? (
         <DebuggerView debugging={debugging} />
       ) : (
-        <CodeView excerpts={excerptsOf(files, marks)} folder={folder} />
+        <CodeView excerpts={excerptsOf(files, marks)} editorUrl={editorUrl} />
       )}
       {effects.length === 0 ? null : (
         <section>

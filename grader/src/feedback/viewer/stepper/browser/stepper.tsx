@@ -181,7 +181,7 @@ function Run({ run, act }: PartProps): JSX.Element {
         {view.isViolated && wrong === undefined && bug !== undefined ? (
           <CodeView
             excerpts={excerptsOf(page.files ?? {}, [{ ...bug, note: page.message }])}
-            folder={page.folder}
+            editorUrl={page.editorUrl}
           />
         ) : null}
         {chosen === undefined ? null : (
