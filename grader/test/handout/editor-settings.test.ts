@@ -42,3 +42,15 @@ it("offers no imports from the checks or the tools' packages", () => {
   expect(patterns).toContain('./labs');
   expect(patterns.filter((path) => path.includes('node_modules'))).toEqual(['./node_modules/fast-check']);
 });
+
+it('opens handouts as a preview, also from a link in the README', () => {
+  expect(settings).toMatchObject({
+    'workbench.editorAssociations': { '**/labs/lab*/README.md': 'vscode.markdown.preview.editor' },
+    'markdown.preview.openMarkdownLinks': 'inEditor',
+    'markdown.preview.doubleClickToSwitchToEditor': false,
+  });
+});
+
+it('leaves the whole width of the panel to a report', () => {
+  expect(settings['terminal.integrated.tabs.enabled']).toBe(false);
+});

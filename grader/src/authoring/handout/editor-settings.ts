@@ -3,6 +3,8 @@ import type { HandoutManifest } from '../../course/assignment-manifest.ts';
 /** Folders that appear when students install and run the tools. */
 const GENERATED = ['node_modules', '.lab'];
 const READ_ONLY = ['labs/**', 'harness/**', 'grader/**', 'dist/**', 'docs/for-students/**', 'RULES.md'];
+/** As source, they have no pictures, and all hints are unfolded. Students edit other Markdown files. */
+const PREVIEWED = ['**/labs/lab*/README.md', '**/docs/for-students/*.md', 'RULES.md'];
 /** Students import from these packages. All others are for the tools. */
 const STUDENT_PACKAGES = ['vitest', '@types/node'];
 
@@ -16,9 +18,18 @@ export function editorSettings({ paths, given, packages }: Repository): Record<s
   const toolPackages = packages.filter((name) => !STUDENT_PACKAGES.includes(name));
   return {
     'workbench.startupEditor': 'readme',
+    'workbench.editorAssociations': Object.fromEntries(
+      PREVIEWED.map((pattern) => [pattern, 'vscode.markdown.preview.editor']),
+    ),
+    // Otherwise, the README's links open in its own kind of preview, where the build task and F5 find no open file.
+    'markdown.preview.openMarkdownLinks': 'inEditor',
+    // Selecting a word would open the source.
+    'markdown.preview.doubleClickToSwitchToEditor': false,
     'editor.formatOnSave': false,
     // It would cover the first row of a report.
     'terminal.integrated.stickyScroll.enabled': false,
+    // The list of terminals would make a report narrower, and so too long for the panel.
+    'terminal.integrated.tabs.enabled': false,
     'files.eol': '\n',
     'files.exclude': enabled([...GENERATED, ...hiddenPaths(paths)]),
     'files.readonlyInclude': enabled([...READ_ONLY, ...given]),
