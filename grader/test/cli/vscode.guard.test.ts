@@ -6,6 +6,7 @@ import { text } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import { generatedPositionFor, LEAST_UPPER_BOUND, TraceMap } from '@jridgewell/trace-mapping';
 import { execa } from 'execa';
+import picomatch from 'picomatch';
 import { beforeAll, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import { commandWith, root, writeAssignment } from '../handout/handout.ts';
@@ -52,9 +53,15 @@ async function build(file) {
   return { stdout, stderr, exitCode, problems };
 }
 
+async function followLink(report) {
+  expect(report).not.toMatch(/npm run| --\w/);
+  return (await fetch(/http:\S+/.exec(report)[0])).text();
+}
+
 function attach(address, breakpoint, onStop) {
   const socket = new WebSocket(address);
   let id = 0;
+  const urls = new Map();
   const post = (method, params = {}) => socket.send(JSON.stringify({ id: ++id, method, params }));
   socket.on('open', () => {
     post('Debugger.enable');
@@ -67,6 +74,7 @@ function attach(address, breakpoint, onStop) {
     // We may be attached before the process waits.
     if (method === 'NodeRuntime.waitingForDebugger') post('Runtime.runIfWaitingForDebugger');
     if (method === 'NodeRuntime.waitingForDisconnect') socket.close();
+    if (method === 'Debugger.scriptParsed') urls.set(params.scriptId, params.url);
     if (method === 'Debugger.scriptParsed' && params.url === 'submission.js') {
       const map = new TraceMap(Buffer.from(params.sourceMapURL.split('base64,')[1], 'base64').toString());
       const { line } = generatedPositionFor(map, { ...breakpoint, column: 0, bias: LEAST_UPPER_BOUND });
@@ -75,7 +83,10 @@ function attach(address, breakpoint, onStop) {
     }
     if (method !== 'Debugger.paused') return;
     for (const breakpointId of params.hitBreakpoints ?? []) {
-      onStop(params.callFrames[0].functionName);
+      onStop(
+        params.callFrames[0].functionName,
+        params.callFrames.map(({ location }) => urls.get(location.scriptId)),
+      );
       post('Debugger.removeBreakpoint', { breakpointId });
     }
     post('Debugger.resume');
@@ -87,8 +98,12 @@ function attach(address, breakpoint, onStop) {
 /** Presses F5 with a breakpoint on the first line that has `code`. */
 async function debug(file, code) {
   const breakpoint = { source: pathToFileURL(join(repository, file)).href, line: lineOf(file, code) };
-  const stops = [];
-  const server = createServer(async (one) => attach(await text(one), breakpoint, (fn) => stops.push(fn)));
+  const [stops, scripts] = [[], []];
+  const onStop = (fn, urls) => {
+    stops.push(fn);
+    scripts.push(...urls);
+  };
+  const server = createServer(async (one) => attach(await text(one), breakpoint, onStop));
   await new Promise((done) => server.listen(0, '127.0.0.1', done));
   const [{ program, args }] = JSON.parse(read('.vscode/launch.json')).configurations;
   const { stdout } = await start([program, ...args], file, {
@@ -96,7 +111,7 @@ async function debug(file, code) {
     VSCODE_INSPECTOR_OPTIONS: String(server.address().port),
   });
   server.close();
-  return { stdout, stops };
+  return { stdout, stops, scripts };
 }
 
 beforeAll(async () => {
@@ -109,11 +124,19 @@ beforeAll(async () => {
   replaceIn(repository, UDP, 'toUpperCase', 'trim');
 });
 
-it('puts the failure of the open lab into Problems, and prints paths that exist', async () => {
+it('puts the failure of the open lab into Problems, and prints paths and a link that work', async () => {
   const { stdout, problems } = await build('labs/lab1-getting-started/README.md');
   expect(problems).toEqual([{ file: FIBONACCI, message: expect.stringContaining('fibonacci(') }]);
   const paths = stdout.match(/[\w/-]+\.ts(?=:\d)/g);
   expect(paths.filter((path) => !existsSync(join(repository, path)))).toEqual([]);
+  expect(stdout).toMatch(/Hints: \S+, under “/);
+  const [, name] = /\[([\w-]+)\]$/.exec(problems[0].message);
+  expect(await followLink(stdout)).toBe(read(`.lab/lab1-${name}.html`));
+});
+
+it('links to the example while a lab is untouched', async () => {
+  const { stdout } = await build(DETECTOR);
+  expect(await followLink(stdout)).toBe(read('.lab/lab3-example.html'));
 });
 
 it('asks for a file of a lab', async () => {
@@ -133,10 +156,14 @@ it.each([
   expect(stops).toContain(fn);
 });
 
-it('checks the lab in the debugger if it has no failure', async () => {
-  const { stdout, stops } = await debug(DETECTOR, 'throw new NotImplemented');
+it('checks the lab in the debugger if it has no failure, and steps over the checks', async () => {
+  const { stdout, stops, scripts } = await debug(DETECTOR, 'throw new NotImplemented');
   expect(stdout).toMatch(/^Checking Lab 3 /);
   expect(stops).not.toEqual([]);
+  const [{ skipFiles }] = JSON.parse(read('.vscode/launch.json')).configurations;
+  expect(scripts.find((url) => url.startsWith('labs/'))).toSatisfy((url) =>
+    picomatch.isMatch(url, skipFiles),
+  );
 });
 
 it('shows the page of the failure with --open', async () => {

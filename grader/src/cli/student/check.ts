@@ -152,7 +152,8 @@ export function checkOf(lab: Lab, course: Course, folder: string, options: Check
       };
     return {
       result,
-      view: (terminal, maxHeight) => resultText(result, { ...shown, passedBefore, ms, terminal, maxHeight }),
+      view: (terminal, maxHeight, links) =>
+        resultText(result, { ...shown, passedBefore, ms, terminal, maxHeight, links }),
     };
   };
 }
@@ -190,10 +191,15 @@ export function commandFor(lab: Lab, options: CheckFlags, mode: string): string 
   return commandLine(lab.manifest.id, `${mode}${impl}${own}`, separator());
 }
 
-/** Shows the page of the failure that the report explains. */
-export async function openFailure(lab: Lab, result: Result): Promise<void> {
+/** The page of the failure that the report explains. */
+export function failurePage(lab: Lab, result: Result): string | undefined {
   const name = currentFinding(result)?.name;
   const page = name && new SavedFailures(lab.manifest.id).pictureOf(name);
-  if (page && existsSync(page)) await openPage(page);
+  return page && existsSync(page) ? page : undefined;
+}
+
+export async function openFailure(lab: Lab, result: Result): Promise<void> {
+  const page = failurePage(lab, result);
+  if (page !== undefined) await openPage(page);
   else console.error('There is no failing run to open.');
 }

@@ -7,10 +7,15 @@ import { labName } from '../../course/policy/lab-id.ts';
 import { editorProblems } from '../../feedback/formats/editor-problems.ts';
 import { currentFinding } from '../../feedback/terminal/findings.ts';
 import { ProgressLine } from '../../feedback/terminal/progress.ts';
+import { isUntouched, type Links } from '../../feedback/terminal/result-text.ts';
+import { pageAddress } from '../../feedback/viewer/page/page-address.ts';
+import { wasJudged } from '../../judging/result/final.ts';
+import type { Result } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
 import { terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
-import { type CheckFlags, checkOf, checkOnce } from './check.ts';
+import { type CheckFlags, checkOf, checkOnce, failurePage } from './check.ts';
+import { writeCorrectRun } from './example.ts';
 import type { Check } from './watch.ts';
 
 /** The problems come first, so that the report stays in view. */
@@ -18,7 +23,18 @@ export async function checkLabOf(file: string): Promise<void> {
   const lab = labOf(file);
   const { result, view } = await checkQuietly(lab, {});
   const handout = relative('', join(courseRoot(), 'labs', lab.manifest.folder, 'README.md'));
-  console.log([...editorProblems(result, handout), '', view(terminalOf(process.stdout))].join('\n').trim());
+  const report = view(terminalOf(process.stdout), undefined, await linksOf(lab, result));
+  console.log([...editorProblems(result, handout), '', report].join('\n').trim());
+}
+
+/** The terminal of a task is no shell: any key closes it. */
+async function linksOf(lab: Lab, result: Result): Promise<Links> {
+  const failure = failurePage(lab, result);
+  const example = wasJudged(result) && isUntouched(result) ? writeCorrectRun(lab) : undefined;
+  return {
+    failure: failure && (await pageAddress(failure)),
+    example: example && (await pageAddress(example)),
+  };
 }
 
 /** A saved failure may be older than the code, so a check without the debugger finds the current one. */

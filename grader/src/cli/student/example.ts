@@ -33,11 +33,7 @@ export async function showExample(lab: Lab, requirement: string): Promise<number
     throw new UsageError(`${id} has no example for "${plainText(requirement)}". ${advice}`);
   }
   const correct = correctRun(lab);
-  const pages = correct === undefined ? rules : [correct, ...rules];
-  const first = chosen ?? pages[0];
-  if (first === undefined) throw new UsageError(`${id} has no example run.`);
-  const path = new SavedFailures(id).pictureOf(chosen ? `example-${requirement}` : 'example');
-  writePicturePage(path, pages.length > 1 ? { ...first, examples: pages } : first);
+  const path = writeExamples(lab, correct ? [correct, ...rules] : rules, chosen, requirement);
   const terminal = terminalOf(process.stdout);
   const { bold } = terminal.colour;
   if (chosen) console.log(`${exampleText(chosen, terminal)}\n`);
@@ -55,6 +51,22 @@ export async function showExample(lab: Lab, requirement: string): Promise<number
   console.log(`Open this page in a browser:  ${path}`);
   if (shouldOpenUnasked()) await openPage(path);
   return 0;
+}
+
+/** Writes the page of a plain `--example` if the lab has a correct run, and returns its path. */
+export function writeCorrectRun(lab: Lab): string | undefined {
+  const correct = correctRun(lab);
+  return (
+    correct && writeExamples(lab, [correct, ...readRuleExamples(lab).map((one) => examplePage(lab, one))])
+  );
+}
+
+function writeExamples(lab: Lab, pages: readonly PageData[], first = pages[0], requirement = ''): string {
+  const { id } = lab.manifest;
+  if (first === undefined) throw new UsageError(`${id} has no example run.`);
+  const path = new SavedFailures(id).pictureOf(requirement ? `example-${requirement}` : 'example');
+  writePicturePage(path, pages.length > 1 ? { ...first, examples: pages } : first);
+  return path;
 }
 
 function correctRun(lab: Lab): PageData | undefined {

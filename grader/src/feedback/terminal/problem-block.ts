@@ -6,6 +6,8 @@ interface ProblemOptions {
   readonly terminal: Terminal;
   readonly pathOf: (path: string) => string;
   readonly verbose?: boolean | undefined;
+  /** False in the editor's build task. */
+  readonly hasShell?: boolean;
 }
 
 const MAX_MESSAGE_ROWS = 3;
@@ -22,7 +24,7 @@ const KINDS: Readonly<Record<ResultProblem['kind'], string>> = {
 
 /** The errors that block checks: a line for each later one, and then the first with its code and fix. */
 export function problemBlocks(problems: readonly ResultProblem[], options: ProblemOptions): string[] {
-  const { terminal, verbose, pathOf } = options;
+  const { terminal, verbose, pathOf, hasShell = true } = options;
   const explained = verbose === true ? problems : problems.slice(0, 1);
   const rest = problems.slice(explained.length);
   const blocks = explained.map((problem) => problemBlock(problem, options)).reverse();
@@ -35,7 +37,7 @@ export function problemBlocks(problems: readonly ResultProblem[], options: Probl
     );
   });
   const more = terminal.colour.dim(
-    `  Use --verbose for the details of ${counted(rest.length, 'more error')}.`,
+    `  ${hasShell ? 'Use --verbose' : 'See Problems'} for the details of ${counted(rest.length, 'more error')}.`,
   );
   return [[...lines, more].join('\n'), ...blocks];
 }

@@ -30,6 +30,13 @@ import {
   formatShortScore,
 } from './score-text.ts';
 
+/** The addresses of pages. */
+export interface Links {
+  /** Of the failure to fix next. */
+  readonly failure?: string | undefined;
+  readonly example?: string | undefined;
+}
+
 /** Options that depend on where a result is shown. */
 interface ResultOptions extends Pick<TextOptions, 'terminal' | 'source'> {
   /** List all checks, and explain all failures. */
@@ -42,6 +49,8 @@ interface ResultOptions extends Pick<TextOptions, 'terminal' | 'source'> {
   readonly hasPages?: boolean;
   /** The command that shows a correct run, for students who haven't started. */
   readonly example?: string | undefined;
+  /** For a terminal without a shell: the text has these instead of commands and options. */
+  readonly links?: Links | undefined;
   /** Whether the checks tried other runs than a plain `--check`. */
   readonly hasOtherRuns?: boolean;
   /** How long it took until the points were known. */
@@ -116,6 +125,7 @@ function bodyOf(result: Result, options: ResultOptions): (room: Room) => readonl
   const problems = problemBlocks(result.problems, {
     terminal,
     verbose: verbose || isReport,
+    hasShell: options.links === undefined,
     pathOf: (path) => shownPath(result.submission.folder, path),
   });
   if (!wasJudged(result)) {
@@ -157,7 +167,7 @@ function othersOf(result: Result, findings: readonly ReportItem[], options: Resu
       isExplained ? 'Later' : 'Failed',
       names,
       options,
-      verbose || isReport ? '' : '· details: --verbose',
+      verbose || isReport || options.links ? '' : '· details: --verbose',
     ),
     ...namesLine('Undecided', undecided, options),
     ...namesLine('New', passedBefore, options, 'passed before your last edit'),
@@ -182,7 +192,7 @@ function overviewOf(result: Result, { terminal, verbose }: ResultOptions): strin
 }
 
 /** The functions that have no body yet, in the order of the checks. */
-function toDo(result: Result, { terminal, example }: ResultOptions): string {
+function toDo(result: Result, { terminal, example, links }: ResultOptions): string {
   const unwritten = new Map<string, readonly string[]>();
   for (const { failure } of result.checks) {
     if (failure?.kind !== 'not-implemented') continue;
@@ -200,11 +210,18 @@ function toDo(result: Result, { terminal, example }: ResultOptions): string {
     table([...unwritten.values()].slice(0, MAX_TO_DO)),
     ...(more > 0 ? [`and ${counted(more, 'other')}`] : []),
   ];
-  const isUntouched = example !== undefined && verdictOf(result.checks.filter(isInScope)) === 'not-run';
+  // A link that we wrap can't be clicked.
+  const seeExample = links
+    ? links.example && `  See a correct run: ${links.example}`
+    : example && labelled(terminal, 'Example', example);
   return [
     labelled(terminal, 'To do', lines.join('\n')),
-    ...(isUntouched ? [labelled(terminal, 'Example', example)] : []),
+    ...(seeExample && isUntouched(result) ? [seeExample] : []),
   ].join('\n');
+}
+
+export function isUntouched({ checks }: Result): boolean {
+  return verdictOf(checks.filter(isInScope)) === 'not-run';
 }
 
 function explainedCount(result: Result, { verbose, isReport }: ResultOptions): number {
@@ -246,7 +263,7 @@ function findingBlocks(
   options: ResultOptions,
 ): (room: Room) => readonly string[] {
   const { name, check, failure, checks, cost, isWrongStep } = finding;
-  const { terminal, hasPages, again, source, verbose, isReport } = options;
+  const { terminal, source, verbose, isReport } = options;
   const { bold, dim } = terminal.colour;
   const label = `${colouredMark(terminal, checks[0]?.verdict ?? 'fail')} ${bold(name)}`;
   const title = isWrongStep
@@ -264,19 +281,29 @@ function findingBlocks(
   const explanation = explain(failure, check, { ...result, pathOf });
   const stageId = result.checks.find(({ id }) => id === check.id)?.stage;
   const stage = result.stages?.find(({ id }) => id === stageId);
-  const hints = stage && hintsOfStage(result.lab.id, stage.title);
-  const repeat = again?.(check.id, true, name);
-  const command = repeat && (hasPages ? `See it: ${repeat} --open` : `Again: ${repeat}`);
+  const place = stage && hintsOfStage(result.lab.id, stage.title);
+  // The editor's preview of a handout ignores the line.
+  const hints = place && options.links ? `${place}, under “${stage?.title}”` : place;
+  const command = nextAction(finding, options);
   return (room) => [
     heading,
     ...failureText(explanation, { label, command }, { terminal, source, pathOf, hints }, room),
   ];
 }
 
+function nextAction(
+  { check, name }: ReportItem,
+  { links, again, hasPages }: ResultOptions,
+): string | undefined {
+  if (links) return links.failure && `See it: ${links.failure}`;
+  const repeat = again?.(check.id, true, name);
+  return repeat && (hasPages ? `See it: ${repeat} --open` : `Again: ${repeat}`);
+}
+
 /** A check without a verdict, or a hidden one of which students see only the title and the hint. */
-function unexplained(check: CheckResult, { terminal, again }: ResultOptions): string {
+function unexplained(check: CheckResult, { terminal, again, links }: ResultOptions): string {
   const isHidden = check.hidden && check.verdict === 'fail';
-  const command = isHidden ? undefined : again?.(check.id, false);
+  const command = isHidden || links ? undefined : again?.(check.id, false);
   return [
     checkRow(terminal, check, lost([check])),
     ...(isHidden ? [] : [paragraph(terminal, `No verdict: ${plainText(check.reason ?? 'not run')}.`, '  ')]),
@@ -286,9 +313,11 @@ function unexplained(check: CheckResult, { terminal, again }: ResultOptions): st
 }
 
 /** The last prints are closest to the failure. */
-function printsOf(output: string, { terminal, verbose, again }: ResultOptions): string {
+function printsOf(output: string, { terminal, verbose, again, links }: ResultOptions): string {
   if (!verbose && again)
-    return terminal.colour.dim(paragraph(terminal, 'The command below shows what your code printed.', '  '));
+    return terminal.colour.dim(
+      paragraph(terminal, `The ${links ? 'page' : 'command'} below shows what your code printed.`, '  '),
+    );
   const lines = plainText(output.trimEnd()).split('\n');
   const earlierCount = lines.length - MAX_PRINTS;
   const earlier = earlierCount > 0 ? [`… ${counted(earlierCount, 'earlier line')}; --replay shows all`] : [];

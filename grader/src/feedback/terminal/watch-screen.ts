@@ -1,7 +1,8 @@
 import { heightOf, type Terminal, terminalOf, truncated } from '../../terminal-text.ts';
+import type { Links } from './result-text.ts';
 
 /** Formats a text in at most `height` lines, if there is a limit. */
-export type View = (terminal: Terminal, height?: number) => string;
+export type View = (terminal: Terminal, height?: number, links?: Links) => string;
 
 type Stream = Pick<NodeJS.WriteStream, 'isTTY' | 'columns' | 'rows' | 'write' | 'on'>;
 

@@ -37,6 +37,12 @@ describe('the sheet', () => {
     expect(print(staged(), { verbose: true })).toContain('Long run');
   });
 
+  it('has a link, and nothing to type, in a terminal without a shell', () => {
+    const text = print(staged(), { links: { failure: 'http://127.0.0.1/page' } });
+    expect(text).toContain('See it: http://127.0.0.1/page\n');
+    expect(text).not.toContain('--');
+  });
+
   it('explains the run that cuts the score before an earlier failure', () => {
     expect(print(staged([], 70))).toMatch(
       /2\. second.*fix this first.*different values.*until this is fixed\./s,

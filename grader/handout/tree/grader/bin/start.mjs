@@ -5,7 +5,7 @@ import { join } from 'node:path';
 
 const root = join(import.meta.dirname, '..', '..');
 if (!existsSync(join(root, 'node_modules', 'esbuild'))) {
-  console.error('The packages are not installed yet. Run this first:  npm ci');
+  console.error('The packages are not installed yet. Run this first, in a new terminal:  npm ci');
   process.exit(2);
 }
 // This repository is the course, also if a command of another one started this.
