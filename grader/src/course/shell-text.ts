@@ -13,6 +13,7 @@ export function quote(argument: string): string {
   const isWindows = process.platform === 'win32';
   // Windows accepts slashes in paths, and Git Bash removes backslashes.
   const text = isWindows ? argument.replaceAll('\\', '/') : argument;
-  if (/^[\p{L}\d_./:=+-]+$/u.test(text)) return text;
+  // zsh expands a leading `=`.
+  if (/^(?!=)[\p{L}\d_./:=+-]+$/u.test(text)) return text;
   return isWindows ? `"${text}"` : `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -54,6 +54,7 @@ it('ignores the settings of npm if options arrived, or if they are for another s
 it.each([
   ['win32', 'C:\\Ada L\\lab\\', '"--" "C:/Ada L/lab/"'],
   ['win32', '.lab\\a.json', '"--" .lab/a.json'],
+  ['darwin', '=old', "-- '=old'"],
   ['darwin', "Ada's lab", "-- 'Ada'\\''s lab'"],
 ] as const)('prints a command for %s with the path %s', (platform, path, printed) => {
   vi.spyOn(process, 'platform', 'get').mockReturnValue(platform);

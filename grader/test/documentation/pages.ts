@@ -26,14 +26,18 @@ export function readPages(...paths: readonly string[]): Page[] {
 const BLOCK = /^```(\w*)\n(.*?)^```$/gms;
 const COMMAND = /^(npm|npx|git|sudo|node \S+\.m?js)( |$)/;
 
-/** The commands in a page, without comments: lines of code blocks, and inline code. */
-export function commandsIn({ text }: Page): string[] {
+/** The code in a page that may be a command: lines of code blocks, and inline code. */
+export function codeIn({ text }: Page): string[] {
   const lines = [...text.matchAll(BLOCK)].flatMap(([, language, code = '']) =>
     language === '' ? code.split('\n') : [],
   );
   const inline = [...text.replace(BLOCK, '').matchAll(/`([^`\n]+)`/g)].map(([, code = '']) => code);
-  return [...lines, ...inline]
-    .flatMap((line) => line.replace(/\s+#.*/, '').split(' && '))
+  return [...lines, ...inline];
+}
+
+export function commandsIn(page: Page): string[] {
+  return codeIn(page)
+    .flatMap((line) => line.split(' && '))
     .filter((line) => COMMAND.test(line));
 }
 
