@@ -129,7 +129,6 @@ it('puts the failure of the open lab into Problems, and prints paths and a link 
   expect(problems).toEqual([{ file: FIBONACCI, message: expect.stringContaining('fibonacci(') }]);
   const paths = stdout.match(/[\w/-]+\.ts(?=:\d)/g);
   expect(paths.filter((path) => !existsSync(join(repository, path)))).toEqual([]);
-  expect(stdout).toMatch(/Hints: \S+, under “/);
   const [, name] = /\[([\w-]+)\]$/.exec(problems[0].message);
   expect(await followLink(stdout)).toBe(read(`.lab/lab1-${name}.html`));
 });

@@ -43,6 +43,13 @@ describe('the sheet', () => {
     expect(text).not.toContain('--');
   });
 
+  it("names the stage of the hints for the editor's preview", () => {
+    const result = staged();
+    const stages = result.stages.map((stage) => ({ ...stage, title: 'Leader detector Ω' }));
+    const text = print({ ...result, lab: { ...result.lab, id: 'lab3' }, stages }, { links: {} });
+    expect(text).toMatch(/Hints: \S+, under “Leader detector Ω”/);
+  });
+
   it('explains the run that cuts the score before an earlier failure', () => {
     expect(print(staged([], 70))).toMatch(
       /2\. second.*fix this first.*different values.*until this is fixed\./s,
