@@ -23,7 +23,11 @@ export async function checkLabOf(file: string): Promise<void> {
   const lab = labOf(file);
   const { result, view } = await checkQuietly(lab, {});
   const handout = relative('', join(courseRoot(), 'labs', lab.manifest.folder, 'README.md'));
-  const report = view(terminalOf(process.stdout), undefined, await linksOf(lab, result));
+  const links = await linksOf(lab, result).catch((error: unknown): Links => {
+    console.error(plainText(`Could not link to the page. ${error}`));
+    return {};
+  });
+  const report = view(terminalOf(process.stdout), undefined, links);
   console.log([...editorProblems(result, handout), '', report].join('\n').trim());
 }
 

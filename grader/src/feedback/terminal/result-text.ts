@@ -295,8 +295,9 @@ function nextAction(
   { check, name }: ReportItem,
   { links, again, hasPages }: ResultOptions,
 ): string | undefined {
-  if (links) return links.failure && `See it: ${links.failure}`;
+  if (links?.failure) return `See it: ${links.failure}`;
   const repeat = again?.(check.id, true, name);
+  if (links) return repeat && `In a new terminal: ${repeat} --open`;
   return repeat && (hasPages ? `See it: ${repeat} --open` : `Again: ${repeat}`);
 }
 
@@ -316,7 +317,11 @@ function unexplained(check: CheckResult, { terminal, again, links }: ResultOptio
 function printsOf(output: string, { terminal, verbose, again, links }: ResultOptions): string {
   if (!verbose && again)
     return terminal.colour.dim(
-      paragraph(terminal, `The ${links ? 'page' : 'command'} below shows what your code printed.`, '  '),
+      paragraph(
+        terminal,
+        `The ${links?.failure ? 'page' : 'command'} below shows what your code printed.`,
+        '  ',
+      ),
     );
   const lines = plainText(output.trimEnd()).split('\n');
   const earlierCount = lines.length - MAX_PRINTS;

@@ -43,6 +43,11 @@ describe('the sheet', () => {
     expect(text).not.toContain('--');
   });
 
+  it('asks for a new terminal if there is no link', () => {
+    const again = () => 'npm run lab3 -- --replay x';
+    expect(print(staged(), { links: {}, again })).toContain(`In a new terminal: ${again()} --open`);
+  });
+
   it("names the stage of the hints for the editor's preview", () => {
     const result = staged();
     const stages = result.stages.map((stage) => ({ ...stage, title: 'Leader detector Ω' }));

@@ -9,7 +9,7 @@ const MAX_IDLE_MS = 24 * 60 * 60 * 1000;
 const GONE: Answer = {
   status: 410,
   type: 'text/plain',
-  body: 'This page was deleted: its failure is gone or has changed. Check your code again.\n',
+  body: 'This page was deleted, perhaps because its failure is gone. Run the command again.\n',
 };
 
 /** Writes the record `file`, and serves the pages that commands add to it. Stops after a day without a request, or if the record is deleted or replaced. */
