@@ -83,13 +83,14 @@ const LATER_FAILURES = [
 ];
 
 describe.each([
-  { version: 1, failures: EARLY_FAILURES, newPassCount: 1 },
-  { version: 2, failures: EARLY_FAILURES, newPassCount: 1 },
-  { version: 3, failures: LATER_FAILURES, newPassCount: 2 },
-  { version: 4, failures: LATER_FAILURES, newPassCount: 0 },
-  { version: 5, failures: LATER_FAILURES, newPassCount: 0 },
-  { version: 6, failures: [[4, 'pn-races']], newPassCount: 0 },
-])('the data of version $version', ({ version, failures, newPassCount }) => {
+  { version: 1, resultCount: 8, failures: EARLY_FAILURES, newPassCount: 1 },
+  { version: 2, resultCount: 8, failures: EARLY_FAILURES, newPassCount: 1 },
+  { version: 3, resultCount: 9, failures: LATER_FAILURES, newPassCount: 2 },
+  { version: 4, resultCount: 9, failures: LATER_FAILURES, newPassCount: 0 },
+  { version: 5, resultCount: 9, failures: LATER_FAILURES, newPassCount: 0 },
+  { version: 6, resultCount: 13, failures: [[4, 'pn-races']], newPassCount: 0 },
+  { version: 7, resultCount: 14, failures: [[4, 'pn-races']], newPassCount: 0 },
+])('the data of version $version', ({ version, resultCount, failures, newPassCount }) => {
   it('gives the grades that its release computed, but leaves open what was never collected', async () => {
     const { home, term } = unpack(version);
     // The labs' checks have changed since, which rightly holds back a lab that records its checks.
@@ -124,7 +125,7 @@ describe.each([
       return { path, before: isComplete ? json(path) : JSON.parse(readOriginal(path, digest).toString()) };
     });
     await report(term, 'upgrade');
-    expect(results).toHaveLength(version < 3 ? 8 : version < 6 ? 9 : 13);
+    expect(results).toHaveLength(resultCount);
     for (const { path, before } of results)
       expect(lostValues(before, loadResult(path, readResultFile(path))), path).toEqual([]);
   });
@@ -213,14 +214,17 @@ it('keeps the letters of version 5, and asks for none of its decisions again', a
   expect(findings.filter(({ category }) => category !== 'note')).toEqual([]);
 });
 
-it('continues an exam from a draft of version 5', async () => {
-  const { term: folder } = unpack(5);
-  const { schema: _, ...saved } = json(folder, 'oral/drafts/cyd/034fc48ba584.json');
+it.each([
+  [5, 'cyd'],
+  [7, 'jon'],
+])('continues an exam from a draft of version %i', async (version, login) => {
+  const { term: folder } = unpack(version);
+  const { schema: _, ...saved } = json(folder, `oral/drafts/${login}/034fc48ba584.json`);
   await report(folder, 'upgrade');
   const term = termOf(readBook(folder, readPolicy(folder).course));
-  const cyd = term.students.find(({ student }) => student.login === 'cyd');
-  assert(cyd);
-  const examinee = examineeOf(term, cyd);
+  const entry = term.students.find(({ student }) => student.login === login);
+  assert(entry);
+  const examinee = examineeOf(term, entry);
   const draft = readDraft({ folder, by: 'TA', examinee });
   expect(draft).toMatchObject(saved);
   const marks = agendaOf(term, examinee).entries.flatMap(({ id }) => draft.answers[id]?.mark ?? []);
