@@ -56,7 +56,7 @@ it('serves the page to a browser elsewhere, and again when it reloads', async ()
   writeFileSync(page, 'newer');
   expect(await (await fetch(address)).text()).toBe('newer');
   rmSync(page);
-  expect(await (await fetch(address)).text()).toContain('Check your code again');
+  expect(await (await fetch(address)).text()).toContain('Run the command again');
 });
 
 it('shares one server, which serves no file by its name', async () => {
