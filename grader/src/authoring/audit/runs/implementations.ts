@@ -1,5 +1,6 @@
+import { join } from 'node:path';
 import type { SourceFile } from 'harness/runtime';
-import type { Lab } from '../../../course/catalogue.ts';
+import { type Lab, privateFolder, skeletonFolder } from '../../../course/catalogue.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Design, DesignClass, filesOfDesign, readDesigns } from '../../lab/designs.ts';
 import { type Mutant, mutated, readMutants, readReference } from '../../lab/mutants.ts';
@@ -13,6 +14,8 @@ const KINDS = ['reference', 'variant', 'skeleton', 'trivial', 'design', 'mutant'
 export interface Implementation extends Pick<Design, 'isMissed' | 'base' | 'stage'> {
   readonly name: string;
   readonly kind: (typeof KINDS)[number];
+  /** The file or folder that defines it. */
+  readonly source?: string | undefined;
   readonly class?: DesignClass | undefined;
   /** For a trivial submission or a design: what it does. */
   readonly title?: string;
@@ -22,18 +25,20 @@ export interface Implementation extends Pick<Design, 'isMissed' | 'base' | 'stag
 
 export function implementations(lab: Lab): readonly Implementation[] {
   const reference = readReference(lab);
+  const variants = join(privateFolder(lab), 'variants');
   return [
     { name: 'reference', kind: 'reference', files: reference },
     ...variantNames(lab).map(
       (name): Implementation => ({
         name,
         kind: 'variant',
+        source: variants,
         files: readVariant(lab, name),
       }),
     ),
-    { name: 'skeleton', kind: 'skeleton', files: readStarterCode(lab) },
+    { name: 'skeleton', kind: 'skeleton', source: skeletonFolder(lab), files: readStarterCode(lab) },
     ...readTrivial(lab, reference).map(
-      ({ name, title, files }): Implementation => ({ name, kind: 'trivial', files, title }),
+      ({ name, title, source, files }): Implementation => ({ name, kind: 'trivial', source, files, title }),
     ),
     ...readDesigns(lab).map(
       (design): Implementation => ({ ...design, kind: 'design', files: filesOfDesign(lab, design) }),
@@ -42,6 +47,7 @@ export function implementations(lab: Lab): readonly Implementation[] {
       (mutant): Implementation => ({
         name: mutant.name,
         kind: 'mutant',
+        source: mutant.source,
         class: mutant.class,
         isMissed: mutant.isMissed,
         files: mutated(reference, mutant),

@@ -21,7 +21,7 @@ const Trivial = z.strictObject({
   untouched: z.array(z.string()).default([]),
   edits: z.array(Mutant.pick({ file: true, edits: true })).default([]),
 });
-type Trivial = z.infer<typeof Trivial> & { readonly files: readonly SourceFile[] };
+type Trivial = z.infer<typeof Trivial> & { readonly source: string; readonly files: readonly SourceFile[] };
 
 /** The trivial submissions of a lab, from `trivial/index.json` in its private folder. */
 export function readTrivial(lab: Lab, reference: readonly SourceFile[]): readonly Trivial[] {
@@ -41,6 +41,6 @@ export function readTrivial(lab: Lab, reference: readonly SourceFile[]): readonl
         `${placeOf(named)} changes nothing. Give it "edits", "untouched", or the folder ${own}.`,
       );
     }
-    return { ...trivial, files: [...files.values()] };
+    return { ...trivial, ...named, files: [...files.values()] };
   });
 }
