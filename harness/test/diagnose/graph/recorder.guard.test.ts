@@ -22,13 +22,17 @@ it('keeps the meaning of unusual syntax', async () => {
   } }`;
   const results: string[] = [];
   let count = 0;
-  const diagnosis = await diagnoseText(text, ({ A }) => {
-    const run = count++;
-    results[run] = new A().run(7);
-    throw new Error('wrong');
-  });
+  const diagnosis = await diagnoseText(
+    text,
+    ({ A }) => {
+      const run = count++;
+      results[run] = new A().run(7);
+      throw new Error('wrong');
+    },
+    { suggestEdits: true },
+  );
   const A = new Function(text.replace('export', 'return'))();
-  // The first run is recorded, and the second one is observed.
+  // The first run is recorded, and the search for an edit observes the second.
   expect(results.slice(0, 2)).toEqual([new A().run(7), new A().run(7)]);
   expect(diagnosis.chain).not.toEqual([]);
 });
