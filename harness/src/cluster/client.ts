@@ -66,7 +66,7 @@ export class Client {
   }
 
   #requestOf(word: ConsoleWord, args: readonly string[]): TypedJson {
-    // A read starts anew, because a late answer to the earlier one may be stale by now.
+    // A read is never a retry, because a late answer to the earlier one may be stale by now.
     const isRetry =
       !word.isRead &&
       this.#unanswered !== undefined &&

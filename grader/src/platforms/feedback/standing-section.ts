@@ -39,7 +39,7 @@ export function standingSection(book: Book, student: StudentEntry): string[] {
   ].filter((text) => text !== '');
 }
 
-/** What holds whether or not an edit of the rules applies to this term. */
+/** These verdicts are true whether or not an edit of the rules applies to this term. */
 function verdictsOnly(book: Book, student: StudentEntry): string[] {
   const verdicts = student.labs.flatMap((one) => {
     const notice = waitsForRules(book, one.work.lab) ? undefined : noticeOf(book, one);

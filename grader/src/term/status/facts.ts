@@ -92,7 +92,7 @@ export interface EntryFacts extends Undelivered {
   readonly awaited: Unseen | undefined;
   readonly hasWork: boolean;
   readonly hasFailedFetch: boolean;
-  /** What `deadline` has tried in vain today. */
+  /** The tasks of `deadline` that failed today. */
   readonly failedTasks: readonly string[];
   readonly isUngraded: boolean;
   /** Grading again may settle something, such as a provisional result. */

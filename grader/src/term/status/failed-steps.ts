@@ -1,4 +1,4 @@
-/** The steps that `deadline` has tried in vain. `seen.jsonl` has their tasks for each owner, and a failure counts until midnight. */
+/** The steps of `deadline` that failed. `seen.jsonl` has their tasks for each owner, and a failure counts until midnight. */
 
 import type { Book } from '../gradebook/book/book.ts';
 import { oncePerBook } from '../gradebook/book/once-per-lab.ts';

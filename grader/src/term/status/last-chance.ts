@@ -22,7 +22,7 @@ interface Offer {
   readonly rivals: readonly string[];
 }
 
-/** She and staff are told this long before her last chance ends. */
+/** The student and staff get a reminder this long before her last chance ends. */
 export const REMINDER_MS = 48 * 3_600_000;
 
 const offersIn = oncePerLab(() => new WeakMap<StudentEntry, Offer>());

@@ -5,7 +5,7 @@
  * `lab-plan.ts` has the steps of one lab; this file adds those of the whole term, and picks the next one. `agenda.ts` selects the steps
  * of one run of `deadline`, and `status.ts` words what remains for "Next", the overview and report.json.
  *
- * Doing the next step must lead to another one. So a step that `deadline` has tried in vain becomes a chore for a person, and is
+ * Doing the next step must lead to another one. So a step that fails in `deadline` becomes a chore for a person, and is
  * tried again tomorrow.
  */
 

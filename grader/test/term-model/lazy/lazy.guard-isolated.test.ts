@@ -51,7 +51,7 @@ lawsAbout(diligentTerms, 2, ['two labs'])(
 );
 
 lawsAbout(cronTerms, 1, [])(
-  'whoever can act is told in time',
+  'students and staff are notified in time',
   none,
   (term, _, reach) => assisted(term, checkPublished, observer(reach)),
   [

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { requireListed } from '../../../authoring/handout/listed-labs.ts';
 import { BrokenLab } from '../../../course/built-labs.ts';
-import { readLab } from '../../../course/catalogue.ts';
 import { commandLine } from '../../../course/command-line.ts';
 import { readGradable } from '../../../course/parse-labs.ts';
 import { plainTime } from '../../../course/policy/dates.ts';
@@ -20,8 +19,7 @@ import {
   wasRevealed,
 } from '../../../term/gradebook/actions/release.ts';
 import { dueAt } from '../../../term/gradebook/age/moments.ts';
-import { isPastTerm } from '../../../term/gradebook/age/results.ts';
-import { awaitedBy, isUnderway, seenIn, sourcesOf } from '../../../term/gradebook/age/sources.ts';
+import { awaitedBy, isUnderway, sourcesOf } from '../../../term/gradebook/age/sources.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
 import { openBook, readBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
@@ -33,8 +31,6 @@ import { changeFolder } from '../../../term/gradebook/tables/change.ts';
 import type { Policy } from '../../../term/gradebook/tables/policy.ts';
 import type { StudentEntry, Term } from '../../../term/gradebook/term.ts';
 import { labsOf, termOf } from '../../../term/gradebook/term.ts';
-import { batch } from '../../../term/grading/batch.ts';
-import { recordChecks } from '../../../term/grading/outdated.ts';
 import { Agenda } from '../../../term/status/agenda.ts';
 import { recordFailures } from '../../../term/status/failed-steps.ts';
 import { knownTo } from '../../../term/status/known.ts';
@@ -57,6 +53,7 @@ import type { Changes } from './changes.ts';
 import { changesIn } from './changes.ts';
 import type { Mail } from './cron/supervise.ts';
 import { settleRules } from './edited-rules.ts';
+import { gradeAgenda } from './grade-agenda.ts';
 import type { PlatformOptions } from './platforms.ts';
 import { Platforms } from './platforms.ts';
 import {
@@ -148,7 +145,9 @@ class DeadlineRun {
 
   /** Returns whether a person has something to settle afterwards. */
   async #update(): Promise<boolean> {
-    await this.#grade().catch((error: unknown) => this.#failLater(error));
+    await gradeAgenda(this.#agenda, () => this.#open(), this.#options.sandbox).catch((error: unknown) =>
+      this.#failLater(error),
+    );
     const term = await this.#release();
     if (term !== undefined)
       await this.#publish(term)
@@ -220,51 +219,6 @@ class DeadlineRun {
     if (!(await this.#ask(question, null))) return;
     const own = closed.map(({ one }) => one);
     changeFolder(this.#folder, () => recordCompletion(this.#open(), own, { by: this.#by, at: now() }, false));
-  }
-
-  /** A result can show that another push matters too, so this goes on until each needed row has had its turn. */
-  async #grade(): Promise<void> {
-    const { sandbox } = this.#options;
-    this.#recordChecks(this.#open());
-    const steps = this.#agenda.toGrade(this.#open(), sandbox);
-    if (steps.length === 0) return;
-    const labs = labsIn(steps).map(labNumber).join();
-    const done = new Set<string>();
-    let rows = steps.flatMap((step) => step.rows);
-    do {
-      await batch(this.#policy.course, {
-        private: this.#folder,
-        labs,
-        sandbox,
-        pseudonyms: false,
-        only: new Set(rows),
-      });
-      for (const row of rows) done.add(row);
-      const left = rows.length === 0 ? [] : this.#agenda.toGrade(this.#open(), sandbox);
-      rows = left.flatMap((step) => step.rows).filter((row) => !done.has(row));
-    } while (rows.length > 0);
-  }
-
-  #recordChecks(book: Book): void {
-    const labs = this.#agenda.labs.filter((lab) =>
-      book.work.some((one) => one.lab === lab && one.pushes.length > 0),
-    );
-    if (labs.length === 0) return;
-    if (isPastTerm(book.course))
-      console.log(
-        'Note: labs/course.json has the dates of a later term, so changed checks outdate no result of this one.',
-      );
-    // From now on, results of earlier releases are compared with today's checks too.
-    const unnoted = labs.filter((lab) =>
-      seenIn(book)
-        .of(lab, '')
-        .every(({ what }) => what !== 'checks'),
-    );
-    recordChecks(
-      this.#folder,
-      book.course,
-      unnoted.map((lab) => readLab(labNumber(lab))),
-    );
   }
 
   /** Shows the plan, and asks before students learn anything new. Returns the term afterwards, or undefined if staff didn't agree. */

@@ -34,9 +34,9 @@ import {
 interface EditedRules {
   readonly undecided: readonly RuleChange[];
   readonly declined: readonly RuleChange[];
-  /** Nothing is told, released or published about these labs. */
+  /** These labs get no verdict, release or page. */
   readonly waitingLabs: readonly string[];
-  /** Nor about the sum of all labs, which personal pages show. */
+  /** Personal pages leave out the sum of all labs. */
   readonly isLabPartWaiting: boolean;
 }
 
