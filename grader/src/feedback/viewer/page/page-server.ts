@@ -1,8 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { writeJson } from '../../../files/json.ts';
 import { type Answer, serveLocally } from './local-server.ts';
-import { readRecord, type ServerRecord } from './server-record.ts';
+import { readRecord, updateRecord } from './server-record.ts';
 
 const TICK_MS = 10_000;
 const MAX_IDLE_MS = 24 * 60 * 60 * 1000;
@@ -12,8 +11,11 @@ const GONE: Answer = {
   body: 'This page was deleted, perhaps because its failure is gone. Run the command again.\n',
 };
 
-/** Writes the record `file`, and serves the pages that commands add to it. Stops after a day without a request, or if the record is deleted or replaced. */
-export async function servePages(file: string): Promise<void> {
+/**
+ * Writes the record `file`, and serves the pages that commands add to it. Stops after a day without a request, or if the record is deleted or
+ * replaced. It replaces only the record of the server `deadId`: of two servers that start together, the first stays.
+ */
+export async function servePages(file: string, deadId?: string): Promise<void> {
   const id = randomUUID();
   let idleMs = 0;
   const { address, directAddress, close } = await serveLocally({
@@ -22,6 +24,10 @@ export async function servePages(file: string): Promise<void> {
       return name === '' ? { type: 'text/plain', body: id } : readPage(file, name);
     },
   });
+  const record = updateRecord(file, (other) =>
+    other === undefined || other.id === deadId ? { id, address, directAddress, pages: [] } : other,
+  );
+  if (record?.id !== id) return close();
   // Counting ticks leaves out the time that a laptop sleeps.
   const timer = setInterval(() => {
     idleMs += TICK_MS;
@@ -29,7 +35,6 @@ export async function servePages(file: string): Promise<void> {
     clearInterval(timer);
     void close();
   }, TICK_MS);
-  writeJson(file, { id, address, directAddress, pages: [] } satisfies ServerRecord);
 }
 
 function readPage(file: string, name: string): Answer | undefined {

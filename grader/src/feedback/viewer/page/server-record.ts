@@ -1,6 +1,8 @@
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import * as z from 'zod';
-import { parseValidJson } from '../../../files/json.ts';
+import { parseValidJson, writeJson } from '../../../files/json.ts';
+import { withLockSync } from '../../../files/lock.ts';
 
 /** The file through which commands find the page server, and tell it what to serve. Only its owner can read it. */
 const ServerRecord = z.object({
@@ -19,4 +21,18 @@ export function readRecord(file: string): ServerRecord | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** Reads, changes and writes the record while no other process does. Returns the record as it is then. */
+export function updateRecord(
+  file: string,
+  change: (record: ServerRecord | undefined) => ServerRecord | undefined,
+): ServerRecord | undefined {
+  mkdirSync(dirname(file), { recursive: true });
+  return withLockSync(`${file}.lock`, () => {
+    const before = readRecord(file);
+    const after = change(before);
+    if (after !== undefined && after !== before) writeJson(file, after);
+    return after;
+  });
 }

@@ -68,6 +68,14 @@ it('shares one server, which serves no file by its name', async () => {
     expect((await fetch(new URL(encodeURIComponent(name), address))).status).toBe(404);
 });
 
+it('gives working links to commands that start together', async () => {
+  const pages = ['a', 'b', 'c', 'd'].map((name) => join(folder, name));
+  for (const path of pages) writeFileSync(path, path);
+  const addresses = await Promise.all(pages.map(pageAddress));
+  expect(await Promise.all(addresses.map(async (one) => (await fetch(one)).text()))).toEqual(pages);
+  expect(new Set(addresses.map((one) => new URL(one).port)).size).toBe(1);
+});
+
 it('starts a new server if another program has the port of the last one', async () => {
   await pageAddress(page);
   const other = await serveLocally({ answer: async () => ({ type: 'text/plain', body: 'other' }) });
