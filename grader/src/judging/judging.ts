@@ -135,9 +135,7 @@ export async function judgeSubmission(
     suggestEdits: course.suggestEdits,
     isDrawn: (memory !== undefined && options.draw !== undefined) || options.onRecorded !== undefined,
   };
-  const diagnosis = options.skipsSuspects
-    ? undefined
-    : await addSuspects(result, lab, code, submission.files, search);
+  const diagnosis = await addSuspects(result, lab, code, submission.files, search);
   if (memory !== undefined && options.replay === undefined) remember(memory, result, judged.extra, saved);
   else if (memory !== undefined) {
     // A replay keeps its saved run, but it can find new ones.

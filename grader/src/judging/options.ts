@@ -37,8 +37,6 @@ export interface JudgingOptions {
   readonly first?: SavedFailure | undefined;
   /** Stops the checks, and rejects with its reason. */
   readonly signal?: AbortSignal | undefined;
-  /** Don't search for the faulty line, because only the run is needed. */
-  readonly skipsSuspects?: boolean | undefined;
   /** By path: the lines that were edited since the student's last check. The search for the faulty line prefers them. */
   readonly changed?: Readonly<Record<string, readonly number[]>> | undefined;
   /** Multiplies all timeouts: 4 for checks that run again after a timeout. */

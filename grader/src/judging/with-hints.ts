@@ -34,7 +34,7 @@ export async function withHints(
 ): Promise<Result> {
   // The types of a rejected file mean little, and finding them can take minutes.
   if (result.problems.some(({ kind }) => kind !== 'types')) return result;
-  const next = options.skipsSuspects || options.inspect !== undefined ? undefined : nextFailure(result);
+  const next = options.inspect !== undefined ? undefined : nextFailure(result);
   if (next === undefined && result.problems.length === 0) return result;
   // The compiler takes a second to load.
   const { findHints } = await import('./hints/find-hints.ts');

@@ -155,6 +155,13 @@ it.each([
   expect(stops).toContain(fn);
 });
 
+it('still shows the same explanation on the linked page after F5', async () => {
+  const { stdout } = await build(FIBONACCI);
+  const page = await followLink(stdout);
+  await debug(FIBONACCI, 'return current');
+  expect((await followLink(stdout)) === page).toBe(true);
+});
+
 it('checks the lab in the debugger if it has no failure, and steps over the checks', async () => {
   const { stdout, stops, scripts } = await debug(DETECTOR, 'throw new NotImplemented');
   expect(stdout).toMatch(/^Checking Lab 3 /);

@@ -21,7 +21,7 @@ import type { Check } from './watch.ts';
 /** The problems come first, so that the report stays in view. */
 export async function checkLabOf(file: string): Promise<void> {
   const lab = labOf(file);
-  const { result, view } = await checkQuietly(lab, {});
+  const { result, view } = await checkQuietly(lab);
   const handout = relative('', join(courseRoot(), 'labs', lab.manifest.folder, 'README.md'));
   const links = await linksOf(lab, result).catch((error: unknown): Links => {
     console.error(plainText(`Could not link to the page. ${error}`));
@@ -46,7 +46,7 @@ export async function debugLabOf(file: string): Promise<void> {
   // The editor has typed several rows of its own options.
   console.clear();
   const lab = labOf(file);
-  const { result } = await checkQuietly(lab, { skipsSuspects: true });
+  const { result } = await checkQuietly(lab);
   const finding = currentFinding(result);
   const replay = finding?.checks[0]?.verdict === 'inconclusive' ? undefined : finding?.name;
   console.log(`${replay ? `Replaying ${replay}` : `Checking ${labName(lab.manifest.id)}`} in the debugger.`);
@@ -59,9 +59,9 @@ function checkWith(lab: Lab, flags: CheckFlags): Check {
   return checkOf(lab, readCourseHere(), skeletonFolder(lab), flags);
 }
 
-function checkQuietly(lab: Lab, options: Parameters<Check>[0]): ReturnType<Check> {
+function checkQuietly(lab: Lab): ReturnType<Check> {
   const progress = new ProgressLine(process.stdout, process.stderr, terminalOf(process.stdout));
-  return checkWith(lab, {})(options, (step) => progress.take(step)).finally(() => progress.clear());
+  return checkWith(lab, {})({}, (step) => progress.take(step)).finally(() => progress.clear());
 }
 
 /** The folders in `skeletons/` and `labs/`, and the files in `.lab/`, begin with the id of their lab. */

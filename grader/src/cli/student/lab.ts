@@ -211,8 +211,8 @@ async function findShrunk(
   name: string,
 ): Promise<SavedFailure | undefined> {
   const check = checkOf(lab, course, folder, { ...options, replay: name, only: undefined, debug: false });
-  if (findNamed(lab, name).saved === undefined) await check({ skipsSuspects: true }, () => {});
-  if (findNamed(lab, name).saved?.failure.run?.isUnshrunk) await check({ skipsSuspects: true }, () => {});
+  if (findNamed(lab, name).saved === undefined) await check({}, () => {});
+  if (findNamed(lab, name).saved?.failure.run?.isUnshrunk) await check({}, () => {});
   return findNamed(lab, name).saved;
 }
 

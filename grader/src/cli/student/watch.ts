@@ -17,7 +17,7 @@ import { firstLines, paragraph, type Terminal } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 
 export type Check = (
-  options: Pick<JudgingOptions, 'first' | 'signal' | 'skipsSuspects'>,
+  options: Pick<JudgingOptions, 'first' | 'signal'>,
   /** `head`: with the points, the beginning of the view. */
   onProgress: (progress: Progress, head?: View) => void,
 ) => Promise<{ readonly result: Result; readonly view: View }>;
