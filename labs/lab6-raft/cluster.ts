@@ -1,4 +1,4 @@
-import { defineCluster, type Env } from 'harness/author';
+import { defineCluster, type Env, type NodeId, type ObservedStep } from 'harness/author';
 import { LOAD } from '../bank-common/clients.ts';
 import { BANK_CONSOLE } from '../bank-common/console.ts';
 import { FreshReads } from '../bank-common/fresh-reads.ts';
@@ -12,6 +12,15 @@ const SNAPSHOT_EVERY = 150;
 
 const node = (student: Lab6, env: Env): object => new student.Replica(env, new Bank(), MS, SNAPSHOT_EVERY);
 
+/** Stepping down within a term sends no message. It shows only when the node redirects a client instead of serving it. */
+function noteRedirects(redirecting: Set<NodeId>, { node, effects }: ObservedStep): void {
+  for (const effect of effects) {
+    if (effect.type === 'emit' && effect.indication.type === 'redirect') redirecting.add(node);
+    if (effect.type === 'emit' && effect.indication.type === 'leader') redirecting.delete(node);
+    if (effect.type === 'send' && effect.message.type === 'append-entries') redirecting.delete(node);
+  }
+}
+
 export default defineCluster<Lab6>({
   nodes: 3,
   node,
@@ -21,6 +30,7 @@ export default defineCluster<Lab6>({
   console: ({ nodes }) => {
     const observer = new RaftRules(nodes, () => false);
     const { history } = observer;
+    const redirecting = new Set<NodeId>();
     return {
       ...BANK_CONSOLE,
       indications: {
@@ -29,10 +39,13 @@ export default defineCluster<Lab6>({
         apply: ['index', 'command', 'result'],
         restore: ['index'],
       },
-      observe: (step) => observer.step(step),
+      observe: (step) => {
+        observer.step(step);
+        noteRedirects(redirecting, step);
+      },
       leaderOf: (id) => {
         const { isLeader, term, followedTerm } = history.of(id);
-        if (isLeader) return id;
+        if (isLeader) return redirecting.has(id) ? undefined : id;
         return followedTerm === term ? history.inTerm(term).leader : undefined;
       },
       statusOf: (id) => `term ${history.of(id).term}  applied ${history.of(id).applied}`,
