@@ -142,7 +142,17 @@ export class ClusterState implements ClusterView {
       const details = this.isUp(id) ? [this.#roleOf(id), this.lab.statusOf?.(id)] : [];
       return [`node ${id}`, this.#conditionOf(id).padEnd(width), ...details].filter(Boolean).join('  ');
     });
-    return rows.map((row) => row.trimEnd()).join('\n');
+    return [...rows.map((row) => row.trimEnd()), ...this.#formatSides()].join('\n');
+  }
+
+  /** If several nodes are cut off, their rows don't say whether they reach each other. */
+  #formatSides(): string[] {
+    const { members, faults } = this;
+    if (members.filter((id) => faults.isCutOff(id)).length < 2) return [];
+    const sides = faults.groups
+      .map((side) => side.filter((id) => members.includes(id)))
+      .filter((side) => side.length > 0);
+    return [`sides: ${sides.map(nodeList).join(' | ')}`];
   }
 
   #conditionOf(id: NodeId): string {

@@ -198,7 +198,7 @@ class Coordinator {
   async #kill(ids: readonly NodeId[]): Promise<void> {
     const up = ids.filter(this.#state.isUp);
     await Promise.all(up.map((id) => this.#processes.kill(id)));
-    if (up.length === 0) this.#print(`${formatNodes(ids, 'is', 'are')} already down`);
+    if (up.length === 0) this.#print(`${formatNodes(this.#state.shown(ids), 'is', 'are')} already down`);
     else if (this.#isQuiet) this.#print(`${formatNodes(this.#state.shown(up), 'was', 'were')} killed`);
     else for (const id of up) this.#print(`${this.#clock()}  node ${id} was killed`);
   }
@@ -221,7 +221,7 @@ class Coordinator {
 
   async #restart(ids: readonly NodeId[]): Promise<void> {
     const down = ids.filter((id) => !this.#state.isUp(id));
-    if (down.length === 0) this.#print(`${formatNodes(ids, 'is', 'are')} already up`);
+    if (down.length === 0) this.#print(`${formatNodes(this.#state.shown(ids), 'is', 'are')} already up`);
     else if (this.#isQuiet) this.#print(formatNodes(this.#state.shown(down), 'restarts', 'restart'));
     await this.#processes.start(down);
   }

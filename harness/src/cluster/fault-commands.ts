@@ -45,20 +45,20 @@ export class FaultCommands {
     for (const id of running.filter(state.isUp)) this.#run.addFault(id, { type: 'pause' });
     const paused = ids.filter(state.isUp);
     return paused.length === 0
-      ? `${formatNodes(ids, 'is', 'are')} down`
-      : `${formatNodes(paused, 'is', 'are')} paused`;
+      ? `${formatNodes(state.shown(ids), 'is', 'are')} down`
+      : `${formatNodes(state.shown(paused), 'is', 'are')} paused`;
   }
 
   async resume(ids: readonly NodeId[]): Promise<string> {
     const { faults } = this.#state;
     const paused = ids.filter((id) => faults.paused.has(id));
-    if (paused.length === 0) return `${formatNodes(ids, 'is', 'are')} not paused`;
+    if (paused.length === 0) return `${formatNodes(this.#state.shown(ids), 'is', 'are')} not paused`;
     for (const id of paused) {
       faults.paused.delete(id);
       this.#run.addFault(id, { type: 'resume' });
     }
     await Promise.all(paused.map((id) => this.#processes.setPaused(id, false)));
-    return formatNodes(paused, 'resumes', 'resume');
+    return formatNodes(this.#state.shown(paused), 'resumes', 'resume');
   }
 
   async #updateLinks(): Promise<void> {
