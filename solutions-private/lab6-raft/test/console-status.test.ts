@@ -21,3 +21,12 @@ it.each([
     observe({ node: 0, time, event: { type: 'timer', name: 'tick' }, effects: [effect], done: 1 });
   expect(leaderOf(0)).toBe(leader);
 });
+
+it('shows two leaders while the old one has not heard of the new term', () => {
+  const { observe, leaderOf } = cluster.console({ nodes: [0, 1, 2] });
+  for (const node of [0, 1]) {
+    const effects = [emit({ type: 'leader', term: node + 1 })];
+    observe({ node, time: node, event: { type: 'timer', name: 'tick' }, effects, done: 1 });
+  }
+  expect([leaderOf(0), leaderOf(1)]).toEqual([0, 1]);
+});
