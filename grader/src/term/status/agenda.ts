@@ -1,6 +1,8 @@
 /**
- * The steps of one run of `deadline`. Each task changes the facts of the next one, so the run asks for its steps task by task.
- * Grades can't be computed before the work is graded, so the steps up to there come from the book alone.
+ * Selects the steps of one run of `deadline`.
+ *
+ * A run collects, grades and releases its own labs: those named with `--lab`, or else all that were due when it began. In the other
+ * labs, it only keeps students up to date. Each task changes the facts of the next one, so the run asks for its steps task by task.
  */
 
 import type { DatedCourse } from '../../course/policy/course.ts';
@@ -13,7 +15,7 @@ import { factsOf } from './facts.ts';
 import { isEarlyIn, labSteps } from './lab-plan.ts';
 import type { Withdrawal } from './roster-gaps.ts';
 import { toWithdraw } from './roster-gaps.ts';
-import type { Step } from './step.ts';
+import type { Step, Task } from './step.ts';
 import { isForDeadline, stepOf, withTask } from './step.ts';
 
 export interface Grading extends Step {
@@ -21,17 +23,27 @@ export interface Grading extends Step {
   readonly rows: readonly string[];
 }
 
+/** The tasks that a run also does in labs that aren't its own. */
+const IN_ALL_LABS = {
+  // A personal page has the verdicts of all labs, so no lab can be published without them.
+  named: ['tell'],
+  // Pages and access can be out of date before a lab is due.
+  term: ['tell', 'publish', 'withdraw'],
+} satisfies Record<string, Task[]>;
+
 export class Agenda {
-  /** The named labs, or else all that were due when the run began. Final ones too, because requests and pushes can still come. */
+  /** The run's own labs. Final ones are among them, because requests and pushes can still come. */
   labs: readonly string[];
-  readonly #named: readonly string[] | undefined;
+  readonly #named: readonly string[];
+  readonly #inAllLabs: readonly Task[];
   readonly #begun: number;
   readonly #leftOut: string[] = [];
 
   constructor(course: DatedCourse, named: readonly string[] | undefined, begun: number) {
-    this.#named = named;
-    this.#begun = begun;
     this.labs = named ?? course.labs.map(({ id }) => id).filter((id) => dueAt(course, id) < begun);
+    this.#named = named ?? [];
+    this.#inAllLabs = named ? IN_ALL_LABS.named : IN_ALL_LABS.term;
+    this.#begun = begun;
   }
 
   /** The lab isn't collected, graded or released in this run. */
@@ -55,15 +67,15 @@ export class Agenda {
     return toWithdraw(book).filter((step) => this.#includes(step));
   }
 
+  /** There are no grades before this step, so it comes from the book alone. */
   toGrade(book: Book, sandbox: Sandbox['kind']): Grading[] {
     const needed = rowsToGrade(book, this.labs, sandbox);
     return this.labs.flatMap((lab) => {
       const pushes = book.work.flatMap((work) => (work.lab === lab ? work.pushes : []));
+      if (pushes.length === 0) return [];
       const rows = pushes.filter(({ source }) => needed.has(source));
       const owners = [...new Set(rows.map(({ owner }) => owner))];
-      return pushes.length === 0
-        ? []
-        : { ...stepOf('grade', lab), owners, rows: rows.map(({ source }) => source) };
+      return { ...stepOf('grade', lab), owners, rows: rows.map(({ source }) => source) };
     });
   }
 
@@ -71,7 +83,7 @@ export class Agenda {
   stepsIn(term: Term): Step[] {
     const facts = factsOf(term);
     return facts.labs.flatMap((lab) => {
-      const isNamed = this.#named?.includes(lab.lab);
+      const isNamed = this.#named.includes(lab.lab);
       // If the free slip days ended during this run, it hasn't collected their last pushes.
       const canRelease = isNamed || !isEarlyIn({ now: this.#begun }, lab);
       return labSteps(facts, lab, isNamed)
@@ -81,9 +93,6 @@ export class Agenda {
   }
 
   #includes({ task, lab = '' }: Step): boolean {
-    // A personal page has the verdicts of all labs, so no lab can be published without them.
-    if (task === 'tell' || this.labs.includes(lab)) return true;
-    // Pages and access can be out of date before a lab is due.
-    return this.#named === undefined && (task === 'publish' || task === 'withdraw');
+    return this.labs.includes(lab) || this.#inAllLabs.includes(task);
   }
 }
