@@ -30,7 +30,7 @@ async function start(logins = ['ann', 'Bob', 'cyd'], labs = ['lab3']) {
   return { play, office, cron, overview: () => office.read('report/index.html') };
 }
 
-it('mails a need once and then weekly, also from the saved status, and again when it comes back', async () => {
+it('mails a need once and then weekly, and again when it comes back', async () => {
   const { play, office, cron } = await start();
   const isMailed = async (day: string) => (await cron(day)).stderr.includes('marks.csv');
   office.write('marks.csv', 'login,exam\nann,101\n');
