@@ -57,3 +57,10 @@ it.each([6, 7, 8])('keeps only a failure that was final before the upgrade from 
   passed.decide('points', 'lab3', '-5');
   expect(outcome(passed)).toEqual(OPEN);
 });
+
+it('keeps a confirmation pending that version 8 asked for', () => {
+  const term = lateTerm(80).write('format.json', '{"schema":"lab-private-folder/8","revision":1}');
+  expect(outcome(term)).toEqual(OPEN);
+  upgradeFolder(term.folder);
+  expect(outcome(term)).toEqual(OPEN);
+});

@@ -2,7 +2,7 @@
 
 import type { Book } from '../book/book.ts';
 import { oncePerLab } from '../book/once-per-lab.ts';
-import { formatVersionOf, hasCurrentFormat } from '../folder/folder-format.ts';
+import { formatVersionOf, isOlderThan } from '../folder/folder-format.ts';
 import { stampOf, stampsOf, type Upgrade } from '../results/inherited.ts';
 import { shownScore } from '../scores/score.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
@@ -24,7 +24,7 @@ export function wasFinalWith(
 
 /** Whether the lab was closed before failures by late days needed a confirmation, with today's work and score. */
 export function wasFinalScore(book: Book, one: StudentLab): boolean {
-  if (!hasCurrentFormat(book.folder)) return true;
+  if (isOlderThan(book.folder, 8, 1)) return true;
   const { login, graded, assessment } = one;
   const known = stampsIfClosed(book, one, 'upgraded');
   if (known === undefined || (graded !== undefined && !known.includes(stampOf(graded.path)))) return false;

@@ -23,12 +23,15 @@ export function formatVersionOf(folder: string): number {
   return Number(schema.split('/')[1]);
 }
 
-/** Whether a folder has today's format. Throws `UsageError` if it has a later one. */
+/** Throws `UsageError` if the folder's format is later than today's. */
+export function isOlderThan(folder: string, version: number, revision = 0): boolean {
+  const own = formatVersionOf(folder);
+  return own === version ? readJson(join(folder, FORMAT_FILE), Format).revision < revision : own < version;
+}
+
+/** Whether a folder needs no upgrade. A rule about earlier versions must name its version with `isOlderThan`. */
 export function hasCurrentFormat(folder: string): boolean {
-  return (
-    formatVersionOf(folder) === FORMAT_VERSION &&
-    readJson(join(folder, FORMAT_FILE), Format).revision >= FORMAT.revision
-  );
+  return !isOlderThan(folder, FORMAT_VERSION, FORMAT.revision);
 }
 
 export function isArchive(folder: string): boolean {

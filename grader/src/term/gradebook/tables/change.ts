@@ -10,6 +10,7 @@ import {
   formatVersionOf,
   hasCurrentFormat,
   isArchive,
+  isOlderThan,
 } from '../folder/folder-format.ts';
 import { inheritedLines } from '../results/inherited.ts';
 import { migrateResults } from '../results/migrate.ts';
@@ -77,7 +78,7 @@ function upgrade(folder: string): void {
   migrateResults(folder);
   if (formatVersionOf(folder) === 6)
     addLines(join(folder, 'seen.jsonl'), inheritedLines(folder, 'inherited'));
-  if (!hasCurrentFormat(folder)) addLines(join(folder, 'seen.jsonl'), inheritedLines(folder, 'upgraded'));
+  if (isOlderThan(folder, 8, 1)) addLines(join(folder, 'seen.jsonl'), inheritedLines(folder, 'upgraded'));
   writeJson(join(folder, FORMAT_FILE), FORMAT);
 }
 
