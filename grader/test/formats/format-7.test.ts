@@ -25,11 +25,11 @@ it.each([
 ])('reads %s/%d as version 8, and refuses a newer one', (format, version, read, data) => {
   const named = (number) => ({ ...data, schema: `${format}/${number}` });
   expect(read(fileWith(named(version)))).toEqual(named(8));
-  expect(() => read(fileWith(named(9)))).toThrow('update the tool');
+  expect(() => read(fileWith(named(10)))).toThrow('update the tool');
 });
 
 it('upgrades a private folder of format 7', () => {
   const folder = folderWith({ 'format.json': '{"schema":"lab-private-folder/7"}' });
   upgradeFolder(folder);
-  expect(formatVersionOf(folder)).toBe(8);
+  expect(formatVersionOf(folder)).toBe(9);
 });

@@ -6,7 +6,7 @@ import { isFields, type Upgrade } from './fields.ts';
  * A format has the number of the release that last changed it, so no format that this tool knows has a higher one. Releases 1
  * and 2 both wrote `/1`; their data differs in its fields.
  */
-export const FORMAT_VERSION = 8;
+export const FORMAT_VERSION = 9;
 
 function parseName(schemaName: unknown): { format: string; version: number } | undefined {
   const [, format, version] =
@@ -14,7 +14,7 @@ function parseName(schemaName: unknown): { format: string; version: number } | u
   return format === undefined ? undefined : { format, version: Number(version) };
 }
 
-/** The error message for a schema name of a newer release, such as `lab-result/9`. Undefined for all other values. */
+/** The error message for a schema name of a newer release, such as `lab-result/99`. Undefined for all other values. */
 function newerVersionError(schemaName: unknown): string | undefined {
   return (parseName(schemaName)?.version ?? 0) > FORMAT_VERSION
     ? `written by a newer version (${String(schemaName)}); update the tool`
