@@ -274,6 +274,14 @@ it("the students' commands import no code for staff, not even through other file
   expect([...reached].filter((path) => /^(term|authoring|platforms|cli\/staff)\//.test(path))).toEqual([]);
 });
 
+it("code about a term reads each lab with the term's rules", () => {
+  const ofTerm = sources.filter(({ path }) => /^grader\/src\/(term|platforms|cli\/staff\/term)\//.test(path));
+  const matching = (call: RegExp) =>
+    ofTerm.map(({ path }) => path).filter((path) => call.test(readFileSync(join(root, path), 'utf8')));
+  expect(matching(/\breadLabOf\(/)).not.toEqual([]);
+  expect(matching(/\breadLab\b|\breadLabOf\(undefined/)).toEqual([]);
+});
+
 describe('the import rules reject', () => {
   it.each([
     ['starter code that imports harness/author', 'skeletons/lab3-x/a.ts', 'harness/author'],

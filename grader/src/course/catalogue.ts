@@ -62,7 +62,10 @@ export function listedLabNumbers(course: Course): number[] {
   return labNumbers().filter((number) => course.labs.some(({ id }) => id === `lab${number}`));
 }
 
-/** Reads a lab, which is built first if it has changed. Throws `UsageError` if it is missing or broken. */
+/**
+ * Reads a lab with the `stages` of this checkout, and builds it first if it has changed. Throws `UsageError` if it is missing or broken.
+ * A term can have other stages, so code about a term uses `readLabOf`.
+ */
 export function readLab(number: number): Lab {
   // Students get labs that already have the course's points.
   const hasStages = canBuild() && textHere().includes('"stages"');

@@ -73,11 +73,13 @@ vi.mock('../../src/term/grading/tool-hash.ts', async () => {
     toolHash: () => String(editions.tool).padEnd(64, 'a'),
   };
 });
-vi.mock('../../src/course/checks-hash.ts', async (original) => {
+vi.mock(import('../../src/course/checks-hash.ts'), async (original) => {
   const { editions } = await import('./editions.ts');
+  const real = await original();
   return {
-    ...(await original<object>()),
-    checksHash: ({ manifest }: Lab) => String(editions.checks[manifest.id] ?? 0).padEnd(64, 'b'),
+    ...real,
+    checksHash: ({ manifest, courseStages }) =>
+      String(editions.checks[manifest.id] ?? 0).padEnd(64, courseStages ? real.hashJson(courseStages) : 'b'),
   };
 });
 vi.mock(import('../../src/course/catalogue.ts'), async (original) => {
@@ -93,13 +95,15 @@ vi.mock(import('../../src/course/catalogue.ts'), async (original) => {
   const { editions } = await import('./editions.ts');
   // The tool remembers the starter code of a lab object, so each edition has its own.
   const labs = new Map<string, Lab>();
-  const readLab = (number: number) => {
-    const key = `${number} ${editions.starter[`lab${number}`]}`;
-    const lab = labs.get(key) ?? shorten(real.readLab(number));
+  const readLabOf: typeof real.readLabOf = (course, number) => {
+    const stages = course?.labs.find(({ id }) => id === `lab${number}`)?.stages;
+    const key = JSON.stringify([number, editions.starter[`lab${number}`], stages]);
+    const lab = labs.get(key) ?? { ...shorten(real.readLabOf(course, number)), courseStages: stages };
     labs.set(key, lab);
     return lab;
   };
-  return { ...real, readLab, readLabOf: (_, number) => readLab(number) };
+  const readLab = (number: number) => readLabOf(editions.course && JSON.parse(editions.course), number);
+  return { ...real, readLab, readLabOf };
 });
 
 vi.mock(import('../../src/term/grading/syntax-hash.ts'), async (original) => {

@@ -1,7 +1,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { courseRoot, type SourceFile } from 'harness/runtime';
-import { readLab } from '../../course/catalogue.ts';
+import { readLabOf } from '../../course/catalogue.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { sha256 } from '../../files/hash.ts';
@@ -56,7 +56,7 @@ export async function collectDownload(
   const record = (contentsOf: ContentsOf): void => {
     const book = openBook(folder, course, { withChoices: false });
     const authors = new Authors(book, lab, sheet);
-    const built = readLab(labNumber(lab));
+    const built = readLabOf(course, labNumber(lab));
     const found = examine(book, authors, contentsOf, uploads, starterHistory(built, folder));
     const old = readUploads(folder);
     const { statuses = [] } = old;

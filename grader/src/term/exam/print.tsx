@@ -2,7 +2,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ComponentChildren } from 'preact';
-import { readLab } from '../../course/catalogue.ts';
+import { readLabOf } from '../../course/catalogue.ts';
+import type { Course } from '../../course/policy/course.ts';
 import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { forStudent, KINDS, type Question } from '../../feedback/questions/question.ts';
 import { CodeView } from '../../feedback/viewer/code/code-view.tsx';
@@ -27,6 +28,7 @@ const LINES_OF_COLUMN = 32;
 
 /** The examiner keeps the questions with their keys. Each page after them is for the student. */
 export function printedExam(
+  course: Course,
   name: string,
   facts: readonly string[],
   questions: readonly {
@@ -53,7 +55,7 @@ export function printedExam(
     <section>{boxes(['passed', 'failed', 'absent'])}</section>,
     questions.map(({ lab, question, exam }, i) => {
       if (question.kind === 'theory') return null;
-      const { given } = readLab(labNumber(lab)).manifest;
+      const { given } = readLabOf(course, labNumber(lab)).manifest;
       const files = exam.code.filter(({ path }) => !given.includes(path));
       const printed = questions.filter((one) => one.lab === lab).map((one) => one.question);
       const excerpts = printedCode(question, files, printed);

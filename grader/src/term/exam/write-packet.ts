@@ -4,6 +4,7 @@ import { commandLine } from '../../course/command-line.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { writeJson } from '../../files/json.ts';
 import { writeFile } from '../../files/write.ts';
+import type { Book } from '../gradebook/book/book.ts';
 import { packetPath } from '../gradebook/folder/packet-files.ts';
 import type { Packet } from './packet.ts';
 import { pdfOf } from './pdf.ts';
@@ -11,7 +12,11 @@ import { formatPoints, printedExam, studentPage } from './print.tsx';
 import { studentCopy } from './student-copy.ts';
 
 /** Writes the files of a packet into `folder`. Returns the paths of its pages. */
-export function writePacket(packet: Packet, folder: string, privateFolder: string): readonly string[] {
+export function writePacket(
+  packet: Packet,
+  folder: string,
+  { folder: privateFolder, course }: Book,
+): readonly string[] {
   const path = packetPath(folder, {
     lab: packet.lab.id,
     group: packet.group.name,
@@ -37,6 +42,7 @@ export function writePacket(packet: Packet, folder: string, privateFolder: strin
   writeFile(
     pages[0],
     printedExam(
+      course,
       packet.student.name,
       facts,
       questions.map((question) => ({ lab: lab.id, question, exam: packet })),

@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { hasOralExam } from '../../course/policy/course.ts';
+import { finalParts } from '../../course/policy/grades/final-grade.ts';
 import { isPractice } from '../../course/policy/grades/lab-grade.ts';
 import { needsOralExam } from '../../course/policy/grades/outlook.ts';
 import { lastInstant } from '../../course/policy/lateness.ts';
@@ -49,8 +50,8 @@ export interface TermFacts {
 
 export interface StudentFacts {
   readonly login: string;
-  /** What the grade lacks besides the work in labs. Undefined if it is final. */
-  readonly lacks: 'approval' | 'marks' | 'exam' | 'score' | undefined;
+  /** What staff must enter for the grade, or `other` if only something else keeps it open. Undefined if it is final. */
+  readonly lacks: 'approval' | 'marks' | 'exam' | 'score' | 'other' | undefined;
   readonly needsQuestions: boolean;
 }
 
@@ -154,11 +155,16 @@ function termFacts(term: Term): TermFacts {
   };
 }
 
-function missingPart({ course }: Book, { isFinal, grades }: StudentEntry): StudentFacts['lacks'] {
+function missingPart(book: Book, { student, isFinal, grades }: StudentEntry): StudentFacts['lacks'] {
   if (isFinal) return undefined;
   if (grades.labs.some(({ isWaiting }) => isWaiting)) return 'approval';
-  if (grades.labPartPassed !== undefined) return 'marks';
-  return needsOralExam(course, grades) ? 'exam' : 'score';
+  if (grades.labPartPassed !== undefined) {
+    const { marks } = book.recordOf(student.login);
+    return finalParts(book.course).some(({ name }) => !marks.has(name)) ? 'marks' : 'other';
+  }
+  if (needsOralExam(book.course, grades)) return 'exam';
+  // A student who is exempt from all labs with points has no lab grade.
+  return grades.grade.passed === undefined ? 'score' : 'other';
 }
 
 function needsQuestions(term: Term, entry: StudentEntry): boolean {

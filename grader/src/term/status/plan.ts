@@ -63,7 +63,8 @@ export function planOf(term: TermFacts): Plan {
   if (next[0].task === 'done') return { steps, isFinal, next, also: [] };
 
   const areLabsOver =
-    rules.length === 0 && queue.every((step) => kindOf(step) === 'enter' || step.task === 'retry');
+    withTask(steps, 'grade').every(({ isRoutine }) => isRoutine) &&
+    queue.every((step) => kindOf(step) === 'enter' || step.task === 'retry');
   const chores = [
     ...firstFailures(steps),
     ...term.withdrawals,

@@ -1,4 +1,4 @@
-import { readLab } from '../../../course/catalogue.ts';
+import { readLabOf } from '../../../course/catalogue.ts';
 import { needsApproval } from '../../../course/policy/approval.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { now } from '../../../files/times.ts';
@@ -75,7 +75,7 @@ async function fetchEarlyWork(book: Book, name: string, lab: string): Promise<vo
   const number = labNumber(lab);
   const sandbox = 'bubblewrap';
   try {
-    await collectSubmissions(connect(), organization, book, readLab(number), owner);
+    await collectSubmissions(connect(), organization, book, readLabOf(course, number), owner);
     const only = rowsToGrade(openBook(folder, course, { withChoices: false }), [lab], sandbox);
     if (only.size > 0)
       await batch(course, {

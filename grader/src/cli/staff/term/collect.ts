@@ -1,5 +1,5 @@
 import { requireListed } from '../../../authoring/handout/listed-labs.ts';
-import { readLab } from '../../../course/catalogue.ts';
+import { readLabOf } from '../../../course/catalogue.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { collectDownload } from '../../../platforms/downloads/collect.ts';
 import { collectLabs } from '../../../platforms/github/collect.ts';
@@ -36,7 +36,7 @@ export async function collectCommand(
   options: CollectOptions,
   variables?: Readonly<Record<string, string | undefined>>,
 ): Promise<number> {
-  const labs = options.labs.map(readLab);
+  const labs = options.labs.map((number) => readLabOf(course, number));
   requireListed(options.labs, course);
   const folder = privateFolderAt(options.private);
   const { from, times } = options;

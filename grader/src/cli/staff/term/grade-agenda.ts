@@ -1,6 +1,6 @@
 /** Grades the submissions that a run of `deadline` needs. */
 
-import { readLab } from '../../../course/catalogue.ts';
+import { readLabOf } from '../../../course/catalogue.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
 import { isPastTerm } from '../../../term/gradebook/age/results.ts';
@@ -54,6 +54,6 @@ function noteChecks(book: Book, agenda: Agenda): void {
   recordChecks(
     book.folder,
     book.course,
-    unnoted.map((lab) => readLab(labNumber(lab))),
+    unnoted.map((lab) => readLabOf(book.course, labNumber(lab))),
   );
 }

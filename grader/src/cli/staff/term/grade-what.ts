@@ -1,6 +1,7 @@
 import { BrokenLab } from '../../../course/built-labs.ts';
-import { hasSockets, listedLabNumbers, readLab } from '../../../course/catalogue.ts';
+import { hasSockets, listedLabNumbers, readLabOf } from '../../../course/catalogue.ts';
 import { parseLabs } from '../../../course/parse-labs.ts';
+import type { Course } from '../../../course/policy/course.ts';
 import { privateFolderAt, privateFolderPath } from '../../../term/gradebook/folder/location.ts';
 import { readCourseOf } from '../../../term/gradebook/tables/policy.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -8,9 +9,9 @@ import { type GradeOptions, gradeCommand } from './grade.ts';
 import { printNextStep } from './status.ts';
 
 /** A broken lab can't be graded, so it needs nothing of the jail. */
-function usesSockets(number: number): boolean {
+function usesSockets(course: Course, number: number): boolean {
   try {
-    return hasSockets(readLab(number));
+    return hasSockets(readLabOf(course, number));
   } catch (error) {
     if (error instanceof BrokenLab) return false;
     throw error;
@@ -45,7 +46,8 @@ export async function gradeWhat(options: WhatOptions): Promise<number> {
       );
     case 'doctor': {
       const { doctor } = await import('../../../jail/doctor.ts');
-      return doctor(listedLabNumbers(readCourseOf(privateFolderPath(options.private))).some(usesSockets));
+      const course = readCourseOf(privateFolderPath(options.private));
+      return doctor(listedLabNumbers(course).some((number) => usesSockets(course, number)));
     }
     case 'batch': {
       if (rest.length > 0)

@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { formatTrace, type Trace } from 'harness/trace';
-import { readLab } from '../../../course/catalogue.ts';
+import { readLabOf } from '../../../course/catalogue.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { writeFile } from '../../../files/write.ts';
 import { withSandbox } from '../../../jail/open.ts';
@@ -107,7 +107,7 @@ async function writePackets(
   const slots = new Slots(availableParallelism());
   let done = 0;
   const write = async ({ lab, owner, members }: WantedGroup): Promise<Packet[]> => {
-    const drawing = { sandbox, term, lab: readLab(labNumber(lab)), folder, seed };
+    const drawing = { sandbox, term, lab: readLabOf(term.book.course, labNumber(lab)), folder, seed };
     const prepared = await prepareExams(drawing, owner, members);
     for (const { packet, pages, isKept } of prepared) {
       for (const html of pages) await printer?.print(html);
@@ -157,7 +157,7 @@ export async function replayCommand(
   const work = book.work.find((one) => one.lab === saved.lab.id && one.owner === saved.group.name);
   const commit = saved.commit ?? saved.result?.commit ?? '';
   const source = work && sourceOf(book, work, commit);
-  const lab = readLab(labNumber(saved.lab.id));
+  const lab = readLabOf(book.course, labNumber(saved.lab.id));
   if (source === undefined)
     throw new UsageError(`submissions.csv has no repository for the commit ${commit.slice(0, 12)}.`);
   const { failure, isOutdated, hasOtherDelays } =

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Lab } from '../../../course/catalogue.ts';
-import { readLab } from '../../../course/catalogue.ts';
+import { readLabOf } from '../../../course/catalogue.ts';
 import { commandLine } from '../../../course/command-line.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { collectDownload } from '../../../platforms/downloads/collect.ts';
@@ -79,7 +79,8 @@ export class Platforms {
       return false;
     }
     const pushed: Lab[] = [];
-    for (const lab of labs) if (await this.#isPushed(book, lab)) pushed.push(readLab(labNumber(lab)));
+    for (const lab of labs)
+      if (await this.#isPushed(book, lab)) pushed.push(readLabOf(book.course, labNumber(lab)));
     return (
       pushed.length > 0 &&
       collectLabs(...(await this.#gitHub()), this.#folder, book.course, pushed, { isQuiet: !named })

@@ -1,7 +1,7 @@
 import { courseRoot } from 'harness/runtime';
 import { requireListed } from '../../../authoring/handout/listed-labs.ts';
 import type { Tree } from '../../../course/assignment-manifest.ts';
-import { type Lab, readLab } from '../../../course/catalogue.ts';
+import { type Lab, readLabOf } from '../../../course/catalogue.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { withScratch } from '../../../files/scratch.ts';
@@ -76,7 +76,7 @@ export async function repositoriesCommand(
   const existing = await access.github.repositories(org);
   const trees = new Map<string, Promise<Tree>>();
   const treeOf = (of: readonly string[]) => {
-    const tree = trees.get(of.join()) ?? makeTree(of.map((id) => readLab(labNumber(id))));
+    const tree = trees.get(of.join()) ?? makeTree(of.map((id) => readLabOf(course, labNumber(id))));
     trees.set(of.join(), tree);
     return tree;
   };
@@ -118,7 +118,7 @@ export async function repositoriesCommand(
     );
   if (!isDryRun)
     changeFolder(folder, () => {
-      for (const number of labs) keepStarterCode(courseRoot(), readLab(number), folder);
+      for (const number of labs) keepStarterCode(courseRoot(), readLabOf(course, number), folder);
     });
   const record = (lab: string, owner: string, { name, id }: Repository, members: Member[]): void => {
     const [old = { authors: [], findings: [], isPending: true as const }] = current.searchesOf(lab, owner);

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readSubmission, type SourceFile, SubmissionError, toolRoot } from 'harness/runtime';
-import { type Lab, readLab, skeletonFolder } from '../../../course/catalogue.ts';
+import { type Lab, readLabOf, skeletonFolder } from '../../../course/catalogue.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { formatJson } from '../../../files/json.ts';
 import { withSandbox } from '../../../jail/open.ts';
@@ -47,7 +47,7 @@ async function writeComparison(
   sandbox: Sandbox,
   { book, lab: id, earlier, out, threshold }: SimilarityOptions,
 ): Promise<number> {
-  const lab = readLab(labNumber(id));
+  const lab = readLabOf(book.course, labNumber(id));
   const notes: string[] = [];
   const submissions = [
     ...(await readTerm(sandbox, book, lab, notes)),

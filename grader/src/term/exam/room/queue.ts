@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { labNumbers } from '../../../course/catalogue.ts';
+import type { Course } from '../../../course/policy/course.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { KINDS, type Question } from '../../../feedback/questions/question.ts';
 import { type Attempt, attemptsIn, decisiveExam } from '../../gradebook/tables/attempts.ts';
@@ -28,6 +29,7 @@ export interface Entry {
 
 /** What a student can be asked. */
 export interface Agenda {
+  readonly course: Course;
   /** A lab has no exam until the questions for this attempt are prepared. */
   readonly labs: readonly { readonly own: StudentLabEntry; readonly exam: Exam | undefined }[];
   readonly entries: readonly Entry[];
@@ -71,6 +73,7 @@ export function agendaOf({ book }: Term, examinee: Examinee): Agenda {
   });
   const minutes = book.course.oralExamMinutes ?? DEFAULT_MINUTES;
   return {
+    course: book.course,
     labs,
     entries,
     plan: planExam(entries, minutes),

@@ -2,7 +2,7 @@
 import type { IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import { type WebSocket, WebSocketServer } from 'ws';
-import { readLab } from '../../../course/catalogue.ts';
+import { readLabOf } from '../../../course/catalogue.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { type Answer, type Handlers, serveLocally } from '../../../feedback/viewer/page/local-server.ts';
 import { withSandbox } from '../../../jail/open.ts';
@@ -76,6 +76,7 @@ export async function openRoom({ read, by, sandbox }: RoomOptions): Promise<Room
       if (action === 'print')
         return html(
           printedExam(
+            term.book.course,
             sitting.examinee.entry.student.name,
             [factsOf(sitting, agenda)],
             continuing(agenda, readDraft(sitting)).plan,
@@ -114,7 +115,13 @@ async function prepare(term: Term, { labs }: Agenda, kind: Sandbox['kind']): Pro
     for (const { own, exam } of labs.filter((one) => needsQuestions(one.exam))) {
       const owner = term.labs.flatMap(({ owners }) => owners).find(({ work }) => work === own.work);
       if (owner === undefined) continue;
-      const drawing = { sandbox, term, lab: readLab(labNumber(own.work.lab)), folder, seed: exam?.seed };
+      const drawing = {
+        sandbox,
+        term,
+        lab: readLabOf(term.book.course, labNumber(own.work.lab)),
+        folder,
+        seed: exam?.seed,
+      };
       await prepareExams(drawing, owner, [own]);
     }
   });

@@ -1,6 +1,6 @@
 /** An exam in progress: what is shown, and what each action changes. */
 import { join } from 'node:path';
-import { readLab } from '../../../course/catalogue.ts';
+import { readLabOf } from '../../../course/catalogue.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { forStudent, hintsOf } from '../../../feedback/questions/question.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
@@ -153,7 +153,7 @@ export class Session {
     report({ verdict: 'Running…' });
     try {
       const repair = {
-        lab: readLab(labNumber(entry.lab)),
+        lab: readLabOf(this.agenda.course, labNumber(entry.lab)),
         files: withChange(shown.files, { path, line, before, after }),
         unchanged: entry.exam.code.map((file) => ({ path: file.path, text: file.text })),
         question: entry.question,

@@ -1,7 +1,7 @@
 /** Whether a result still says what grading would say today. */
 
 import { join } from 'node:path';
-import { FULL_POINTS, readLab } from '../../../course/catalogue.ts';
+import { FULL_POINTS, readLabOf } from '../../../course/catalogue.ts';
 import { checksHash } from '../../../course/checks-hash.ts';
 import { readCourseHere } from '../../../course/course-here.ts';
 import type { Course } from '../../../course/policy/course.ts';
@@ -51,9 +51,9 @@ export function whyOutdated(book: Book, { lab, result, grading }: Graded): strin
 }
 
 /** The hash of a lab's checks in this checkout. Undefined if it lacks the lab or its hidden checks, or can't build them. */
-export function checksHere(id: string): string | undefined {
+export function checksHere(course: Course, id: string): string | undefined {
   try {
-    const lab = readLab(labNumber(id));
+    const lab = readLabOf(course, labNumber(id));
     return lab.staff ? checksHash(lab) : undefined;
   } catch (error) {
     // Grading reports this. Reading grades must not need the labs.
@@ -75,7 +75,7 @@ const todaysChecks = oncePerLab((book, lab) => {
   if (last === undefined) return undefined;
   const isOver = isArchive(book.folder) || isPastTerm(book.course);
   return {
-    hash: isOver ? undefined : (checksHere(lab) ?? last.hash),
+    hash: isOver ? undefined : (checksHere(book.course, lab) ?? last.hash),
     seeds: readSecrets(book.folder).seeds[lab],
   };
 });
