@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { settleRules } from '../../src/cli/staff/term/edited-rules.ts';
-import { scoresPage } from '../../src/platforms/feedback/scores-page.ts';
 import { whySkipped } from '../../src/platforms/platform-value.ts';
 import { release } from '../../src/term/gradebook/actions/release.ts';
 import { editedRules } from '../../src/term/gradebook/age/rules.ts';
@@ -8,6 +7,7 @@ import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { upgradeFolder } from '../../src/term/gradebook/tables/change.ts';
 import { readPolicy } from '../../src/term/gradebook/tables/policy.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
+import { scoresPage } from '../../src/term/status/personal/scores-page.ts';
 import { isUnpublished, recordPublished } from '../../src/term/status/published.ts';
 import { statusOf } from '../../src/term/status/status.ts';
 import { folderWith, ROSTER, resultFiles, writeInto } from './folders.ts';

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import { gradesOf } from '../../src/course/policy/grades/grades.ts';
-import { labGradeSection } from '../../src/platforms/feedback/lab-grade-section.ts';
-import { scoresPage } from '../../src/platforms/feedback/scores-page.ts';
 import { release } from '../../src/term/gradebook/actions/release.ts';
 import { releasedScore } from '../../src/term/gradebook/scores/score.ts';
+import { labGradeSection } from '../../src/term/status/personal/lab-grade-section.ts';
+import { scoresPage } from '../../src/term/status/personal/scores-page.ts';
 import { LABS, policies, pushes } from '../course/policy/arbitraries.ts';
 import { Uploads } from '../gradebook/doubt.ts';
 import { course2020, exemption, inMode, recordOf } from '../gradebook/records.ts';

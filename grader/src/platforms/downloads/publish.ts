@@ -10,11 +10,11 @@ import { changeFolder } from '../../term/gradebook/tables/change.ts';
 import { readUploads, type Uploads } from '../../term/gradebook/tables/uploads.ts';
 import type { LabEntry, Term } from '../../term/gradebook/term.ts';
 import { groupBy } from '../../term/lookup.ts';
-import { noticeOf } from '../../term/status/notices.ts';
+import { noticeOf } from '../../term/status/personal/notices.ts';
+import { scoresPage } from '../../term/status/personal/scores-page.ts';
 import { recordPublished } from '../../term/status/published.ts';
 import { htmlFile } from '../feedback/html-file.tsx';
 import { labPages, type Medium, SCORES } from '../feedback/lab-pages.ts';
-import { scoresPage } from '../feedback/scores-page.ts';
 import { canvasFeedback } from './canvas-feedback.ts';
 
 type Pages = ReadonlyMap<string, string>;

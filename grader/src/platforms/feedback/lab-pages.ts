@@ -18,9 +18,8 @@ import { formatScore, pointsOf, releasedVerdict } from '../../term/gradebook/sco
 import { VERDICT_TEXTS } from '../../term/gradebook/scores/verdict.ts';
 import type { ReleasedScore } from '../../term/gradebook/tables/releases.ts';
 import type { LabEntry, OwnerEntry, Term } from '../../term/gradebook/term.ts';
-import { knownTo } from '../../term/status/known.ts';
-import { noticeOf } from '../../term/status/notices.ts';
-import { homeOf } from '../../term/status/published.ts';
+import { knownTo } from '../../term/status/personal/known.ts';
+import { noticeOf } from '../../term/status/personal/notices.ts';
 import {
   changesOf,
   isCurrent,
@@ -29,9 +28,10 @@ import {
   type ReleasedWork,
   releasedLab,
   releasedWork,
-} from './released-lab.ts';
-import { LOST_TO_DAYS } from './standing-section.ts';
-import { verdictText } from './verdict-text.ts';
+} from '../../term/status/personal/released-lab.ts';
+import { LOST_TO_DAYS } from '../../term/status/personal/standing-section.ts';
+import { verdictText } from '../../term/status/personal/verdict-text.ts';
+import { homeOf } from '../../term/status/published.ts';
 
 export const SCORES = 'scores.md';
 

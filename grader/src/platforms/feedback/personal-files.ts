@@ -5,9 +5,9 @@ import type { Book } from '../../term/gradebook/book/book.ts';
 import { isArchive } from '../../term/gradebook/folder/folder-format.ts';
 import { changeFolder } from '../../term/gradebook/tables/change.ts';
 import type { StudentEntry } from '../../term/gradebook/term.ts';
+import { scoresPage } from '../../term/status/personal/scores-page.ts';
 import { htmlFile } from './html-file.tsx';
 import { SCORES } from './lab-pages.ts';
-import { scoresPage } from './scores-page.ts';
 
 export const PERSONAL_FOLDER: string = join('feedback', 'personal');
 

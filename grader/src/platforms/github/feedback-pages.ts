@@ -1,9 +1,9 @@
 import { rulesPage } from '../../feedback/formats/rules-page.ts';
 import type { Term } from '../../term/gradebook/term.ts';
 import { newsFor } from '../../term/status/heard.ts';
+import { scoresPage } from '../../term/status/personal/scores-page.ts';
 import { homeOf } from '../../term/status/published.ts';
 import { labPages, type Medium, SCORES, titleOf, verdictPage } from '../feedback/lab-pages.ts';
-import { scoresPage } from '../feedback/scores-page.ts';
 
 const INTRODUCTION = `# Feedback
 

@@ -2,7 +2,7 @@ import { escapeInline } from '../../feedback/formats/markdown-text.ts';
 import { answersTo, type Decision, requestsOf } from '../../term/gradebook/book/answers.ts';
 import { forgetRegradeRequest } from '../../term/gradebook/tables/regrades.ts';
 import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
-import { isCurrent, releasedLab } from '../feedback/released-lab.ts';
+import { isCurrent, releasedLab } from '../../term/status/personal/released-lab.ts';
 import type { GitHub } from './client.ts';
 
 const PERSONAL = 'Staff have decided on this request. The decision is personal, so it is not shown here.';

@@ -4,8 +4,8 @@ import { labName } from '../../course/policy/lab-id.ts';
 import { plainText } from '../../plain-text.ts';
 import type { Term } from '../gradebook/term.ts';
 import { groupBy } from '../lookup.ts';
-import { lastChanceOf, REMINDER_MS } from './last-chance.ts';
 import { formatMoment } from './next-step.ts';
+import { lastChanceOf, REMINDER_MS } from './personal/last-chance.ts';
 import type { Need } from './staff/need.ts';
 
 export function lastChances({ book, students, labs }: Term): Need[] {

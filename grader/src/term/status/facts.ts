@@ -27,7 +27,7 @@ import type { LabEntry, StudentEntry, StudentLabEntry, Term } from '../gradebook
 import { labsOf } from '../gradebook/term.ts';
 import { failedTasks } from './failed-steps.ts';
 import { newsFor } from './heard.ts';
-import { canRepair } from './last-chance.ts';
+import { canRepair } from './personal/last-chance.ts';
 import { isUnpublished, untold } from './published.ts';
 import { lacksGroups, rosterGaps, toWithdraw } from './roster-gaps.ts';
 import type { Step } from './step.ts';

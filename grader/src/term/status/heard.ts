@@ -12,7 +12,7 @@ import type { OwnerEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 import { labsOf } from '../gradebook/term.ts';
 import { sameName } from '../names.ts';
 import { type Audience, audienceOf, type Topic, usualDeadline } from './news.ts';
-import { isVerdict, noticeOf } from './notices.ts';
+import { isVerdict, noticeOf } from './personal/notices.ts';
 import { untold } from './published.ts';
 
 /** Such as `lab3/verdict=1f2e3d4c`. */

@@ -12,8 +12,8 @@ import { hasRepository } from '../gradebook/age/sources.ts';
 import type { Book, OwnerWork } from '../gradebook/book/book.ts';
 import { releasedVerdict } from '../gradebook/scores/score.ts';
 import type { OwnerEntry, StudentEntry, StudentLabEntry } from '../gradebook/term.ts';
-import { hasOffer, offerOf, REMINDER_MS } from './last-chance.ts';
-import { isFailing, isVerdict, noticeOf, ownHolds } from './notices.ts';
+import { hasOffer, offerOf, REMINDER_MS } from './personal/last-chance.ts';
+import { isFailing, isVerdict, noticeOf, ownHolds } from './personal/notices.ts';
 import { hasPlace, homeOf } from './published.ts';
 
 export interface Topic {

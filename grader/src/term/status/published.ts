@@ -13,9 +13,9 @@ import { recordSeen } from '../gradebook/tables/seen.ts';
 import { isUpload } from '../gradebook/tables/submissions.ts';
 import type { OwnerEntry, StudentEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 import { byLogin } from '../lookup.ts';
-import { hasPassedLabs, knownTo } from './known.ts';
-import { hasOffer, offerOf, shownRepairs } from './last-chance.ts';
-import { hasCosts, isAsReleased, isVerdict, noticeOf, ownHolds } from './notices.ts';
+import { hasPassedLabs, knownTo } from './personal/known.ts';
+import { hasOffer, offerOf, shownRepairs } from './personal/last-chance.ts';
+import { hasCosts, isAsReleased, isVerdict, noticeOf, ownHolds } from './personal/notices.ts';
 
 const rulesOf = oncePerBook(({ course: { $schema: _, ...rules } }) => hashJson(rules));
 const adjustmentsOf = oncePerBook(({ adjustments }) => byLogin(adjustments));

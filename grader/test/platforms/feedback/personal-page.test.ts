@@ -5,7 +5,7 @@ import { writePersonalFiles } from '../../../src/platforms/feedback/personal-fil
 import { feedbackPages } from '../../../src/platforms/github/feedback-pages.ts';
 import { release } from '../../../src/term/gradebook/actions/release.ts';
 import { termOf } from '../../../src/term/gradebook/term.ts';
-import { canRepair } from '../../../src/term/status/last-chance.ts';
+import { canRepair } from '../../../src/term/status/personal/last-chance.ts';
 import { isUnpublished, recordPublished, untold } from '../../../src/term/status/published.ts';
 import { COURSE, Uploads } from '../../gradebook/doubt.ts';
 import { ROSTER, resultFiles, resultOf, writeInto } from '../../gradebook/folders.ts';

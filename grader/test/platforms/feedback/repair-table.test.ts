@@ -5,7 +5,7 @@ import { deductionOf, freeDaysLeft, gradesOf } from '../../../src/course/policy/
 import { labName } from '../../../src/course/policy/lab-id.ts';
 import { isBy } from '../../../src/course/policy/submissions.ts';
 import { repairsOf } from '../../../src/course/policy/what-if/repairs.ts';
-import { repairTable } from '../../../src/platforms/feedback/repair-table.ts';
+import { repairTable } from '../../../src/term/status/personal/repair-table.ts';
 import { LABS, policies } from '../../course/policy/arbitraries.ts';
 import {
   adjustment,

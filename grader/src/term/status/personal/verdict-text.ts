@@ -1,21 +1,21 @@
 /** The sentences about work that has no released score. They name no deadline or cost, so a group may read them. */
 
-import { commandLine } from '../../course/command-line.ts';
-import type { DatedCourse } from '../../course/policy/course.ts';
-import { labName } from '../../course/policy/lab-id.ts';
-import { lateRuleOf } from '../../course/policy/late-rule.ts';
-import { markText, passMarkOf } from '../../course/policy/pass-mark.ts';
-import { escapeInline } from '../../feedback/formats/markdown-text.ts';
-import { toUtc } from '../../files/times.ts';
-import { endedPublicly } from '../../judging/result/audience.ts';
-import type { CheckResult, Result } from '../../judging/result/schema.ts';
-import { counted } from '../../plain-text.ts';
-import { freeUntil } from '../../term/gradebook/age/moments.ts';
-import { hasRepository } from '../../term/gradebook/age/sources.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
-import type { StudentLabEntry } from '../../term/gradebook/term.ts';
-import type { Known } from '../../term/status/known.ts';
-import { type Notice, ownHolds } from '../../term/status/notices.ts';
+import { commandLine } from '../../../course/command-line.ts';
+import type { DatedCourse } from '../../../course/policy/course.ts';
+import { labName } from '../../../course/policy/lab-id.ts';
+import { lateRuleOf } from '../../../course/policy/late-rule.ts';
+import { markText, passMarkOf } from '../../../course/policy/pass-mark.ts';
+import { escapeInline } from '../../../feedback/formats/markdown-text.ts';
+import { toUtc } from '../../../files/times.ts';
+import { endedPublicly } from '../../../judging/result/audience.ts';
+import type { CheckResult, Result } from '../../../judging/result/schema.ts';
+import { counted } from '../../../plain-text.ts';
+import { freeUntil } from '../../gradebook/age/moments.ts';
+import { hasRepository } from '../../gradebook/age/sources.ts';
+import type { Book } from '../../gradebook/book/book.ts';
+import type { StudentLabEntry } from '../../gradebook/term.ts';
+import type { Known } from './known.ts';
+import { type Notice, ownHolds } from './notices.ts';
 import { shortTime } from './repair-table.ts';
 
 const VERBS = {

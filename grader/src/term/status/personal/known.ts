@@ -5,17 +5,17 @@
  * Work that is held back costs no late days yet.
  */
 
-import type { LabSubmissions, StudentRecord } from '../../course/policy/grades/assessment.ts';
-import { labResultsOf } from '../../course/policy/grades/grades.ts';
-import type { LabGrade } from '../../course/policy/grades/lab-grade.ts';
-import { lastInstant } from '../../course/policy/lateness.ts';
-import type { Submission } from '../../course/policy/submissions.ts';
-import { isLostToDays, supposedPush } from '../../course/policy/what-if/repairs.ts';
-import { editedRules } from '../gradebook/age/rules.ts';
-import type { Book } from '../gradebook/book/book.ts';
-import { oncePerBook } from '../gradebook/book/once-per-lab.ts';
-import { pointsOf } from '../gradebook/scores/score.ts';
-import type { StudentEntry, StudentLabEntry } from '../gradebook/term.ts';
+import type { LabSubmissions, StudentRecord } from '../../../course/policy/grades/assessment.ts';
+import { labResultsOf } from '../../../course/policy/grades/grades.ts';
+import type { LabGrade } from '../../../course/policy/grades/lab-grade.ts';
+import { lastInstant } from '../../../course/policy/lateness.ts';
+import type { Submission } from '../../../course/policy/submissions.ts';
+import { isLostToDays, supposedPush } from '../../../course/policy/what-if/repairs.ts';
+import { editedRules } from '../../gradebook/age/rules.ts';
+import type { Book } from '../../gradebook/book/book.ts';
+import { oncePerBook } from '../../gradebook/book/once-per-lab.ts';
+import { pointsOf } from '../../gradebook/scores/score.ts';
+import type { StudentEntry, StudentLabEntry } from '../../gradebook/term.ts';
 import {
   hasNewWork,
   isAsReleased,

@@ -1,12 +1,12 @@
-import type { Course } from '../../course/policy/course.ts';
-import { gradeLabs, isPractice, type Work } from '../../course/policy/grades/lab-grade.ts';
-import { extraDayName } from '../../course/policy/grades/late-text.ts';
-import { labName } from '../../course/policy/lab-id.ts';
-import { markText, passMarkOf } from '../../course/policy/pass-mark.ts';
-import { Rational } from '../../course/policy/rational.ts';
-import { counted } from '../../plain-text.ts';
-import { pointsOf } from '../../term/gradebook/scores/score.ts';
-import type { ReleasedScore } from '../../term/gradebook/tables/releases.ts';
+import type { Course } from '../../../course/policy/course.ts';
+import { gradeLabs, isPractice, type Work } from '../../../course/policy/grades/lab-grade.ts';
+import { extraDayName } from '../../../course/policy/grades/late-text.ts';
+import { labName } from '../../../course/policy/lab-id.ts';
+import { markText, passMarkOf } from '../../../course/policy/pass-mark.ts';
+import { Rational } from '../../../course/policy/rational.ts';
+import { counted } from '../../../plain-text.ts';
+import { pointsOf } from '../../gradebook/scores/score.ts';
+import type { ReleasedScore } from '../../gradebook/tables/releases.ts';
 
 /** The lines of Markdown that derive a student's lab grade from the released scores, by lab. */
 export function labGradeSection(course: Course, scores: ReadonlyMap<string, ReleasedScore>): string[] {

@@ -1,13 +1,13 @@
 /** What a repair costs and which points it needs: one row for each day, unless the next day is the same. */
 
-import type { DatedCourse } from '../../course/policy/course.ts';
-import { localTime } from '../../course/policy/dates.ts';
-import type { StudentRecord } from '../../course/policy/grades/assessment.ts';
-import { labName } from '../../course/policy/lab-id.ts';
-import { Rational } from '../../course/policy/rational.ts';
-import { neededPoints } from '../../course/policy/what-if/needed-points.ts';
-import type { Repair } from '../../course/policy/what-if/repairs.ts';
-import { counted } from '../../plain-text.ts';
+import type { DatedCourse } from '../../../course/policy/course.ts';
+import { localTime } from '../../../course/policy/dates.ts';
+import type { StudentRecord } from '../../../course/policy/grades/assessment.ts';
+import { labName } from '../../../course/policy/lab-id.ts';
+import { Rational } from '../../../course/policy/rational.ts';
+import { neededPoints } from '../../../course/policy/what-if/needed-points.ts';
+import type { Repair } from '../../../course/policy/what-if/repairs.ts';
+import { counted } from '../../../plain-text.ts';
 
 /** `Tue 27 January 23:59`. */
 export function shortTime({ timeZone }: DatedCourse, at: Repair['by'] | string): string {

@@ -6,22 +6,22 @@
  * read is in `lab-pages.ts`. Students without a repository of their own get their page from `personal-files.ts`.
  */
 
-import type { DatedCourse } from '../../course/policy/course.ts';
-import { plainTime } from '../../course/policy/dates.ts';
-import { isPractice } from '../../course/policy/grades/lab-grade.ts';
-import { labName } from '../../course/policy/lab-id.ts';
-import { type LedgerLine, slipLedger } from '../../course/policy/ledger.ts';
-import { escapeInline } from '../../feedback/formats/markdown-text.ts';
-import { counted } from '../../plain-text.ts';
-import { runningUntil } from '../../term/gradebook/age/moments.ts';
-import { editedRules } from '../../term/gradebook/age/rules.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
-import { formatScore, releasedVerdict } from '../../term/gradebook/scores/score.ts';
-import { releasedDetails, scoreDetails } from '../../term/gradebook/scores/score-details.ts';
-import { decisiveExam } from '../../term/gradebook/tables/attempts.ts';
-import type { StudentEntry } from '../../term/gradebook/term.ts';
-import { noticeOf } from '../../term/status/notices.ts';
+import type { DatedCourse } from '../../../course/policy/course.ts';
+import { plainTime } from '../../../course/policy/dates.ts';
+import { isPractice } from '../../../course/policy/grades/lab-grade.ts';
+import { labName } from '../../../course/policy/lab-id.ts';
+import { type LedgerLine, slipLedger } from '../../../course/policy/ledger.ts';
+import { escapeInline } from '../../../feedback/formats/markdown-text.ts';
+import { counted } from '../../../plain-text.ts';
+import { runningUntil } from '../../gradebook/age/moments.ts';
+import { editedRules } from '../../gradebook/age/rules.ts';
+import type { Book } from '../../gradebook/book/book.ts';
+import { formatScore, releasedVerdict } from '../../gradebook/scores/score.ts';
+import { releasedDetails, scoreDetails } from '../../gradebook/scores/score-details.ts';
+import { decisiveExam } from '../../gradebook/tables/attempts.ts';
+import type { StudentEntry } from '../../gradebook/term.ts';
 import { labGradeSection } from './lab-grade-section.ts';
+import { noticeOf } from './notices.ts';
 import { changesOf, isCurrent, isHeld, type ReleasedLab, releasedLab } from './released-lab.ts';
 import { standingSection } from './standing-section.ts';
 

@@ -1,21 +1,21 @@
 /** The top of the personal page: her outcome, each lab that isn't released as passed, her deadlines, and her late days. */
 
-import type { DatedCourse } from '../../course/policy/course.ts';
-import { dayCount, plainTime } from '../../course/policy/dates.ts';
-import { hasGradedLabs, type LabGrade } from '../../course/policy/grades/lab-grade.ts';
-import { requiredExam } from '../../course/policy/grades/outlook.ts';
-import { labName } from '../../course/policy/lab-id.ts';
-import { markText, passMarkOf } from '../../course/policy/pass-mark.ts';
-import { Rational } from '../../course/policy/rational.ts';
-import { freeDaysUsed } from '../../course/policy/what-if/repairs.ts';
-import { formatDate } from '../../course/rules/rules.ts';
-import { counted } from '../../plain-text.ts';
-import { editedRules, waitsForRules } from '../../term/gradebook/age/rules.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
-import type { StudentEntry, StudentLabEntry } from '../../term/gradebook/term.ts';
-import { hasPassedLabs, type Known, knownTo } from '../../term/status/known.ts';
-import { hasOffer } from '../../term/status/last-chance.ts';
-import { isVerdict, noticeOf } from '../../term/status/notices.ts';
+import type { DatedCourse } from '../../../course/policy/course.ts';
+import { dayCount, plainTime } from '../../../course/policy/dates.ts';
+import { hasGradedLabs, type LabGrade } from '../../../course/policy/grades/lab-grade.ts';
+import { requiredExam } from '../../../course/policy/grades/outlook.ts';
+import { labName } from '../../../course/policy/lab-id.ts';
+import { markText, passMarkOf } from '../../../course/policy/pass-mark.ts';
+import { Rational } from '../../../course/policy/rational.ts';
+import { freeDaysUsed } from '../../../course/policy/what-if/repairs.ts';
+import { formatDate } from '../../../course/rules/rules.ts';
+import { counted } from '../../../plain-text.ts';
+import { editedRules, waitsForRules } from '../../gradebook/age/rules.ts';
+import type { Book } from '../../gradebook/book/book.ts';
+import type { StudentEntry, StudentLabEntry } from '../../gradebook/term.ts';
+import { hasPassedLabs, type Known, knownTo } from './known.ts';
+import { hasOffer } from './last-chance.ts';
+import { isVerdict, noticeOf } from './notices.ts';
 import { repairSection } from './repair-section.ts';
 import { pointsText } from './repair-table.ts';
 import { verdictText } from './verdict-text.ts';

@@ -1,17 +1,17 @@
 /** What a student may know before a release. Unreleased points reach a page only as the `state` of a notice. */
 
-import { isPractice } from '../../course/policy/grades/lab-grade.ts';
-import { lastInstant } from '../../course/policy/lateness.ts';
-import { isBy, lastPushed, type Submission } from '../../course/policy/submissions.ts';
-import { dueAt } from '../gradebook/age/moments.ts';
-import { isUnderway } from '../gradebook/age/sources.ts';
-import type { Finding } from '../gradebook/attention/finding.ts';
-import type { FindingKind } from '../gradebook/attention/kinds.ts';
-import { BLOCKING, findingsOf } from '../gradebook/attention/rules.ts';
-import type { Book } from '../gradebook/book/book.ts';
-import { releasedVerdict } from '../gradebook/scores/score.ts';
-import { forLogin } from '../gradebook/tables/releases.ts';
-import type { StudentLabEntry } from '../gradebook/term.ts';
+import { isPractice } from '../../../course/policy/grades/lab-grade.ts';
+import { lastInstant } from '../../../course/policy/lateness.ts';
+import { isBy, lastPushed, type Submission } from '../../../course/policy/submissions.ts';
+import { dueAt } from '../../gradebook/age/moments.ts';
+import { isUnderway } from '../../gradebook/age/sources.ts';
+import type { Finding } from '../../gradebook/attention/finding.ts';
+import type { FindingKind } from '../../gradebook/attention/kinds.ts';
+import { BLOCKING, findingsOf } from '../../gradebook/attention/rules.ts';
+import type { Book } from '../../gradebook/book/book.ts';
+import { releasedVerdict } from '../../gradebook/scores/score.ts';
+import { forLogin } from '../../gradebook/tables/releases.ts';
+import type { StudentLabEntry } from '../../gradebook/term.ts';
 
 /** Where a student stands in a lab that isn't released as passed. */
 export interface Notice {

@@ -1,13 +1,13 @@
 /** Until when a student can repair one lab, and on which terms. Once that time is over, it says only that. */
 
-import { byLabNumber, labName } from '../../course/policy/lab-id.ts';
-import { costsPoints, type Repair } from '../../course/policy/what-if/repairs.ts';
-import { hasRepository } from '../../term/gradebook/age/sources.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
-import type { StudentEntry, StudentLabEntry } from '../../term/gradebook/term.ts';
-import { knownTo } from '../../term/status/known.ts';
-import { offerOf, shownRepairs } from '../../term/status/last-chance.ts';
-import { noticeOf } from '../../term/status/notices.ts';
+import { byLabNumber, labName } from '../../../course/policy/lab-id.ts';
+import { costsPoints, type Repair } from '../../../course/policy/what-if/repairs.ts';
+import { hasRepository } from '../../gradebook/age/sources.ts';
+import type { Book } from '../../gradebook/book/book.ts';
+import type { StudentEntry, StudentLabEntry } from '../../gradebook/term.ts';
+import { knownTo } from './known.ts';
+import { offerOf, shownRepairs } from './last-chance.ts';
+import { noticeOf } from './notices.ts';
 import { repairTable, shortTime } from './repair-table.ts';
 
 const LIST = new Intl.ListFormat('en-GB');

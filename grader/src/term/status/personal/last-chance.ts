@@ -1,7 +1,7 @@
 /** Until when a student can repair a lab. Her page, her notifications and the list for staff all name the same time. */
 
 import { Temporal } from 'temporal-polyfill';
-import { isBy } from '../../course/policy/submissions.ts';
+import { isBy } from '../../../course/policy/submissions.ts';
 import {
   costsPoints,
   isLostToDays,
@@ -9,10 +9,10 @@ import {
   repairAt,
   repairsOf,
   rivalsOf,
-} from '../../course/policy/what-if/repairs.ts';
-import type { Book } from '../gradebook/book/book.ts';
-import { oncePerLab } from '../gradebook/book/once-per-lab.ts';
-import type { StudentEntry, StudentLabEntry } from '../gradebook/term.ts';
+} from '../../../course/policy/what-if/repairs.ts';
+import type { Book } from '../../gradebook/book/book.ts';
+import { oncePerLab } from '../../gradebook/book/once-per-lab.ts';
+import type { StudentEntry, StudentLabEntry } from '../../gradebook/term.ts';
 import { knownTo } from './known.ts';
 import { hasCosts, isFailing, isRequired, noticeOf, ownHolds } from './notices.ts';
 
