@@ -6,6 +6,7 @@ import { git, line } from '../../src/git.ts';
 import type { GitHub, PushEvent } from '../../src/platforms/github/client.ts';
 import { collectOne } from '../../src/platforms/github/pushes.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
+import { storeCollected } from '../../src/term/gradebook/tables/collected.ts';
 import { addLines } from '../../src/term/grading/submissions-file.ts';
 import { folderWith, ROSTER } from '../gradebook/folders.ts';
 import { course2020, daysAfter } from '../gradebook/records.ts';
@@ -28,13 +29,15 @@ function student() {
   } as unknown as GitHub;
   const record = (days?: number) => {
     const commit = run('rev-parse', 'HEAD');
-    if (days !== undefined) listed.pushes.push({ commit, at: day(days), isForced: false });
+    const branch = run('branch', '--show-current');
+    const otherBranch = branch === 'main' ? undefined : branch;
+    if (days !== undefined) listed.pushes.push({ commit, at: day(days), isForced: false, otherBranch });
     return commit;
   };
   /** Without `days`, GitHub doesn't list the push. Without `text`, it deletes the lab. */
-  const push = (text: string | undefined, days?: number) => {
+  const push = (text: string | undefined, days?: number, file = 'classes.ts') => {
     if (text === undefined) rmSync(join(own, FOLDER), { recursive: true });
-    else writeFileSync(join(own, FOLDER, 'classes.ts'), text);
+    else writeFileSync(join(own, FOLDER, file), text);
     run('add', '-A');
     run('commit', '--allow-empty', '-qm', 'Work');
     return record(days);
@@ -60,26 +63,10 @@ function student() {
   run('init', '-b', 'main');
   run('config', 'uploadpack.allowAnySHA1InWant', 'true');
   push(STARTER, -9);
-  return { run, listed, push, reset, edit, collect };
+  return { folder, run, listed, push, reset, edit, collect };
 }
 
 describe('collected pushes', () => {
-  it('include a deleted branch once it is squashed, and stay the same afterwards', async () => {
-    const { run, push, collect, listed } = student();
-    const a = push('a', -3);
-    run('checkout', '-qb', 'work');
-    const b = push('b');
-    listed.pushes.push({ commit: b, at: day(-2), isForced: false, otherBranch: 'work' });
-    run('checkout', '-q', 'main');
-    run('branch', '-D', 'work');
-    push('a', -1);
-    expect((await collect()).commits).toEqual([a]);
-    const squashed = push('b', 7);
-    const { commits, rows, text } = await collect();
-    expect([commits, rows[1].submittedAt]).toEqual([[a, b, squashed], day(-2)]);
-    expect((await collect()).text).toBe(text);
-  });
-
   it('include a force push back within a second, and a deleted lab, but not the starter code again', async () => {
     const { push, reset, collect } = student();
     const [a, b] = [push('a', 0), push('b', 0)];
@@ -140,7 +127,7 @@ describe('collected pushes', () => {
     reset(a, days);
     const { commits, text } = await collect();
     expect(commits).toEqual([a, b, a]);
-    expect(text).not.toContain(day(1));
+    expect(text).not.toContain(`${day(1)},push`);
   });
 
   it('come with the branches whose work never reached the default branch', async () => {
@@ -154,6 +141,77 @@ describe('collected pushes', () => {
     push('a', 0);
     run('checkout', '--orphan', 'my/work');
     const commit = push('b');
-    expect((await collect()).branches).toMatchObject([{ name: 'my/work', commit, isNewer: false }]);
+    expect((await collect()).branches).toMatchObject([{ name: 'my/work', commit }]);
+  });
+});
+
+describe('the time of the files', () => {
+  /** Each partner pushed one file on time, and only Bob's is on the default branch. */
+  function pair() {
+    const one = student();
+    one.run('checkout', '-qb', 'work');
+    one.push('ann', -1);
+    one.run('checkout', '-q', 'main');
+    one.push('bob', -2, 'other.ts');
+    one.listed.pushes.sort((a, b) => a.at.localeCompare(b.at));
+    return one;
+  }
+
+  it('is that of the newest one, also if its branch is squashed and no longer listed', async () => {
+    const { push, collect, listed } = pair();
+    expect((await collect()).branches).toMatchObject([{ name: 'work' }]);
+    const commit = push('ann', 7);
+    const { rows, text, branches } = await collect();
+    expect(rows).toMatchObject([
+      { writtenAt: undefined },
+      { commit, submittedAt: day(7), writtenAt: day(-1) },
+    ]);
+    expect(branches).toEqual([]);
+    listed.pushes = listed.pushes.filter(({ otherBranch }) => !otherBranch);
+    expect((await collect()).text).toBe(text);
+  });
+
+  it('is that of the merge if it has new code', async () => {
+    const { push, collect } = pair();
+    push('ann + bob', 7);
+    expect((await collect()).rows).toMatchObject([{}, { writtenAt: day(7) }]);
+  });
+
+  it('is restored by going back to a commit in the middle of a push', async () => {
+    const { push, collect } = student();
+    push('good');
+    push('bad', 0);
+    push('good', 3);
+    expect((await collect()).rows).toMatchObject([{}, { submittedAt: day(3), writtenAt: day(0) }]);
+  });
+
+  it('belongs to the first comments, which are submitted too, also from a new clone', async () => {
+    const { folder, push, collect } = pair();
+    const commit = push('ann // Merged', 7);
+    const { rows, text } = await collect();
+    expect(rows).toMatchObject([
+      {},
+      { submittedAt: day(7), writtenAt: day(-1), codeHash: rows[2].codeHash },
+      { submittedAt: day(7), writtenAt: day(7), commit },
+    ]);
+    expect((await collect()).text).toBe(text);
+    const clone = join(folder, rows[1].repository);
+    rmSync(clone, { recursive: true });
+    expect((await collect()).text).toBe(text);
+    const show = (file) => line(git(clone, ['show', `${rows[1].commit}:${FOLDER}/${file}`]));
+    expect(['classes.ts', 'other.ts'].map(show)).toEqual(['ann', 'bob']);
+  });
+
+  it('is added to a row of version 8 only if staff were still asked about it', async () => {
+    const { folder, push, collect, edit } = pair();
+    const commit = push('ann', 7);
+    await collect();
+    edit(day(-1), '');
+    expect((await collect()).rows[1].writtenAt).toBeUndefined();
+    const findings = [{ kind: 'merged-branch', name: 'work', commit, pushedAt: day(-1) }];
+    storeCollected(folder, {
+      searches: [{ lab: 'lab1', owner: 'ada', authors: [], names: '{lab}-{owner}', findings }],
+    });
+    expect((await collect()).rows[1].writtenAt).toBe(day(-1));
   });
 });

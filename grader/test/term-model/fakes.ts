@@ -217,6 +217,8 @@ export class FakeClone implements Pick<Clone, keyof Clone> {
   mergeBase = (head: string) =>
     world.repositories.find(({ pushes }) => pushes.some(({ commit }) => commit === head))?.pushes[0]?.commit;
   fetchCommit = (_: string, commit: string) => world.commits.has(commit);
+  /** Each push has one commit. */
+  commitsOf = (head: string) => [head];
   entries = (commit: string, folders: readonly string[]) =>
     treeOf(commit).filter(({ path }) => folders.length === 0 || folders.some((one) => path.startsWith(one)));
   text = (blob: string) => required(blobs.get(blob)).toString();

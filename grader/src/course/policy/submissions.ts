@@ -11,16 +11,28 @@ export interface Limit {
   readonly text: string;
 }
 
+/** The two times of a push, as instants in UTC. */
+export interface Times {
+  /** When it arrived, if known. This decides its order and its attempt. */
+  readonly at: string | undefined;
+  /** When its newest file was first pushed, to any branch. This decides how late it is. Without it, `at` does. */
+  readonly writtenAt?: string | undefined;
+}
+
+/** Work is accepted if its files were pushed by `end`, and it arrived by `closes`. They differ only with `maxLateDays`. */
+export interface Ends {
+  readonly end: Temporal.Instant;
+  readonly closes: Temporal.Instant;
+}
+
 /** A graded push. */
-export interface Push {
+export interface Push extends Times {
   /** The commit id, or a hash for a plain folder. */
   readonly commit: string;
   /** A hash of the student's files for the lab. */
   readonly files: string;
   /** The same without comments and formatting, if known. */
   readonly code?: string | undefined;
-  /** An instant in UTC, if known. */
-  readonly at: string | undefined;
   readonly timeSource: TimeSource;
   /** Orders pushes with the same time. */
   readonly sequence: number;
@@ -34,6 +46,8 @@ export interface Submission {
   /** The first commit with these files, with the time when their code was first pushed. Trusted times take precedence. */
   readonly first: Push;
   readonly at: Temporal.Instant | undefined;
+  /** The times of the push with which its code first arrived. */
+  readonly arrival: Times;
   /** The time comes from the platform or from staff. */
   readonly trusted: boolean;
   readonly points: number;
@@ -45,16 +59,20 @@ export interface Submission {
   readonly pushes: readonly Push[];
 }
 
-type Ordered = Pick<Push, 'at' | 'sequence' | 'commit'>;
+type Ordered = Pick<Push, 'at' | 'writtenAt' | 'sequence' | 'commit'>;
 
-/** Orders pushes by time, sequence and commit. Those without a time are last. */
+/** Orders pushes by arrival, sequence, the time of their files, and commit. Those without a time are last. */
 export function comparePushes(a: Ordered, b: Ordered): number {
   if (a.at !== undefined && b.at !== undefined) {
     // Temporal is slow, and only needed within a millisecond.
     const byTime = Date.parse(a.at) - Date.parse(b.at) || Temporal.Instant.compare(a.at, b.at);
     if (byTime !== 0) return byTime;
   } else if (a.at !== b.at) return a.at === undefined ? 1 : -1;
-  return a.sequence - b.sequence || (a.commit < b.commit ? -1 : a.commit > b.commit ? 1 : 0);
+  return (
+    a.sequence - b.sequence ||
+    Date.parse(a.writtenAt ?? '') - Date.parse(b.writtenAt ?? '') ||
+    (a.commit < b.commit ? -1 : a.commit > b.commit ? 1 : 0)
+  );
 }
 
 /** Whether a time is known and not after `end`. */
@@ -62,6 +80,15 @@ export function isBy(at: string | undefined, end: Temporal.Instant): boolean {
   return (
     at !== undefined && (Date.parse(at) - end.epochMilliseconds || Temporal.Instant.compare(at, end)) <= 0
   );
+}
+
+/** The time that decides how late a push is. */
+export function timeOfFiles({ at, writtenAt }: Times): string | undefined {
+  return writtenAt ?? at;
+}
+
+export function isInTime(times: Times, { end, closes }: Ends): boolean {
+  return isBy(timeOfFiles(times), end) && isBy(times.at, closes);
 }
 
 /**
@@ -87,15 +114,20 @@ export function distinctSubmissions(pushes: readonly Push[]): readonly Submissio
   return versions.map(({ own, same, key }): Submission => {
     if (isTrusted(own) && !origins.has(key)) origins.set(key, own);
     const origin = own.at === undefined ? own : (origins.get(key) ?? own);
+    const at = timeOfFiles(origin);
+    const { writtenAt: _, ...first } = own;
     return {
       files: own.files,
-      first: { ...own, at: origin.at, timeSource: origin.timeSource },
-      at: origin.at === undefined ? undefined : Temporal.Instant.from(origin.at),
+      first: { ...first, at, timeSource: origin.timeSource },
+      at: at === undefined ? undefined : Temporal.Instant.from(at),
+      arrival: { at: origin.at, writtenAt: at },
       trusted: isTrusted(origin),
       points: own.points,
       commits: [...new Set(same.map(({ commit }) => commit))],
       equivalentCommits: equivalents.get(key) ?? [],
-      pushes: same.slice(same.indexOf(own)),
+      pushes: same
+        .slice(same.indexOf(own))
+        .map((push) => (push.writtenAt ? { ...push, writtenAt: at } : push)),
     };
   });
 }
@@ -104,14 +136,14 @@ function isTrusted({ at, timeSource }: Push): boolean {
   return at !== undefined && timeSource !== 'commit-unverified' && timeSource !== 'none';
 }
 
-/** The last push until `end`, and its submission. */
+/** The last push that is in time, and its submission. */
 export function lastPushed(
   submissions: readonly Submission[],
-  end: Temporal.Instant,
+  ends: Ends,
 ): { readonly submission: Submission; readonly push: Push } | undefined {
   return submissions
     .flatMap((submission) => {
-      const push = submission.pushes.findLast(({ at }) => isBy(at, end));
+      const push = submission.pushes.findLast((one) => isInTime(one, ends));
       return push === undefined ? [] : [{ submission, push }];
     })
     .sort((a, b) => comparePushes(a.push, b.push))
@@ -132,17 +164,19 @@ export interface Counted {
 }
 
 /**
- * Finds the submission that counts: the one pushed last before `cutoff`, or the one that staff chose by a commit id. With
+ * Finds the submission that counts: the last to arrive in time, or the one that staff chose by a commit id. With
  * `best`, that function selects instead of the time. Throws `RangeError` if the choice matches no submission or several, or has no time.
  */
 export function countedSubmission(
   submissions: readonly Submission[],
-  cutoff: Temporal.Instant,
+  ends: Ends,
   choice?: string,
   best?: (accepted: readonly Submission[]) => Submission | undefined,
 ): Counted {
   const undated = submissions.filter(({ at }) => at === undefined);
-  const tooLate = submissions.filter(({ at, pushes }) => at !== undefined && !isBy(pushes[0]?.at, cutoff));
+  const tooLate = submissions.filter(
+    ({ at, pushes }) => at !== undefined && !pushes.some((one) => isInTime(one, ends)),
+  );
   const inTime = submissions.filter((one) => one.at !== undefined && !tooLate.includes(one));
   if (choice !== undefined) {
     const chosen = submissions.filter(({ commits }) => commits.some((commit) => commit.startsWith(choice)));
@@ -164,7 +198,7 @@ export function countedSubmission(
   }
   if (best !== undefined && inTime.length > 1)
     return { submission: best(inTime), because: 'best', tooLate, undated };
-  const submission = lastPushed(inTime, cutoff)?.submission;
+  const submission = lastPushed(inTime, ends)?.submission;
   if (submission !== undefined) {
     return { submission, because: inTime.length === 1 ? 'only' : 'last', tooLate, undated };
   }

@@ -7,6 +7,7 @@ import { hasGradedLabs } from '../policy/grades/lab-grade.ts';
 import { byLabNumber, labNumber } from '../policy/lab-id.ts';
 import { highestFailing, markText, passes, passMarkOf } from '../policy/pass-mark.ts';
 import { latenessRules } from './lateness.ts';
+import { BRANCH_RULE, GOING_BACK, TIME_RULE } from './time-rule.ts';
 
 /** All of it is plain text, which each output escapes. */
 export interface RulesSection {
@@ -90,10 +91,13 @@ function limitRules(course: Course): string[] {
 }
 
 function countingRules(course: Course): string[] {
-  const time =
-    'The time of a submission is that of the first push of its code. Reverting to earlier code, or changing only comments or formatting with the same points, adds no late days.';
+  const time = [
+    BRANCH_RULE,
+    `${TIME_RULE} ${GOING_BACK}`,
+    'So merging adds no late days, unless both sides changed the same file. Neither does changing only comments or formatting, if your points stay the same.',
+  ];
   if (course.counts !== 'best')
-    return ['In each lab, your last accepted submission counts, even if an earlier one was better.', time];
+    return ['In each lab, your last accepted submission counts, even if an earlier one was better.', ...time];
   const order = hasGradedLabs(course)
     ? 'Next, in a lab with a weight, comes the highest score after the cost of being late. Then come'
     : 'Next come';
@@ -105,7 +109,7 @@ function countingRules(course: Course): string[] {
           'Labs are decided in order, so a better, later submission can use slip days that you then lack in another lab.',
         ]
       : []),
-    time,
+    ...time,
   ];
 }
 

@@ -1,10 +1,18 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { sha256 } from '../../files/hash.ts';
 import { toUtc } from '../../files/times.ts';
 import { GitError, git, line } from '../../git.ts';
 import { type Entry, parseEntry } from '../../submissions/selection.ts';
 import { gitAccess } from './git-access.ts';
 import { type Head, parseHeads, storeHeads } from './heads.ts';
+
+const MAX_COMMITS_OF_PUSH = 200;
+
+/** Each byte as an octal escape, so that no name of a folder can end the path. */
+function quoted(path: string): string {
+  return `"${[...Buffer.from(path)].map((byte) => `\\${byte.toString(8).padStart(3, '0')}`).join('')}"`;
+}
 
 /**
  * A bare clone of a student's repository. It keeps all commits, even if the student removes them with a force push. No code
@@ -70,6 +78,29 @@ export class Clone {
     // A reference protects the commit from garbage collection.
     this.#git('update-ref', `refs/heads/collected/${commit}`, commit);
     return true;
+  }
+
+  /** The commits that a push of `head` brought, if `earlier` were pushed before. Of very many, only the newest. */
+  commitsOf(head: string, earlier: readonly string[]): string[] {
+    const input = [head, ...earlier.map((commit) => `^${commit}`), ''].join('\n');
+    const args = ['rev-list', `--max-count=${MAX_COMMITS_OF_PUSH}`, '--stdin'];
+    return line(git(this.#folder, args, { env: this.#env, input })).match(/\w+/g) ?? [];
+  }
+
+  /** Adds a commit that is `parent` with some files replaced. The same arguments give the same id in each clone. */
+  commitWith(parent: string, files: readonly Entry[], message: string): string {
+    const branch = `refs/heads/derived/${sha256(JSON.stringify([parent, files]))}`;
+    const input = [
+      `commit ${branch}`,
+      'committer Course staff <> 0 +0000',
+      `data ${Buffer.byteLength(message)}`,
+      message,
+      `from ${parent}`,
+      ...files.map(({ mode, id, path }) => `M ${mode} ${id} ${quoted(path)}`),
+      '',
+    ].join('\n');
+    git(this.#folder, ['fast-import', '--quiet'], { env: this.#env, input });
+    return line(this.#git('rev-parse', branch));
   }
 
   /** Lists the files of a commit in some folders. */

@@ -278,14 +278,7 @@ type Work = Pick<Found, 'lines' | 'needsReview' | 'snapshot'> & { readonly obser
 
 async function fetchWork(inspection: Inspection, located: Located, repository: Repository): Promise<Work> {
   const { owner, others } = located;
-  const {
-    notes,
-    lost,
-    branches,
-    merges = [],
-    fetchError,
-    ...work
-  } = await collectOne(inspection, located, repository);
+  const { notes, lost, branches, fetchError, ...work } = await collectOne(inspection, located, repository);
   for (const note of notes) console.log(plainText(note));
   const observed = lost.map(
     ({ commit, at }): Observation => ({ kind: 'lost-push', name: commit, pushedAt: at }),
@@ -294,7 +287,7 @@ async function fetchWork(inspection: Inspection, located: Located, repository: R
   if (fetchError === undefined)
     observed.push(...(await findStrayWork(inspection, owner, repository, others, commits, branches)));
   else observed.push({ kind: 'unfetchable', name: repository.name });
-  return { ...work, observed: [...observed, ...merges] };
+  return { ...work, observed };
 }
 
 /** The work in a repository that hasn't changed. The owner's other repositories may have. */
@@ -308,7 +301,7 @@ async function recallWork(
   );
   const commits = lines.map(({ commit }) => commit);
   const observed = [
-    ...before.filter(({ kind }) => ['other-branch', 'wrong-folder', 'merged-branch'].includes(kind)),
+    ...before.filter(({ kind }) => ['other-branch', 'wrong-folder'].includes(kind)),
     ...(await findStrayWork(inspection, owner, repository, others, commits)),
   ];
   return { lines, needsReview: false, observed };

@@ -7,17 +7,17 @@ import { GitError } from '../../git.ts';
 import { wantedOf } from '../../submissions/overlay.ts';
 import { starterHistory } from '../../submissions/starter-history.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
-import type { Observation } from '../../term/gradebook/tables/collected.ts';
 import type { Owner } from '../../term/gradebook/tables/owners.ts';
 import { compareRows, isFromPlatform, pushHistory } from '../../term/gradebook/tables/push-history.ts';
+import { releaseFor } from '../../term/gradebook/tables/releases.ts';
 import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
 import { studentLogin } from './accounts.ts';
-import { type Branch, unmergedBranches } from './branches.ts';
+import { unmergedBranches } from './branches.ts';
 import type { PushEvent, Repository, User } from './client.ts';
 import { Clone } from './clone.ts';
 import { FEEDBACK_BRANCHES } from './feedback-branch.ts';
+import { withFileTimes } from './file-times.ts';
 import { fetchedHeads, type Head } from './heads.ts';
-import { findMerges } from './merges.ts';
 import type { Access } from './organization.ts';
 import { isTemplate, Starter } from './starter.ts';
 import { type Version, type VersionFile, versionAt } from './versions.ts';
@@ -36,12 +36,10 @@ interface Collected {
   readonly notes: readonly string[];
   /** A submission may be missing or have the wrong time. */
   readonly needsReview: boolean;
-  readonly branches: readonly Branch[];
+  readonly branches: readonly Head[];
   /** Undefined if the repository changed while it was collected. */
   readonly snapshot?: Snapshot | undefined;
   readonly fetchError?: string;
-  /** Late merges that didn't keep the time of their branch. */
-  readonly merges?: readonly Observation[];
   /** Pushes whose commit was removed before it could be collected. */
   readonly lost: readonly Pick<PushEvent, 'commit' | 'at'>[];
 }
@@ -71,7 +69,7 @@ export function clonePath({ manifest }: Lab, owner: string): string {
 
 /**
  * Fetches the repository of `owner` and lists the submissions of a lab: each push to the default branch that changed the student's
- * files, even back to an earlier version of their work. `merges.ts` says when a push to another branch is one too.
+ * files, even back to an earlier version of their work. `file-times.ts` says how late they are.
  */
 export async function collectOne(
   inspection: Inspection,
@@ -99,14 +97,23 @@ export async function collectOne(
       const version = read(first.commit);
       if (version && isTemplate(repository, first, clone, version)) starter = starter.with(version);
     }
-    const pushes = head && (await findPushes(inspection, place, repository, clone, head, events));
-    const found = pushes
-      ? submissionsOnAllBranches(pushes, all ?? [], inspection, { place, members }, starter, read)
+    const pushes = head ? await findPushes(inspection, place, repository, clone, head, events) : [];
+    const own = pushes.filter((push) => !isOfOtherBranch(push, all));
+    const found = head
+      ? submissionsAmong(own, inspection, owner, starter, read)
       : { ...NOTHING, notes: [`${owner}: the repository is empty`] };
-    const branches = unmergedBranches(clone, url, head, lab, starter, found.lines);
+    const withWork = (all ?? []).filter(
+      (one) => !FEEDBACK_BRANCHES.includes(one.otherBranch ?? '') || isByStudent(book, one),
+    );
+    const lines = withFileTimes(
+      [...pushes.filter((push) => !own.includes(push)), ...found.lines],
+      (line) => needsFileTime(line, inspection, { owner, members }),
+      { clone, starter, events: withWork, read },
+    );
+    const branches = unmergedBranches(clone, url, head, lab, starter, lines);
     const heads = fetchedHeads(join(book.folder, place.repository));
     const isSteady = heads && heads.find(({ name }) => name === repository.default_branch)?.commit === head;
-    return { ...found, branches, snapshot: isSteady ? { heads, pushes: events } : undefined };
+    return { ...found, lines, branches, snapshot: isSteady ? { heads, pushes: events } : undefined };
   } catch (error) {
     if (!(error instanceof GitError)) throw error;
     const fetchError = error.message.split('\n').at(-1) ?? '';
@@ -192,43 +199,33 @@ function merge(
   );
 }
 
-function submissionsOnAllBranches(
-  pushes: readonly Pushed[],
-  all: readonly PushEvent[],
+/** Version 8 stored some pushes to other branches as submissions. They stay, but aren't part of the default branch's history. */
+function isOfOtherBranch({ commit, submittedAt }: Pushed, all: readonly PushEvent[] = []): boolean {
+  const same = all.filter((one) => one.commit === commit && one.at === submittedAt);
+  return same.length > 0 && same.every(({ otherBranch }) => otherBranch !== undefined);
+}
+
+/**
+ * Only a late push needs the time of its files. A row that was stored without one may be part of a grade, so it stays as it is,
+ * unless version 8 left its time open for staff.
+ */
+function needsFileTime(
+  line: SubmissionLine,
   inspection: Inspection,
-  { place, members }: { readonly place: Place; readonly members: readonly string[] },
-  starter: Starter,
-  read: (commit: string) => Version | undefined,
-): Omit<Collected, 'branches'> {
+  { owner, members }: Omit<Owner, 'lab'>,
+): boolean {
   const { book } = inspection;
-  // The rows that earlier merges added are not part of the default branch's history.
-  const stored = pushes.filter(({ commit, submittedAt }) => {
-    const same = all.filter((one) => one.commit === commit && one.at === submittedAt);
-    return same.length > 0 && same.every(({ otherBranch }) => otherBranch !== undefined);
-  });
-  const own = pushes.filter((push) => !stored.includes(push));
-  const found = submissionsAmong(own, inspection, place.owner, starter, read);
-  const workAt = (commit: string): string | undefined => {
-    const version = read(commit);
-    // A commit that is gone may have had any work.
-    if (version === undefined) return commit;
-    return starter.covers(version) ? undefined : version.files;
-  };
-  const events = all.filter(
-    (one) => !FEEDBACK_BRANCHES.includes(one.otherBranch ?? '') || isByStudent(book, one),
+  const { lab, commit, submittedAt } = line;
+  if (!isFromPlatform(line) || submittedAt === undefined || !isLate(submittedAt, inspection)) return false;
+  const stored = book
+    .rowsOf(lab, owner)
+    .find((row) => row.commit === commit && row.submittedAt === submittedAt);
+  if (stored === undefined || stored.writtenAt !== undefined) return true;
+  const observed = book.searchesOf(lab, owner).flatMap(({ findings }) => findings);
+  return (
+    observed.some((one) => one.kind === 'merged-branch' && one.commit === commit) &&
+    members.every((login) => releaseFor(book.releases, lab, login) === undefined)
   );
-  const { punctual, observed } = findMerges(
-    book,
-    { ...place, members },
-    { events, lines: found.lines, workAt },
-  );
-  const added = punctual.map(({ commit, at }): SubmissionLine => {
-    // A number of its own would renumber the later pushes.
-    const sequence = own.findLast(({ submittedAt }) => submittedAt < at)?.sequence ?? 0;
-    return { ...place, commit, submittedAt: at, timeSource: 'push', sequence };
-  });
-  const merged = [...stored, ...added].map((line) => ({ ...line, codeHash: read(line.commit)?.codeHash() }));
-  return { ...found, lines: [...merged, ...found.lines], merges: observed };
 }
 
 /** `read` returns undefined for a commit that no longer exists. */

@@ -13,9 +13,9 @@ import {
 } from '../../submissions/selection.ts';
 import { starterHistory } from '../../submissions/starter-history.ts';
 import type { Observation } from '../../term/gradebook/tables/collected.ts';
-import type { Branch } from './branches.ts';
 import type { Repository } from './client.ts';
 import { Clone } from './clone.ts';
+import type { Head } from './heads.ts';
 import { clonePath, type Inspection } from './pushes.ts';
 import { Starter } from './starter.ts';
 import { versionAt } from './versions.ts';
@@ -28,7 +28,7 @@ export async function findStrayWork(
   others: readonly Repository[],
   commits: readonly string[] = [],
   /** Undefined if `repository` itself needs no search. */
-  branches?: readonly Branch[],
+  branches?: readonly Head[],
 ): Promise<Observation[]> {
   const { github, org, lab, book, token } = inspection;
   const findings: Observation[] = [];
@@ -43,7 +43,7 @@ export async function findStrayWork(
         if (clone.fetchCommit(url, commit))
           for (const file of workAt(clone, commit, lab)) collected.add(file);
       }
-      for (const { name, commit } of (branches ?? []).filter(({ isNewer }) => isNewer)) {
+      for (const { name, commit } of branches ?? []) {
         const pushes = await github.pushes(org, { ...repository, default_branch: name });
         findings.push({
           kind: 'other-branch',

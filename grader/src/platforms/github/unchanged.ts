@@ -1,6 +1,7 @@
 /** Finds the repositories for which collecting would give what the private folder has already. */
 import { join } from 'node:path';
 import { TOOL } from '../../course/tool.ts';
+import { FORMAT_VERSION } from '../../files/formats/versions.ts';
 import { sha256 } from '../../files/hash.ts';
 import { withScratch } from '../../files/scratch.ts';
 import { GitError, git, line } from '../../git.ts';
@@ -92,7 +93,7 @@ function hashCopy(
   const { id, folder, files, given } = lab.manifest;
   const { labs, slipDays } = book.course;
   return hash([
-    [TOOL.version, folder, files, given],
+    [TOOL.version, FORMAT_VERSION, folder, files, given],
     [labs.find((one) => one.id === id)?.deadline, slipDays.graceMinutes],
     [repository?.id, repository?.name, repository?.default_branch, members.toSorted(), heads],
     book.searchesOf(id, owner),

@@ -16,6 +16,8 @@ export interface Version {
 
 export interface VersionFile {
   readonly path: string;
+  /** The id of its blob. */
+  readonly id: string;
   /** Identifies its path and content. */
   readonly key: string;
   readonly text: () => string;
@@ -33,7 +35,12 @@ export function versionFile(path: string, id: string, text: () => string): Versi
     syntaxHashes.set(key, hash);
     return hash;
   };
-  return { path, key, text, syntax };
+  return { path, id, key, text, syntax };
+}
+
+/** Whether two files differ at most in comments and formatting. */
+export function hasSameCode(a: VersionFile, b: VersionFile): boolean {
+  return a.path === b.path && (a.id === b.id || a.syntax() === b.syntax());
 }
 
 export function versionAt(clone: Clone, commit: string, lab: Lab): Version {

@@ -15,6 +15,7 @@ const COLUMNS = [
   'timeSource',
   'sequence',
   'codeHash',
+  'writtenAt',
 ] as const;
 type Column = (typeof COLUMNS)[number];
 
@@ -22,8 +23,8 @@ type Column = (typeof COLUMNS)[number];
 export type SubmissionLine = Omit<SubmissionRow, 'source'>;
 
 /**
- * Appends the lines that `submissions.csv` doesn't have yet, and gives the others their `codeHash`, or the time of their folder. All other rows, columns and cells
- * stay as they are. Throws `UsageError` if the file can't be read.
+ * Appends the lines that `submissions.csv` doesn't have yet, and gives the others their `codeHash` and `writtenAt`, or the time of their
+ * folder. All other rows, columns and cells stay as they are. Throws `UsageError` if the file can't be read.
  */
 export function addLines(folder: string, lines: readonly SubmissionLine[]): void {
   changeFolder(folder, () => {
@@ -31,7 +32,6 @@ export function addLines(folder: string, lines: readonly SubmissionLine[]): void
     const table = requireTable(path);
     const header = [...table.header, ...COLUMNS.filter((name) => !table.columns.includes(columnKey(name)))];
     const columns = header.map((title) => COLUMNS.find((name) => columnKey(name) === columnKey(title)));
-    const hashColumn = columns.indexOf('codeHash');
     const rows = table.rows.map((row) => ({
       key: keyOf((name) => row.cell(name)),
       cells: header.map((_, index) => row.cells[index] ?? ''),
@@ -53,9 +53,12 @@ export function addLines(folder: string, lines: readonly SubmissionLine[]): void
       ) {
         for (const name of ['submittedAt', 'timeSource'] as const) old[columns.indexOf(name)] = cell(name);
         isChanged = true;
-      } else if (line.codeHash !== undefined && old[hashColumn] !== line.codeHash) {
-        old[hashColumn] = line.codeHash;
-        isChanged = true;
+      } else {
+        for (const name of ['codeHash', 'writtenAt'] as const) {
+          if (line[name] === undefined || old[columns.indexOf(name)] === line[name]) continue;
+          old[columns.indexOf(name)] = line[name];
+          isChanged = true;
+        }
       }
     }
     if (!isChanged) return;

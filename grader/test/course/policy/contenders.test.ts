@@ -10,6 +10,6 @@ it('the last new code contends in a resit, although old code was pushed after it
     code,
     at: at(11 + 2 * i),
   }));
-  expect(contenders(course2020, { resit: { from, end }, end }, pushes)).toEqual(pushes.slice(2));
-  expect(contenders(course2020, { resit: undefined, end }, pushes)).toEqual(pushes.slice(3));
+  expect(contenders(course2020, { resit: { from, end }, end, closes: end }, pushes)).toEqual(pushes.slice(2));
+  expect(contenders(course2020, { resit: undefined, end, closes: end }, pushes)).toEqual(pushes.slice(3));
 });

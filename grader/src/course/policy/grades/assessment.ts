@@ -62,6 +62,8 @@ export interface DueDates {
   readonly extension: Extension | undefined;
   /** The end of the first attempt: the course's last day or a later extension, unless `maxLateDays` ends it earlier. In an assessment, it is the start of a resit if the result from then stands. */
   readonly cutoff: Temporal.Instant;
+  /** The course's last day or a later extension. Until then, files that were pushed by `cutoff` can still be submitted. */
+  readonly closes: Temporal.Instant;
 }
 
 /** One student's result in one lab, with everything that it was computed from. */

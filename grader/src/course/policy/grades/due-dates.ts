@@ -25,10 +25,16 @@ export function dueDatesOf(
   const deadline = { local: extension?.until ?? entry.deadline, timeZone };
   const lastDay = lastInstant({ local: course.lastDay, timeZone }, graceMinutes);
   const due = lastInstant(deadline, graceMinutes);
-  const end = Temporal.Instant.compare(due, lastDay) > 0 ? due : lastDay;
-  if (maxLateDays === undefined || entry.grading === 'practice') return { deadline, extension, cutoff: end };
+  const closes = Temporal.Instant.compare(due, lastDay) > 0 ? due : lastDay;
+  if (maxLateDays === undefined || entry.grading === 'practice')
+    return { deadline, extension, cutoff: closes, closes };
   const latest = lastInstant(deadline, graceMinutes, maxLateDays + forgivenDays);
-  return { deadline, extension, cutoff: Temporal.Instant.compare(latest, end) < 0 ? latest : end };
+  return {
+    deadline,
+    extension,
+    cutoff: Temporal.Instant.compare(latest, closes) < 0 ? latest : closes,
+    closes,
+  };
 }
 
 /** How many days late a submission is. 0 if its time is unknown. */

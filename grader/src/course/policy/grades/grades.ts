@@ -77,10 +77,10 @@ export function countedAlone(
   record: StudentRecord,
   lab: string,
 ): LabAssessment['counted'] | undefined {
-  const { dueDates, resits, adjustment } = attemptsOf(course, record, lab);
+  const { windows, resits, adjustment } = attemptsOf(course, record, lab);
   if (course.counts === 'best' || resits.length > 0 || adjustment.isCarried) return undefined;
   const { submissions = [], choice } = record.work.get(lab) ?? {};
-  return countedSubmission(submissions, dueDates.cutoff, choice?.commit);
+  return countedSubmission(submissions, windows[0], choice?.commit);
 }
 
 /** A lab's outcome, and what it was computed from. */
@@ -134,7 +134,7 @@ export function attemptsOf(
   const adjustment = labAdjustment(rows, lab);
   const dueDates = dueDatesOf(course, lab, record.extensions, adjustment.forgivenDays);
   const resits = resitsOf(course, adjustment.rows, dueDates.cutoff);
-  return { adjustment, dueDates, resits, windows: windowsOf(dueDates.cutoff, resits) };
+  return { adjustment, dueDates, resits, windows: windowsOf(dueDates, resits) };
 }
 
 function factsOf(
@@ -179,7 +179,7 @@ function resultOf(
     limitedScore(submission, adjustment, window.resit?.cap);
   const inputs = {
     lab,
-    dueDates: { deadline: dueDates.deadline, extension: dueDates.extension, cutoff },
+    dueDates: { deadline: dueDates.deadline, extension: dueDates.extension, cutoff, closes: dueDates.closes },
     windows,
     submissions,
     choice,

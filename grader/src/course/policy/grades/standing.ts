@@ -6,7 +6,7 @@ import { ledgerLine } from '../ledger.ts';
 import { limitedScore } from '../limit.ts';
 import { Rational } from '../rational.ts';
 import type { Resit } from '../resits.ts';
-import { type Counted, countedSubmission, isBy, type Submission } from '../submissions.ts';
+import { type Counted, countedSubmission, isInTime, type Submission } from '../submissions.ts';
 import { isInWindow, type Window, type Windows } from '../windows.ts';
 import type { Choice, DueDates, Exemption } from './assessment.ts';
 import { hasSeen, isChosen } from './choice.ts';
@@ -61,7 +61,7 @@ function countedInFirstAttempt(facts: LabFacts, window: Window): Counted {
   const chosen = chosenSubmission(facts);
   return countedSubmission(
     submissions.filter(isOwn),
-    window.end,
+    window,
     chosen === undefined || isOwn(chosen) ? choice?.commit : undefined,
     course.counts === 'best' ? (accepted) => bestOf(facts, accepted) : undefined,
   );
@@ -107,7 +107,7 @@ export function windowResults(facts: LabFacts, pick?: Picked): readonly [WindowR
 /** A lab has only one choice. If that names later work, the first attempt costs no more days than its best version. */
 function attemptBeforeResit(facts: LabFacts, first: WindowResult): Pick<WindowResult, 'daysLate' | 'work'> {
   if (!facts.choice?.basis || first.counted.because === 'chosen') return first;
-  const accepted = facts.submissions.filter((one) => isInWindow(first.window, one.first.at));
+  const accepted = facts.submissions.filter((one) => isInWindow(first.window, one.arrival));
   const best = outcomeOf(facts, bestOf(facts, accepted));
   return best.daysLate < first.daysLate ? best : first;
 }
@@ -127,17 +127,17 @@ export function standingResults(facts: LabFacts, results: readonly WindowResult[
 
 /** Only new code counts in a resit: the submission that staff chose, or else the last one, or each where the best one counts. */
 function resitSubmissions(facts: LabFacts, window: Window): readonly Submission[] {
-  const own = facts.submissions.filter(({ first }) => isInWindow(window, first.at));
+  const own = facts.submissions.filter(({ arrival }) => isInWindow(window, arrival));
   const chosen = chosenSubmission(facts);
   if (chosen !== undefined && own.includes(chosen)) return [chosen];
   if (facts.course.counts === 'best') return own;
-  const last = countedSubmission(own, window.end).submission;
+  const last = countedSubmission(own, window).submission;
   return last === undefined ? [] : [last];
 }
 
 /** Whether a submission came after `window`, but isn't too late. */
-function isForOtherWindow({ windows }: LabFacts, window: Window, { first: { at } }: Submission): boolean {
-  return windows.length > 1 && !isBy(at, window.end) && windows.some((one) => isInWindow(one, at));
+function isForOtherWindow({ windows }: LabFacts, window: Window, { arrival }: Submission): boolean {
+  return windows.length > 1 && !isInTime(arrival, window) && windows.some((one) => isInWindow(one, arrival));
 }
 
 function chosenSubmission({ submissions, choice }: LabFacts): Submission | undefined {

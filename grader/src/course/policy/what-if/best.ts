@@ -18,6 +18,7 @@ import { passes, passMarkOf } from '../pass-mark.ts';
 import { Rational } from '../rational.ts';
 import { inRecordedOrder } from '../recorded-order.ts';
 import { countedSubmission, type Submission } from '../submissions.ts';
+import { firstAttempt } from '../windows.ts';
 
 interface Option {
   readonly submission: Submission | undefined;
@@ -112,7 +113,7 @@ function optionsOf(
   if (own !== undefined) return [{ submission: own.counted.submission, work: own.line.work }];
   const dueDates = dueDatesOf(course, lab, record.extensions, adjustment.forgivenDays);
   const { submissions = [], choice } = record.work.get(lab) ?? {};
-  const counted = countedSubmission(submissions, dueDates.cutoff, choice?.commit);
+  const counted = countedSubmission(submissions, firstAttempt(dueDates), choice?.commit);
   const exemption = record.exemptions.find((one) => one.lab === lab);
   const eligible = submissions.filter(
     (one) => one.at !== undefined && !counted.tooLate.includes(one) && !counted.undated.includes(one),

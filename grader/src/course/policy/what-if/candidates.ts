@@ -1,14 +1,13 @@
 /** Which pushes matter for a grade. They are graded, and compared with the one that counts. */
-import type { Temporal } from 'temporal-polyfill';
 import type { DatedCourse } from '../course.ts';
 import type { Choice, LabAssessment } from '../grades/assessment.ts';
 import { hasSeen } from '../grades/choice.ts';
 import { daysLate } from '../lateness.ts';
-import { isBy, type Push, type Submission } from '../submissions.ts';
+import { type Ends, isInTime, type Push, type Submission, timeOfFiles } from '../submissions.ts';
 import { contenders, isInWindow } from '../windows.ts';
 
 /** A push, graded or not. */
-export interface Version extends Pick<Push, 'commit' | 'code' | 'at'> {
+export interface Version extends Pick<Push, 'commit' | 'code' | 'at' | 'writtenAt'> {
   readonly submission?: Submission | undefined;
 }
 
@@ -19,14 +18,15 @@ export interface Version extends Pick<Push, 'commit' | 'code' | 'at'> {
 export type Role = 'decisive' | 'rival' | 'unknown';
 
 /**
- * The pushes that the rules can select, the last punctual one, the last of each late day, all that are newer than a choice, and earlier
- * pushes of late code. `versions` are oldest first. `otherEnds` are the times at which attempts would end without a favor.
+ * The pushes that the rules can select, the last punctual one, the last of each late day, each that a late merge or going back replaced,
+ * all that are newer than a choice, and earlier pushes of late code. `versions` are oldest first. `otherEnds` are those that attempts
+ * would have without a favor.
  */
 export function candidatesAmong<T extends Version>(
   course: DatedCourse,
   { windows, dueDates, choice }: Pick<LabAssessment, 'windows' | 'dueDates' | 'choice'>,
   versions: readonly T[],
-  otherEnds: readonly Temporal.Instant[] = [],
+  otherEnds: readonly Ends[] = [],
 ): ReadonlyMap<T, Role> {
   const roles = new Map<T, Role>();
   const add = (role: Role, some: Iterable<T>): void => {
@@ -47,17 +47,18 @@ export function candidatesAmong<T extends Version>(
   );
   for (const window of windows) {
     const own = contenders(course, window, versions);
-    const isDecided = chosen.some(({ at }) => windows.length === 1 || isInWindow(window, at));
+    const isDecided = chosen.some((one) => windows.length === 1 || isInWindow(window, one));
     if (isDecided) add('rival', own.filter(isOpen));
     else add('decisive', own);
   }
-  const accepted = versions.filter(({ at }) => windows.some((one) => isInWindow(one, at)));
-  const inFirstAttempt = accepted.filter(({ at }) =>
-    windows.some(({ resit, end }) => !resit && isBy(at, end)),
+  const accepted = versions.filter((one) => windows.some((window) => isInWindow(window, one)));
+  const inFirstAttempt = accepted.filter((one) =>
+    windows.some((window) => !window.resit && isInWindow(window, one)),
   );
   const lastOfDays = new Map(inFirstAttempt.map((one) => [dayOf(one.at), one])).values();
-  const unfavored = otherEnds.flatMap((end) => accepted.findLast(({ at }) => isBy(at, end)) ?? []);
-  add('rival', [...lastOfDays, ...unfavored].filter(isOpen));
+  const replaced = accepted.filter((_, index) => hasOlderFiles(accepted[index + 1]));
+  const unfavored = otherEnds.flatMap((ends) => accepted.findLast((one) => isInTime(one, ends)) ?? []);
+  add('rival', [...lastOfDays, ...replaced, ...unfavored].filter(isOpen));
   if (choice !== undefined)
     add(
       'rival',
@@ -68,10 +69,15 @@ export function candidatesAmong<T extends Version>(
     const day = dayOf(late.submission?.first.at ?? late.at);
     for (const one of versions.slice(0, versions.indexOf(late))) {
       if (one.code === undefined || late.code === undefined) add('unknown', [one]);
-      else if (one.code === late.code) add(dayOf(one.at) < day ? role : 'rival', [one]);
+      else if (one.code === late.code) add(dayOf(timeOfFiles(one)) < day ? role : 'rival', [one]);
     }
   }
   return roles;
+}
+
+/** Only pushes after the lab's deadline have a time of their files. */
+function hasOlderFiles(version: Version | undefined): boolean {
+  return version !== undefined && timeOfFiles(version) !== version.at;
 }
 
 /** A choice without a basis saw nothing newer than the chosen work. */

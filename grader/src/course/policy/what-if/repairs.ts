@@ -10,6 +10,7 @@ import { Rational } from '../rational.ts';
 import type { Resit } from '../resits.ts';
 import { distinctSubmissions, isBy, lastPushed, type Submission } from '../submissions.ts';
 import { timeCache } from '../time-cache.ts';
+import { firstAttempt } from '../windows.ts';
 
 export const FULL = 100;
 const cached = timeCache<readonly Submission[]>();
@@ -184,7 +185,7 @@ export function repairsOf(
   const { deadline, cutoff } = dueDates;
   const { graceMinutes } = course.slipDays;
   const tryAt = repairAt(course, record, lab, rivals);
-  const last = lastPushed(record.work.get(lab)?.submissions ?? [], cutoff)?.push.at;
+  const last = lastPushed(record.work.get(lab)?.submissions ?? [], firstAttempt(dueDates))?.push.at;
   // An extension can be granted after a failure, and then a repair is on time.
   const firstDay = dueDates.extension ? 0 : 1;
   const repairs = new Map<number, Repair>();

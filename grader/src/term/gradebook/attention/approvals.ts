@@ -1,3 +1,4 @@
+import { Temporal } from 'temporal-polyfill';
 import { commandLine } from '../../../course/command-line.ts';
 import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import { needsApproval } from '../../../course/policy/approval.ts';
@@ -91,9 +92,10 @@ export function approvalProblems({ assessment, work }: StudentLab, book: Book): 
   return found;
 }
 
-/** A row without a commit covers the code that was pushed by the end of its day. */
+/** A row without a commit covers the code that was submitted by the end of its day. */
 function covers({ timeZone }: Course, { value, at }: Adjustment, submission: Submission): boolean {
   if (value !== '') return hasCommit(submission, value);
-  const day = submission.at?.toZonedDateTimeISO(timeZone).toPlainDate().toString();
+  const arrived = submission.arrival.at;
+  const day = arrived && Temporal.Instant.from(arrived).toZonedDateTimeISO(timeZone).toPlainDate().toString();
   return day === undefined || day <= at.slice(0, 10);
 }

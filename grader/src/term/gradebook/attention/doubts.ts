@@ -4,10 +4,12 @@ import type { Doubt } from '../../../course/policy/grades/outlook.ts';
 import { daysLate, lastInstant } from '../../../course/policy/lateness.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
+import { isInWindow } from '../../../course/policy/windows.ts';
 import { isComplete, isUncollected } from '../age/sources.ts';
 import type { Book } from '../book/book.ts';
 import { conflictsOf } from '../book/conflicts.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
+import { timesOf } from '../tables/submissions.ts';
 import type { Finding } from './finding.ts';
 import type { FindingKind } from './kinds.ts';
 import { pendingRows } from './versions.ts';
@@ -60,7 +62,7 @@ function isOnlyResitOpen(
     assessment.resits.length > 0 &&
     open.every(isAboutMoreWork) &&
     pendingRows(course, assessment, work).every(
-      ({ submittedAt: at }) => at !== undefined && !isBy(at, assessment.windows[0].end),
+      (row) => row.submittedAt !== undefined && !isInWindow(assessment.windows[0], timesOf(row)),
     )
   );
 }

@@ -107,7 +107,7 @@ export function unknownRivals(one: StudentLab, book: Book): Found[] {
     if (role !== 'decisive') return [];
     // Unfinished work often lacks files, so that is a doubt only in the last push of an attempt.
     const isLast = assessment.windows.some(
-      ({ end }) => lastPushed(work.submissions, end)?.submission === submission,
+      (window) => lastPushed(work.submissions, window)?.submission === submission,
     );
     return [...unreadableWork(other, book), ...(isLast ? overlookedWork(other) : [])];
   });
@@ -130,9 +130,9 @@ function doubtsAbout(
     const graded = work.resultOf(submission);
     const problems = graded && graded === one.graded ? [] : find({ ...one, graded }, version, role);
     if (problems.length === 0) return [];
-    const { at } = submission?.first ?? version;
+    const { at, writtenAt } = submission?.arrival ?? version;
     const full = distinctSubmissions([
-      { commit: 'full', files: 'full', at, timeSource: 'push', sequence: 0, points: FULL_POINTS },
+      { commit: 'full', files: 'full', at, writtenAt, timeSource: 'push', sequence: 0, points: FULL_POINTS },
     ]);
     const better = betterWork(book.course, book.recordOf(login), work.lab, full);
     if (better.every((other) => isSettled(one, book, other))) return [];

@@ -51,7 +51,7 @@ export function vanishedScores(one: StudentLab, book: Book): Found[] {
   // Points can come from an adjustment alone. Old releases don't say so.
   const hadResult = release?.results ? forLogin(release.results, login) !== undefined : current === undefined;
   const isPending = work.ungraded.some(
-    ({ submittedAt: at }) => at === undefined || isBy(at, dueDates.cutoff),
+    ({ submittedAt: at, writtenAt }) => at === undefined || isBy(writtenAt ?? at, dueDates.cutoff),
   );
   if (isGone ? isPending || !hadResult : !(seenIn(book).lines.length > 0 && hasLostByRegrade(book, one)))
     return [];

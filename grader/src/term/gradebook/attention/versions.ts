@@ -12,7 +12,7 @@ import { counted as countOf } from '../../../plain-text.ts';
 import type { Book, OwnerWork } from '../book/book.ts';
 import { versionsOf } from '../book/pending.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
-import type { SubmissionRow } from '../tables/submissions.ts';
+import { type SubmissionRow, timesOf } from '../tables/submissions.ts';
 import type { Found } from './finding.ts';
 import { undecidedTimes } from './uploads.ts';
 import { rowName, timeRemedy, versionName } from './version-text.ts';
@@ -62,7 +62,8 @@ export function ignoredSubmissions({ assessment, work }: StudentLab, { course }:
     course.slipDays.maxLateDays === undefined
       ? []
       : work.ungraded.filter(
-          ({ submittedAt: at }) => at !== undefined && !assessment.windows.some((one) => isInWindow(one, at)),
+          (row) =>
+            row.submittedAt !== undefined && !assessment.windows.some((one) => isInWindow(one, timesOf(row))),
         );
   const count = counted.tooLate.length + skipped.length;
   if (count === 0) return [];

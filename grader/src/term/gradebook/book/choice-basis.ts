@@ -22,7 +22,7 @@ export function basisOfChoice(book: Book, logins: readonly string[], lab: string
 /** A checksum of the work that counts, its points, and its terms. Points from staff apply to all work alike, so only a pass by them matters. */
 export function termsOf({ own: { line, limit, resit, windows }, submission, missedDays }: Outcome): string {
   const points = limit?.liftedBy ? limit.pointsBefore : submission?.points;
-  const isAccepted = windows.some((one) => isInWindow(one, submission?.first.at));
+  const isAccepted = submission !== undefined && windows.some((one) => isInWindow(one, submission.arrival));
   const terms = [
     submission?.files,
     points,

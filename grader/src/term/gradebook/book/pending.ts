@@ -1,10 +1,10 @@
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { attemptsOf, type LabAssessment } from '../../../course/policy/grades/grades.ts';
-import { comparePushes } from '../../../course/policy/submissions.ts';
+import { comparePushes, timeOfFiles } from '../../../course/policy/submissions.ts';
 import { candidatesAmong, type Role, type Version } from '../../../course/policy/what-if/candidates.ts';
 import { decisiveFavors } from '../../../course/policy/what-if/favors.ts';
 import { byOwner } from '../../lookup.ts';
-import { folderKey, isResultOfRow, isUpload, type SubmissionRow } from '../tables/submissions.ts';
+import { folderKey, isResultOfRow, isUpload, type SubmissionRow, timesOf } from '../tables/submissions.ts';
 import { type Book, type OwnerWork, readBook } from './book.ts';
 
 /** A push with its row in `submissions.csv`. A result can lack one. */
@@ -20,21 +20,34 @@ export function versionsOf(work: OwnerWork): readonly ListedVersion[] {
   const cached = known.get(work);
   if (cached !== undefined) return cached;
   const graded = work.submissions.flatMap((submission) =>
-    submission.pushes.map(({ commit, code, at, sequence }) => {
+    submission.pushes.map(({ commit, code, at, writtenAt, sequence }) => {
       const result = work.graded.find(({ grading, key }) => (grading.commit ?? key) === commit);
       const row = result && work.pushes.find((one) => isResultOfRow(one, result));
-      return { commit, code: row?.codeHash ?? code, at, sequence, submission, row };
+      return { commit, code: row?.codeHash ?? code, at, writtenAt, sequence, submission, row };
     }),
   );
   const ungraded = work.ungraded.map((row) => {
     const { commit, repository, codeHash: code, submittedAt: at, sequence } = row;
-    return { commit: commit || folderKey(repository), code, at, sequence, row };
+    return {
+      commit: commit || folderKey(repository),
+      code,
+      at,
+      writtenAt: hopedTime(work, row),
+      sequence,
+      row,
+    };
   });
   const versions = [...graded.sort(comparePushes), ...ungraded].sort((a, b) =>
     comparePushes(a, { ...b, commit: a.commit }),
   );
   known.set(work, versions);
   return versions;
+}
+
+/** If a push changes only comments, its points decide whether it keeps the earlier time. So it is graded as if it did. */
+function hopedTime({ pushes }: OwnerWork, { codeHash, writtenAt }: SubmissionRow): string | undefined {
+  const first = writtenAt && codeHash && pushes.find((row) => row.codeHash === codeHash);
+  return first ? timeOfFiles(timesOf(first)) : writtenAt;
 }
 
 /** The pushes that matter for one student's grade in a lab. */
@@ -46,8 +59,8 @@ export function candidatesOf(
 ): ReadonlyMap<ListedVersion, Role> {
   const cached = knownCandidates.get(terms);
   if (cached !== undefined) return cached;
-  const otherEnds = decisiveFavors(course, recordOf(login, work.lab)).flatMap(({ without }) =>
-    attemptsOf(course, without, work.lab).windows.map(({ end }) => end),
+  const otherEnds = decisiveFavors(course, recordOf(login, work.lab)).flatMap(
+    ({ without }) => attemptsOf(course, without, work.lab).windows,
   );
   const candidates = candidatesAmong(course, terms, versionsOf(work), otherEnds);
   knownCandidates.set(terms, candidates);

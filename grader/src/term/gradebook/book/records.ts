@@ -1,6 +1,7 @@
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { dueDatesOf, type LabSubmissions, type StudentRecord } from '../../../course/policy/grades/grades.ts';
 import { countedSubmission } from '../../../course/policy/submissions.ts';
+import { firstAttempt } from '../../../course/policy/windows.ts';
 import type { ValidationErrors } from '../../../files/csv.ts';
 import { byLogin, byOwner } from '../../lookup.ts';
 import type { Facts } from './facts.ts';
@@ -41,7 +42,7 @@ export function checkChoices(
     for (const [lab, { submissions, choice }] of work) {
       if (choice === undefined) continue;
       try {
-        countedSubmission(submissions, dueDatesOf(course, lab, extensions).cutoff, choice.commit);
+        countedSubmission(submissions, firstAttempt(dueDatesOf(course, lab, extensions)), choice.commit);
       } catch (error) {
         if (!(error instanceof RangeError)) throw error;
         // A set, because the choice of a group is checked for each member.

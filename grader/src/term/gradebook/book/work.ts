@@ -130,7 +130,13 @@ function pushesOf(one: Graded, rows: readonly SubmissionRow[]): Push[] {
   const push = firstPushOf(one, first);
   return [
     push,
-    ...again.map(({ submittedAt: at, timeSource, sequence }) => ({ ...push, at, timeSource, sequence })),
+    ...again.map(({ submittedAt: at, writtenAt, timeSource, sequence }) => ({
+      ...push,
+      at,
+      writtenAt,
+      timeSource,
+      sequence,
+    })),
   ];
 }
 
@@ -148,6 +154,7 @@ function firstPushOf(one: Graded, row: SubmissionRow | undefined): Push {
     files: unreadableReason(one) === undefined ? grading.hashes.files : commit,
     code: grading.hashes.syntax ?? row?.codeHash,
     at,
+    writtenAt: isRowBetter ? row.writtenAt : undefined,
     timeSource: at === undefined ? 'none' : timeSource,
     sequence: row?.sequence ?? 0,
     points,

@@ -77,7 +77,9 @@ function recordAfter(
       const pushes = work.submissions
         .flatMap((one) => one.pushes)
         .map((push) =>
-          push.commit.startsWith(commit) ? ({ ...push, at, timeSource: 'staff' } as const) : push,
+          push.commit.startsWith(commit)
+            ? ({ ...push, at, writtenAt: undefined, timeSource: 'staff' } as const)
+            : push,
         );
       return isGraded ? withWork({ submissions: distinctSubmissions(pushes) }) : undefined;
     }

@@ -1,7 +1,7 @@
 import { normalize } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
 import * as z from 'zod';
-import type { TimeSource } from '../../../course/policy/submissions.ts';
+import type { TimeSource, Times } from '../../../course/policy/submissions.ts';
 import type { Table, ValidationErrors } from '../../../files/csv.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { parseWholeNumber } from '../../../files/numbers.ts';
@@ -24,7 +24,16 @@ export interface SubmissionRow {
   readonly sequence: number;
   /** A hash of the student's files without comments and formatting. `collect` writes it. */
   readonly codeHash?: string | undefined;
+  /** When its newest file was first pushed, to any branch. `collect` writes it for pushes after the lab's deadline. */
+  readonly writtenAt?: string | undefined;
   readonly source: string;
+}
+
+export function timesOf({
+  submittedAt: at,
+  writtenAt,
+}: Pick<SubmissionRow, 'submittedAt' | 'writtenAt'>): Times {
+  return { at, writtenAt };
 }
 
 /** How far a time is trusted, by its source: 0 is best. Staff can correct the times of the platform. */
@@ -46,14 +55,16 @@ export function readSubmissions(table: Table, known: KnownNames, errors: Validat
     const before = errors.length;
     const lab = parseLab(row, known, errors);
     const owner = parseOwner(row, errors);
-    const at = row.cell('submittedAt');
-    const submittedAt = instantOf(at);
+    const [submittedAt, writtenAt] = ['submittedAt', 'writtenAt'].map((column) => {
+      const text = row.cell(column);
+      const instant = text === '' ? undefined : instantOf(text);
+      if (text !== '' && instant === undefined)
+        errors.push(`${row.source}: ${column} ${parseInstant(text).problem ?? 'is out of range'}`);
+      return instant;
+    });
     const timeSource = TIME_SOURCES.find((one) => one === (row.cell('timeSource').toLowerCase() || 'none'));
     const sequence = parseWholeNumber(row.cell('sequence') || '0') ?? Number.NaN;
     const repository = row.cell('repository');
-    if (at !== '' && submittedAt === undefined) {
-      errors.push(`${row.source}: submittedAt ${parseInstant(at).problem ?? 'is out of range'}`);
-    }
     if (timeSource === undefined) {
       errors.push(
         `${row.source}: unknown timeSource "${row.cell('timeSource')}" (known: ${TIME_SOURCES.join(', ')})`,
@@ -86,6 +97,11 @@ export function readSubmissions(table: Table, known: KnownNames, errors: Validat
         timeSource: submittedAt === undefined ? 'none' : timeSource,
         sequence,
         codeHash: row.cell('codeHash') || undefined,
+        // A time that staff entered or corrected replaces both.
+        writtenAt:
+          timeSource !== 'staff' && submittedAt && byTime(writtenAt, submittedAt) <= 0
+            ? writtenAt
+            : undefined,
         source: row.source,
       },
     ];

@@ -105,7 +105,7 @@ export function lastWork({ course }: Book, { assessment }: StudentLabEntry): Sub
   if (counted.submission && windows.length === 1 && course.counts !== 'best') return [counted.submission];
   return windows
     .toSorted((a, b) => a.end.epochMilliseconds - b.end.epochMilliseconds)
-    .flatMap(({ end }) => lastPushed(submissions, end)?.submission ?? []);
+    .flatMap((window) => lastPushed(submissions, window)?.submission ?? []);
 }
 
 /** Whether she may know that the release doesn't cover her work. Without verdicts, a new best one would give its points away. */
