@@ -2,7 +2,6 @@ import type { Course } from '../course/policy/course.ts';
 import { isPractice } from '../course/policy/grades/lab-grade.ts';
 import { passes, passMarkOf } from '../course/policy/pass-mark.ts';
 import { Rational } from '../course/policy/rational.ts';
-import { editedRules } from '../term/gradebook/age/rules.ts';
 import { formatOpenLabPart } from '../term/gradebook/scores/open-text.ts';
 import { changesSince, pointsOf, releasedVerdict } from '../term/gradebook/scores/score.ts';
 import type { StudentEntry, Term } from '../term/gradebook/term.ts';
@@ -14,13 +13,10 @@ export type PlatformValue =
   | { readonly kind: 'none' }
   | { readonly kind: 'held' };
 
-/** Why no student gets a value for `lab`, or for the lab grade without one. Scores are fixed by their release, but the lab grade isn't. */
+/** Why no student gets a value for `lab`, or for the lab grade without one. */
 export function whySkipped({ labs, book }: Term, lab: string | undefined): string | undefined {
-  if (labs.some(({ id, release }) => dependsOn(book.course, lab, id) && release === undefined))
-    return 'not released';
-  return lab === undefined && editedRules(book).isLabPartWaiting
-    ? 'waits for your answer about the edited rules'
-    : undefined;
+  const isDraft = labs.some(({ id, release }) => dependsOn(book.course, lab, id) && release === undefined);
+  return isDraft ? 'not released' : undefined;
 }
 
 /** What a learning platform gets for `lab`, or for the lab grade without one. Adds what stays behind to `skipped`. */
@@ -74,12 +70,17 @@ function dependsOn(course: Course, target: string | undefined, lab: string): boo
 
 function isReady(
   course: Course,
-  { student: { login }, grades, labs }: StudentEntry,
+  { student: { login }, grades, labs, ruleEffects }: StudentEntry,
   lab: string | undefined,
   skipped: string[],
 ): boolean {
   if (grades.held) {
     skipped.push(`${login}: open misconduct case`);
+    return false;
+  }
+  // Scores are fixed by their release, but the lab grade isn't.
+  if (lab === undefined && ruleEffects.length > 0) {
+    skipped.push(`${login}: waits for your answer about the edited rules`);
     return false;
   }
   return labs

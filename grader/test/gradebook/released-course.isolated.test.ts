@@ -1,16 +1,17 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { settleRules } from '../../src/cli/staff/term/edited-rules.ts';
-import { whySkipped } from '../../src/platforms/platform-value.ts';
+import { needsOf } from '../../src/cli/staff/term/needs.ts';
+import { platformValue } from '../../src/platforms/platform-value.ts';
 import { release } from '../../src/term/gradebook/actions/release.ts';
 import { editedRules } from '../../src/term/gradebook/age/rules.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { upgradeFolder } from '../../src/term/gradebook/tables/change.ts';
 import { readPolicy } from '../../src/term/gradebook/tables/policy.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
+import { factsOf } from '../../src/term/status/facts.ts';
 import { scoresPage } from '../../src/term/status/personal/scores-page.ts';
-import { isUnpublished, recordPublished } from '../../src/term/status/published.ts';
 import { statusOf } from '../../src/term/status/status.ts';
-import { folderWith, ROSTER, resultFiles, writeInto } from './folders.ts';
+import { folderWith, ROSTER, resultFiles } from './folders.ts';
 import { course2020, POLICY_2020 } from './records.ts';
 
 const checkout = vi.hoisted(() => ({ root: undefined }));
@@ -89,10 +90,12 @@ describe('an edit of the rules during the term', () => {
   afterEach(() => vi.useRealTimers());
 
   it('is the next step, and stops a release until it is answered', async () => {
+    vi.setSystemTime('2020-02-26T10:00:00Z');
     const folder = edited(MOVED);
     await isAsked(folder, undefined);
     const { next, steps } = statusOf(termOf(read(folder)));
     expect(next.text).toContain('Lab 3 deadline: Thu 20 February 2020 23:59 → Thu 27 February');
+    expect(next.text).toContain('Lab 3 waits for your answer');
     expect(steps.filter(({ lab }) => lab === 'lab3')).toMatchObject([{ task: 'collect' }]);
     expect(() => released(folder)).toThrow('lab3 depends on this');
     expect([await isAsked(folder, true), await isAsked(folder, true)]).toEqual([true, false]);
@@ -124,51 +127,99 @@ describe('an edit of the rules during the term', () => {
 
   it.each([
     ['a later term', NEXT_YEAR, {}],
-    ['a default', withRules({ counts: 'last' }), {}],
+    ['a default', withRules({ counts: 'last', searchFactor: 10 }), {}],
     ['a private course.json', MOVED, { 'course.json': POLICY_2020 }],
   ])('asks nothing about %s', async (_, text, files) => {
     expect(await isAsked(edited(text, files), true)).toBe(false);
   });
 
+  const LONGER = withRules({ lastDay: '2020-06-01T23:59' });
   it.each([
-    ['a past deadline', MOVED, 'lab3', true],
-    ['a future deadline', POLICY_2020.replace('week 12,', 'week 13,'), 'lab4', false],
-    ['the title', withRules({ title: 'New' }), '', false],
-    ['the last day', withRules({ lastDay: '2020-04-21T23:59' }), '', true],
-    ['the limit', withRules({ safetyLimit: true }), 'lab1,lab2,lab3,lab4,lab5', true],
-  ])('stops only what depends on %s', (_, text, labs, isPageWaiting) => {
+    ['before both deadlines', MOVED, '02-20', ''],
+    ['between the deadlines', MOVED, '02-21', 'lab3'],
+    ['between the releases', MOVED, '03-01', 'lab3'],
+    ['after both releases', MOVED, '03-10', ''],
+    ['after a deadline that moved forward', POLICY_2020.replace('week 8,', 'week 7,'), '02-15', 'lab3'],
+    ['before both closes', LONGER, '03-10', ''],
+    ['between the closes', LONGER, '05-20', 'lab1,lab2,lab3,lab4,lab5'],
+    ['with the same dates', withRules({ safetyLimit: true, suggestEdits: true, passAbove: 90 }), '03-10', ''],
+  ])('stops a lab only if the rules disagree on what has passed: %s', (_, text, day, labs) => {
+    vi.setSystemTime(`2020-${day}T10:00:00Z`);
     const { book, students } = termOf(read(edited(text)));
     expect(editedRules(book).waitingLabs.join()).toBe(labs);
-    expect(!scoresPage(book, students[0]).includes('## Your deadlines')).toBe(isPageWaiting);
+    if (day === '03-10') expect(scoresPage(book, students[0])).toContain('## Your deadlines');
   });
 
-  it('outdates the pages that were published before the answer', async () => {
-    const folder = edited(withRules({ lastDay: '2020-04-21T23:59' }));
-    released(folder);
-    const isOutdated = () => {
-      const now = termOf(read(folder));
-      return isUnpublished(now, now.labs[2].owners[0]);
-    };
-    writeInto(folder, { 'submissions.csv': 'lab,owner,repository,commit,submittedAt,timeSource,sequence\n' });
-    const before = termOf(read(folder));
-    recordPublished(before, before.labs[2].owners);
-    expect(isOutdated()).toBe(false);
+  it('stops no lab for a date that was declined', async () => {
+    vi.setSystemTime('2020-02-26T10:00:00Z');
+    const folder = edited(MOVED);
     await isAsked(folder, false);
-    expect(isOutdated()).toBe(true);
+    setCourse(withRules({ title: 'New' }, MOVED));
+    expect(released(folder)).toMatchObject(LATE);
   });
 
-  it('keeps the lab grade from Canvas and Moodle, but no released score', () => {
-    const [old, next] = [1, 2].map((weight) => withRules({ labs: [{ ...course2020.labs[2], weight }] }));
-    const now = termOf(read(edited(next, { 'released-course.json': old, ...OLD_RELEASE })));
-    expect([whySkipped(now, 'lab3'), whySkipped(now, undefined)]).toEqual([
-      undefined,
-      expect.stringContaining('rules'),
-    ]);
+  it('stays declined if version 8 noted that', async () => {
+    const files = { 'declined-rules.jsonl': '{"path":["searchFactor"],"to":5}\n' };
+    expect(await isAsked(edited(withRules({ searchFactor: 5 }), files), true)).toBe(false);
   });
 
-  it('stops later labs too if their scores depend on the slip days that are left', () => {
-    const [old, next] = [POLICY_2020, MOVED].map((text) => text.replace('lab-grade', 'lab-score'));
-    const folder = edited(next, { 'released-course.json': old });
-    expect(editedRules(read(folder)).waitingLabs).toEqual(['lab3', 'lab4', 'lab5']);
+  it('is mailed again when a lab begins to wait', () => {
+    const folder = edited(MOVED);
+    const [before, after] = ['20', '21'].map((day) => {
+      vi.setSystemTime(`2020-02-${day}T10:00:00Z`);
+      return needsOf(termOf(read(folder)), [], {}).find(({ keys }) => keys[0].includes('settle-rules'));
+    });
+    expect(after.keys.filter((key) => !before.keys.includes(key))).toHaveLength(1);
+    expect(after.lines[0]).toContain('Lab 3 waits');
+  });
+
+  describe('after the last day', () => {
+    const SAVED = withRules({
+      labs: [course2020.labs[2]],
+      finalGrade: { labs: 100 },
+      letters: { A: 90, B: 61, F: 0 },
+    });
+    const SEEN = ['ada', 'bob', 'Cleo']
+      .map((owner) => JSON.stringify({ lab: 'lab3', owner, what: 'github', at: '2020-05-01T09:00:00Z' }))
+      .join('\n');
+    const ended = (rules, files = {}) =>
+      edited(withRules(rules, SAVED), {
+        'released-course.json': SAVED,
+        'seen.jsonl': SEEN,
+        ...OLD_RELEASE,
+        ...files,
+      });
+    const letters = (folder) => termOf(read(folder)).students.map((one) => one.isFinal && one.grades.letter);
+    beforeEach(() => vi.setSystemTime('2020-05-02T10:00:00Z'));
+
+    it.each([
+      [{ suggestEdits: true }, ['B', 'F', 'F'], 'changes no grade'],
+      [{ letters: { A: 95, B: 61, F: 0 } }, ['B', 'F', 'F'], 'changes no grade'],
+      [{ letters: { A: 80, B: 61, F: 0 } }, [false, 'F', 'F'], 'ada  letter: B → A'],
+      [{ slipDays: { ...course2020.slipDays, free: 1 } }, [false, 'F', 'F'], 'ada  lab grade: 80.00 → 75.00'],
+      [{ lastDay: '2020-06-01T23:59' }, [false, false, false], 'Lab 3 can get more work'],
+      [{ labs: [course2020.labs[3]] }, [false, false, false], 'unknown'],
+    ])('shows the grades that %j changes, and keeps only those open', async (rules, expected, text) => {
+      const folder = ended(rules);
+      expect(letters(folder)).toEqual(expected);
+      const log = vi.spyOn(console, 'log');
+      await isAsked(folder, false);
+      expect(log).toHaveBeenCalledWith(expect.stringContaining(text));
+      expect(letters(folder)).toEqual(['B', 'F', 'F']);
+    });
+
+    it('keeps a changed lab grade from Canvas and Moodle, but no released score', () => {
+      const { book, students } = termOf(read(ended({ slipDays: { ...course2020.slipDays, free: 1 } })));
+      const kinds = ['lab3', undefined].map((lab) => platformValue(book.course, students[0], lab, []).kind);
+      expect(kinds).toEqual(['score', 'held']);
+    });
+
+    it('asks for no score or mark if something else keeps a grade open', () => {
+      for (const folder of [
+        ended({ passAbove: 55, letters: { A: 56, F: 0 } }),
+        ended({}, { 'seen.jsonl': SEEN.replaceAll('05-01', '03-01') }),
+      ])
+        expect(factsOf(termOf(read(folder))).students[0].lacks).toBe('other');
+    });
   });
 });

@@ -2,6 +2,7 @@ import { Temporal } from 'temporal-polyfill';
 import * as z from 'zod';
 import { WRITTEN_DAY, WRITTEN_TIME } from './course-dates.ts';
 import { LAB_ID } from './lab-id.ts';
+import { DEFAULT_SEARCH_FACTOR } from './search-factor.ts';
 
 const timeZone = z
   .string()
@@ -144,6 +145,16 @@ export const Settings = z.strictObject({
   failingLetters: z.array(z.string()).min(1).optional(),
 });
 export type Settings = z.infer<typeof Settings>;
+
+/** What absent settings mean. Writing out one of these values is no change of the rules. */
+export const DEFAULTS = {
+  safetyLimit: false,
+  searchFactor: DEFAULT_SEARCH_FACTOR,
+  suggestEdits: false,
+  earlyVerdict: false,
+  counts: 'last',
+  oralExamRequired: false,
+} satisfies Partial<Settings>;
 
 function isTimeZone(name: string): boolean {
   try {

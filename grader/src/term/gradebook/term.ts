@@ -13,6 +13,7 @@ import { concernsGrade, openCases } from './attention/open-cases.ts';
 import { BLOCKING, findingsOf } from './attention/rules.ts';
 import type { Book, OwnerWork } from './book/book.ts';
 import type { Graded } from './results/results.ts';
+import { ruleEffects } from './rule-effects.ts';
 import { type BestGrade, bestGrade } from './scores/best-grade.ts';
 import { type ShownScore, shownScore } from './scores/score.ts';
 import { type StudentLab, studentLab } from './scores/student-lab.ts';
@@ -38,8 +39,10 @@ export interface StudentEntry {
   readonly student: Student;
   readonly grades: Grades;
   readonly labs: readonly StudentLabEntry[];
-  /** All labs that count are final, and no missing mark, approval or exam could change the outcome. */
+  /** All labs that count are final, and no missing mark, approval, exam or answer could change the outcome. */
   readonly isFinal: boolean;
+  /** How a yes to the edited rules would change the grade. */
+  readonly ruleEffects: readonly string[];
   /** The grades with the best choice of submissions. A function, because it is slow and only reports need it. */
   readonly best: () => BestGrade;
   /** An exemption can lower the lab grade. Undefined for students without exemptions. */
@@ -94,6 +97,7 @@ export function termOf(book: Book): Term {
 
 function studentEntry(book: Book, student: Student): StudentEntry {
   const { course } = book;
+  const effects = once(() => ruleEffects(book, student.login));
   const computed = once(() => {
     const record = book.recordOf(student.login);
     const known = gradesOf(course, record);
@@ -121,6 +125,15 @@ function studentEntry(book: Book, student: Student): StudentEntry {
     const open = entries.flatMap(({ lab, state }) => (state.isFinal || isPractice(course, lab) ? [] : lab));
     const withDoubts = (grades: Grades): Grades => {
       const outlook = doubts.size === 0 ? grades : withOutlook(course, grades, marks, doubts);
+      if (effects().length > 0)
+        return {
+          ...outlook,
+          // As in `untilFinal`, a failure is open while something can still end it.
+          labPartPassed: outlook.labPartPassed || undefined,
+          final: undefined,
+          letter: undefined,
+          finalPassed: undefined,
+        };
       return open.length > 0 && knowsItsAge(book)
         ? untilFinal(course, outlook, marks, doubts, open)
         : outlook;
@@ -150,6 +163,9 @@ function studentEntry(book: Book, student: Student): StudentEntry {
     },
     get isFinal() {
       return computed().isFinal;
+    },
+    get ruleEffects() {
+      return effects();
     },
     get withoutExemptions() {
       return computed().withoutExemptions;

@@ -53,6 +53,8 @@ export interface StudentFacts {
   /** What staff must enter for the grade, or `other` if only something else keeps it open. Undefined if it is final. */
   readonly lacks: 'approval' | 'marks' | 'exam' | 'score' | 'other' | undefined;
   readonly needsQuestions: boolean;
+  /** A yes to the edited rules would change the grade. */
+  readonly waitsForRules: boolean;
 }
 
 export interface LabFacts {
@@ -150,6 +152,7 @@ function termFacts(term: Term): TermFacts {
     students: term.students.map((entry) => ({
       login: entry.student.login,
       lacks: missingPart(book, entry),
+      waitsForRules: entry.ruleEffects.length > 0,
       needsQuestions: isExamNear && needsQuestions(term, entry),
     })),
   };

@@ -39,7 +39,7 @@ export function planOf(term: TermFacts): Plan {
   const steps = term.labs.flatMap((lab) => labSteps(term, lab));
   const isFinal =
     term.gapCount === 0 &&
-    term.ruleChanges.length === 0 &&
+    !term.labs.some(({ waitsForRules }) => waitsForRules) &&
     term.students.every(({ lacks }) => lacks === undefined) &&
     !term.labs.some(({ entries }) => entries.some((one) => one.isDisputed));
   if (term.isArchive) return { steps, isFinal, next: [stepOf(isFinal ? 'done' : 'archive-again')], also: [] };

@@ -66,7 +66,7 @@ export function taskText(term: TermFacts, job: Job): string {
     case 'archive-again':
       return 'finish the term in its own folder, and make a new archive';
     case 'settle-rules':
-      return `say in a terminal whether the edit of ${FILE} applies to this term (${term.ruleChanges.map(formatChange).join('; ')})`;
+      return rulesQuestion(term);
     case 'fetch-again':
       return `fetch the work of ${someNames(owners)} again, or say that no more will come`;
     case 'decide':
@@ -204,4 +204,18 @@ function withDownload(lab: LabFacts): Command {
 
 function labOption({ lab }: LabFacts): string {
   return `--lab ${labNumber(lab)}`;
+}
+
+function rulesQuestion({ ruleChanges, labs, students }: TermFacts): string {
+  const waiting = labs.filter(({ waitsForRules }) => waitsForRules);
+  const logins = students.flatMap(({ login, waitsForRules }) => (waitsForRules ? login : []));
+  const sentences = [
+    `say in a terminal whether the edit of ${FILE} applies to this term (${ruleChanges.map(formatChange).join('; ')})`,
+    waiting.length === 0
+      ? 'Until then, the term goes on under its saved rules'
+      : `${labNames(waiting)} ${waiting.length === 1 ? 'waits' : 'wait'} for your answer, without new verdicts or scores`,
+  ];
+  if (logins.length > 0)
+    sentences.push(`A yes can change the grade of ${someNames(logins)}, so it can't become final`);
+  return sentences.join('. ');
 }

@@ -1,17 +1,19 @@
 import { join } from 'node:path';
 import { FILE } from '../../../course/course-here.ts';
 import { now } from '../../../files/times.ts';
-import { plainText } from '../../../plain-text.ts';
+import { counted, plainText } from '../../../plain-text.ts';
 import { settingName } from '../../../term/gradebook/age/rule-changes.ts';
 import {
   applyChanges,
   declineChanges,
   formatChanges,
   readEditedRules,
+  unlessInvalid,
 } from '../../../term/gradebook/age/rules.ts';
 import { openBook, PrivateFolderError } from '../../../term/gradebook/book/book.ts';
 import { DECLINED_RULES, type Policy, readPolicy } from '../../../term/gradebook/tables/policy.ts';
 import { termOf } from '../../../term/gradebook/term.ts';
+import { groupBy } from '../../../term/lookup.ts';
 import { startRecords } from '../../../term/status/heard.ts';
 import type { askInTerminal } from '../ask.ts';
 
@@ -28,6 +30,7 @@ export async function settleRules(
     );
   if (undecided.length === 0 || ask === undefined) return policy;
   console.log(formatChanges(undecided));
+  console.log(formatEffects(folder, policy));
   const answer = await ask('Does this apply to this term? Enter alone decides nothing.', null);
   if (answer === undefined) return policy;
   if (answer) {
@@ -40,6 +43,20 @@ export async function settleRules(
     console.log(`To be asked again, delete the lines in ${join(folder, DECLINED_RULES)}.`);
   }
   return readPolicy(folder);
+}
+
+/** Students with the same changes share a line. */
+function formatEffects(folder: string, { course }: Policy): string {
+  const affected = unlessInvalid(() =>
+    termOf(openBook(folder, course)).students.filter(({ ruleEffects }) => ruleEffects.length > 0),
+  );
+  if (affected === undefined)
+    return "Grades can't be compared, because the tables have errors under the saved rules.";
+  if (affected.length === 0) return 'A yes changes no grade so far.';
+  const lines = [...groupBy(affected, ({ ruleEffects }) => ruleEffects.join('; '))].map(
+    ([effects, same]) => `  ${same.map(({ student }) => student.login).join(', ')}  ${plainText(effects)}`,
+  );
+  return [`A yes affects ${counted(affected.length, 'grade')}:`, ...lines].join('\n');
 }
 
 /** Without a record of what students have heard, a moved deadline would count as known. */

@@ -64,8 +64,11 @@ function jobNeed(term: Term, job: NextStep, given: GivenOptions): Need {
   };
 }
 
-/** A step is new with each edit or failure that it is about, but not with each further student to approve or examine. */
+/** A step is new with each edit, waiting lab or failure that it is about, but not with each further student to approve or examine. */
 function mattersOf({ book }: Term, { task, owners, hasFailed }: Step): readonly string[] {
-  if (task === 'settle-rules') return editedRules(book).undecided.map((change) => JSON.stringify(change));
+  if (task === 'settle-rules') {
+    const { undecided, waitingLabs } = editedRules(book);
+    return [...undecided.map((change) => JSON.stringify(change)), ...waitingLabs];
+  }
   return hasFailed ? owners : [''];
 }

@@ -1,11 +1,11 @@
-/** How two versions of a course's rules differ, and what depends on each difference. */
+/** How two versions of a course's rules differ. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { needsApproval } from '../../../course/policy/approval.ts';
+import * as z from 'zod';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { plainTime } from '../../../course/policy/dates.ts';
 import { byLabNumber, labName } from '../../../course/policy/lab-id.ts';
-import { dependsOnEarlierLabs } from '../../../course/policy/late-rule.ts';
+import { DEFAULTS } from '../../../course/policy/settings.ts';
 import { type Fields, isFields } from '../../../files/formats/fields.ts';
 
 export interface RuleChange {
@@ -14,29 +14,6 @@ export interface RuleChange {
   readonly from?: unknown;
   readonly to?: unknown;
 }
-
-const DEFAULTS = {
-  safetyLimit: false,
-  earlyVerdict: false,
-  suggestEdits: false,
-  oralExamRequired: false,
-  counts: 'last',
-};
-const TIMES = ['deadline', 'lastDay'];
-/** No score or verdict depends on these, and no personal page. */
-const UNTOLD = [
-  'title',
-  'textbook',
-  'year',
-  'hours',
-  'oralExam',
-  'oralExamMinutes',
-  'finalGrade',
-  'letters',
-  'failingLetters',
-];
-/** These decide the lab part, but no single lab. */
-const OF_LAB_PART = ['weight', 'oralExamRequired'];
 
 function treeOf({ $schema: _, ...course }: DatedCourse): Fields {
   return { ...course, labs: Object.fromEntries(course.labs.map((lab) => [lab.id, lab])) };
@@ -61,55 +38,17 @@ export function withChanges(course: DatedCourse, changes: readonly RuleChange[])
   return { ...changed, labs: labs.flatMap(([, lab]) => lab ?? []) };
 }
 
-/** `setting` is empty if a whole lab was added or removed. */
-function subjectOf({ path: [first = '', lab, setting = ''] }: RuleChange): {
-  lab?: string | undefined;
-  setting: string;
-} {
-  return first === 'labs' ? { lab, setting } : { setting: first };
-}
-
-/** The labs whose scores or verdicts can depend on a change. `now` is a local time. An unlisted setting concerns all labs. */
-export function dependentLabs(
-  old: DatedCourse,
-  next: DatedCourse,
-  change: RuleChange,
-  now: string,
-): string[] {
-  const { lab, setting } = subjectOf(change);
-  const all = old.labs.map(({ id }) => id);
-  if (UNTOLD.includes(setting) || OF_LAB_PART.includes(setting)) return [];
-  if (lab !== undefined)
-    return all.filter((id) => id === lab || (byLabNumber(lab, id) < 0 && dependsOnEarlierLabs(old, id)));
-  switch (setting) {
-    case 'lastDay':
-      return now < old.lastDay && now < next.lastDay ? [] : all;
-    case 'earlyVerdict':
-      return old.earlyVerdict ? all : [];
-    case 'approval':
-      return all.filter((id) => needsApproval(old, id) || needsApproval(next, id));
-    default:
-      return all;
-  }
-}
-
-/** Whether a change can affect what all labs add up to: the lab grade, the cost of a repair, or the last chance for it. */
-export function affectsLabPart(change: RuleChange): boolean {
-  const { setting } = subjectOf(change);
-  return setting === '' || setting === 'lastDay' || OF_LAB_PART.includes(setting);
-}
-
 /** Such as `Lab 3 deadline`. */
-export function settingName(change: RuleChange): string {
-  const { lab } = subjectOf(change);
-  return lab === undefined
-    ? change.path.join('.')
-    : `${labName(lab)} ${change.path.slice(2).join('.')}`.trim();
+export function settingName({ path }: RuleChange): string {
+  const [first, lab, ...rest] = path;
+  return first === 'labs' && lab !== undefined ? `${labName(lab)} ${rest.join('.')}`.trim() : path.join('.');
 }
 
 export function formatChange(change: RuleChange): string {
-  const isTime = TIMES.includes(subjectOf(change).setting);
-  const format = (value: unknown): string =>
-    isTime ? plainTime(String(value)) : (JSON.stringify(value) ?? 'none');
-  return `${settingName(change)}: ${format(change.from)} → ${format(change.to)}`;
+  return `${settingName(change)}: ${formatValue(change.from)} → ${formatValue(change.to)}`;
+}
+
+function formatValue(value: unknown): string {
+  const time = z.iso.datetime({ local: true }).safeParse(value);
+  return time.success ? plainTime(time.data) : (JSON.stringify(value) ?? 'none');
 }

@@ -1,16 +1,20 @@
 /**
  * Whether the rules that a term saved at its first release still match `labs/course.json`.
  *
- * Staff edit only that file, and a person says once whether an edit applies to this term. Until then, grades use the saved rules, and
- * students learn nothing that depends on the edit. A yes changes the saved rules, and a no is noted beside them.
+ * Staff edit only that file, and a person says once whether an edit applies to this term. A yes changes the saved rules, and a no is
+ * noted beside them. Until then, the term goes on under the saved rules.
+ *
+ * A lab waits only if the two sets of rules disagree on whether its deadline, release or close has passed: a score can be released
+ * again, but feedback can't be taken back. `../rule-effects.ts` finds the grades that don't become final meanwhile.
  */
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { Temporal } from 'temporal-polyfill';
 import { commandLine } from '../../../course/command-line.ts';
 import { FILE, readCourseHere } from '../../../course/course-here.ts';
-import { hasDates, readDatedCourse } from '../../../course/policy/course.ts';
+import { type DatedCourse, hasDates, readDatedCourse } from '../../../course/policy/course.ts';
+import { dueDatesOf } from '../../../course/policy/grades/due-dates.ts';
+import { DEFAULT_SEARCH_FACTOR } from '../../../course/policy/search-factor.ts';
 import { formatJson } from '../../../files/json.ts';
 import { readText } from '../../../files/text.ts';
 import { writeFile } from '../../../files/write.ts';
@@ -20,16 +24,9 @@ import { type Book, readBook } from '../book/book.ts';
 import { oncePerBook } from '../book/once-per-lab.ts';
 import { addLines, changeFolder } from '../tables/change.ts';
 import { DECLINED_RULES, hasSavedRules, RELEASED_COURSE, readPolicy } from '../tables/policy.ts';
-import { dueAt } from './moments.ts';
+import { dueAt, freeUntil } from './moments.ts';
 import { isPastTerm } from './results.ts';
-import {
-  affectsLabPart,
-  changesBetween,
-  dependentLabs,
-  formatChange,
-  type RuleChange,
-  withChanges,
-} from './rule-changes.ts';
+import { changesBetween, formatChange, type RuleChange, withChanges } from './rule-changes.ts';
 
 interface EditedRules {
   readonly undecided: readonly RuleChange[];
@@ -53,18 +50,43 @@ export function readEditedRules({
   const path = join(folder, DECLINED_RULES);
   const lines = existsSync(path) ? readText(path, 'log').split(/\r?\n/) : [];
   const all = changesBetween(course, here);
-  const declined = all.filter((change) => lines.includes(JSON.stringify(change)));
+  const declined = all.filter((change) => linesFor(change).some((line) => lines.includes(line)));
   const undecided = all.filter((change) => !declined.includes(change));
-  const localNow = Temporal.Instant.from(now)
-    .toZonedDateTimeISO(course.timeZone)
-    .toPlainDateTime()
-    .toString();
-  const waitingLabs = [
-    ...new Set(undecided.flatMap((change) => dependentLabs(course, here, change, localNow))),
-  ];
-  const isLabPartWaiting =
-    undecided.some(affectsLabPart) || waitingLabs.some((lab) => dueAt(course, lab) < Date.parse(now));
-  return { undecided, declined, waitingLabs, isLabPartWaiting };
+  if (undecided.length === 0) return { ...UNEDITED, declined };
+  const edited = unlessInvalid(() => rulesAfter(course, undecided)) ?? here;
+  const waitingLabs = course.labs
+    .map(({ id }) => id)
+    .filter((lab) => passedMoments(course, lab, now) !== passedMoments(edited, lab, now));
+  return { undecided, declined, waitingLabs, isLabPartWaiting: waitingLabs.length > 0 };
+}
+
+/** The lines that decline a change. Version 8 left out the default of `searchFactor`. */
+function linesFor(change: RuleChange): string[] {
+  const asInVersion8 = (_: string, value: unknown): unknown =>
+    change.path[0] === 'searchFactor' && value === DEFAULT_SEARCH_FACTOR ? undefined : value;
+  return [JSON.stringify(change), JSON.stringify(change, asInVersion8)];
+}
+
+/** How many of a lab's deadline, release and close have passed. They come in this order. */
+function passedMoments(course: DatedCourse, lab: string, now: string): number {
+  if (!course.labs.some(({ id }) => id === lab)) return 0;
+  const close = dueDatesOf(course, lab, []).cutoff.epochMilliseconds;
+  return [dueAt(course, lab), freeUntil(course, lab), close].filter((at) => at < Date.parse(now)).length;
+}
+
+/** The rules after a yes. Throws `UsageError` if they are invalid, which they can be without an edit that was declined. */
+export function rulesAfter(course: DatedCourse, changes: readonly RuleChange[]): DatedCourse {
+  return readDatedCourse(formatJson(withChanges(course, changes)), RELEASED_COURSE);
+}
+
+/** The term's files may fit only one of the two sets of rules. The error is shown after the answer, and must not prevent the question. */
+export function unlessInvalid<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof UsageError) return undefined;
+    throw error;
+  }
 }
 
 export const editedRules = oncePerBook(readEditedRules);

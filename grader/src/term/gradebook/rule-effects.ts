@@ -1,0 +1,75 @@
+/**
+ * What a yes to the unanswered edits of the rules would do to a student's grade.
+ *
+ * The grade is computed under both sets of rules, and compared. If the edited rules need a lab to be collected or graded again, its
+ * new score is unknown, and that counts as a change too.
+ */
+
+import { gradesOf, scoreOf } from '../../course/policy/grades/grades.ts';
+import { labName } from '../../course/policy/lab-id.ts';
+import { editedRules, rulesAfter, unlessInvalid } from './age/rules.ts';
+import { awaitedBy } from './age/sources.ts';
+import { BLOCKING, findingsOf } from './attention/rules.ts';
+import { type Book, openBook } from './book/book.ts';
+import { oncePerBook } from './book/once-per-lab.ts';
+import { studentLab } from './scores/student-lab.ts';
+
+/** Such as `lab grade: 80.00 → 75.00`. Empty if the answer doesn't matter to this student. */
+export function ruleEffects(book: Book, login: string): string[] {
+  if (editedRules(book).undecided.length === 0) return [];
+  const edited = editedBook(book);
+  const after = edited && unlessInvalid(() => outcomeOf(edited, login));
+  if (after === undefined) return ["unknown, because the edit doesn't fit the term's tables or other rules"];
+  const before = outcomeOf(book, login);
+  const changed = Object.keys({ ...before.values, ...after.values })
+    .filter((name) => before.values[name] !== after.values[name])
+    .map((name) => `${name}: ${before.values[name] ?? 'none'} → ${after.values[name] ?? 'none'}`);
+  const reopened = after.needs.filter((need) => !before.needs.includes(need));
+  return [...changed, ...reopened];
+}
+
+const editedBook = oncePerBook((book): Book | undefined =>
+  unlessInvalid(() => {
+    const course = rulesAfter(book.course, editedRules(book).undecided);
+    return { ...openBook(book.folder, course), now: book.now };
+  }),
+);
+
+interface Outcome {
+  /** The parts of the grade as staff read them, by name. */
+  readonly values: Readonly<Record<string, string | undefined>>;
+  /** Why scores can still change. */
+  readonly needs: readonly string[];
+}
+
+function outcomeOf(book: Book, login: string): Outcome {
+  const grades = gradesOf(book.course, book.recordOf(login));
+  const scores = grades.labs.map((one) => [
+    labName(one.lab),
+    `${scoreOf(one)?.toFixed2() ?? 'exempt'} (${verdict(one.isWaiting ? undefined : one.passed)})`,
+  ]);
+  const needs = grades.labs.flatMap(({ lab }) => {
+    const one = studentLab(book, login, lab, grades);
+    const isHeld = findingsOf(book, one, BLOCKING).some(({ isBlocking }) => isBlocking);
+    return [
+      ...(awaitedBy(book, one) ? [`${labName(lab)} can get more work`] : []),
+      ...(isHeld ? [`${labName(lab)} must be graded or reviewed again`] : []),
+    ];
+  });
+  return {
+    values: {
+      ...Object.fromEntries(scores),
+      'lab grade': grades.grade.grade?.toFixed2(),
+      'lab part': verdict(grades.labPartPassed),
+      'final grade': grades.final?.toFixed2(),
+      letter: grades.letter,
+      course: verdict(grades.finalPassed),
+    },
+    needs,
+  };
+}
+
+function verdict(isPassed: boolean | undefined): string {
+  if (isPassed === undefined) return 'open';
+  return isPassed ? 'passed' : 'not passed';
+}
