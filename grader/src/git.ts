@@ -1,36 +1,89 @@
+/**
+ * Runs git without the settings of the machine and the user, and without hooks or other programs.
+ * A command that uses the network has a time limit, and is repeated once if it fails. Its error is one line, without credentials.
+ */
+
 import { execFileSync, spawnSync } from 'node:child_process';
 
-const SETTINGS = ['core.hooksPath=/dev/null', 'core.fsmonitor=false', 'commit.gpgSign=false', 'gc.auto=0'];
+const SETTINGS = [
+  'core.hooksPath=/dev/null',
+  'core.fsmonitor=false',
+  'commit.gpgSign=false',
+  'gc.auto=0',
+  // git itself ends a transfer that stands still for a minute.
+  'http.lowSpeedLimit=1',
+  'http.lowSpeedTime=60',
+];
 const OPTIONS = SETTINGS.flatMap((setting) => ['-c', setting]);
 const MAX_OUTPUT_BYTES = 1024 * 1024 * 1024;
+const NETWORK_COMMANDS = ['clone', 'fetch', 'ls-remote', 'push'];
+const MAX_NETWORK_MS = 10 * 60_000;
+const MAX_ERROR_LENGTH = 1000;
 
 /** Thrown if git fails. The message is git's error. */
 export class GitError extends Error {
   override readonly name = 'GitError';
 }
 
-/**
- * Runs git in `folder` and returns its output. Ignores the settings of the machine and the user, and runs no
- * hooks or other programs.
- */
-export function git(
-  folder: string,
-  args: readonly string[],
-  options: {
-    readonly input?: string | Buffer;
-    readonly env?: Readonly<Record<string, string | undefined>>;
-  } = {},
-): Buffer {
+interface GitOptions {
+  readonly input?: string | Buffer;
+  readonly env?: Readonly<Record<string, string | undefined>>;
+  readonly timeoutMs?: number;
+}
+
+/** Runs git in `folder` and returns its output. */
+export function git(folder: string, args: readonly string[], options: GitOptions = {}): Buffer {
+  if (!NETWORK_COMMANDS.includes(commandIn(args))) return runOnce(folder, args, options);
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return runOnce(folder, args, { timeoutMs: MAX_NETWORK_MS, ...options });
+    } catch (error) {
+      if (!(error instanceof GitError)) throw error;
+      if (attempt === 2) throw new GitError(inOneLine(withoutCredentials(error.message, options)));
+    }
+  }
+}
+
+function runOnce(folder: string, args: readonly string[], { input, env, timeoutMs = 0 }: GitOptions): Buffer {
   const { status, stdout, stderr, error } = spawnSync('git', [...OPTIONS, ...args], {
     cwd: folder,
-    input: options.input,
+    input,
+    timeout: timeoutMs,
     maxBuffer: MAX_OUTPUT_BYTES,
-    env: environment(options.env),
+    env: environment(env),
   });
+  const name = `git ${commandIn(args)}`;
+  if (error !== undefined && 'code' in error && error.code === 'ETIMEDOUT')
+    throw new GitError(`${name} didn't finish within ${timeoutMs / 1000} seconds`);
   if (error !== undefined) throw new GitError(`git can't start: ${error.message}`);
-  if (status !== 0)
-    throw new GitError(stderr.toString('utf8').trim() || `git ${args[0]} failed with exit code ${status}`);
+  if (status !== 0) throw new GitError(line(stderr) || `${name} failed with exit code ${status}`);
   return stdout;
+}
+
+function commandIn(args: readonly string[]): string {
+  return (
+    args.find((arg, index) => !arg.startsWith('-') && !['-c', '-C'].includes(args[index - 1] ?? '')) ?? ''
+  );
+}
+
+/** A server can quote the request's header, and git the address of a proxy with its password. */
+function withoutCredentials(text: string, { env = {} }: GitOptions): string {
+  const headers = Object.values(env).flatMap(
+    (value = '') => /^Authorization: Basic (.+)/.exec(value)?.[1] ?? [],
+  );
+  const tokens = headers.map((basic) => Buffer.from(basic, 'base64').toString().replace(/^.*?:/, ''));
+  return [...headers, ...tokens]
+    .reduce((rest, secret) => rest.replaceAll(secret, '***'), text)
+    .replace(/[^\s'/:]+:[^\s'/]+@/g, '***@');
+}
+
+/** Any line can name the cause. git's hints are for someone who works in the repository. */
+function inOneLine(text: string): string {
+  const lines = text.split(/[\r\n]/).map((one) => one.trim());
+  return lines
+    .filter((one) => one !== '' && !one.startsWith('hint:'))
+    .join('; ')
+    .slice(0, MAX_ERROR_LENGTH);
 }
 
 /** Starting a process takes longer the larger its parent is, so a small one starts them. */
@@ -40,7 +93,7 @@ const run = require('node:util').promisify(require('node:child_process').execFil
 const outputs = [];
 async function work() {
   for (let value; (value = values.pop()) !== undefined; )
-    await run('git', [...args, value]).then(({ stdout }) => outputs.push([value, stdout]), () => {});
+    await run('git', [...args, value], { timeout: ${MAX_NETWORK_MS} }).then(({ stdout }) => outputs.push([value, stdout]), () => {});
 }
 Promise.all(Array.from({ length: 4 }, work)).then(() => console.log(JSON.stringify(outputs)));
 `;

@@ -52,6 +52,8 @@ const MAX_WAIT_SECONDS = 70 * 60;
 /** GitHub allows 500 new issues, comments and other content in an hour. The pause between writes keeps to its 80 in a minute. */
 const MAX_CREATED_PER_HOUR = 500;
 const MAX_FAILING_REPOSITORIES = 2;
+/** Failures are thrown, and staff can do nothing about Octokit's warnings. The client and each request have their own log. */
+const SILENT = { debug() {}, info() {}, warn() {}, error() {} };
 const Client = Octokit.plugin(throttling, retry);
 
 /** Sends requests to GitHub. It repeats them after errors, waits at rate limits, and throws for every request that fails. */
@@ -72,7 +74,7 @@ export class Api {
       baseUrl: url,
       auth: token,
       userAgent: 'distributed-systems-labs',
-      log: { debug() {}, info() {}, warn() {}, error() {} },
+      log: SILENT,
       throttle: {
         write: oneEvery(1),
         notifications: oneEvery(3),
@@ -93,7 +95,7 @@ export class Api {
     let configured: Promise<typeof fetch> | undefined;
     this.#octokit.hook.before('request', async (options) => {
       configured ??= fetchFor(url, variables);
-      options.request = { ...options.request, fetch: await configured };
+      options.request = { ...options.request, fetch: await configured, log: SILENT };
       // Never send the token to another host.
       const target = new URL(options.url, `${url}/`);
       if (target.origin !== new URL(url).origin)

@@ -104,6 +104,9 @@ export function connect(
     throw new UsageError(
       `$GITHUB_TOKEN is not set. Set it to a token for the students' repositories: see ${manualPage('for-teachers/setting-up.md')}.${alternative === undefined ? '' : `\n${alternative}`}`,
     );
+  // Node's error about an invalid header would quote the token.
+  if (/[\r\n]/.test(token.trimEnd()))
+    throw new UsageError('$GITHUB_TOKEN has several lines. Set it to the token alone.');
   requireRecentGit();
   const url = (variables.GITHUB_API_URL || 'https://api.github.com').replace(/\/$/, '');
   if (!/^https?:\/\//.test(url) || !URL.canParse(url))

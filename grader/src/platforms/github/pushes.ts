@@ -11,6 +11,7 @@ import type { Owner } from '../../term/gradebook/tables/owners.ts';
 import { compareRows, isFromPlatform, pushHistory } from '../../term/gradebook/tables/push-history.ts';
 import { releaseFor } from '../../term/gradebook/tables/releases.ts';
 import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
+import { printNeed } from '../../term/status/staff/need.ts';
 import { studentLogin } from './accounts.ts';
 import { unmergedBranches } from './branches.ts';
 import type { PushEvent, Repository, User } from './client.ts';
@@ -116,13 +117,8 @@ export async function collectOne(
     return { ...found, lines, branches, snapshot: isSteady ? { heads, pushes: events } : undefined };
   } catch (error) {
     if (!(error instanceof GitError)) throw error;
-    const fetchError = error.message.split('\n').at(-1) ?? '';
-    return {
-      ...NOTHING,
-      notes: [`${owner}: can't be fetched: ${fetchError}`],
-      needsReview: true,
-      fetchError,
-    };
+    printNeed(`read ${repository.name}`, `${owner}: can't be fetched: ${error.message}`);
+    return { ...NOTHING, needsReview: true, fetchError: error.message };
   }
 }
 

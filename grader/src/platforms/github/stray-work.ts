@@ -13,6 +13,7 @@ import {
 } from '../../submissions/selection.ts';
 import { starterHistory } from '../../submissions/starter-history.ts';
 import type { Observation } from '../../term/gradebook/tables/collected.ts';
+import { printNeed } from '../../term/status/staff/need.ts';
 import type { Repository } from './client.ts';
 import { Clone } from './clone.ts';
 import type { Head } from './heads.ts';
@@ -91,6 +92,7 @@ export async function findStrayWork(
 
 function unfetchable(error: unknown, { name }: Repository): Observation {
   if (!(error instanceof GitError)) throw error;
+  printNeed(`read ${name}`, `${name}: can't be fetched: ${error.message}`);
   return { kind: 'unfetchable', name };
 }
 
