@@ -231,12 +231,37 @@ describe('an answer', () => {
     expect(await publish()).toBe(0);
     expect(issue).toMatchObject({ state: 'closed', comments: ['+5 points: Right'] });
     Object.assign(issue, { state: 'open', state_reason: 'reopened' });
-    expect(await deadline()).toBe(1);
+    expect(await deadline()).toBe(0);
     expect(issue.state).toBe('open');
     give('north', '0', 'No more', 1);
     await publish();
     expect([issue.state, issue.comments.length]).toEqual(['closed', 2]);
   });
+
+  it.each(['north', 'bob'])(
+    'for %s is needed again after each reopening, and may be the same',
+    async (name) => {
+      const cases = () =>
+        termOf(book()).students.flatMap(({ labs }) =>
+          labs.flatMap(({ findings }) => findings.filter(({ request }) => request)),
+        );
+      const issue = ask();
+      await collect();
+      for (let round = 0; round < 3; round++) {
+        give(name, '0', 'No', 1);
+        expect(cases()).toEqual([]);
+        await deadline();
+        expect(issue.state).toBe('closed');
+        Object.assign(issue, { state: 'open', state_reason: 'reopened' });
+        await deadline();
+        expect(issue.state).toBe('open');
+        expect(cases()[0]?.text).toMatch(/^reopened regrade request of ada/);
+      }
+      issue.state = 'closed';
+      await collect();
+      expect(cases()).toEqual([]);
+    },
+  );
 });
 
 describe('pages', () => {

@@ -3,25 +3,21 @@ import { answersTo, type Decision, requestsOf } from '../../term/gradebook/book/
 import { forgetRegradeRequest } from '../../term/gradebook/tables/regrades.ts';
 import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
 import { isCurrent, releasedLab } from '../../term/status/personal/released-lab.ts';
-import type { GitHub } from './client.ts';
+import type { Comment, GitHub } from './client.ts';
 
 const PERSONAL = 'Staff have decided on this request. The decision is personal, so it is not shown here.';
 const LIMITED =
   "Your score is still limited, and added points don't raise it above the limit. Your feedback says why.";
 
-/**
- * Posts the released answers to the requests of a student or group, and closes their issues. An issue that was reopened after its
- * answer stays open until there is a new one. Returns the numbers of both kinds of issues.
- */
+/** Posts the released answers to the requests of a student or group, and closes their issues. Returns the number of these. */
 export async function postAnswers(
   github: GitHub,
   org: string,
   repository: string,
   { book }: Term,
   { work, labs }: OwnerEntry,
-): Promise<{ answered: number[]; reopened: number[] }> {
-  const answered: number[] = [];
-  const reopened: number[] = [];
+): Promise<number> {
+  let count = 0;
   const released = labs.map(releasedLab);
   const isReleased = released.every((one) => one !== undefined && isCurrent(one));
   const isCutOff = released.every((one) => one?.score.limitedTo !== undefined);
@@ -29,17 +25,12 @@ export async function postAnswers(
     const answers = answersTo(book, work, request);
     if (answers.length === 0 || (!isReleased && answers.some(({ value }) => Number(value) !== 0))) continue;
     const comments = await github.comments(org, repository, request.issue);
-    const posted = comments.map(({ body }) => body?.replaceAll('\r\n', '\n').trim());
-    // Release 2 posted the reason without escapes.
-    const missing = answers.filter(
-      (one) => ![escapeLines, String].some((format) => posted.includes(commentFor(one, format))),
-    );
-    if (missing.length === 0) {
+    const missing = answers.filter((one) => !isPosted(one, comments));
+    if (missing.length === 0 && request.reopenedAfter === undefined) {
+      // It may have been reopened since it was collected. The next collection then makes it a case.
       const open = await github.issues(org, repository, 'open');
-      if (open.some(({ number, state_reason: why }) => number === request.issue && why === 'reopened')) {
-        reopened.push(request.issue);
+      if (open.some(({ number, state_reason: why }) => number === request.issue && why === 'reopened'))
         continue;
-      }
     }
     await github.answer(
       org,
@@ -49,9 +40,15 @@ export async function postAnswers(
       ...(isCutOff && missing.some(({ value, isForAll }) => isForAll && Number(value) > 0) ? [LIMITED] : []),
     );
     forgetRegradeRequest(book.folder, request);
-    answered.push(request.issue);
+    count++;
   }
-  return { answered, reopened };
+  return count;
+}
+
+export function isPosted(answer: Decision, comments: readonly Comment[]): boolean {
+  const posted = comments.map(({ body }) => body?.replaceAll('\r\n', '\n').trim());
+  // Release 2 posted the reason without escapes.
+  return [escapeLines, String].some((format) => posted.includes(commentFor(answer, format)));
 }
 
 function commentFor({ value, reason, isForAll }: Decision, format: (text: string) => string): string {

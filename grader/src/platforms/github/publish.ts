@@ -84,18 +84,11 @@ export async function publishLabs(
         feedbackPages(term, own, first.work.owner, repository.html_url, published),
       );
       deliveries.push({ ...pushed, repository, owners });
-      for (const owner of owners.filter(({ work }) => labs.includes(work.lab))) {
-        const { answered, reopened } = await postAnswers(github, org, repository.name, term, owner);
-        answerCount += answered.length;
-        for (const issue of reopened)
-          report(
-            `reopened ${issue}`,
-            `regrade request #${issue} was reopened; answer it with \`adjust --request ${issue}\`, or close it`,
-          );
-      }
+      for (const owner of owners.filter(({ work }) => labs.includes(work.lab)))
+        answerCount += await postAnswers(github, org, repository.name, term, owner);
     } catch (error) {
       if (!(error instanceof GitError || error instanceof Refused)) throw error;
-      report('refused', `can't publish: ${error.message.split('\n').at(-1)}`);
+      report('refused', `can't publish: ${error.message}`);
     }
   }
   recordPublished(

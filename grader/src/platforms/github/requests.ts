@@ -1,8 +1,15 @@
+import { answersTo } from '../../term/gradebook/book/answers.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
-import { type RegradeRequest, readRegradeRequests } from '../../term/gradebook/tables/regrades.ts';
-import { type GitHub, type Issue, REGRADE, type Repository } from './client.ts';
+import {
+  isSameRequest,
+  type RegradeRequest,
+  readRegradeRequests,
+} from '../../term/gradebook/tables/regrades.ts';
+import { sameName } from '../../term/names.ts';
+import { type Comment, type GitHub, type Issue, REGRADE, type Repository } from './client.ts';
 import { isNews } from './news-issue.ts';
 import { type Organization, targetsOf } from './organization.ts';
+import { isPosted } from './post-answers.ts';
 
 /** GitHub writes each field of regrade.yml below its label. Only the last field can have several lines, or headings of its own. */
 const FORM = /^### Lab\n+(.*)\n+### Check\n+(.*)\n+### .*\n?([\s\S]*)/m;
@@ -17,19 +24,35 @@ export async function requestsIn(
   owner: string,
 ): Promise<RegradeRequest[]> {
   if (repository.open_issues_count === 0) return [];
-  const issues: Issue[] = [];
-  for (const issue of await github.issues(organization, repository.name, 'open'))
-    if (!(await isNews(github, book, issue))) issues.push(issue);
-  return issues.flatMap((issue) => {
-    const request = parseRequest(issue, owner);
-    if (request === undefined) return [];
-    const actual = request.lab === lab ? lab : labOf(book, names, request, lab);
-    if (actual === lab) return [{ ...request, lab }];
-    console.log(
-      `${owner}: regrade request #${request.issue} is about ${actual}; collect that lab to answer it`,
-    );
-    return [];
-  });
+  const requests: RegradeRequest[] = [];
+  for (const issue of await github.issues(organization, repository.name, 'open')) {
+    const parsed = parseRequest(issue, owner);
+    if (parsed === undefined || (await isNews(github, book, issue))) continue;
+    const actual = parsed.lab === lab ? lab : labOf(book, names, parsed, lab);
+    if (actual !== lab) {
+      console.log(
+        `${owner}: regrade request #${issue.number} is about ${actual}; collect that lab to answer it`,
+      );
+      continue;
+    }
+    const request = { ...parsed, lab };
+    if (issue.state_reason === 'reopened')
+      // The first collection decides, so that a new answer counts even if it has the words of an old one.
+      request.reopenedAfter =
+        book.regradeRequests.find((one) => isSameRequest(one, request))?.reopenedAfter ??
+        postedAnswers(book, request, await github.comments(organization, repository.name, issue.number));
+    requests.push(request);
+  }
+  return requests;
+}
+
+/** The ids of the adjustments that the comments have as answers. */
+function postedAnswers(book: Book, request: RegradeRequest, comments: readonly Comment[]): string[] {
+  return book.work
+    .filter(({ lab, owner }) => lab === request.lab && sameName(owner, request.owner))
+    .flatMap((work) => answersTo(book, work, request))
+    .filter((answer) => isPosted(answer, comments))
+    .flatMap(({ ids }) => ids);
 }
 
 /** The lab in the form counts only if the repository contains it. */

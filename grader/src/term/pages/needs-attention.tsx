@@ -245,7 +245,8 @@ function Description({ view, finding }: { readonly view: View; readonly finding:
     return (
       <>
         {plainText(by)} asks for a regrade of <a href={page + target}>{plainText(result?.title ?? check)}</a>:
-        “{plainText(reason)}” (#{request.issue})
+        “{plainText(reason)}” (#{request.issue}
+        {request.reopenedAfter?.length ? ', reopened after its answer' : ''})
       </>
     );
   }

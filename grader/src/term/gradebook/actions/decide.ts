@@ -121,7 +121,7 @@ export function decide(
 
 /** Whether a row would only repeat a revocation, a lift, a resit, a final absence, or the answer to a request. */
 function isInForce(
-  { adjustments }: Book,
+  { adjustments, regradeRequests }: Book,
   { login, lab, kind, value, reason, subject }: NewAdjustment,
 ): boolean {
   const own = adjustments.filter((row) => row.login === login);
@@ -135,10 +135,13 @@ function isInForce(
   }
   const same = current.filter((row) => row.lab === lab && row.kind === kind && row.value === value);
   if (kind === 'lift-limit' || kind === 'resit' || isFinalAbsence({ kind, value })) return same.length > 0;
+  const earlier = regradeRequests.flatMap(({ reopenedAfter = [] }) => reopenedAfter);
   return (
     subject !== undefined &&
     subject !== NO_REQUEST &&
-    same.some((row) => subjectOf(row) === subject && row.reason === reason.trim())
+    same.some(
+      (row) => subjectOf(row) === subject && row.reason === reason.trim() && !earlier.includes(row.id),
+    )
   );
 }
 

@@ -4,30 +4,40 @@ import { answersTo, requestsOf } from '../book/answers.ts';
 import type { Book } from '../book/book.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import type { Found } from './finding.ts';
+import type { Remedy } from './remedy.ts';
 
-/** Regrade requests without an answer, with the check and the place in the code. */
+/** Regrade requests that have no answer or were reopened after it, with the check and the place in the code. */
 export function openRequests({ work, graded }: StudentLab, book: Book): Found[] {
   const open = requestsOf(book, work).filter((one) => answersTo(book, work, one).length === 0);
   return open.map((request) => {
-    const { by, check: named, reason, url } = request;
+    const { by, check: named, reason, url, reopenedAfter = [] } = request;
     // Students see other ids for hidden checks.
     const index =
       graded && forStudent(graded.result).checks.findIndex(({ id, title }) => [id, title].includes(named));
     const check = graded?.result.checks[index ?? -1];
     const place = check?.failure && placeOf(check.failure);
     const where = place === undefined ? '' : ` (${place.path}:${place.line})`;
+    const isReopened = reopenedAfter.length > 0;
     return {
       kind: 'regrade-request',
-      subject: url,
-      text: `regrade request of ${by} for “${check?.title ?? named}”${where}: ${reason} ${url}`,
-      remedies: [
-        {
-          type: 'points',
-          request: String(request.issue),
-          label: 'Answer the request with added points, or 0',
-        },
-      ],
+      subject: [url, ...reopenedAfter].join(' '),
+      text: `${isReopened ? 'reopened ' : ''}regrade request of ${by} for “${check?.title ?? named}”${where}: ${reason} ${url}`,
+      remedies: remediesFor(String(request.issue), isReopened),
       request: { ...request, result: check },
     };
   });
+}
+
+function remediesFor(request: string, isReopened: boolean): Remedy[] {
+  if (!isReopened) return [{ type: 'points', request, label: 'Answer the request with added points, or 0' }];
+  return [
+    { type: 'points', request, label: 'Answer again with further points, or 0' },
+    {
+      type: 'points',
+      request,
+      points: '0',
+      reason: 'The earlier answer stands',
+      label: 'Keep the earlier answer',
+    },
+  ];
 }

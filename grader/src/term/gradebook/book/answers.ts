@@ -13,6 +13,8 @@ export const PERSONAL = '-personal';
 
 /** Points that staff gave to one or more students at once. */
 export interface Decision extends Pick<Adjustment, 'value' | 'reason'> {
+  /** Of its adjustments. */
+  readonly ids: readonly string[];
   /** Only such a decision may be shown where all members can read it. */
   readonly isForAll: boolean;
 }
@@ -33,11 +35,15 @@ export function requestsOf(book: Book, { lab, owner }: OwnerWork): RegradeReques
   return book.regradeRequests.filter((one) => one.lab === lab && sameName(one.owner, owner));
 }
 
-/** The decisions that name a request. Without any, the only later decision answers it, if it is for all members and fits no other request. */
+/**
+ * The decisions that name a request. Without any, the only later decision answers it, if it is for all members and fits no other request.
+ * A request that was reopened needs a new answer.
+ */
 export function answersTo(book: Book, work: OwnerWork, request: RegradeRequest): Decision[] {
   const subject = subjectFor(book, request);
+  const isNew = ({ id }: Adjustment): boolean => !request.reopenedAfter?.includes(id);
   const named = pointsOf(book, work).filter((row) => subjectOf(row)?.startsWith(subject));
-  if (named.length > 0) return decisionsIn(named, work);
+  if (named.length > 0) return decisionsIn(named.filter(isNew), work);
   // A single row may be personal, and former members can still read the issue.
   if (work.members.length === 1 && !work.members.includes(work.owner)) return [];
   const others = requestsOf(book, work).filter(({ issue }) => issue !== request.issue);
@@ -47,7 +53,7 @@ export function answersTo(book: Book, work: OwnerWork, request: RegradeRequest):
   const rows = unnamedSince(book, work, request).filter(
     (row) => subjectOf(row) === undefined && Date.parse(row.at) < ambiguousSince,
   );
-  const decisions = decisionsIn(rows, work).filter(({ isForAll }) => isForAll);
+  const decisions = decisionsIn(rows.filter(isNew), work).filter(({ isForAll }) => isForAll);
   return decisions.length === 1 ? decisions : [];
 }
 
@@ -68,6 +74,7 @@ function decisionsIn(rows: readonly Adjustment[], { members }: OwnerWork): Decis
   const keyOf = ({ value, reason, at }: Adjustment): string => JSON.stringify([Number(value), reason, at]);
   const shared = rows.filter((row) => !subjectOf(row)?.endsWith(PERSONAL));
   return [...new Map(rows.map((row) => [keyOf(row), row]))].map(([key, { value, reason }]) => ({
+    ids: rows.filter((row) => keyOf(row) === key).map(({ id }) => id),
     value,
     reason,
     isForAll: members.every((login) => shared.some((row) => row.login === login && keyOf(row) === key)),

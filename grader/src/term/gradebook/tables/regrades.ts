@@ -19,6 +19,8 @@ export const RegradeRequest = z.strictObject({
   reason: z.string(),
   /** Since then, the owner has or had another open request in this lab, so later answers must name theirs. */
   otherRequestAt: z.iso.datetime({ offset: true }).optional(),
+  /** For a reopened issue: the ids of the adjustments that had been posted as its answers. Their points still count. */
+  reopenedAfter: z.array(z.string()).optional(),
 });
 export type RegradeRequest = z.infer<typeof RegradeRequest>;
 
@@ -36,7 +38,7 @@ export function writeRegradeRequests(folder: string, lab: string, open: readonly
 
 /** Removes a request whose issue was closed. */
 export function forgetRegradeRequest(folder: string, request: RegradeRequest): void {
-  changeRequests(folder, (stored) => stored.filter((one) => !isSame(one, request)));
+  changeRequests(folder, (stored) => stored.filter((one) => !isSameRequest(one, request)));
 }
 
 /** The remaining requests remember the closed ones, so that they don't inherit an answer that was ambiguous. */
@@ -47,7 +49,7 @@ function changeRequests(
   changeFolder(folder, () => {
     const stored = readRegradeRequests(folder);
     const requests = change(stored).map((request) => {
-      const known = stored.find((one) => isSame(one, request));
+      const known = stored.find((one) => isSameRequest(one, request));
       const [otherRequestAt] = stored
         .filter(({ lab, owner }) => lab === known?.lab && owner === known.owner)
         .flatMap((one) => (one === known ? (one.otherRequestAt ?? []) : one.at))
@@ -59,6 +61,6 @@ function changeRequests(
 }
 
 /** A rename can change the owner or the address. */
-function isSame(a: RegradeRequest, b: RegradeRequest): boolean {
+export function isSameRequest(a: RegradeRequest, b: RegradeRequest): boolean {
   return a.lab === b.lab && a.issue === b.issue && (a.owner === b.owner || a.url === b.url);
 }
