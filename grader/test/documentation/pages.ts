@@ -65,7 +65,7 @@ const REPLACEMENTS: readonly (readonly [string | RegExp, string])[] = [
   [/oral -- --lab 1$/, 'oral -- --lab 3'],
   ['1f2e3d4', 'HEAD'],
   ['http 8080', 'http 0'],
-  [' >> ~/deadline.log', ''],
+  [' >> ~/distributed-systems-labs-private/deadline.log', ''],
   [/ deadline -- .*/, '$& --yes'],
   [/ deadline$/, '$& -- --yes'],
   [/ audit -- lab3( --quick)?$/, '$& --only restore'],

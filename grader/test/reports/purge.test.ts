@@ -64,6 +64,14 @@ describe('archive', () => {
   });
 });
 
+it.each(['2020-03-01', '2021-01-01'])("purges cron's log with the data before %s", (before) => {
+  const folder = folderWith({ ...TERM, 'deadline.log': 'ada: 80 points' });
+  expect(plan(folder, '2019-01-01').paths).toEqual([]);
+  purgeBefore(folder, before);
+  expect(existsSync(join(folder, 'deadline.log'))).toBe(false);
+  expect(textOf(folder, '.gitignore')).toContain('/deadline.log');
+});
+
 describe('purge during a term', () => {
   it('deletes old results, submissions and clones as planned', () => {
     const folder = folderWith({ ...TERM, 'report/report.json': '{}' });

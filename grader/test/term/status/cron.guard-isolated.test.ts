@@ -44,9 +44,19 @@ it('mails a need once and then weekly, and again when it comes back', async () =
   });
   expect([await isMailed('22'), await isMailed('23')]).toEqual([false, true]);
   play.writeMarks();
-  expect(await cron('24')).toMatchObject({ stderr: '', exitCode: 0 });
+  expect(await cron('24')).toMatchObject({ stderr: expect.not.stringContaining('marks.csv'), exitCode: 0 });
   office.write('marks.csv', 'login\nann\n');
   expect(await isMailed('25')).toBe(true);
+});
+
+it('mails once that all grades are final', async () => {
+  const { play, cron } = await start();
+  expect((await cron('14')).stderr).toBe('');
+  expect((await cron('15')).stderr).toMatch(/All 3 grades are final: .*grades\.csv.*archive.*crontab -e/s);
+  play.world.isTokenExpired = true;
+  expect((await cron('16')).stderr).not.toContain('final');
+  play.world.isTokenExpired = false;
+  for (const day of ['17', '28']) expect(await cron(day)).toMatchObject({ stderr: '', exitCode: 0 });
 });
 
 it('names students who are held back before the release, and those whose last chance is near', async () => {
@@ -55,6 +65,7 @@ it('names students who are held back before the release, and those whose last ch
   const held = await cron('07');
   expect(held.exitCode).toBe(1);
   for (const text of [held.stdout, held.stderr]) expect(text).toMatch(/Bob, lab3: .*can't be fetched/);
+  expect(held.stderr).toContain('the remote end hung up');
   expect((await cron('12')).stderr).toBe('');
   const { stdout, stderr } = await cron('13');
   for (const text of [stdout, stderr, overview()]) expect(text).toMatch(/last chance.*14 February.*\(cyd\)/);

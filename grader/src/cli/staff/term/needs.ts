@@ -1,5 +1,7 @@
 /** All that a term needs from a person, as cron's mail says it. */
 
+import { join } from 'node:path';
+import { commandLine } from '../../../course/command-line.ts';
 import { editedRules } from '../../../term/gradebook/age/rules.ts';
 import { isAboutCopying } from '../../../term/gradebook/attention/finding.ts';
 import { isNote, type ListedFinding } from '../../../term/gradebook/attention/list.ts';
@@ -14,16 +16,39 @@ import { statusOf } from '../../../term/status/status.ts';
 import { isSearch, kindOf, type Step, withTask } from '../../../term/status/step.ts';
 import { findingLines } from './attention.ts';
 
+const LAST_CHANCE_ADVICE = '  Consider contacting them. To give them more time, grant an extension.';
+
 export function needsOf(term: Term, listed: readonly ListedFinding[], given: GivenOptions): Need[] {
   const { next, also, later } = statusOf(term);
   const findings = listed.filter((one) => !isNote(one) && one.kind !== 'running-attempt');
   return [
-    ...lastChances(term),
+    ...lastChances(term).map(({ keys, lines }) => ({ keys, lines: [...lines, LAST_CHANCE_ADVICE] })),
     ...term.book.warnings().map(({ subject, text }) => ({ keys: [`warning ${subject}`], lines: [text] })),
     ...findings.map((finding) => findingNeed(finding, given)),
     ...rosterGaps(term.book, given).map(gapNeed),
     ...[next, ...also, ...later].filter(isMailed).map((job) => jobNeed(term, job, given)),
+    ...(next.kind === 'done' ? [endOfTerm(term, next, given)] : []),
   ];
+}
+
+/** A run that failed may have missed a request, so it doesn't announce the end. */
+function endOfTerm({ book }: Term, done: NextStep, given: GivenOptions): Need {
+  const [archive] = commandsOf(
+    { ...done, commands: [['archive', '--to FOLDER']] },
+    { private: given.private },
+  );
+  return {
+    keys: ['final'],
+    lines: [
+      `${done.text}: ${join(book.folder, 'report', 'csv', 'grades.csv')}`,
+      'To do: hand in the grades, and archive the term',
+      `  ${archive}`,
+      `To do: remove the line for cron; after a later resit or regrade request, run \`${commandLine('deadline')}\` yourself`,
+      '  crontab -e',
+    ],
+    isForDeadline: true,
+    isMailedOnce: true,
+  };
 }
 
 /** Another push with the same problem is nothing new, but another request or suspicion is. */
@@ -53,11 +78,15 @@ function isMailed({ kind, steps }: NextStep): boolean {
 }
 
 function jobNeed(term: Term, job: NextStep, given: GivenOptions): Need {
+  const how =
+    withTask(job.steps, 'enter-marks').length > 0
+      ? [`The next run reads them from ${term.book.folder}.`]
+      : commandsOf(job, given);
   return {
     keys: job.steps.flatMap((step) =>
       mattersOf(term, step).map((matter) => `step ${step.task} ${step.lab} ${matter}`),
     ),
-    lines: [`To do: ${job.text}`, ...commandsOf(job, given).map((command) => `  ${command}`)],
+    lines: [`To do: ${job.text}`, ...how.map((line) => `  ${line}`)],
     isForDeadline: job.steps.every(
       (step) => kindOf(step) === 'update' || (isSearch(step) && !step.hasFailed),
     ),

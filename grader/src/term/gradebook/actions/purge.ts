@@ -16,6 +16,7 @@ import { UsageError } from '../../../usage-error.ts';
 import { PrivateFolderError, readBook } from '../book/book.ts';
 import { requireValid } from '../folder/folder-errors.ts';
 import { FORMAT_FILE } from '../folder/folder-format.ts';
+import { CRON_LOG } from '../folder/output.ts';
 import { originalsOf } from '../results/originals.ts';
 import { changeFolder } from '../tables/change.ts';
 import { COLLECTED_FILE } from '../tables/collected.ts';
@@ -104,7 +105,7 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
   ];
   if (isTermOver) {
     const termPaths = childrenOf(folder).filter(
-      (name) => TERM_FILES.test(name) || [...GENERATED, ...SETTINGS, 'results'].includes(name),
+      (name) => TERM_FILES.test(name) || [...GENERATED, ...SETTINGS, CRON_LOG, 'results'].includes(name),
     );
     return {
       paths: inOrder([...termPaths, ...collectedClones(folder), ...uploadFolders(folder), ...paths]),
@@ -170,7 +171,7 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
 
   const labs = [...new Set(oldResults.map(({ lab }) => lab))];
   const outdated = [
-    ...['report', 'feedback', join('oral', 'index.html')],
+    ...['report', 'feedback', CRON_LOG, join('oral', 'index.html')],
     ...labs.flatMap((lab) => [join('oral', lab), join('similarity', lab)]),
     // They repeat the notes of recorded exams.
     ...(labs.length > 0 || [...paths, ...rewritten.keys()].includes('adjustments.csv')

@@ -7,6 +7,9 @@ import { outsideRepository } from './location.ts';
 /** See `status/staff/runs.ts`. A failed run can write it before there is any report. */
 export const RUNS_FILE = 'deadline-runs.json';
 
+/** The manual's line for cron writes it. It has names and scores, so git ignores it and a purge deletes it. */
+export const CRON_LOG = 'deadline.log';
+
 /** Whether a folder is missing, is empty, or contains an earlier report. */
 export function canHoldReport(path: string): boolean {
   const names = existsSync(path) ? readdirSync(path) : [];

@@ -12,13 +12,14 @@ import {
   isArchive,
   isOlderThan,
 } from '../folder/folder-format.ts';
+import { CRON_LOG } from '../folder/output.ts';
 import { inheritedLines } from '../results/inherited.ts';
 import { migrateResults } from '../results/migrate.ts';
 import { DECIDED_TABLES } from './decided.ts';
 import { LOG_FILE } from './decision-log.ts';
 import { DECLINED_RULES, keepReleasedCourse } from './policy.ts';
 
-/** With these lines, git keeps the rows that both sides added, and shares no locks or reports. */
+/** With these lines, git keeps the rows that both sides added, and shares no locks, reports or logs. */
 const GIT_SETTINGS: Readonly<Record<string, readonly string[]>> = {
   '.gitattributes': [
     '/adjustments.csv merge=union',
@@ -27,7 +28,7 @@ const GIT_SETTINGS: Readonly<Record<string, readonly string[]>> = {
     '/seen.jsonl merge=union',
     ...[...Object.keys(DECIDED_TABLES), LOG_FILE, DECLINED_RULES].map((file) => `/${file} merge=union`),
   ],
-  '.gitignore': ['/*.lock.*', '*.scratch', '/report/'],
+  '.gitignore': ['/*.lock.*', '*.scratch', '/report/', `/${CRON_LOG}`],
 };
 
 /** The folders that this process is changing. */

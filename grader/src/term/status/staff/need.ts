@@ -8,6 +8,8 @@ export interface Need {
   readonly lines: readonly string[];
   /** `deadline` does this by itself, unless its run fails. */
   readonly isForDeadline?: boolean;
+  /** The tool can't see when this is done, so it sends no reminder. */
+  readonly isMailedOnce?: boolean;
 }
 
 let printed: Need[] = [];

@@ -24,10 +24,19 @@ export function mailNeeds(
   const mailedAt = (hash: string): number => before[hash] ?? 0;
   const due = needs
     .filter((need) => !(hasFailed && need.isForDeadline))
-    .filter((need) => hashesOf(need).some((hash) => now - mailedAt(hash) > REPEAT_MS));
+    .filter((need) =>
+      hashesOf(need).some((hash) =>
+        need.isMailedOnce ? mailedAt(hash) === 0 : now - mailedAt(hash) > REPEAT_MS,
+      ),
+    );
   const texts = new Set(due.map(({ lines }) => lines.join('\n')));
-  const paragraphs = ['The labs need your attention:', ...texts];
-  if (hasFailed) paragraphs.push('This list may be out of date, because the run failed:');
+  const paragraphs = hasFailed
+    ? [
+        "Today's run failed, so students may be waiting for news, and this list may be out of date:",
+        ...texts,
+        'Fix this error first:',
+      ]
+    : ['The labs need your attention:', ...texts];
   if (texts.size > 0) send(plainText(paragraphs.join('\n\n')));
   const sent = new Set(due.flatMap(hashesOf));
   const times = needs.flatMap(hashesOf).map((hash) => [hash, sent.has(hash) ? now : mailedAt(hash)]);
