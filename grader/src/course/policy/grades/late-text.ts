@@ -44,7 +44,7 @@ export function lateNotice({ freeDays, cost, fails, maxLateDays, counts }: LateR
   return [
     effects.length === 0 ? harmless : `${day} ${effects.join(' and ')}.`,
     ...(fails === 'reduced' ? ['The reduced score must pass.'] : []),
-    ...(maxLateDays === undefined ? [] : [`A push ${laterThan(maxLateDays)} is ignored.`]),
+    ...(maxLateDays === undefined ? [] : [`New code that comes ${laterThan(maxLateDays)} is ignored.`]),
     ...(counts === 'best' ? ['Your best submission counts.'] : []),
     ...(counts === 'last' && fails !== 'never' ? ['A late push replaces an earlier one that passed.'] : []),
   ];
@@ -75,7 +75,8 @@ export function lateSentences(course: Course): { readonly path: string; readonly
   };
   return Object.entries({
     ...(maxLateDays === 0 ? {} : charges),
-    'slipDays.maxLateDays': maxLateDays !== undefined && `A push ${laterThan(maxLateDays)} is ignored.`,
+    'slipDays.maxLateDays':
+      maxLateDays !== undefined && `New code that comes ${laterThan(maxLateDays)} is ignored.`,
     counts: course.counts === 'best' && 'The best submission counts.',
   }).flatMap(([path, text]) => (text ? [{ path, text }] : []));
 }
