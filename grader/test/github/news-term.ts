@@ -36,9 +36,9 @@ export class NewsTerm extends Uploads {
     return this.at(`2020-02-${day}T08:00`);
   }
 
-  collect(findings = []) {
+  collect(findings = [], id = 'lab3') {
     const { work, now } = this.book();
-    const own = work.filter(({ lab }) => lab === 'lab3');
+    const own = work.filter(({ lab }) => lab === id);
     const searches = own.map(({ lab, owner, members }) => ({
       ...{ lab, owner, findings, authors: [...members], names: '{lab}-{owner}' },
       repository: { name: `${lab}-${owner}` },
@@ -48,6 +48,13 @@ export class NewsTerm extends Uploads {
       this.folder,
       own.map(({ lab, owner }) => ({ lab, owner, what: 'github', at: now })),
     );
+    return this;
+  }
+
+  /** What GitHub shows of Ada's access to a repository. */
+  access(name: string, state: 'accepted' | 'invited' | 'expired' | 'none') {
+    const holders = state === 'none' ? [] : [{ login: 'ada', state }];
+    storeCollected(this.folder, { access: [{ name, holders }] });
     return this;
   }
 

@@ -5,6 +5,7 @@ import { connect } from '../../src/platforms/github/organization.ts';
 import { publishLabs } from '../../src/platforms/github/publish.ts';
 import { requestsIn } from '../../src/platforms/github/requests.ts';
 import { startRecords } from '../../src/term/status/heard.ts';
+import { takePrintedNeeds } from '../../src/term/status/staff/need.ts';
 import { NewsTerm } from './news-term.ts';
 import { FakeGitHub } from './server.ts';
 
@@ -51,15 +52,40 @@ it('mentions her once in one closed issue, despite lost replies and lost records
   await publish();
   one.write('seen.jsonl', seen);
   await publish();
-  expect(repository().issues).toMatchObject([{ state: 'closed' }]);
+  expect(repository().issues).toMatchObject([{ state: 'closed', assignees: [{ login: 'ada' }] }]);
   expect(posts().map((text) => text.split('<!--')[0])).toEqual(
-    Array(2).fill(
-      '@ada\n\n- Lab 3: you have a new verdict.\n\nSee https://github.example/course/lab3-ada/blob/feedback/scores.md\n\n',
+    [
+      '**Please act: your work needs a repair.** A push by Tue 11 February 2020 23:59 costs no points.',
+      'No repair is needed.',
+    ].map(
+      (advice) =>
+        `@ada\n\n- Lab 3: you have a new verdict. ${advice}\n\nSee https://github.example/course/lab3-ada/blob/feedback/scores.md\n\n`,
     ),
   );
   github.requests.length = 0;
   await publish();
   expect(github.requests.filter((request) => request.includes('issues'))).toEqual([]);
+});
+
+it("mentions her although GitHub can't assign her, and assigns her with the next news", async () => {
+  github.canAssign = false;
+  expect([await publish(), posts().length, repository().issues[0].assignees]).toEqual([0, 1, []]);
+  github.canAssign = true;
+  one.release();
+  await publish();
+  expect(repository().issues).toMatchObject([{ state: 'closed', assignees: [{ login: 'ada' }] }]);
+});
+
+it('names her to staff while she has joined no repository, and mentions her once she has', async () => {
+  takePrintedNeeds();
+  one.access('lab3-ada', 'invited');
+  await publish();
+  expect(posts()).toEqual([]);
+  expect(takePrintedNeeds()).toMatchObject([{ lines: [expect.stringContaining("don't reach ada")] }]);
+  expect(one.read('feedback/personal/ada.html')).toContain('all 5 slip days');
+  one.on('08').access('lab3-ada', 'accepted');
+  await publish();
+  expect([posts(), takePrintedNeeds()]).toEqual([[expect.stringContaining('needs a repair')], []]);
 });
 
 it.each([

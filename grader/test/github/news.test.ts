@@ -1,9 +1,12 @@
+import fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
+import { BRANCH_RULE, GOING_BACK, TIME_RULE } from '../../src/course/rules/time-rule.ts';
 import { feedbackPages } from '../../src/platforms/github/feedback-pages.ts';
+import { newsLines } from '../../src/platforms/github/news-text.ts';
 import { recordSeen } from '../../src/term/gradebook/tables/seen.ts';
 import { Agenda } from '../../src/term/status/agenda.ts';
 import { heardLine, newsFor, startRecords } from '../../src/term/status/heard.ts';
-import { recordPublished } from '../../src/term/status/published.ts';
+import { isUnpublished, recordPublished } from '../../src/term/status/published.ts';
 import { NewsTerm } from './news-term.ts';
 
 afterEach(() => vi.useRealTimers());
@@ -31,6 +34,101 @@ function run({ term, folder, course }: NewsTerm): Record<string, string> {
 }
 
 const branch = (commit: string) => [{ kind: 'other-branch', name: '<b>work', commit, clone: 'clone' }];
+const misplaced = (name: string) => [{ kind: 'second-repository', name, commit: 'a' }];
+
+/** The lines that a run would post in any repository, which then count as heard. */
+function mentions({ term, folder }: NewsTerm): Record<string, string> {
+  startRecords(term);
+  const posts = term.labs
+    .flatMap(({ owners }) => owners)
+    .flatMap((owner) => {
+      const news = newsFor(term, owner);
+      if (news === undefined) return [];
+      recordSeen(folder, [heardLine(term, owner, news.topics)]);
+      return [[`${owner.work.lab}-${owner.work.owner}`, newsLines(term.book, news).join('\n')]];
+    });
+  return Object.fromEntries(posts);
+}
+
+it.each([
+  [90, '07', 'No repair is needed.'],
+  [
+    40,
+    '07',
+    '**Please act: your work needs a repair.** A push by Tue 11 February 2020 23:59 costs no points.',
+  ],
+  [
+    40,
+    '12',
+    '**Please act: your work needs a repair.** New code now costs points, and you have until Tue 18 February 2020 23:59.',
+  ],
+  [40, '19', '**Please act: read your page, and talk to us.**'],
+])('says whether to act with %i points on day %s, before and after the release', (points, day, advice) => {
+  const one = new NewsTerm().push('05', points).on(day);
+  expect(mentions(one)).toEqual({ 'lab3-ada': `- Lab 3: you have a new verdict. ${advice}` });
+  expect(mentions(one.release())).toEqual({
+    'lab3-ada': `- Lab 3: you have a new score. ${advice}\n- Your lab grade has changed.`,
+  });
+});
+
+it('tells her to act if she passes a lab with late days that fail the labs', () => {
+  expect(mentions(new NewsTerm().on('20').push('19', 100))['lab3-ada']).toContain('talk to us');
+});
+
+it("tells a group to act, but names no member's free days", () => {
+  expect(mentions(NewsTerm.ofGroup().push('05', 40, 'north'))).toEqual({
+    'lab3-north': '- Lab 3: you have a new verdict. **Please act: your work needs a repair.**',
+  });
+});
+
+it('announces a lab grade that changes without a new score, but not the one from before an upgrade', () => {
+  const one = new NewsTerm().on('14').push('13', 90).release();
+  mentions(one);
+  one.write('seen.jsonl', one.read('seen.jsonl').replace(/ all\/grade=\w+/, ''));
+  expect(one.read('seen.jsonl')).not.toContain('grade');
+  expect(mentions(one)).toEqual({});
+  one.write('course.json', one.read('course.json').replace(/("pointsPerExtraDay": ?)5/, '$14'));
+  expect(mentions(one)).toEqual({ 'lab3-ada': '- Your lab grade has changed.' });
+});
+
+it.each(['invited', 'expired', 'none'] as const)(
+  'skips a repository whose access is %s, and repeats nothing when she joins it',
+  (state) => {
+    const one = new NewsTerm().push('05', 40).release().collect([], 'lab4').access('lab3-ada', state);
+    const page = (lab: string) => feedbackPages(one.term, [lab], 'ada', '', () => 'old').get('scores.md');
+    expect(Object.keys(mentions(one))).toEqual(['lab4-ada']);
+    expect(page('lab4')).toContain("doesn't pass");
+    expect(mentions(one.on('08').access('lab3-ada', 'accepted'))).toEqual({});
+    expect(page('lab3')).toContain("doesn't pass");
+    expect(page('lab4')).toMatch(/^This page is now .* Lab 3/);
+  },
+);
+
+it("repeats the news that went to a repository that she couldn't read", () => {
+  const one = new NewsTerm().push('05', 40).collect([], 'lab4');
+  const lost = mentions(one)['lab3-ada'];
+  expect(mentions(one.access('lab3-ada', 'expired'))).toEqual({ 'lab4-ada': lost });
+});
+
+it.each([40, 90])(
+  "says that a branch doesn't count, and advises a merge only for failing work (%i)",
+  (points) => {
+    const one = new NewsTerm().push('05', points).collect(branch('a'));
+    expect(run(one)).toEqual({ ada: 'verdict,branch' });
+    expect(run(one.collect(branch('b')))).toEqual({});
+    const pagesNow = () =>
+      ['lab3.md', 'scores.md'].map((path) => feedbackPages(one.term, ['lab3'], 'ada', '').get(path));
+    const early = pagesNow();
+    one.release();
+    for (const page of [...early, ...pagesNow()]) {
+      expect(page).toContain(`“\\<b>work” doesn't count. ${BRANCH_RULE}`);
+      expect(page).toContain(TIME_RULE);
+      expect([page.includes('merge it'), page.includes(GOING_BACK)]).toEqual([points < 60, points < 60]);
+    }
+    run(one);
+    expect(run(one.collect())).toEqual({ ada: '' });
+  },
+);
 
 it('announces each verdict, score and deadline once', () => {
   const one = new NewsTerm().push('05', 40);
@@ -38,10 +136,10 @@ it('announces each verdict, score and deadline once', () => {
   expect(run(one.on('08').push('08', 40))).toEqual({ ada: 'verdict' });
   expect(run(one.extend('09'))).toEqual({ ada: 'deadline' });
   expect(run(one.on('10'))).toEqual({ ada: 'verdict' });
-  expect([run(one.release()), run(one.release())]).toEqual([{ ada: 'score' }, {}]);
+  expect([run(one.release()), run(one.release())]).toEqual([{ ada: 'score,grade' }, {}]);
   one.decide('points', 'lab3', '5');
   expect(run(one).ada).toBeFalsy();
-  expect(run(one.release())).toEqual({ ada: 'score' });
+  expect(run(one.release())).toEqual({ ada: 'score,grade' });
 });
 
 it('announces a deadline that moves before the first result, with a page', () => {
@@ -57,10 +155,10 @@ it('announces nothing without earlyVerdict', () => {
 });
 
 it('tells her of a hold only if she can end it', () => {
-  const one = new NewsTerm().push('05', 40).collect(branch('a'));
-  expect(feedbackPages(one.term, ['lab3'], 'ada', '').get('lab3.md')).toMatch(/“\\<b>work”.*merge it/);
+  const one = new NewsTerm().push('05', 40).collect(misplaced('a'));
+  expect(feedbackPages(one.term, ['lab3'], 'ada', '').get('lab3.md')).toMatch(/Please check.*If it is yours/);
   expect(run(one)).toEqual({ ada: 'hold' });
-  expect(run(one.collect(branch('b'))).ada).toBeFalsy();
+  expect(run(one.collect(misplaced('b'))).ada).toBeFalsy();
   one.collect().decide('misconduct', 'lab3', '');
   expect(run(one)).toEqual({ ada: '' });
 });
@@ -68,7 +166,7 @@ it('tells her of a hold only if she can end it', () => {
 it.each([40, 90])(
   'names her last chance during a hold that she can end, whatever her points (%i)',
   (points) => {
-    const one = new NewsTerm().push('05', points).collect(branch('a'));
+    const one = new NewsTerm().push('05', points).collect(misplaced('a'));
     const page = feedbackPages(one.term, ['lab3'], 'ada', '').get('scores.md');
     expect(page).toContain('If it needs a repair, you have until Tue 18 February');
     expect([run(one), run(one.on('17'))]).toEqual([{ ada: 'hold' }, { ada: 'last-chance' }]);
@@ -116,4 +214,33 @@ it('visits a repository of 300 only when time brings news, or makes its page unt
     {},
     { s7: '' },
   ]);
+});
+
+it('publishes her personal page whenever its text changes', () => {
+  const changes = {
+    wait: () => {},
+    fail: (one, day) => one.push(day, 40),
+    pass: (one, day) => one.push(day, 90),
+    release: (one) => one.release(),
+    extend: (one) => one.extend('25', 'lab4'),
+    adjust: (one) => one.decide('points', 'lab3', '-5'),
+    branch: (one) => one.collect(branch('a')),
+  };
+  const names = fc.array(fc.constantFrom(...Object.keys(changes)), { minLength: 5, maxLength: 5 });
+  fc.assert(
+    fc.property(names, (chosen) => {
+      const one = new NewsTerm().push('05', 40);
+      let published: string | undefined;
+      for (const [index, name] of chosen.entries()) {
+        const day = `${10 + 2 * index}`;
+        changes[name](one.on(day), day);
+        const { term } = one;
+        const page = feedbackPages(term, ['lab3'], 'ada', '').get('scores.md') ?? published;
+        if (page !== published) expect(isUnpublished(term, term.labs[0].owners[0])).toBe(true);
+        recordPublished(term, term.labs[0].owners);
+        published = page;
+      }
+    }),
+    { seed: 1, numRuns: 8 },
+  );
 });

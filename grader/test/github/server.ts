@@ -22,6 +22,7 @@ interface Issue {
   readonly user: { login: string };
   readonly created_at: string;
   readonly html_url: string;
+  assignees?: { login: string }[];
   state: 'open' | 'closed';
   readonly comments: string[];
 }
@@ -48,6 +49,7 @@ interface Repository {
 
 /** An organization on a server that behaves like GitHub's API, with real git repositories, pages, errors and rate limits. */
 export class FakeGitHub {
+  canAssign = true;
   readonly folder = scratchFolder();
   readonly repositories = new Map<string, Repository>();
   readonly accounts: Set<string>;
@@ -328,18 +330,20 @@ export class FakeGitHub {
         );
       }
       case 'POST issues':
+        if (body.assignees?.length > 0 && !this.canAssign)
+          return { status: 422, body: { message: 'Validation Failed' } };
         if (id === '') {
           const issue = { title: String(body.title), body: String(body.body), labels: [], login: 'teacher' };
-          return {
-            status: 201,
-            body: this.openIssue(repository.name, { ...issue, created_at: '2020-01-01T00:00:00Z' }),
-          };
+          const made = this.openIssue(repository.name, { ...issue, created_at: '2020-01-01T00:00:00Z' });
+          made.assignees = body.assignees?.map((login) => this.user(login));
+          return { status: 201, body: made };
         }
         if (more === 'comments') repository.issues[Number(id) - 1]?.comments.push(String(body.body));
         return { status: 201, body: {} };
       case 'PATCH issues': {
         const issue = repository.issues[Number(id) - 1];
-        if (issue !== undefined) issue.state = body.state as Issue['state'];
+        if (issue && body.assignees) issue.assignees = body.assignees.map((login) => this.user(login));
+        if (issue && body.state) issue.state = body.state as Issue['state'];
         return { status: 200, body: {} };
       }
       default:

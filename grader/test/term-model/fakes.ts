@@ -97,6 +97,7 @@ export const github = {
     return required(newsIn(name).at(-1));
   },
   comment: async (_, name, issue, text) => post(name, issue, text),
+  assignIssue: async () => {},
   async closeIssue(_, name) {
     at(name).isNewsOpen = false;
   },

@@ -18,7 +18,9 @@ import { formatScore, pointsOf, releasedVerdict } from '../../term/gradebook/sco
 import { VERDICT_TEXTS } from '../../term/gradebook/scores/verdict.ts';
 import type { ReleasedScore } from '../../term/gradebook/tables/releases.ts';
 import type { LabEntry, OwnerEntry, Term } from '../../term/gradebook/term.ts';
+import { homeOf } from '../../term/status/personal/home.ts';
 import { knownTo } from '../../term/status/personal/known.ts';
+import { lateWorkText } from '../../term/status/personal/late-work-text.ts';
 import { noticeOf } from '../../term/status/personal/notices.ts';
 import {
   changesOf,
@@ -31,7 +33,6 @@ import {
 } from '../../term/status/personal/released-lab.ts';
 import { LOST_TO_DAYS } from '../../term/status/personal/standing-section.ts';
 import { verdictText } from '../../term/status/personal/verdict-text.ts';
-import { homeOf } from '../../term/status/published.ts';
 
 export const SCORES = 'scores.md';
 
@@ -46,7 +47,7 @@ function personalPlace(book: Book, { members, work }: OwnerEntry, medium: Medium
   const lab = common(members.map((one) => homeOf(book, one)?.lab ?? ''));
   if (lab === '') return 'the personal page that staff send you';
   if (lab === work.lab) return `[your personal page](${SCORES})`;
-  return `\`${SCORES}\` on the feedback branch of your ${lab === undefined ? 'first individual repository' : `repository for ${labName(lab)}`}`;
+  return `\`${SCORES}\` on the feedback branch of ${lab === undefined ? 'the first individual repository that you have joined' : `your repository for ${labName(lab)}`}`;
 }
 
 /** Marks a page that has no released result, and so may be replaced at any time. */
@@ -76,6 +77,7 @@ export function verdictPage(
   return `${[
     `# ${titleOf(lab)}`,
     ...(verdict ? [verdict] : []),
+    ...lateWorkText(book, owner.labs),
     ...lostToDays(book, lab, owner),
     `See ${personalPlace(book, owner, medium)} for your late days, and how long you can repair a lab.`,
     UNRELEASED,
@@ -123,6 +125,7 @@ export function labPages(
     `# ${titleOf(lab)}`,
     `Due ${plainTime(lab.deadline)}. ${submitted}`,
     ...describeScore(book, lab, owner, released, result, medium),
+    ...lateWorkText(book, owner.labs),
   ];
   if (result !== undefined) {
     const after = (check: CheckResult, others: readonly CheckResult[]) => {

@@ -75,6 +75,8 @@ const Issue = z.looseObject({
     .array(z.union([z.string(), z.object({ name: z.string() }).transform(({ name }) => name)]))
     .optional(),
   state: z.string().optional(),
+  /** Only saves a request, so an unknown form is no error. */
+  assignees: z.array(User).optional().catch(undefined),
   state_reason: z.string().nullish(),
   pull_request: z.unknown().optional(),
 });
@@ -271,9 +273,16 @@ export class GitHub {
     title: string,
     body: string,
     find: () => Promise<Issue | undefined>,
+    assignees: readonly string[],
   ): Promise<Issue> {
-    const issue = { owner: org, repo, title, body };
+    const issue = { owner: org, repo, title, body, assignees };
     return parseReply(Issue, await this.#api.create('POST /repos/{owner}/{repo}/issues', issue, find));
+  }
+
+  /** Replaces the assignees. */
+  async assignIssue(org: string, repo: string, issue: number, assignees: readonly string[]): Promise<void> {
+    const change = { owner: org, repo, issue_number: issue, assignees };
+    await this.#api.request('PATCH /repos/{owner}/{repo}/issues/{issue_number}', change);
   }
 
   async closeIssue(org: string, repo: string, issue: number): Promise<void> {

@@ -1,8 +1,9 @@
+import { labName } from '../../course/policy/lab-id.ts';
 import { rulesPage } from '../../feedback/formats/rules-page.ts';
-import type { Term } from '../../term/gradebook/term.ts';
+import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
 import { newsFor } from '../../term/status/heard.ts';
+import { homeOf, repositoryName } from '../../term/status/personal/home.ts';
 import { scoresPage } from '../../term/status/personal/scores-page.ts';
-import { homeOf } from '../../term/status/published.ts';
 import { labPages, type Medium, SCORES, titleOf, verdictPage } from '../feedback/lab-pages.ts';
 
 const INTRODUCTION = `# Feedback
@@ -13,6 +14,13 @@ export const RULES = 'rules.md';
 
 /** The text of a page that is already published. */
 export type Published = (path: string) => string | undefined;
+
+/** Replaces the personal page in a student's former home, to which old mentions still link. */
+function movedPage({ book }: Term, { work, members: [student] }: OwnerEntry): string | undefined {
+  const home = student && homeOf(book, student);
+  if (home === undefined || repositoryName(book, home) === repositoryName(book, work)) return undefined;
+  return `This page is now on the feedback branch of your repository for ${labName(home.lab)}.\n`;
+}
 
 /** The pages to add or replace in one repository, by path. */
 export function feedbackPages(
@@ -35,7 +43,8 @@ export function feedbackPages(
     const hasNews = newsFor(term, entry) !== undefined;
     if (hasNews) pages.set(RULES, rulesPage(term.book.course));
     const isPublished = published(SCORES) !== undefined;
-    const scores = student && scoresPage(term.book, student, { isPublished, hasNews });
+    const moved = isPublished && lab.work === 'individual' ? movedPage(term, entry) : undefined;
+    const scores = student ? scoresPage(term.book, student, { isPublished, hasNews }) : moved;
     if (scores !== undefined) pages.set(SCORES, scores);
   }
   if (pages.size === 0) return pages;

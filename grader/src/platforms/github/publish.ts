@@ -5,7 +5,8 @@ import { counted } from '../../plain-text.ts';
 import { waitsForRules } from '../../term/gradebook/age/rules.ts';
 import { strayAccess } from '../../term/gradebook/book/access.ts';
 import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
-import { homeOf, recordPublished } from '../../term/status/published.ts';
+import { homeOf, lacksAccess } from '../../term/status/personal/home.ts';
+import { recordPublished } from '../../term/status/published.ts';
 import { printNeed } from '../../term/status/staff/need.ts';
 import { PERSONAL_FOLDER, writePersonalFiles } from '../feedback/personal-files.ts';
 import { Refused } from './api.ts';
@@ -96,6 +97,7 @@ export async function publishLabs(
     deliveries.flatMap(({ owners }) => owners),
   );
   printUpdates(deliveries);
+  writeUnjoined(term);
   writeUnreached(term, [...found.values()].flat());
   const open = term.book.regradeRequests.filter(({ lab }) => labs.includes(lab));
   if (open.length > 0) console.log(`${answerCount} of ${counted(open.length, 'regrade request')} answered`);
@@ -115,6 +117,20 @@ function printUpdates(deliveries: readonly Delivery[]): void {
     console.log(
       `In ${otherCount} of them, the results are on the branch ${other}, because ${usual} has other contents`,
     );
+}
+
+/** Staff get the name of each student who can't read her new page. */
+function writeUnjoined({ book, students }: Term): void {
+  const unjoined = students.filter((one) => {
+    const home = homeOf(book, one);
+    return home !== undefined && lacksAccess(book, one, home);
+  });
+  const logins = writePersonalFiles(book, unjoined);
+  if (logins.length === 0) return;
+  printNeed(
+    `unjoined ${book.now}`,
+    `scores.md and its news don't reach ${logins.join(', ')}: they have joined no individual repository.\nAsk them to accept their invitation, or send them their new pages from ${join(book.folder, PERSONAL_FOLDER)}.`,
+  );
 }
 
 /** A personal page never goes to a group's repository. Collecting a later lab doesn't look for the student's own. */

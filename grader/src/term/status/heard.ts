@@ -1,10 +1,15 @@
-/** Which news students have heard. For each repository, `seen.jsonl` has the last announced value of each topic. */
+/**
+ * Which news students have heard. For each repository, `seen.jsonl` has the last announced value of each topic.
+ *
+ * A student has heard what was announced in any of her individual repositories, unless she is only invited to it.
+ */
 
 import { isDeepStrictEqual } from 'node:util';
 import { recordedAt } from '../../course/policy/recorded-order.ts';
 import { editedRules } from '../gradebook/age/rules.ts';
 import { seenIn } from '../gradebook/age/sources.ts';
-import type { Book } from '../gradebook/book/book.ts';
+import { accessOf } from '../gradebook/book/access.ts';
+import type { Book, OwnerWork } from '../gradebook/book/book.ts';
 import { isArchive } from '../gradebook/folder/folder-format.ts';
 import { forLogin, releaseFor } from '../gradebook/tables/releases.ts';
 import { recordSeen, type Seen } from '../gradebook/tables/seen.ts';
@@ -12,6 +17,7 @@ import type { OwnerEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 import { labsOf } from '../gradebook/term.ts';
 import { sameName } from '../names.ts';
 import { type Audience, audienceOf, type Topic, usualDeadline } from './news.ts';
+import { individualWork } from './personal/home.ts';
 import { isVerdict, noticeOf } from './personal/notices.ts';
 import { untold } from './published.ts';
 
@@ -54,20 +60,48 @@ export function startRecords(term: Term): void {
   const { book } = term;
   const lines = term.labs
     .flatMap(({ owners }) => owners)
-    .filter((entry) => !lastLine(book, entry, ['news']) && audienceOf(book, entry))
-    .map((entry) => heardLine(term, entry, []));
+    .filter((entry) => audienceOf(book, entry) || (book.course.earlyVerdict && isUnread(book, entry.work)))
+    .flatMap((entry) => {
+      const line = heardLine(term, entry, []);
+      return line.hash === lastLine(book, entry, ['news'])?.hash ? [] : line;
+    });
   if (lines.length > 0 && !isArchive(book.folder)) recordSeen(book.folder, lines);
 }
 
-/** Students know the usual deadlines from the rules. */
-function heardBy(term: Term, entry: OwnerEntry, { students, topics }: Audience): string[] {
+/** Whether all owners of a repository have yet to accept their invitations. */
+function isUnread(book: Book, work: OwnerWork): boolean {
+  return work.members
+    .map((login) => accessOf(book, work, login))
+    .every((state) => state === 'invited' || state === 'expired');
+}
+
+/** Students know the usual deadlines from the rules. Only a change of the lab grade is news, so its first value counts as heard. */
+function heardBy(term: Term, entry: OwnerEntry, audience: Audience): string[] {
+  const { students, topics } = audience;
   const usual = topics.flatMap(({ lab, kind }) => (kind === 'deadline' ? usualDeadline(term.book, lab) : []));
+  const grade = topics.filter(({ kind }) => kind === 'grade');
   const recorded =
-    lastLine(term.book, entry, ['news'])?.hash?.split(' ') ??
+    recordedFor(term.book, entry, audience) ??
     topics
       .filter(({ lab, kind }) => labsOf(students, [lab]).every((one) => wasPublished(term, entry, one, kind)))
       .map(stampOf);
-  return lastStamps([...usual.map(stampOf), ...recorded]);
+  return lastStamps([...[...usual, ...grade].map(stampOf), ...recorded]);
+}
+
+/** The stamps that were announced, oldest first. Undefined if there is no record. */
+function recordedFor(
+  book: Book,
+  entry: OwnerEntry,
+  { students, isPersonal }: Audience,
+): string[] | undefined {
+  const others = isPersonal ? students.flatMap((one) => individualWork(book, one)) : [];
+  const lines = [...others, entry.work].flatMap((work) => {
+    const line = lastLine(book, { work }, ['news']);
+    return line && isUnread(book, work) ? { ...line, hash: '' } : (line ?? []);
+  });
+  return lines.length === 0
+    ? undefined
+    : lines.sort(byTime).flatMap(({ hash }) => (hash ? hash.split(' ') : []));
 }
 
 /** Earlier versions, and terms without `earlyVerdict`, publish without notifications. A page has the facts from before it. */
@@ -77,7 +111,7 @@ function wasPublished(term: Term, entry: OwnerEntry, one: StudentLabEntry, kind:
     login,
     work: { lab },
   } = one;
-  if (kind === 'hold' || kind === 'last-chance') return false;
+  if (kind === 'hold' || kind === 'branch' || kind === 'last-chance') return false;
   if (kind === 'verdict' && isVerdict(noticeOf(book, one))) return !untold(term, lab).includes(one);
 
   const times = [entry, one].flatMap((own) => lastLine(book, own, ['pages', 'notices'])?.at ?? []);
@@ -116,6 +150,10 @@ function lastLine(
   return seenIn(book)
     .of(work.lab, work.owner)
     .filter(({ what }) => kinds.includes(what))
-    .sort((a, b) => Date.parse(a.at ?? '') - Date.parse(b.at ?? ''))
+    .sort(byTime)
     .at(-1);
+}
+
+function byTime(a: Seen, b: Seen): number {
+  return Date.parse(a.at ?? '') - Date.parse(b.at ?? '');
 }

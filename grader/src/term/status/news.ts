@@ -1,25 +1,28 @@
 /**
  * What students are notified of. Each topic, such as the verdict in Lab 3, has a value, and is news when that value changes.
  *
- * All topics of a student go to the repository with her personal page. If she has none, her group's repository gets the topics that
- * are the same for all members. `heard.ts` records which values were announced.
+ * All topics of a student go to her home, the repository with her personal page. If she has joined none, her group's repository gets
+ * the topics that are the same for all members. `heard.ts` records which values were announced.
  */
 
 import { hashJson } from '../../course/checks-hash.ts';
 import { lastInstant } from '../../course/policy/lateness.ts';
 import { isBy } from '../../course/policy/submissions.ts';
-import { hasRepository } from '../gradebook/age/sources.ts';
-import type { Book, OwnerWork } from '../gradebook/book/book.ts';
+import type { Book } from '../gradebook/book/book.ts';
 import { releasedVerdict } from '../gradebook/scores/score.ts';
 import type { OwnerEntry, StudentEntry, StudentLabEntry } from '../gradebook/term.ts';
+import { hasJoined, homeOf } from './personal/home.ts';
+import { releasedGrade } from './personal/lab-grade-section.ts';
 import { hasOffer, offerOf, REMINDER_MS } from './personal/last-chance.ts';
-import { isFailing, isVerdict, noticeOf, ownHolds } from './personal/notices.ts';
-import { hasPlace, homeOf } from './published.ts';
+import { uncountedBranches } from './personal/late-work-text.ts';
+import { isFailing, isVerdict, noticeOf } from './personal/notices.ts';
+import { ownHolds } from './personal/own-holds.ts';
 
 export interface Topic {
+  /** `all` for the lab grade. */
   readonly lab: string;
   /** `release` is a group's first result, whatever the scores of its members. */
-  readonly kind: 'verdict' | 'score' | 'release' | 'deadline' | 'hold' | 'last-chance';
+  readonly kind: 'verdict' | 'score' | 'release' | 'deadline' | 'hold' | 'branch' | 'last-chance' | 'grade';
   /** A hash of facts that the page shows. */
   readonly value: string;
   /** When the last chance ends, in milliseconds. */
@@ -27,6 +30,9 @@ export interface Topic {
 }
 
 export interface Audience {
+  /** The owners of the repository. */
+  readonly members: readonly StudentEntry[];
+  /** Those of them who are mentioned. */
   readonly students: readonly StudentEntry[];
   readonly isPersonal: boolean;
   readonly topics: readonly Topic[];
@@ -34,13 +40,18 @@ export interface Audience {
 
 /** The students who are notified in an owner's repository. Undefined if there are none. */
 export function audienceOf(book: Book, entry: OwnerEntry): Audience | undefined {
-  const isFound = (work: OwnerWork | undefined): boolean =>
-    work !== undefined && hasRepository(book, work) && hasPlace(book, work);
-  if (!book.course.earlyVerdict || !isFound(entry.work)) return undefined;
-  const student = entry.members.find((one) => homeOf(book, one) === entry.work);
-  if (student) return { students: [student], isPersonal: true, topics: personalTopics(book, student) };
-  const students = entry.members.filter((one) => !isFound(homeOf(book, one)));
-  return students.length > 0 ? { students, isPersonal: false, topics: groupTopics(book, entry) } : undefined;
+  if (!book.course.earlyVerdict) return undefined;
+  const { members, work } = entry;
+  const readers = members.filter((one) => hasJoined(book, one, work));
+  const student = readers.find((one) => homeOf(book, one) === work);
+  if (student) {
+    const topics = [...personalTopics(book, student), gradeOf(book, student)];
+    return { members, students: [student], isPersonal: true, topics };
+  }
+  const students = readers.filter((one) => !hasJoined(book, one, homeOf(book, one)));
+  return students.length > 0
+    ? { members, students, isPersonal: false, topics: groupTopics(book, entry) }
+    : undefined;
 }
 
 function personalTopics(book: Book, student: StudentEntry): Topic[] {
@@ -52,6 +63,7 @@ function personalTopics(book: Book, student: StudentEntry): Topic[] {
       ...verdictOf(book, one, dueDates.deadline.local),
       ...scoreOf(book, one),
       ...holdOf(book, one),
+      ...branchOf(book, one),
       ...reminderOf(book, student, one),
     ];
   });
@@ -62,12 +74,14 @@ function groupTopics(book: Book, { work: { lab }, labs }: OwnerEntry): Topic[] {
   const deadline = usualDeadline(book, lab);
   const isReleased = labs.every(({ release }) => release !== undefined);
   const [first = [], ...others] = labs.map((one) => {
-    if (!isReleased) return [...verdictOf(book, one, deadline.value), ...holdOf(book, one)];
+    if (!isReleased)
+      return [...verdictOf(book, one, deadline.value), ...holdOf(book, one), ...branchOf(book, one)];
     if (one.blockers.length > 0) return [];
     return [
       topic(lab, 'release'),
       topic(lab, 'score', one.score.released?.points),
       ...verdictOf(book, one, deadline.value),
+      ...branchOf(book, one),
     ];
   });
   const shared = first.filter(({ value }) => others.every((own) => own.some((one) => one.value === value)));
@@ -94,7 +108,20 @@ function scoreOf({ course }: Book, { work: { lab }, score }: StudentLabEntry): T
   return [topic(lab, 'score', points, days, releasedVerdict(course, lab, score))];
 }
 
-/** Further commits on the same branch are no news. A hold after another submission is. */
+function gradeOf({ course }: Book, { labs }: StudentEntry): Topic {
+  const scores = new Map(labs.map(({ work, score }) => [work.lab, score.released]));
+  return topic('all', 'grade', releasedGrade(course, scores).grade?.toFixed2());
+}
+
+/** A branch is news while a merge is accepted. Further commits on it are not. */
+function branchOf(book: Book, one: StudentLabEntry): Topic[] {
+  const { lab, dueDates, resits } = one.assessment;
+  const names = uncountedBranches(book, one);
+  const isOpen = [dueDates.closes, ...resits.map(({ end }) => end)].some((end) => isBy(book.now, end));
+  return names.length > 0 && isOpen ? [topic(lab, 'branch', names)] : [];
+}
+
+/** A hold is news again after another submission. */
 function holdOf(book: Book, one: StudentLabEntry): Topic[] {
   const kinds = [...new Set(ownHolds(book, one).map(({ kind }) => kind))];
   return kinds.length === 0 ? [] : [topic(one.work.lab, 'hold', kinds, one.work.pushes.length)];

@@ -1,8 +1,13 @@
-/** Whether students' pages show the last release, and today's verdicts and costs. */
+/**
+ * Whether students' pages are up to date. For each lab and owner, `seen.jsonl` has two hashes of what was last published.
+ *
+ * `pages` identifies the releases. It doesn't cover the wording of a result, or each new version of the tool would push to all
+ * repositories. `notices` is a hash of text: the personal page, and what a lab's page says besides its result.
+ */
 
 import { hashJson } from '../../course/checks-hash.ts';
 import { editedRules } from '../gradebook/age/rules.ts';
-import { hasRepository, seenIn, sourcesOf } from '../gradebook/age/sources.ts';
+import { hasRepository, seenIn } from '../gradebook/age/sources.ts';
 import { answersTo, requestsOf } from '../gradebook/book/answers.ts';
 import type { Book, OwnerWork } from '../gradebook/book/book.ts';
 import { oncePerBook, oncePerLab } from '../gradebook/book/once-per-lab.ts';
@@ -10,37 +15,17 @@ import { isArchive } from '../gradebook/folder/folder-format.ts';
 import { forLogin } from '../gradebook/tables/releases.ts';
 import type { Seen } from '../gradebook/tables/seen.ts';
 import { recordSeen } from '../gradebook/tables/seen.ts';
-import { isUpload } from '../gradebook/tables/submissions.ts';
 import type { OwnerEntry, StudentEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 import { byLogin } from '../lookup.ts';
-import { hasPassedLabs, knownTo } from './personal/known.ts';
-import { hasOffer, offerOf, shownRepairs } from './personal/last-chance.ts';
-import { hasCosts, isAsReleased, isVerdict, noticeOf, ownHolds } from './personal/notices.ts';
+import { hasPlace, homeOf, isOnGitHub, repositoryName } from './personal/home.ts';
+import { knownTo } from './personal/known.ts';
+import { lateWorkText } from './personal/late-work-text.ts';
+import { isAsReleased, isVerdict, noticeOf } from './personal/notices.ts';
+import { scoresPage } from './personal/scores-page.ts';
+import { verdictText } from './personal/verdict-text.ts';
 
 const rulesOf = oncePerBook(({ course: { $schema: _, ...rules } }) => hashJson(rules));
 const adjustmentsOf = oncePerBook(({ adjustments }) => byLogin(adjustments));
-
-export function isOnGitHub(book: Book, lab: string): boolean {
-  return sourcesOf(book, lab).includes('github');
-}
-
-/** False for a lab on GitHub without a repository. */
-export function hasPlace(book: Book, work: OwnerWork): boolean {
-  if (!isOnGitHub(book, work.lab)) return true;
-  if (!hasRepository(book, work)) return work.pushes.some(isUpload);
-  const [search] = book.searchesOf(work.lab, work.owner);
-  return !search?.findings.some(({ kind }) => kind === 'missing-repository');
-}
-
-/** The work whose repository gets a student's personal page: her first individual lab that isn't known to lack one. */
-export function homeOf(book: Book, { student }: StudentEntry): OwnerWork | undefined {
-  const own = book.course.labs.flatMap(({ id, work }) =>
-    work === 'individual' ? book.workOf(student.login).filter(({ lab }) => lab === id) : [],
-  );
-  const isFound = (work: OwnerWork): boolean => hasRepository(book, work) && hasPlace(book, work);
-  const [first] = own;
-  return first && sourcesOf(book, first.lab).length > 0 ? (own.find(isFound) ?? first) : first;
-}
 
 /** Identifies the releases that the pages of an owner show. Undefined if there are none, or no place for them. */
 function pagesHash({ book }: Term, { work, members, labs: own }: OwnerEntry): string | undefined {
@@ -57,11 +42,7 @@ function pagesHash({ book }: Term, { work, members, labs: own }: OwnerEntry): st
       .flatMap((row) => ((row.lab ?? lab) === lab ? row.id : []))
       .sort(),
   ]);
-  const start = hashJson([
-    rulesOf(book),
-    book.searchesOf(work.lab, work.owner)[0]?.repository?.name,
-    released,
-  ]).slice(0, 12);
+  const start = hashJson([rulesOf(book), repositoryName(book, work), released]).slice(0, 12);
   // A release doesn't record the late days. While they are drafts, any page of this release will do.
   if (!shown.every(isAsReleased)) return start;
   return (
@@ -70,53 +51,42 @@ function pagesHash({ book }: Term, { work, members, labs: own }: OwnerEntry): st
   );
 }
 
-function noticeKey(book: Book, one: StudentLabEntry): unknown {
-  const notice = noticeOf(book, one);
-  const result = isVerdict(notice) ? one.work.resultOf(notice.submission)?.digest : undefined;
-  const holds = ownHolds(book, one).map(({ key }) => key);
-  return [one.login, notice?.state, notice?.submission?.first.commit, result, ...holds];
-}
-
-/** The start of `noticesHash`. */
+/** Identifies the early verdicts, to which staff agree before they are told. It is the start of `noticesHash`. */
 function verdictsHash(book: Book, { labs }: OwnerEntry): string {
-  const told = labs.filter((one) => isVerdict(noticeOf(book, one)));
-  return hashJson(told.map((one) => noticeKey(book, one))).slice(0, 8);
+  const verdicts = labs.flatMap((one) => {
+    const notice = noticeOf(book, one);
+    if (!isVerdict(notice)) return [];
+    const { state, submission } = notice;
+    return [[one.login, state, submission?.first.commit, one.work.resultOf(submission)?.digest]];
+  });
+  return hashJson(verdicts).slice(0, 8);
 }
 
-/** Identifies all else that the pages show: verdicts, deadlines and the facts behind the costs. */
 function noticesHash(book: Book, entry: OwnerEntry): string {
-  const { work, members } = entry;
-  const facts = members.map((member) => {
-    const home = homeOf(book, member);
-    const isPushed = isOnGitHub(book, work.lab);
-    const isPersonal = !isPushed || !home || home === work || !hasRepository(book, home);
-    const own = member.labs.filter((one) => one.work === work);
-    const { grade, record, lost } = knownTo(book, member);
-    const shared = [own.map((one) => noticeKey(book, one)), lost];
-    // Staff send files by hand, so other labs outdate one only while it has costs.
-    if (!isPersonal || !(isPushed || own.some((one) => noticeOf(book, one)))) return shared;
-    const labs = member.labs.map((one) => {
-      const { dueDates, resits, adjustment, exemption } = one.assessment;
-      const terms = [dueDates.deadline.local, adjustment.forgivenDays, exemption !== undefined];
-      const rows = hasCosts(noticeOf(book, one)) ? adjustment.rows : [];
-      const adjusted = rows
-        .map(({ id }) => id)
-        .filter((id) => record.adjustments.some((row) => row.id === id));
-      // Time alone outdates only pages that the tool delivers itself.
-      const offers = isPushed && hasOffer(book, member, one) ? [offerOf(book, member, one.work.lab)] : [];
-      return [
-        noticeKey(book, one),
-        terms,
-        adjusted.sort(),
-        resits.map(({ row }) => row.value),
-        one.score.released,
-        ...offers.map((offer) => shownRepairs(book, offer).length),
-      ];
-    });
-    return [shared, labs, hasPassedLabs(book, member), grade.labs.map(({ ledger }) => ledger.days)];
+  const { work, members, labs } = entry;
+  const texts = members.map((member) => {
+    const known = knownTo(book, member);
+    const one = member.labs.find((own) => own.work === work);
+    const notice = one && noticeOf(book, one);
+    // Staff send files by hand, so the file of a lab that is done isn't written again for other labs.
+    const hasPersonalPage = isOnGitHub(book, work.lab)
+      ? bringsPersonalPage(book, member, work)
+      : notice !== undefined;
+    return [
+      notice && verdictText(book, one, notice, known),
+      known.lost,
+      homeOf(book, member)?.lab,
+      hasPersonalPage && scoresPage(book, member, { isPublished: true }),
+    ];
   });
-  const repository = book.searchesOf(work.lab, work.owner)[0]?.repository?.name;
-  return verdictsHash(book, entry) + hashJson([rulesOf(book), repository, facts]).slice(0, 8);
+  const hash = hashJson([rulesOf(book), repositoryName(book, work), lateWorkText(book, labs), texts]);
+  return verdictsHash(book, entry) + hash.slice(0, 8);
+}
+
+/** Without a repository for her page, it is written to a file whenever one of her labs is published. */
+function bringsPersonalPage(book: Book, student: StudentEntry, work: OwnerWork): boolean {
+  const home = homeOf(book, student);
+  return home === undefined || home === work || !hasRepository(book, home);
 }
 
 function isRecorded(book: Book, { lab, owner }: OwnerWork, what: Seen['what'], start = ''): boolean {

@@ -21,7 +21,7 @@ import { recordSeen } from '../../../term/gradebook/tables/seen.ts';
 import type { OwnerEntry, Term } from '../../../term/gradebook/term.ts';
 import { once } from '../../../term/lookup.ts';
 import { startRecords } from '../../../term/status/heard.ts';
-import { homeOf, isOnGitHub } from '../../../term/status/published.ts';
+import { homeOf, isOnGitHub } from '../../../term/status/personal/home.ts';
 import type { Withdrawal } from '../../../term/status/roster-gaps.ts';
 import type { Step } from '../../../term/status/step.ts';
 import { labsIn } from '../../../term/status/step.ts';

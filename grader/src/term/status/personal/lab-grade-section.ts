@@ -1,5 +1,5 @@
 import type { Course } from '../../../course/policy/course.ts';
-import { gradeLabs, isPractice, type Work } from '../../../course/policy/grades/lab-grade.ts';
+import { gradeLabs, isPractice, type LabGrade, type Work } from '../../../course/policy/grades/lab-grade.ts';
 import { extraDayName } from '../../../course/policy/grades/late-text.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { markText, passMarkOf } from '../../../course/policy/pass-mark.ts';
@@ -8,10 +8,19 @@ import { counted } from '../../../plain-text.ts';
 import { pointsOf } from '../../gradebook/scores/score.ts';
 import type { ReleasedScore } from '../../gradebook/tables/releases.ts';
 
+export function releasedGrade(
+  course: Course,
+  scores: ReadonlyMap<string, ReleasedScore | undefined>,
+): LabGrade {
+  return gradeLabs(
+    course,
+    new Map(course.labs.map(({ id }) => [id, releasedAsWork(course, scores.get(id))])),
+  );
+}
+
 /** The lines of Markdown that derive a student's lab grade from the released scores, by lab. */
 export function labGradeSection(course: Course, scores: ReadonlyMap<string, ReleasedScore>): string[] {
-  const work = new Map(course.labs.map(({ id }) => [id, releasedAsWork(course, scores.get(id))]));
-  const { labs, mean, extraDays, slipCost, grade } = gradeLabs(course, work);
+  const { labs, mean, extraDays, slipCost, grade } = releasedGrade(course, scores);
   const day = extraDayName(course);
   const cost = slipCost.equals(Rational.ZERO)
     ? undefined

@@ -14,7 +14,8 @@ import type { Book } from '../../gradebook/book/book.ts';
 import { oncePerLab } from '../../gradebook/book/once-per-lab.ts';
 import type { StudentEntry, StudentLabEntry } from '../../gradebook/term.ts';
 import { knownTo } from './known.ts';
-import { hasCosts, isFailing, isRequired, noticeOf, ownHolds } from './notices.ts';
+import { isFailing, isRequired, noticeOf } from './notices.ts';
+import { ownHolds } from './own-holds.ts';
 
 /** The repairs of one lab, past ones included, and the other failed labs whose late days they allow for. */
 interface Offer {
@@ -42,7 +43,7 @@ export function offerOf(book: Book, student: StudentEntry, lab: string): Offer {
 /** Whether her page offers a repair. If late days fail the labs, more points in her last released lab may outweigh another day. */
 export function hasOffer(book: Book, student: StudentEntry, one: StudentLabEntry): boolean {
   const notice = noticeOf(book, one);
-  if (notice) return hasCosts(notice) || ownHolds(book, one).length > 0;
+  if (notice) return notice.state === 'open' || isFailing(notice) || ownHolds(book, one).length > 0;
   const latest = student.labs.findLast(({ score }) => score.released?.points !== undefined);
   return one === latest && knownTo(book, student).lost === 'yes';
 }

@@ -1,5 +1,5 @@
 /**
- * A student's personal page.
+ * A student's personal page. It is published whenever its text changes, so it must not name today's date.
  *
  * `standing-section.ts` writes its top, with sentences from `verdict-text.ts` and costs from `repair-section.ts`.
  * `released-lab.ts` says what has been released, and `lab-grade-section.ts` explains the lab grade. What a whole group may

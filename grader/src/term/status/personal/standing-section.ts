@@ -15,6 +15,7 @@ import type { Book } from '../../gradebook/book/book.ts';
 import type { StudentEntry, StudentLabEntry } from '../../gradebook/term.ts';
 import { hasPassedLabs, type Known, knownTo } from './known.ts';
 import { hasOffer } from './last-chance.ts';
+import { lateWorkText } from './late-work-text.ts';
 import { isVerdict, noticeOf } from './notices.ts';
 import { repairSection } from './repair-section.ts';
 import { pointsText } from './repair-table.ts';
@@ -59,6 +60,7 @@ function labBlocks(book: Book, student: StudentEntry, one: StudentLabEntry): str
   if (notice?.state === 'open')
     blocks.push(`Your deadline is ${plainTime(resits.at(-1)?.until ?? dueDates.deadline.local)}.`);
   if (isVerdict(notice)) blocks.push(...latenessText(known.grade, lab));
+  blocks.push(...lateWorkText(book, [one]));
   if (hasOffer(book, student, one)) blocks.push(...repairSection(book, student, one));
   return blocks;
 }

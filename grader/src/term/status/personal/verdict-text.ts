@@ -15,7 +15,8 @@ import { hasRepository } from '../../gradebook/age/sources.ts';
 import type { Book } from '../../gradebook/book/book.ts';
 import type { StudentLabEntry } from '../../gradebook/term.ts';
 import type { Known } from './known.ts';
-import { type Notice, ownHolds } from './notices.ts';
+import type { Notice } from './notices.ts';
+import { ownHolds } from './own-holds.ts';
 import { shortTime } from './repair-table.ts';
 
 const VERBS = {

@@ -27,7 +27,10 @@ function factsOf({ play, term }: Assistant, who: Login): string[] {
 function headlinesOf(play: Play, who: Login): string {
   const pages = [personalPage(play, who), ...play.term.labs.map((lab) => labPage(play, who, lab))];
   const resits = play.recorded.filter((one) => one.kind === 'resit' && one.who === who);
-  return resits.length + String(pages.join('\n').match(/^(\*\*.*?\*\*|[|-] Lab \d.*|Due .*)/gm));
+  return (
+    resits.length +
+    String(pages.join('\n').match(/^(\*\*.*?\*\*|[|-] Lab \d.*|Due .*|## Lab grade.*|The work for .*)/gm))
+  );
 }
 
 function canNotify(play: Play, who: Login): boolean {
@@ -37,13 +40,14 @@ function canNotify(play: Play, who: Login): boolean {
 
 /** Returns the check for each morning of one term. */
 export function hearsOfNews(reach: Reach): (assistant: Assistant) => void {
-  const known = new Map<Login, { at: number; facts: string[]; headlines: string }>();
+  const known = new Map<Login, { at: number; facts: string[]; headlines: string; grade?: string }>();
   return (assistant) => {
     const { play, taken } = assistant;
     for (const who of STUDENTS.filter((one) => canNotify(play, one))) {
       const old = known.get(who);
       const [facts, headlines] = [factsOf(assistant, who), headlinesOf(play, who)];
-      known.set(who, { at: Date.now(), facts, headlines });
+      const grade = /^## Lab grade.*: (.*)/m.exec(personalPage(play, who))?.[1];
+      known.set(who, { at: Date.now(), facts, headlines, grade });
       if (old === undefined) continue;
       const mentions = mentionsOf(play, who, old.at).map(({ text }) => text);
       const news = facts
@@ -56,6 +60,18 @@ export function hearsOfNews(reach: Reach): (assistant: Assistant) => void {
           mentions.filter((text) => !REMINDER.test(text)),
           `what ${who} hears without news`,
         ).toEqual([]);
+      for (const [, lab, passes] of news
+        .map((one) => one.split(' '))
+        .filter(([kind]) => kind === 'verdict')) {
+        const line = mentions
+          .join('\n')
+          .split('\n')
+          .findLast((one) => one.startsWith(`- Lab ${lab.slice(3)}:`));
+        if (passes === 'false') expect(line, `what ${who} hears of failing ${lab}`).toContain('Please act');
+        else expect(line ?? '', `what ${who} hears of passing ${lab}`).not.toContain('needs a repair');
+      }
+      if (grade !== undefined && old.grade !== undefined && grade !== old.grade)
+        expect(mentions.join(), `what ${who} hears of the lab grade ${grade}`).toContain('lab grade');
       for (const one of news) reach(`heard of a ${one.split(' ')[0]}`);
     }
   };
@@ -86,7 +102,7 @@ export function checkPosts({ play: { world } }: Assistant): void {
       expect(text, place).toMatch(/https:\/\/github\.example\/course\/\S+\.md/);
       expect(text, place).not.toMatch(/\d points|passes|passed|(n't|not) pass|fail/);
       if (repository.readers.size > 1)
-        expect(text, place).not.toMatch(/extension|slip|late day|last chance/i);
+        expect(text, place).not.toMatch(/extension|slip|late day|last chance|costs/i);
     }
   }
 }

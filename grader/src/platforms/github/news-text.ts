@@ -1,0 +1,104 @@
+/**
+ * A mention has one line for each lab: what is new, and whether to act. It never has a score.
+ *
+ * Dates and late days are personal. So a group reads none, and gets advice only if it is the same for all members.
+ */
+
+import { localTime } from '../../course/policy/dates.ts';
+import { labName } from '../../course/policy/lab-id.ts';
+import { isBy } from '../../course/policy/submissions.ts';
+import { costsPoints } from '../../course/policy/what-if/repairs.ts';
+import type { Book } from '../../term/gradebook/book/book.ts';
+import { releasedVerdict } from '../../term/gradebook/scores/score.ts';
+import { labsOf, type StudentEntry, type StudentLabEntry } from '../../term/gradebook/term.ts';
+import { groupBy } from '../../term/lookup.ts';
+import type { Audience, Topic } from '../../term/status/news.ts';
+import { formatMoment } from '../../term/status/next-step.ts';
+import { knownTo } from '../../term/status/personal/known.ts';
+import { offerOf } from '../../term/status/personal/last-chance.ts';
+import { isFailing, isRequired, noticeOf } from '../../term/status/personal/notices.ts';
+import { ownHolds } from '../../term/status/personal/own-holds.ts';
+
+const NEWS: Readonly<Record<Topic['kind'], string>> = {
+  verdict: 'you have a new verdict',
+  score: 'you have a new score',
+  release: 'you have a new score',
+  deadline: 'your deadline has changed',
+  hold: "your work isn't graded yet",
+  branch: "a branch has work that doesn't count",
+  'last-chance': 'your last chance to push ends',
+  grade: 'Your lab grade has changed',
+};
+
+const ADVICE = {
+  fix: '**Please act: fix the problem that your page names.**',
+  submit: '**Please act: no submission counts yet.**',
+  repair: '**Please act: your work needs a repair.**',
+  approve: '**Please act: it still needs an approval or an oral exam.**',
+  talk: '**Please act: read your page, and talk to us.**',
+  nothing: 'No repair is needed.',
+} as const;
+type Action = keyof typeof ADVICE;
+
+/** The items of a list in Markdown. */
+export function newsLines(book: Book, { members, isPersonal, topics }: Audience): string[] {
+  const [student] = isPersonal ? members : [];
+  const ofLabs = groupBy(
+    topics.filter(({ kind }) => kind !== 'grade'),
+    ({ lab }) => lab,
+  );
+  const lines = [...ofLabs].map(([lab, own]) => {
+    const [action, ...others] = new Set(labsOf(members, [lab]).map((one) => actionIn(book, one)));
+    const news = `${labName(lab)}: ${whatIsNew(book, own)}.`;
+    if (action === undefined || others.length > 0) return news;
+    return `${news} ${student ? personalAdvice(book, student, lab, action) : ADVICE[action]}`;
+  });
+  if (topics.some(({ kind }) => kind === 'grade')) lines.push(`${NEWS.grade}.`);
+  return lines.map((line) => `- ${line}`);
+}
+
+function whatIsNew({ course }: Book, topics: readonly Topic[]): string {
+  const hasScore = topics.some(({ kind }) => kind === 'score');
+  return topics
+    .filter(({ kind }) => !(hasScore && (kind === 'verdict' || kind === 'release')))
+    .map(
+      ({ kind, until }) =>
+        NEWS[kind] + (until === undefined ? '' : ` on ${formatMoment(until, course.timeZone)}`),
+    )
+    .join(', and ');
+}
+
+/** It follows from what her page says. Undefined while that has no result. */
+function actionIn(book: Book, one: StudentLabEntry): Action | undefined {
+  if (!isRequired(book, one)) return undefined;
+  if (ownHolds(book, one).length > 0) return 'fix';
+  const notice = noticeOf(book, one);
+  if (isFailing(notice)) return notice?.submission ? 'repair' : 'submit';
+  switch (notice?.state ?? releasedVerdict(book.course, one.work.lab, one.score)) {
+    case 'passes':
+    case 'passed':
+      return 'nothing';
+    case 'enough':
+    case 'waiting':
+      return 'approve';
+    case 'not-approved':
+    case 'oral-not-passed':
+      return 'talk';
+    default:
+      return undefined;
+  }
+}
+
+/** Adds her last free day to the advice to push. If only staff can still help her, it says that instead. */
+function personalAdvice(book: Book, student: StudentEntry, lab: string, action: Action): string {
+  if (action === 'nothing' || action === 'approve' || action === 'talk')
+    return knownTo(book, student).lost === 'no' ? ADVICE[action] : ADVICE.talk;
+  const { timeZone } = book.course;
+  const repairs = offerOf(book, student, lab).repairs.filter(({ by }) => isBy(book.now, by));
+  const last = repairs.at(-1);
+  if (last === undefined) return action === 'fix' ? ADVICE.fix : ADVICE.talk;
+  const lastFree = repairs.some(costsPoints) ? repairs[repairs.findIndex(costsPoints) - 1] : last;
+  return lastFree
+    ? `${ADVICE[action]} A push by ${localTime(lastFree.by, timeZone)} costs no points.`
+    : `${ADVICE[action]} New code now costs points, and you have until ${localTime(last.by, timeZone)}.`;
+}
