@@ -215,11 +215,10 @@ describe('an edit of the rules during the term', () => {
     });
 
     it('asks for no score or mark if something else keeps a grade open', () => {
-      for (const folder of [
-        ended({ passAbove: 55, letters: { A: 56, F: 0 } }),
-        ended({}, { 'seen.jsonl': SEEN.replaceAll('05-01', '03-01') }),
-      ])
-        expect(factsOf(termOf(read(folder))).students[0].lacks).toBe('other');
+      const lacks = (folder) => factsOf(termOf(read(folder))).students[0].lacks;
+      expect(lacks(ended({ letters: { A: 61, F: 0 } }))).toBe('other');
+      const ungraded = `lab,owner,repository,commit,submittedAt,timeSource,sequence\nlab3,ada,r,${'b'.repeat(40)},2020-02-23T10:00:00Z,push,2\n`;
+      expect(lacks(ended({}, { 'submissions.csv': ungraded }))).toBe('other');
     });
   });
 });

@@ -3,9 +3,8 @@ import { join } from 'node:path';
 import { requireTable } from '../../files/csv.ts';
 import type { Book, OwnerWork } from '../../term/gradebook/book/book.ts';
 import { readRoster, type Student } from '../../term/gradebook/tables/roster.ts';
-import { groupName } from '../../term/gradebook/tables/roster-groups.ts';
 import type { Recipient, Unassigned } from '../../term/gradebook/tables/uploads.ts';
-import { sameName } from '../../term/names.ts';
+import { groupName, ownerName, sameName } from '../../term/names.ts';
 import type { Upload } from './layout.ts';
 import type { SheetRow } from './sheet.ts';
 
@@ -145,7 +144,7 @@ export class Authors {
   unusedRows(): SheetRow[] {
     const { enrollment, isOwner } = this.#book;
     return this.#sheet.filter(
-      ({ owner }) => owner !== '' && !enrollment.byLogin.has(owner) && !isOwner(this.#lab, owner),
+      ({ owner }) => owner !== '' && !enrollment.byLogin.has(owner) && !isOwner(this.#lab, ownerName(owner)),
     );
   }
 
@@ -208,13 +207,13 @@ export class Authors {
 
   #membersOf(group: string): Student[] {
     const wanted = letters(group);
-    const inRoster = [...new Set(this.#book.roster.groups.values())]
+    const withTitle = [...new Set(this.#book.roster.groups.values()), ...this.#book.groupTitles]
       .filter((title) => letters(title) === wanted)
       .map(groupName);
     const logins = this.#work
       .filter(
         ({ owner, members }) =>
-          owner !== members[0] && (letters(owner) === wanted || inRoster.includes(owner)),
+          owner !== members[0] && (letters(owner) === wanted || withTitle.includes(owner)),
       )
       .flatMap(({ members }) => members);
     return [...this.#students.keys()].filter(({ login }) => logins.includes(login));
@@ -232,7 +231,9 @@ export class Authors {
   #rowsOf({ owner, members }: OwnerWork, uploaders: readonly string[], mayBeShared: boolean): SheetRow[] {
     const names = [owner, ...(mayBeShared ? members : uploaders)];
     return this.#sheet.filter((row) =>
-      names.some((name) => sameName(name, this.#book.enrollment.byLogin.get(row.owner)?.login ?? row.owner)),
+      names.some((name) =>
+        sameName(name, this.#book.enrollment.byLogin.get(row.owner)?.login ?? ownerName(row.owner)),
+      ),
     );
   }
 }

@@ -17,11 +17,12 @@ import { findStudent, openBook } from '../gradebook/book/book.ts';
 import { rowsThatCount } from '../gradebook/book/pending.ts';
 import { privateFolderAt } from '../gradebook/folder/location.ts';
 import { loadResult, readResultFile, withoutTraces } from '../gradebook/results/result-file.ts';
+import { isGroupLab } from '../gradebook/tables/owners.ts';
 import { parseLabId } from '../gradebook/tables/rows.ts';
 import { drawSeeds, type LabSeeds, readSecrets } from '../gradebook/tables/seeds.ts';
 import { folderName, type SubmissionRow } from '../gradebook/tables/submissions.ts';
 import { groupBy } from '../lookup.ts';
-import { sameName } from '../names.ts';
+import { isCalled, NameMap, ownerName } from '../names.ts';
 import { oncePerCommit, readRow, readRows, resultKey, resultPathOf, shardOf } from './batch-rows.ts';
 import { type Batch, rowsToSearch, searchRows } from './batch-search.ts';
 import { Cache, whyGradeAgain } from './cache.ts';
@@ -98,7 +99,7 @@ async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchO
   const cache = new Cache(out);
   const pseudonymOf = options.pseudonyms ? store.change(() => pseudonyms(folder, all, out)) : undefined;
   const nameOf = ({ owner }: SubmissionRow) => pseudonymOf?.(owner) ?? owner;
-  const progress = new BatchProgress(rows.length, options.pseudonyms, nameOf, readGroups(folder));
+  const progress = new BatchProgress(rows.length, options.pseudonyms, nameOf, readGroups(folder, course));
   // Checks with sockets mostly wait, so one more keeps all cores busy.
   const jobs = options.jobs ?? availableParallelism() + 1;
   const labOf = (row: SubmissionRow): Lab => labs.get(row.lab) as Lab;
@@ -146,7 +147,7 @@ async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchO
 function isWorkOf(folder: string, course: Course, name: string): (row: SubmissionRow) => boolean {
   if (!hasDates(course)) throw new UsageError('--student requires a course with deadlines.');
   const book = openBook(folder, course, { withChoices: false });
-  const groups = book.work.filter(({ owner }) => sameName(owner, name));
+  const groups = book.work.filter(({ owner }) => isCalled(owner, name));
   const isStudent = groups.length === 0 || book.enrollment.byLogin.has(name);
   const work = isStudent ? book.workOf(findStudent(book, name).login) : groups;
   const sources = new Set(
@@ -276,16 +277,22 @@ function updateTime(store: ResultStore, old: Result, { submittedAt, timeSource }
   });
 }
 
-/** Returns a function that finds the group of a student in a lab. Throws `UsageError` if groups.csv can't be read. */
-function readGroups(folder: string): (row: SubmissionRow) => string {
+/**
+ * Returns a function that finds the group of a student in a lab. Throws `UsageError` if groups.csv can't be read. Grading needs no
+ * roster, so Canvas's rows aren't matched with it here.
+ */
+function readGroups(folder: string, course: Course): (row: SubmissionRow) => string {
   const { rows } = requireTable(join(folder, 'groups.csv'));
-  const groups = new Map(
-    rows.map((row) => [
-      `${parseLabId(row.cell('lab'))} ${row.cell('login').toLowerCase()}`,
-      row.cell('group').toLowerCase(),
-    ]),
+  const groups = new NameMap(
+    rows.map(({ cell }) => [`${parseLabId(cell('lab'))} ${cell('login')}`, ownerName(cell('group'))]),
   );
-  return ({ lab, owner }) => groups.get(`${lab} ${owner.toLowerCase()}`) ?? owner.toLowerCase();
+  // Rows for all labs have an empty lab.
+  return ({ lab, owner }) =>
+    (
+      groups.get(`${lab} ${owner}`) ||
+      (isGroupLab(course, lab) && groups.get(` ${owner}`)) ||
+      owner
+    ).toLowerCase();
 }
 
 /** Shards run on different machines, which would draw different seeds. So the seeds must already exist. */

@@ -9,7 +9,7 @@ import { addRows } from '../../../files/csv.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { parseLocalTime } from '../../../files/times.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { sameName } from '../../names.ts';
+import { isCalled, sameName } from '../../names.ts';
 import { formatBasis, NO_RESULT, resultName } from '../book/basis.ts';
 import { type Book, findStudent, type OwnerWork, openBook, requireWholeGroup } from '../book/book.ts';
 import { studentLab } from '../scores/student-lab.ts';
@@ -110,7 +110,7 @@ export function memberName({ owner, members }: Pick<OwnerWork, 'owner' | 'member
 export function membersOf(book: Book, name: string, lab: string | undefined): readonly string[] {
   if (name.startsWith('@')) return [findStudent(book, name.slice(1)).login];
   requireWholeGroup(book, name);
-  const isNamed = ({ owner }: Book['work'][number]) => sameName(owner, name);
+  const isNamed = ({ owner }: Book['work'][number]) => isCalled(owner, name);
   const group = book.work.find((one) => isNamed(one) && one.lab === lab);
   if (group !== undefined) return group.members;
   if (lab === undefined && book.work.some((one) => isNamed(one) && one.members.length > 1))

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { addRows } from '../../../files/csv.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { sameName } from '../../names.ts';
+import { isCalled } from '../../names.ts';
 import type { Finding } from '../attention/finding.ts';
 import { findingsOf } from '../attention/rules.ts';
 import type { Book } from '../book/book.ts';
@@ -45,9 +45,9 @@ export function dismissalsFor(
   given: Omit<Confirmation, 'login' | 'anomaly'>,
 ): Confirmation[] {
   const isPair = ({ owners = [] }: Finding): boolean =>
-    owners.length === pair.length && owners.every((owner) => pair.some((name) => sameName(name, owner)));
+    owners.length === pair.length && owners.every((owner) => pair.some((name) => isCalled(owner, name)));
   const logins = book.work.flatMap(({ lab, owner, members }) =>
-    lab === given.lab && pair.some((name) => sameName(name, owner)) ? members : [],
+    lab === given.lab && pair.some((name) => isCalled(owner, name)) ? members : [],
   );
   const rowsIn = (from: Book): Confirmation[] =>
     confirmationsFor(logins, given, (login) =>

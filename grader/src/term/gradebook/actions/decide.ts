@@ -1,7 +1,7 @@
 import { inForce, isFinalAbsence } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { sameName } from '../../names.ts';
+import { isCalled } from '../../names.ts';
 import {
   answersTo,
   NO_REQUEST,
@@ -100,7 +100,7 @@ export function decide(
         `${name} has no open regrade request #${request} in ${change.lab} (open: ${list(open) || 'none'}). Run \`npm run collect\` to fetch new requests.`,
       );
     if (work === undefined) return record();
-    const isForAll = sameName(name, work.owner) || work.members.every((login) => login === work.owner);
+    const isForAll = isCalled(work.owner, name) || work.members.every((login) => login === work.owner);
     if (named !== undefined)
       return record(
         subjectFor(book, named) + (isForAll ? '' : PERSONAL),

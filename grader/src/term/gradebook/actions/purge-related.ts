@@ -5,6 +5,7 @@ import { LAB_ID } from '../../../course/policy/lab-id.ts';
 import type { Row } from '../../../files/csv.ts';
 import { formatJson } from '../../../files/json.ts';
 import { byOwner, groupBy } from '../../lookup.ts';
+import { ownerName } from '../../names.ts';
 import { readCollected } from '../tables/collected.ts';
 import { DECIDED_TABLES, decisionOf, readDecidedTable } from '../tables/decided.ts';
 import { formatLog, readLog } from '../tables/decision-log.ts';
@@ -85,7 +86,7 @@ export function withoutUploads(
 /** Deletes what `collect` noted about owners who lose all their submissions of a lab. */
 export function withoutSearches(folder: string, deleted: readonly Row[], all: readonly Row[]): RewrittenFile {
   const indexOf = (rows: readonly Row[]) =>
-    byOwner(rows.map((row) => ({ lab: parseLabId(row.cell('lab')), owner: row.cell('owner') })));
+    byOwner(rows.map((row) => ({ lab: parseLabId(row.cell('lab')), owner: ownerName(row.cell('owner')) })));
   const [deletedOf, allOf] = [indexOf(deleted), indexOf(all)];
   const { accounts, searches, access } = readCollected(folder);
   const kept = searches.filter(

@@ -5,7 +5,7 @@ import { passMarkOf } from '../../../course/policy/pass-mark.ts';
 import { now } from '../../../files/times.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { byLogin, byOwner, once } from '../../lookup.ts';
-import { sameName } from '../../names.ts';
+import { isCalled, sameName } from '../../names.ts';
 import { validated } from '../folder/folder-errors.ts';
 import { type Graded, type ListResults, listResults, type ResultFolder } from '../results/results.ts';
 import type { Search } from '../tables/collected.ts';
@@ -167,7 +167,7 @@ export function findStudent(book: Book, login: string): Student {
 /** Throws `UsageError` if a group lacks a member only because their new login is not linked to the old one yet. */
 export function requireWholeGroup({ formerRows, enrollment, collected, students }: Book, name: string): void {
   for (const { login, group, source } of formerRows) {
-    if (group !== name.toLowerCase() || enrollment.left.has(login)) continue;
+    if (group === undefined || !isCalled(group, name) || enrollment.left.has(login)) continue;
     const { studentId, email } = collected.accounts.find((one) => one.login === login) ?? {};
     const same = students.find(
       (one) => (studentId && one.studentId === studentId) || (email && one.email === email),

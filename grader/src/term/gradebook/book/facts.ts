@@ -4,10 +4,11 @@ import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { type Table, tableFiles, type ValidationErrors } from '../../../files/csv.ts';
 import { byOwner, once } from '../../lookup.ts';
-import { sameName } from '../../names.ts';
+import { ownerName, sameName } from '../../names.ts';
 import { PrivateFolderError, requireValid } from '../folder/folder-errors.ts';
 import type { ListResults, ResultFolder } from '../results/results.ts';
 import { readAdjustments } from '../tables/adjustment-rows.ts';
+import { fromCanvas, isCanvasExport } from '../tables/canvas-groups.ts';
 import { type Collected, readCollected, type Search } from '../tables/collected.ts';
 import type { DecidedRow } from '../tables/decided.ts';
 import { DECIDED_TABLES, readDecidedTable } from '../tables/decided.ts';
@@ -19,8 +20,9 @@ import {
   readConfirmations,
 } from '../tables/decisions.ts';
 import { type Enrollment, loginIn, readEnrollment } from '../tables/enrollment.ts';
+import { readGroups } from '../tables/groups.ts';
 import { type Marks, readMarks } from '../tables/marks.ts';
-import { type Owner, ownersOf, readGroups, unknownOwner } from '../tables/owners.ts';
+import { type Owner, ownersOf, unknownOwner } from '../tables/owners.ts';
 import { type Release, readReleases } from '../tables/releases.ts';
 import { currentName, withCurrentLogins } from '../tables/renames.ts';
 import { type Roster, readRoster } from '../tables/roster.ts';
@@ -44,6 +46,8 @@ export interface Facts {
   readonly course: DatedCourse;
   readonly roster: Roster;
   readonly groups: readonly Owner[];
+  /** As `groups.csv` writes them. Platforms name uploads after these. */
+  readonly groupTitles: readonly string[];
   readonly extensions: ReturnType<typeof readExtensions>;
   readonly exemptions: ReturnType<typeof readExemptions>;
   readonly adjustments: readonly Adjustment[];
@@ -113,24 +117,23 @@ export function openFacts(
   const readRows = <T>(file: string, parse: Parse<T>, found: ValidationErrors = errors): T =>
     parse(tableOf(file, found), known, found);
   const formerRows: Facts['formerRows'][number][] = [];
+  const withoutFormer = (table: Table): Table => {
+    for (const row of table.rows.filter((one) => isFormer(loginIn(one)))) {
+      const group = ownerName(row.cell('group')).toLowerCase();
+      formerRows.push({ login: loginIn(row), source: row.source, group });
+    }
+    return { ...table, rows: table.rows.filter((row) => !isFormer(loginIn(row))) };
+  };
   const readStudentRows = <T>(file: string, parse: Parse<T>, found: ValidationErrors = errors): T =>
-    readRows(
-      file,
-      (table, ...rest) => {
-        for (const row of table.rows.filter((one) => isFormer(loginIn(one)))) {
-          formerRows.push({
-            login: loginIn(row),
-            source: row.source,
-            group: row.cell('group').toLowerCase(),
-          });
-        }
-        return parse({ ...table, rows: table.rows.filter((row) => !isFormer(loginIn(row))) }, ...rest);
-      },
-      found,
-    );
+    parse(withoutFormer(tableOf(file, found)), known, found);
 
   requireValid(folder, errors);
-  const listed = readStudentRows('groups.csv', readGroups);
+  const written = tableOf('groups.csv', errors);
+  const groupTable = isCanvasExport(written)
+    ? fromCanvas(written, { roster, enrollment, accounts: collected.accounts }, errors)
+    : written;
+  tables.set(written.workbook ?? 'groups.csv', groupTable);
+  const { groups: listed, titles: groupTitles } = readGroups(withoutFormer(groupTable), known, errors);
   const inRoster = rosterGroups(course, roster, listed, () => tableOf('submissions.csv', []));
   const groups = listed.concat(
     inRoster.groups.flatMap((group) => {
@@ -174,6 +177,7 @@ export function openFacts(
     course,
     roster: { ...roster, students },
     groups,
+    groupTitles,
     extensions: readStudentRows('extensions.csv', readExtensions),
     exemptions: readStudentRows('exemptions.csv', readExemptions),
     adjustments: readStudentRows('adjustments.csv', readAdjustments),

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { requireTable } from '../../../files/csv.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { OWNER, sameName } from '../../names.ts';
+import { OWNER, ownerName, sameName } from '../../names.ts';
 import { type Book, findStudent } from '../book/book.ts';
 import { misnamedFiles, usableAs } from '../folder/misnamed-files.ts';
 import { type Action, required } from './action.ts';
@@ -15,7 +15,7 @@ export const RENAME: Action = {
   label: 'Rename',
   command: ['enter', 'rename'],
   apply: ({ folder, enrollment, work }, step) => {
-    const [old, next] = [required(step, 'old'), required(step, 'new')];
+    const [old, next] = [ownerName(required(step, 'old')), ownerName(required(step, 'new'))];
     if (enrollment.renames.get(old)?.to === next.toLowerCase()) return [];
     if (!enrollment.byLogin.has(next) && !work.some(({ owner }) => sameName(owner, next)))
       throw new UsageError(`"${next}" is not in roster.csv or groups.csv. Enter the new name there first.`);

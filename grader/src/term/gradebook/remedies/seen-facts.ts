@@ -4,7 +4,7 @@ import type { AdjustmentKind } from '../../../course/policy/adjustments.ts';
 import { notRevoked } from '../../../course/policy/adjustments.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { sameName } from '../../names.ts';
+import { isCalled, sameName } from '../../names.ts';
 import { subjectOf } from '../book/answers.ts';
 import { resultName } from '../book/basis.ts';
 import type { OwnerWork } from '../book/work.ts';
@@ -44,7 +44,7 @@ export function basisFor(work: OwnerWork, logins: readonly string[], matter: Mat
 /** For a step that names the owner of `work`, or one member. */
 export function basisOfStep(work: OwnerWork, step: Step): string | undefined {
   const isNamed = (login: string): boolean =>
-    [work.owner, login, `@${login}`].some((name) => sameName(name, step.name));
+    isCalled(work.owner, step.name) || [login, `@${login}`].some((name) => sameName(name, step.name));
   return basisFor(work, work.members.filter(isNamed), step);
 }
 

@@ -1,8 +1,8 @@
 import type { Table, ValidationErrors } from '../../../files/csv.ts';
-import { NameMap, OWNER } from '../../names.ts';
+import { NameMap } from '../../names.ts';
 import type { Account } from './collected.ts';
 import type { Release } from './releases.ts';
-import { hasColumns } from './rows.ts';
+import { hasColumns, parseOwner } from './rows.ts';
 
 /** The next name of a student or group, by the earlier one. All are in lowercase. */
 export type Renames = NameMap<{ readonly to: string; readonly source?: string }>;
@@ -11,11 +11,13 @@ export function readRenames(table: Table, errors: ValidationErrors): Renames {
   const renames = new NameMap<{ to: string; source: string }>();
   if (!hasColumns(table, ['old', 'new'], errors)) return renames;
   for (const row of table.rows) {
-    const [from, to] = [row.cell('old').toLowerCase(), row.cell('new').toLowerCase()];
-    const invalid = [from, to].find((name) => !OWNER.test(name));
+    const [from, to] = [
+      parseOwner(row, errors, 'old')?.toLowerCase(),
+      parseOwner(row, errors, 'new')?.toLowerCase(),
+    ];
+    if (from === undefined || to === undefined) continue;
     const other = renames.get(from);
-    if (invalid !== undefined) errors.push(`${row.source}: "${invalid}" is not a valid login or group name`);
-    else if (other !== undefined && other.to !== to)
+    if (other !== undefined && other.to !== to)
       errors.push(`${row.source}: ${from} is already renamed in ${other.source}; rename ${other.to} instead`);
     else renames.set(from, { to, source: row.source });
   }

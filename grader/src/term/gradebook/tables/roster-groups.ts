@@ -1,20 +1,11 @@
 /** The column "Groups" of Moodle's list of participants. */
 import type { Course } from '../../../course/policy/course.ts';
 import type { Table } from '../../../files/csv.ts';
-import { sha256 } from '../../../files/hash.ts';
 import { groupBy } from '../../lookup.ts';
-import { sameName } from '../../names.ts';
+import { groupName, ownerName, sameName } from '../../names.ts';
 import type { Owner } from './owners.ts';
 import type { Roster } from './roster.ts';
 import { parseLabId } from './rows.ts';
-
-/** A name that fits a folder and a repository. It depends on no other group, so a hash stands in for lost letters. */
-export function groupName(title: string): string {
-  const plain = title.normalize('NFKD').toLowerCase().replace(/\p{M}/gu, '');
-  const words: string[] = plain.slice(0, 50).match(/[a-z0-9]+/g) ?? [];
-  const isWhole = words.length > 0 && words.join('') === plain.replace(/[^\p{L}\p{N}]/gu, '');
-  return (isWhole ? words : [...words, sha256(plain).slice(0, 6)]).join('-');
-}
 
 /** The groups of each group lab that has none in `listed`. The notes say where the column can't be used. */
 export function rosterGroups(
@@ -47,7 +38,7 @@ export function rosterGroups(
   const notes: string[] = [];
   const rows = groupBy(submissions().rows, (row) => parseLabId(row.cell('lab')));
   const groups = labs.flatMap(({ id: lab }) => {
-    const owners = new Set(rows.get(lab)?.map((row) => row.cell('owner').toLowerCase()));
+    const owners = new Set(rows.get(lab)?.map((row) => ownerName(row.cell('owner')).toLowerCase()));
     // Groups would take away the work that their members submitted alone.
     if (
       grouped.some(({ login }) => owners.has(login.toLowerCase())) &&

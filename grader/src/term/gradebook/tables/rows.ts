@@ -3,7 +3,7 @@ import type { Choice, Exemption, Extension } from '../../../course/policy/grades
 import { columnKey, type Row, type Table, type ValidationErrors } from '../../../files/csv.ts';
 import { parseWholeNumber } from '../../../files/numbers.ts';
 import { parseLocalTime } from '../../../files/times.ts';
-import { NameMap, OWNER } from '../../names.ts';
+import { NameMap, ownerName } from '../../names.ts';
 import type { Student } from './roster.ts';
 
 /** The labs and students that rows can refer to. */
@@ -38,9 +38,10 @@ export function parseStudent(
 }
 
 /** The login or group name in a row. It may not exist. */
-export function parseOwner(row: Row, errors: ValidationErrors): string | undefined {
-  const owner = row.cell('owner');
-  if (OWNER.test(owner)) return owner;
+export function parseOwner(row: Row, errors: ValidationErrors, column = 'owner'): string | undefined {
+  const owner = row.cell(column);
+  // A title such as "Lab Group 1" stands for its group, but a path is in the wrong column.
+  if (/^[\p{L}\p{N}][^/\\]*$/u.test(owner)) return ownerName(owner);
   errors.push(`${row.source}: "${owner}" is not a valid login or group name`);
   return undefined;
 }

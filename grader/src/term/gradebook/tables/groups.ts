@@ -1,0 +1,94 @@
+/**
+ * `groups.csv`. A row puts a student into a group for one lab or, without a column `lab`, for all group labs.
+ *
+ * A group's title is what staff wrote, such as "Lab Group 1". Its name, `lab-group-1`, is used for folders and repositories.
+ */
+import type { Row, Table, ValidationErrors } from '../../../files/csv.ts';
+import { plainId } from '../../../files/numbers.ts';
+import { groupBy } from '../../lookup.ts';
+import { ownerName, sameName } from '../../names.ts';
+import { isGroupLab, type Owner } from './owners.ts';
+import { hasColumns, type KnownNames, parseLab, parseStudent } from './rows.ts';
+
+interface Member {
+  readonly lab: string;
+  readonly login: string;
+  readonly title: string;
+  readonly owner: string;
+  /** Canvas allows two groups with the same title. */
+  readonly canvasGroup: string;
+  readonly source: string;
+}
+
+/** A path, a spreadsheet's error, or a sign for "no group". Students who have the same one are not partners. */
+const NO_TITLE = /^(\.\.[/\\].*|#[A-Z/0]+[!?]|#?n\/a|\(?no group\)?|\(none\)|[\p{P}\s]*)$/iu;
+
+export function readGroups(
+  table: Table,
+  known: KnownNames,
+  errors: ValidationErrors,
+): { readonly groups: Owner[]; readonly titles: string[] } {
+  if (!hasColumns(table, ['group', 'login'], errors)) return { groups: [], titles: [] };
+  const hasLabs = table.columns.includes('lab');
+  const members = table.rows.flatMap((row) => parseMembers(row, hasLabs, known, errors));
+  const groups = [...groupBy(members, ({ lab, owner }) => `${lab} ${owner.toLowerCase()}`).values()];
+  const repeats = [...groupBy(members, ({ lab, login }) => `${lab} ${login}`).values()].flatMap(
+    ([first, ...others]) =>
+      others.map(
+        ({ source, login, lab }) =>
+          `${source}: ${login} already has a group${hasLabs ? ` for ${lab}` : ''} in ${first.source}`,
+      ),
+  );
+  // A row for all labs has the same error in each.
+  for (const error of new Set([...repeats, ...groups.flatMap((group) => nameClashes(group, known))]))
+    errors.push(error);
+  return {
+    groups: groups.map((all) => ({
+      lab: all[0].lab,
+      owner: all[0].owner,
+      members: all.map(({ login }) => login),
+    })),
+    titles: [...new Set(members.map(({ title }) => title))],
+  };
+}
+
+/** One for each lab that the row holds for. */
+function parseMembers(row: Row, hasLabs: boolean, known: KnownNames, errors: ValidationErrors): Member[] {
+  const { source } = row;
+  const named = hasLabs ? parseLab(row, known, errors) : undefined;
+  if (named !== undefined && !isGroupLab(known.course, named))
+    errors.push(`${source}: ${named} has no groups; students work alone`);
+  const login = parseStudent(row, known, errors);
+  const title = row.cell('group').normalize().replace(/\s+/g, ' ');
+  const canvasGroup = plainId(row.cell('canvas_group_id'));
+  if (title === '' || (canvasGroup === '' && NO_TITLE.test(title))) {
+    errors.push(
+      `${source}: "${title}" is not a group name; write one such as "Group 1", or delete the row if the student works alone`,
+    );
+    return [];
+  }
+  if (login === undefined) return [];
+  return known.course.labs
+    .filter(({ id, work }) => work === 'group' && (!hasLabs || id === named))
+    .map(({ id: lab }) => ({ lab, login, title, owner: ownerName(title), canvasGroup, source }));
+}
+
+function nameClashes(members: readonly [Member, ...Member[]], { students }: KnownNames): string[] {
+  const [first] = members;
+  // A student without a group owns submissions under their login, so no other group can have this name.
+  const student = students.get(first.owner);
+  if (student !== undefined && members.every(({ login }) => login !== student.login))
+    return members.map(
+      ({ source, owner }) =>
+        `${source}: "${owner}" is the login of a student outside this group; choose another name`,
+    );
+  const isOtherGroup = ({ title, canvasGroup }: Member): boolean =>
+    !sameName(title, first.title) ||
+    (canvasGroup !== '' && first.canvasGroup !== '' && canvasGroup !== first.canvasGroup);
+  return members
+    .filter(isOtherGroup)
+    .map(
+      ({ source, title }) =>
+        `${source}: the groups "${title}" and "${first.title}" (${first.source}) would both be called ${first.owner}; rename one, or write them the same way if they are one group`,
+    );
+}
