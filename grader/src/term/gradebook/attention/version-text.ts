@@ -8,7 +8,9 @@ import type { Remedy } from './remedy.ts';
 
 /** `the upload of Thu 6 February 2020 12:00`, or `commit 3fa9c1d2e4b5 of Thu 6 February 2020 12:00`. */
 export function versionName(book: Book, work: OwnerWork, submission: Submission): string {
-  const { commit, at } = submission.first;
+  const { commit } = submission.first;
+  // Several versions can have the same time of their files.
+  const { at } = submission.arrival;
   return nameOf(book, work.resultOf(submission)?.grading.folder === undefined ? commit : '', at);
 }
 
