@@ -33,7 +33,7 @@ const adjustments = (...all: string[]) =>
     'adjustments.csv',
     'id,kind,value,login,lab,reason,by,at',
   )(...all.map((row, i) => `${row},ada,lab3,why,ta${i},2020-03-01`));
-const result = (given = {}) => resultFiles({ at: ON_TIME, ...given });
+export const result = (given = {}) => resultFiles({ at: ON_TIME, ...given });
 const later = (given = {}) => result({ commit: B, at: LATE, ...given });
 const collected = (searches, accounts = []) => ({
   'collected.json': JSON.stringify({
@@ -55,7 +55,7 @@ function withStatus(given) {
   ];
   return { ...files, 'uploads.json': JSON.stringify({ ...JSON.parse(files['uploads.json']), statuses }) };
 }
-const seen = (finding) => ({ ...collected([{ findings: [finding] }]), 'clones/ada/HEAD': '' });
+export const seen = (finding) => ({ ...collected([{ findings: [finding] }]), 'clones/ada/HEAD': '' });
 const released = (scores) => ({
   'releases.jsonl': `${JSON.stringify({ lab: 'lab3', by: 'ta', at: '2020-03-01T10:00:00Z', reveal: false, scores })}\n`,
 });
@@ -162,6 +162,13 @@ export const CASES: Record<(typeof FINDING_KINDS)[number] | keyof typeof VARIANT
     'format.json': JSON.stringify(FORMAT),
     'seen.jsonl': '{"lab":"lab3","what":"pages"}\n',
   },
+  'failed-by-closing': {
+    ...course({ slipDays: { free: 0, maxLateDays: 0 } }),
+    ...later(),
+    ...result({ lab: 'lab4' }),
+    'format.json': JSON.stringify(FORMAT),
+    'seen.jsonl': '{"lab":"lab3","what":"pages"}\n',
+  },
   'unread-file': {
     ...later(),
     "extensions (Ada's).csv": extensions('3,ada,2020-02-09T12:00,ill')['extensions.csv'],
@@ -224,11 +231,6 @@ export const CASES: Record<(typeof FINDING_KINDS)[number] | keyof typeof VARIANT
     clone: 'clones/ada',
     pushedAt: ON_TIME,
   }),
-  'merged-branch': {
-    ...rows(`3,ada,clones/ada,${B},${LATE},push,1`),
-    ...later(),
-    ...seen({ kind: 'merged-branch', name: 'work', commit: B, pushedAt: ON_TIME }),
-  },
   'lost-push': seen({ kind: 'lost-push', name: B }),
   'wrong-folder': seen({ kind: 'wrong-folder', name: 'src/a.ts', expected: 'skeletons/lab3' }),
   invitation: seen({ kind: 'invitation', name: 'ada', isExpired: true }),

@@ -148,12 +148,12 @@ export function gradesOf(rules: Rules, student: Student) {
 
 /** The work may be elsewhere, so a first release needs a confirmation. */
 export function hasStrayWork(student: Student, lab: LabId): boolean {
-  const { isLost, otherBranch, hasCopy = false, pushes } = student.repository[lab];
+  const { isLost, hasCopy = false, pushes } = student.repository[lab];
   const isUntouched = pushes.every(({ code, comment }) => code === 0 && comment === 0);
   const hasMoved = [...student.seenWorkingIn].some(
     (one) => one.lab === lab && one !== student.repository[lab],
   );
-  return isLost || hasMoved || (isUntouched && (hasCopy || otherBranch !== undefined));
+  return isLost || hasMoved || (isUntouched && hasCopy);
 }
 
 /** Without one of the favors, another submission would count, and the student would be better off. */
@@ -200,7 +200,7 @@ function needsDecision(rules: Rules, student: Student, lab: LabId, now: number):
 /** Only these students may be held back. */
 export function hasAnomaly(rules: Rules, student: Student, lab: LabId, now: number): boolean {
   if (needsDecision(rules, student, lab, now)) return true;
-  const { isLost, otherBranch, hasCopy = false, collected } = student.repository[lab];
+  const { isLost, hasCopy = false, collected } = student.repository[lab];
   // GitHub has never shown an account with the roster's login, so the student may be unable to push.
   if (!student.isKnown && collected.every(({ code }) => code === 0)) return true;
   const hasLeftWork = student.formerGroups.some(
@@ -211,5 +211,5 @@ export function hasAnomaly(rules: Rules, student: Student, lab: LabId, now: numb
     student.lifts.some((one) => one.lab === lab) &&
     limitOf(rules, student, lab, submissionOf(rules, student, lab)?.code) === 'limited';
   if (hasIdleLift || hasHiddenViolation(rules, student, lab)) return true;
-  return isLost || hasCopy || otherBranch !== undefined || hasLeftWork || hasIdleExtension;
+  return isLost || hasCopy || hasLeftWork || hasIdleExtension;
 }

@@ -9,6 +9,7 @@ import { awaitedBy, knowsItsAge } from './age/sources.ts';
 import { untilFinal } from './age/until-final.ts';
 import { doubtOf } from './attention/doubts.ts';
 import type { Finding } from './attention/finding.ts';
+import { isNote } from './attention/list.ts';
 import { concernsGrade, openCases } from './attention/open-cases.ts';
 import { BLOCKING, findingsOf } from './attention/rules.ts';
 import type { Book, OwnerWork } from './book/book.ts';
@@ -110,7 +111,7 @@ function studentEntry(book: Book, student: Student): StudentEntry {
       const isFinal =
         isSettled &&
         !cases.some((found) => concernsGrade(book, one, found)) &&
-        findingsOf(book, one, ['failure']).length === 0;
+        findingsOf(book, one, ['failure']).every(isNote);
       const blockers = findings.filter(({ isBlocking }) => isBlocking);
       return {
         lab,

@@ -1,4 +1,4 @@
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { confirm } from '../../../src/term/gradebook/actions/confirm.ts';
 import { release } from '../../../src/term/gradebook/actions/release.ts';
 import { upgradeFolder } from '../../../src/term/gradebook/tables/change.ts';
@@ -63,4 +63,67 @@ it('keeps a confirmation pending that version 8 asked for', () => {
   expect(outcome(term)).toEqual(OPEN);
   upgradeFolder(term.folder);
   expect(outcome(term)).toEqual(OPEN);
+});
+
+/** Both labs are punctual and closed. */
+function closedTerm(lab3: number, lab4: number, { settings = {}, collectedOn = '03-01' } = {}) {
+  const term = new Uploads({ finalGrade: { labs: 100 }, ...settings }).at('2020-03-02T12:00');
+  term.upload('lab3', '2020-02-06T12:00', lab3).upload('lab4', '2020-02-20T12:00', lab4);
+  collect(term, collectedOn);
+  release(term.book(), { ...AUTHOR, reveal: false });
+  return term;
+}
+
+function withBranch(term: Uploads) {
+  const findings = [{ kind: 'other-branch', name: 'work', commit: 'b'.repeat(40), clone: 'clone' }];
+  const searches = [{ lab: 'lab3', owner: 'ada', authors: [], names: '{lab}-{owner}', findings }];
+  return term.write('collected.json', JSON.stringify({ accounts: [], searches }));
+}
+
+const AFTER_CLOSING = '2020-02-28T00:01';
+
+describe.each([
+  ['ungraded work after the last day', {}, (term) => term.upload('lab3', AFTER_CLOSING)],
+  ['graded work after the last day', {}, (term) => term.upload('lab3', AFTER_CLOSING, 50)],
+  [
+    'work after maxLateDays',
+    { slipDays: { free: 0, maxLateDays: 0 } },
+    (term) => term.upload('lab3', '2020-02-07T00:01'),
+  ],
+  ['a branch', {}, withBranch],
+])('%s', (_, settings, addWork) => {
+  it('keeps a failure open until staff confirm it, and holds no score back', () => {
+    const term = closedTerm(40, 80, { settings });
+    expect(outcome(term)).toEqual(FAILED);
+    expect([outcome(addWork(term)), term.held('lab3')]).toEqual([OPEN, []]);
+    confirm(term.book(), ['ada'], { ...AUTHOR, reason: 'We talked' });
+    expect(outcome(term)).toEqual(FAILED);
+  });
+
+  it('leaves a pass final', () => {
+    expect(outcome(addWork(closedTerm(60, 80, { settings })))).toEqual([true, 'C']);
+  });
+
+  it.each([5, 7, 8])('leaves a failure of version %d final', (version) => {
+    const term = closedTerm(40, 80, { settings });
+    if (version === 5) term.write('seen.jsonl', '');
+    expect(outcome(addWork(upgraded(term, version)))).toEqual(FAILED);
+  });
+
+  it('needs a confirmation in a term that was upgraded before its end', () => {
+    expect(outcome(addWork(upgraded(closedTerm(40, 80, { settings, collectedOn: '02-19' }), 8)))).toEqual(
+      OPEN,
+    );
+  });
+});
+
+it('asks about ignored work only if all of it together could make her pass', () => {
+  expect(outcome(closedTerm(40, 80).upload('lab3', AFTER_CLOSING, 49))).toEqual(FAILED);
+  const term = closedTerm(40, 40).upload('lab3', AFTER_CLOSING);
+  expect(outcome(term)).toEqual(FAILED);
+  expect(outcome(term.upload('lab4', AFTER_CLOSING))).toEqual(OPEN);
+});
+
+it('keeps a branch pending that version 8 asked about', () => {
+  expect(outcome(upgraded(withBranch(closedTerm(40, 80)), 8))).toEqual(OPEN);
 });

@@ -20,7 +20,7 @@ import { printAttention } from './attention.ts';
 
 /** These blockers are known before grading. */
 const BEFORE_GRADING: readonly FindingKind[] = ['late-upload', 'several-times'];
-const AFTER_GRADING: readonly FindingKind[] = ['punctual-not-graded', 'undecided-days'];
+const AFTER_GRADING: readonly FindingKind[] = ['punctual-not-graded', 'undecided-days', 'failed-by-days'];
 
 /** The options of `npm run collect`. */
 interface CollectOptions extends OrganizationOptions {
@@ -57,7 +57,7 @@ export async function collectCommand(
       .flatMap(({ login }) => labs.map(({ manifest }) => studentLab(book, login, manifest.id)))
       .map((one) => ({
         ...one,
-        findings: findingsOf(book, one, from === undefined ? ['anomaly'] : BLOCKING).filter(
+        findings: findingsOf(book, one, from === undefined ? ['anomaly', 'failure'] : BLOCKING).filter(
           ({ kind, category }) =>
             category === 'blocker' ? BEFORE_GRADING.includes(kind) : !AFTER_GRADING.includes(kind),
         ),

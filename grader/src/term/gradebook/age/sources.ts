@@ -10,6 +10,7 @@ import type { Book } from '../book/book.ts';
 import { oncePerBook, oncePerLab } from '../book/once-per-lab.ts';
 import type { OwnerWork } from '../book/work.ts';
 import { formatVersionOf, isArchive } from '../folder/folder-format.ts';
+import { isSighting } from '../results/inherited.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { isFromPlatform } from '../tables/push-history.ts';
 import type { Source } from '../tables/seen.ts';
@@ -28,11 +29,8 @@ export interface Unseen {
 
 /** The lines of `seen.jsonl`, with today's names. Those about a whole lab have the owner ''. */
 export const seenIn = oncePerBook(({ folder, withOwnerNow }) => {
-  // A failed step has seen nothing, so it must not end the rules for terms without recorded times.
-  const lines = readSeen(folder)
-    .filter(({ what }) => what !== 'failed')
-    .map((line) => withOwnerNow({ ...line, owner: line.owner ?? '' }));
-  return { lines, of: byOwner(lines) };
+  const all = readSeen(folder).map((line) => withOwnerNow({ ...line, owner: line.owner ?? '' }));
+  return { lines: all.filter(isSighting), of: byOwner(all) };
 });
 
 /** The source of all who have no other one comes first. Empty if staff enter the work by hand, or nothing was collected yet. */

@@ -1,45 +1,75 @@
-/** A new condition for final grades doesn't reopen those that were final before it. `results/inherited.ts` notes the facts of that time. */
+/**
+ * A new condition for final grades doesn't reopen a grade that was final before it.
+ *
+ * The upgrade that brings a condition takes a snapshot of each lab's facts (`results/inherited.ts`). The condition is waived if the lab
+ * was closed by then, and the facts that matter to it are still those of the snapshot.
+ */
 
+import { isPractice } from '../../../course/policy/grades/lab-grade.ts';
 import type { Book } from '../book/book.ts';
-import { oncePerLab } from '../book/once-per-lab.ts';
-import { formatVersionOf, isOlderThan } from '../folder/folder-format.ts';
-import { stampOf, stampsOf, type Upgrade } from '../results/inherited.ts';
+import { oncePerBook, oncePerLab } from '../book/once-per-lab.ts';
+import { CONDITIONS, type Condition, missingConditions, stampOf, stampsOf } from '../results/inherited.ts';
 import { shownScore } from '../scores/score.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
+import { type StudentLab, studentLab } from '../scores/student-lab.ts';
 import { releaseFor } from '../tables/releases.ts';
 import { isComplete, lastAccepted, seenIn } from './sources.ts';
 
-const stampsIn = oncePerLab(({ folder }, lab) => stampsOf(folder, lab));
-
-/** Whether version 6 or earlier called the lab final, and knew the facts with these stamps. */
-export function wasFinalWith(
-  book: Book,
-  one: StudentLab,
-  pick: (all: ReturnType<typeof stampsOf>) => string[],
-): boolean {
-  if (seenIn(book).lines.length === 0 || formatVersionOf(book.folder) < 7) return true;
-  const known = stampsIfClosed(book, one, 'inherited');
-  return known !== undefined && pick(stampsIn(book, one.work.lab)).every((stamp) => known.includes(stamp));
+interface Snapshot {
+  /** Until when the lab was collected, in milliseconds. */
+  readonly seenAt: number;
+  readonly has: (stamp: string) => boolean;
 }
 
-/** Whether the lab was closed before failures by late days needed a confirmation, with today's work and score. */
-export function wasFinalScore(book: Book, one: StudentLab): boolean {
-  if (isOlderThan(book.folder, 8, 1)) return true;
+/** Until a folder is upgraded, all its facts are older than the condition. */
+const EVERYTHING: Snapshot = { seenAt: Infinity, has: () => true };
+
+export const stampsIn = oncePerLab(({ folder }, lab) => stampsOf(folder, lab));
+const missingIn = oncePerBook(({ folder }) => missingConditions(folder));
+
+/** Whether the lab was closed before `condition`, and already had the facts with these stamps. */
+export function wasClosedWith(
+  book: Book,
+  one: StudentLab,
+  condition: Condition,
+  stamps: readonly string[],
+): boolean {
+  const snapshot = snapshotIfClosed(book, one, condition);
+  return snapshot !== undefined && stamps.every(snapshot.has);
+}
+
+/** Whether all labs that the student needs were closed before `condition`, with today's work and scores. */
+export function wasFinalGrade(book: Book, { login, grades }: StudentLab, condition: Condition): boolean {
+  return grades.labs
+    .filter(
+      ({ lab, exemption, adjustment }) =>
+        !(exemption || adjustment.isCarried || isPractice(book.course, lab)),
+    )
+    .every(({ lab }) => wasFinalScore(book, studentLab(book, login, lab, grades), condition));
+}
+
+function wasFinalScore(book: Book, one: StudentLab, condition: Condition): boolean {
   const { login, graded, assessment } = one;
-  const known = stampsIfClosed(book, one, 'upgraded');
-  if (known === undefined || (graded !== undefined && !known.includes(stampOf(graded.path)))) return false;
-  const earlier = book.releases.filter(({ at }) => known.includes(stampOf(at)));
+  const snapshot = snapshotIfClosed(book, one, condition);
+  if (snapshot === EVERYTHING) return true;
+  if (snapshot === undefined || (graded !== undefined && !snapshot.has(stampOf(graded.path)))) return false;
+  const earlier = book.releases.filter(({ at }) => snapshot.has(stampOf(at)));
   return shownScore(releaseFor(earlier, assessment.lab, login), login, assessment).status !== 'changed';
 }
 
-/** The stamps that an upgrade noted. Undefined if more work could still come at that time. */
-function stampsIfClosed(book: Book, one: StudentLab, upgrade: Upgrade): string | undefined {
+/** A lab was closed if it was collected after its end, or if staff had said that no more work would come. */
+function snapshotIfClosed(book: Book, one: StudentLab, condition: Condition): Snapshot | undefined {
   const { lab } = one.work;
-  const lines = seenIn(book).of(lab, '');
-  const { at, hash } = lines.find(({ what }) => what === upgrade) ?? {};
-  const wasClosed =
-    at === undefined ||
-    Date.parse(at) > lastAccepted(one.assessment) ||
-    (hash?.includes(stampsIn(book, lab).complete) && isComplete(book, one));
-  return wasClosed ? hash : undefined;
+  const snapshot = snapshotOf(book, lab, condition);
+  if (snapshot === undefined || snapshot.seenAt > lastAccepted(one.assessment)) return snapshot;
+  return snapshot.has(stampsIn(book, lab).complete) && isComplete(book, one) ? snapshot : undefined;
+}
+
+function snapshotOf(book: Book, lab: string, condition: Condition): Snapshot | undefined {
+  const seen = seenIn(book);
+  if (seen.lines.length === 0 || missingIn(book).includes(condition)) return EVERYTHING;
+  const line = seen.of(lab, '').find(({ what }) => what === CONDITIONS[condition].what);
+  if (line === undefined) return undefined;
+  const { at, hash: stamps = '' } = line;
+  // Work that staff entered by hand has no time of collection.
+  return { seenAt: at === undefined ? Infinity : Date.parse(at), has: (stamp) => stamps.includes(stamp) };
 }

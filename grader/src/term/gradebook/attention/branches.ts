@@ -1,8 +1,18 @@
-/** Work on another branch than the default one is not submitted. */
+/**
+ * Only the default branch submits, and no other branch holds back a verdict or a score.
+ * If a lab fails after its deadline, staff grade or ignore its branches before the grade is final. Otherwise, a branch is only a note.
+ */
 
+import { isPractice } from '../../../course/policy/grades/lab-grade.ts';
+import { lastInstant } from '../../../course/policy/lateness.ts';
+import { isBy } from '../../../course/policy/submissions.ts';
+import { wasClosedWith, wasFinalGrade } from '../age/was-final.ts';
 import type { Book } from '../book/book.ts';
+import { stampOf } from '../results/inherited.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import type { Observation } from '../tables/collected.ts';
+import type { Found } from './finding.ts';
+import { pendingRows } from './versions.ts';
 
 export type UnmergedBranch = Extract<Observation, { kind: 'other-branch' }>;
 
@@ -12,4 +22,31 @@ export function unmergedBranches(book: Book, { work: { lab, owner } }: StudentLa
   return (search?.findings ?? [])
     .filter((seen) => seen.kind === 'other-branch')
     .filter(({ commit }) => book.rowsOf(lab, owner).every((row) => row.commit !== commit));
+}
+
+export function unmergedWork(one: StudentLab, book: Book): Found[] {
+  return unmergedBranches(book, one).map(({ kind, name, commit, clone, pushedAt }) => ({
+    kind,
+    subject: commit,
+    category: hasFailed(book, one) && !wasFinalWithout(book, one, commit) ? undefined : 'note',
+    text: `the branch “${name}” has work that is not on the default branch`,
+    remedies: [
+      { type: 'submission', repository: clone, commit, at: pushedAt, label: `Grade “${name}”` },
+      { type: 'confirm', label: 'Ignore the branch' },
+    ],
+  }));
+}
+
+function hasFailed({ course, now }: Book, { assessment, work }: StudentLab): boolean {
+  const { lab, line, dueDates } = assessment;
+  if (line.passed || isPractice(course, lab)) return false;
+  const isDue = !isBy(now, lastInstant(dueDates.deadline, course.slipDays.graceMinutes));
+  return isDue && pendingRows(course, assessment, work).length === 0;
+}
+
+/** Version 8 overlooked branches that were older than a submission. Those that it asked about still need their answer. */
+function wasFinalWithout(book: Book, one: StudentLab, commit: string): boolean {
+  return (
+    wasFinalGrade(book, one, 'ignoredWork') && !wasClosedWith(book, one, 'ignoredWork', [stampOf(commit)])
+  );
 }

@@ -29,7 +29,9 @@ const AFTER_RELEASE: readonly FindingKind[] = [
 /** What may still become of a lab with these findings. Undefined if nothing can change it. */
 export function doubtOf(book: Book, one: StudentLab, findings: readonly Finding[]): Doubt | undefined {
   const { adjustment, exemption } = one.assessment;
-  const open = findings.filter(({ isBlocking, kind }) => isBlocking || AFTER_RELEASE.includes(kind));
+  const open = findings.filter(
+    ({ isBlocking, kind, category }) => isBlocking || (category !== 'note' && AFTER_RELEASE.includes(kind)),
+  );
   if (exemption !== undefined || (adjustment.isCarried && open.length === 0)) return undefined;
   if (canSubmit(book, one, open) && !isComplete(book, one))
     return anyResult(book, one, open, [one.assessment.dueDates.cutoff.toString()]);

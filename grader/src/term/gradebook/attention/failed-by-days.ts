@@ -1,32 +1,37 @@
 /**
- * If a student's points pass and her late days fail her, a person must confirm that before her grade is final. No score waits for it.
+ * If only lateness fails a student, a person must confirm that before her grade is final. No score waits for it.
+ * Lateness fails her if she would pass without her late days, or with the work that came too late to count.
  * Labs that aren't due count with full points, so staff hear of it while an extension can still keep her in the course.
  */
 
 import { FULL_POINTS } from '../../../course/catalogue.ts';
+import { adjustedScore } from '../../../course/policy/adjustments.ts';
 import { type Grades, gradesOf, type LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { isPractice, type Work } from '../../../course/policy/grades/lab-grade.ts';
 import { withOutlook } from '../../../course/policy/grades/outlook.ts';
 import { lastInstant } from '../../../course/policy/lateness.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
+import { isInWindow } from '../../../course/policy/windows.ts';
 import { counted } from '../../../plain-text.ts';
+import { runningUntil } from '../age/moments.ts';
 import { knowsItsAge } from '../age/sources.ts';
-import { wasFinalScore } from '../age/was-final.ts';
+import { wasFinalGrade } from '../age/was-final.ts';
 import type { Book } from '../book/book.ts';
+import { type ListedVersion, versionsOf } from '../book/pending.ts';
 import { type StudentLab, studentLab } from '../scores/student-lab.ts';
 import type { Found } from './finding.ts';
+import { rowName, versionName } from './version-text.ts';
+import { pendingRows } from './versions.ts';
 
 /** It is listed under the lab with most of her late days. */
-export function failedByDays({ login, assessment }: StudentLab, book: Book): Found[] {
+export function failedByDays(own: StudentLab, book: Book): Found[] {
+  const { login, assessment } = own;
   if (daysOf(assessment) === 0 || !knowsItsAge(book)) return [];
   const grades = gradesOf(book.course, book.recordOf(login));
   const [latest] = grades.labs.toSorted((a, b) => daysOf(b) - daysOf(a));
   if (latest?.lab !== assessment.lab || !failsOnlyByDays(book, grades)) return [];
-  const required = grades.labs.filter(
-    ({ lab, exemption, adjustment }) => !(exemption || adjustment.isCarried || isPractice(book.course, lab)),
-  );
-  if (required.every(({ lab }) => wasFinalScore(book, studentLab(book, login, lab, grades)))) return [];
+  if (wasFinalGrade(book, own, 'lateDays')) return [];
   const days = grades.labs.reduce((sum, one) => sum + daysOf(one), 0);
   return [
     {
@@ -38,21 +43,82 @@ export function failedByDays({ login, assessment }: StudentLab, book: Book): Fou
   ];
 }
 
+/** It is listed under the failed labs that have such work. If only the sum of her points is too low, it is listed under all that have some. */
+export function failedByClosing(own: StudentLab, book: Book): Found[] {
+  const { login, assessment, work } = own;
+  const ignored = bestIgnored(book, own);
+  if (ignored === undefined || !knowsItsAge(book)) return [];
+  const grades = gradesOf(book.course, book.recordOf(login));
+  const scoreIn = (lab: string): Rational | undefined =>
+    bestIgnored(book, studentLab(book, login, lab, grades))?.score;
+  if (assessment.line.passed && grades.labs.some(({ lab, line }) => !line.passed && scoreIn(lab))) return [];
+  const isSaved = isSavedBy(book, grades, (counting, lab) => {
+    const score = scoreIn(lab);
+    return score === undefined ? onTime(counting) : { kind: 'handed-in', score, days: 0 };
+  });
+  if (!isSaved || failsOnlyByDays(book, grades) || wasFinalGrade(book, own, 'ignoredWork')) return [];
+  const { commit, row, submission } = ignored.version;
+  const name = row ? rowName(book, row) : submission && versionName(book, work, submission);
+  return [
+    {
+      kind: 'failed-by-closing',
+      subject: commit,
+      text: `${login} fails the course, but may pass with work that came too late to count: ${name}`,
+      remedies: [{ type: 'extension' }, { type: 'confirm', label: 'Confirm the failure' }],
+    },
+  ];
+}
+
+interface Ignored {
+  readonly version: ListedVersion;
+  readonly score: Rational;
+}
+
+/** The best work that came too late, if it beats the lab's settled score. Code that was never graded may have full points. */
+function bestIgnored(book: Book, { assessment, work }: StudentLab): Ignored | undefined {
+  const { lab, line, windows, adjustment } = assessment;
+  if (line.work.kind === 'exempt' || adjustment.isCarried || isPractice(book.course, lab)) return undefined;
+  const versions = versionsOf(work);
+  const pointsOf = ({ submission, code }: ListedVersion): number => {
+    const same = versions.find((other) => other.submission && code !== undefined && other.code === code);
+    return (submission ?? same?.submission)?.points ?? FULL_POINTS;
+  };
+  const best = versions
+    .filter((one) => one.at !== undefined && !windows.some((window) => isInWindow(window, one)))
+    .map((version) => ({ version, score: adjustedScore(Rational.of(pointsOf(version)), adjustment) }))
+    .sort((a, b) => a.score.compare(b.score))
+    .at(-1);
+  if (!best?.score.exceeds(line.work.score)) return undefined;
+  const isSettled =
+    runningUntil(book, assessment) === undefined && pendingRows(book.course, assessment, work).length === 0;
+  return isSettled ? best : undefined;
+}
+
 function daysOf({ line }: LabAssessment): number {
   return line.ledger.days;
 }
 
 function failsOnlyByDays(book: Book, grades: Grades): boolean {
-  if (grades.grade.extraDays === 0) return false;
-  const outlookWith = (change: (work: Work) => Work): Grades => {
+  return grades.grade.extraDays > 0 && isSavedBy(book, grades, onTime);
+}
+
+function onTime(work: Work): Work {
+  return work.kind === 'handed-in' ? { ...work, days: 0 } : work;
+}
+
+type Change = (work: Work, lab: string) => Work;
+
+/** Whether the student fails, but could pass if `forgive` changed each of her labs. */
+function isSavedBy(book: Book, grades: Grades, forgive: Change): boolean {
+  const outlookWith = (change: Change): Grades => {
     const supposed = grades.labs.map((one) => {
-      const work = change(hopedWork(book, one));
+      const work = change(hopedWork(book, one), one.lab);
       return [one.lab, { worst: work, best: work }] as const;
     });
     return withOutlook(book.course, grades, book.recordOf(grades.login).marks, new Map(supposed));
   };
   const late = outlookWith((work) => work);
-  const punctual = outlookWith((work) => (work.kind === 'handed-in' ? { ...work, days: 0 } : work));
+  const punctual = outlookWith(forgive);
   return (['labPartPassed', 'finalPassed'] as const).some(
     (part) => late[part] === false && punctual[part] !== false,
   );

@@ -1,4 +1,4 @@
-import { wasFinalWith } from '../age/was-final.ts';
+import { stampsIn, wasClosedWith } from '../age/was-final.ts';
 import type { Book } from '../book/book.ts';
 import { stampOf } from '../results/inherited.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
@@ -8,15 +8,16 @@ import { findingsOf } from './rules.ts';
 /** Undecided requests and suspicions. They hold back no score, but keep the term from being final. */
 export function openCases(book: Book, one: StudentLab): Finding[] {
   return findingsOf(book, one, ['regrade', 'identical', 'similar']).filter(
-    ({ category, request, owners = [] }) =>
-      !wasFinalWith(book, one, ({ similar }) => {
-        if (request !== undefined) return [stampOf(request.url)];
-        if (category === 'similar') return [similar];
-        return book.work
-          .filter(({ lab, owner }) => lab === one.work.lab && owners.includes(owner))
-          .flatMap(({ graded }) => graded.map(({ path }) => stampOf(path)));
-      }),
+    (finding) => !wasClosedWith(book, one, 'closedCases', stampsBehind(book, one.work.lab, finding)),
   );
+}
+
+function stampsBehind(book: Book, lab: string, { category, request, owners = [] }: Finding): string[] {
+  if (request !== undefined) return [stampOf(request.url)];
+  if (category === 'similar') return [stampsIn(book, lab).similar];
+  return book.work
+    .filter((work) => work.lab === lab && owners.includes(work.owner))
+    .flatMap(({ graded }) => graded.map(({ path }) => stampOf(path)));
 }
 
 /** A grade rests on the work that counts, so it doesn't wait for a case about a version that was replaced. */
@@ -37,5 +38,5 @@ export function concernsGrade(
 
 /** Whether an earlier version closed all these labs, with today's roster, marks and exams. */
 export function wasFinalTerm(book: Book, all: readonly StudentLab[]): boolean {
-  return all.every((one) => wasFinalWith(book, one, ({ term }) => [term]));
+  return all.every((one) => wasClosedWith(book, one, 'closedCases', [stampsIn(book, one.work.lab).term]));
 }

@@ -1,7 +1,6 @@
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { dayCount } from '../../../course/policy/dates.ts';
 import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
-import { lastInstant } from '../../../course/policy/lateness.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import { sameName } from '../../names.ts';
 import { accessOf, lateStart } from '../book/access.ts';
@@ -17,7 +16,7 @@ const isCollected = oncePerLab((book, lab) => book.searches.some((one) => one.la
 
 const toUse = (name: string): Remedy => ({ type: 'repository', repository: name, label: `Use ${name}` });
 
-/** Work that `collect` may have missed. */
+/** Work that `collect` may have missed. `branches.ts` has the rule for branches. */
 export function missedWork(one: StudentLab, book: Book): Found[] {
   const { login, assessment } = one;
   const { lab, owner } = one.work;
@@ -47,26 +46,6 @@ export function missedWork(one: StudentLab, book: Book): Found[] {
         const remedies: Remedy[] = [toUse(name), { type: 'confirm', label: 'Ignore it' }];
         return [{ kind, subject: `${name} ${seen.commit}`, text, remedies }];
       }
-      case 'other-branch': {
-        const { commit, clone, pushedAt } = seen;
-        if (rows.some((row) => row.commit === commit)) return [];
-        const text = `the branch “${name}” has work that is not on the default branch`;
-        const remedies: Remedy[] = [
-          { type: 'submission', repository: clone, commit, at: pushedAt, label: `Grade “${name}”` },
-          { type: 'confirm', label: 'Ignore the branch' },
-        ];
-        return [{ kind, subject: commit, text, remedies }];
-      }
-      case 'merged-branch': {
-        const { commit, pushedAt } = seen;
-        if (!isLateByMerge(book, one, commit, pushedAt)) return [];
-        const text = `the work was merged late, but was on the branch “${name}” before the deadline`;
-        const remedies: Remedy[] = [
-          { type: 'time', commit, at: pushedAt, label: 'Count it as on time' },
-          { type: 'confirm', label: 'Count it as late' },
-        ];
-        return [{ kind, subject: commit, text, remedies }];
-      }
       case 'lost-push': {
         if (hasWork && !couldCount(book.course, assessment, rows, seen.pushedAt)) return [];
         const text = `a force push removed commit ${name.slice(0, 12)}, which may have had work; it counts if it is pushed again`;
@@ -79,7 +58,7 @@ export function missedWork(one: StudentLab, book: Book): Found[] {
         const copy: Remedy = { type: 'submission', repository: '', commit: '', label };
         return [{ kind, subject: name, text, remedies: [copy] }];
       }
-      default: {
+      case 'invitation': {
         if (book.enrollment.byLogin.get(name)?.login !== login) return [];
         const text = seen.isExpired
           ? `the invitation of ${login} has expired`
@@ -87,6 +66,8 @@ export function missedWork(one: StudentLab, book: Book): Found[] {
         const remedies: Remedy[] = seen.isExpired ? [{ type: 'invite' }] : [];
         return [{ kind, category: hasWork ? 'chore' : undefined, text, remedies }];
       }
+      default:
+        return [];
     }
   });
 }
@@ -118,20 +99,6 @@ export function lateRepository({ login, work, assessment }: StudentLab, book: Bo
     { type: 'confirm', label: 'Count these days as late' },
   ];
   return [{ kind: 'late-repository', text, remedies }];
-}
-
-/** Whether work that matters would be punctual with the time of its branch. A released score isn't questioned. */
-function isLateByMerge(
-  { course }: Book,
-  { login, assessment, release }: StudentLab,
-  commit: string,
-  pushedAt: string,
-): boolean {
-  const { counted, dueDates } = assessment;
-  const due = lastInstant(dueDates.deadline, course.slipDays.graceMinutes);
-  const merged = [counted.submission, ...counted.tooLate].find((one) => one?.commits.includes(commit));
-  if (merged === undefined || shownScore(release, login, assessment).status === 'released') return false;
-  return isBy(pushedAt, due) && !isBy(merged.first.at, due);
 }
 
 function notCollected(subject = ''): Found[] {

@@ -7,11 +7,13 @@ import type { ShownScore } from '../scores/score.ts';
 import { formatScore, shownScore } from '../scores/score.ts';
 import { type StudentLab, studentLab } from '../scores/student-lab.ts';
 import { approvalProblems } from './approvals.ts';
+import { unmergedWork } from './branches.ts';
 import { identicalCode, similarCode } from './copying.ts';
 import { doubleDecisions, mistypedExtensions, openMisconduct, outdatedPoints } from './decisions.ts';
-import { failedByDays } from './failed-by-days.ts';
+import { failedByClosing, failedByDays } from './failed-by-days.ts';
 import { CATEGORIES, type Category, type Finding, type Found } from './finding.ts';
 import type { FindingKind } from './kinds.ts';
+import { weighMissingWork } from './missing-work.ts';
 import { betterVersions, unknownRivals, unreliableRivals } from './other-work.ts';
 import { changedScores, runningAttempts, vanishedScores } from './released.ts';
 import type { Remedy } from './remedy.ts';
@@ -82,6 +84,8 @@ const RULES: readonly Rule[] = [
   { category: 'anomaly', find: unknownRivals },
   { category: 'blocker', find: unreliableRivals },
   { category: 'failure', find: failedByDays },
+  { category: 'failure', find: failedByClosing },
+  { category: 'failure', find: unmergedWork },
   { category: 'note', find: costlySubmissions },
   { category: 'regrade', find: openRequests, evenIfExempt: true },
 ];
@@ -121,6 +125,7 @@ const OF_ALL_LABS: readonly FindingKind[] = ['unread-file', 'possible-rename', '
 function apply(rule: Rule, one: StudentLab, book: Book): Finding[] {
   return rule
     .find(one, book)
+    .map((found) => weighMissingWork(found, one.assessment))
     .flatMap(({ subject = '', category = rule.category, remedies = [], ...found }) => {
       const key = `${found.kind} ${subject}`.trim();
       if (category !== 'blocker' && isConfirmed(book, one.login, one.work.lab, key)) return [];
@@ -129,7 +134,13 @@ function apply(rule: Rule, one: StudentLab, book: Book): Finding[] {
       const isBlocking = category === 'blocker' || (category === 'anomaly' && score.status !== 'released');
       const canConfirm = rule.category === 'anomaly' && !OF_ALL_LABS.includes(found.kind);
       const offered = category === 'note' ? [] : canConfirm ? withConfirmation(remedies, score) : remedies;
-      return { ...found, remedies: offered, category, key, isBlocking };
+      return {
+        ...found,
+        remedies: offered,
+        category,
+        key,
+        isBlocking,
+      };
     });
 }
 

@@ -1,7 +1,6 @@
 /**
- * Version 6 called grades final despite open requests, suspicions and missing logins. Version 7 did so although only late days failed a
- * student. They stay final until a new fact arrives. So each upgrade notes in `seen.jsonl` which facts each lab had, and
- * until when it was collected.
+ * The snapshots by which `age/was-final.ts` keeps old grades final. A snapshot is a line in `seen.jsonl`: `at` says until when the lab
+ * was collected, and `hash` lists a short stamp for each of its facts.
  */
 
 import { existsSync, readdirSync } from 'node:fs';
@@ -11,6 +10,8 @@ import { sha256 } from '../../../files/hash.ts';
 import { parseValidJson } from '../../../files/json.ts';
 import { readInput } from '../../../files/limits.ts';
 import { listFiles } from '../../../files/list.ts';
+import { now } from '../../../files/times.ts';
+import { isOlderThan } from '../folder/folder-format.ts';
 import { comparisonPath } from './saved-pairs.ts';
 
 const Collection = z.object({
@@ -21,9 +22,35 @@ const Collection = z.object({
 });
 const Release = z.object({ lab: z.string(), at: z.string() });
 const Requests = z.array(z.object({ lab: z.string(), url: z.string() }));
+const Line = z.object({ what: z.string() });
+const Observations = z.object({
+  searches: z.array(
+    z.object({ lab: z.string(), findings: z.array(z.object({ commit: z.string().optional() })) }),
+  ),
+});
 
-/** The lines about version 6, and those about version 7 or earlier. */
-export type Upgrade = 'inherited' | 'upgraded';
+/** The conditions for final grades that earlier versions lacked: the format that brought each, and the name of its snapshots. */
+export const CONDITIONS = {
+  /** No request, suspicion or missing login is open. */
+  closedCases: { version: 7, revision: 0, what: 'inherited' },
+  /** Staff have confirmed a failure by late days. */
+  lateDays: { version: 8, revision: 1, what: 'upgraded' },
+  /** Staff have confirmed a failure despite work that came too late, or that is on an old branch. */
+  ignoredWork: { version: 9, revision: 0, what: 'before-9' },
+} as const;
+export type Condition = keyof typeof CONDITIONS;
+
+/** The conditions that are newer than the folder. */
+export function missingConditions(folder: string): Condition[] {
+  return (Object.keys(CONDITIONS) as Condition[]).filter((name) =>
+    isOlderThan(folder, CONDITIONS[name].version, CONDITIONS[name].revision),
+  );
+}
+
+/** Snapshots and failed steps have seen nothing, so they don't end the rules for terms without recorded times. */
+export function isSighting({ what }: { readonly what: string }): boolean {
+  return what !== 'failed' && Object.values(CONDITIONS).every((one) => one.what !== what);
+}
 
 /** The date of a file closes no lab. */
 const NEVER = '1970-01-01T00:00:00Z';
@@ -42,32 +69,39 @@ export function stampsOf(folder: string, lab: string): Record<'similar' | 'compl
   };
 }
 
-/** The readers of these files report any damage. */
-export function inheritedLines(folder: string, what: Upgrade): string[] {
-  const seen = textOf(folder, 'seen.jsonl');
+/** The snapshots that an upgrade of the folder adds. The readers of its files report any damage. */
+export function snapshotLines(folder: string): string[] {
+  const conditions = missingConditions(folder);
   const results = join(folder, 'results');
-  if (seen.trim() === '' || !existsSync(results)) return [];
-  const collections = seen.split('\n').flatMap((line) => parseValidJson(line, Collection) ?? []);
+  if (conditions.length === 0 || !existsSync(results)) return [];
+  const hasTimes = linesOf(folder, 'seen.jsonl', Line).some(isSighting);
+  const releases = linesOf(folder, 'releases.jsonl', Release);
+  if (!hasTimes && releases.length === 0) return [];
+  const collections = linesOf(folder, 'seen.jsonl', Collection);
   const requests = parseValidJson(textOf(folder, 'regrade-requests.json'), Requests) ?? [];
-  const releases = textOf(folder, 'releases.jsonl')
-    .split('\n')
-    .flatMap((line) => parseValidJson(line, Release) ?? []);
-  const labs = readdirSync(results).filter((name) => /^lab\d+$/.test(name));
-  return labs.map((lab) => {
-    const times = collections
-      .filter((one) => one.lab === lab)
-      .map(({ at, isFileDate }) => (isFileDate ? NEVER : at))
-      .sort();
-    const stamps = [
-      ...Object.values(stampsOf(folder, lab)),
-      ...listFiles(join(results, lab)).flatMap((name) =>
-        name.endsWith('.json') ? stampOf(`results/${lab}/${name}`) : [],
-      ),
-      ...releases.flatMap((one) => (one.lab === lab ? stampOf(one.at) : [])),
-      ...requests.flatMap((one) => (one.lab === lab ? stampOf(one.url) : [])),
+  const { searches = [] } = parseValidJson(textOf(folder, 'collected.json'), Observations) ?? {};
+  const graded = readdirSync(results).filter((name) => /^lab\d+$/.test(name));
+  return [...new Set([...graded, ...collections.map(({ lab }) => lab)])].flatMap((lab) => {
+    const isOwn = (one: { readonly lab: string }): boolean => one.lab === lab;
+    const times = collections.filter(isOwn).map(({ at, isFileDate }) => (isFileDate ? NEVER : at));
+    const files = graded.includes(lab) ? listFiles(join(results, lab)) : [];
+    const facts = [
+      ...files.filter((name) => name.endsWith('.json')).map((name) => `results/${lab}/${name}`),
+      ...releases.filter(isOwn).map(({ at }) => at),
+      ...requests.filter(isOwn).map(({ url }) => url),
+      ...searches.filter(isOwn).flatMap(({ findings }) => findings.flatMap(({ commit }) => commit ?? [])),
     ];
-    return JSON.stringify({ lab, what, at: times.at(-1), hash: stamps.join(' ') });
+    const hash = [...Object.values(stampsOf(folder, lab)), ...facts.map(stampOf)].join(' ');
+    // Versions 1 to 5 recorded no times, and took their copy to be up to date.
+    const at = hasTimes ? times.sort().at(-1) : now();
+    return conditions.map((name) => JSON.stringify({ lab, what: CONDITIONS[name].what, at, hash }));
   });
+}
+
+function linesOf<T>(folder: string, name: string, schema: z.ZodType<T>): T[] {
+  return textOf(folder, name)
+    .split('\n')
+    .flatMap((line) => parseValidJson(line, schema) ?? []);
 }
 
 function textOf(folder: string, name: string): string {

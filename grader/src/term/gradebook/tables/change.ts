@@ -4,16 +4,9 @@ import { writeJson } from '../../../files/json.ts';
 import { withLockSync } from '../../../files/lock.ts';
 import { writeFile } from '../../../files/write.ts';
 import { UsageError } from '../../../usage-error.ts';
-import {
-  FORMAT,
-  FORMAT_FILE,
-  formatVersionOf,
-  hasCurrentFormat,
-  isArchive,
-  isOlderThan,
-} from '../folder/folder-format.ts';
+import { FORMAT, FORMAT_FILE, hasCurrentFormat, isArchive } from '../folder/folder-format.ts';
 import { CRON_LOG } from '../folder/output.ts';
-import { inheritedLines } from '../results/inherited.ts';
+import { snapshotLines } from '../results/inherited.ts';
 import { migrateResults } from '../results/migrate.ts';
 import { DECIDED_TABLES } from './decided.ts';
 import { LOG_FILE } from './decision-log.ts';
@@ -77,9 +70,7 @@ export function upgradeFolder(folder: string): void {
 function upgrade(folder: string): void {
   keepReleasedCourse(folder);
   migrateResults(folder);
-  if (formatVersionOf(folder) === 6)
-    addLines(join(folder, 'seen.jsonl'), inheritedLines(folder, 'inherited'));
-  if (isOlderThan(folder, 8, 1)) addLines(join(folder, 'seen.jsonl'), inheritedLines(folder, 'upgraded'));
+  addLines(join(folder, 'seen.jsonl'), snapshotLines(folder));
   writeJson(join(folder, FORMAT_FILE), FORMAT);
 }
 

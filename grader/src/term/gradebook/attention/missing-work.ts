@@ -1,0 +1,31 @@
+/** Work that may be missing holds back no student whom it can't improve: one with full points and no late days. */
+
+import { FULL_POINTS } from '../../../course/catalogue.ts';
+import { adjustedScore } from '../../../course/policy/adjustments.ts';
+import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
+import { Rational } from '../../../course/policy/rational.ts';
+import type { Found } from './finding.ts';
+import type { FindingKind } from './kinds.ts';
+
+/** What each finding about missing work is for such a student. Staff still have to repair a repository that is out of reach. */
+const IF_HARMLESS: Partial<Record<FindingKind, Found['category']>> = {
+  'other-branch': 'note',
+  'second-repository': 'note',
+  'lost-push': 'note',
+  'unassigned-upload': 'note',
+  'upload-of-member': 'note',
+  'missing-upload': 'note',
+  'missing-repository': 'chore',
+  unfetchable: 'chore',
+};
+
+/** Lowers the category of a finding about work that can't improve the lab. */
+export function weighMissingWork(found: Found, assessment: LabAssessment): Found {
+  const category = IF_HARMLESS[found.kind];
+  return category === undefined || canImprove(assessment) ? found : { ...found, category };
+}
+
+function canImprove({ line: { work }, adjustment }: LabAssessment): boolean {
+  const full = adjustedScore(Rational.of(FULL_POINTS), adjustment);
+  return work.kind !== 'handed-in' || work.days > 0 || full.exceeds(work.score);
+}
