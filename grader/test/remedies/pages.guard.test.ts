@@ -46,6 +46,7 @@ it.each(FINDING_KINDS)('settles %s with a button, and undoes it', (kind) =>
     const line = page.locator(`[data-kind="${kind}"]`);
     const form = line.locator('form').first();
     const action = await form.locator('[name=action]').inputValue();
+    if (findingsIn(folder, kind)[0].waitsFor) await page.getByText('with nothing to decide').click();
     await send(form);
     expect([await page.getByRole('alert').allTextContents(), await line.count()]).toEqual([[], 0]);
     expect(findingsIn(folder, kind)).toEqual([]);

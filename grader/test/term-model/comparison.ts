@@ -1,6 +1,7 @@
 import { equal, ok } from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
 import { withoutEachSetting } from '../course/policy/policies.ts';
+import { isWaiting } from './laws/screen.ts';
 import {
   cutoffOf,
   gradesOf,
@@ -117,8 +118,7 @@ export function comparisonOf(world: World, staff: Staff, reach: Reach) {
     const who = `${student.login}, ${lab}`;
     reach('held back');
     ok(hasAnomaly(rules, student, lab, world.now), `${who} is held back without an anomaly: ${holdReason}`);
-    if (!/^the extension runs[^;]*$/.test(holdReason))
-      same(run.exitCode, 1, `${who} is held back; exit code`);
+    if (!holdReason.split('; ').every(isWaiting)) same(run.exitCode, 1, `${who} is held back; exit code`);
     same(canvas, undefined, `${who} is held back; Canvas`);
   }
 

@@ -1,7 +1,7 @@
 import { commandLine } from '../../course/command-line.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { plainText } from '../../plain-text.ts';
-import type { Category } from '../gradebook/attention/finding.ts';
+import { type Category, needsAttention } from '../gradebook/attention/finding.ts';
 import type { FindingKind } from '../gradebook/attention/kinds.ts';
 import { isNote, type ListedFinding, listedAs } from '../gradebook/attention/list.ts';
 import { needsGitHub } from '../gradebook/remedies/actions.ts';
@@ -40,6 +40,7 @@ const MAX_SHOWN_OF_ONE = 3;
 const STARTS_WITH_NAME: readonly FindingKind[] = [
   'unread-file',
   'failed-by-days',
+  'failed-by-closing',
   'distant-extension',
   'idle-extension',
   'double-decision',
@@ -59,10 +60,29 @@ const MAX_OFFERS = 5;
 /** A long list has previews only at its start. The page of each submission has the others. */
 const MAX_PREVIEWED = 40;
 
-/** The findings as a list. Those after the first ones are folded. */
+/** The cases for a person. The findings that end by themselves are folded below them. */
 export function NeedsAttention(props: ListProps) {
+  const waiting = props.findings.filter(({ waitsFor }) => waitsFor !== undefined);
+  return (
+    <>
+      <Cases {...props} />
+      {waiting.length > 0 && (
+        <>
+          <h2>Waiting</h2>
+          <details open={props.isAboutOne === true}>
+            <summary>{waiting.length} with nothing to decide</summary>
+            <FindingList {...props} findings={waiting} />
+          </details>
+        </>
+      )}
+    </>
+  );
+}
+
+/** Those after the first ones are folded. */
+function Cases(props: ListProps) {
   const { view, isAboutOne } = props;
-  const findings = props.findings.filter((finding) => !isNote(finding));
+  const findings = props.findings.filter(needsAttention);
   if (isAboutOne && findings.length === 0) return null;
   const warnings = isAboutOne ? [] : view.term.book.warnings().map(({ text }) => text);
   const max = isAboutOne ? MAX_SHOWN_OF_ONE : MAX_SHOWN;

@@ -17,8 +17,8 @@ import { editedRules, waitsForRules } from '../gradebook/age/rules.ts';
 import type { Unseen } from '../gradebook/age/sources.ts';
 import { isUnderway, knowsItsAge, seenIn, sourcesOf } from '../gradebook/age/sources.ts';
 import { canBeSettled } from '../gradebook/attention/finding.ts';
-import type { FindingKind } from '../gradebook/attention/kinds.ts';
 import { wasFinalTerm } from '../gradebook/attention/open-cases.ts';
+import { UNGRADED } from '../gradebook/attention/waiting.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import { isArchive } from '../gradebook/folder/folder-format.ts';
 import type { Source } from '../gradebook/tables/seen.ts';
@@ -102,6 +102,7 @@ export interface EntryFacts extends Undelivered {
   readonly canGrade: boolean;
   /** By more than a missing result. */
   readonly isHeldBack: boolean;
+  readonly waitsForEarlierLab: boolean;
   readonly needsDecision: boolean;
   readonly needsApproval: boolean;
   readonly canRepair: boolean;
@@ -109,9 +110,6 @@ export interface EntryFacts extends Undelivered {
   readonly isDisputed: boolean;
   readonly isFinal: boolean;
 }
-
-/** `deadline` settles these without staff. */
-export const UNGRADED: readonly FindingKind[] = ['not-graded', 'punctual-not-graded', 'other-conditions'];
 
 const known = new WeakMap<Term, TermFacts>();
 
@@ -246,6 +244,7 @@ function entryFacts(book: Book, one: StudentLabEntry, undelivered: Undelivered):
       remedies?.some(({ type }) => type === 'grade' || type === 'grade-lab'),
     ),
     isHeldBack: forStaff.some(({ isBlocking }) => isBlocking),
+    waitsForEarlierLab: findings.some(({ waitsFor }) => waitsFor === 'earlier-lab'),
     needsDecision:
       isDisputed || forStaff.some((found) => canBeSettled(found) && found.category !== 'changed'),
     needsApproval: assessment.isWaiting,

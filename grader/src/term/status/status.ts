@@ -78,6 +78,8 @@ function summaryOf(term: TermFacts, lab: LabFacts, steps: readonly Step[]): stri
   const own = steps.filter((step) => step.lab === lab.lab && !step.isRoutine);
   // The run that prints the table does these next, so they would hide the state of the lab.
   const first = own.find(({ task }) => task !== 'tell' && task !== 'publish');
+  if (first === undefined && lab.entries.some((one) => one.waitsForEarlierLab))
+    return 'waits for an earlier lab';
   if (first === undefined) return lab.entries.some((one) => one.needsApproval) ? 'record approvals' : 'final';
   const text = taskText(term, [first]);
   const { length } = lab.entries.filter((one) => isRepairing(term, one) && !one.isHeldBack);

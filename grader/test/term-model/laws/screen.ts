@@ -23,9 +23,12 @@ export function findingsIn(printed: string): Printed[] {
   });
 }
 
+/** Whether a hold ends by itself, with an extension, a resit or the hold of an earlier lab. */
+export const isWaiting = (reason: string): boolean => /runs until|late days depends on/.test(reason);
+
 /** What is left is about the whole term. */
 export const withoutFindings = (printed: string): string =>
-  printed.replace(/— (Needs attention|Changes)\n.*?(\n\n|$)/gs, '');
+  printed.replace(/— (Needs attention|Waiting [^\n]*|Changes)\n.*?(\n\n|$)/gs, '');
 
 /** The first date in a text, such as `Thu 6 February 23:59`. Without a time, it is the start of that day. */
 export function timeIn(text: string): number {

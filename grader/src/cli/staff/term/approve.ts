@@ -8,6 +8,7 @@ import { openAnomalies } from '../../../term/gradebook/actions/confirm.ts';
 import { decide } from '../../../term/gradebook/actions/decide.ts';
 import { dueAt } from '../../../term/gradebook/age/moments.ts';
 import { sourcesOf } from '../../../term/gradebook/age/sources.ts';
+import { needsAttention } from '../../../term/gradebook/attention/finding.ts';
 import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { subjectsOf } from '../../../term/gradebook/remedies/action.ts';
@@ -53,7 +54,9 @@ export const APPROVE_COMMAND: Command = command({
       const { assessment } = studentLab(book, login, lab);
       return [
         `Recorded as ${id}: ${login} has ${formatScore(releasedScore(assessment))}`,
-        ...openAnomalies(book, login, lab).map((one) => `Needs attention: ${login}: ${one.text}`),
+        ...openAnomalies(book, login, lab)
+          .filter(needsAttention)
+          .map((one) => `Needs attention: ${login}: ${one.text}`),
       ];
     });
     for (const line of [...lines, ...notes]) console.log(plainText(line));

@@ -1,7 +1,7 @@
 import { commandLine } from '../../../course/command-line.ts';
 import { plainText } from '../../../plain-text.ts';
-import type { Category } from '../../../term/gradebook/attention/finding.ts';
-import { isNote, type ListedFinding } from '../../../term/gradebook/attention/list.ts';
+import { type Category, needsAttention } from '../../../term/gradebook/attention/finding.ts';
+import type { ListedFinding } from '../../../term/gradebook/attention/list.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
 import { commandOf, type GivenOptions } from '../../../term/gradebook/remedies/command.ts';
 import { offersOf } from '../../../term/gradebook/remedies/offers.ts';
@@ -16,10 +16,20 @@ export function printAttention(book: Book, listed: readonly ListedFinding[], giv
 
 /** The folder's warnings, and each finding with the commands that settle it. */
 export function attentionLines(book: Book, listed: readonly ListedFinding[], given: GivenOptions): string[] {
-  const findings = listed.filter((finding) => !isNote(finding));
-  const notes = book.ignored().map((note) => `Note: ${plainText(note)}`);
+  const waiting = listed.filter(({ waitsFor }) => waitsFor !== undefined);
   const warnings = book.warnings().map(({ text }) => text);
-  if (warnings.length + findings.length === 0) return notes;
+  return [
+    ...book.ignored().map((note) => `Note: ${plainText(note)}`),
+    ...section('Waiting (nothing to decide)', listLines(waiting, given)),
+    ...section('Needs attention', [...warnings, ...listLines(listed.filter(needsAttention), given)]),
+  ];
+}
+
+function section(title: string, lines: readonly string[]): string[] {
+  return lines.length === 0 ? [] : [`\n— ${title}`, ...lines.map((line) => plainText(line))];
+}
+
+function listLines(findings: readonly ListedFinding[], given: GivenOptions): string[] {
   const omitted = new Set(
     findings.filter(({ category }) => !ALWAYS_SHOWN.includes(category)).slice(MAX_OTHERS),
   );
@@ -27,12 +37,7 @@ export function attentionLines(book: Book, listed: readonly ListedFinding[], giv
     .filter((finding) => !omitted.has(finding))
     .flatMap((finding) => findingLines(finding, given));
   const more = omitted.size > 0 ? [`… and ${omitted.size} more in the report`] : [];
-  return [
-    ...notes,
-    '\n— Needs attention',
-    ...[...warnings, ...lines].map((line) => plainText(line)),
-    ...more,
-  ];
+  return [...lines, ...more];
 }
 
 /** A finding, and the commands that settle it. */

@@ -3,12 +3,12 @@
 import { join } from 'node:path';
 import { commandLine } from '../../../course/command-line.ts';
 import { editedRules } from '../../../term/gradebook/age/rules.ts';
-import { isAboutCopying } from '../../../term/gradebook/attention/finding.ts';
-import { isNote, type ListedFinding } from '../../../term/gradebook/attention/list.ts';
+import { isAboutCopying, needsAttention } from '../../../term/gradebook/attention/finding.ts';
+import type { ListedFinding } from '../../../term/gradebook/attention/list.ts';
+import { UNGRADED } from '../../../term/gradebook/attention/waiting.ts';
 import type { GivenOptions } from '../../../term/gradebook/remedies/command.ts';
 import type { Term } from '../../../term/gradebook/term.ts';
 import { lastChances } from '../../../term/status/at-risk.ts';
-import { UNGRADED } from '../../../term/status/facts.ts';
 import { commandsOf, type NextStep } from '../../../term/status/next-step.ts';
 import { type RosterGap, rosterGaps } from '../../../term/status/roster-gaps.ts';
 import type { Need } from '../../../term/status/staff/need.ts';
@@ -20,7 +20,7 @@ const LAST_CHANCE_ADVICE = '  Consider contacting them. To give them more time, 
 
 export function needsOf(term: Term, listed: readonly ListedFinding[], given: GivenOptions): Need[] {
   const { next, also, later } = statusOf(term);
-  const findings = listed.filter((one) => !isNote(one) && one.kind !== 'running-attempt');
+  const findings = listed.filter(needsAttention);
   return [
     ...lastChances(term).map(({ keys, lines }) => ({ keys, lines: [...lines, LAST_CHANCE_ADVICE] })),
     ...term.book.warnings().map(({ subject, text }) => ({ keys: [`warning ${subject}`], lines: [text] })),

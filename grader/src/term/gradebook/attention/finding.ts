@@ -30,6 +30,8 @@ export interface Finding {
   readonly key: string;
   /** Whether it holds the student back. */
   readonly isBlocking: boolean;
+  /** What ends it without a person: a date, the end of a hold in an earlier lab, or the next run of `deadline`. */
+  readonly waitsFor?: 'date' | 'earlier-lab' | 'run' | undefined;
   /** The problem. */
   readonly text: string;
   /** Each of them settles it. */
@@ -52,7 +54,7 @@ export interface OpenRequest extends RegradeRequest {
 }
 
 /** A finding as its rule returns it. */
-export interface Found extends Omit<Finding, 'category' | 'key' | 'isBlocking'> {
+export interface Found extends Omit<Finding, 'category' | 'key' | 'isBlocking' | 'waitsFor'> {
   /** The rest of the key, such as a commit. */
   readonly subject?: string;
   /** Instead of the rule's category, for a case that is less urgent. */
@@ -64,7 +66,12 @@ export function isAboutCopying({ category }: Finding): boolean {
   return category === 'identical' || category === 'similar';
 }
 
-/** Whether staff can do something that ends it. Only such findings make an exit code 1. */
+/** Notes and waiting are no cases for a person. */
+export function needsAttention({ category, waitsFor }: Finding): boolean {
+  return category !== 'note' && waitsFor === undefined;
+}
+
+/** Whether staff have to do something that ends it. Only such findings make an exit code 1. */
 export function canBeSettled(finding: Finding): boolean {
-  return finding.category !== 'note' && finding.kind !== 'running-attempt' && !isAboutCopying(finding);
+  return needsAttention(finding) && !isAboutCopying(finding);
 }

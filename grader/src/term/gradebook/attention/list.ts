@@ -60,7 +60,7 @@ export function listedAs({ category, isBlocking }: Finding): Category {
 
 /** Equal for findings that share a line of the list. */
 function lineOf(finding: Finding): string {
-  return `${listedAs(finding)} ${finding.request || finding.pair ? finding.key : finding.text}`;
+  return `${listedAs(finding)} ${finding.waitsFor} ${finding.request || finding.pair ? finding.key : finding.text}`;
 }
 
 function byUrgency(a: ListedFinding, b: ListedFinding): number {

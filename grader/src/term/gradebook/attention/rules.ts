@@ -33,6 +33,7 @@ import {
   uploadsOfMembers,
 } from './uploads.ts';
 import { costlySubmissions, idleChoices, ignoredSubmissions, unknownVersion } from './versions.ts';
+import { waitOf } from './waiting.ts';
 import { worksheetConflicts } from './worksheet.ts';
 
 interface Rule {
@@ -140,6 +141,7 @@ function apply(rule: Rule, one: StudentLab, book: Book): Finding[] {
         category,
         key,
         isBlocking,
+        waitsFor: waitOf(book, one, found.kind),
       };
     });
 }

@@ -1,6 +1,7 @@
 /** Law 15. */
 import { expect } from 'vitest';
 import type { Reach } from '../../laws/reach.ts';
+import { isWaiting } from '../../laws/screen.ts';
 import { STUDENTS } from '../../laws/terms.ts';
 import { DAY } from '../../world.ts';
 import type { Assistant } from '../assistant.ts';
@@ -27,11 +28,10 @@ export function checkHoldsAreMailed(assistant: Assistant, reach: Reach): void {
   const mails = mailedSince(assistant, Date.now() - 7 * DAY);
   for (const lab of term.labs.filter((one) => play.due[one] < Date.now()))
     for (const who of STUDENTS) {
-      // An extension or a resit ends by itself.
       const causes = play
         .lab(who, lab)
         .open.split('; ')
-        .filter((one) => one !== '' && !/runs until/.test(one));
+        .filter((one) => one !== '' && !isWaiting(one));
       const isOnBranch = play.hasUnmergedWork(who, lab) && !play.repositoryOf({ who, lab }).isUnreachable;
       if (causes.length === 0 && !isOnBranch) continue;
       expect(mails, `the mails while ${who} is held back in ${lab}: ${causes}`).toMatch(

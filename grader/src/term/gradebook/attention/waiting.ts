@@ -1,0 +1,46 @@
+/**
+ * Waiting is no case for a person. A finding that ends by itself still holds the student back, but doesn't need attention.
+ * One that waits for `deadline` becomes a case when a run has failed to end it.
+ */
+
+import { byOwner } from '../../lookup.ts';
+import { awaitedBy } from '../age/sources.ts';
+import type { Book } from '../book/book.ts';
+import { oncePerBook } from '../book/once-per-lab.ts';
+import type { StudentLab } from '../scores/student-lab.ts';
+import { readSeen } from '../tables/seen.ts';
+import type { Finding } from './finding.ts';
+import type { FindingKind } from './kinds.ts';
+
+/** `deadline` settles these by grading. */
+export const UNGRADED: readonly FindingKind[] = [
+  'not-graded',
+  'punctual-not-graded',
+  'other-conditions',
+  'not-searched',
+];
+
+const lastFailures = oncePerBook(({ folder }) =>
+  byOwner(
+    readSeen(folder).flatMap(({ lab, what, owner = '', tasks = [] }) =>
+      what === 'failed' ? { lab, owner, tasks } : [],
+    ),
+  ),
+);
+
+/** Undefined if a finding of this kind doesn't end by itself. */
+export function waitOf(book: Book, one: StudentLab, kind: FindingKind): Finding['waitsFor'] {
+  const runUnlessFailed = (task: string): 'run' | undefined =>
+    lastFailures(book)(one.work.lab, one.work.owner)[0]?.tasks.includes(task) ? undefined : 'run';
+  if (kind === 'running-attempt') return 'date';
+  if (kind === 'undecided-days') return 'earlier-lab';
+  if (UNGRADED.includes(kind)) return runUnlessFailed('grade');
+  if (kind === 'not-collected' && awaitedBy(book, one)?.source === 'github')
+    return runUnlessFailed('collect');
+  return undefined;
+}
+
+/** A finding that is left after a run has collected and graded. */
+export function afterRun(finding: Finding): Finding {
+  return finding.waitsFor === 'run' ? { ...finding, waitsFor: undefined } : finding;
+}
