@@ -16,7 +16,8 @@ import { statusOf } from '../../../term/status/status.ts';
 import { isSearch, kindOf, type Step, withTask } from '../../../term/status/step.ts';
 import { findingLines } from './attention.ts';
 
-const LAST_CHANCE_ADVICE = '  Consider contacting them. To give them more time, grant an extension.';
+const LAST_CHANCE_ADVICE =
+  '  This limit is for new code. Consider contacting them, or granting an extension.';
 
 export function needsOf(term: Term, listed: readonly ListedFinding[], given: GivenOptions): Need[] {
   const { next, also, later } = statusOf(term);
