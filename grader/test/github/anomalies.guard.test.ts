@@ -115,19 +115,19 @@ describe('what collect finds', () => {
   it('reports work on another branch, with a command that makes it count', async () => {
     repository('lab3-ann')('master');
     await collect();
-    expect(found()).toEqual(['held other-branch']);
+    expect(found()).toEqual(['shown other-branch']);
     await enterAsPrinted();
     expect([await collect(), rowCount()]).toEqual([0, 1]);
   });
 
-  it('ignores an abandoned branch, but not one that is newer than the submission', async () => {
+  it('notes older and newer branches beside a submission, and asks nothing before grading', async () => {
     const push = repository('lab3-ann');
     push('attempt');
     push();
     expect(await collect()).toBe(0);
     push('better');
-    await collect();
-    expect(found()).toEqual(['held other-branch']);
+    expect(await collect()).toBe(0);
+    expect(found()).toEqual(['shown other-branch', 'shown other-branch']);
   });
 
   it('reports an open invitation, and a repository that cannot be fetched', async () => {
