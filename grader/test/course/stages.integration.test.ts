@@ -6,8 +6,10 @@ import { expect, it } from 'vitest';
 import { droppedPictures, stagedText } from '../../src/authoring/handout/staged-text.ts';
 import { prebuiltFiles } from '../../src/course/built-labs.ts';
 import { readLab, readLabOf } from '../../src/course/catalogue.ts';
+import { checksHash } from '../../src/course/checks-hash.ts';
 import { requireValidPoints } from '../../src/course/points.ts';
 import { checksIn, sum, withStages } from '../../src/course/stages.ts';
+import { checksHere } from '../../src/term/gradebook/age/results.ts';
 
 const lab5With = (stages) => readLabOf({ labs: [{ id: 'lab5', stages }] }, 5);
 const pointsOf = (lab) =>
@@ -85,4 +87,10 @@ it.each([
   [{ dsk: 3 }, /no stage "dsk"; the lab has roles, /],
 ])('%j is refused', (stages, message) => {
   expect(() => lab5With(stages)).toThrow(message);
+});
+
+it("results are compared with the stages of their term, and not with the checkout's", () => {
+  const course = { labs: [{ id: 'lab3', stages: { 'leader-node': 50 } }] };
+  expect(checksHere(course, 'lab3')).toBe(checksHash(readLabOf(course, 3)));
+  expect(checksHere(course, 'lab3')).not.toBe(checksHash(readLab(3)));
 });

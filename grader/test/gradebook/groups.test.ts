@@ -3,6 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { Authors } from '../../src/platforms/downloads/authors.ts';
 import { membersOf } from '../../src/term/gradebook/actions/adjust.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
+import { formatUploads, UPLOADS_FILE } from '../../src/term/gradebook/tables/uploads.ts';
+import { termOf } from '../../src/term/gradebook/term.ts';
 import { OWNER, ownerName } from '../../src/term/names.ts';
 import { folderWith, ROSTER } from './folders.ts';
 import { course2020 } from './records.ts';
@@ -19,6 +21,31 @@ describe('groups.csv', () => {
     const book = read(PAIR);
     expect(book.groups.map(({ lab }) => lab)).toEqual(['lab3', 'lab4', 'lab5']);
     expect(ownersIn(book, 'lab5')).toEqual(OWNERS);
+  });
+
+  it('holds back a student whom new groups move away from an earlier upload', () => {
+    const note = {
+      lab: 'lab3',
+      repository: 'uploads/k',
+      key: 'k',
+      uploader: '',
+      authors: ['ada', 'bob'],
+      times: [],
+      isTimeAssumed: false,
+      isLate: false,
+      isDraft: false,
+    };
+    const files = {
+      [UPLOADS_FILE]: formatUploads({ uploads: [note], recipients: [] }),
+      'submissions.csv':
+        'lab,owner,repository,commit,submittedAt,timeSource,sequence\nlab3,Lab Group 1,uploads/k,,2020-02-01T10:00:00Z,push,1\n',
+    };
+    const moved = (groups) =>
+      termOf(read(groups, files)).students.map(({ labs }) =>
+        labs[2].blockers.some(({ kind }) => kind === 'group-changed'),
+      );
+    expect(moved(PAIR)).toEqual([false, false, false]);
+    expect(moved(PAIR.replace('1,bob', '2,bob'))).toEqual([false, true, false]);
   });
 
   it('gives each title a valid name, and keeps a valid one', () => {

@@ -33,7 +33,7 @@ interface EditedRules {
   readonly declined: readonly RuleChange[];
   /** These labs get no verdict, release or page. */
   readonly waitingLabs: readonly string[];
-  /** Personal pages leave out the sum of all labs. */
+  /** While a lab waits, its late days are in doubt, so personal pages leave out the sum of all labs. */
   readonly isLabPartWaiting: boolean;
 }
 

@@ -48,6 +48,8 @@ export interface Facts {
   readonly groups: readonly Owner[];
   /** As `groups.csv` writes them. Platforms name uploads after these. */
   readonly groupTitles: readonly string[];
+  /** `groups.csv` has no column `lab`, so an edit of it also changes earlier labs. */
+  readonly hasGroupsForAllLabs: boolean;
   readonly extensions: ReturnType<typeof readExtensions>;
   readonly exemptions: ReturnType<typeof readExemptions>;
   readonly adjustments: readonly Adjustment[];
@@ -178,6 +180,7 @@ export function openFacts(
     roster: { ...roster, students },
     groups,
     groupTitles,
+    hasGroupsForAllLabs: listed.length > 0 && !written.columns.includes('lab'),
     extensions: readStudentRows('extensions.csv', readExtensions),
     exemptions: readStudentRows('exemptions.csv', readExemptions),
     adjustments: readStudentRows('adjustments.csv', readAdjustments),

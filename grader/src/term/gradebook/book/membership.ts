@@ -1,6 +1,7 @@
 /** Who was in which group, and when. */
 import { byLogin } from '../../lookup.ts';
 import { sameName } from '../../names.ts';
+import { isNoteOf, readUploads } from '../tables/uploads.ts';
 import type { Book } from './book.ts';
 import { oncePerLab } from './once-per-lab.ts';
 
@@ -14,6 +15,23 @@ const searchesByAuthor = oncePerLab(({ searches, enrollment }, lab) =>
   ),
 );
 
+const uploadsByAuthor = oncePerLab((book, lab) =>
+  byLogin(
+    readUploads(book.folder)
+      .uploads.filter((note) => note.lab === lab)
+      .flatMap((note) => {
+        const work = book.work.find(
+          (one) => one.lab === lab && book.rowsOf(lab, one.owner).some((row) => isNoteOf(note, row)),
+        );
+        if (work === undefined) return [];
+        return note.authors.map((login) => ({
+          login: book.enrollment.byLogin.get(login)?.login ?? '',
+          owner: work.owner,
+        }));
+      }),
+  ),
+);
+
 /** The other groups that had work while a member of `owner` was in them. */
 export function groupsLeft(book: Book, lab: string, owner: string, login: string): string[] {
   // If the repository was renamed with its group, no work is lost.
@@ -22,6 +40,8 @@ export function groupsLeft(book: Book, lab: string, owner: string, login: string
   const others = authoredBy(login)
     .filter(({ search }) => id === undefined || search.repository?.id !== id)
     .map(({ search }) => search.owner);
+  // A new export of groups moves students in earlier labs too, which staff may not intend.
+  if (book.hasGroupsForAllLabs) others.push(...uploadsByAuthor(book, lab)(login).map((one) => one.owner));
   return [...new Set(others)].filter((other) => !sameName(other, owner));
 }
 
