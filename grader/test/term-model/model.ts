@@ -67,7 +67,7 @@ export function hasHiddenViolation(rules: Rules, student: Student, lab: LabId): 
 const dueOf = ({ extensions }: Student, lab: LabId) =>
   Math.max(DUE[lab], ...extensions.filter((one) => one.lab === lab).map(({ until }) => until));
 
-/** Later pushes are ignored. */
+/** Later code is ignored. */
 export function cutoffOf(
   { slipDays: { maxLateDays = Infinity } }: Rules,
   student: Student,
@@ -85,7 +85,11 @@ function freeDaysFor(rules: Rules, student: Student, lab: LabId): number {
 /** The last or the best push counts, at the time of the first push of its code. */
 export function submissionOf(rules: Rules, student: Student, lab: LabId) {
   const due = dueOf(student, lab);
-  const all = student.repository[lab].collected.filter(({ at }) => at <= cutoffOf(rules, student, lab));
+  const { collected } = student.repository[lab];
+  const inTime = collected.filter(({ at }) => at <= cutoffOf(rules, student, lab));
+  const all = collected.filter(
+    ({ at, code }) => at <= Math.max(LAST_DAY, due) && inTime.some((one) => one.code === code),
+  );
   // Starter code is no submission, nor is a late change of its comments.
   const works = all.filter(({ code, comment, at }) => code !== 0 || (comment !== 0 && at <= DUE[lab]));
   if (works.length === 0) return undefined;

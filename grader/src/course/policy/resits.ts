@@ -4,7 +4,7 @@ import type { DatedCourse } from './course.ts';
 import { lastInstant } from './lateness.ts';
 import { idNumber, isInSequence, recordedAt } from './recorded-order.ts';
 
-/** A further attempt at a lab, for code that was first pushed after `from` and by `end`. */
+/** A further attempt at a lab, for code that was first submitted after `from` and by `end`. */
 export interface Resit {
   readonly row: Adjustment;
   readonly from: Temporal.Instant;

@@ -136,7 +136,7 @@ function isTrusted({ at, timeSource }: Push): boolean {
   return at !== undefined && timeSource !== 'commit-unverified' && timeSource !== 'none';
 }
 
-/** The last push that is in time, and its submission. */
+/** The last push that is in time, and its submission. Pushes that arrived together keep the order of `submissions`. */
 export function lastPushed(
   submissions: readonly Submission[],
   ends: Ends,
@@ -146,7 +146,7 @@ export function lastPushed(
       const push = submission.pushes.findLast((one) => isInTime(one, ends));
       return push === undefined ? [] : [{ submission, push }];
     })
-    .sort((a, b) => comparePushes(a.push, b.push))
+    .sort((a, b) => comparePushes(a.push, { ...b.push, commit: a.push.commit }))
     .at(-1);
 }
 

@@ -1,9 +1,8 @@
 import type { Lab } from '../../course/catalogue.ts';
-import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
 import type { Clone } from './clone.ts';
 import type { Head } from './heads.ts';
 import type { Starter } from './starter.ts';
-import { hasSameCode, versionAt } from './versions.ts';
+import { hasSameCode, type Version, versionAt } from './versions.ts';
 
 /**
  * The branches with a file whose code never reached the default branch. `head` is that of the default branch, if it exists.
@@ -15,15 +14,14 @@ export function unmergedBranches(
   head: string | undefined,
   lab: Lab,
   starter: Starter,
-  submitted: readonly SubmissionLine[],
+  submitted: readonly Version[],
 ): Head[] {
   const heads = clone.fetchBranches(url).filter(({ commit }) => commit !== head);
   return heads.filter(({ commit }) => {
     const version = versionAt(clone, commit, lab);
     if (version.files === undefined || starter.covers(version)) return false;
-    const known = [head && clone.mergeBase(head, commit), ...submitted.map((line) => line.commit)].flatMap(
-      (other) => (other && clone.fetchCommit(url, other) ? versionAt(clone, other, lab) : []),
-    );
+    const base = head && clone.mergeBase(head, commit);
+    const known = base ? [versionAt(clone, base, lab), ...submitted] : submitted;
     if (known.some(({ files }) => files === version.files)) return false;
     const knownFiles = known.flatMap(({ taken }) => taken ?? []);
     const isMerged = version.taken?.every(

@@ -111,7 +111,14 @@ export async function collectOne(
       (line) => needsFileTime(line, inspection, { owner, members }),
       { clone, starter, events: withWork, read },
     );
-    const branches = unmergedBranches(clone, url, head, lab, starter, lines);
+    const branches = unmergedBranches(
+      clone,
+      url,
+      head,
+      lab,
+      starter,
+      lines.flatMap(({ commit }) => read(commit) ?? []),
+    );
     const heads = fetchedHeads(join(book.folder, place.repository));
     const isSteady = heads && heads.find(({ name }) => name === repository.default_branch)?.commit === head;
     return { ...found, lines, branches, snapshot: isSteady ? { heads, pushes: events } : undefined };
@@ -220,7 +227,10 @@ function needsFileTime(
   const observed = book.searchesOf(lab, owner).flatMap(({ findings }) => findings);
   return (
     observed.some((one) => one.kind === 'merged-branch' && one.commit === commit) &&
-    members.every((login) => releaseFor(book.releases, lab, login) === undefined)
+    !book.confirmations.some(({ anomaly }) => anomaly === `merged-branch ${commit}`) &&
+    !members.some(
+      (login) => Date.parse(releaseFor(book.releases, lab, login)?.at ?? '') > Date.parse(submittedAt),
+    )
   );
 }
 

@@ -37,7 +37,9 @@ it('ignores a merge after the last day, unless a resit accepts it', () => {
 
 it('keeps the time of the first comments only with the same points', () => {
   const commented = (points) => [merge(points, 3, 3, { code: 'a' }), merge(70, 0, 3, { code: 'a' })];
-  expect(pointsAndDays(commented(70))).toEqual([70, 0]);
+  const same = commented(70);
+  expect(pointsAndDays(same)).toEqual([70, 0]);
+  expect(assess(same).counted.submission.first.commit).toBe(same[0].commit);
   expect(pointsAndDays(commented(100))).toEqual([100, 3]);
   expect(assess(commented(70), limitedTo(0)).counted.tooLate).toEqual([]);
   expect(pointsAndDays(commented(100), limitedTo(0))).toEqual([70, 0]);

@@ -4,7 +4,7 @@ import { plainTime } from '../../../course/policy/dates.ts';
 import { dueDatesOf } from '../../../course/policy/grades/due-dates.ts';
 import { scoreOf } from '../../../course/policy/grades/grades.ts';
 import { Rational } from '../../../course/policy/rational.ts';
-import { isBy } from '../../../course/policy/submissions.ts';
+import { firstAttempt, isInWindow } from '../../../course/policy/windows.ts';
 import { runningUntil } from '../age/moments.ts';
 import { hasLostByRegrade } from '../age/results.ts';
 import { isComplete, seenIn } from '../age/sources.ts';
@@ -13,6 +13,7 @@ import { changesSince, pointsOf, releasedScore } from '../scores/score.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { pointsToReach } from '../scores/with-points.ts';
 import { forLogin } from '../tables/releases.ts';
+import { timesOf } from '../tables/submissions.ts';
 import type { Found } from './finding.ts';
 import type { Remedy } from './remedy.ts';
 import { choices } from './version-text.ts';
@@ -51,7 +52,7 @@ export function vanishedScores(one: StudentLab, book: Book): Found[] {
   // Points can come from an adjustment alone. Old releases don't say so.
   const hadResult = release?.results ? forLogin(release.results, login) !== undefined : current === undefined;
   const isPending = work.ungraded.some(
-    ({ submittedAt: at, writtenAt }) => at === undefined || isBy(writtenAt ?? at, dueDates.cutoff),
+    (row) => row.submittedAt === undefined || isInWindow(firstAttempt(dueDates), timesOf(row)),
   );
   if (isGone ? isPending || !hadResult : !(seenIn(book).lines.length > 0 && hasLostByRegrade(book, one)))
     return [];

@@ -32,7 +32,7 @@ export function changedGroups(
       });
     return { kind: 'group-changed', subject: `${other} ${owner}`, text, remedies };
   });
-  if (!joinedAfter(book, lab, owner, login, assessment.counted.submission?.arrival.at)) return found;
+  if (!joinedAfter(book, lab, owner, login, assessment.counted.submission?.first.at)) return found;
   const text = `the work of ${owner} that counts was pushed before ${login} was known as a member`;
   return [...found, { kind: 'group-changed', subject: owner, text }];
 }

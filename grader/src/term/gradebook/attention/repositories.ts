@@ -2,6 +2,7 @@ import type { DatedCourse } from '../../../course/policy/course.ts';
 import { dayCount } from '../../../course/policy/dates.ts';
 import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
+import { firstAttempt, isInWindow } from '../../../course/policy/windows.ts';
 import { sameName } from '../../names.ts';
 import { accessOf, lateStart } from '../book/access.ts';
 import type { Book } from '../book/book.ts';
@@ -9,6 +10,7 @@ import { oncePerLab } from '../book/once-per-lab.ts';
 import { shownScore } from '../scores/score.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import type { SubmissionRow } from '../tables/submissions.ts';
+import { timesOf } from '../tables/submissions.ts';
 import type { Found } from './finding.ts';
 import type { Remedy } from './remedy.ts';
 
@@ -109,14 +111,14 @@ function notCollected(subject = ''): Found[] {
 /** Whether a push whose commit is gone could count instead of the student's other work. */
 function couldCount(
   course: DatedCourse,
-  { dueDates: { cutoff }, choice }: LabAssessment,
+  { dueDates, choice }: LabAssessment,
   rows: readonly SubmissionRow[],
   at: string | undefined,
 ): boolean {
   if (choice !== undefined) return false;
   if (at === undefined) return course.counts === 'best';
-  if (!isBy(at, cutoff)) return false;
+  if (!isBy(at, dueDates.cutoff)) return false;
   if (course.counts === 'best') return true;
   const later = rows.filter(({ submittedAt = '' }) => Date.parse(submittedAt) >= Date.parse(at));
-  return later.length > 0 && !later.some(({ submittedAt }) => isBy(submittedAt, cutoff));
+  return later.length > 0 && !later.some((row) => isInWindow(firstAttempt(dueDates), timesOf(row)));
 }

@@ -1,9 +1,10 @@
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { daysLateOf, type Grades, type LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { isPractice } from '../../../course/policy/grades/lab-grade.ts';
-import { isBy } from '../../../course/policy/submissions.ts';
 import { bestChoice } from '../../../course/policy/what-if/best.ts';
+import { firstAttempt, isInWindow } from '../../../course/policy/windows.ts';
 import type { Book, OwnerWork } from '../book/book.ts';
+import { timesOf } from '../tables/submissions.ts';
 
 /** A student's grades with the best choice of submissions. */
 export interface BestGrade extends Grades {
@@ -39,7 +40,7 @@ export function bestGrade(
 function canImprove(course: DatedCourse, { dueDates, exemption }: LabAssessment, work: OwnerWork): boolean {
   return (
     exemption === undefined &&
-    work.ungraded.some(({ submittedAt }) => isBy(submittedAt, dueDates.cutoff)) &&
+    work.ungraded.some((row) => isInWindow(firstAttempt(dueDates), timesOf(row))) &&
     !work.submissions.some(
       (one) =>
         one.at !== undefined &&

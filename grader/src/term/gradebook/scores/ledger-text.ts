@@ -82,7 +82,7 @@ function labLine(
   );
   const extended = `${dueDates.extension === undefined ? '' : ' (extended)'}${again.join('')}`;
   const due = `${name}  due ${plainTime(dueDates.deadline.local)}${extended}`;
-  const at = submission?.at;
+  const at = resit === undefined ? submission?.at : submission?.arrival.at;
   if (at === undefined) {
     if (because === 'no-time') return `${due}; submitted at an unknown time.`;
     if (because === 'all-too-late') return `${due}; submitted only ${tooLateText(course, dueDates)}.`;

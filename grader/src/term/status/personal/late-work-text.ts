@@ -7,6 +7,7 @@
 
 import { commandLine } from '../../../course/command-line.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
+import { isBy } from '../../../course/policy/submissions.ts';
 import { BRANCH_RULE, GOING_BACK, TIME_RULE } from '../../../course/rules/time-rule.ts';
 import { escapeInline } from '../../../feedback/formats/markdown-text.ts';
 import { dueAt } from '../../gradebook/age/moments.ts';
@@ -28,7 +29,7 @@ export function uncountedBranches(book: Book, one: StudentLabEntry): string[] {
 export function lateWorkText(book: Book, readers: readonly StudentLabEntry[]): string[] {
   const required = readers.filter((one) => isRequired(book, one));
   const [first] = required;
-  if (first === undefined) return [];
+  if (first === undefined || !required.some((one) => canSubmit(book, one))) return [];
   const { work, assessment } = first;
   const fails = required.every((one) => isFailing(noticeOf(book, one)));
   const hasWork = work.pushes.length + assessment.submissions.length > 0;
@@ -41,6 +42,10 @@ export function lateWorkText(book: Book, readers: readonly StudentLabEntry[]): s
     ...(branches.length > 0 ? [branchText(work.lab, branches, fails || !hasWork)] : []),
     ...(rules.length > 0 ? [rules.join(' ')] : []),
   ];
+}
+
+function canSubmit({ now }: Book, { assessment }: StudentLabEntry): boolean {
+  return assessment.windows.some(({ closes }) => isBy(now, closes));
 }
 
 function branchText(lab: string, branches: readonly string[], shouldMerge: boolean): string {
