@@ -1,5 +1,6 @@
 /** GitHub, git and the jail, in memory. */
 
+import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { vi } from 'vitest';
@@ -57,8 +58,13 @@ function write({ name, readers, isPublic }: Repository, place: string, text: str
   world.written.push({ text, place: `${name} ${place}`, readers: [...readers], isPublic });
 }
 
-function pushesTo({ pushes, otherBranch }: Repository, branches: 'default' | 'all' | undefined) {
-  return branches === 'all' && otherBranch ? [...pushes, otherBranch].sort((a, b) => a.at - b.at) : pushes;
+function pushesTo(
+  { pushes, earlierOnBranch, otherBranch }: Repository,
+  branches: 'default' | 'all' | undefined,
+) {
+  return branches === 'all' && otherBranch
+    ? [...pushes, ...earlierOnBranch, otherBranch].sort((a, b) => a.at - b.at)
+    : pushes;
 }
 
 export const github = {
@@ -79,7 +85,7 @@ export const github = {
       at: utc(time),
       isForced,
       actor: by && userOf(by),
-      otherBranch: commit === at(name).otherBranch?.commit ? 'work' : undefined,
+      otherBranch: at(name).pushes.some((one) => one.commit === commit) ? undefined : 'work',
     })),
   workflowRuns: async () => [],
   issues: async (_, name, state) => [
@@ -143,19 +149,23 @@ function newsIn(name: string) {
 
 const blobs = new Map<string, Buffer>();
 const trees = new Map<string, Entry[]>();
+/** Of the commits that the tool adds to its clones. */
+const derivedTrees = new Map<string, Entry[]>();
 
-const starterCode = new Map<LabId, { path: string; text: string; isEdited: boolean }[]>();
+const starterCode = new Map<LabId, { path: string; text: string; isEdited: boolean; isOther: boolean }[]>();
 
 /** The first edition, from which all students start. */
 export function starterOf(id: LabId) {
   if (!starterCode.has(id)) {
     const lab = readLab(Number(id.slice(3)));
     const paths = Object.keys(wantedOf(lab).starterCode);
-    const edited = required(paths.find((path) => path.endsWith('.ts') && !lab.manifest.given.includes(path)));
+    const [edited, other] = paths.filter(
+      (path) => path.endsWith('.ts') && !lab.manifest.given.includes(path),
+    );
     const read = (path: string) => readFileSync(join(skeletonFolder(lab), path), 'utf8');
     starterCode.set(
       id,
-      paths.map((path) => ({ path, text: read(path), isEdited: path === edited })),
+      paths.map((path) => ({ path, text: read(path), isEdited: path === edited, isOther: path === other })),
     );
     changedStarterFiles.set(join(skeletonFolder(lab), edited), id);
   }
@@ -167,15 +177,18 @@ export function changeStarter(lab: LabId) {
   editions.starter[lab]++;
 }
 
-/** The starter code, with the version of the code and a comment at the end of one file. */
+/** The starter code, with the version of the code and a comment at the end of one file, and a partner's code in another. */
 function treeOf(commit: string): Entry[] {
-  const { lab: id, comment, ...push } = required(world.commits.get(commit));
+  if (derivedTrees.has(commit)) return required(derivedTrees.get(commit));
+  const { lab: id, comment, otherFile, ...push } = required(world.commits.get(commit));
   const added = codeText(push) + (comment ? `// Note ${comment}\n` : '');
   const lab = readLab(Number(id.slice(3)));
+  const addedToOther = otherFile ? `export const part = ${otherFile};\n` : '';
+  const key = id + added + addedToOther;
   const tree =
-    trees.get(id + added) ??
-    starterOf(id).map(({ path, text, isEdited }): Entry => {
-      const content = Buffer.from(text + (isEdited ? added : ''));
+    trees.get(key) ??
+    starterOf(id).map(({ path, text, isEdited, isOther }): Entry => {
+      const content = Buffer.from(text + (isEdited ? added : '') + (isOther ? addedToOther : ''));
       const [blob] = blobIds(content);
       blobs.set(blob, content);
       return {
@@ -185,7 +198,7 @@ function treeOf(commit: string): Entry[] {
         size: content.length,
       };
     });
-  trees.set(id + added, tree);
+  trees.set(key, tree);
   return tree;
 }
 
@@ -215,11 +228,24 @@ export class FakeClone implements Pick<Clone, keyof Clone> {
     return parseHeads(headsOf(at(url)));
   }
   /** Other branches start at the starter code. */
-  mergeBase = (head: string) =>
-    world.repositories.find(({ pushes }) => pushes.some(({ commit }) => commit === head))?.pushes[0]?.commit;
+  mergeBase(head: string) {
+    const { pushes } = required(
+      world.repositories.find((one) => one.pushes.some(({ commit }) => commit === head)),
+    );
+    return pushes.findLast(({ merged }) => merged)?.merged ?? pushes[0].commit;
+  }
   fetchCommit = (_: string, commit: string) => world.commits.has(commit);
   /** Each push has one commit. */
   commitsOf = (head: string) => [head];
+  commitWith(parent: string, files: readonly Entry[]): string {
+    const commit = createHash('sha1')
+      .update(JSON.stringify([parent, files]))
+      .digest('hex');
+    const tree = treeOf(parent).map((entry) => files.find(({ path }) => path === entry.path) ?? entry);
+    world.commits.set(commit, { ...required(world.commits.get(parent)), commit });
+    derivedTrees.set(commit, tree);
+    return commit;
+  }
   entries = (commit: string, folders: readonly string[]) =>
     treeOf(commit).filter(({ path }) => folders.length === 0 || folders.some((one) => path.startsWith(one)));
   text = (blob: string) => required(blobs.get(blob)).toString();

@@ -64,6 +64,10 @@ export interface Push {
   readonly by?: Student | undefined;
   /** Tells apart different code with the same points. */
   readonly revision?: number | undefined;
+  /** The revision of a second file, which doesn't change the points. */
+  readonly otherFile?: number | undefined;
+  /** The commit of the other branch that this one merges. */
+  readonly merged?: string | undefined;
 }
 
 export interface Request {
@@ -101,6 +105,8 @@ export interface Repository {
   /** The state of the issue with the tool's posts. */
   isNewsOpen?: boolean;
   otherBranch?: Push;
+  /** The pushes to that branch before its last one. */
+  readonly earlierOnBranch: Push[];
   hasCopy?: boolean;
   readonly requests: Request[];
   readonly pages: Map<string, string>;
@@ -163,16 +169,23 @@ export class World {
     const repository = {
       ...{ id: this.repositories.length + 1, lab, name: `${lab}-${owner}`, isLost: false },
       ...{ group: lab === 'lab4' ? owner : undefined, readers: new Set<Student>(), pages: new Map() },
-      ...{ pushes: [this.commit(lab, 0, 0)], collected: [], requests: [] },
+      ...{ pushes: [this.commit(lab, 0, 0)], earlierOnBranch: [], collected: [], requests: [] },
     };
     this.repositories.push(repository);
     return repository;
   }
 
-  commit(lab: LabId, code: number, comment: number, isForced = false, revision?: number): Push {
+  commit(
+    lab: LabId,
+    code: number,
+    comment: number,
+    isForced = false,
+    revision?: number,
+    otherFile?: number,
+  ): Push {
     // The order of ids says nothing about the order of commits.
     const commit = createHash('sha1').update(String(this.commits.size)).digest('hex');
-    const push = { commit, code, comment, at: this.now, isForced, revision };
+    const push = { commit, code, comment, at: this.now, isForced, revision, otherFile };
     this.commits.set(commit, { ...push, lab });
     return push;
   }

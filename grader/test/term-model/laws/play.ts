@@ -266,10 +266,17 @@ export class Play {
 
   #push(work: Work) {
     const repository = this.repositoryOf(work);
-    const push = this.world.commit(work.lab, work.code, 0, false, revisionOf(work));
-    const by = this.#accountOf(work.who);
-    if (work.isOnBranch) repository.otherBranch = { ...push, by };
-    else repository.pushes.push({ ...push, by });
+    const { lab, code, comment = 0, otherFile, move, who } = work;
+    const { otherBranch } = repository;
+    const push = {
+      ...this.world.commit(lab, code, comment, false, revisionOf(work), otherFile),
+      by: this.#accountOf(who),
+      merged: move === 'merge' ? otherBranch.commit : undefined,
+    };
+    if (work.isOnBranch) {
+      if (otherBranch) repository.earlierOnBranch.push(otherBranch);
+      repository.otherBranch = push;
+    } else repository.pushes.push(push);
   }
 
   /** The merge is a new commit with the same files. */
@@ -281,7 +288,12 @@ export class Play {
 
   hasUnmergedWork(who: Login, lab: LabId): boolean {
     const { pushes, otherBranch } = this.repositoryOf({ who, lab });
-    return otherBranch !== undefined && pushes.every(({ revision }) => revision !== otherBranch.revision);
+    return (
+      otherBranch !== undefined &&
+      pushes.every(
+        ({ revision, merged }) => revision !== otherBranch.revision && merged !== otherBranch.commit,
+      )
+    );
   }
 
   async #decide(decision: Decision, by: string) {

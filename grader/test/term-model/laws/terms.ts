@@ -40,7 +40,22 @@ export interface Timed {
 }
 type By<Kind, Fields, Who = Login> = Timed & { readonly kind: Kind; readonly who: Who } & Readonly<Fields>;
 
-export type Work = By<'work', { code: number; form: Form; revision?: number; isOnBranch?: boolean }, Sender>;
+export type Work = By<
+  'work',
+  {
+    code: number;
+    form: Form;
+    revision?: number;
+    /** The revision of a second file. */
+    otherFile?: number;
+    comment?: number;
+    isOnBranch?: boolean;
+    move?: 'merge' | 'going back';
+    /** A page has advised the move. */
+    isAdvised?: boolean;
+  },
+  Sender
+>;
 export type Extension = By<'extension', { until: number }>;
 /** If it `isEnteredLate`, it was agreed on its day, and staff enter it after its end. */
 export type Resit = By<'resit', { days: number; cap: number | undefined; isEnteredLate: boolean }>;

@@ -8,6 +8,7 @@ import { DAY, DUE, type LabId, localTime, MINUTE } from '../world.ts';
 import { doChores } from './chores.ts';
 import { Cron } from './cron/cron.ts';
 import { mentionsOf } from './pages.ts';
+import { pairsWith, type Step, workOf } from './pairs.ts';
 import { studentsWith } from './students.ts';
 import type { LazyTerm, Visit } from './terms.ts';
 
@@ -73,6 +74,7 @@ export class Assistant {
       play,
       (who) => !term.hasCron || mentionsOf(play, who, Date.now() - DAY).length > 0,
     );
+    const stepsOfPairs = pairsWith(term.pairs ?? [], play);
     for (let morning = FIRST_MORNING; morning < END - DAY; morning += DAY) {
       play.setTime(morning);
       if (term.isDiligent && this.#neededAt <= morning) await this.#comeAsTold();
@@ -80,12 +82,13 @@ export class Assistant {
       play.setTime(morning + 120 * MINUTE);
       this.observer.onMorning?.(this);
       term.events.push(...readPages());
-      const today = [...term.events, ...term.visits].filter(
+      const today = [...term.events, ...term.visits, ...stepsOfPairs()].filter(
         (one) => morning <= timeOf(one) && timeOf(one) < morning + DAY,
       );
       for (const one of today.sort((a, b) => timeOf(a) - timeOf(b))) {
         play.setTime(timeOf(one));
-        await ('kind' in one ? play.events([one]) : this.#visit(one));
+        if ('does' in one) await this.#push(one);
+        else await ('kind' in one ? play.events([one]) : this.#visit(one));
         if ('kind' in one && !['work', 'request', 'outage'].includes(one.kind)) this.#neededAt = 0;
       }
     }
@@ -96,6 +99,13 @@ export class Assistant {
       await play.events([{ ...one, ...timed(one.lab, Date.now() + MINUTE) }]);
     if (play.world.repositories.some(({ requests }) => requests.some(({ isOpen }) => isOpen)))
       await this.#finish('deadline');
+  }
+
+  async #push(step: Step): Promise<void> {
+    const work = workOf(this.play, step);
+    if (work === undefined) return;
+    this.term.events.push(work);
+    await this.play.events([work]);
   }
 
   async #comeAsTold() {

@@ -3,9 +3,9 @@ import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'vitest';
 import { combinations, naiveFinal } from '../../course/policy/naive.ts';
 import type { Reach } from '../laws/reach.ts';
-import { type Login, STUDENTS, timeOf } from '../laws/terms.ts';
+import { type Login, STUDENTS, timeOf, type Work } from '../laws/terms.ts';
 import type { Assistant } from './assistant.ts';
-import { gradeOf, labPartOf, type Result, resultsOf, takenFor } from './truth.ts';
+import { datesOf, gradeOf, labPartOf, type Result, resultsOf, takenFor, writtenAt } from './truth.ts';
 
 export function checkFinalGrades(assistant: Assistant, reach: Reach) {
   const { students, isFinal } = assistant.report();
@@ -46,6 +46,13 @@ function checkGrade(assistant: Assistant, who: Login, reach: Reach) {
       at: submittedAt ? Date.parse(submittedAt) : undefined,
     })),
   };
+  /** Until the deadline, the report may as well show when the files arrived. */
+  const timeShownFor = (work: Work, at: number): number => {
+    const written = writtenAt(assistant, who, work);
+    return written <= at && at <= Math.min(timeOf(work), datesOf(assistant, who, work.lab).due)
+      ? at
+      : written;
+  };
   const describe = (results: readonly Result[]): typeof shown => {
     const { grade, points, passed: isEnough, lines } = gradeOf(rules, results);
     const passed = labPartOf(assistant, who, isEnough);
@@ -64,7 +71,11 @@ function checkGrade(assistant: Assistant, who: Login, reach: Reach) {
         labPart: passed === undefined ? 'open' : passed ? 'passed' : 'not passed',
         ...ending,
       },
-      labs: results.map(({ work, days }, i) => ({ score: lines[i].score, days, at: work && timeOf(work) })),
+      labs: results.map(({ work, days }, i) => ({
+        score: lines[i].score,
+        days,
+        at: work && timeShownFor(work, shown.labs[i].at),
+      })),
     };
   };
   const truth = labs.map((lab) => resultsOf(assistant, who, lab));

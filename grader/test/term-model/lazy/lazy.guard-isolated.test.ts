@@ -1,4 +1,4 @@
-/** Laws 7 to 17, which compare the private folder with the world. */
+/** Laws 7 to 18, which compare the private folder with the world. */
 import '../mocks.ts';
 import fc from 'fast-check';
 import { afterAll, vi } from 'vitest';
@@ -12,6 +12,7 @@ import {
   BEST_OF_ITS_LAB,
   EXTENSION_AFTER_RELEASE,
   FORGOTTEN,
+  PAIRS,
   RARE_TERMS,
   RESIT_OF_PASS_FAIL,
   TWO_REPAIRS,
@@ -27,7 +28,7 @@ const law = lawsAbout(lazyTerms, 8, ['github', 'canvas', 'moodle', 'two labs']);
 const none = fc.constant(undefined);
 
 law(
-  'final is true, nobody is forgotten, and the next step leads to the end',
+  'final is true, nobody is forgotten, advice never hurts, and the next step leads to the end',
   none,
   (term, _, reach) => assisted(term, checkPublished, observer(reach)),
   [
@@ -35,8 +36,9 @@ law(
     ...['not final', 'final with late work', 'final with the safety limit'],
     ...['answered request', 'decided suspicion', 'absent from the exam', 'absent from the oral exam'],
     ...['left without a login', 'days without a repository', 'access to the old group'],
+    ...['merge', 'going back'].flatMap((one) => [`gain from ${one}`, `decision after ${one}`]),
   ],
-  Object.values({ ...RARE_TERMS, ...FORGOTTEN }).map((term) => [term, undefined]),
+  Object.values({ ...RARE_TERMS, ...FORGOTTEN, ...PAIRS }).map((term) => [term, undefined]),
 );
 
 lawsAbout(diligentTerms, 2, ['two labs'])(

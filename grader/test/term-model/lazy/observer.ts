@@ -1,5 +1,6 @@
-/** Playing takes much longer than looking, so laws 7, 8 and 11 to 17 look at the same terms. */
+/** Playing takes much longer than looking, so laws 7, 8 and 11 to 18 look at the same terms. */
 import type { Reach } from '../laws/reach.ts';
+import { checkAdviceNeverHurts } from './advice-never-hurts.ts';
 import type { Observer } from './assistant.ts';
 import { checkLog, checkMail, checkRun } from './cron/faults-reach-a-person.ts';
 import { checkPosts, checkReminders, hearsOfNews } from './cron/hears-of-news.ts';
@@ -22,6 +23,7 @@ export function observer(reach: Reach): Observer {
   return {
     onStep: checkProgress,
     onReport(assistant) {
+      checkAdviceNeverHurts(assistant, reach);
       checkFinalGrades(assistant, reach);
       checkNothingIsEarly(assistant);
       checkNobodyIsForgotten(assistant, reach);

@@ -2,6 +2,7 @@
 import { COURSE } from '../events.ts';
 import { type Event, GROUPS, type Sender } from '../laws/terms.ts';
 import type { LabId } from '../world.ts';
+import type { Pair } from './pairs.ts';
 import { diligent, type LazyTerm, type Visit } from './terms.ts';
 
 /** On GitHub, with the default rules. */
@@ -67,16 +68,48 @@ const by = (who: Sender, event: Event): Event => ({ ...event, who, minute: 10 })
 
 /** In each, somebody is easily forgotten. */
 export const FORGOTTEN: Record<string, LazyTerm> = {
-  'a request after the last release': {
+  'a request after the last release, and a no-show at the written exam': {
     ...lab3([work(0, 3)]),
     habits: [{ who: 'ann', does: 'request', waitDays: 0, code: 0 }],
+    hasNoShow: true,
   },
   'a row without a login': { ...lab3([work(0, 1)]), hasRowWithoutLogin: true },
   'a no-show at the oral exam': under(lab3([work(0, 1)]), { oralExamRequired: true }),
-  'a no-show at the written exam': { ...lab3([work(0, 1)]), hasNoShow: true },
   'identical unsafe code': under(lab3([work(0, 6), by('cyd', work(0, 6))]), { safetyLimit: true }),
   'a late enrolment': lab3([work(0, 1), { ...on(6), kind: 'enrolment' }, by('eve', work(7, 1))]),
   'a move to another group': plainTerm(['lab4'], [work(0, 1, 'lab4'), { ...on(2, 'lab4'), kind: 'move' }]),
+};
+
+/** Staff come on the day after the deadline, and the groups read their pages on the next morning. */
+function withPairs(events: Event[], ...pairs: Omit<Pair, 'lab' | 'readsFromDay'>[]): LazyTerm {
+  return {
+    ...under(plainTerm(['lab4'], events, [{ ...visit(1), lab: 'lab4' }]), { earlyVerdict: true }),
+    pairs: pairs.map((one) => ({ ...one, lab: 'lab4', readsFromDay: 0 })),
+  };
+}
+const cydsVersions = (first: number, second: number): Event[] =>
+  [work(-1, first, 'lab4'), work(0, second, 'lab4')].map((one) => by('cyd', one));
+const WORSE_BRANCH = { does: 'branch', day: 0, code: 5 } as const;
+
+export const PAIRS: Record<string, LazyTerm> = {
+  'a worse branch, and a worse earlier version': withPairs(
+    [work(0, 1, 'lab4'), ...cydsVersions(5, 4)],
+    { who: 'ann', plan: [WORSE_BRANCH, { does: 'merge', day: 3 }], follows: ['merge'] },
+    { who: 'cyd', plan: [WORSE_BRANCH], follows: ['going back', 'merge'] },
+  ),
+  'punctual halves with a comment, and a better earlier version': withPairs(
+    cydsVersions(1, 5),
+    {
+      who: 'ann',
+      plan: [
+        { does: 'branch', day: 0, code: 1 },
+        { does: 'other file', day: 0 },
+        { does: 'comment', day: 0 },
+      ],
+      follows: ['merge'],
+    },
+    { who: 'cyd', plan: [], follows: ['going back'] },
+  ),
 };
 
 /** Ann's first repair isn't enough, and her second one takes more than her free days. */

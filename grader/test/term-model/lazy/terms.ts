@@ -15,6 +15,7 @@ import {
   timeOf,
 } from '../laws/terms.ts';
 import { LABS, POINTS, UNSAFE } from '../world.ts';
+import { type Pair, pairs } from './pairs.ts';
 import type { Habit } from './students.ts';
 
 const oneOf = fc.constantFrom;
@@ -34,6 +35,7 @@ export interface LazyTerm extends Term {
   /** Cron runs each morning. The assistant comes only after a mail, and students look only after a mention. */
   readonly hasCron?: boolean;
   readonly habits?: readonly Habit[];
+  readonly pairs?: readonly Pair[];
   /** This student never gets an approval. */
   readonly rejected?: Login | undefined;
   /** Ann misses the written exam. If the rules require an oral one, she always misses that. */
@@ -129,8 +131,9 @@ const termsOn = (base: fc.Arbitrary<Term>, ...platforms: Term['platform'][]): fc
         hasNoShow: seldom,
         hasRowWithoutLogin: seldom,
       }),
-    }).map(({ term, platform, episodes, visits, moveDay, enrolmentDay, rules, people }) => {
-      const labOf = ({ lab }: Timed) => (term.labs.includes(lab) ? lab : term.labs[0]);
+      pairs,
+    }).map(({ term, platform, episodes, visits, moveDay, enrolmentDay, rules, people, pairs }) => {
+      const labOf = ({ lab }: Pick<Timed, 'lab'>) => (term.labs.includes(lab) ? lab : term.labs[0]);
       const punctual = term.events.filter(({ kind, day }) => kind === 'work' && day <= 0);
       const changes = platform === 'github' ? rosterChanges(term, moveDay, enrolmentDay) : [];
       const copies = episodes.filter(([one]) => 'revision' in one);
@@ -149,6 +152,7 @@ const termsOn = (base: fc.Arbitrary<Term>, ...platforms: Term['platform'][]): fc
           (one) =>
             one.kind !== 'resit' || one === resits.find(({ who, lab }) => who === one.who && lab === one.lab),
         ),
+        pairs: platform === 'github' ? pairs.map((one) => ({ ...one, lab: labOf(one) })) : [],
         visits: visits.map((one, i) => ({ ...one, lab: labOf(one), minute: 400 + 50 * i })),
       };
     }),
@@ -166,10 +170,10 @@ export const diligentTerms = termsOn(
   'github',
 ).map(diligent);
 
-/** Nobody reacts to a page, and no approval, exam or login is missing. */
+/** Nobody reacts to a page or uses a branch, and no approval, exam or login is missing. */
 export function withoutChores(term: LazyTerm): LazyTerm {
   const rules = { ...term.rules, approval: undefined, oralExamRequired: false };
-  return { ...term, rules, habits: [], hasNoShow: false, hasRowWithoutLogin: false };
+  return { ...term, rules, habits: [], pairs: [], hasNoShow: false, hasRowWithoutLogin: false };
 }
 
 /** Leaves only punctual work, and improvements that fit into the free slip days of all labs together. */

@@ -39,8 +39,8 @@ export function takenFor({ play, taken }: Assistant, who: Sender, lab: LabId): T
   );
 }
 
-/** Oldest first, with those that are still to come. A platform forgets an upload when the next one replaces it. */
-export function worksOf({ term, play }: Assistant, who: Login, lab: LabId): Work[] {
+/** To all branches, oldest first, with those that are still to come. A platform forgets an upload when the next one replaces it. */
+function pushesOf({ term, play }: Assistant, who: Login, lab: LabId): Work[] {
   const all = term.events
     .filter(
       (one): one is Work =>
@@ -54,15 +54,38 @@ export function worksOf({ term, play }: Assistant, who: Login, lab: LabId): Work
   );
 }
 
-/** The time of the work that staff chose. */
-function chosenAt(assistant: Assistant, who: Login, lab: LabId): number | undefined {
+/** Only what reaches the default branch is submitted. */
+export const worksOf = (assistant: Assistant, who: Login, lab: LabId): Work[] =>
+  pushesOf(assistant, who, lab).filter(({ isOnBranch }) => !isOnBranch);
+
+/** The code of each file that differs from the starter code, without comments. */
+const codeOf = ({ code, revision, otherFile }: Work): string[] => [
+  ...(code ? [`version ${code}.${revision}`] : []),
+  ...(otherFile ? [`other file ${otherFile}`] : []),
+];
+
+/** A submission is as late as its newest file. A file's time is the first push of its code, to any branch. */
+export function writtenAt(assistant: Assistant, who: Login, work: Work): number {
+  const pushes = pushesOf(assistant, who, work.lab);
+  return Math.max(...codeOf(work).map((file) => timeOf(pushes.find((one) => codeOf(one).includes(file)))));
+}
+
+const hasSameCode = (a: Work, b: Work): boolean => codeOf(a).join() === codeOf(b).join();
+
+function chosenWork(assistant: Assistant, who: Login, lab: LabId): Work | undefined {
   const choice = takenFor(assistant, who, lab).findLast(({ args }) => args[1] === 'choice');
   if (choice === undefined || choice.args.includes('--remove')) return undefined;
-  return submittedAt(assistant, who, lab, optionIn(choice.args, '--commit'));
+  return workWithId(assistant, who, lab, optionIn(choice.args, '--commit'));
+}
+
+function workWithId(assistant: Assistant, who: Login, lab: LabId, id: string): Work | undefined {
+  const push = [...assistant.play.world.commits.values()].find(({ commit }) => commit.startsWith(id));
+  const at = push?.at ?? uploadedAt(assistant, who, lab, id);
+  return worksOf(assistant, who, lab).find((one) => timeOf(one) === at);
 }
 
 /** Only the tool knows the ids of uploads. */
-function submittedAt(assistant: Assistant, who: Login, lab: LabId, id: string): number {
+function uploadedAt(assistant: Assistant, who: Login, lab: LabId, id: string): number {
   const { submissions } = assistant
     .report()
     .labs.find(({ id }) => id === lab)
@@ -98,7 +121,8 @@ function limitOf(assistant: Assistant, who: Login, work: Work | undefined): numb
   const isLifted = assistant.play.office
     .table('adjustments.csv')
     .filter(({ kind, login, lab }) => kind === 'lift-limit' && login === who && lab === work.lab)
-    .some(({ value }) => submittedAt(assistant, who, work.lab, value) === timeOf(work));
+    .flatMap(({ value }) => workWithId(assistant, who, work.lab, value) ?? [])
+    .some((one) => hasSameCode(one, work));
   let max = 100;
   while (!isLifted && naivePasses(rules, max, rules.labs.find(({ id }) => id === work.lab).passAt)) max--;
   return max;
@@ -147,20 +171,23 @@ export function resultsOf(
   } = assistant;
   const isOwn = (one: { who: Login; lab: LabId }) => one.who === who && one.lab === lab;
   const { due, cutoff } = datesOf(assistant, who, lab);
-  const daysOf = (work: Work | undefined) => (work ? Math.max(0, Math.ceil((timeOf(work) - due) / DAY)) : 0);
+  const dayOf = (time: number) => Math.max(0, Math.ceil((time - due) / DAY));
+  const daysOf = (work: Work | undefined) => (work ? dayOf(writtenAt(assistant, who, work)) : 0);
   const resit = play.recorded.find((one): one is Resit => one.kind === 'resit' && isOwn(one));
   const start = Math.min(cutoff, resit ? timeOf(resit) : cutoff);
   const works = worksOf(assistant, who, lab).filter((one) => timeOf(one) <= until);
   const between = (from: number, to: number) =>
     works.filter((one) => from < timeOf(one) && timeOf(one) <= to);
-  const [before, accepted, inResit] = [
-    between(0, start),
-    between(0, cutoff),
-    resit ? between(start, endOf(resit)) : [],
-  ];
+  const accepted = between(0, Math.max(LAST_DAY, due)).filter(
+    (one) => writtenAt(assistant, who, one) <= cutoff,
+  );
+  const before = start < cutoff ? between(0, start) : accepted;
+  // Only new code counts in a resit.
+  const isNew = (work: Work) => !between(0, start).some((one) => hasSameCode(one, work));
+  const inResit = resit ? between(start, endOf(resit)).filter(isNew) : [];
 
-  const at = chosenAt(assistant, who, lab);
-  const chosen = works.find((one) => timeOf(one) === at);
+  const choice = chosenWork(assistant, who, lab);
+  const chosen = works.find((one) => one === choice);
   const counted = (some: Work[]) =>
     some.includes(chosen) ? [chosen] : rules.counts === 'best' && some.length > 0 ? some : [some.at(-1)];
   const added = addedPoints(assistant, who, lab);
@@ -180,7 +207,7 @@ export function resultsOf(
       .flatMap((work) => days.map((one) => ({ ...resultOf(work, one, resit.cap), isResit: true })));
   const firsts = [...counted(before), ...counted(accepted)];
   const lastOfEachDay = accepted.filter(
-    (one, i) => i === accepted.length - 1 || daysOf(one) < daysOf(accepted[i + 1]),
+    (one, i) => i === accepted.length - 1 || dayOf(timeOf(one)) < dayOf(timeOf(accepted[i + 1])),
   );
   return {
     allowed: [...firsts.map((one) => resultOf(one)), ...ofResit(counted(inResit), usedDays)],

@@ -1,6 +1,14 @@
 /** Terms that run from cron, with the things that go wrong while no one looks. */
 import fc from 'fast-check';
-import { type Event, type Login, ownerOf, record, STUDENTS, type Work } from '../../laws/terms.ts';
+import {
+  type Click,
+  type Event,
+  type Login,
+  ownerOf,
+  record,
+  STUDENTS,
+  type Work,
+} from '../../laws/terms.ts';
 import { LABS, type LabId } from '../../world.ts';
 import { plainTerm } from '../rare-terms.ts';
 import { diligentTerms, type LazyTerm } from '../terms.ts';
@@ -30,10 +38,21 @@ function work(who: Login, lab: LabId, day: number, code: number): Work {
 }
 
 /** The owner's only work in the lab is punctual, but on a branch. */
-function withBranch(events: readonly Event[], who: Login, lab: LabId): Event[] {
-  const isOwn = (one: Event) =>
-    one.kind === 'work' && one.lab === lab && ownerOf(one.who, lab) === ownerOf(who, lab);
-  return [...events.filter((one) => !isOwn(one)), { ...work(who, lab, 0, 1), isOnBranch: true }];
+function withBranch(term: LazyTerm, { who, lab, day }: Click): LazyTerm {
+  const isOwn = (one: Pick<Work, 'who' | 'lab'>) =>
+    one.lab === lab && ownerOf(one.who, lab) === ownerOf(who, lab);
+  const plan = [
+    { does: 'branch', day: 0, code: 1 },
+    { does: 'merge', day },
+  ] as const;
+  return {
+    ...term,
+    events: term.events.filter((one) => one.kind !== 'work' || !isOwn(one)),
+    pairs: [
+      ...(term.pairs ?? []).filter((one) => !isOwn(one)),
+      { who, lab, plan, follows: [], readsFromDay: 0 },
+    ],
+  };
 }
 
 export function fromCron(term: LazyTerm, mishaps: readonly Event[]): LazyTerm {
@@ -46,17 +65,15 @@ export function fromCron(term: LazyTerm, mishaps: readonly Event[]): LazyTerm {
   const isAboutBob = added.some((one) => 'who' in one && one.who === 'Bob' && one.lab === 'lab4');
   const events = term.events.filter(({ kind }) => kind !== 'move' || !isAboutBob);
   const merge = added.find((one) => one.kind === 'merged branch');
-  return {
+  const withCron = {
     ...term,
     isDiligent: false,
     hasCron: true,
     hasRulesInCheckout: true,
     rules: { ...term.rules, earlyVerdict: true },
-    events: [
-      ...(merge?.kind === 'merged branch' ? withBranch(events, merge.who, merge.lab) : events),
-      ...added,
-    ],
+    events: [...events, ...added.filter((one) => one !== merge)],
   };
+  return merge?.kind === 'merged branch' ? withBranch(withCron, merge) : withCron;
 }
 
 export const cronTerms: fc.Arbitrary<LazyTerm> = fc
