@@ -62,9 +62,7 @@ export function planOf(term: TermFacts): Plan {
   const next = jobs[0] ?? [stepOf(isFinal ? 'done' : 'close-cases')];
   if (next[0].task === 'done') return { steps, isFinal, next, also: [] };
 
-  const areLabsOver =
-    withTask(steps, 'grade').every(({ isRoutine }) => isRoutine) &&
-    queue.every((step) => kindOf(step) === 'enter' || step.task === 'retry');
+  const areLabsOver = queue.every((step) => kindOf(step) === 'enter' || step.task === 'retry');
   const chores = [
     ...firstFailures(steps),
     ...term.withdrawals,
