@@ -57,11 +57,7 @@ it.each([
     '07',
     '**Please act: your work needs a repair.** A push by Tue 11 February 2020 23:59 costs no points.',
   ],
-  [
-    40,
-    '12',
-    '**Please act: your work needs a repair.** New code now costs points, and you have until Tue 18 February 2020 23:59.',
-  ],
+  [40, '12', '**Please act: your work needs a repair.** New code now costs points.'],
   [40, '19', '**Please act: read your page, and talk to us.**'],
 ])('says whether to act with %i points on day %s, before and after the release', (points, day, advice) => {
   const one = new NewsTerm().push('05', points).on(day);

@@ -8,6 +8,7 @@ import { localTime } from '../../course/policy/dates.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { isBy } from '../../course/policy/submissions.ts';
 import { costsPoints } from '../../course/policy/what-if/repairs.ts';
+import { editedRules } from '../../term/gradebook/age/rules.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import { releasedVerdict } from '../../term/gradebook/scores/score.ts';
 import { labsOf, type StudentEntry, type StudentLabEntry } from '../../term/gradebook/term.ts';
@@ -59,13 +60,13 @@ export function newsLines(book: Book, { members, isPersonal, topics }: Audience)
 
 function whatIsNew({ course }: Book, topics: readonly Topic[]): string {
   const hasScore = topics.some(({ kind }) => kind === 'score');
-  return topics
+  const texts = topics
     .filter(({ kind }) => !(hasScore && (kind === 'verdict' || kind === 'release')))
     .map(
       ({ kind, until }) =>
         NEWS[kind] + (until === undefined ? '' : ` on ${formatMoment(until, course.timeZone)}`),
-    )
-    .join(', and ');
+    );
+  return new Intl.ListFormat('en-US').format(texts);
 }
 
 /** It follows from what her page says. Undefined while that has no result. */
@@ -93,6 +94,7 @@ function actionIn(book: Book, one: StudentLabEntry): Action | undefined {
 function personalAdvice(book: Book, student: StudentEntry, lab: string, action: Action): string {
   if (action === 'nothing' || action === 'approve' || action === 'talk')
     return knownTo(book, student).lost === 'no' ? ADVICE[action] : ADVICE.talk;
+  if (editedRules(book).isLabPartWaiting) return ADVICE[action];
   const { timeZone } = book.course;
   const repairs = offerOf(book, student, lab).repairs.filter(({ by }) => isBy(book.now, by));
   const last = repairs.at(-1);
@@ -100,5 +102,5 @@ function personalAdvice(book: Book, student: StudentEntry, lab: string, action: 
   const lastFree = repairs.some(costsPoints) ? repairs[repairs.findIndex(costsPoints) - 1] : last;
   return lastFree
     ? `${ADVICE[action]} A push by ${localTime(lastFree.by, timeZone)} costs no points.`
-    : `${ADVICE[action]} New code now costs points, and you have until ${localTime(last.by, timeZone)}.`;
+    : `${ADVICE[action]} New code now costs points.`;
 }

@@ -6,7 +6,6 @@
  */
 
 import { hashJson } from '../../course/checks-hash.ts';
-import { editedRules } from '../gradebook/age/rules.ts';
 import { hasRepository, seenIn } from '../gradebook/age/sources.ts';
 import { answersTo, requestsOf } from '../gradebook/book/answers.ts';
 import type { Book, OwnerWork } from '../gradebook/book/book.ts';
@@ -104,25 +103,16 @@ function hasNotices(book: Book, { work, members, labs }: OwnerEntry): boolean {
   return shown.some(({ awaited }) => awaited) && shown.some((one) => one.release || noticeOf(book, one));
 }
 
-/** Ends the hash of pages that left out what depends on an edit of the rules. They are written again after the answer. */
-const PARTIAL = '-partial';
-
 function newLines(term: Term, entry: OwnerEntry): Seen[] {
   const { book } = term;
   const { lab, owner } = entry.work;
-  const hashes = [
-    ['pages', pagesHash(term, entry)],
-    ['notices', hasNotices(book, entry) ? noticesHash(book, entry) : undefined],
-  ] as const;
-  const { isLabPartWaiting } = editedRules(book);
-  const lines = seenIn(book)
-    .of(lab, owner)
-    .filter(({ hash }) => isLabPartWaiting || !hash?.endsWith(PARTIAL));
-  return hashes.flatMap(([what, hash]) =>
-    hash === undefined || lines.some((line) => line.what === what && line.hash?.startsWith(hash))
+  const ifNew = (what: Seen['what'], hash: string | undefined): Seen[] =>
+    hash === undefined || isRecorded(book, entry.work, what, hash)
       ? []
-      : { lab, what, owner, at: book.now, hash: isLabPartWaiting ? hash + PARTIAL : hash },
-  );
+      : [{ lab, what, owner, at: book.now, hash }];
+  const pages = ifNew('pages', pagesHash(term, entry));
+  if (pages.length === 0 && !hasNotices(book, entry)) return [];
+  return [...pages, ...ifNew('notices', noticesHash(book, entry))];
 }
 
 const untoldIn = oncePerLab(() => new WeakMap<Term, readonly StudentLabEntry[]>());

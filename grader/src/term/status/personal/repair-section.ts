@@ -42,7 +42,7 @@ export function repairSection(book: Book, student: StudentEntry, one: StudentLab
     repairTable(course, knownTo(book, student).record, lab, repairs, verb),
     ...assumptions(last, all),
     isClosed
-      ? `After ${end}, no work is accepted.`
+      ? `After ${end}, no new code is accepted.`
       : `After ${end}, ${all ? `repairing ${all}` : 'a repair'} costs so much that you can't pass the labs, even with full points. Talk to us before then.`,
   ];
 }

@@ -14,7 +14,6 @@ import { type LedgerLine, slipLedger } from '../../../course/policy/ledger.ts';
 import { escapeInline } from '../../../feedback/formats/markdown-text.ts';
 import { counted } from '../../../plain-text.ts';
 import { runningUntil } from '../../gradebook/age/moments.ts';
-import { editedRules } from '../../gradebook/age/rules.ts';
 import type { Book } from '../../gradebook/book/book.ts';
 import { formatScore, releasedVerdict } from '../../gradebook/scores/score.ts';
 import { releasedDetails, scoreDetails } from '../../gradebook/scores/score-details.ts';
@@ -81,7 +80,7 @@ function releasedSection(book: Book, student: StudentEntry, released: readonly R
       ]),
     ),
     ...(exam === undefined ? [] : ['', `Oral exam: ${exam.outcome}. ${escapeInline(exam.comment)}`.trim()]),
-    ...(editedRules(book).isLabPartWaiting ? [] : labGradeSection(book.course, scores)),
+    ...labGradeSection(book.course, scores),
     ...(changes.length === 0 ? [] : ['', '## Changes since the first release', '', ...changes]),
   ].join('\n');
 }

@@ -40,11 +40,15 @@ export function standingSection(book: Book, student: StudentEntry): string[] {
   ].filter((text) => text !== '');
 }
 
-/** These verdicts are true whether or not an edit of the rules applies to this term. */
+/** While a lab waits for an answer about its dates, the late days that all labs share are unknown. */
 function verdictsOnly(book: Book, student: StudentEntry): string[] {
   const verdicts = student.labs.flatMap((one) => {
-    const notice = waitsForRules(book, one.work.lab) ? undefined : noticeOf(book, one);
-    return notice ? verdictText(book, one, notice, knownTo(book, student)) : [];
+    if (waitsForRules(book, one.work.lab)) return [];
+    const notice = noticeOf(book, one);
+    return [
+      ...(notice ? [verdictText(book, one, notice, knownTo(book, student))] : []),
+      ...lateWorkText(book, [one]),
+    ];
   });
   return [
     ...verdicts,
