@@ -2,7 +2,6 @@
 
 import { Temporal } from 'temporal-polyfill';
 import type { Course } from './course.ts';
-import type { DueDates } from './grades/assessment.ts';
 import type { Resit } from './resits.ts';
 import { type Ends, isBy, isInTime, type Push, type Times } from './submissions.ts';
 
@@ -15,12 +14,15 @@ export interface Window extends Ends {
 /** The first one is the first attempt until any resit begins. */
 export type Windows = readonly [Window, ...Window[]];
 
-export function firstAttempt({ cutoff, closes }: DueDates): Window {
+/** The part of a student's due dates that ends her first attempt. */
+type Cutoff = Readonly<Record<'cutoff' | 'closes', Temporal.Instant>>;
+
+export function firstAttempt({ cutoff, closes }: Cutoff): Window {
   return { resit: undefined, end: cutoff, closes };
 }
 
 /** One window for each attempt. A result is kept when a resit begins, so an attempt that runs then has another window that ends there. */
-export function windowsOf(dueDates: DueDates, resits: readonly Resit[]): Windows {
+export function windowsOf(dueDates: Cutoff, resits: readonly Resit[]): Windows {
   const whole = firstAttempt(dueDates);
   if (resits.length === 0) return [whole];
   const [first = whole, ...others] = [
