@@ -33,16 +33,6 @@ describe('a branch', () => {
     expect(stateOf('other-branch', {})).toBe('note');
   });
 
-  it('is graded as the last work of its day', () => {
-    const pushedAt = '2020-01-02T10:00:00Z';
-    const folder = termWith({
-      ...rows(`3,ada,clones/ada,${B},${ON_TIME},push,1`),
-      ...result({ commit: B, points: 40 }),
-      ...seen({ kind: 'other-branch', name: 'work', commit: 'c'.repeat(40), clone: 'clones/ada', pushedAt }),
-    });
-    expect(findingsIn(folder, 'other-branch')[0].remedies[0].at).toBe(ON_TIME);
-  });
-
   it('that version 8 saw merged is no finding', () => {
     const folder = termWith({
       ...rows(`3,ada,clones/ada,${B},${LATE},push,1`),

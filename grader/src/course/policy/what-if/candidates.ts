@@ -21,12 +21,15 @@ export type Role = 'decisive' | 'rival' | 'unknown';
  * The pushes that the rules can select, the last punctual one, the last of each late day, each that a late merge or going back replaced,
  * all that are newer than a choice, and earlier pushes of late code. `versions` are oldest first. `otherEnds` are those that attempts
  * would have without a favor.
+ *
+ * `branches` are the commits of branches that staff entered. Each is a rival, and so is the version before it.
  */
 export function candidatesAmong<T extends Version>(
   course: DatedCourse,
   { windows, dueDates, choice }: Pick<LabAssessment, 'windows' | 'dueDates' | 'choice'>,
   versions: readonly T[],
   otherEnds: readonly Ends[] = [],
+  branches: readonly string[] = [],
 ): ReadonlyMap<T, Role> {
   const roles = new Map<T, Role>();
   const add = (role: Role, some: Iterable<T>): void => {
@@ -59,6 +62,11 @@ export function candidatesAmong<T extends Version>(
   const replaced = accepted.filter((_, index) => hasOlderFiles(accepted[index + 1]));
   const unfavored = otherEnds.flatMap((ends) => accepted.findLast((one) => isInTime(one, ends)) ?? []);
   add('rival', [...lastOfDays, ...replaced, ...unfavored].filter(isOpen));
+  const isBranch = (one: T | undefined): boolean => one !== undefined && branches.includes(one.commit);
+  add(
+    'rival',
+    accepted.filter((one, index) => isBranch(one) || isBranch(accepted[index + 1])).filter(isOpen),
+  );
   if (choice !== undefined)
     add(
       'rival',

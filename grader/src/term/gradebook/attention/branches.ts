@@ -4,7 +4,7 @@
  */
 
 import { isPractice } from '../../../course/policy/grades/lab-grade.ts';
-import { daysLate, lastInstant } from '../../../course/policy/lateness.ts';
+import { lastInstant } from '../../../course/policy/lateness.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import { wasClosedWith, wasFinalGrade } from '../age/was-final.ts';
 import type { Book } from '../book/book.ts';
@@ -35,20 +35,12 @@ export function unmergedWork(one: StudentLab, book: Book): Found[] {
         type: 'submission',
         repository: clone,
         commit,
-        at: pushedAt && timeToCount(book, one, pushedAt),
+        at: pushedAt,
         label: `Grade “${name}”`,
       },
       { type: 'confirm', label: 'Ignore the branch' },
     ],
   }));
-}
-
-/** A later push of the same day would replace the branch unseen. So the branch follows it, which costs no late day. */
-function timeToCount({ course }: Book, { assessment, work }: StudentLab, pushedAt: string): string {
-  const dayOf = (at: string): number =>
-    daysLate(assessment.dueDates.deadline, at, course.slipDays.graceMinutes);
-  const times = work.pushes.flatMap(({ submittedAt }) => submittedAt ?? []);
-  return times.findLast((at) => at > pushedAt && dayOf(at) === dayOf(pushedAt)) ?? pushedAt;
 }
 
 function hasFailed({ course, now }: Book, { assessment, work }: StudentLab): boolean {

@@ -52,7 +52,7 @@ function hopedTime({ pushes }: OwnerWork, { codeHash, writtenAt }: SubmissionRow
 
 /** The pushes that matter for one student's grade in a lab. */
 export function candidatesOf(
-  { course, recordOf }: Book,
+  { course, recordOf, log }: Book,
   login: string,
   work: OwnerWork,
   terms: Pick<LabAssessment, 'windows' | 'dueDates' | 'choice'>,
@@ -62,7 +62,10 @@ export function candidatesOf(
   const otherEnds = decisiveFavors(course, recordOf(login, work.lab)).flatMap(
     ({ without }) => attemptsOf(course, without, work.lab).windows,
   );
-  const candidates = candidatesAmong(course, terms, versionsOf(work), otherEnds);
+  const branches = log.lines
+    .filter((line) => line.isBranch && line.row.lab === work.lab)
+    .flatMap(({ row }) => row.commit ?? []);
+  const candidates = candidatesAmong(course, terms, versionsOf(work), otherEnds, branches);
   knownCandidates.set(terms, candidates);
   return candidates;
 }

@@ -157,7 +157,13 @@ export const SUBMISSION: Action = {
     const sequence = String(Math.max(0, ...ties) + 1);
     const row = { lab, owner, repository, commit, submittedAt, timeSource: 'staff', sequence };
     const result = work.graded.find(({ grading }) => grading.commit === commit)?.grading ?? 'none';
-    return replaceRows(book.folder, 'submissions.csv', COLUMNS, { rows: [row], details: { result } });
+    const isBranch = book
+      .searchesOf(lab, owner)
+      .some(({ findings }) =>
+        findings.some((seen) => seen.kind === 'other-branch' && seen.commit === commit),
+      );
+    const details = isBranch ? ({ result, isBranch } as const) : ({ result } as const);
+    return replaceRows(book.folder, 'submissions.csv', COLUMNS, { rows: [row], details });
   },
 };
 

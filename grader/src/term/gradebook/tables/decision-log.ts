@@ -28,6 +28,8 @@ const Details = z.object({
       }),
     )
     .optional(),
+  /** For a submission: it is the work of an unmerged branch. */
+  isBranch: z.literal(true).optional(),
 });
 export type Details = z.infer<typeof Details>;
 
