@@ -127,3 +127,9 @@ it('asks about ignored work only if all of it together could make her pass', () 
 it('keeps a branch pending that version 8 asked about', () => {
   expect(outcome(upgraded(withBranch(closedTerm(40, 80)), 8))).toEqual(OPEN);
 });
+
+it('keeps a confirmed failure final after a further push', () => {
+  const term = closedTerm(40, 80).upload('lab3', AFTER_CLOSING);
+  confirm(term.book(), ['ada'], { ...AUTHOR, reason: 'We talked' });
+  expect(outcome(term.upload('lab3', '2020-02-29T12:00'))).toEqual(FAILED);
+});

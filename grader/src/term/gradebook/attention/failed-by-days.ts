@@ -57,12 +57,14 @@ export function failedByClosing(own: StudentLab, book: Book): Found[] {
     return score === undefined ? onTime(counting) : { kind: 'handed-in', score, days: 0 };
   });
   if (!isSaved || failsOnlyByDays(book, grades) || wasFinalGrade(book, own, 'ignoredWork')) return [];
-  const { commit, row, submission } = ignored.version;
+  const { row, submission } = ignored.version;
+  const lastEnd = Math.max(...assessment.windows.map(({ end }) => end.epochMilliseconds));
   const name = row ? rowName(book, row) : submission && versionName(book, work, submission);
   return [
     {
       kind: 'failed-by-closing',
-      subject: commit,
+      // A confirmation also covers later pushes, until she gets more time.
+      subject: new Date(lastEnd).toISOString(),
       text: `${login} fails the course, but may pass with work that came too late to count: ${name}`,
       remedies: [{ type: 'extension' }, { type: 'confirm', label: 'Confirm the failure' }],
     },
