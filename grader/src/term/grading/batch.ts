@@ -17,12 +17,11 @@ import { findStudent, openBook } from '../gradebook/book/book.ts';
 import { rowsThatCount } from '../gradebook/book/pending.ts';
 import { privateFolderAt } from '../gradebook/folder/location.ts';
 import { loadResult, readResultFile, withoutTraces } from '../gradebook/results/result-file.ts';
-import { isGroupLab } from '../gradebook/tables/owners.ts';
-import { parseLabId } from '../gradebook/tables/rows.ts';
+import { readGroups } from '../gradebook/tables/groups.ts';
 import { drawSeeds, type LabSeeds, readSecrets } from '../gradebook/tables/seeds.ts';
 import { folderName, type SubmissionRow } from '../gradebook/tables/submissions.ts';
 import { groupBy } from '../lookup.ts';
-import { isCalled, NameMap, ownerName } from '../names.ts';
+import { isCalled, NameMap } from '../names.ts';
 import { oncePerCommit, readRow, readRows, resultKey, resultPathOf, shardOf } from './batch-rows.ts';
 import { type Batch, rowsToSearch, searchRows } from './batch-search.ts';
 import { Cache, whyGradeAgain } from './cache.ts';
@@ -99,7 +98,7 @@ async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchO
   const cache = new Cache(out);
   const pseudonymOf = options.pseudonyms ? store.change(() => pseudonyms(folder, all, out)) : undefined;
   const nameOf = ({ owner }: SubmissionRow) => pseudonymOf?.(owner) ?? owner;
-  const progress = new BatchProgress(rows.length, options.pseudonyms, nameOf, readGroups(folder, course));
+  const progress = new BatchProgress(rows.length, options.pseudonyms, nameOf, groupFinder(folder, course));
   // Checks with sockets mostly wait, so one more keeps all cores busy.
   const jobs = options.jobs ?? availableParallelism() + 1;
   const labOf = (row: SubmissionRow): Lab => labs.get(row.lab) as Lab;
@@ -281,18 +280,15 @@ function updateTime(store: ResultStore, old: Result, { submittedAt, timeSource }
  * Returns a function that finds the group of a student in a lab. Throws `UsageError` if groups.csv can't be read. Grading needs no
  * roster, so Canvas's rows aren't matched with it here.
  */
-function readGroups(folder: string, course: Course): (row: SubmissionRow) => string {
-  const { rows } = requireTable(join(folder, 'groups.csv'));
-  const groups = new NameMap(
-    rows.map(({ cell }) => [`${parseLabId(cell('lab'))} ${cell('login')}`, ownerName(cell('group'))]),
+function groupFinder(folder: string, course: Course): (row: SubmissionRow) => string {
+  const table = requireTable(join(folder, 'groups.csv'));
+  const students = new NameMap(table.rows.map(({ cell }) => [cell('login'), { login: cell('login') }]));
+  // Invalid rows don't stop grading. The gradebook reports them.
+  const { groups } = readGroups(table, { course, students }, []);
+  const names = new NameMap(
+    groups.flatMap(({ lab, owner, members }) => members.map((login) => [`${lab} ${login}`, owner] as const)),
   );
-  // Rows for all labs have an empty lab.
-  return ({ lab, owner }) =>
-    (
-      groups.get(`${lab} ${owner}`) ||
-      (isGroupLab(course, lab) && groups.get(` ${owner}`)) ||
-      owner
-    ).toLowerCase();
+  return ({ lab, owner }) => (names.get(`${lab} ${owner}`) ?? owner).toLowerCase();
 }
 
 /** Shards run on different machines, which would draw different seeds. So the seeds must already exist. */

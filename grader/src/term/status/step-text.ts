@@ -90,7 +90,7 @@ export function taskText(term: TermFacts, job: Job): string {
       return `confirm a download made ${formatAfter(closesAt, timeZone)}${orLater}`;
     }
     case 'form-groups':
-      return `list the groups of ${labNames(labs)} in groups.csv (lab, group, login), and then hand it out`;
+      return `list the groups of ${labNames(labs)} in groups.csv, and then hand it out`;
     case 'hand-out':
       return `hand out ${labNames(labs)}`;
     case 'check-handout':

@@ -39,7 +39,7 @@ export function missedWork(one: StudentLab, book: Book): Found[] {
         return [{ kind, subject: name, text, remedies: [use, { type: 'confirm', label: 'There is none' }] }];
       }
       case 'unfetchable': {
-        const text = `${name} can't be fetched; the token may have no access to it`;
+        const text = `${name} can't be fetched`;
         return [{ kind, subject: name, text, remedies: [{ type: 'collect' }] }];
       }
       case 'second-repository': {

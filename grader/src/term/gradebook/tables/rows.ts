@@ -9,7 +9,7 @@ import type { Student } from './roster.ts';
 /** The labs and students that rows can refer to. */
 export interface KnownNames {
   readonly course: Course;
-  readonly students: NameMap<Student>;
+  readonly students: NameMap<Pick<Student, 'login'>>;
 }
 
 export function hasColumns(table: Table, columns: readonly string[], errors: ValidationErrors): boolean {
