@@ -3,9 +3,14 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { BRANCH_RULE, GOING_BACK, TIME_RULE } from '../../src/course/rules/time-rule.ts';
 import { feedbackPages } from '../../src/platforms/github/feedback-pages.ts';
 import { newsLines } from '../../src/platforms/github/news-text.ts';
+import { release } from '../../src/term/gradebook/actions/release.ts';
+import { upgradeFolder } from '../../src/term/gradebook/tables/change.ts';
+import { storeCollected } from '../../src/term/gradebook/tables/collected.ts';
 import { recordSeen } from '../../src/term/gradebook/tables/seen.ts';
 import { Agenda } from '../../src/term/status/agenda.ts';
 import { heardLine, newsFor, startRecords } from '../../src/term/status/heard.ts';
+import { knownTo } from '../../src/term/status/personal/known.ts';
+import { lateWorkText } from '../../src/term/status/personal/late-work-text.ts';
 import { isUnpublished, recordPublished } from '../../src/term/status/published.ts';
 import { NewsTerm } from './news-term.ts';
 
@@ -239,4 +244,56 @@ it('publishes her personal page whenever its text changes', () => {
     }),
     { seed: 1, numRuns: 8 },
   );
+});
+
+it.each([40, 90])("doesn't advise leaving a branch before she has a verdict (%i)", (points) => {
+  const { book, labs } = new NewsTerm().push('05', points).collect(branch('a')).extend('09').term;
+  expect(lateWorkText(book, labs[0].owners[0].labs)[0]).toContain('If that work is your solution');
+});
+
+it("doesn't show a group that one member can still submit", () => {
+  const { book, labs } = NewsTerm.ofGroup()
+    .push('05', 40, 'north')
+    .collect(branch('a'))
+    .extend('29')
+    .on('28').term;
+  const [ada, bob] = labs[0].owners[0].labs;
+  expect(lateWorkText(book, [ada])).not.toEqual([]);
+  expect(lateWorkText(book, [ada, bob])).toEqual([]);
+});
+
+it('sends her news to a repository that she can only read', () => {
+  const one = new NewsTerm().push('05', 40);
+  storeCollected(one.folder, { access: [{ name: 'lab3-ada', holders: [], readers: [{ login: 'ada' }] }] });
+  expect(Object.keys(mentions(one))).toEqual(['lab3-ada']);
+});
+
+it('names the date of a free last chance once', () => {
+  const one = new NewsTerm(['ada'], { slipDays: { free: 5, maxLateDays: 2 } }).push('05', 40);
+  expect(mentions(one)['lab3-ada']).toMatch(/last chance.*A push by then costs no points/);
+});
+
+it('computes her page from both times of a merge', () => {
+  const [at, writtenAt] = ['2020-02-10T06:00:00Z', '2020-02-05T06:00:00Z'];
+  const header = 'lab,owner,repository,commit,submittedAt,timeSource,sequence,writtenAt';
+  const one = new NewsTerm().on('11').push('10', 90);
+  one.write('submissions.csv', `${header}\nlab3,ada,clone,${'10'.repeat(20)},${at},push,1,${writtenAt}\n`);
+  const { book, students } = one.term;
+  expect(knownTo(book, students[0]).record.work.get('lab3').submissions[0].arrival).toEqual({
+    at,
+    writtenAt,
+  });
+});
+
+it.each([
+  ['finished', '29', false],
+  ['running', '26', true],
+])('publishes the notices of version 8 again only in a running term (%s)', (_, day, isOutdated) => {
+  const one = new NewsTerm().push('05', 90).on(day).collect().collect([], 'lab4').release();
+  if (!isOutdated) release(one.book(), { lab: 'lab4', by: 'ta', at: one.book().now, reveal: false });
+  run(one);
+  recordSeen(one.folder, [{ lab: 'lab3', owner: 'ada', what: 'notices', at: one.book().now, hash: 'old' }]);
+  upgradeFolder(one.write('format.json', '{"schema":"lab-private-folder/8","revision":1}').folder);
+  const { term } = one;
+  expect(isUnpublished(term, term.labs[0].owners[0])).toBe(isOutdated);
 });

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { settleRules } from '../../src/cli/staff/term/edited-rules.ts';
 import { needsOf } from '../../src/cli/staff/term/needs.ts';
+import { feedbackPages } from '../../src/platforms/github/feedback-pages.ts';
 import { platformValue } from '../../src/platforms/platform-value.ts';
 import { release } from '../../src/term/gradebook/actions/release.ts';
 import { editedRules } from '../../src/term/gradebook/age/rules.ts';
@@ -148,6 +149,13 @@ describe('an edit of the rules during the term', () => {
     const { book, students } = termOf(read(edited(text)));
     expect(editedRules(book).waitingLabs.join()).toBe(labs);
     if (day === '03-10') expect(scoresPage(book, students[0])).toContain('## Your deadlines');
+  });
+
+  it('publishes the personal page from a home whose lab waits', () => {
+    vi.setSystemTime('2020-05-20T10:00:00Z');
+    const term = termOf(read(edited(LONGER)));
+    const pages = feedbackPages(term, ['lab1'], 'ada', '', () => 'old');
+    expect([...pages.keys()].sort()).toEqual(['README.md', 'rules.md', 'scores.md']);
   });
 
   it('stops no lab for a date that was declined', async () => {

@@ -1,5 +1,6 @@
 import { labName } from '../../course/policy/lab-id.ts';
 import { rulesPage } from '../../feedback/formats/rules-page.ts';
+import { waitsForRules } from '../../term/gradebook/age/rules.ts';
 import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
 import { newsFor } from '../../term/status/heard.ts';
 import { homeOf, repositoryName } from '../../term/status/personal/home.ts';
@@ -34,10 +35,12 @@ export function feedbackPages(
   for (const lab of term.labs.filter(({ id }) => labs.includes(id))) {
     const entry = lab.owners.find((one) => one.work.owner === owner);
     if (entry === undefined) continue;
-    const medium: Medium = { type: 'github', repositoryUrl };
-    const verdict = verdictPage(term, lab, entry, medium, published(`${lab.id}.md`));
-    if (verdict !== undefined) pages.set(`${lab.id}.md`, verdict);
-    for (const [path, text] of labPages(term, lab, entry, medium)) pages.set(path, text);
+    if (!waitsForRules(term.book, lab.id)) {
+      const medium: Medium = { type: 'github', repositoryUrl };
+      const verdict = verdictPage(term, lab, entry, medium, published(`${lab.id}.md`));
+      if (verdict !== undefined) pages.set(`${lab.id}.md`, verdict);
+      for (const [path, text] of labPages(term, lab, entry, medium)) pages.set(path, text);
+    }
     const student = entry.members.find((one) => homeOf(term.book, one) === entry.work);
     // A notification needs a page to link to, even before the first result.
     const hasNews = newsFor(term, entry) !== undefined;

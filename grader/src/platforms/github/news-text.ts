@@ -52,7 +52,8 @@ export function newsLines(book: Book, { members, isPersonal, topics }: Audience)
     const [action, ...others] = new Set(labsOf(members, [lab]).map((one) => actionIn(book, one)));
     const news = `${labName(lab)}: ${whatIsNew(book, own)}.`;
     if (action === undefined || others.length > 0) return news;
-    return `${news} ${student ? personalAdvice(book, student, lab, action) : ADVICE[action]}`;
+    const until = own.find(({ kind }) => kind === 'last-chance')?.until;
+    return `${news} ${student ? personalAdvice(book, student, lab, action, until) : ADVICE[action]}`;
   });
   if (topics.some(({ kind }) => kind === 'grade')) lines.push(`${NEWS.grade}.`);
   return lines.map((line) => `- ${line}`);
@@ -91,16 +92,22 @@ function actionIn(book: Book, one: StudentLabEntry): Action | undefined {
 }
 
 /** Adds her last free day to the advice to push. If only staff can still help her, it says that instead. */
-function personalAdvice(book: Book, student: StudentEntry, lab: string, action: Action): string {
+function personalAdvice(
+  book: Book,
+  student: StudentEntry,
+  lab: string,
+  action: Action,
+  namedEnd: number | undefined,
+): string {
   if (action === 'nothing' || action === 'approve' || action === 'talk')
     return knownTo(book, student).lost === 'no' ? ADVICE[action] : ADVICE.talk;
-  if (editedRules(book).isLabPartWaiting) return ADVICE[action];
+  if (editedRules(book).waitingLabs.length > 0) return ADVICE[action];
   const { timeZone } = book.course;
   const repairs = offerOf(book, student, lab).repairs.filter(({ by }) => isBy(book.now, by));
   const last = repairs.at(-1);
   if (last === undefined) return action === 'fix' ? ADVICE.fix : ADVICE.talk;
   const lastFree = repairs.some(costsPoints) ? repairs[repairs.findIndex(costsPoints) - 1] : last;
-  return lastFree
-    ? `${ADVICE[action]} A push by ${localTime(lastFree.by, timeZone)} costs no points.`
-    : `${ADVICE[action]} New code now costs points.`;
+  if (lastFree === undefined) return `${ADVICE[action]} New code now costs points.`;
+  const when = lastFree.by.epochMilliseconds === namedEnd ? 'then' : localTime(lastFree.by, timeZone);
+  return `${ADVICE[action]} A push by ${when} costs no points.`;
 }

@@ -34,6 +34,7 @@ export async function publishLabs(
   const deliveries: Delivery[] = [];
   const { organization: org, names } = organization;
   const homes = new Set(term.students.map((one) => homeOf(term.book, one)));
+  const ready = labs.filter((lab) => !waitsForRules(term.book, lab));
   const stray = strayAccess(term.book);
   let [answerCount, problemCount] = [0, 0];
   const reportIn = ({ name }: Repository, cause: string, problem: string): void => {
@@ -51,8 +52,7 @@ export async function publishLabs(
     const report = (cause: string, problem: string): void => reportIn(repository, cause, problem);
     const readers = new Set(all.flatMap(({ work }) => work.members));
     const owners = all
-      .filter((one) => (labs.includes(one.work.lab) || homes.has(one.work)) && isWanted(one))
-      .filter(({ work }) => !waitsForRules(term.book, work.lab))
+      .filter((one) => (ready.includes(one.work.lab) || homes.has(one.work)) && isWanted(one))
       .filter(({ work }) => {
         const others = [...readers].filter((login) => !work.members.includes(login));
         if (others.length > 0)
@@ -85,7 +85,7 @@ export async function publishLabs(
         feedbackPages(term, own, first.work.owner, repository.html_url, published),
       );
       deliveries.push({ ...pushed, repository, owners });
-      for (const owner of owners.filter(({ work }) => labs.includes(work.lab)))
+      for (const owner of owners.filter(({ work }) => ready.includes(work.lab)))
         answerCount += await postAnswers(github, org, repository.name, term, owner);
     } catch (error) {
       if (!(error instanceof GitError || error instanceof Refused)) throw error;

@@ -68,8 +68,8 @@ export function personJson(book: Book, login: string): string {
       return isOwn(name) || own.some((work) => work.lab === lab && sameName(work.owner, name));
     }),
     accounts: book.collected.accounts.filter((one) => book.enrollment.byLogin.get(one.login) === student),
-    access: book.collected.access?.flatMap(({ name, holders }) =>
-      holders
+    access: book.collected.access?.flatMap(({ name, holders, readers = [] }) =>
+      [...holders, ...readers.map((one) => ({ ...one, state: 'read-only' }))]
         .filter((one) => isAccountOf(book, one, student.login))
         .map((one) => ({ repository: name, ...one })),
     ),

@@ -43,8 +43,10 @@ export function newsFor(term: Term, entry: OwnerEntry): Audience | undefined {
 }
 
 function dependsOnEdit(book: Book, { lab, kind }: Topic): boolean {
-  const { waitingLabs, isLabPartWaiting } = editedRules(book);
-  return waitingLabs.includes(lab) || (isLabPartWaiting && (kind === 'last-chance' || kind === 'deadline'));
+  const { waitingLabs } = editedRules(book);
+  return (
+    waitingLabs.includes(lab) || (waitingLabs.length > 0 && (kind === 'last-chance' || kind === 'deadline'))
+  );
 }
 
 /** The line for `seen.jsonl` after `announced` was posted. */

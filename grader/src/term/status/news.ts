@@ -115,10 +115,8 @@ function gradeOf({ course }: Book, { labs }: StudentEntry): Topic {
 
 /** A branch is news while a merge is accepted. Further commits on it are not. */
 function branchOf(book: Book, one: StudentLabEntry): Topic[] {
-  const { lab, dueDates, resits } = one.assessment;
   const names = uncountedBranches(book, one);
-  const isOpen = [dueDates.closes, ...resits.map(({ end }) => end)].some((end) => isBy(book.now, end));
-  return names.length > 0 && isOpen ? [topic(lab, 'branch', names)] : [];
+  return names.length > 0 ? [topic(one.work.lab, 'branch', names)] : [];
 }
 
 /** A hold is news again after another submission. */

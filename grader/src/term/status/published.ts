@@ -6,7 +6,9 @@
  */
 
 import { hashJson } from '../../course/checks-hash.ts';
+import { waitsForRules } from '../gradebook/age/rules.ts';
 import { hasRepository, seenIn } from '../gradebook/age/sources.ts';
+import { wasFinalGrade } from '../gradebook/age/was-final.ts';
 import { answersTo, requestsOf } from '../gradebook/book/answers.ts';
 import type { Book, OwnerWork } from '../gradebook/book/book.ts';
 import { oncePerBook, oncePerLab } from '../gradebook/book/once-per-lab.ts';
@@ -19,7 +21,7 @@ import { byLogin } from '../lookup.ts';
 import { hasPlace, homeOf, isOnGitHub, repositoryName } from './personal/home.ts';
 import { knownTo } from './personal/known.ts';
 import { lateWorkText } from './personal/late-work-text.ts';
-import { isAsReleased, isVerdict, noticeOf } from './personal/notices.ts';
+import { isAsReleased, isRequired, isVerdict, noticeOf } from './personal/notices.ts';
 import { scoresPage } from './personal/scores-page.ts';
 import { verdictText } from './personal/verdict-text.ts';
 
@@ -94,9 +96,20 @@ function isRecorded(book: Book, { lab, owner }: OwnerWork, what: Seen['what'], s
     .some((line) => line.what === what && line.hash?.startsWith(start));
 }
 
+/** Whether her labs were over before version 9, which hashes notices differently. */
+function wasFinished(book: Book, { labs }: StudentEntry): boolean {
+  const required = labs.filter((one) => isRequired(book, one));
+  const [first] = labs;
+  return (
+    first !== undefined &&
+    required.every((one) => isAsReleased(one) && !one.awaited) &&
+    wasFinalGrade(book, first, 'ignoredWork')
+  );
+}
+
 /** Pages that an earlier version published aren't outdated once no more work is awaited. */
 function hasNotices(book: Book, { work, members, labs }: OwnerEntry): boolean {
-  if (!hasPlace(book, work)) return false;
+  if (!hasPlace(book, work) || members.every((one) => wasFinished(book, one))) return false;
   if (isRecorded(book, work, 'notices') || labs.some((one) => isVerdict(noticeOf(book, one)))) return true;
   const isHome = isOnGitHub(book, work.lab) && members.some((one) => homeOf(book, one) === work);
   const shown = isHome ? members.flatMap((one) => one.labs) : labs;
@@ -144,7 +157,17 @@ export function isUnpublished(term: Term, entry: OwnerEntry): boolean {
   );
 }
 
+/** A lab that waits gets only a shortened personal page. Its verdicts stay told, and the rest is due again after the wait. */
+function outdatedNotices(book: Book, { lab, owner }: OwnerWork): Seen[] {
+  return seenIn(book)
+    .of(lab, owner)
+    .filter(({ what }) => what === 'notices')
+    .map((line) => ({ ...line, hash: line.hash?.slice(0, 8) }));
+}
+
 export function recordPublished(term: Term, owners: readonly OwnerEntry[]): void {
-  const lines = owners.flatMap((entry) => newLines(term, entry));
+  const lines = owners.flatMap((entry) =>
+    waitsForRules(term.book, entry.work.lab) ? outdatedNotices(term.book, entry.work) : newLines(term, entry),
+  );
   if (lines.length > 0 && !isArchive(term.book.folder)) recordSeen(term.book.folder, lines);
 }

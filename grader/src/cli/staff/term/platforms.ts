@@ -15,6 +15,7 @@ import { publishLabs } from '../../../platforms/github/publish.ts';
 import { reviewAccess, withdrawAccess } from '../../../platforms/github/roster/access.ts';
 import { ofThisTerm } from '../../../platforms/github/tenure.ts';
 import { reportPublic } from '../../../platforms/github/visibility.ts';
+import { waitsForRules } from '../../../term/gradebook/age/rules.ts';
 import { hasRepository, isUnderway, sourcesOf } from '../../../term/gradebook/age/sources.ts';
 import type { Book, OwnerWork } from '../../../term/gradebook/book/book.ts';
 import { recordSeen } from '../../../term/gradebook/tables/seen.ts';
@@ -131,7 +132,12 @@ export class Platforms {
     startRecords(term);
     const isPlanned = ({ work }: OwnerEntry): boolean =>
       steps.some(({ lab, owners }) => lab === work.lab && owners.includes(work.owner));
-    const homes = new Set(this.#options.labs && term.students.map((one) => homeOf(book, one)));
+    // A lab that waits has no steps, but its repository may have the personal page and news of other labs.
+    const homes = new Set(
+      term.students
+        .flatMap((one) => homeOf(book, one) ?? [])
+        .filter(({ lab }) => this.#options.labs !== undefined || waitsForRules(book, lab)),
+    );
     const isWanted = (owner: OwnerEntry): boolean => isPlanned(owner) || homes.has(owner.work);
     const pushed: string[] = [];
     const written: string[] = [];

@@ -42,10 +42,10 @@ export function costsPoints(repair: Repair): boolean {
 }
 
 /** New code with these points. It is later than any real push of the same time. */
-export function supposedPush(at: string, points: number): readonly Submission[] {
+export function supposedPush(at: string, points: number, writtenAt?: string): readonly Submission[] {
   const id = `supposed ${at} ${points}`;
   return distinctSubmissions([
-    { commit: id, files: id, at, timeSource: 'push', sequence: Number.MAX_SAFE_INTEGER, points },
+    { commit: id, files: id, at, writtenAt, timeSource: 'push', sequence: Number.MAX_SAFE_INTEGER, points },
   ]);
 }
 

@@ -92,7 +92,9 @@ export function recordGrant({ folder, now }: Book, { name, id }: Repository, log
   const old = access?.find((one) => isSameRepository(one, { name, id }));
   const holder: Holder = { ...user, state: 'invited', grantedAt: now };
   const holders = [...(old?.holders ?? []).filter((one) => !isSameUser(one, user)), holder];
-  storeCollected(folder, { access: [{ name, id, holders, isUnlisted: old ? old.isUnlisted : true }] });
+  storeCollected(folder, {
+    access: [{ ...old, name, id, holders, isUnlisted: old ? old.isUnlisted : true }],
+  });
 }
 
 /** Returns the names of the repositories that GitHub didn't show. Their records stay as they were. */
@@ -113,7 +115,7 @@ async function recordAccess(
     const old = stored.find((one) => isSameRepository(one, repository));
     const found = await unless('any', holdersOf(github, org, book, name, old?.holders ?? []));
     if (found === undefined) unread.push(name);
-    else if (old || !found.isBlank) access.push({ name, id, holders: found.holders });
+    else if (old || !found.isBlank) access.push({ name, id, holders: found.holders, readers: found.readers });
     if (found && old && !old.isUnlisted)
       searches.push(...(await followAccess(github, org, repository, book, old.holders, found.holders)));
   }
@@ -138,7 +140,7 @@ async function holdersOf(
   book: Book,
   name: string,
   old: readonly Holder[],
-): Promise<{ holders: Holder[]; isBlank: boolean }> {
+): Promise<Pick<RepositoryAccess, 'holders' | 'readers'> & { isBlank: boolean }> {
   const owners = ownersOfRepository(book, name);
   const members = book.searches.flatMap((one) => (one.repository?.name === name && one.members) || []);
   const isOwner = (user: User): boolean => owners.some((login) => isAccountOf(book, user, login));
@@ -167,8 +169,10 @@ async function holdersOf(
   all.sort((a, b) => (a.login < b.login ? -1 : 1));
   const own = all.filter((user) => isOwner(user) || wasOwner(user));
   const outsiders = all.filter((user) => !own.includes(user) && isEverStudent(book, user));
+  const readers = collaborators.filter((user) => isOwner(user) && user.permissions?.push === false);
   return {
     holders: [...own, ...outsiders.slice(0, MAX_OUTSIDERS)],
+    readers: readers.length > 0 ? readers.map(({ login, id }) => ({ login, id })) : undefined,
     isBlank: collaborators.length + all.length === 0,
   };
 }

@@ -31,13 +31,11 @@ import { changesBetween, formatChange, type RuleChange, withChanges } from './ru
 interface EditedRules {
   readonly undecided: readonly RuleChange[];
   readonly declined: readonly RuleChange[];
-  /** These labs get no verdict, release or page. */
+  /** These labs get no verdict, release or page. Their late days are in doubt, so personal pages leave out the sum of all labs. */
   readonly waitingLabs: readonly string[];
-  /** While a lab waits, its late days are in doubt, so personal pages leave out the sum of all labs. */
-  readonly isLabPartWaiting: boolean;
 }
 
-const UNEDITED: EditedRules = { undecided: [], declined: [], waitingLabs: [], isLabPartWaiting: false };
+const UNEDITED: EditedRules = { undecided: [], declined: [], waitingLabs: [] };
 
 export function readEditedRules({
   folder,
@@ -57,7 +55,7 @@ export function readEditedRules({
   const waitingLabs = course.labs
     .map(({ id }) => id)
     .filter((lab) => passedMoments(course, lab, now) !== passedMoments(edited, lab, now));
-  return { undecided, declined, waitingLabs, isLabPartWaiting: waitingLabs.length > 0 };
+  return { undecided, declined, waitingLabs };
 }
 
 /** The lines that decline a change. Version 8 left out the default of `searchFactor`. */

@@ -22,6 +22,7 @@ const indexOf = oncePerBook((book) => {
     access,
     ids: new NameMap(accounts.map(({ login, id }) => [login, id])),
     holders: new NameMap(access.map(({ name, holders }) => [name, holders])),
+    readers: new NameMap(access.map(({ name, readers }) => [name, readers])),
     uses: new NameMap(groupBy(uses, ({ name }) => name.toLowerCase())),
   };
 });
@@ -51,6 +52,12 @@ export function ownersOfRepository(book: Book, name: string): string[] {
 export function accessOf(book: Book, work: Owner, login: string): Holder['state'] | 'none' | undefined {
   const holders = indexOf(book).holders.get(repositoryOf(book, work) ?? '');
   return holders && (holders.find((one) => isAccountOf(book, one, login))?.state ?? 'none');
+}
+
+/** `accessOf` covers only the right to push. */
+export function canOnlyRead(book: Book, work: Owner, login: string): boolean {
+  const readers = indexOf(book).readers.get(repositoryOf(book, work) ?? '') ?? [];
+  return readers.some((one) => isAccountOf(book, one, login));
 }
 
 export interface StrayAccess {

@@ -96,6 +96,8 @@ const RepositoryAccess = z.object({
   name: z.string(),
   id: z.int().optional(),
   holders: z.array(Holder),
+  /** The owners who can read it, but not push. */
+  readers: z.array(Holder.pick({ login: true, id: true })).optional(),
   /** GitHub didn't list the repository last time, or hasn't shown its holders yet. */
   isUnlisted: z.literal(true).optional(),
 });

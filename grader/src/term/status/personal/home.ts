@@ -5,7 +5,7 @@
  */
 
 import { hasRepository, sourcesOf } from '../../gradebook/age/sources.ts';
-import { accessOf } from '../../gradebook/book/access.ts';
+import { accessOf, canOnlyRead } from '../../gradebook/book/access.ts';
 import type { Book, OwnerWork } from '../../gradebook/book/book.ts';
 import { isUpload } from '../../gradebook/tables/submissions.ts';
 import type { StudentEntry } from '../../gradebook/term.ts';
@@ -30,9 +30,12 @@ function isFound(book: Book, work: OwnerWork): boolean {
   return hasRepository(book, work) && hasPlace(book, work);
 }
 
-/** False unless GitHub has shown who has access. An invitation gives none. */
+/** False unless GitHub has shown who has access. An invitation gives none, and the right to read is enough. */
 export function lacksAccess(book: Book, { student }: StudentEntry, work: OwnerWork): boolean {
-  return (accessOf(book, work, student.login) ?? 'accepted') !== 'accepted';
+  return (
+    (accessOf(book, work, student.login) ?? 'accepted') !== 'accepted' &&
+    !canOnlyRead(book, work, student.login)
+  );
 }
 
 export function hasJoined(book: Book, student: StudentEntry, work: OwnerWork | undefined): boolean {

@@ -45,7 +45,7 @@ function computeKnown(book: Book, student: StudentEntry): Known {
   const { course } = book;
   const record = recordWith(book, student, (one) => !isOpenlyHeld(book, one));
   const { grade } = labResultsOf(course, record);
-  if (!isLostToDays(course, grade) || editedRules(book).isLabPartWaiting)
+  if (!isLostToDays(course, grade) || editedRules(book).waitingLabs.length > 0)
     return { record, grade, lost: 'no' };
   const certain = labResultsOf(
     course,
@@ -83,7 +83,9 @@ function recordWith(
 }
 
 function withoutPoints(book: Book, one: StudentLabEntry): readonly Submission[] {
-  return lastWork(book, one).flatMap(({ first }) => (first.at ? supposedPush(first.at, 0) : []));
+  return lastWork(book, one).flatMap(({ arrival: { at, writtenAt } }) =>
+    at ? supposedPush(at, 0, writtenAt) : [],
+  );
 }
 
 /** A push with the released points and late days. Without a release, it is punctual and has no points. */

@@ -1,8 +1,8 @@
 /**
  * What the pages say about branches and earlier versions. A whole group may read it.
  *
- * Once a lab is due, the owners of a branch are told that it doesn't count. A merge replaces their submission, so it is
- * advised only to those who have no passing one to lose.
+ * Once a lab is due, the owners of a branch are told that it doesn't count. A merge replaces their submission, so those
+ * who know that they pass are told to leave it.
  */
 
 import { commandLine } from '../../../course/command-line.ts';
@@ -14,12 +14,14 @@ import { dueAt } from '../../gradebook/age/moments.ts';
 import { hasRepository } from '../../gradebook/age/sources.ts';
 import { unmergedBranches } from '../../gradebook/attention/branches.ts';
 import type { Book } from '../../gradebook/book/book.ts';
+import { releasedVerdict } from '../../gradebook/scores/score.ts';
 import type { StudentLabEntry } from '../../gradebook/term.ts';
 import { isFailing, isRequired, noticeOf } from './notices.ts';
 
-/** The names of the branches that she is told about. */
+/** The names of the branches that she is told about, while a merge is accepted. */
 export function uncountedBranches(book: Book, one: StudentLabEntry): string[] {
   if (!isRequired(book, one) || Date.parse(book.now) <= dueAt(book.course, one.work.lab)) return [];
+  if (!canSubmit(book, one)) return [];
   return unmergedBranches(book, one)
     .map(({ name }) => name)
     .sort();
@@ -29,9 +31,10 @@ export function uncountedBranches(book: Book, one: StudentLabEntry): string[] {
 export function lateWorkText(book: Book, readers: readonly StudentLabEntry[]): string[] {
   const required = readers.filter((one) => isRequired(book, one));
   const [first] = required;
-  if (first === undefined || !required.some((one) => canSubmit(book, one))) return [];
+  if (first === undefined || !required.every((one) => canSubmit(book, one))) return [];
   const { work, assessment } = first;
   const fails = required.every((one) => isFailing(noticeOf(book, one)));
+  const passes = required.every((one) => isKnownToPass(book, one));
   const hasWork = work.pushes.length + assessment.submissions.length > 0;
   const branches = uncountedBranches(book, first);
   const rules = [
@@ -39,9 +42,15 @@ export function lateWorkText(book: Book, readers: readonly StudentLabEntry[]): s
     ...(fails && hasWork ? [GOING_BACK] : []),
   ];
   return [
-    ...(branches.length > 0 ? [branchText(work.lab, branches, fails || !hasWork)] : []),
+    ...(branches.length > 0 ? [branchText(work.lab, branches, !passes)] : []),
     ...(rules.length > 0 ? [rules.join(' ')] : []),
   ];
+}
+
+/** An approval may still be missing, but more code doesn't bring that. */
+function isKnownToPass(book: Book, one: StudentLabEntry): boolean {
+  const state = noticeOf(book, one)?.state ?? releasedVerdict(book.course, one.work.lab, one.score);
+  return state === 'passes' || state === 'enough' || state === 'passed' || state === 'waiting';
 }
 
 function canSubmit({ now }: Book, { assessment }: StudentLabEntry): boolean {

@@ -29,7 +29,7 @@ export const LOST_TO_DAYS: Readonly<Record<Known['lost'], readonly string[]>> = 
 
 /** Paragraphs of Markdown. */
 export function standingSection(book: Book, student: StudentEntry): string[] {
-  if (editedRules(book).isLabPartWaiting) return verdictsOnly(book, student);
+  if (editedRules(book).waitingLabs.length > 0) return verdictsOnly(book, student);
   const known = knownTo(book, student);
   return [
     ...outcomeText(book, student, known).map((text) => `**${text}**`),
