@@ -190,7 +190,7 @@ function needsDecision(rules: Rules, student: Student, lab: LabId, now: number):
   const own = ({ lab: other }: { lab: LabId }) => other === lab;
   return (
     student.extensions.some((one) => own(one) && one.until + MINUTE > now) ||
-    (at > dueOf(student, lab) && rules.counts !== 'best' && hasOtherCode) ||
+    (at > DUE[lab] && rules.counts !== 'best' && hasOtherCode) ||
     student.adjustments.some((one) => own(one) && (one.code !== code || UNSAFE[code] !== undefined)) ||
     (UNSAFE[code] !== undefined && scoreOf(rules, student, lab).isEnough) ||
     student.attempts.some(own) ||

@@ -4,6 +4,6 @@ export const TIME_RULE =
   "A submission is as late as its newest file. A file's time is the first push of its code, to any branch.";
 
 export const BRANCH_RULE =
-  "On GitHub, only what reaches the default branch by the course's last day, or by a later extension or resit, is submitted.";
+  "On GitHub, only what reaches the default branch by the course's last day, or by a later date that staff give you, is submitted.";
 
 export const GOING_BACK = "Going back to an earlier version restores that version's time.";
