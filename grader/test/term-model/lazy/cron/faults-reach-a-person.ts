@@ -51,6 +51,8 @@ export function checkMail({ cron, play, taken }: Assistant, reach: Reach): void 
   const decidedAt = Math.max(
     ...taken.map((one) => one.at),
     named.length > 0 ? Math.min(...lastDecisions) : 0,
+    // A decision about any student can reopen the term, which then ends again.
+    ...(/grades are final/.test(errors) ? [...play.recorded, ...play.extensions].map(timeOf) : []),
   );
   const copies = week.filter((one) => one.errors === errors && decidedAt < one.at);
   expect(copies.length, `copies of the mail "${errors}"`).toBe(1);

@@ -5,7 +5,7 @@ import { isWaiting } from '../../laws/screen.ts';
 import { STUDENTS } from '../../laws/terms.ts';
 import { DAY } from '../../world.ts';
 import type { Assistant } from '../assistant.ts';
-import { gradeOf, labPartOf, resultsSoFar } from '../truth.ts';
+import { datesOf, gradeOf, labPartOf, resultsSoFar } from '../truth.ts';
 import { chancesIn, endsSoon } from './chances.ts';
 
 const mailedSince = ({ cron }: Assistant, time: number): string =>
@@ -32,7 +32,14 @@ export function checkHoldsAreMailed(assistant: Assistant, reach: Reach): void {
         .lab(who, lab)
         .open.split('; ')
         .filter((one) => one !== '' && !isWaiting(one));
-      const isOnBranch = play.hasUnmergedWork(who, lab) && !play.repositoryOf({ who, lab }).isUnreachable;
+      // Staff are asked about a branch only if the lab fails.
+      const fails =
+        datesOf(assistant, who, lab).due < Date.now() &&
+        resultsSoFar(assistant, who).every(
+          (results) => !gradeOf(term.rules, results).lines[term.labs.indexOf(lab)].passed,
+        );
+      const isOnBranch =
+        fails && play.hasUnmergedWork(who, lab) && !play.repositoryOf({ who, lab }).isUnreachable;
       if (causes.length === 0 && !isOnBranch) continue;
       expect(mails, `the mails while ${who} is held back in ${lab}: ${causes}`).toMatch(
         new RegExp(`\\b(${who}|${play.ownerOf(who, lab)})\\b.*: .*${isOnBranch ? 'branch' : ''}`),

@@ -4,7 +4,7 @@ import { cellsOn } from '../../../platforms/feedback/named-cost.ts';
 import type { Reach } from '../../laws/reach.ts';
 import { timeIn } from '../../laws/screen.ts';
 import { STUDENTS } from '../../laws/terms.ts';
-import { DAY, localTime } from '../../world.ts';
+import { DAY, LAST_DAY, localTime } from '../../world.ts';
 import type { Assistant } from '../assistant.ts';
 import { canPublish, labPage, noticeIn, personalPage } from '../pages.ts';
 import { chancesIn } from './chances.ts';
@@ -40,7 +40,9 @@ export function checkGroupPages({ play, term }: Assistant): void {
   for (const who of term.labs.includes('lab4') ? STUDENTS : []) {
     const page = labPage(play, who, 'lab4');
     if (page !== '') expect(page, `the page of ${who}'s group`).toContain('scores.md');
-    if (canPublish(play, who) && Date.now() > play.due.lab4 && play.hasUnmergedWork(who, 'lab4'))
+    const isFetched = !play.repositoryOf({ who, lab: 'lab4' }).isUnreachable;
+    const canMerge = play.due.lab4 < Date.now() && Date.now() < LAST_DAY;
+    if (canPublish(play, who) && isFetched && canMerge && play.hasUnmergedWork(who, 'lab4'))
       expect(page, `the page of ${who}'s group, whose work is on a branch`).toMatch(/merge/i);
   }
 }
