@@ -5,7 +5,7 @@ import type { Reach } from '../laws/reach.ts';
 import { optionIn } from '../laws/screen.ts';
 import { type Login, STUDENTS, timeOf, type Work } from '../laws/terms.ts';
 import type { Assistant } from './assistant.ts';
-import { gradeOf, labPartOf, resultsOf, takenFor, worksOf } from './truth.ts';
+import { gradeOf, labPartOf, resultsOf, resultsSoFar, takenFor, worksOf } from './truth.ts';
 
 export function checkAdviceNeverHurts(assistant: Assistant, reach: Reach): void {
   const { play, term } = assistant;
@@ -26,17 +26,25 @@ export function checkAdviceNeverHurts(assistant: Assistant, reach: Reach): void 
     }
 }
 
-/** Compares her final grade with the one for her work before this push. Passing the labs matters more than points. */
+/** Compares her final grade with the one for her work before this push. Passing all labs, and then this one, matters more than points. */
 function gainFrom(assistant: Assistant, who: Login, work: Work): number {
   const { labs, rules } = assistant.term;
   const { labPart, labGrade } = assistant.play.grade(who);
   const before = labs.map(
     (lab) => resultsOf(assistant, who, lab, lab === work.lab ? timeOf(work) - 1 : Infinity).allowed,
   );
+  const index = labs.indexOf(work.lab);
+  const passesLab = resultsSoFar(assistant, who).some(
+    (results) => gradeOf(rules, results).lines[index].passed,
+  );
   const gains = combinations(before).map((results) => {
-    const { passed, grade } = gradeOf(rules, results);
+    const { passed, grade, lines } = gradeOf(rules, results);
     const hadPassed = labPartOf(assistant, who, passed) === true;
-    return Number(labPart === 'passed') - Number(hadPassed) || Number(labGrade) - Number(grade);
+    return (
+      Number(labPart === 'passed') - Number(hadPassed) ||
+      Number(passesLab) - Number(lines[index].passed) ||
+      Number(labGrade) - Number(grade)
+    );
   });
   // The model leaves open which of several allowed results counts. Law 7 checks that no rival is better.
   return Math.max(...gains);

@@ -110,6 +110,20 @@ export const PAIRS: Record<string, LazyTerm> = {
     },
     { who: 'cyd', plan: [], follows: ['going back'] },
   ),
+  'a conflict within an extension, and a merge that costs more than it gives': {
+    ...under(
+      plainTerm(
+        ['lab3', 'lab4'],
+        [work(0, 4), { ...on(4), kind: 'extension', until: 5 }, by('cyd', work(0, 1, 'lab4'))],
+        [visit(3)],
+      ),
+      { earlyVerdict: true, slipDays: { free: 0, pointsPerExtraDay: 5, mode: 'lab-grade' } },
+    ),
+    pairs: [
+      { who: 'ann', lab: 'lab3', plan: [{ ...WORSE_BRANCH, day: -1 }], follows: ['merge'], readsFromDay: 0 },
+      { who: 'cyd', lab: 'lab3', plan: [{ ...WORSE_BRANCH, day: 3 }], follows: ['merge'], readsFromDay: 0 },
+    ],
+  },
 };
 
 /** Ann's first repair isn't enough, and her second one takes more than her free days. */

@@ -59,7 +59,12 @@ export function candidatesAmong<T extends Version>(
     windows.some((window) => !window.resit && isInWindow(window, one)),
   );
   const lastOfDays = new Map(inFirstAttempt.map((one) => [dayOf(one.at), one])).values();
-  const replaced = accepted.filter((_, index) => hasOlderFiles(accepted[index + 1]));
+  const lastOfWindows = windows.map((window) => accepted.findLast((one) => isInWindow(window, one)));
+  const replaced = accepted.filter((_, index) => {
+    const next = accepted[index + 1];
+    // A merge of changes to the same file looks like any other push, so the last push may be one.
+    return hasOlderFiles(next) || (next?.writtenAt !== undefined && lastOfWindows.includes(next));
+  });
   const unfavored = otherEnds.flatMap((ends) => accepted.findLast((one) => isInTime(one, ends)) ?? []);
   add('rival', [...lastOfDays, ...replaced, ...unfavored].filter(isOpen));
   const isBranch = (one: T | undefined): boolean => one !== undefined && branches.includes(one.commit);

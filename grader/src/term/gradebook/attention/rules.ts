@@ -32,7 +32,13 @@ import {
   unreadableWork,
   uploadsOfMembers,
 } from './uploads.ts';
-import { costlySubmissions, idleChoices, ignoredSubmissions, unknownVersion } from './versions.ts';
+import {
+  costlyMerges,
+  costlySubmissions,
+  idleChoices,
+  ignoredSubmissions,
+  unknownVersion,
+} from './versions.ts';
 import { waitOf } from './waiting.ts';
 import { worksheetConflicts } from './worksheet.ts';
 
@@ -87,6 +93,7 @@ const RULES: readonly Rule[] = [
   { category: 'failure', find: failedByDays },
   { category: 'failure', find: failedByClosing },
   { category: 'failure', find: unmergedWork },
+  { category: 'failure', find: costlyMerges },
   { category: 'note', find: costlySubmissions },
   { category: 'regrade', find: openRequests, evenIfExempt: true },
 ];

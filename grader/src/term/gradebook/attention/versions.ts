@@ -86,6 +86,22 @@ export function costlySubmissions({ login, assessment, grades }: StudentLab, boo
   ];
 }
 
+/** Her page advises a merge if nothing is submitted. If the merged work fails and lowers her grade, a person sees that before it is final. */
+export function costlyMerges(one: StudentLab, book: Book): Found[] {
+  const { line, counted, submissions } = one.assessment;
+  const [first] = submissions;
+  if (line.passed || first === undefined || first !== counted.submission) return [];
+  if (first.arrival.writtenAt === first.arrival.at) return [];
+  // `one` may have the grades of only some labs.
+  const grades = gradesOf(book.course, book.recordOf(one.login));
+  return costlySubmissions({ ...one, grades }, book).map((found) => ({
+    ...found,
+    kind: 'worse-late-version',
+    text: 'the merged work fails the lab, and its late days cost more than its points give',
+    remedies: [{ type: 'extension' }, { type: 'confirm', label: 'Keep its late days' }],
+  }));
+}
+
 /** A choice doesn't overrule an attempt that it didn't see. */
 export function idleChoices({ assessment: { choice, counted } }: StudentLab): Found[] {
   if (choice === undefined || isChosen(choice, counted.submission)) return [];
