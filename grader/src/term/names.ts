@@ -23,7 +23,7 @@ export function ownerName(text: string): string {
 
 /** Whether the argument of a command names this student or group. `@login` never means a group. */
 export function isCalled(owner: string, given: string): boolean {
-  return !given.startsWith('@') && sameName(owner, ownerName(given));
+  return !given.startsWith('@') && (sameName(owner, given) || sameName(owner, ownerName(given)));
 }
 
 /** A map that finds a name in any spelling. Its keys are in lowercase. */

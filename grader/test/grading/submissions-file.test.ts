@@ -32,9 +32,9 @@ describe('adding collected pushes to submissions.csv', () => {
       'alpha;3;;r;c0;2026-01-01T10:00:00Z;commit-unverified;0',
     ];
     expect(afterAdding([header, ...rows].join('\r\n')).split('\r\n')).toEqual([
-      `${header};codeHash`,
-      ...rows.map((row) => `${row};`),
-      'alpha;lab3;;r;c1;2026-02-20T10:00:00Z;push;0;h',
+      `${header};codeHash;writtenAt`,
+      ...rows.map((row) => `${row};;`),
+      'alpha;lab3;;r;c1;2026-02-20T10:00:00Z;push;0;h;',
       '',
     ]);
   });
@@ -42,6 +42,6 @@ describe('adding collected pushes to submissions.csv', () => {
   it('recognizes a push that is written differently, and adds its hash', () => {
     const header = 'lab,owner,repository,commit,submittedAt,timeSource,sequence';
     const row = 'Lab 3,Alpha,r,C1,2026-02-20T11:00:00+01:00,push,';
-    expect(afterAdding(`${header}\n${row}\n`)).toBe(`${header},codeHash\n${row},h\n`);
+    expect(afterAdding(`${header}\n${row}\n`)).toBe(`${header},codeHash,writtenAt\n${row},h,\n`);
   });
 });

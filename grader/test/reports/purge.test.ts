@@ -42,7 +42,7 @@ describe('archive', () => {
   it('copies the files of a term with their checksums, and overwrites nothing', () => {
     const folder = folderWith(TERM);
     const to = join(folderWith({}), 'term');
-    expect(archive(folder, '{}', to).files).toBe(10);
+    expect(archive(folder, '{}', to).files).toBe(11);
     const files = textOf(to, 'SHA256SUMS')
       .trim()
       .split('\n')
@@ -55,6 +55,7 @@ describe('archive', () => {
       'results/lab1/bob/bbbbbbbbbbbb.json',
       expect.stringMatching(/bob.*\.gz$/),
       'roster.csv',
+      'seen.jsonl',
       'submissions.csv',
       'format.json',
       'course.json',

@@ -59,7 +59,7 @@ interface PurgePlan {
 const GENERATED = ['report', 'oral', 'similarity', 'feedback'];
 
 /** What the tool notes about a term. The next term in the same folder must not inherit it. */
-const SETTINGS = [DECLINED_RULES, RELEASED_COURSE, FORMAT_FILE];
+const SETTINGS = [DECLINED_RULES, RELEASED_COURSE, SEEN_FILE, FORMAT_FILE];
 
 /** Files with dates are deleted last, in this order. The dates are needed to repeat an interrupted purge. */
 const DATED = [
