@@ -101,11 +101,11 @@ describe('npm run collect', () => {
     });
     // The repository of beta is missing.
     expect(await collect()).toBe(1);
-    expect(readFileSync(join(privateFolder, 'submissions.csv'), 'utf8').replace(/,\w{64}$/gm, '')).toBe(
-      `lab,owner,repository,commit,submittedAt,timeSource,sequence,codeHash
-lab3,alpha,repositories/lab3/alpha.git,${one},2026-02-20T09:00:00Z,push,1
-lab3,alpha,repositories/lab3/alpha.git,${two},2026-02-21T10:00:00Z,push,4
-lab3,alpha,repositories/lab3/alpha.git,${oneAgain},2026-02-24T10:00:00Z,push,5
+    expect(readFileSync(join(privateFolder, 'submissions.csv'), 'utf8').replace(/,\w{64}/g, '')).toBe(
+      `lab,owner,repository,commit,submittedAt,timeSource,sequence,codeHash,writtenAt
+lab3,alpha,repositories/lab3/alpha.git,${one},2026-02-20T09:00:00Z,push,1,2026-02-02T10:00:00Z
+lab3,alpha,repositories/lab3/alpha.git,${two},2026-02-21T10:00:00Z,push,4,2026-02-02T10:00:00Z
+lab3,alpha,repositories/lab3/alpha.git,${oneAgain},2026-02-24T10:00:00Z,push,5,2026-02-02T10:00:00Z
 `,
     );
     expect(printed.join('\n')).toMatch(/^lab3: 3 submissions.*lab3-beta/s);
