@@ -63,7 +63,8 @@ function checkSuspicions({ play, term, taken }: Assistant, reach: Reach): void {
     const [first, second] = ['ann', 'cyd'].map((who) =>
       play.works.find((one) => one.lab === lab && timeOf(one) === Date.parse(play.lab(who, lab).submittedAt)),
     );
-    if (!first || !second || first.revision !== second.revision || first.code !== second.code) continue;
+    if (!first || !second || ['revision', 'code', 'otherFile'].some((key) => first[key] !== second[key]))
+      continue;
     expect(
       taken.flatMap(({ args }) => args),
       'decisions on identical code',
