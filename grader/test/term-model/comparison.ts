@@ -9,6 +9,7 @@ import {
   hasHiddenViolation,
   hasStrayWork,
   isPassFail,
+  lastPushOf,
   limitOf,
   type Score,
   scoreOf,
@@ -191,7 +192,7 @@ export function comparisonOf(world: World, staff: Staff, reach: Reach) {
       )
     ) {
       same(labGrade, expected.labGrade, `${student.login}, lab grade`);
-      const isSeen = LABS.every((lab) => collectedAt[lab] > cutoffOf(rules, student, lab));
+      const isSeen = LABS.every((lab) => collectedAt[lab] > lastPushOf(rules, student, lab));
       const isSettled =
         isSeen && LABS.every((lab) => run.of(student, lab).isLabFinal || !run.of(student, lab).flags);
       ok(isSeen || !isFinal, `${student.login} is final, although more work may come`);

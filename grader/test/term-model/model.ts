@@ -77,6 +77,16 @@ export function cutoffOf(
   return Math.min(Math.max(LAST_DAY, due), due + (maxLateDays + student.forgivenDays[lab]) * DAY);
 }
 
+/** A student with several versions can go back to one until the last day. */
+export function lastPushOf(rules: Rules, student: Student, lab: LabId): number {
+  const cutoff = cutoffOf(rules, student, lab);
+  const works = student.repository[lab].collected.filter((one) => one.at <= cutoff && isWork(lab, one));
+  return new Set(works.map(({ code }) => code)).size > 1 ? Math.max(LAST_DAY, cutoff) : cutoff;
+}
+
+/** Starter code is no submission, nor is a late change of its comments. */
+const isWork = (lab: LabId, { code, comment, at }) => code !== 0 || (comment !== 0 && at <= DUE[lab]);
+
 function freeDaysFor(rules: Rules, student: Student, lab: LabId): number {
   const used = LABS.slice(0, LABS.indexOf(lab)).map((one) => workOf(rules, student, one).days);
   return Math.max(0, rules.slipDays.free - sum(used));
@@ -90,8 +100,7 @@ export function submissionOf(rules: Rules, student: Student, lab: LabId) {
   const all = collected.filter(
     ({ at, code }) => at <= Math.max(LAST_DAY, due) && inTime.some((one) => one.code === code),
   );
-  // Starter code is no submission, nor is a late change of its comments.
-  const works = all.filter(({ code, comment, at }) => code !== 0 || (comment !== 0 && at <= DUE[lab]));
+  const works = all.filter((one) => isWork(lab, one));
   if (works.length === 0) return undefined;
   const pushes = works.map((push, _, others) => {
     const first = required(others.find(({ code }) => code === push.code));

@@ -7,8 +7,8 @@
 
 import { gradesOf, scoreOf } from '../../course/policy/grades/grades.ts';
 import { labName } from '../../course/policy/lab-id.ts';
+import { awaitedBy } from './age/awaited.ts';
 import { editedRules, rulesAfter, unlessInvalid } from './age/rules.ts';
-import { awaitedBy } from './age/sources.ts';
 import { BLOCKING, findingsOf } from './attention/rules.ts';
 import { type Book, openBook } from './book/book.ts';
 import { oncePerBook } from './book/once-per-lab.ts';

@@ -231,7 +231,7 @@ function entryFacts(book: Book, one: StudentLabEntry, undelivered: Undelivered):
     login,
     owner: work.owner,
     dueAt: due,
-    checkpoints: checkpointsOf(course, assessment),
+    checkpoints: checkpointsOf(course, assessment).concat(one.awaited?.until ?? []),
     awaited,
     hasWork: work.pushes.length + work.graded.length > 0,
     hasFailedFetch:

@@ -133,3 +133,26 @@ it('keeps a confirmed failure final after a further push', () => {
   confirm(term.book(), ['ada'], { ...AUTHOR, reason: 'We talked' });
   expect(outcome(term.upload('lab3', '2020-02-29T12:00'))).toEqual(FAILED);
 });
+
+it.each([
+  ['a branch', withBranch],
+  ['an earlier version', withVersions],
+])('waits for the last day despite maxLateDays, if %s can still be submitted', (_, addCode) => {
+  const settings = { slipDays: { free: 0, maxLateDays: 0 } };
+  const early = () => closedTerm(60, 80, { settings, collectedOn: '02-22' });
+  const isAwaited = (term) => term.ada().labs[0].awaited !== undefined;
+  expect(isAwaited(early())).toBe(false);
+  const term = addCode(early());
+  expect([isAwaited(term), ...outcome(term)]).toEqual([true, ...OPEN]);
+  collect(term, '03-01');
+  expect(isAwaited(term)).toBe(false);
+
+  const stored = addCode(early()).write('format.json', '{"schema":"lab-private-folder/8","revision":1}');
+  upgradeFolder(stored.folder);
+  expect(isAwaited(stored)).toBe(false);
+});
+
+function withVersions(term: Uploads) {
+  const row = `3,ada,clone,${'a'.repeat(40)},2020-02-01T10:00:00Z,push,0`;
+  return term.write('submissions.csv', `${term.read('submissions.csv').trimEnd()}\n${row}\n`);
+}

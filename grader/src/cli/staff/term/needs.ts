@@ -2,9 +2,6 @@
 
 import { join } from 'node:path';
 import { commandLine } from '../../../course/command-line.ts';
-import { plainTime } from '../../../course/policy/dates.ts';
-import { lastInstant } from '../../../course/policy/lateness.ts';
-import { isBy } from '../../../course/policy/submissions.ts';
 import { editedRules } from '../../../term/gradebook/age/rules.ts';
 import { isAboutCopying, needsAttention } from '../../../term/gradebook/attention/finding.ts';
 import type { ListedFinding } from '../../../term/gradebook/attention/list.ts';
@@ -41,20 +38,10 @@ function endOfTerm({ book }: Term, done: NextStep, given: GivenOptions): Need {
     { ...done, commands: [['archive', '--to FOLDER']] },
     { private: given.private },
   );
-  const { lastDay, timeZone, slipDays } = book.course;
-  // With `maxLateDays`, grades are final before the last day.
-  const canMerge =
-    book.searches.length > 0 &&
-    isBy(book.now, lastInstant({ local: lastDay, timeZone }, slipDays.graceMinutes));
   return {
     keys: ['final'],
     lines: [
       `${done.text}: ${join(book.folder, 'report', 'csv', 'grades.csv')}`,
-      ...(canMerge
-        ? [
-            `Until ${plainTime(lastDay)}, students can still merge or go back to code that they pushed in time. After that:`,
-          ]
-        : []),
       'To do: hand in the grades, and archive the term',
       `  ${archive}`,
       `To do: remove the line for cron; after a later resit or regrade request, run \`${commandLine('deadline')}\` yourself`,

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { LabAssessment } from '../../../course/policy/grades/assessment.ts';
 import { recordedAt } from '../../../course/policy/recorded-order.ts';
+import { isInTime } from '../../../course/policy/submissions.ts';
 import { toUtc } from '../../../files/times.ts';
 import { byLogin, byOwner } from '../../lookup.ts';
 import type { Book } from '../book/book.ts';
@@ -15,7 +16,7 @@ import type { StudentLab } from '../scores/student-lab.ts';
 import { isFromPlatform } from '../tables/push-history.ts';
 import type { Source } from '../tables/seen.ts';
 import { isSource, readSeen } from '../tables/seen.ts';
-import { isUpload } from '../tables/submissions.ts';
+import { isUpload, timesOf } from '../tables/submissions.ts';
 
 /** Work that may exist, or still come, without being in the private folder. */
 export interface Unseen {
@@ -90,42 +91,9 @@ export function hasRepository(book: Book, { lab, owner }: OwnerWork): boolean {
   return book.searchesOf(lab, owner).some(({ repository }) => repository !== undefined);
 }
 
-/** Undefined if the private folder has all work that can count. */
-export function awaitedBy(book: Book, one: StudentLab): Unseen | undefined {
-  const { assessment, work } = one;
-  if (assessment.exemption !== undefined || assessment.adjustment.isCarried || isComplete(book, one))
-    return undefined;
-  const until = lastAccepted(assessment);
-  const { lab, owner } = work;
-  // The time of one repository says nothing about another that staff have entered since.
-  const isSameRepository = book.searchesOf(lab, owner)[0]?.assigned === book.assignedRepository(lab, owner);
-  const lines = seenIn(book)
-    .of(lab, owner)
-    .filter(({ what }) => what !== 'github' || isSameRepository);
-  const all = ownSources(book, work).map((source) => ({
-    source,
-    until,
-    seenAt: Math.max(0, ...lines.flatMap(({ what, at }) => (what === source && at ? Date.parse(at) : []))),
-  }));
-  if (sourcesOf(book, work.lab).length === 0 && isUncollected(book, one))
-    return { source: undefined, until, seenAt: 0 };
-  const isProven = (source: Source): boolean =>
-    lines.some(({ what, at = '', isFileDate }) => what === source && !isFileDate && Date.parse(at) > until);
-  return all.find(({ source }) => !isProven(source));
-}
-
 /** Only the date of a file says that a download was made after the end, so staff have to confirm it. */
 export function isUnconfirmed({ seenAt, until }: Unseen): boolean {
   return seenAt > until;
-}
-
-function ownSources(book: Book, work: OwnerWork): readonly Source[] {
-  const { lab, owner, pushes } = work;
-  const isElsewhere =
-    pushes.length > 0 && book.searchesOf(lab, owner).length > 0 && !hasRepository(book, work);
-  return sourcesOf(book, lab).filter((source, index) =>
-    source === 'github' ? !isElsewhere : index === 0 || pushes.some(isUpload) || pushes.length === 0,
-  );
 }
 
 export function lastAccepted({ windows }: LabAssessment): number {
@@ -145,7 +113,9 @@ const confirmationsOf = oncePerBook(({ confirmations }) => byLogin(confirmations
 export function isComplete(book: Book, { login, assessment, work }: StudentLab): boolean {
   const hasWorkSince = (time: number): boolean =>
     work.pushes.some(
-      ({ submittedAt: at = '' }) => time < Date.parse(at) && Date.parse(at) <= lastAccepted(assessment),
+      (row) =>
+        time < Date.parse(row.submittedAt ?? '') &&
+        assessment.windows.some((one) => isInTime(timesOf(row), one)),
     );
   return confirmationsOf(book)(login).some(
     (row) =>

@@ -4,7 +4,7 @@
  */
 
 import { byOwner } from '../../lookup.ts';
-import { awaitedBy } from '../age/sources.ts';
+import { awaitedBy } from '../age/awaited.ts';
 import type { Book } from '../book/book.ts';
 import { oncePerBook } from '../book/once-per-lab.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
