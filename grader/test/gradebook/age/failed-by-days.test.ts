@@ -76,7 +76,8 @@ function closedTerm(lab3: number, lab4: number, { settings = {}, collectedOn = '
 
 function withBranch(term: Uploads) {
   const findings = [{ kind: 'other-branch', name: 'work', commit: 'b'.repeat(40), clone: 'clone' }];
-  const searches = [{ lab: 'lab3', owner: 'ada', authors: [], names: '{lab}-{owner}', findings }];
+  const repository = { name: 'lab3-ada', id: 1 };
+  const searches = [{ lab: 'lab3', owner: 'ada', authors: [], names: '{lab}-{owner}', repository, findings }];
   return term.write('collected.json', JSON.stringify({ accounts: [], searches }));
 }
 
