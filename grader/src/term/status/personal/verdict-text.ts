@@ -43,7 +43,7 @@ function stateText(
   const bold = (text: string): string => `**${labName(work.lab)}: ${text}.**`;
   if (state === 'open' || state === 'held') return bold('no result yet');
   const need = needText(course, known, work.lab);
-  const at = submission?.arrival.at;
+  const at = submission?.pushes[0]?.at;
   if (at === undefined && state === 'failed') return `${bold('not passed')} ${need}`;
   if (at === undefined && state === 'fails')
     return `${bold("no submission counts, so it doesn't pass")} ${need}`;
