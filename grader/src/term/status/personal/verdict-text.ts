@@ -5,6 +5,7 @@ import type { DatedCourse } from '../../../course/policy/course.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { lateRuleOf } from '../../../course/policy/late-rule.ts';
 import { markText, passMarkOf } from '../../../course/policy/pass-mark.ts';
+import { isInWindow } from '../../../course/policy/windows.ts';
 import { escapeInline } from '../../../feedback/formats/markdown-text.ts';
 import { toUtc } from '../../../files/times.ts';
 import { endedPublicly } from '../../../judging/result/audience.ts';
@@ -43,7 +44,10 @@ function stateText(
   const bold = (text: string): string => `**${labName(work.lab)}: ${text}.**`;
   if (state === 'open' || state === 'held') return bold('no result yet');
   const need = needText(course, known, work.lab);
-  const at = submission?.pushes[0]?.at;
+  const accepted = submission?.pushes.findLast((push) =>
+    assessment.windows.some((one) => isInWindow(one, push)),
+  );
+  const at = (accepted ?? submission?.arrival)?.at;
   if (at === undefined && state === 'failed') return `${bold('not passed')} ${need}`;
   if (at === undefined && state === 'fails')
     return `${bold("no submission counts, so it doesn't pass")} ${need}`;
