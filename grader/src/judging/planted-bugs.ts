@@ -13,6 +13,7 @@ import {
   type SourceFile,
 } from 'harness/runtime';
 import * as z from 'zod';
+import { builtPart } from '../course/built-labs.ts';
 import { type JudgedLab, type Lab, modeOf } from '../course/catalogue.ts';
 import { UsageError } from '../usage-error.ts';
 import { reportOutcome } from './explain.ts';
@@ -59,7 +60,7 @@ export function withChange(
 export function scopeOf(
   lab: Lab,
   isPassed: (check: string) => boolean,
-): Pick<WantedBugs, 'checks' | 'unrelated' | 'topics'> {
+): Pick<WantedBugs, 'checks' | 'unrelated' | 'topics' | 'labels'> {
   const { topics: declared, guarantees = [] } = lab.manifest;
   const topics: Record<string, string> = Object.fromEntries(
     declared === undefined
@@ -80,6 +81,7 @@ export function scopeOf(
   for (const { id, title } of guarantees) topics[id] = title.toLowerCase();
   return {
     topics,
+    labels: builtPart(lab.manifest.folder, 'labels'),
     checks: related.map(({ id }) => id),
     unrelated: unrelated.map(({ id }) => id),
   };

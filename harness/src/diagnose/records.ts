@@ -106,6 +106,8 @@ export const PlantRequest = z.object({
   unrelated: z.array(z.string()).readonly(),
   /** By the id of a requirement, a guarantee or a check: its topic. A mistake that breaks none of them is of no use. */
   topics: z.record(z.string(), z.string()),
+  /** The lab's `labels.ts` as CommonJS, if it has one. */
+  labels: z.string().optional(),
   /** How many of the first runs of each check are used. */
   runCount: z.int(),
   seed: z.int(),
@@ -135,11 +137,13 @@ export const Harm = z.object({
   replay: Replay,
   /** Of its failure. */
   message: z.string(),
-  /** The requirement that the run breaks on its way there, if a rule names one. */
+  /** What a rule says about the mistake's first effect, to be read after "node 3". Absent if only a guarantee calls it wrong. */
+  violation: z.string().optional(),
+  /** The requirement of that rule, if it is known to apply. */
   requirement: z.string().optional(),
   /** The mistake stalls a run without any fault. */
   isPlain: z.boolean().optional(),
-  /** The first step in which the unchanged code does something else, as that code takes it. */
+  /** The step with the mistake's first effect, as the unchanged code takes it. */
   right: TraceStep,
   /** The steps that show it, the most important first, and how many of them a reader can't do without. */
   keys: z.array(KeyStep).readonly(),

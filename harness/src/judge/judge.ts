@@ -45,12 +45,22 @@ export async function judge(job: Job, author: object, nextId: () => string | und
   } else if (job.plant !== undefined) {
     const { plant } = await import('../diagnose/questions/plant.ts');
     const { pursuitWith } = await import('./pursuit.ts');
+    const { handoutTest } = await import('./handout-messages.ts');
+    const isInHandout = handoutTest(job.plant.labels, author);
     const [seed = 0] = job.seeds;
     Error.stackTraceLimit = 0;
     await watch(job);
     write({
       type: 'planted',
-      planting: await plant(job.plant, job.submission, bodies, seed, loaderFor(job), pursuitWith(seed)),
+      planting: await plant(
+        job.plant,
+        job.submission,
+        bodies,
+        seed,
+        loaderFor(job),
+        pursuitWith(seed),
+        isInHandout,
+      ),
     });
   } else {
     if (job.locked) await watch(job);

@@ -111,13 +111,17 @@ function aboutPrediction({ change, functions, nodes, step, fields }: Prediction,
   };
 }
 
-/** The student's own failures. Those whose cause is known come first, and then those with a run. */
+/** The student's own failures. Those whose cause is known come first, then those whose report quotes code, and then those with a run. */
 export function aboutFailures(
   checks: readonly CheckResult[],
   hints: Result['hints'],
   code: Code,
 ): readonly Question[] {
-  const rank = ({ fn, story }: Question): number => (fn ? 0 : story ? 1 : 2);
+  const rank = ({ fn, report, story }: Question): number => {
+    if (fn) return 0;
+    if (report?.failure.chain) return 1;
+    return story ? 2 : 3;
+  };
   return checks
     .flatMap(({ verdict, failure, ...check }) =>
       verdict === 'fail' && failure ? aboutFailure(check, failure, hints, code) : [],
@@ -156,9 +160,7 @@ function aboutFailure(
       ...(wrong && hasRestarted(wrong, trace?.steps ?? [])
         ? [`Node ${wrong.node} had restarted before its wrong step.`]
         : []),
-      mark
-        ? `Line ${mark.line} of ${mark.path}: ${mark.note}`
-        : `We don’t know which line causes this. ${advice}`,
+      mark ? `Line ${mark.line} of ${mark.path}: ${mark.note}` : `${formatPlace(failure, files)} ${advice}`,
     ],
     report: { lab: { id: lab.manifest.id }, failure: withTrace(failure, undefined), hints },
     story,
@@ -167,6 +169,16 @@ function aboutFailure(
     fn: mark && functionAround(mark, files),
     run: trace && { scenario: id, setting: title, trace, change: {} },
   };
+}
+
+/** What a report without a marked line says about the code. The mistake may be elsewhere. */
+function formatPlace({ kind, cause, place, chain }: CheckFailure, files: readonly SourceFile[]): string {
+  if (place === undefined)
+    return `We don’t know which line causes this.${chain ? ' The report quotes the code that ran.' : ''}`;
+  const { path, line } = place;
+  const code = asCode(snippetOf(files, path, line, 1).text.trim());
+  const verb = kind === 'thrown' && cause === undefined ? 'threw' : 'stopped';
+  return `It ${verb} at line ${line} of ${path}${files.some((file) => file.path === path) ? `: ${code}` : '.'}`;
 }
 
 export function canRunRepair(lab: Code['lab'], check: string): boolean {

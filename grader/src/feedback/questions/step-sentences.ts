@@ -34,7 +34,7 @@ export function hasRestarted(
 }
 
 /**
- * For each version of a step: the first thing that only it does. Timers count only if both send and emit the same. Undefined if they
+ * For each version of a step: all that only it does. Timers count only if both send and emit the same. Undefined if they
  * read alike.
  */
 export function compareSteps(
@@ -54,11 +54,10 @@ export function hasSameOutputs(first: TraceStep, second: TraceStep, format: Form
 }
 
 function compare(first: readonly Action[], second: readonly Action[]): readonly [string, string] | undefined {
-  const [a, ...moreOfFirst] = without(first, second);
-  const [b, ...moreOfSecond] = without(second, first);
-  if (a && b) return [formatAction(a, moreOfFirst.length), formatAction(b, moreOfSecond.length)];
-  if (a) return [formatAction(a, moreOfFirst.length), 'doesn’t'];
-  return b && [`doesn’t ${b.verb} ${b.object}`, 'does'];
+  const [a, b] = [without(first, second), without(second, first)];
+  if (a.length > 0) return [formatActions(a), b.length > 0 ? formatActions(b) : 'doesn’t'];
+  if (b.length === 0) return undefined;
+  return [`doesn’t ${b.map(({ verb, object }) => `${verb} ${object}`).join(', or ')}`, 'does'];
 }
 
 function without(actions: readonly Action[], others: readonly Action[]): readonly Action[] {
@@ -67,8 +66,8 @@ function without(actions: readonly Action[], others: readonly Action[]): readonl
   );
 }
 
-function formatAction({ verb, object }: Action, moreCount: number): string {
-  return `${verb}s ${object}${moreCount > 0 ? ', and more' : ''}`;
+function formatActions(actions: readonly Action[]): string {
+  return actions.map(({ verb, object }) => `${verb}s ${object}`).join(', and ');
 }
 
 export function outputsOf(

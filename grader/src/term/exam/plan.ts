@@ -2,6 +2,8 @@
 import { KINDS, type Question } from '../../feedback/questions/question.ts';
 
 export const DEFAULT_MINUTES = 15;
+/** So many questions of an exam are about the student's own code, even if they must be of one kind. */
+export const MIN_ABOUT_CODE = 2;
 
 type Kind = Question['kind'];
 
@@ -39,12 +41,26 @@ export function planExam<T extends InLab>(all: readonly T[], minutes: number): r
   return ORDER.flatMap((kind) => ofKind(all, kind).filter((one) => plan.includes(one)));
 }
 
+/** Whether an exam of the usual length with only these questions has time left for a theory question. */
+export function hasTimeForTheory(questions: readonly Question[]): boolean {
+  const kinds = kindsFor(
+    questions.map((question) => ({ lab: '', question })),
+    DEFAULT_MINUTES,
+  );
+  return minutesOf([...kinds, 'theory']) <= DEFAULT_MINUTES;
+}
+
+function minutesOf(kinds: readonly Kind[]): number {
+  return kinds.reduce((sum, kind) => sum + KINDS[kind].minutes, 0);
+}
+
 function kindsFor(all: readonly InLab[], minutes: number): readonly Kind[] {
   const kinds: Kind[] = [];
   const fits = (kind: Kind): boolean =>
     kinds.filter((one) => one === kind).length < ofKind(all, kind).length &&
-    [...kinds, kind].reduce((sum, one) => sum + KINDS[one].minutes, 0) <= minutes;
+    minutesOf([...kinds, kind]) <= minutes;
   for (const kind of CORE) if (fits(kind)) kinds.push(kind);
+  for (const kind of CORE) if (kinds.length < MIN_ABOUT_CODE && fits(kind)) kinds.push(kind);
   for (const kind of REST) while (fits(kind)) kinds.push(kind);
   return kinds;
 }

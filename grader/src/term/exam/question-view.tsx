@@ -2,7 +2,6 @@
 import type { SourceFile } from 'harness/runtime';
 import type { JSX } from 'preact';
 import { labName } from '../../course/policy/lab-id.ts';
-import { narrowed } from '../../feedback/questions/key.ts';
 import {
   type Asked,
   asCode,
@@ -66,10 +65,9 @@ export function Key({ question, code = [], isNarrow }: KeyProps): JSX.Element {
   const explanation = explanationOfKey(question);
   const files = Object.fromEntries(code.map(({ path, text }) => [path, text]));
   const picture = explanation && <ExplanationView explanation={explanation} files={files} isCompact />;
-  const quotes = change ? [change, narrowed(change)] : [];
   const classOf = (line: string): string | undefined => {
-    if (quotes.some(({ before }) => line.endsWith(asCode(before)))) return 'original';
-    return quotes.some(({ after }) => line.endsWith(asCode(after))) ? 'planted' : undefined;
+    if (change && line.endsWith(asCode(change.before))) return 'original';
+    return change && line.endsWith(asCode(change.after)) ? 'planted' : undefined;
   };
   // The first line of an own bug's key stands in for a report that is out of sight.
   const lines = report && !isNarrow ? good.slice(1) : good;

@@ -1,6 +1,7 @@
 import { KINDS, type Offer, type Question, snippetsOf } from '../../feedback/questions/question.ts';
 import { sha256 } from '../../files/hash.ts';
 import type { OralQuestions } from './lab-questions.ts';
+import { hasTimeForTheory, MIN_ABOUT_CODE } from './plan.ts';
 import { answerOf, type Tally, timesAsked } from './spread.ts';
 
 /** What each student needs of a lab. */
@@ -26,7 +27,7 @@ interface Others {
   readonly asked?: Tally;
 }
 
-/** Draws up to seven questions from a `pool` that has the best first. */
+/** Draws from a `pool` that has the best first. If some kinds are missing, more of the others fill the exam. */
 export function drawQuestions(
   pool: readonly Offer[],
   { taken, earlier = [], waitingCount = 0, asked = new Map() }: Others,
@@ -62,11 +63,15 @@ export function drawQuestions(
     );
     drawn.push(...ranked.slice(0, 1));
   };
+  const spare = (kind: Question['kind']): readonly Offer[] => {
+    const unused = free(kind).filter((one) => !isRepeated(one));
+    return unused.length > waitingCount ? unused : [];
+  };
+  const lacksCode = (): boolean => drawn.filter(({ kind }) => kind !== 'theory').length < MIN_ABOUT_CODE;
   for (const kind of FIRST) draw(free(kind));
-  for (const kind of SECOND) {
-    const spare = free(kind).filter((one) => !isRepeated(one));
-    if (spare.length > waitingCount) draw(spare);
-  }
+  for (const kind of SECOND) draw(spare(kind));
+  if (lacksCode()) draw([...spare('failed-check'), ...spare('predict')]);
+  while (hasTimeForTheory(drawn) && spare('theory').length > 0) draw(spare('theory'));
   return Object.keys(KINDS)
     .flatMap((kind) => drawn.filter((one) => one.kind === kind))
     .map(({ isEasy: _, ...question }) => question);

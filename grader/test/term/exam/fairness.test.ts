@@ -92,7 +92,7 @@ it('takes no spare question that a partner still needs', () => {
   ).toEqual([2, 1]);
 });
 
-it('plans one planted bug, a failed check, at most one prediction, and as many labs as its kinds allow', () => {
+it('plans one planted bug and prediction (two if alone), a failed check, and as many labs as its kinds allow', () => {
   const entries = fc.array(
     fc.record({ lab: fc.constantFrom(...'abcde'), question: fc.record({ kind: kinds }) }),
     { maxLength: 9 },
@@ -106,8 +106,10 @@ it('plans one planted bug, a failed check, at most one prediction, and as many l
         all.filter((_one, i) => (bits >> i) & 1),
       );
       const plan = planExam(all, minutes);
-      expect(count(plan, 'predict')).toBeLessThanOrEqual(1);
-      expect(count(plan, 'planted-bug')).toBe(Math.min(1, count(all, 'planted-bug')));
+      const isAlone = (kind) => kindsOf(plan).every((one) => one === kind || one === 'theory');
+      expect(count(plan, 'predict')).toBeLessThanOrEqual(isAlone('predict') ? 2 : 1);
+      const bugCount = isAlone('planted-bug') && minutes >= 2 * KINDS['planted-bug'].minutes ? 2 : 1;
+      expect(count(plan, 'planted-bug')).toBe(Math.min(bugCount, count(all, 'planted-bug')));
       if (minutes >= KINDS['planted-bug'].minutes + KINDS['failed-check'].minutes)
         expect(count(plan, 'failed-check') > 0).toBe(count(all, 'failed-check') > 0);
       const isAlike = (some) => kindsOf(some).join() === kindsOf(plan).join();
@@ -150,5 +152,24 @@ it('asks why lines are needed in as many labs as it can', () => {
       expect(new Set(asked).size).toBe(Math.min(asked.length, new Set(whyLabs(all)).size));
     }),
     { seed: 1, examples: [[entries.slice(0, 12), 15]] },
+  );
+});
+
+it('fills 15 minutes with at least two questions about the code, whichever kinds it offers', () => {
+  const ofCode = fc.array(
+    kinds.filter((kind) => kind !== 'theory'),
+    { minLength: 2, maxLength: 3 },
+  );
+  fc.assert(
+    fc.property(ofCode, (offered) => {
+      const pool = [...offered, 'theory', 'theory', 'theory'].map((kind, i) => questionOf(kind, 2 + 7 * i));
+      const drawn = drawQuestions(pool, { taken: new Set() }).map((question) => ({ lab: 'a', question }));
+      const planned = planExam(drawn, 15).map(({ question }) => question.kind);
+      expect(planned.filter((kind) => kind !== 'theory').length).toBeGreaterThanOrEqual(2);
+      expect(planned.reduce((left, kind) => left - KINDS[kind].minutes, 15)).toBeLessThan(
+        KINDS.theory.minutes,
+      );
+    }),
+    { seed: 1 },
   );
 });

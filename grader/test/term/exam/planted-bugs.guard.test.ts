@@ -53,7 +53,7 @@ it('asks a new question in each quiz, in one screen', async () => {
     readFileSync(join(home, '.lab/lab3-quiz', path), 'utf8')
       .split('\n')
       [line - 1].trim(),
-  ).toContain(after.replaceAll('…', ''));
+  ).toContain(after);
   expect(first).not.toContain(path);
   const screens = [first, await quiz(), await quiz(), await quiz()];
   expect(new Set(screens).size).toBe(4);

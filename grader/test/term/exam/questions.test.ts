@@ -111,7 +111,7 @@ it('names the harm, leaves out prints, and has what the line changes as its key'
     'At 3 ms, node 0 handles its timer `t3`.',
     'Originally: it emits “no”.',
     'Now: it emits “yes”.',
-    'Then: Two values are chosen.',
+    'The run ends like this: Two values are chosen.',
     '9.1: Answer once.',
   ]);
 });
@@ -121,41 +121,49 @@ const timer = (ms) => ({ type: 'setTimer', name: 't', ms });
 it.each([
   ['emits “b”', 'doesn’t', [emit('a'), emit('b')], [emit('a')]],
   ['doesn’t emit “b”', 'does', [emit('a')], [emit('a'), emit('b')]],
-  ['emits “a”, and more', 'emits “c”', [emit('a'), emit('b'), timer(1)], [emit('c')]],
+  ['emits “a”, and emits “b”', 'emits “c”', [emit('a'), emit('b'), timer(1)], [emit('c')]],
   ['sets timer `t` to 2 ms', 'sets timer `t` to 1 ms', [emit('a'), timer(2)], [emit('a'), timer(1)]],
 ])('tells that a node %s with the line, and %s without it', (does, doesWithout, right, wrong) => {
   const steps = harm.steps.with(2, stepOf(3, wrong));
   const [{ good }] = about({ ...bugAt(40, ''), harm: { ...harm, steps, right: stepOf(3, right) } });
-  expect(good.slice(1, 3)).toEqual([`With the line: it ${does}.`, `Without it: it ${doesWithout}.`]);
+  expect(good.slice(1, 3)).toEqual([`With the line: it ${does}.`, `Without the line: it ${doesWithout}.`]);
 });
 
-it('keeps the change, the step, the harm and last the requirement within 80 words', () => {
+it('has the whole line and the whole requirement, however long they are', () => {
   fc.assert(
     fc.property(fc.nat(90), fc.nat(30), fc.nat(30), (wordCount, leftCount, rightCount) => {
-      const lab = { ...code.lab, requirements: [{ id: '9.1', text: `${'very '.repeat(wordCount)}long` }] };
+      const lab = {
+        ...code.lab,
+        requirements: [{ id: '9.1', text: `Wait. Be ${'very '.repeat(wordCount)}sure.` }],
+      };
       const lineWith = (test) => `${'a && '.repeat(leftCount)}${test}${' && b'.repeat(rightCount)}`;
       const bugs = [bugAt(40, lineWith('x <= y'), lineWith('x < y'))];
       const [question] = aboutPlants({ bugs, predictions: [] }, { ...code, lab });
       const { good } = question;
       expect(render(h(Key, { question }))).toMatch(/class="planted">Line 40.*class="original">It was/);
-      expect(good.join(' ').split(' ').length).toBeLessThanOrEqual(80);
+      expect(good[0]).toContain(lineWith('x <= y'));
+      expect(good[1]).toContain(lineWith('x < y'));
       expect(good.join(' ')).toMatch(/x <= y.*x < y.*At 3 ms.*emits “no”.*emits “yes”.*Two values/);
-      expect(good.at(-1)).toContain('9.1');
+      expect(good.at(-1)).toBe(`9.1: ${lab.requirements[0].text}`);
     }),
     { seed: 1, numRuns: 40 },
   );
 });
 
-it('quotes the first sentence of a long requirement, and then shows the picture', () => {
-  const lab = { ...code.lab, requirements: [{ id: '9.1', text: `Keep 9.2. Be ${'very '.repeat(80)}sure.` }] };
-  const [question] = aboutPlants({ bugs: [bugAt(40, '')], predictions: [] }, { ...code, lab });
-  expect(question.good.at(-1)).toBe('9.1: Keep 9.2…');
-  expect(render(h(Key, { question }))).toMatch(/^(<[^>]*>)+At 3 ms.*Keep.*<svg.*wrong step/s);
+it.each([
+  ['That is wrong: it has not synced.', harm.right],
+  ['Without the line: it has not synced.', harm.steps[2]],
+])('tells what the rule saw, and then shows the picture: %s', (text, right) => {
+  const [question] = about({ ...bugAt(40, ''), harm: { ...harm, right, violation: 'has not synced' } });
+  expect(question.good).toContain(text);
+  expect(render(h(Key, { question }))).toMatch(/^(<[^>]*>)+At 3 ms.*Answer once.*<svg.*wrong step/s);
 });
 
 it('tells the harm without the name of its property', () => {
   const named = { ...failure, property: 'All agree', message: 'All agree: two values are chosen' };
-  expect(about({ ...bugAt(40, ''), failure: named })[0].good).toContain('Then: Two values are chosen.');
+  expect(about({ ...bugAt(40, ''), failure: named })[0].good).toContain(
+    'The run ends like this: Two values are chosen.',
+  );
 });
 
 it('shows the timer that a key tells, also if the step stores something else', () => {
@@ -267,6 +275,20 @@ it('has the report of an own bug in its key, also after the packet was stored', 
   expect(key).toContain('culprit');
   expect(key.match(/Two values are chosen/g)).toHaveLength(1);
   expect(JSON.stringify(questions).match(/trace\/1/g)).toHaveLength(1);
+});
+
+it('quotes the line that threw, and asks first about the failure whose report has code', () => {
+  const thrown = { ...failure, kind: 'thrown', place: { path, line: 7, column: 1, fn: '' } };
+  const checks = [thrown, { ...thrown, chain: [{ text: 'It ran:', step: 3, lines: [] }] }].map((one, i) => ({
+    id: `check ${i}`,
+    title: 'Elects',
+    verdict: 'fail',
+    failure: one,
+  }));
+  const questions = aboutFailures(checks, [], code);
+  expect(questions.map(({ subject }) => subject)).toEqual(['check 1', 'check 0']);
+  for (const { good } of questions)
+    expect(good.at(-1)).toContain('It threw at line 7 of node.ts: `right(7);`');
 });
 
 it('names the restart before an own wrong step, and blames no requirement', () => {

@@ -10,8 +10,8 @@ import type { Subject, SubjectBody } from '../../run/subject.ts';
 import type { Observed } from '../observe.ts';
 import type { Harm } from '../records.ts';
 import { isHarm, type Trial } from '../trials.ts';
-import { brokenWithoutCrash, causeOf, ownSlips, requirementOf } from './cause.ts';
 import { isPlain } from './fault-free.ts';
+import { ownSlips, wrongFirstEffect } from './first-effect.ts';
 import { isRemoval, type Mistake } from './mistakes.ts';
 import { neededSteps } from './needed-steps.ts';
 import { firstDifference, type Run, type Twins } from './twins.ts';
@@ -75,7 +75,7 @@ export async function harmOf(
     const body: SubjectBody =
       typeof check === 'function' ? check : (student) => check.run(student, ...replay.values);
     const whole = { body, maxCost: MAX_COST.longRun, lost: replay.lost, stopAtViolation: false };
-    const told = await tell(mistake, whole, runs, setting);
+    const told = await tell(mistake, whole, setting);
     if (told !== undefined) return { ...told, check: run.check, replay, isPlain: plain };
   }
   return undefined;
@@ -121,7 +121,6 @@ async function failedRuns(
 async function tell(
   mistake: Mistake,
   run: Run,
-  showing: readonly Observed[],
   { twins, askable }: Setting,
 ): Promise<Omit<Harm, 'check' | 'replay' | 'isPlain'> | undefined> {
   const { original, changed } = await twins.trace(run, mistake);
@@ -140,26 +139,21 @@ async function tell(
   // Without the messages that shrinking removed, correct code may get stuck.
   const isInnocent = original.verdict === 'pass' || (isUnsafe(failure) && !isUnsafe(original.failure ?? {}));
   if (!isInnocent) return undefined;
-  const cause = await causeOf(original, changed, wrong.step, () =>
-    brokenWithoutCrash(mistake, showing, twins),
-  );
-  const requirement = cause && requirementOf(cause);
-  if (requirement !== undefined && !askable.includes(requirement)) return undefined;
-  const [a, b] = [
-    await twins.graph({ ...run, index }, right),
-    await twins.graph({ ...run, index }, wrong, mistake),
-  ];
-  if (a === undefined || b === undefined) return undefined;
   const ofHarm = chooseSteps(
     trace,
     log?.ending.topic ?? { type: 'other' },
     undefined,
     simulation?.monitors.view,
   );
-  const own = [
-    ...neededSteps([a, b], mistake.site, wrong, trace.steps),
-    ...(cause ? [cause.causeStep ?? cause.step] : []),
+  const effect = wrongFirstEffect(original, changed, wrong.step, ofHarm);
+  if (effect === undefined) return undefined;
+  if (effect.requirement !== undefined && !askable.includes(effect.requirement)) return undefined;
+  const [a, b] = [
+    await twins.graph({ ...run, index }, right),
+    await twins.graph({ ...run, index }, wrong, mistake),
   ];
+  if (a === undefined || b === undefined) return undefined;
+  const own = [...neededSteps([a, b], mistake.site, wrong, trace.steps), effect.right.step];
   const needed = distinct([
     ...ofHarm.filter(({ role }, i) => i === 0 || role !== 'context'),
     ...own.map((step): KeyStep => ({ step, role: 'context' })),
@@ -176,8 +170,10 @@ async function tell(
   );
   const keys = distinct([...needed, ...context.filter((key) => !isOwnSlip(key))]);
   return {
-    ...{ message: failure.message, right, keys, neededCount: needed.length },
-    requirement,
+    ...effect,
+    message: failure.message,
+    keys,
+    neededCount: needed.length,
     steps: trace.steps.filter((one) => keys.some(({ step }) => step === one.step)),
   };
 }

@@ -1,7 +1,7 @@
 /**
  * Finds mistakes in the algorithm that a student's code could have had, for questions about them. `mistakes.ts` lists the candidates, and
- * `twins.ts` runs the code with and without one. If it shows, `harm.ts` follows it until users would notice, `cause.ts` names the
- * violation that leads there, and `needed-steps.ts` the steps to show. `prediction.ts` finds steps that a mistake would change.
+ * `twins.ts` runs the code with and without one. If it shows, `harm.ts` follows it until users would notice, `first-effect.ts` decides
+ * whether a key can explain it, and `needed-steps.ts` finds the steps to show. `prediction.ts` finds steps that a mistake would change.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Body } from '../../checks/lab-test.ts';
@@ -16,7 +16,7 @@ import { Vocabulary } from '../vocabulary.ts';
 import { faultFreeRuns } from './fault-free.ts';
 import { harmOf, type Pursuit } from './harm.ts';
 import { isRemoval, type Mistake, mistakesAt } from './mistakes.ts';
-import { type Moment, momentsOf } from './prediction.ts';
+import { type MessageTest, type Moment, momentsOf } from './prediction.ts';
 import { firstOfEachCheck, runOf, Twins } from './twins.ts';
 
 const MAX_COST_OF_RUN = 300;
@@ -49,6 +49,7 @@ export async function plant(
   runSeed: number,
   load: Load,
   pursuit: Pursuit,
+  isInHandout: MessageTest,
 ): Promise<Planting> {
   const { seed, avoid, checks, topics } = request;
   const sites = new Sites(code, new SourceMap(request.map), Object.keys(request.sources));
@@ -110,7 +111,8 @@ export async function plant(
         bugs.push(bug);
   };
 
-  const predictions = request.predictions === 0 ? [] : await predict(shown, mistakes, usable, request, twins);
+  const predictions =
+    request.predictions === 0 ? [] : await predict(shown, mistakes, usable, request, twins, isInHandout);
   const changes = shown.filter(({ mistake }) => !isRemoval(mistake));
   const removals = shown.filter(({ mistake }) => isRemoval(mistake));
   // Fewer lines can be changed than removed, so changes choose first.
@@ -136,6 +138,7 @@ async function predict(
   runs: readonly Observed[],
   { seed, predictions: count }: PlantRequest,
   twins: Twins,
+  isInHandout: MessageTest,
 ): Promise<readonly Prediction[]> {
   const moments: Moment[] = [];
   // A later step of a longer run has more of a history.
@@ -144,7 +147,7 @@ async function predict(
     seed,
     (2 + count) * RUNS_PER_PREDICTION,
   ))
-    moments.push(...(await momentsOf(runOf(site), twins, seed)));
+    moments.push(...(await momentsOf(runOf(site), twins, seed, isInHandout)));
   moments.sort((a, b) => b.step.step - a.step.step);
   const predictions: Prediction[] = [];
   const end = twins.trials.spent + (2 + count) * MAX_COST.prediction;

@@ -1,6 +1,6 @@
 /** Finds steps that are worth predicting: with a plausible mistake in its code, the node would do something else. */
 import { groupBy, kindOf, nameOf, outputsOf } from '../../evidence/steps.ts';
-import type { TraceStep } from '../../sim/traces/trace.ts';
+import type { JsonValue, TraceStep } from '../../sim/traces/trace.ts';
 import type { Prediction } from '../records.ts';
 import { sample } from '../sample.ts';
 import type { Mistake } from './mistakes.ts';
@@ -13,18 +13,25 @@ const MAX = { fields: 18, characters: 560, outputs: 3, lines: 130 };
 const MIN_FIELDS = 2;
 const MAX_STEPS_OF_KIND = 2;
 
+export type MessageTest = (message: JsonValue) => boolean;
+
 export interface Moment extends Pick<Prediction, 'nodes' | 'step' | 'fields' | 'functions'> {
   readonly isNothing: boolean;
   /** Whether the answer would be another one, if the code had a mistake in this step. */
   readonly turnsOn: (mistake: Mistake) => Promise<boolean>;
 }
 
-/** The steps of a run whose answer can't be guessed, and whose state fits. */
-export async function momentsOf(whole: Run, twins: Twins, seed: number): Promise<readonly Moment[]> {
+/** The steps of a run whose answer can't be guessed, whose state fits, and whose messages an examiner knows from the handout. */
+export async function momentsOf(
+  whole: Run,
+  twins: Twins,
+  seed: number,
+  isInHandout: MessageTest,
+): Promise<readonly Moment[]> {
   const run = { ...whole, index: 0 };
   const { nodes = [], steps: all = [] } = (await twins.traceFrom(run)) ?? {};
   // The last one may be cut short.
-  const chosen = unusual(all.slice(0, -1), seed);
+  const chosen = unusual(all.slice(0, -1), seed).filter((step) => messagesOf(step).every(isInHandout));
   const states = new Map<number, StateBefore>();
   const last = all.findLast((one) => chosen.includes(one));
   const graph =
@@ -57,6 +64,12 @@ export async function momentsOf(whole: Run, twins: Twins, seed: number): Promise
     };
     return [{ nodes, step, fields, functions, isNothing: answer.length === 0, turnsOn }];
   });
+}
+
+function messagesOf({ event, effects }: TraceStep): readonly JsonValue[] {
+  return [event, ...effects]
+    .filter((one) => one.type === 'deliver' || one.type === 'send')
+    .map(({ message }) => message);
 }
 
 /** A few steps of each kind. Most other steps with such an event have another answer. */

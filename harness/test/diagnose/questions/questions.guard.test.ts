@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { plant } from '../../../src/diagnose/questions/plant.ts';
+import { handoutTest } from '../../../src/judge/handout-messages.ts';
 import { pursuitWith } from '../../../src/judge/pursuit.ts';
 import { bundle, load, nodeWith, start } from '../diagnose-text.ts';
 
@@ -11,7 +12,27 @@ async function planted(text, body, wanted) {
     ...{ seed: 1, changes: 0, removals: 0, predictions: 0, avoid: [], ...wanted },
   };
   const bodies = typeof body === 'function' ? { a: body } : body;
-  return plant(request, code, new Map(Object.entries(bodies)), 1, load, pursuitWith(1));
+  return plant(
+    request,
+    code,
+    new Map(Object.entries(bodies)),
+    1,
+    load,
+    pursuitWith(1),
+    handoutTest(request.labels, {}),
+  );
+}
+
+/** Starts nodes under a rule: the answer to each request has the next of these numbers, and 0 stands for no answer. */
+function startWithRule(numbers, nodes = 1, requirement = undefined) {
+  const due = [...numbers];
+  const step = ({ event, effects }) => {
+    if (event.type !== 'request') return undefined;
+    const { n = 0, value = n } = effects.find(({ type }) => type === 'emit')?.indication ?? {};
+    const isAllowed = [due.shift()].flat().includes(value);
+    return isAllowed ? undefined : { rule: 'answer', text: `answered ${value}`, handlers: [], requirement };
+  };
+  return start(nodes, { monitors: [{ step }] });
 }
 
 const COUNTER = nodeWith(
@@ -97,7 +118,7 @@ it('asks why a line is needed only if the nodes get along without it until somet
     this.seen = new Set(this.env.storage.get('seen'));
   }`);
   const bodyWith = (isRestarted) => () => {
-    const run = start(2);
+    const run = startWithRule([1, 2], 2);
     run.request(9, 0, { type: 'n', n: 1 });
     if (isRestarted) {
       run.crash(0);
@@ -134,9 +155,9 @@ it.each(['rnd', '#rnd'])(
   async (name) => {
     const text = VOTER.replace(/(?<!')rnd/g, name);
     const body = () => {
-      const run = start();
+      const run = startWithRule([3, 5, 0, 0, 0]);
       const votes = [];
-      for (const n of [3, 5, 0, 0, 'restart', 5]) {
+      for (const n of [3, 5, 1, 1, 'restart', 5]) {
         if (n === 'restart') {
           votes.push(...run.emitted(0));
           run.crash(0);
@@ -177,7 +198,7 @@ it('offers a bug whose line a prediction does not show', async () => {
     this.env.emit({ type: 'vote', n: n + this.step });
   }`);
   const body = () => {
-    const run = start();
+    const run = startWithRule([4, 6, 0, 8, 0]);
     for (const n of [3, 5, 5, 7, 0]) run.request(9, 0, { type: 'n', n });
     run.expectNow('Three votes', () => run.emitted(0).length === 3 || 'it has not three');
   };
@@ -196,7 +217,7 @@ it.each([
   [1002, []],
 ])('asks about no wrong step after the 1,000th: step %d gives %j', async (step, expected) => {
   const body = () => {
-    const run = start();
+    const run = startWithRule([3, 5, 0]);
     for (const n of [3, 5]) run.request(9, 0, { type: 'n', n });
     // These steps call no code, so no other limit ends the run.
     for (let next = 4; next < step; next += 2) {
@@ -208,4 +229,45 @@ it.each([
   };
   const { bugs } = await planted(VOTER, body, { changes: 1 });
   expect(bugs.map(({ harm }) => harm.right.step)).toEqual(expected);
+});
+
+it.each([
+  ['cites the rule that calls the first effect wrong', 0, false, [[3, 'answered 5', '9.1']]],
+  ['cites no requirement after a crash', 0, true, [[5, 'answered 5', undefined]]],
+  ['asks nothing if only a later effect is wrong', [0, 5], false, []],
+])('%s', async (_, second, isRestarted, expected) => {
+  const body = () => {
+    const run = startWithRule([5, second, 0], 1, '9.1');
+    run.request(9, 0, { type: 'n', n: 5 });
+    if (isRestarted) {
+      run.crash(0);
+      run.restart(0);
+    }
+    for (const n of [5, 5]) run.request(9, 0, { type: 'n', n });
+    run.expectNow('One vote', () => run.emitted(0).length <= 1 || 'it voted again');
+  };
+  const { bugs } = await planted(VOTER, body, { changes: 1, topics: { a: 'all', 9.1: 'votes' } });
+  expect(bugs.map(({ harm }) => [harm.right.step, harm.violation, harm.requirement])).toEqual(expected);
+});
+
+it.each([
+  [['ask', 'answer'], 1],
+  [['ask'], 0],
+  [['answer'], 0],
+])('predicts only steps whose messages are in the handout: %j gives %d', async (types, count) => {
+  const text = nodeWith(`low = 2; sum = 0;
+  onRequest(_, { n }) { this.env.send(1, { type: 'ask', n }); }
+  onMessage(from, { type, n }) {
+    if (type !== 'ask') return;
+    if (n < this.low) return;
+    this.sum += n;
+    this.env.send(from, { type: 'answer', sum: this.sum });
+  }`);
+  const body = () => {
+    const run = start(2);
+    for (const n of [2, 2, 2]) run.request(9, 0, { type: 'n', n });
+    run.runFor(10);
+  };
+  const labels = `exports.default = ({ type }) => ${JSON.stringify(types)}.find((one) => one === type);`;
+  expect((await planted(text, body, { predictions: 1, labels })).predictions).toHaveLength(count);
 });

@@ -94,7 +94,7 @@ it('an exam goes from the queue to its outcome, and the student sees no answer',
             one.scrollHeight > one.clientHeight + 1 &&
             (one.matches('html') || getComputedStyle(one).overflowY === 'auto'),
         )
-        .filter((one) => !one.matches('.files'))
+        .filter((one) => !one.matches('.files, aside'))
         .map((one) => one.tagName);
     for (const one of [page, student]) expect(await one.evaluate(scrolling)).toEqual([]);
     await page.getByRole('heading', { level: 1 }).click();
@@ -145,7 +145,7 @@ it('a draft survives the server and other questions, and both windows say when i
   await page.locator('#list i').waitFor();
   await page.getByLabel('Private note').fill(NOTE);
   // The server answers in order.
-  await page.locator('#list button').click();
+  await page.locator('#list button').first().click();
   await page.getByRole('button', { name: /^Partly/ }).waitFor();
   await server.close();
   for (const one of [page, student]) await one.getByText(/connection .* is lost/).waitFor();
@@ -160,6 +160,7 @@ it('a draft survives the server and other questions, and both windows say when i
   expect(await again.page.locator('#list button').allTextContents()).toEqual([
     expect.stringMatching(/^1\./),
     expect.stringMatching(/^partly2\./),
+    ...questions.slice(2).map(() => expect.stringMatching(/^\d\./)),
   ]);
   expect(await again.student.locator('h2').textContent()).toBe('Please wait for a question.');
 });
