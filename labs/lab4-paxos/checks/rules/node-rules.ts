@@ -264,7 +264,7 @@ export const RETRY_RULES: readonly Rule<History>[] = [
       const maxIdle = MAX_WAIT * history.setting.ms;
       const idle = idleAfter(step, history);
       if (idle <= maxIdle) return undefined;
-      const text = `leads, has a client value and is undecided, but has started no round for ${idle} ms`;
+      const text = `leads, got a request and is undecided, but has started no round for ${idle} ms`;
       const { untriedSince: cause, requestSteps } = history.of(step.node);
       const named = [...requestSteps.values()].slice(-1);
       return {
