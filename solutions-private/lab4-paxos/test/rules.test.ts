@@ -279,3 +279,36 @@ it('requires the timer of an election without heartbeats to be passed on', () =>
   run.step(2 * MS, 0, timer('timeout'));
   expect(run.broken).toEqual(['run-election']);
 });
+
+describe('a sentence about what a node received', () => {
+  const deliver = (from: NodeId, message: Message): NodeEvent => ({ type: 'deliver', from, message });
+
+  it('has the quorum of learns for another value', () => {
+    const run = new Run();
+    run.start(0, 0);
+    run.step(1, 0, deliver(1, { type: 'learn', from: 1, rnd: 1, val: 'b' }));
+    run.learn(2, 0, 0);
+    run.learn(3, 0, 2, { type: 'emit', indication: { type: 'decide', value: 'b' } });
+    expect(run.violations[0]).toMatchObject({
+      text: 'decided "b" after learns for "b" from node 1 in round 1, and for "a" from nodes 0 and 2 in round 2; expected "a"',
+      requirement: '4.8',
+      quotes: '4.20',
+      field: 'value',
+    });
+  });
+
+  it('has the promises for other rounds', () => {
+    const run = new Run();
+    const promise = (from: NodeId) =>
+      deliver(from, { type: 'promise', to: 2, from, rnd: 2, vrnd: -1, vval: '' });
+    run.start(0, 2);
+    run.step(1, 2, promise(0));
+    run.step(
+      2,
+      2,
+      promise(1),
+      ...[0, 1, 2].map((to) => send(to, { type: 'accept', from: 2, rnd: 5, val: 'a' })),
+    );
+    expect(run.violations[0]?.text).toContain('round 5 after promises from nodes 0 and 1 for round 2;');
+  });
+});

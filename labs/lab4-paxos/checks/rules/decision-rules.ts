@@ -2,6 +2,7 @@ import {
   formatNodes,
   formatValue,
   type Mistake,
+  type NodeId,
   type ObservedStep,
   type Rule,
   type Value,
@@ -21,24 +22,34 @@ export const DECISION_RULES: readonly Rule<History>[] = [
     id: 'count-learns',
     requirement: '4.8',
     explains: [...SECOND_VALUE, VALIDITY.id],
-    hint: 'Count the nodes that have accepted in one round, each once.',
+    hint: 'Decide the value that a quorum has accepted in one round. Each node counts once.',
     check: (step, history) =>
       eachDecision(step, (value, effect) => {
         const learn = received(step, 'learn');
         if (learn === undefined || typeof value !== 'string') return undefined;
-        const counts = [...new Set([...history.of(step.node).learns.keys(), Number(learn.rnd)])].map(
-          (rnd) => {
-            const senders = [...history.learnsFor(rnd, step)].filter(([, { val }]) => val === value);
-            return { rnd, senders: senders.map(([id]) => id), steps: senders.map(([, one]) => one.step) };
-          },
-        );
-        if (counts.some(({ senders }) => senders.length >= history.quorum)) return undefined;
-        if (history.mayBeChosen(value, step)) return undefined;
-        const known = counts.filter(({ senders }) => senders.length > 0);
-        const votes = known.map(({ rnd, senders }) => `${formatNodes(senders)} in round ${rnd}`).join(', ');
-        const text = `decided ${formatValue(value)} after learns from ${votes || 'no node'}; expected at least ${history.quorum} in one round`;
-        const field = known.length === 0 ? 'value' : undefined;
-        return { text, handlers: [LEARN], effect, field, named: known.flatMap(({ steps }) => steps) };
+        const tallies = talliesOf(step, Number(learn.rnd), history);
+        const quorums = tallies.filter(({ senders }) => senders.length >= history.quorum);
+        if (quorums.some(({ val }) => val === value) || history.mayBeChosen(value, step)) return undefined;
+        const text = `decided ${formatValue(value)} after learns ${tallies.map(formatTally).join(', and ')}`;
+        const named = tallies.flatMap(({ steps }) => steps);
+        const chosen = quorums.at(-1);
+        if (chosen === undefined)
+          return {
+            text: `${text}; expected at least ${history.quorum} for its value in one round`,
+            handlers: [LEARN],
+            effect,
+            named,
+            field: tallies.some(({ val }) => val === value) ? undefined : 'value',
+          };
+        // The node had a quorum, so its learner may have counted correctly.
+        return {
+          text: `${text}; expected ${formatValue(chosen.val)}`,
+          quotes: '4.20',
+          handlers: [],
+          effect,
+          named,
+          field: 'value',
+        };
       }),
   },
   {
@@ -168,6 +179,29 @@ export const SPREADING_RULES: readonly Rule<History>[] = [
     },
   },
 ];
+
+/** The learns for one value in one round. */
+interface Tally {
+  readonly rnd: number;
+  readonly val: string;
+  readonly senders: readonly NodeId[];
+  readonly steps: readonly ObservedStep[];
+}
+
+/** All learns that a node has received, including the one for `lastRound` in this step. */
+function talliesOf(step: ObservedStep, lastRound: number, history: History): readonly Tally[] {
+  return [...new Set([...history.of(step.node).learns.keys(), lastRound])].flatMap((rnd) => {
+    const learns = [...history.learnsFor(rnd, step)];
+    return [...new Set(learns.map(([, { val }]) => val))].map((val) => {
+      const same = learns.filter(([, one]) => one.val === val);
+      return { rnd, val, senders: same.map(([id]) => id), steps: same.map(([, one]) => one.step) };
+    });
+  });
+}
+
+function formatTally({ rnd, val, senders }: Tally): string {
+  return `for ${formatValue(val)} from ${formatNodes(senders)} in round ${rnd}`;
+}
 
 function eachDecision(
   { effects }: ObservedStep,

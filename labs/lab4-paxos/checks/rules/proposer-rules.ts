@@ -1,7 +1,8 @@
-import { formatNodes, formatValue, type Mistake, type ObservedStep, type Rule } from 'harness/author';
+import { formatValue, type Mistake, type ObservedStep, type Rule } from 'harness/author';
+import { formatPromises } from '../../../paxos-common/format-promises.ts';
 import { PROGRESS, SECOND_VALUE, VALIDITY } from '../../guarantees.ts';
 import { NO_ROUND } from '../interface.ts';
-import { sentIn } from '../support/messages.ts';
+import { received, sentIn } from '../support/messages.ts';
 import type { Vote } from './acceptor-history.ts';
 import { type History, stepsOf } from './history.ts';
 
@@ -39,7 +40,10 @@ export const PROPOSER_RULES: readonly Rule<History>[] = [
         const hiddenCount = hiddenReports(rnd, step, history).length > 0 ? 1 : 0;
         // No round is lower than 0, so there is nothing to report, and it may skip phase 1.
         if (rnd === 0 || promises.size + hiddenCount >= history.quorum) return undefined;
-        const text = `sent an accept for round ${rnd} after promises from ${formatNodes(promises.keys())}; expected at least ${history.quorum}`;
+        const all = new Map<number, typeof promises>(history.of(step.node).promises);
+        const last = Number(received(step, 'promise')?.rnd ?? rnd);
+        all.set(last, history.promisesFor(last, step));
+        const text = `sent an accept for round ${rnd} after ${formatPromises(all)}; expected at least ${history.quorum} for round ${rnd}`;
         return { text, named: stepsOf(promises.values()) };
       }),
   },

@@ -1,6 +1,7 @@
-import { formatNodes, formatValue, type Message, type Mistake, type Rule } from 'harness/author';
+import { formatValue, type Message, type Mistake, type Rule } from 'harness/author';
 import { formatRequest } from '../../../bank-common/format-order.ts';
 import { isSameValue, isValue } from '../../../bank-common/values.ts';
+import { formatPromises } from '../../../paxos-common/format-promises.ts';
 import { LINEARIZABILITY, NO_PROGRESS, VALIDITY, WRONG_LOG } from '../../guarantees.ts';
 import { ALPHA, quorumOf } from '../interface.ts';
 import { placeOf, type RunHistory, type Sent } from '../support/history.ts';
@@ -120,8 +121,12 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
       const promised = replicas.filter((id) => promises?.has(id));
       const hidden = !now.node.showsOwnPromises && !promised.includes(now.id) ? 1 : 0;
       if (promised.length + hidden >= quorumOf(replicas.length)) return undefined;
-      const text = `proposed slot ${String(accept.slot)} in round ${String(accept.rnd)} after promises of ${formatNodes(promised)}; a quorum is ${quorumOf(replicas.length)} of the replicas ${replicas.join(', ')}`;
-      return { text, handlers: [], named: now.node.promisedIn(Number(accept.rnd), promised) };
+      const text = `proposed slot ${String(accept.slot)} in round ${String(accept.rnd)} after ${formatPromises(now.node.promises)}; a quorum is ${quorumOf(replicas.length)} of the replicas ${replicas.join(', ')}`;
+      return {
+        text,
+        handlers: [],
+        named: now.node.promisedIn(Number(accept.rnd), [...(promises?.keys() ?? [])]),
+      };
     }),
   },
   {
