@@ -14,7 +14,8 @@ check(
   },
   (student) => {
     const clock = new student.LamportClock();
-    expect([clock.tick(), clock.tick()], 'the times of the first two events').toEqual([1, 2]);
+    expect(clock.tick(), 'the time of the first event').toBe(1);
+    expect(clock.tick(), 'the time of the second event').toBe(2);
     expect(clock.receive(10), 'the time of receiving a message sent at 10, after an event at 2').toBe(11);
     expect(clock.receive(3), 'the time of receiving a message sent at 3, after an event at 11').toBe(12);
     expect(clock.tick(), 'the time of the next event').toBe(13);
@@ -39,12 +40,11 @@ check(
       const clocks = Array.from({ length: execution.processes }, () => new student.LamportClock());
       const events = eventsOf(execution);
       const times: number[] = [];
-      for (const { process, sentAt } of events) {
+      const causes = causesOf(events);
+      for (const [index, { process, sentAt }] of events.entries()) {
         const clock = clocks[process];
         times.push((sentAt === undefined ? clock?.tick() : clock?.receive(times[sentAt] ?? 0)) ?? 0);
-      }
-      for (const [index, causes] of causesOf(events).entries()) {
-        for (const cause of causes) {
+        for (const cause of causes[index] ?? []) {
           const [earlier, later] = [times[cause] ?? 0, times[index] ?? 0];
           // An object could have a different value in each comparison.
           if (typeof earlier === 'number' && typeof later === 'number' && earlier < later) continue;
@@ -103,6 +103,9 @@ check(
         const [a = [], b = []] = [stamps[i], stamps[j]];
         const result = student[name](a, b);
         if (result === expected) return;
+        // A correct comparison of wrong stamps has a wrong result too. Then the report must end with the clock's call.
+        const due = correctStamps(execution);
+        if (`${a}` !== `${due[i]}` || `${b}` !== `${due[j]}`) stampsOf(student, execution, due);
         const names = `${formatEvent(events, i)} and ${formatEvent(events, j)}`;
         expect(result, `${name}([${a}], [${b}]), of ${names}`).toBe(expected);
       };
@@ -118,18 +121,30 @@ check(
   ),
 );
 
-/** Returns the stamp of each event. */
-function stampsOf(student: Lab1, execution: Execution): readonly Stamp[] {
+/** For each event: how many events of each process it knows of, itself included. */
+function correctStamps(execution: Execution): readonly Stamp[] {
+  const events = eventsOf(execution);
+  return causesOf(events).map((causes, index) =>
+    Array.from(
+      { length: execution.processes },
+      (_, process) => [index, ...causes].filter((known) => events[known]?.process === process).length,
+    ),
+  );
+}
+
+/** Returns the stamp of each event. With `due`, it fails at the first one that differs. */
+function stampsOf(student: Lab1, execution: Execution, due?: readonly Stamp[]): readonly Stamp[] {
   const { processes } = execution;
   const clocks = Array.from(
     { length: processes },
     (_, process) => new student.VectorClock(process, processes),
   );
   const stamps: Stamp[] = [];
-  for (const { process, sentAt } of eventsOf(execution)) {
+  for (const { name, process, sentAt } of eventsOf(execution)) {
     const clock = clocks[process];
     // Copies, so that a clock that changes its old stamps fails only the check for that.
     const stamp = sentAt === undefined ? clock?.tick() : clock?.receive([...(stamps[sentAt] ?? [])]);
+    if (due !== undefined) expect(stamp, `the stamp of event ${name}`).toEqual(due[stamps.length]);
     stamps.push([...(stamp ?? [])]);
   }
   return stamps;

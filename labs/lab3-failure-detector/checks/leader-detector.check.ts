@@ -1,4 +1,4 @@
-import { checksOf, expect, fc, listener, property } from 'harness/author';
+import { checksOf, expect, fc, listener, property, requirement } from 'harness/author';
 import { type Lab3, type LeaderObserver, leaders } from './interface.ts';
 import { expectLeader, expectNotified } from './support/leader-expectations.ts';
 
@@ -177,7 +177,7 @@ check(
     title: 'Each observer is notified once of each change of the leader',
     points: 1,
     stage: 'leader-detector',
-    requires: ['3.15'],
+    requires: ['3.15', '3.11'],
   },
   (student) => {
     const detector = new student.MonLeaderDetector([0, 1, 2]);
@@ -185,17 +185,24 @@ check(
     const b = listener<LeaderObserver>('B', 'onTrust');
     detector.subscribe(a.observer);
     detector.subscribe(b.observer);
+    const expectBoth = (expected: readonly number[]): void => {
+      expectNotified('A', a.heard, expected);
+      expectNotified('B', b.heard, expected);
+    };
+    requirement('3.15', () => {
+      detector.suspect(2);
+      expectBoth([1]);
+      detector.suspect(1);
+      expectBoth([1, 0]);
+      detector.restore(2);
+      expectBoth([1, 0, 2]);
+      detector.suspect(0);
+      expectBoth([1, 0, 2]);
+    });
+    // With all nodes suspected, either the leader or its notification can be wrong.
     detector.suspect(2);
-    expectNotified('A', a.heard, [1]);
-    expectNotified('B', b.heard, [1]);
-    detector.suspect(1);
-    detector.restore(2);
-    expectNotified('A', a.heard, [1, 0, 2]);
-    detector.suspect(0);
-    detector.suspect(2);
+    expectBoth([1, 0, 2, -1]);
     expectLeader(detector, -1, 'the leader while all nodes are suspected');
-    expectNotified('A', a.heard, [1, 0, 2, -1]);
-    expectNotified('B', b.heard, [1, 0, 2, -1]);
   },
 );
 
@@ -212,14 +219,19 @@ check(
     const a = listener<LeaderObserver>('A', 'onTrust');
     detector.subscribe(a.observer);
     expect(a.heard.length, 'notifications after subscribe').toBe(0);
-    detector.suspect(1);
-    detector.restore(1);
-    detector.restore(3);
-    detector.suspect(99);
-    expect(leaders(a.heard), 'notifications while the leader is 3').toEqual([]);
-    detector.suspect(3);
-    detector.suspect(3);
-    detector.suspect(0);
+    for (const [method, id] of [
+      ['suspect', 1],
+      ['restore', 1],
+      ['restore', 3],
+      ['suspect', 99],
+    ] as const) {
+      detector[method](id);
+      expect(leaders(a.heard), 'notifications while the leader is 3').toEqual([]);
+    }
+    for (const id of [3, 3, 0]) {
+      detector.suspect(id);
+      expect(leaders(a.heard), 'notifications after one change').toEqual([2]);
+    }
     detector.leader();
     expect(leaders(a.heard), 'notifications after one change').toEqual([2]);
   },
@@ -241,6 +253,7 @@ check(
     detector.subscribe(good.observer);
     detector.suspect(2);
     expectNotified('Good', good.heard, [1]);
+    expectNotified('Bad', bad.heard, [1]);
     expect(detector.leader(), 'the leader after suspect(2)').toBe(1);
     detector.restore(2);
     expectNotified('Bad', bad.heard, [1, 2]);

@@ -137,7 +137,9 @@ check(
     // A call from `subscribe` breaks another requirement.
     seen.length = 0;
     detector.suspect(2);
+    expect(seen, 'the results of leader() in onTrust').toEqual([1]);
     detector.suspect(1);
+    expect(seen, 'the results of leader() in onTrust').toEqual([1, 0]);
     detector.restore(2);
     expect(seen, 'the results of leader() in onTrust').toEqual([1, 0, 2]);
   },
