@@ -1,7 +1,9 @@
-import { checksOf } from 'harness/author';
+import { checksOf, type NodeId } from 'harness/author';
+import { notBegun } from '../../bank-common/not-begun.ts';
 import { change, deposits, overdrafts } from '../../bank-common/transactions.ts';
+import { FixedElection } from '../../paxos-common/scripted-elections.ts';
 import { ALPHA, type Lab5 } from './interface.ts';
-import { fixed, runBank, SOON, serve } from './runs.ts';
+import { runBank, SOON, serve } from './runs.ts';
 import { expectAnswer, expectCaughtUp, expectReads, expectServed } from './support/expectations.ts';
 import { withOneLoss } from './support/one-loss.ts';
 
@@ -33,14 +35,34 @@ checksOf<Lab5>('reconfiguration')(
     isBasic: true,
   },
   () => {
-    const bank = runBank({ nodes: 4, replicas: [0, 1, 2], hasDisk: true }, fixed(2));
+    let hasCalledAmong = false;
+    class WatchedElection extends FixedElection {
+      override among(nodes: readonly NodeId[]): void {
+        hasCalledAmong = true;
+        super.among(nodes);
+      }
+    }
+    const bank = runBank({ nodes: 4, replicas: [0, 1, 2], hasDisk: true }, () => new WatchedElection(2));
     const { run } = bank;
     run.start();
-    expectAnswer(bank, 'In a reliable network', 2, change(2, 3));
-    expectServed(bank, 'While the replicas change', serve(run, [deposits(2 * ALPHA)]), 5 * SOON);
-    expectCaughtUp(bank, 'When the replicas are 2 and 3', () => [2, 3], 5 * SOON);
-    run.crash(0);
-    run.crash(1);
-    expectReads(bank, 'With only the new replicas', 5 * SOON);
+    try {
+      expectAnswer(bank, 'In a reliable network', 2, change(2, 3));
+      expectServed(bank, 'While the replicas change', serve(run, [deposits(2 * ALPHA)]), 5 * SOON);
+      expectCaughtUp(bank, 'When the replicas are 2 and 3', () => [2, 3], 5 * SOON);
+      run.crash(0);
+      run.crash(1);
+      expectReads(bank, 'With only the new replicas', 5 * SOON);
+    } catch (error) {
+      // Only this stage needs `among`.
+      if (!hasCalledAmong) throw notBegun('Reconfiguration (optional): begin with election.among (5.45)');
+      // Only the bank refuses an amount, so the replica took the request for an ordinary transaction.
+      const isLeftToBank = run.ids.some((id) => {
+        const { val, result } = Object(run.last(id, 'apply'));
+        return val?.transaction?.type === 'reconfigure' && result?.reason === 'amount';
+      });
+      throw isLeftToBank
+        ? notBegun("Reconfiguration (optional): handle 'reconfigure' in Replica (5.39)")
+        : error;
+    }
   },
 );

@@ -49,6 +49,21 @@ export interface Setting {
   readonly shownSteps?: number;
 }
 
+/** A bank that tells when a replica reads all balances, as it must for a snapshot. */
+class WatchedBank extends Bank {
+  readonly #onRead: () => void;
+
+  constructor(onRead: () => void) {
+    super();
+    this.#onRead = onRead;
+  }
+
+  override balances(): ReturnType<Bank['balances']> {
+    this.#onRead();
+    return super.balances();
+  }
+}
+
 /** A `Replica` on each node. The run starts at once, and fails when it breaks a safety guarantee. */
 export class Raft implements BankRun {
   readonly model = bankByAccount;
@@ -62,6 +77,7 @@ export class Raft implements BankRun {
   /** The requests of `send` that went to a leader, with its term. */
   readonly asked: { readonly val: Value; readonly term: number }[] = [];
   submittedCount = 0;
+  hasReadBalances = false;
 
   constructor({
     nodes = 3,
@@ -77,9 +93,12 @@ export class Raft implements BankRun {
     this.history = rules.history;
     const distanceOf = (id: NodeId): number =>
       typeof snapshotEvery === 'number' ? snapshotEvery : (snapshotEvery[id] ?? NEVER);
+    const onRead = (): void => {
+      this.hasReadBalances = true;
+    };
     this.run = simulate<Lab6>({
       node: (student, env) =>
-        new student.Replica(env, facade(new Bank(), BANK_METHODS), MS, distanceOf(env.id)),
+        new student.Replica(env, facade(new WatchedBank(onRead), BANK_METHODS), MS, distanceOf(env.id)),
       monitors: [this.outcomes, rules, recordSent(this.sent)],
       situations: () => situationsOf(rules.history),
       shownSteps,

@@ -1,5 +1,5 @@
 import { groupBy } from 'harness/trace';
-import { gravestChecks } from '../../judging/points/limit.ts';
+import { gravestChecks, isPremature } from '../../judging/points/limit.ts';
 import { wasJudged } from '../../judging/result/final.ts';
 import { causesOf, mayCause } from '../../judging/result/same-cause.ts';
 import type { CheckFailure, CheckResult, Result, ResultProblem } from '../../judging/result/schema.ts';
@@ -78,7 +78,7 @@ function toAnnotations(result: Result, folder: string): Annotation[] {
     ({ verdict, failure }) => verdict !== 'pass' && failure?.kind !== 'blocked',
   );
   const unwritten = checks.filter(({ failure }) => failure?.kind === 'not-implemented');
-  const failed = checks.filter((check) => !unwritten.includes(check));
+  const failed = checks.filter((check) => !unwritten.includes(check) && !isPremature(check, result));
   const placed = (place: CheckFailure['place']) =>
     place && { ...at(place.path), line: place.line, column: place.column };
   return [

@@ -1,5 +1,5 @@
 import { labName } from '../../course/policy/lab-id.ts';
-import { gravestChecks } from '../../judging/points/limit.ts';
+import { gravestChecks, isNotBegun, isPremature } from '../../judging/points/limit.ts';
 import { wasJudged } from '../../judging/result/final.ts';
 import { causesOf } from '../../judging/result/same-cause.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
@@ -32,6 +32,7 @@ export function markdown(
   const details = results
     .flatMap((result) => {
       const open = checksInScope(result)
+        .filter((check) => !isPremature(check, result))
         .filter(({ verdict }) => verdict !== 'pass' && verdict !== 'not-run')
         .filter(({ failure }) => failure?.kind !== 'not-implemented' && failure?.kind !== 'blocked');
       const gravest = gravestChecks(result);
@@ -102,7 +103,10 @@ function formatHeader(result: Result, hasTitle: boolean): string {
   const title = `${labName(result.lab.id)}: ${result.lab.title}`;
   return [
     ...(hasTitle ? [] : [`## ${escapeInline(title)}`, '', `**${escapeInline(formatScore(result))}**`]),
-    ...result.parts.map(formatForfeit).flatMap((text) => (text === '' ? [] : ['', escapeInline(text)])),
+    ...result.parts
+      .filter(({ id }) => !isNotBegun(id, result))
+      .map(formatForfeit)
+      .flatMap((text) => (text === '' ? [] : ['', escapeInline(text)])),
     ...(deadline === '' ? [] : ['', escapeInline(deadline)]),
     ...result.unofficial.flatMap((why) => ['', `Unofficial result: ${escapeInline(why)}.`]),
     ...result.flags.flatMap((flag) => ['', `Note: ${escapeInline(flag)}`]),

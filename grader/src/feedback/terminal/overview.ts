@@ -1,5 +1,5 @@
 /** The top of a result: how far a student is. */
-import { isUnfinished } from '../../judging/points/limit.ts';
+import { isNotBegun, isUnfinished } from '../../judging/points/limit.ts';
 import { nextFailure } from '../../judging/points/next-failure.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
 import { paragraph, row, type Terminal, table, truncated } from '../../terminal-text.ts';
@@ -88,6 +88,7 @@ export function stageList(result: Result, terminal: Terminal): string {
     const isToDo = checks.length > 0 && checks.every(({ part }) => isUnfinished(part, result));
     const notes = [
       verdictOf(checks) === 'not-run' ? 'to do' : '',
+      isToDo && checks.every(({ part }) => isNotBegun(part, result)) ? 'to do' : '',
       isToDo ? 'not working yet' : '',
       forfeit !== undefined && !isToDo ? `no points until ${forfeit.check} passes` : '',
       checks.some(({ id }) => id === next?.check.id && !next.isWarning) ? '← fix this first' : '',

@@ -137,6 +137,19 @@ export function isUnfinished(part: string, { parts, checks }: Pick<Result, 'part
   );
 }
 
+/** Whether a part is optional, and its basic scenario found that its code is still to be written. */
+export function isNotBegun(part: string, { parts, checks }: Pick<Result, 'parts' | 'checks'>): boolean {
+  return (
+    parts.some(({ id, isOptional }) => id === part && isOptional) &&
+    checks.some((check) => check.part === part && check.isBasic && check.failure?.kind === 'not-implemented')
+  );
+}
+
+/** Whether a check belongs to a part that wasn't begun. Its failure would accuse correct code, so only `--only` explains it. */
+export function isPremature(check: CheckResult, result: Pick<Result, 'parts' | 'checks' | 'only'>): boolean {
+  return result.only === undefined && !isAboutRequiredPart(check, result) && isNotBegun(check.part, result);
+}
+
 /** The checks that limit the score, or whose harm costs a whole part. */
 export function gravestChecks(result: Pick<Result, 'limit' | 'parts' | 'checks'>): string[] {
   return [...(result.limit ? [result.limit.check] : []), ...harmfulForfeits(result)];

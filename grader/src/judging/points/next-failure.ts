@@ -4,7 +4,7 @@ import { endsAlike, mayCause } from '../result/same-cause.ts';
 import { nameOfWrongStep } from '../result/saved-failures.ts';
 import type { CheckFailure, CheckResult, Deduction, Result } from '../result/schema.ts';
 import { isWarning } from './deductions.ts';
-import { isUnwritten } from './limit.ts';
+import { isPremature, isUnwritten } from './limit.ts';
 
 export interface NextFailure {
   /** The name under which it is saved, for `--replay`. */
@@ -16,7 +16,10 @@ export interface NextFailure {
   readonly isWarning?: boolean;
 }
 
-type Scored = Pick<Result, 'checks' | 'parts' | 'stages' | 'deductions' | 'limit' | 'pointsBeforeLimit'> & {
+type Scored = Pick<
+  Result,
+  'checks' | 'parts' | 'stages' | 'deductions' | 'limit' | 'only' | 'pointsBeforeLimit'
+> & {
   readonly extra?: Result['extra'];
 };
 
@@ -77,7 +80,7 @@ function isDirectCall({ check, failure }: NextFailure): boolean {
 /** All failures of written code and all wrong steps, in the order in which to fix them. Warnings come last. */
 export function failuresInOrder(result: Scored): readonly NextFailure[] {
   const failed = result.checks.flatMap((check): NextFailure[] =>
-    check.failure === undefined || isUnwritten(check)
+    check.failure === undefined || isUnwritten(check) || isPremature(check, result)
       ? []
       : [{ name: check.id, check, failure: check.failure }],
   );

@@ -162,6 +162,17 @@ describe('the sheet', () => {
     expect(sheet(undefined)).toMatch(/✗ 2\. second .* no points until c2 passes/);
   });
 
+  it("lists an optional part that wasn't begun as something to do", () => {
+    const extra = { part: 'extra', stage: 'second', points: 1 };
+    const resultWith = (failure) =>
+      scored([{ points: 1 }, { ...extra, isBasic: true, failure: UNWRITTEN }, { ...extra, failure }]);
+    const result = resultWith(UNSAFE);
+    expect(print(result)).toMatch(/· 2\. second .* to do\n.*To do/s);
+    expect(print(result)).not.toContain('c2');
+    expect(nextFailure({ ...result, only: 'stage2' })?.name).toBe('c2');
+    expect(nextFailure(resultWith({ ...UNSAFE, isWithoutPart: true }))?.name).toBe('c2');
+  });
+
   it('quotes no requirement unless it is known which one is broken', () => {
     const failure = { ...STUCK, run: { steps: 9 } };
     expect(print(scored([{ points: 1, requires: ['3.1'], hint: 'Count.', failure }]))).not.toMatch(

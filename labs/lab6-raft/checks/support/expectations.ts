@@ -8,6 +8,7 @@ import {
   restartAll,
 } from '../../../bank-common/expectations.ts';
 import { formatRequest } from '../../../bank-common/format-order.ts';
+import { notBegun } from '../../../bank-common/not-begun.ts';
 import type { Result, Value } from '../../../bank-common/types.ts';
 import { DURABILITY, LINEARIZABILITY, PROGRESS } from '../../guarantees.ts';
 import { LONG, NEVER, Raft } from '../runs.ts';
@@ -146,6 +147,8 @@ export function expectSnapshots(snapshotEvery: number = 1): void {
   run.crash(leader);
   run.restart(leader);
   run.runFor(MS);
+  if (!raft.hasReadBalances && run.last(leader, 'restore') === undefined)
+    throw notBegun('Snapshots (optional): no replica calls bank.balances() yet (6.31)');
   run.expectNow(
     { ...PROGRESS, title: 'A replica restarts from its snapshot' },
     () =>
