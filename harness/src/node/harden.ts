@@ -31,11 +31,18 @@ export function facade<T extends object, M extends keyof T & string>(
   return wrap(behind) as Pick<T, M>;
 }
 
+/** The object behind a facade, for the page of a run. Any other value has none. `value` must be no proxy. */
+export function behindFacade(value: object): object | undefined {
+  return unwrappers.get(Object.getPrototypeOf(value))?.(value);
+}
+
 type Wrapper = (behind: object) => object;
 type Methods = Record<string, (...args: readonly unknown[]) => unknown>;
 
 /** By list of methods: the engine optimizes code for few classes better than for one per object. */
 const wrappers = new WeakMap<readonly string[], Wrapper>();
+/** By the prototype of their facades. */
+const unwrappers = new WeakMap<object, (value: object) => object | undefined>();
 
 function wrapperFor(methods: readonly string[]): Wrapper {
   let wrap!: Wrapper;
@@ -49,6 +56,7 @@ function wrapperFor(methods: readonly string[]): Wrapper {
         made.#behind = behind as Methods;
         return freeze(made);
       };
+      unwrappers.set(Facade.prototype, (value) => (#behind in value ? value.#behind : undefined));
       for (const method of methods) {
         // Unlike a function, a method has no `prototype` that a submission could change.
         const { value } = {

@@ -1,5 +1,6 @@
 /** Reads a value of a submission into a `Tree`, without running any of its code. */
 import { types } from 'node:util';
+import { behindFacade } from '../harden.ts';
 import { forEachElement, forEachEntry } from './collections.ts';
 import { type Branch, formatTree, type Tree } from './tree.ts';
 
@@ -9,7 +10,7 @@ export interface TreeLimits {
   readonly maxEntries: number;
   /** Of the whole tree. */
   readonly maxValues: number;
-  /** Keeps functions and whole strings. */
+  /** Keeps functions and whole strings, and doesn't look behind facades. */
   readonly isExact?: boolean;
 }
 
@@ -39,13 +40,14 @@ export function treeOf(root: unknown, constants: ReadonlySet<unknown> = new Set(
     const path = [...outer, value];
     const isSkipped = (part: unknown): boolean =>
       constants.has(part) || path.includes(part) || (!limits.isExact && isCode(part));
-    const all = partsOf(value, isSkipped);
+    const given = limits.isExact ? undefined : behindFacade(value);
+    const all = partsOf(given ?? value, isSkipped);
     const half = limits.maxEntries / 2;
     const kept = all.filter((_, i) => i < half || i >= all.length - half);
     valueCount += kept.length;
     work += all.length;
-    const entries = kept.map(([key, part]) => [keyText(value, key), read(part, path)] as const);
-    return { kind: kindOf(value), size: all.length, entries };
+    const entries = kept.map(([key, part]) => [keyText(given ?? value, key), read(part, path)] as const);
+    return { kind: given ? 'given' : kindOf(value), size: all.length, entries };
   };
   return read(root, []);
 }

@@ -1,10 +1,10 @@
 /** A value of a submission as plain data, and its text. Pages use this too. */
 
-/** A primitive is its text. An `instance` has a class. */
+/** A primitive is its text. An `instance` has a class. A `given` object is the check's, such as a bank behind a facade. */
 export type Tree = string | Branch;
 
 export interface Branch {
-  readonly kind: 'instance' | 'object' | 'list' | 'set' | 'map';
+  readonly kind: 'instance' | 'given' | 'object' | 'list' | 'set' | 'map';
   /** Of a large value, only the first and the last ones. The key of an item is its index. */
   readonly entries: readonly (readonly [key: string, value: Tree])[];
   /** How many entries the value has. */
@@ -22,7 +22,7 @@ export function formatTree(tree: Tree, room: number): string {
 
 /** Whether its keys are names that the code chose, and not slots or ids. */
 export function hasNamedFields({ kind, entries }: Branch): boolean {
-  return (kind === 'instance' || kind === 'object') && entries.every(([key]) => /^[#$_a-z]/i.test(key));
+  return ['instance', 'given', 'object'].includes(kind) && entries.every(([key]) => /^[#$_a-z]/i.test(key));
 }
 
 function wholeText(tree: Tree): string {

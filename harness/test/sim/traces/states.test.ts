@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { statesOfPath } from '../../../src/explore/path-states.ts';
+import { facade } from '../../../src/node/harden.ts';
 import { treeOf } from '../../../src/node/state/read-tree.ts';
 import { formatTree } from '../../../src/node/state/tree.ts';
 import { StateRecorder } from '../../../src/sim/traces/state-recorder.ts';
@@ -71,6 +72,29 @@ describe('the states of a simulation', () => {
         unsynced: '{count: 2}',
       },
       { name: 'node 1', status: 'down', timers: '{}', disk: '{count: 1}', unsynced: '{}' },
+    ]);
+  });
+
+  it('have what is behind a facade, as it was after each step', () => {
+    const saver = (env) => ({
+      bank: facade(
+        {
+          balance: 0,
+          deposit() {
+            this.balance++;
+          },
+        },
+        ['deposit'],
+      ),
+      onStart: () => env.setTimer('tick', 10),
+      onTimer() {
+        this.bank.deposit();
+      },
+    });
+    const run = startAndRun(simulate(1, saver, { tracing: 'places' }), 20);
+    expect([1, 2].map((step) => textsAt(run.stateRecorder.states, step)[0].fields)).toEqual([
+      '{bank: {balance: 0}}',
+      '{bank: {balance: 1}}',
     ]);
   });
 

@@ -56,11 +56,11 @@ export function omittedCount(tree: Tree | undefined): number {
   return typeof tree === 'object' ? tree.size - tree.entries.length : 0;
 }
 
-/** The fields of a node start open, and so do those of an object in one of them, such as an acceptor. */
+/** The fields of a node start open, and so do those of its own objects, such as an acceptor. */
 function startsOpen(path: readonly string[], cells: readonly Cell[], partCount: number): boolean {
   if (path[0] !== 'fields') return path.length === 1 && partCount <= MAX_OPEN_KEYS;
   const isGroup = ({ after }: Cell): boolean =>
-    typeof after === 'object' && after.size > 0 && hasNamedFields(after);
+    typeof after === 'object' && after.kind !== 'given' && after.size > 0 && hasNamedFields(after);
   return path.length === 1 || (path.length === 2 && cells.some(isGroup));
 }
 
