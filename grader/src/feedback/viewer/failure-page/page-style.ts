@@ -29,7 +29,8 @@ button[aria-pressed=true]:not(.link){background:var(--ink);border-color:var(--in
 .page h1{font-size:19px;margin-bottom:0}
 .page>.pane{flex:none;padding:4px 12px 8px}.page>.whole{max-height:max(62vh,380px);padding-bottom:0}
 .page>.pane .picture{margin:0 auto}
-.below{display:flex;flex:1;border-top:1px solid var(--line)}.below>*{flex:1 1 0;min-width:0}.below>:empty{display:none}
+.below{display:flex;flex:1;border-top:1px solid var(--line)}.below>*{flex:1 1 0;min-width:0}.below>:empty,.tables-and-notes:not(:has(>*>*)){display:none}
+.notes,.nodes{overflow:auto}.notes:empty,.nodes:empty{display:none}.notes,.nodes,.side{outline-offset:-2px}
 .below .side{flex-grow:1.15;gap:8px;padding-top:12px}.below .side .step-title{margin:0}.below .logs{max-height:none;border:0}
 .below .event-details{display:flex;flex-wrap:wrap;gap:0 12px;align-items:baseline}.below .event-details h2{width:100%}
 .explained,.prints{padding:8px 24px 4px}.prints summary{font-size:13px;color:var(--soft)}.prints pre{margin:4px 0;white-space:pre-wrap;overflow-wrap:anywhere}
@@ -54,10 +55,10 @@ kbd{font-size:12px;border:1px solid var(--faint);border-radius:4px;padding:0 5px
   .page>header .choice{float:none;margin:0 0 8px}
   .page{height:auto}.page>header,.timeline,.toolbar{padding-left:14px;padding-right:14px}.page h1{font-size:18px}
   .panes,.below{display:block}.side{border:0}.side,.explained,.prints{padding:12px 14px}
-  .panes .scroller{max-height:70vh}.keys,.find{display:none}
+  .panes .scroller,.notes:has(.prints){max-height:70vh}.keys,.find{display:none}
 }
 @media print{
-  .page,.panes,.pane,.below{height:auto;display:block}.page>.whole{max-height:none}.scroller{overflow:visible}.toolbar,.timeline,.replay{display:none}
+  .page,.panes,.pane,.below{height:auto;display:block}.page>.whole,.page .notes{max-height:none}.scroller{overflow:visible}.toolbar,.timeline,.replay{display:none}
   .picture{max-width:100%;height:auto}.side{background:none;border:0}
 }
 `;

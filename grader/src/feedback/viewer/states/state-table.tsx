@@ -50,7 +50,7 @@ export function StateTable({ states, step, moment }: TableProps): JSX.Element | 
   };
   return (
     <section class="states" aria-label="State">
-      <table>
+      <table style={{ '--nodes': nodes.length }}>
         {earlier === undefined && step > 1 && (
           <caption>No changes are marked: the state before was not recorded.</caption>
         )}
@@ -95,7 +95,7 @@ function CellView({ cell, isOpen, isSection }: CellProps): JSX.Element {
 }
 
 function textOf(tree: Tree): string {
-  // Such as a promise, or the bank that a check provides: it has state, but no fields.
+  // Such as a promise: it has state, but no fields.
   if (typeof tree === 'object' && tree.kind === 'instance' && tree.size === 0) return '{…}';
   return plainText(typeof tree === 'string' ? tree : formatTree(tree, ROOM));
 }

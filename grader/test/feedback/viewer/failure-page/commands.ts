@@ -7,7 +7,7 @@ import { readLab } from '../../../../src/course/catalogue.ts';
 import { serveLocally } from '../../../../src/feedback/viewer/page/local-server.ts';
 import { runCommand } from '../../../run-command.ts';
 import { poll, violationsOf } from '../chromium.ts';
-import { home, openPage } from './pages.ts';
+import { home, openPage, partsOutOfView } from './pages.ts';
 
 /** For a short run: the viewer, the student's code, the trace and the recording. */
 const MAX_PAGE_BYTES = 300_000;
@@ -26,7 +26,7 @@ describe('the picture of a failed check', () => {
 
   const spaced = (text: string | null) => (text ?? '').replace(/\s+/g, ' ').trim();
 
-  it('opens at the explanation of the terminal, which fits on a small screen', async () => {
+  it('opens at the explanation of the terminal, with its row, state and code on a small screen', async () => {
     expect(sheet).toContain('--open');
     const page = await openPage(pathToFileURL(file).href, { width: 1366, height: 768 });
     expect(statSync(file).size).toBeLessThan(MAX_PAGE_BYTES);
@@ -36,9 +36,7 @@ describe('the picture of a failed check', () => {
     for (const row of rows) expect(spaced(sheet)).toContain(spaced(row));
     expect(await page.locator('.event.selected').textContent()).toContain('wrong step');
     expect(await page.locator('.what', { hasText: /^promise\(round \d+, "/ }).count()).toBeGreaterThan(0);
-    expect(await page.locator('.scroller').evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
-    const bottom = await page.locator('.explained').evaluate((one) => one.getBoundingClientRect().bottom);
-    expect(bottom).toBeLessThan(768);
+    expect(await partsOutOfView(page)).toEqual([]);
     expect(await violationsOf(page)).toEqual([]);
   });
 

@@ -2,4 +2,5 @@
 import './commands.ts';
 import './debugger.ts';
 import './explanation.ts';
+import './panes.ts';
 import './whole-run.ts';

@@ -48,3 +48,14 @@ export function written(name: string, more: Partial<PageData>): string {
   writePicturePage(path, { ...data, ...more });
   return pathToFileURL(path).href;
 }
+
+/** Which of the chosen step's row, state and line of code the reader would have to scroll to. */
+export function partsOutOfView(page: Page): Promise<string[]> {
+  return page.evaluate(() =>
+    ['.event.selected', '.states thead th:last-child', '.listed[aria-current]'].filter((selector) => {
+      const part = document.querySelector(selector);
+      const { x, y, width, height } = part.getBoundingClientRect();
+      return !part.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+    }),
+  );
+}

@@ -1,3 +1,4 @@
+// biome-ignore-all lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll each pane
 import { formatStep } from 'harness/trace';
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
@@ -68,11 +69,22 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
     onTurn: (to) => move({ part, step: selected, visit: to }),
     onBack: back,
   };
+  // The table of a stall would pass for the state of the chosen step, so a link to the last step replaces it.
+  const end = trace && states?.steps[trace.length] && trace.length;
+  const endTable = end ? explanation?.tables?.find(({ timers }) => timers !== undefined) : undefined;
+  const tables = explanation?.tables?.filter((table) => table !== endTable) ?? [];
   const explained = explanation && (
     <section class="explained" aria-label="Explanation">
+      {end && endTable && (
+        <p>
+          <button type="button" class="link" onClick={() => select(end)}>
+            Show the state at the end
+          </button>
+        </p>
+      )}
       <ExplanationView
         {...{ files, editorUrl }}
-        explanation={{ ...explanation, sentence: '', picture: page ? undefined : picture }}
+        explanation={{ ...explanation, tables, sentence: '', picture: page ? undefined : picture }}
         context={page || frames ? 1 : undefined}
         chainSelection={
           frames && {
@@ -107,8 +119,10 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
   const parts = partsOf(data);
   const show = (next: Part): void =>
     move({ part: next, step: next === 'excerpt' && !isInExcerpt(selected) ? undefined : position.step });
+  // An example has no code, so its picture gets all the room that it needs.
+  const isDocked = explanation && !data.lesson && (frames || (page && states));
   return (
-    <main class="page">
+    <main class={isDocked ? 'page docked' : 'page'}>
       <header>
         {parts.length > 1 && (
           <fieldset class="choice">
@@ -127,20 +141,24 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
       {page && picture && part === 'excerpt' && <KeySteps {...{ page, picture, chosen }} onSelect={select} />}
       {page && part === 'whole' && <WholeRun {...{ page, chosen }} onSelect={select} />}
       <div class="below">
-        <div>
-          {explained}
-          {states && selected !== undefined && <StateTable {...{ states, moment }} step={selected} />}
-          {page && <LogTable trace={page.trace} step={chosen} />}
-          {prints.length > 0 && <Prints lines={prints} />}
+        <div class="tables-and-notes">
+          <div class="notes" tabIndex={0}>
+            {explained}
+            {prints.length > 0 && <Prints lines={prints} />}
+          </div>
+          <div class="nodes" tabIndex={0}>
+            {states && selected !== undefined && <StateTable {...{ states, moment }} step={selected} />}
+            {page && <LogTable trace={page.trace} step={chosen} />}
+          </div>
         </div>
         {page === undefined ? (
           debugging && <CallDetails debugging={debugging} step={selected ?? 0} onSelect={select} />
         ) : (
-          <aside class="side" aria-label="Selected step">
+          <aside key={selected} class="side" aria-label="Selected step" tabIndex={0}>
             {chosen === undefined ? (
               debugging && <DebuggerView debugging={debugging} />
             ) : (
-              <StepDetailsView key={chosen.step} {...{ page, debugging }} step={chosen} onSelect={select} />
+              <StepDetailsView {...{ page, debugging }} step={chosen} onSelect={select} />
             )}
           </aside>
         )}
