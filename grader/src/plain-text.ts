@@ -34,3 +34,10 @@ export function label(text: string, most: number): string {
   const fits = characters.length <= most && near.length === text.length;
   return fits ? plain : `${characters.slice(0, Math.max(1, most - 1)).join('')}…`;
 }
+
+/** Leaves out the middle of a very long text, because its end often has a result. */
+export function abridged(text: string, maxLength: number): string {
+  if (text.length <= maxLength) return text;
+  // The cuts may have split a character.
+  return `${text.slice(0, maxLength / 2)}…${text.slice(-maxLength / 2)}`.replace(/\p{Surrogate}/gu, '');
+}

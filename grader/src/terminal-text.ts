@@ -8,7 +8,7 @@ export interface Terminal {
   readonly colour: ChalkInstance;
 }
 
-const WIDEST = 100;
+export const WIDEST = 100;
 const NARROWEST = 40;
 
 /** As wide as the terminal of the stream, and in color if it is a terminal and `NO_COLOR` is not set. */
@@ -70,29 +70,16 @@ export function truncated(terminal: Terminal, line: string): string {
   return `${first}…`;
 }
 
-/** Wraps a line to at most `count` lines, and at least two. Cuts the middle, because the end often has a result. */
-export function abridged(line: string, width: number, count: number): readonly string[] {
-  if (!isWider(line, width)) return [line];
-  const kept = Math.max(1, count - 1);
-  // Wrapping is slow, and the middle of a long line is cut anyway.
-  const isLong = isWider(line, (kept + 1) * width);
-  const lines = wrapped(isLong ? line.slice(0, (kept + 1) * width) : line, width)
+/** Wraps a line, between its clauses if that takes no more lines. */
+export function wrappedLines(line: string, width: number): readonly string[] {
+  if (stringWidth(line) <= width) return [line];
+  const lines = wrapped(line, width)
     .map((piece) => piece.trimEnd())
     .filter((piece) => piece !== '');
-  if (!isLong && lines.length <= kept + 1) {
-    const clauses = byClauses(line, width);
-    return clauses.length <= lines.length && clauses.every((one) => stringWidth(one) <= width)
-      ? clauses
-      : lines;
-  }
-  const end = [...line.slice(-2 * width)].slice(1 - width);
-  while (stringWidth(end.join('')) >= width) end.shift();
-  return [...lines.slice(0, kept), `…${end.join('')}`];
-}
-
-/** For text without colors. Measuring is slow beyond ASCII, and the start of a long line usually decides. */
-function isWider(line: string, width: number): boolean {
-  return stringWidth(line.slice(0, width + 2)) > width + 1 || stringWidth(line) > width;
+  const clauses = byClauses(line, width);
+  return clauses.length <= lines.length && clauses.every((one) => stringWidth(one) <= width)
+    ? clauses
+    : lines;
 }
 
 /** Wraps only after a semicolon, and before a remark in parentheses or a comment. */

@@ -2,7 +2,8 @@
 
 export * from './deprecated/trace.ts';
 export type { Chain, Recording } from './diagnose/chain-records.ts';
-export type { Evidence, KeyStep } from './evidence/evidence.ts';
+export type { Evidence, Inbox, KeyStep } from './evidence/evidence.ts';
+export { failingNode, inputOf, MAX_DRAWN_INPUTS } from './evidence/inbox.ts';
 export { MAX_ROWS, stepsToShow } from './evidence/shown.ts';
 export { groupBy, isLost, nameOf, sendOf } from './evidence/steps.ts';
 export type { Choice } from './explore/choice.ts';

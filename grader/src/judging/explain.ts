@@ -3,6 +3,7 @@ import type { StepDetails } from 'harness/trace';
 import type { ReportedOutcome } from './result/judging-records.ts';
 import type { CheckFailure } from './result/schema.ts';
 import { chainOfSites, type QuotedCode } from './result/site-chain.ts';
+import { withInbox } from './result/with-steps.ts';
 
 type Place = NonNullable<CheckFailure['place']>;
 type At = NonNullable<StepDetails['entered']>;
@@ -60,13 +61,21 @@ export function explainer(
   ): CheckFailure['run'] => {
     if (run === undefined) return undefined;
     // The whole run is only for pages, and would make results large.
-    const { firstViolation: wrong, trace, original: _, originalViolation: __, states: ___, ...others } = run;
+    const {
+      firstViolation: wrong,
+      trace,
+      inbox,
+      original: _,
+      originalViolation: __,
+      states: ___,
+      ...others
+    } = run;
     const rest = { ...others, ...(trace === undefined ? {} : { trace: placedTrace(trace, map) }) };
-    if (wrong === undefined) return rest;
+    if (wrong === undefined) return withInbox(rest, inbox);
     const { frames, handlers, hint: _hint, requirement: _requirement, ...told } = wrong;
     const places = placesOf(frames, map);
     if (places.length === 0) places.push(...handlers.flatMap((name) => declared(name) ?? []).slice(0, 1));
-    return { ...rest, firstViolation: { ...told, places } };
+    return withInbox({ ...rest, firstViolation: { ...told, places } }, inbox);
   };
   /** The only method with that name. A check can wrap the student's node in its own class. */
   const onlyOne = (handler: string | undefined): Place | undefined => {

@@ -41,7 +41,7 @@ export async function addSuspects(
   const own = [...files, ...(options.own?.files ?? [])].filter(
     ({ path }) => !lab.manifest.given.includes(path),
   );
-  const { trace, evidence } = failure.run ?? {};
+  const { trace, evidence, shownSteps = [] } = failure.run ?? {};
   const path = trace?.untimed && { steps: trace.steps, keys: evidence?.steps ?? [] };
   const diagnose: DiagnosisRequest = {
     target: {
@@ -49,6 +49,7 @@ export async function addSuspects(
       path,
       ending: { hasThrown: failure.kind === 'thrown', steps: failure.run?.steps },
     },
+    reported: evidence?.inbox && { node: evidence.inbox.node, shownSteps, background: evidence.background },
     map: bundle.map,
     sources: Object.fromEntries(own.map(({ path, text }) => [path, text])),
     isDrawn: options.isDrawn === true,

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { KeyStep } from '../evidence/evidence.ts';
+import { Inbox, KeyStep } from '../evidence/evidence.ts';
 import { Replay } from '../run/failure.ts';
 import { TraceStep } from '../sim/traces/trace.ts';
 import { CallPlace, Chain, type Recording, Restart } from './chain-records.ts';
@@ -27,6 +27,14 @@ export type FailedCheck = z.infer<typeof FailedCheck>;
 /** Asks a judge process for the code that causes a failure. */
 export const DiagnosisRequest = z.object({
   target: FailedCheck,
+  /** The failing node, and what the report has of the run. */
+  reported: z
+    .object({
+      node: z.int(),
+      shownSteps: z.array(z.int()).readonly(),
+      background: z.array(z.string()).readonly().optional(),
+    })
+    .optional(),
   /** The source map of the submission. */
   map: z.string(),
   /** The files that the student can change, by path. */
@@ -48,6 +56,8 @@ export const Diagnosis = z.object({
   restart: Restart.optional(),
   /** The steps that the excerpt is about, with their numbers in the whole run. */
   steps: z.array(TraceStep).readonly(),
+  /** What the failing node received between these steps and the reported ones. */
+  inbox: Inbox.optional(),
   /** The lines that ran in the failing run. */
   ran: LineSet,
   /** Only pages show it, and validating it would take longer than making it. */

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { FieldRow } from '../node/state/fields.ts';
-import { JsonValue } from '../sim/traces/trace.ts';
+import { JsonValue, TraceStep } from '../sim/traces/trace.ts';
 
 /**
  * Why a step is shown.
@@ -49,12 +49,25 @@ const NodeStatus = z.object({
 });
 export type NodeStatus = z.infer<typeof NodeStatus>;
 
+/** Messages or requests of one type, between the reported step `after` and the next one. */
+const InputCount = z.object({ after: z.int(), example: JsonValue, count: z.int() });
+
+/** What the failing node received between the reported steps. Steps have their numbers in the whole run. */
+export const Inbox = z.object({
+  node: z.int(),
+  counts: z.array(InputCount).readonly(),
+  steps: z.array(TraceStep).readonly(),
+});
+export type Inbox = z.infer<typeof Inbox>;
+
 /** The few steps of a run that show its failure. */
 export const Evidence = z.object({
-  /** The most important first, so that a short report can leave out the rest. */
+  /** The most important first. */
   steps: z.array(KeyStep).readonly(),
   /** The messages and timers that reports leave out of these steps. */
   background: z.array(z.string()).readonly().optional(),
+  /** Only in a result, whose trace has the steps of the inbox. Earlier versions lack it. */
+  inbox: Inbox.omit({ steps: true }).optional(),
   /** After a stall: the nodes at the end. */
   nodes: z.array(NodeStatus).readonly().optional(),
   /** The fields of those that are up. */

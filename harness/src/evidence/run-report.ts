@@ -19,7 +19,8 @@ import { formatTrace } from '../sim/traces/format-trace.ts';
 import type { States } from '../sim/traces/states.ts';
 import { Trace, type TraceStep, toJson } from '../sim/traces/trace.ts';
 import { chooseSteps } from './choose.ts';
-import { Evidence, type KeyStep, type NodeStatus } from './evidence.ts';
+import { Evidence, Inbox, type KeyStep, type NodeStatus } from './evidence.ts';
+import { failingNode, inboxOf } from './inbox.ts';
 import { liveFields } from './live-fields.ts';
 import { withLosses } from './shown.ts';
 import { foreground, nameOf } from './steps.ts';
@@ -47,6 +48,8 @@ export const RunReport = z.object({
   trace: Trace.optional(),
   /** The steps of `trace` that show the failure. */
   evidence: Evidence.optional(),
+  /** What the failing node received between the steps of `trace`. */
+  inbox: Inbox.optional(),
   /** The numbers that the steps of `trace` have in the whole run. */
   shownSteps: z.array(z.int()).readonly().optional(),
   /** The whole run that `trace` is a part of, without details. Only pages show it, and validating it would take longer than the run. */
@@ -134,6 +137,8 @@ export function reportRun(simulation: Simulation, focus: Focus): RunReport {
   const whole = details && focus.topic && simulation.trace?.trace();
   const evidence = whole && isShort ? evidenceOf(simulation, shown, focus) : undefined;
   const shownSteps = isShort ? shown.steps.map(({ step }) => step) : undefined;
+  const inbox = whole && shown && evidence && reportInbox(whole, shown, evidence, focus);
+  const drawnSteps = [...(shownSteps ?? []), ...(inbox?.steps ?? []).map(({ step }) => step)];
   const moment = shownSteps?.[(evidence?.steps[0]?.step ?? 0) - 1];
   return {
     steps,
@@ -145,9 +150,10 @@ export function reportRun(simulation: Simulation, focus: Focus): RunReport {
     }),
     ...(focus.topic?.type === 'count' && focus.topic.counted.isLimit && { isTooCostly: true }),
     ...(evidence && { evidence }),
+    ...(inbox && { inbox }),
     ...(shownSteps && { shownSteps }),
     ...(whole && { states: simulation.stateRecorder?.states }),
-    ...(whole && { original: wholeRun(whole, shownSteps ?? [], moment ?? firstViolation?.step ?? steps) }),
+    ...(whole && { original: wholeRun(whole, drawnSteps, moment ?? firstViolation?.step ?? steps) }),
     ...(whole &&
       firstViolation && {
         originalViolation: {
@@ -164,6 +170,18 @@ export function reportRun(simulation: Simulation, focus: Focus): RunReport {
       }),
     }),
   };
+}
+
+function reportInbox(
+  whole: Trace,
+  shown: Trace,
+  { steps, background }: Evidence,
+  focus: Focus,
+): Inbox | undefined {
+  const node = failingNode(focus.firstViolation, steps, renumber(shown).steps);
+  if (node === undefined) return undefined;
+  const inbox = inboxOf(whole.steps, { node, background, shownSteps: shown.steps.map(({ step }) => step) });
+  return { ...inbox, steps: withDownNodes({ ...whole, steps: inbox.steps }, whole).steps };
 }
 
 /** Says so if the check made up the message of the wrong step: students would look for its sender in their code. */

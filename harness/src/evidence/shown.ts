@@ -1,6 +1,6 @@
 /**
  * Which steps explain a failure. `choose.ts`, or the author of an example, names those that it consists of. Others join in this
- * order, and a short picture leaves out the last ones:
+ * order:
  *
  * 1. The last crash and restart of their nodes, and the senders of their messages, up to `MAX_HOPS` back. Each step brings the cuts
  *    and crashes that lost its messages. A short run joins whole.
@@ -11,7 +11,8 @@
  * 5. The rest of a shown broadcast or quorum, if it needs no further row.
  *
  * 1 and 2 need the whole run, so the judge applies them, and a result stores their *key steps*. The others count rows, so they apply
- * when a picture is drawn, and add nothing after the last key step. An example skips 1 and 2.
+ * when a picture is drawn, and add nothing after the last key step. An example skips 1 and 2. The picture of a failure then
+ * gets all that its node received in between: see `inbox.ts`.
  */
 import { isFault, isIdle } from '../sim/traces/causal-past.ts';
 import { beginsCut, cutBehind } from '../sim/traces/faults.ts';

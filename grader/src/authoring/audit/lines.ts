@@ -12,7 +12,6 @@ import { readBase } from '../lab/designs.ts';
 import { type Mutant, mutated } from '../lab/mutants.ts';
 import { readPrivateCode } from '../lab/sources.ts';
 
-const MAX_REPORT_LINES = 48;
 const MAX_LINES_OF_CODE = 8;
 /** In lines from the fault: for a line that shows it, and for a mark that is right. */
 const MAX_DISTANCE = { shown: 2, mark: 4 };
@@ -38,8 +37,6 @@ export interface MarkCounts {
   readonly shownCount: number;
   readonly markCount: number;
   readonly rightMarkCount: number;
-  /** The names of the faults whose reports are too long. */
-  readonly tooLong: readonly string[];
 }
 
 /** A report of `--check`. */
@@ -68,9 +65,9 @@ export async function measureMarks(
     reports.push(report);
   }
   const counts = countMarks(reports);
-  const { reportCount, shownCount, markCount, rightMarkCount, tooLong } = counts;
+  const { reportCount, shownCount, markCount, rightMarkCount } = counts;
   console.log(
-    `${lab.manifest.id}: ${shownCount} of ${reportCount} reports show the fault; ${rightMarkCount} of ${markCount} marks are right; ${tooLong.length} are over ${MAX_REPORT_LINES} lines`,
+    `${lab.manifest.id}: ${shownCount} of ${reportCount} reports show the fault; ${rightMarkCount} of ${markCount} marks are right`,
   );
   return counts;
 }
@@ -82,7 +79,6 @@ export function countMarks(reports: readonly MarkedReport[]): MarkCounts {
     shownCount: reports.filter(({ isShown }) => isShown).length,
     markCount: marks.length,
     rightMarkCount: marks.filter(Boolean).length,
-    tooLong: reports.filter((report) => lineCountOf(report) > MAX_REPORT_LINES).map(({ name }) => name),
   };
 }
 

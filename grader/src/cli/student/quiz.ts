@@ -9,7 +9,7 @@ import { separator } from '../../course/shell-text.ts';
 import type { Explanation } from '../../feedback/explanation/explanation.ts';
 import { aboutPlants } from '../../feedback/questions/about-code.ts';
 import { explanationOfKey, forStudent, type Question } from '../../feedback/questions/question.ts';
-import { explanationText, ROOMY } from '../../feedback/terminal/explanation-text.ts';
+import { explanationText } from '../../feedback/terminal/explanation-text.ts';
 import { sha256 } from '../../files/hash.ts';
 import { writeFile, writeTree } from '../../files/write.ts';
 import { plantBugs, scopeOf, withChange } from '../../judging/planted-bugs.ts';
@@ -104,6 +104,6 @@ function formatQuestion(all: Question, terminal: Terminal): string {
 }
 
 function formatStory(story: Explanation, terminal: Terminal): string {
-  const parts = explanationText(story, { terminal }, { ...ROOMY, rows: Number.POSITIVE_INFINITY });
+  const parts = explanationText(story, { terminal });
   return parts.filter((part) => part.trim() !== '').join('\n\n');
 }

@@ -1,13 +1,12 @@
 /** Puts the evidence of a run into words: why each key step matters, and how a stall ends. */
-import { groupBy, type KeyStep, MAX_ROWS, type TraceStep } from 'harness/trace';
+import { failingNode, groupBy, type KeyStep, type TraceStep } from 'harness/trace';
 import { harmOf } from '../../judging/result/failure-text.ts';
 import type { CheckFailure } from '../../judging/result/schema.ts';
 import { counted, label } from '../../plain-text.ts';
-import { shrunk } from '../picture/gaps.ts';
 import { formatNodes } from '../picture/node-ids.ts';
 import { keyPicture } from '../picture/picture.ts';
 import type { Picture } from '../picture/row.ts';
-import { type Format, isOutput, type Key } from '../picture/run.ts';
+import { type Format, isOutput, type Key, type Run } from '../picture/run.ts';
 
 const LAST_STEPS = 6;
 const MAX_STATUS = 120;
@@ -16,7 +15,19 @@ export function failurePicture(failure: CheckFailure, format: Format): Picture |
   const { trace, evidence } = failure.run ?? {};
   const keys = keysOf(failure);
   if (trace === undefined || keys.length === 0) return undefined;
-  return shrunk(keyPicture({ trace, format, keys, background: evidence?.background }), MAX_ROWS);
+  return keyPicture({ trace, format, keys, background: evidence?.background, inbox: inboxIn(failure) });
+}
+
+/** A whole run needs no stored counts. Of a shortened run that an earlier version stored, the inputs are unknown. */
+function inboxIn({ run }: CheckFailure): Run['inbox'] {
+  const { trace, evidence, firstViolation, shownSteps = [] } = run ?? {};
+  if (evidence?.inbox !== undefined) {
+    const { node, counts } = evidence.inbox;
+    return { node, counts: counts.map((one) => ({ ...one, after: shownSteps.indexOf(one.after) + 1 })) };
+  }
+  if (trace === undefined || trace.steps.length < trace.length) return undefined;
+  const node = failingNode(firstViolation, evidence?.steps ?? [], trace.steps);
+  return node === undefined ? undefined : { node, counts: [] };
 }
 
 export function keysOf(failure: CheckFailure): readonly Key[] {

@@ -3,9 +3,9 @@ import { groupBy } from 'harness/trace';
 import { formatNodes } from './node-ids.ts';
 import type { Lane, Picture, Row } from './row.ts';
 
-export function withGaps(picture: Picture): Picture {
-  const rows = picture.rows.flatMap((row, i): Row[] => {
-    const { lanesBefore: lanes = [], rank } = row;
+/** `counts` has the texts of further gaps, by the index of the row that each precedes. */
+export function withGaps(picture: Picture, counts: ReadonlyMap<number, string> = new Map()): Picture {
+  const gapBefore = (i: number, lanes: readonly Lane[], rank: number): Row[] => {
     const changes = lanes.flatMap((lane, k) => {
       const text = changeText(picture.rows[i - 1]?.lanes[k], lane, picture.slot);
       return text === '' ? [] : { node: picture.nodes[k] ?? k, text };
@@ -13,30 +13,23 @@ export function withGaps(picture: Picture): Picture {
     const does = groupBy(changes, ({ text }) => text)
       .map((same) => `${formatNodes(same.map(({ node }) => node))}: ${same[0].text}`)
       .join('; ');
-    return does === '' ? [row] : [{ ...GAP, does, lanes, rank }, row];
-  });
+    const text = counts.get(i) ?? (does && 'steps left out');
+    return text === '' ? [] : [{ ...GAP, text, does, lanes, rank }];
+  };
+  const rows = picture.rows.flatMap((row, i) => [...gapBefore(i, row.lanesBefore ?? [], row.rank), row]);
+  const last = rows.at(-1);
+  if (last !== undefined) rows.push(...gapBefore(picture.rows.length, last.lanes, last.rank));
   return { ...picture, rows };
 }
 
 const GAP = {
   kind: 'gap',
-  text: 'steps left out',
   at: '',
   note: '',
   isWrong: false,
   steps: [],
   arrows: [],
 } as const;
-
-/** Keeps the most important rows that fit with their gaps. */
-export function shrunk(picture: Picture, maxRows: number): Picture {
-  const ranked = picture.rows.filter(({ kind }) => kind !== 'gap').sort((a, b) => a.rank - b.rank);
-  for (let count = Math.max(0, Math.min(maxRows, ranked.length)); ; count--) {
-    const kept = new Set(ranked.slice(0, count));
-    const short = withGaps({ ...picture, rows: picture.rows.filter((row) => kept.has(row)) });
-    if (short.rows.length <= maxRows || count <= 1) return short;
-  }
-}
 
 /** Empty if the lane looks the same. A picture can begin with a node that is down: it may never have started. */
 export function changeText(

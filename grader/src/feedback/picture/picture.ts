@@ -1,33 +1,22 @@
 /**
  * Turns a run into the one list of rows (`row.ts`) that every report shows. All of this is pure, and also runs in the browser.
  *
- * The harness's `evidence/shown.ts` chooses the steps. `groups.ts` joins the steps that got one message. Each group
- * becomes a row, with words from `effects.ts` and `step-text.ts`, and the nodes' values from `lanes.ts`. A row states only what the
- * trace has, and stays true if other rows are left out. `draw/` renders the rows as text or as SVG, and never sees the trace.
+ * The harness's `evidence/shown.ts` chooses the steps, and `inputs.ts` completes them. `groups.ts` joins the steps that got one
+ * message. Each group becomes a row, with `arrows.ts`, words from `step-text.ts` and `does-text.ts`, and the nodes' values from
+ * `lanes.ts`. `draw/` renders all rows as text or as SVG, and never sees the trace.
  */
-import {
-  beginsCut,
-  cutBehind,
-  groupBy,
-  isLost,
-  MAX_ROWS,
-  runsHandler,
-  sendOf,
-  stepsToShow,
-  type TraceStep,
-} from 'harness/trace';
-import { plainText } from '../../plain-text.ts';
+import { beginsCut, cutBehind, MAX_ROWS, stepsToShow, type TraceStep } from 'harness/trace';
+import { arrowsOf, lostArrows } from './arrows.ts';
+import { doesText } from './does-text.ts';
 import { effectsToTell, lostBy } from './effects.ts';
 import { type Facts, factsOf, isLate, isMadeUp, receivedBy, type Sent } from './facts.ts';
 import { changeText, withGaps } from './gaps.ts';
 import { type Group, groupsOf } from './groups.ts';
-import { formatNodes } from './node-ids.ts';
-import type { Arrow, Lane, Picture, Row } from './row.ts';
-import { isOutput, type Run } from './run.ts';
-import { effectsText, eventText } from './step-text.ts';
+import { countedInputs, inputsToDraw } from './inputs.ts';
+import { type Lane, type Picture, type Row, rowsByStep } from './row.ts';
+import type { Run } from './run.ts';
+import { eventText, oneLine } from './step-text.ts';
 
-/** A message can have thousands. */
-const MAX_CHARACTERS = 300;
 /** With more nodes, only those that take part get a lane. */
 const MAX_LANES = 7;
 const KINDS: Partial<Record<TraceStep['event']['type'], Row['kind']>> = {
@@ -38,7 +27,7 @@ const KINDS: Partial<Record<TraceStep['event']['type'], Row['kind']>> = {
   network: 'network',
 };
 
-/** The key steps, and what explains them. */
+/** The key steps, what explains them, and what the failing node received in between. */
 export function keyPicture(run: Run): Picture {
   const facts = factsOf(run, 'brief');
   const keys = run.keys.flatMap(({ step }) => facts.numbered(step) ?? []);
@@ -49,7 +38,11 @@ export function keyPicture(run: Run): Picture {
     isLate: (arrival, among) => isLate(arrival, among, facts),
     standsOut: (step) => facts.lanes.before.has(step) || isMadeUp(step, facts),
   });
-  return withGaps(withoutBystanders(pictureOf(shown, facts)));
+  const { rows } = pictureOf(shown, facts);
+  const indexes = rowsByStep(rows);
+  const drawn = [...shown].filter(({ step }) => indexes.has(step));
+  const picture = withoutBystanders(pictureOf(new Set([...drawn, ...inputsToDraw(rows, facts)]), facts));
+  return withGaps(picture, countedInputs(picture.rows, facts));
 }
 
 function rowCountOf(groups: readonly Group[], facts: Facts): number {
@@ -111,7 +104,7 @@ function pictureOf(shown: ReadonlySet<TraceStep>, facts: Facts, groups = groupsO
   const isDrawn = (message: Sent): boolean =>
     lost.has(message) || message.arrivals.some((one) => shown.has(one));
   const around = lanesAround(groups, facts);
-  const cuts = new Map<Row, readonly TraceStep[]>();
+  const cuts: TraceStep[] = [];
   const rows = groups.flatMap((group, i): Row[] => {
     const [first] = group;
     const keys = group.map(facts.keyOf);
@@ -131,7 +124,7 @@ function pictureOf(shown: ReadonlySet<TraceStep>, facts: Facts, groups = groupsO
       rank: Math.min(...group.map((step) => ranks.get(step) ?? 0)),
     };
     if (facts.detail === 'brief')
-      cuts.set(row, cutsShownBy(group, row, losses[i]?.flat() ?? [], isDrawn, facts));
+      cuts.push(...cutsShownBy(group, row, losses[i]?.flat() ?? [], isDrawn, facts));
     return [row, ...(losses[i] ?? []).map((messages) => lostRow(messages, row))];
   });
   const hasValues = rows.some((row) => row.lanes.some(({ value }) => value !== undefined));
@@ -141,7 +134,7 @@ function pictureOf(shown: ReadonlySet<TraceStep>, facts: Facts, groups = groupsO
     needsTimes: rows.filter(({ kind }) => kind === 'timer').length > 1,
     slot: hasValues ? lanes.slot : undefined,
     values: lanes.values,
-    rows: facts.detail === 'brief' ? rows.flatMap((row) => tiedToLoss(row, cuts, facts)) : rows,
+    rows: facts.detail === 'brief' ? rows.filter((row) => !isIdleCut(row, cuts, facts)) : rows,
   };
 }
 
@@ -160,12 +153,10 @@ function cutsShownBy(
   );
 }
 
-/** A cut without a note only explains losses. It ranks after the first row with one, so no picture has it alone. */
-function tiedToLoss(row: Row, cuts: ReadonlyMap<Row, readonly TraceStep[]>, facts: Facts): readonly Row[] {
-  const step = facts.numbered(row.steps[0]?.step);
-  if (step === undefined || !beginsCut(step) || row.note !== '') return [row];
-  const ranks = [...cuts].filter(([, shown]) => shown.includes(step)).map(([{ rank }]) => rank);
-  return ranks.length === 0 ? [] : [{ ...row, rank: Math.max(row.rank, Math.min(...ranks) + 0.5) }];
+/** A cut without a note only explains losses, so it is drawn only with one. */
+function isIdleCut({ steps, note }: Row, cutsWithLoss: readonly TraceStep[], facts: Facts): boolean {
+  const step = facts.numbered(steps[0]?.step);
+  return step !== undefined && beginsCut(step) && note === '' && !cutsWithLoss.includes(step);
 }
 
 /** When a row begins, or when its noted step happens. A question must not single one out. */
@@ -197,60 +188,4 @@ function lostRow(messages: readonly [Sent, ...Sent[]], sender: Row): Row {
     isWrong: false,
     lanesBefore: sender.lanes,
   };
-}
-
-function arrowsOf(group: Group, shown: ReadonlySet<TraceStep>, facts: Facts): readonly Arrow[] {
-  const lateSends = group.filter((step) => isLate(step, shown, facts)).map(sendOf);
-  const arrows = group.flatMap((step): Arrow[] => {
-    const { event, node: to } = step;
-    if (!('from' in event) || to === undefined || isMadeUp(step, facts)) return [];
-    if (event.type === 'lose') return [{ from: event.from, to, isLost: true }];
-    return [{ from: event.from, to, ...(lateSends.includes(event.send) && { since: event.send }) }];
-  });
-  // Lost copies are drawn once, and only where it is clear whose they are.
-  const message = receivedBy(group[0], facts);
-  const isFirst = message?.arrivals.find((one) => shown.has(one)) === group[0];
-  const hasOneSender = arrows.every(({ from }) => from === message?.step.node);
-  return message && isFirst && hasOneSender ? [...arrows, ...lostArrows(message)] : arrows;
-}
-
-function lostArrows({ step: { node: from = 0 }, copies, arrivals }: Sent): readonly Arrow[] {
-  return groupBy(copies, ({ to }) => `${to}`)
-    .filter((same) => same.every(isLost) && !arrivals.some(({ node }) => node === same[0].to))
-    .map(([{ to }]) => ({ from, to, isLost: true }));
-}
-
-/** It names the nodes, unless all of the row did the same. */
-function doesText(group: Group, isDrawn: (message: Sent) => boolean, facts: Facts): string {
-  const told = group
-    .map((step) => {
-      const text = effectsText(step, effectsToTell(step, isDrawn, facts), facts);
-      const isLast = step === group.findLast(({ node }) => node === step.node);
-      return { node: step.node ?? 0, text: text || (isLast ? silenceText(step, facts) : '') };
-    })
-    .filter(({ text }) => text !== '');
-  const nodeCount = new Set(group.map(({ node }) => node)).size;
-  return groupBy(told, ({ text }) => text)
-    .map((same) => {
-      const nodes = same.map(({ node }) => node);
-      return nodes.length >= nodeCount ? same[0].text : `${formatNodes(nodes)}: ${same[0].text}`;
-    })
-    .join('; ');
-}
-
-/** A step without effects may still have changed its state, so it isn't said to do nothing. */
-function silenceText(step: TraceStep, { keyOf, detail }: Facts): string {
-  const { note, isBlamed, isUnfinished } = keyOf(step) ?? {};
-  const { type } = step.event;
-  if (type === 'lose') return 'lost';
-  if (isUnfinished || step.effects.some(isOutput)) return '';
-  const isExpected = isBlamed || detail === 'question' || (note && (type === 'timer' || type === 'request'));
-  return runsHandler(step) && isExpected ? 'sends nothing' : '';
-}
-
-/** Keeps the end of a long text, which names the receivers. */
-function oneLine(text: string): string {
-  const half = MAX_CHARACTERS / 2;
-  const short = text.length > MAX_CHARACTERS ? `${text.slice(0, half)}…${text.slice(-half)}` : text;
-  return plainText(short.replace(/[\n\t]/g, ' '));
 }

@@ -30,7 +30,7 @@ export interface Row {
   readonly lanes: readonly Lane[];
   /** Without the changes of the row's own steps. Absent in a question, whose stored rows have no gaps. */
   readonly lanesBefore?: readonly Lane[] | undefined;
-  /** A short picture leaves out the rows with the highest ranks. */
+  /** The most important row has the lowest rank. A page opens on it. */
   readonly rank: number;
 }
 

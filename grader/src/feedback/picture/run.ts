@@ -1,4 +1,4 @@
-import { formatMessage, type JsonValue, type Trace, type TraceEffect } from 'harness/trace';
+import { type Evidence, formatMessage, type JsonValue, type Trace, type TraceEffect } from 'harness/trace';
 
 /** Formats a message, request or indication. */
 export type Format = (message: JsonValue) => string;
@@ -29,6 +29,8 @@ export interface Run {
   readonly keys: readonly Key[];
   /** The messages and timers that don't matter. */
   readonly background?: readonly string[] | undefined;
+  /** The failing node, and the counts of its inputs that `trace` lacks. Here, steps have their numbers in `trace`. */
+  readonly inbox?: Evidence['inbox'];
 }
 
 export type Send = Extract<TraceEffect, { readonly type: 'send' }>;

@@ -10,6 +10,7 @@ import {
   type TraceEffect,
   type TraceStep,
 } from 'harness/trace';
+import { abridged, plainText } from '../../plain-text.ts';
 import { chosenEffect } from './effects.ts';
 import { type Facts, isMadeUp } from './facts.ts';
 import { formatIds } from './node-ids.ts';
@@ -19,6 +20,8 @@ import { isOutput, type Send } from './run.ts';
 const MAX_OF_TYPE = { minor: 2, noted: 3 };
 /** A question leaves out longer stored values. */
 const MAX_STORED = 30;
+/** A message can have thousands. */
+const MAX_CHARACTERS = 300;
 
 export function eventText(step: TraceStep, facts: Facts): string {
   const { format } = facts;
@@ -110,4 +113,8 @@ function putsText(part: Part, step: TraceStep, facts: Facts): string {
     });
   const distinct = [...new Set(texts)];
   return `put ${isQuestion ? distinct.join(', ') : formatKeys(distinct)}`;
+}
+
+export function oneLine(text: string): string {
+  return plainText(abridged(text, MAX_CHARACTERS).replace(/[\n\t]/g, ' '));
 }

@@ -1,8 +1,8 @@
 /** Renders the student's code behind a failure: a few lines with their values, from at most two places. */
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
-import { plainText } from '../../plain-text.ts';
-import { abridged, paragraph, type Terminal } from '../../terminal-text.ts';
+import { abridged, plainText } from '../../plain-text.ts';
+import { paragraph, type Terminal, wrappedLines } from '../../terminal-text.ts';
 import { captionOf, lineLabel } from '../explanation/excerpt-labels.ts';
 import type { Explanation } from '../explanation/explanation.ts';
 
@@ -24,17 +24,16 @@ const INDENT = '  ';
 const GAP = 3;
 const MIN_CODE = 20;
 const MAX_PLACES = 2;
-const MAX_VALUE_ROWS = 3;
+const MAX_VALUE_CHARACTERS = 300;
 
 /** A paragraph for each place. The one that matters most comes last, next to the sentence. */
 export function excerptText(
   { chain, marks: [mark] }: Pick<Explanation, 'chain' | 'marks'>,
   options: TextOptions,
-  maxPlaces: number = MAX_PLACES,
 ): string[] {
   if (mark === undefined)
     return chain
-      .slice(0, maxPlaces)
+      .slice(0, MAX_PLACES)
       .reverse()
       .map((place) => placeText(place, mark, options));
   // A mark has better evidence than any other place.
@@ -84,14 +83,12 @@ function codeRows(lines: readonly Line[], mark: Mark | undefined, { width, colou
   const column = Math.max(...lines.flatMap(wrap).map((row) => stringWidth(row))) + GAP;
   return lines.flatMap((line) => {
     const rows = wrap(line);
-    const values = line.values.join(', ');
+    const values = abridged(line.values.join(', '), MAX_VALUE_CHARACTERS);
     const startOf = (text: string): number => Math.min(column, room - stringWidth(text));
     const gap = startOf(values) - stringWidth(rows.at(-1) ?? '');
     if (values !== '' && gap >= GAP) rows.push(rows.pop() + ' '.repeat(gap) + colour.cyan(values));
     else if (values !== '')
-      rows.push(
-        ...abridged(values, room, MAX_VALUE_ROWS).map((row) => ' '.repeat(startOf(row)) + colour.cyan(row)),
-      );
+      rows.push(...wrappedLines(values, room).map((row) => ' '.repeat(startOf(row)) + colour.cyan(row)));
     const gutter =
       (isAt(line, mark) ? '▸ ' : INDENT) + colour.dim(`${labelOf(line).padStart(labelWidth)} │ `);
     return rows.map((row, i) => ((i === 0 ? gutter : blank) + row).trimEnd());

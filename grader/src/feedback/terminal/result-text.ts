@@ -3,7 +3,7 @@
  *
  * `overview.ts` writes its top, and `score-text.ts` the score. Between them, `explanation-text.ts` renders a failure: a
  * picture of the run, or the text from `calls-text.ts` or `wire-text.ts`, and the code from `excerpt-text.ts`. This file
- * orders the blocks, and decides how much of each fits.
+ * orders the blocks. Nothing is cut to fit the terminal.
  */
 import { labName } from '../../course/policy/lab-id.ts';
 import { hintsOfStage } from '../../course/stage-hints.ts';
@@ -13,10 +13,10 @@ import { wasJudged } from '../../judging/result/final.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { shownPath } from '../../submissions/shown-path.ts';
-import { heightOf, labelled, paragraph, row, type Terminal, table } from '../../terminal-text.ts';
+import { heightOf, labelled, paragraph, row, type Terminal, table, WIDEST } from '../../terminal-text.ts';
 import { explain } from '../explanation/explanation.ts';
 import type { TextOptions } from './excerpt-text.ts';
-import { failureText, ROOMY, type Room } from './explanation-text.ts';
+import { failureText } from './explanation-text.ts';
 import { currentFinding, findingsOf, lost, newFailures, type ReportItem } from './findings.ts';
 import { checkList, checkRow, colouredMark, isInScope, stageLine, stageList, verdictOf } from './overview.ts';
 import { type ProblemOptions, problemBlocks } from './problem-block.ts';
@@ -58,19 +58,15 @@ interface ResultOptions extends Pick<TextOptions, 'terminal' | 'source'> {
   readonly ms?: number | undefined;
   /** Explain several causes, because the reader can't ask for the next one. */
   readonly isReport?: boolean;
-  /** The rows of a screen that is redrawn, and so can't be scrolled. */
+  /** The rows of a screen that is redrawn, and so can't be scrolled. It shows the end of the text. */
   readonly maxHeight?: number | undefined;
 }
 
 const MAX_IN_REPORT = 6;
-const MAX_NAMED = 4;
+const MAX_NAMED = 3;
 const MAX_TO_DO = 4;
-const MAX_HEIGHT = 46;
 /** With a longer list, the stages stand for the checks. */
 const MAX_LIST_ROWS = { alone: 30, aboveFailure: 13 };
-/** A smaller picture says nothing. */
-const MIN_PICTURE_ROWS = 4;
-const MAX_SENTENCE_ROWS = 3;
 const MAX_PRINTS = 8;
 
 /**
@@ -78,35 +74,14 @@ const MAX_PRINTS = 8;
  * causes and notes, the failure to fix next, and the score.
  */
 export function resultText(result: Result, options: ResultOptions): string {
-  const { terminal, verbose, isReport, maxHeight } = options;
-  const isFull = verbose || isReport;
-  const limit = Math.min(maxHeight ?? Infinity, isFull ? Infinity : MAX_HEIGHT);
-  const lines = isFull ? ROOMY.lines : MAX_SENTENCE_ROWS;
-  const body = bodyOf(result, options);
-  let head = resultHead(result, options) || headerOf(result, options);
-  for (let rows = ROOMY.rows; rows >= MIN_PICTURE_ROWS; rows--) {
-    const text = joined([
-      head,
-      ...body({ rows, lines, hasAllTraffic: verbose === true && maxHeight === undefined }),
-    ]);
-    if (heightOf(text) <= limit) return text;
-    // Otherwise, the head has already been printed.
-    if (maxHeight !== undefined && wasJudged(result)) head = stageLine(result, terminal);
-  }
-  if (maxHeight === undefined) return joined([head, ...body({ rows: MIN_PICTURE_ROWS, lines, places: 1 })]);
-  return lastBlocks([head, ...body({ rows: 0, lines })], maxHeight);
+  const head = resultHead(result, options) || headerOf(result, options);
+  const rows = joined([head, ...bodyOf(result, options)]).split('\n');
+  const { maxHeight = rows.length } = options;
+  return rows.slice(Math.max(0, rows.length - maxHeight)).join('\n');
 }
 
 function joined(blocks: readonly string[]): string {
   return blocks.filter((block) => block !== '').join('\n\n');
-}
-
-/** Leaves out whole blocks from the top, but never the sentence or the excerpt before it while a part of them fits. */
-function lastBlocks(blocks: readonly string[], height: number): string {
-  const rest = blocks.filter((block) => block !== '');
-  while (rest.length > 3 && heightOf(joined(rest)) > height) rest.shift();
-  const rows = joined(rest).split('\n');
-  return rows.slice(Math.max(0, rows.length - height)).join('\n');
 }
 
 /** The beginning of `resultText`, which the explanation of a failure doesn't change: the points and the stages. */
@@ -120,8 +95,8 @@ function headerOf(result: Result, { terminal, ms }: ResultOptions): string {
   return row(terminal, title, ms === undefined ? '' : `${points}${(ms / 1000).toFixed(1)} s`, '');
 }
 
-/** The blocks below the head, with as much of each failure as there is room for. */
-function bodyOf(result: Result, options: ResultOptions): (room: Room) => readonly string[] {
+/** The blocks below the head. */
+function bodyOf(result: Result, options: ResultOptions): readonly string[] {
   const { terminal, verbose, isReport } = options;
   const view: ProblemOptions = {
     terminal,
@@ -132,7 +107,7 @@ function bodyOf(result: Result, options: ResultOptions): (room: Room) => readonl
   const problems = problemBlocks(result.problems, view);
   if (!wasJudged(result)) {
     const advice = `Not checked yet: fix ${result.problems.length === 1 ? 'this problem' : 'these problems'} first.`;
-    return () => [[...notices(result), ...unofficial(result)].join('\n'), ...problems, advice];
+    return [[...notices(result), ...unofficial(result)].join('\n'), ...problems, advice];
   }
   const findings = findingsOf(result, nextFailure(result)?.name);
   const explained = findings.slice(0, explainedCount(result, options));
@@ -140,16 +115,16 @@ function bodyOf(result: Result, options: ResultOptions): (room: Room) => readonl
   const others = othersOf(result, findings.slice(explained.length), options);
   const above = [...others, warnings.listed, notesOf(result, options)];
   // A report is read from the top.
-  const failures = (isReport ? explained : explained.toReversed()).map((one) =>
+  const failures = (isReport ? explained : explained.toReversed()).flatMap((one) =>
     findingBlocks(one, result, options),
   );
   const score =
     isReport && result.only === undefined
       ? formatScore(result)
       : formatShortScore(result, explained[0]?.name);
-  return (room) => [
+  return [
     ...above,
-    ...failures.flatMap((blocks) => blocks(room)),
+    ...failures,
     ...warnings.explained,
     ...problems,
     terminal.colour.bold(paragraph(terminal, score, '')),
@@ -189,9 +164,9 @@ function othersOf(result: Result, findings: readonly ReportItem[], options: Resu
 
 function overviewOf(result: Result, { terminal, verbose }: ResultOptions): string {
   if (!verbose && result.only === undefined) return stageList(result, terminal);
-  const list = checkList(result, terminal);
-  const isLong = heightOf(list) > MAX_LIST_ROWS[nextFailure(result) === undefined ? 'alone' : 'aboveFailure'];
-  return !verbose && isLong ? stageLine(result, terminal) : list;
+  const rowCount = heightOf(checkList(result, { ...terminal, width: WIDEST }));
+  const isLong = rowCount > MAX_LIST_ROWS[nextFailure(result) === undefined ? 'alone' : 'aboveFailure'];
+  return !verbose && isLong ? stageLine(result, terminal) : checkList(result, terminal);
 }
 
 /** The functions that have no body yet, in the order of the checks. */
@@ -238,20 +213,16 @@ function nameWithCost({ name, cost, failure }: ReportItem, { limit }: Result): s
   return notes.length === 0 ? name : `${name} (${notes.join(', ')})`;
 }
 
-/** One line with as many names as fit. */
+/** The first names, and the number of the others. */
 function namesLine(
   label: string,
   names: readonly string[],
   { terminal }: ResultOptions,
   end = '',
 ): readonly string[] {
-  const line = (count: number): string => {
-    const more = count < names.length ? ` and ${names.length - count} more` : '';
-    return labelled(terminal, label, `${names.slice(0, count).join(', ')}${more} ${end}`.trim());
-  };
-  let count = Math.min(names.length, MAX_NAMED);
-  while (count > 1 && heightOf(line(count)) > 1) count--;
-  return count === 0 ? [] : [line(count)];
+  if (names.length === 0) return [];
+  const more = names.length > MAX_NAMED ? ` and ${names.length - MAX_NAMED} more` : '';
+  return [labelled(terminal, label, `${names.slice(0, MAX_NAMED).join(', ')}${more} ${end}`.trim())];
 }
 
 function groupLine(terminal: Terminal, checks: readonly CheckResult[], text: string): string {
@@ -260,11 +231,7 @@ function groupLine(terminal: Terminal, checks: readonly CheckResult[], text: str
     : row(terminal, `${colouredMark(terminal, verdictOf(checks))} ${text}`, lost(checks), '  ');
 }
 
-function findingBlocks(
-  finding: ReportItem,
-  result: Result,
-  options: ResultOptions,
-): (room: Room) => readonly string[] {
+function findingBlocks(finding: ReportItem, result: Result, options: ResultOptions): readonly string[] {
   const { name, check, failure, checks, cost, isWrongStep, isWarning } = finding;
   const { terminal, source, verbose, isReport } = options;
   const { bold, dim } = terminal.colour;
@@ -279,7 +246,7 @@ function findingBlocks(
     : checks.length > 1
       ? `${counted(checks.length, 'check')}  ${cost}`.trimEnd()
       : cost;
-  if (failure === undefined) return () => [row(terminal, `${label}  ${title}`, right, '  ')];
+  if (failure === undefined) return [row(terminal, `${label}  ${title}`, right, '  ')];
   const others = verbose || isReport ? checks.slice(1).map(({ id }) => id) : [];
   const heading = [
     row(terminal, bold(title), right, '  '),
@@ -294,10 +261,8 @@ function findingBlocks(
   // The editor's preview of a handout ignores the line.
   const hints = place && options.links ? `${place}, under “${stage?.title}”` : place;
   const command = nextAction(finding, options);
-  return (room) => [
-    heading,
-    ...failureText(explanation, { label, command }, { terminal, source, pathOf, hints }, room),
-  ];
+  const view = { terminal, source, pathOf, hints, isBrief: !verbose && !isReport, hasAllTraffic: verbose };
+  return [heading, ...failureText(explanation, { label, command }, view)];
 }
 
 function nextAction(

@@ -1,43 +1,40 @@
-/** Renders a table of fields. Equal fields share a few lines, and those without room are counted. */
+/** Renders a table of fields. Equal fields share their lines, and long values wrap in their columns. */
 import stringWidth from 'string-width';
 import { counted } from '../../plain-text.ts';
-import { type Terminal, table, truncated } from '../../terminal-text.ts';
+import { type Terminal, table, wrappedLines } from '../../terminal-text.ts';
 import type { StateTable } from '../explanation/state-table.ts';
 
 const INDENT = '  ';
-const MAX_ROWS = 11;
+/** Further fields that differ are counted. */
+const MAX_ROWS = 12;
 const MIN_CELL = 4;
-/** Differing fields leave so many rows to the equal ones. */
-const MIN_EQUAL_ROWS = 2;
+const GAP = 2;
 
-export function stateText(
-  { head, rows, timers, equal }: StateTable,
-  terminal: Terminal,
-  room: number,
-): string {
-  const height = Math.max(MIN_EQUAL_ROWS + 1, Math.min(room, MAX_ROWS));
-  const equalLines = packed(equal, terminal.width - `${INDENT}equal: ,`.length);
-  const shownRows = rows.slice(0, height - Math.min(MIN_EQUAL_ROWS, equalLines.length));
-  const shownEqual = equalLines.slice(0, height - shownRows.length);
-  const omittedCount = rows.length + equal.length - shownRows.length - shownEqual.flat().length;
-  const [title = '', ...body] = fitted([head, ...shownRows, ...(timers ? [timers] : [])], terminal);
-  const list = shownEqual.map((line, i) => `${i === 0 ? 'equal:' : '      '} ${line.join(', ')}`).join(',\n');
-  const rest = omittedCount > 0 ? terminal.colour.dim(`… and ${counted(omittedCount, 'more field')}`) : '';
-  return [terminal.colour.dim(title), ...body, ...list.split('\n'), rest]
-    .filter((line) => line !== '')
-    .map((line) => truncated(terminal, INDENT + line))
-    .join('\n');
+export function stateText({ head, rows, timers, equal }: StateTable, terminal: Terminal): string {
+  const { dim } = terminal.colour;
+  const cells = [head, ...rows.slice(0, MAX_ROWS), ...(timers ? [timers] : [])];
+  const [title = '', ...body] = tableLines(cells, terminal.width - INDENT.length);
+  const width = terminal.width - `${INDENT}equal: `.length;
+  const list = packed(equal, width - 1)
+    .flatMap((items, i, all) => wrappedLines(items.join(', ') + (i < all.length - 1 ? ',' : ''), width))
+    .map((line, i) => `${i === 0 ? 'equal:' : '      '} ${line}`);
+  const rest = rows.length > MAX_ROWS ? [dim(`… and ${counted(rows.length - MAX_ROWS, 'more field')}`)] : [];
+  return [dim(title), ...body, ...rest, ...list].map((line) => INDENT + line).join('\n');
 }
 
-/** Shortens the longest cells until the table fits. */
-function fitted(rows: readonly (readonly string[])[], terminal: Terminal): readonly string[] {
-  for (let width = Math.max(...rows.flat().map((cell) => stringWidth(cell))); ; width--) {
-    const lines = table(rows.map((row) => row.map((cell) => truncated({ ...terminal, width }, cell)))).split(
-      '\n',
-    );
-    if (width <= MIN_CELL || lines.every((line) => stringWidth(INDENT + line) <= terminal.width))
-      return lines;
-  }
+/** Narrows the widest columns until the table fits, and wraps their cells. */
+function tableLines(rows: readonly (readonly string[])[], width: number): readonly string[] {
+  const columns = (rows[0] ?? []).map((_, i) => Math.max(...rows.map((row) => stringWidth(row[i] ?? ''))));
+  const widthWith = (max: number): number =>
+    columns.reduce((sum, one) => sum + Math.min(one, max) + GAP, -GAP);
+  let maxCell = Math.max(...columns);
+  while (maxCell > MIN_CELL && widthWith(maxCell) > width) maxCell--;
+  const lines = rows.flatMap((row) => {
+    const cells = row.map((cell) => wrappedLines(cell, maxCell));
+    const length = Math.max(...cells.map((cell) => cell.length));
+    return Array.from({ length }, (_, i) => cells.map((cell) => cell[i] ?? ''));
+  });
+  return table(lines).split('\n');
 }
 
 function packed(items: readonly string[], width: number): readonly string[][] {

@@ -1,22 +1,20 @@
 /** Renders what went over the sockets, with an arrow for each message. */
 import type { Wire } from 'harness/trace';
-import { type Terminal, truncated } from '../../terminal-text.ts';
+import { paragraph, type Terminal } from '../../terminal-text.ts';
 
 const ARROWS = ['──▶', '◀──'] as const;
 const BROKEN = '─×─';
+/** A check can send thousands of messages. */
+const MAX_ROWS = 15;
 
-/** Shows about `count` rows. */
-export function wireLines(wire: Wire, terminal: Terminal, count: number): readonly string[] {
-  if (count === 0) return [];
-  const shown = shortened(wire, count);
+export function wireLines(wire: Wire, terminal: Terminal, hasAllTraffic = false): readonly string[] {
+  const shown = hasAllTraffic ? wire : shortened(wire, MAX_ROWS);
   const widthOf = (side: 0 | 1): number => Math.max(...shown.map(({ ends }) => ends?.[side].length ?? 0));
   return shown.map(({ ends, actor, text }) => {
-    if (ends === undefined) return terminal.colour.dim(truncated(terminal, `  … ${text}`.trimEnd()));
+    if (ends === undefined) return terminal.colour.dim(paragraph(terminal, text, '    ', '  … '));
     const arrow = actor === undefined ? BROKEN : ARROWS[actor];
-    return truncated(
-      terminal,
-      `  ${ends[0].padEnd(widthOf(0))} ${arrow} ${ends[1].padEnd(widthOf(1))}   ${text}`,
-    );
+    const start = `  ${ends[0].padEnd(widthOf(0))} ${arrow} ${ends[1].padEnd(widthOf(1))}   `;
+    return paragraph(terminal, text, ' '.repeat(start.length), start);
   });
 }
 

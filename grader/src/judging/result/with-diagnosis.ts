@@ -1,8 +1,9 @@
 /** Puts what the recording of a run found into its failure. */
 import type { Diagnosis } from 'harness/runtime';
-import { type Chain, hasFirstChanges, type KeyStep, renumber, type TraceStep } from 'harness/trace';
+import type { Chain, KeyStep, TraceStep } from 'harness/trace';
 import { functionAt, type Outline } from './outline.ts';
 import type { CheckFailure, Suspect } from './schema.ts';
+import { withInbox, withSteps } from './with-steps.ts';
 
 type Run = NonNullable<CheckFailure['run']>;
 
@@ -24,7 +25,7 @@ function decidingLines(chain: Chain): Chain[number]['lines'] {
 /** A repair often gives the solution away, so it needs `suggestEdits`. */
 export function addDiagnosis(
   failure: CheckFailure,
-  { chain, callers, restart, steps, repair }: Diagnosis,
+  { chain, callers, restart, steps, inbox, repair }: Diagnosis,
   outline: Outline,
   { changed = {}, suggestEdits }: Options,
 ): void {
@@ -46,46 +47,20 @@ export function addDiagnosis(
   const step = steps.find((one) => one.step === first?.step);
   if (first?.isStop && step !== undefined && lines[0] !== undefined)
     failure.ignored = { step, text: `${lines[0].path}:${lines[0].line} stopped it` };
-  if (failure.run !== undefined) failure.run = withSteps(failure.run, steps);
+  if (failure.run !== undefined)
+    failure.run = withKeys(withInbox(withSteps(failure.run, steps), inbox), steps);
 }
 
-/** Adds steps with their numbers in the whole run. They rank after the steps that the failure consists of. */
-function withSteps(run: Run, added: readonly TraceStep[]): Run {
-  const { trace, evidence, firstViolation, shownSteps } = run;
-  if (trace === undefined || evidence === undefined) return run;
-  const inWhole = (step: number): number => shownSteps?.[step - 1] ?? step;
-  const shown = trace.steps.map(({ step, event, ...rest }): TraceStep => {
-    const send = event.type === 'deliver' && event.send !== undefined ? { send: inWhole(event.send) } : {};
-    return { ...rest, step: inWhole(step), event: { ...event, ...send } };
-  });
-  const withLogs = ({ logRange, ...one }: TraceStep): TraceStep => {
-    if (logRange && hasFirstChanges(trace, logRange[1])) return { ...one, logRange };
-    // Otherwise, its logs are known only if they are the same at the steps around it.
-    const end = shown.findLast(({ step }) => step < one.step)?.logRange?.[1] ?? 0;
-    const next = shown.find(({ step }) => step > one.step)?.logRange?.[0];
-    return next === end ? { ...one, logRange: [end, end] } : one;
-  };
-  const all = [...new Map([...added.map(withLogs), ...shown].map((one) => [one.step, one])).values()].sort(
-    (a, b) => a.step - b.step,
-  );
-  const numberOf = (step: number): number => all.findIndex((one) => one.step === step) + 1;
-  const known = evidence.steps.map((key) => ({ ...key, step: inWhole(key.step) }));
-  const keys = added.map(({ step }): KeyStep => ({ step, role: 'context' }));
-  const roles = new Map(known.map((key) => [key.step, key]));
-  const merged = new Map<number, KeyStep>();
-  for (const key of [...known.filter(({ role }) => !BACKGROUND.includes(role)), ...keys, ...known])
-    merged.set(key.step, {
-      ...key,
-      ...roles.get(key.step),
-      step: numberOf(key.step),
-    });
-  return {
-    ...run,
-    trace: renumber({ ...trace, steps: all }),
-    evidence: { ...evidence, steps: [...merged.values()].filter(({ step }) => step > 0) },
-    ...(shownSteps && { shownSteps: all.map(({ step }) => step) }),
-    ...(firstViolation && {
-      firstViolation: { ...firstViolation, step: numberOf(inWhole(firstViolation.step)) },
-    }),
-  };
+/** Makes key steps of the excerpt's steps. They rank after the steps that the failure consists of. */
+function withKeys(run: Run, added: readonly TraceStep[]): Run {
+  const { evidence, shownSteps } = run;
+  if (evidence === undefined) return run;
+  const known = new Map(evidence.steps.map((key) => [key.step, key]));
+  const ranked = new Set([
+    ...evidence.steps.filter(({ role }) => !BACKGROUND.includes(role)).map(({ step }) => step),
+    ...added.map(({ step }) => (shownSteps ? shownSteps.indexOf(step) + 1 : step)),
+    ...known.keys(),
+  ]);
+  const steps = [...ranked].map((step): KeyStep => known.get(step) ?? { step, role: 'context' });
+  return { ...run, evidence: { ...evidence, steps } };
 }

@@ -5,7 +5,6 @@ import stringWidth from 'string-width';
 import { expect, it } from 'vitest';
 import { layOut } from '../../../src/feedback/picture/draw/layout.ts';
 import { pictureLines } from '../../../src/feedback/picture/draw/text.ts';
-import { shrunk } from '../../../src/feedback/picture/gaps.ts';
 import { keyPicture, wholePicture } from '../../../src/feedback/picture/picture.ts';
 import { rowsByStep } from '../../../src/feedback/picture/row.ts';
 import { pictureSvg } from '../../../src/feedback/viewer/export/svg.tsx';
@@ -14,7 +13,9 @@ import { runs } from './random-runs.ts';
 const cases = fc
   .sample(runs, { seed: 1, numRuns: 15 })
   .flatMap((run) =>
-    [wholePicture(run), keyPicture(run), shrunk(keyPicture(run), 4)].map((picture) => ({ ...run, picture })),
+    [wholePicture(run), keyPicture(run), keyPicture({ ...run, inbox: { node: 0, counts: [] } })].map(
+      (picture) => ({ ...run, picture }),
+    ),
   );
 const linesOf = (picture, width) => pictureLines(picture, { width, colour: new Chalk({ level: 0 }) });
 

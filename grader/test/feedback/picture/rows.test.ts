@@ -18,8 +18,8 @@ const traceOf = (...steps) =>
     { nodes },
   );
 const pictureOf = (trace, ...steps) => failurePicture({ run: { trace, evidence: { steps } } }, formatMessage);
-const textOf = (picture, maxRows) =>
-  `\n${pictureLines(picture, { width: 80, colour: new Chalk({ level: 0 }) }, maxRows).join('\n')}\n`;
+const textOf = (picture) =>
+  `\n${pictureLines(picture, { width: 80, colour: new Chalk({ level: 0 }) }).join('\n')}\n`;
 
 const ROUND = traceOf(
   [0, TIMER, send(0, ASK), send(1, ASK), send(2, ASK, 'lost')],
@@ -37,9 +37,9 @@ it('has one row each for a broadcast, its answers, and a message that is lost ev
       0    1    2
       ●    │    │  timer "retry"
       ●───▶●    ×  ask
-      ●◀───○    │  yes
-      ×    ×    ×  tell from 0    all lost
-      ●    │    │  client: ask    sends nothing  ← never answered
+      ●◀───○    │  yes from 0 and 1
+      ×    ×    ×  tell from 0       all lost
+      ●    │    │  client: ask       sends nothing  ← never answered
     "
   `);
 });
@@ -55,13 +55,18 @@ it('gives no lane to the bystanders of a large cluster', () => {
   expect(pictureOf(trace, { step: 2, role: 'wrong' }).nodes).toEqual([0, 11]);
 });
 
-it('shrinks to its most important rows', () => {
-  expect(textOf(STALL, 1)).toMatchInlineSnapshot(`
-    "
-      0    1    2
-      ●    │    │  client: ask  sends nothing  ← never answered
-    "
-  `);
+it.each([
+  [3, ['client: y()', 'client: y()', 'client: y()']],
+  [4, ['… node 0 also got 4 y']],
+])("draws or counts %i inputs in a row, with the lab's label", (length, texts) => {
+  const inputs = Array.from({ length }, () => [0, { type: 'request', client: 100, request: YES }]);
+  const trace = traceOf([0, TIMER], ...inputs, [0, TIMER]);
+  const steps = [
+    { step: length + 2, role: 'wrong' },
+    { step: 1, role: 'context' },
+  ];
+  const { rows } = failurePicture({ run: { trace, evidence: { steps } } }, () => 'y()');
+  expect(rows.slice(1, -1).map(({ text }) => text)).toEqual(texts);
 });
 
 it('shows a late message, the partition that cut one off, and the put that a crash lost', () => {

@@ -1,11 +1,10 @@
-/** Each example is a run of a mutant. These laws hold however much of it a report and a screen leave out. */
+/** Each example is a run of a mutant. These laws hold however much of it a report leaves out. */
 import fc from 'fast-check';
 import { beginsCut, withDownNodes } from 'harness/trace';
 import { expect, it } from 'vitest';
 import { readLab } from '../../../src/course/catalogue.ts';
 import { readRuleExamples } from '../../../src/course/rule-examples.ts';
 import { exampleRun } from '../../../src/feedback/examples/example-page.ts';
-import { shrunk } from '../../../src/feedback/picture/gaps.ts';
 import { keyPicture } from '../../../src/feedback/picture/picture.ts';
 import { labelOf } from '../../../src/feedback/picture/run.ts';
 import { downNodesDrawnAsUp, namedNodesNotDrawn } from './truth.ts';
@@ -27,7 +26,7 @@ function withCuts(trace) {
   return { ...trace, steps: [...cuts, ...steps] };
 }
 
-const cases = examples.flatMap(({ trace: scripted, labels, title }, seed) => {
+const cases = [...examples, ...examples].map(({ trace: scripted, labels, title }, seed) => {
   const trace = withCuts(scripted);
   const [some] = fc.sample(
     fc.shuffledSubarray([...trace.steps], { minLength: 3, maxLength: Math.min(12, trace.steps.length) }),
@@ -37,7 +36,7 @@ const cases = examples.flatMap(({ trace: scripted, labels, title }, seed) => {
   const part = withDownNodes({ ...trace, steps: trace.steps.filter((one) => keys.includes(one)) }, trace);
   const picture = keyPicture({ trace: part, keys, format: (message) => labelOf(message, labels) });
   const stepsOf = (row) => row.steps.map(({ step }) => trace.steps.find((one) => one.step === step));
-  return [3, 6, 15].map((maxRows) => ({ title, trace, stepsOf, ...shrunk(picture, maxRows) }));
+  return { title, trace, stepsOf, ...picture };
 });
 
 it('draws a node as up only if it is up', () => {

@@ -132,7 +132,7 @@ describe('the sheet', () => {
           const others = Array.from({ length: 30 }, () => ({ points: 1, stage: 'second', failure: STUCK }));
           const result = scored([{ points: 1, failure, output }, ...others]);
           const sheet = print(result, { terminal, passedBefore: ['c0'] });
-          expect(sheet.split('\n').length).toBeLessThanOrEqual(48);
+          expect(print(result, { passedBefore: ['c0'] }).replace(/\s/g, '')).toBe(sheet.replace(/\s/g, ''));
           expect(sheet.match(/▸ +\d+ │/g)).toHaveLength(1);
           expect(sheet.startsWith(`${resultHead(result, { terminal })}\n`)).toBe(true);
           expect(sheet).toContain('c0 passed before your last edit');
@@ -190,7 +190,6 @@ describe('the sheet', () => {
     const failure = broken('3.1', { counterexample, suspects, chain: [{ text: 'It ran this:', lines }] });
     const sheet = print(scored([{ points: 1, failure }]));
     expect(sheet.match(/ \d │ code\(\d\); +x = 1/g)).toHaveLength(8);
-    expect(sheet.split('\n').length).toBeLessThanOrEqual(40);
     expect(sheet).not.toContain('▸');
   });
 

@@ -125,12 +125,12 @@ describe('the output of --check', () => {
     expect(text).not.toContain('shrunk');
   });
 
-  it('shortens a long list of calls', () => {
+  it('shows all of a long list of calls', () => {
     const counterexample = Array.from({ length: 100 }, (_, i) => `step(${i})`);
     const text = print({
       checks: [check({ failure: { kind: 'expectation', message: 'm', counterexample } })],
     });
-    expect(text).toContain('  step(3)\n  … 88 more lines …\n  step(92)');
+    expect(text).toContain(counterexample.join('\n  '));
   });
 
   it('lists functions without a body once', () => {

@@ -43,23 +43,22 @@ test.each([
   expect(judgeReport(report, source, [2])).toEqual({ isShown, marks });
 });
 
-test('counts shown faults, right marks and long reports', () => {
+test('counts shown faults and right marks', () => {
   expect(
     countMarks([
-      { name: 'a', text: '\n'.repeat(47), isShown: true, marks: [true, false] },
-      { name: 'b', text: '\n'.repeat(48), isShown: false, marks: [false, true] },
+      { name: 'a', text: '', isShown: true, marks: [true, false] },
+      { name: 'b', text: '', isShown: false, marks: [false, true] },
       { name: 'c', text: '', isShown: false, marks: [] },
     ]),
-  ).toEqual({ reportCount: 3, shownCount: 1, markCount: 4, rightMarkCount: 2, tooLong: ['b'] });
+  ).toEqual({ reportCount: 3, shownCount: 1, markCount: 4, rightMarkCount: 2 });
 });
 
 test.each([
   [{}, []],
   [{ rightMarkCount: 8 }, ['only 8 of 10 marks are right']],
   [{ markCount: 0, rightMarkCount: 0 }, ['only 0 of 0 marks are right']],
-  [{ tooLong: ['a'] }, ['the report of a is too long']],
 ])('reports at their floors, changed by %j, have the faults %j', (change, faults) => {
-  const counts = { reportCount: 20, shownCount: 10, markCount: 10, rightMarkCount: 9, tooLong: [] };
+  const counts = { reportCount: 20, shownCount: 10, markCount: 10, rightMarkCount: 9 };
   expect(reportFaults({ ...counts, ...change })).toEqual(faults);
 });
 

@@ -33,7 +33,7 @@ export function testScreens(number: number): void {
     expect([...pictures].filter(([, faults]) => faults.flat().length > 0)).toEqual([]);
   });
 
-  it('the reports are short, and mark the right lines', () => {
+  it('the reports mark the right lines', () => {
     expect(reportFaults(countMarks(reports))).toEqual([]);
   });
 

@@ -22,14 +22,13 @@ it.each([
   ['transport-zero-falsy', 'transport.ts', 'tp-delivers', /node 0 ◀── node 1 +closes.*▸ 58 │/s],
   ['udp-bind-not-awaited', 'udp-server.ts', 'udp-upper-lower', / 14 │.*'listening'\s+event/s],
   ['udp-first-draft', 'udp-server.ts', 'udp-upper-lower', /its port is 0/],
-])('explains %s on one screen', async (name, file, only, explanation) => {
+])('explains %s', async (name, file, only, explanation) => {
   const home = scratchFolder();
   const folder = copySolution(home, 2);
   copyFileSync(join(privateFolder(readLab(2)), 'beginners', `${name}.txt`), join(folder, file));
   const { stdout } = await runCommand(home, 'lab2', '--check', '--only', only, '--impl', folder);
   expect(stdout).toMatch(explanation);
   expect(stdout).not.toMatch(/node:internal|submission\.js|runner\.cjs|Provisional/);
-  expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(40);
 });
 
 it.each([

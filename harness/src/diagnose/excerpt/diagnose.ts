@@ -6,6 +6,7 @@
  * ran for the failure page.
  */
 import type { Body } from '../../checks/lab-test.ts';
+import { inboxOf } from '../../evidence/inbox.ts';
 import { SourceMap } from '../../load/source-map.ts';
 import { record } from '../graph/record.ts';
 import type { Diagnosis, DiagnosisRequest } from '../records.ts';
@@ -29,7 +30,7 @@ export async function diagnose(
   seed: number,
   load: Load,
 ): Promise<Diagnosis | undefined> {
-  const { target, map, sources, isDrawn } = request;
+  const { target, map, sources, isDrawn, reported } = request;
   const sites = new Sites(code, new SourceMap(map), Object.keys(sources));
   const body = bodies.get(target.id);
   const run = body && (await record(target, body, sites, load));
@@ -48,11 +49,15 @@ export async function diagnose(
   const quotes = focus === undefined ? [] : new Quoter(run, words).excerptOf(focus);
   const chain = quotes.map(({ link }) => link);
   const evaluations = quotes.map((one) => one.evaluations);
+  const steps = run.steps.filter(({ step }) => chain.some((link) => link.step === step));
+  const shownSteps = [...(reported?.shownSteps ?? []), ...steps.map(({ step }) => step)];
+  const hasAllSteps = shownSteps.every((step) => step <= run.steps.length);
   return {
     chain,
     callers: effect && stackOf(effect).map((one) => words.placeOf(one)),
     restart: wrongStep && run.restarts?.readIn(wrongStep.step, run.graph, run.steps),
-    steps: run.steps.filter(({ step }) => chain.some((link) => link.step === step)),
+    steps,
+    inbox: reported && hasAllSteps ? inboxOf(run.steps, { ...reported, shownSteps }) : undefined,
     ran: linesOf(ran, sites),
     recording: isDrawn ? recordingOf(run, evaluations, words) : undefined,
     repair,

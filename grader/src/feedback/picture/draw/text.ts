@@ -3,8 +3,7 @@
  * text continues the line if it fits there whole, and otherwise starts a new one.
  */
 import stringWidth from 'string-width';
-import { abridged, type Terminal } from '../../../terminal-text.ts';
-import { shrunk } from '../gaps.ts';
+import { type Terminal, wrappedLines } from '../../../terminal-text.ts';
 import { formatIds } from '../node-ids.ts';
 import { captionOf, coloredPieces, type Picture, type Row } from '../row.ts';
 import { gridOf } from './text-grid.ts';
@@ -15,17 +14,11 @@ const GAP = 2;
 const PITCH = 5;
 const NARROW_PITCH = 4;
 const MIN_TEXT = 16;
-const MAX_TEXT_LINES = 4;
 /** Red and yellow are for notes. */
 const COLORS = ['cyan', 'magenta', 'green', 'blue'] as const;
 
-/** The names of the nodes, and at most `maxRows` rows. A long row continues on further lines. */
-export function pictureLines(
-  whole: Picture,
-  terminal: Terminal,
-  maxRows = whole.rows.length,
-): readonly string[] {
-  const picture = shrunk(whole, maxRows);
+/** The names of the nodes, and all rows. A long row continues on further lines. */
+export function pictureLines(picture: Picture, terminal: Terminal): readonly string[] {
   const { nodes, rows, values } = picture;
   if (rows.length === 0) return [];
   const pitch = nodes.length * PITCH * 4 > terminal.width ? NARROW_PITCH : PITCH;
@@ -66,7 +59,7 @@ function textLines({ rows, values }: Picture, terminal: Terminal): readonly (rea
     .filter(({ first, last }) => first <= last);
   const column = Math.min(Math.max(...ranges.map(({ first }) => first)), ...ranges.map(({ last }) => last));
   return rows.map((row) => {
-    const lines = abridged(eventOf(row), width, MAX_TEXT_LINES).map(colored);
+    const lines = wrappedLines(eventOf(row), width).map(colored);
     const append = (text: string, paint: (line: string) => string): void => {
       if (text === '') return;
       const end = stringWidth(lines.at(-1) ?? '');
@@ -74,7 +67,7 @@ function textLines({ rows, values }: Picture, terminal: Terminal): readonly (rea
       if (end + GAP <= latest) {
         const gap = Math.max(GAP, lines.length > 1 ? 0 : Math.min(column, latest) - end);
         lines.push(`${lines.pop()}${' '.repeat(gap)}${paint(text)}`);
-      } else lines.push(...abridged(text, width - GAP, MAX_TEXT_LINES).map((line) => INDENT + paint(line)));
+      } else lines.push(...wrappedLines(text, width - GAP).map((line) => INDENT + paint(line)));
     };
     append(row.does, colored);
     append(row.note && `← ${row.note}`, row.isWrong ? colour.red.bold : colour.yellow);
@@ -88,7 +81,9 @@ function eventOf({ text, arrows }: Row): string {
   if (own.length === 0) return text;
   if (arrows.length === 1) return `${text} to itself`;
   const senders = [...new Set(arrows.map(({ from }) => from))];
-  return arrows.every(({ isLost }) => isLost) ? `${text} from ${formatIds(senders, [])}` : text;
+  return senders.length > 1 || arrows.every(({ isLost }) => isLost)
+    ? `${text} from ${formatIds(senders, [])}`
+    : text;
 }
 
 function painted(text: string, color: number, { colour }: Terminal): string {

@@ -21,7 +21,8 @@ export function formatRun({ lab, check, failure }: SavedFailure, format: Format)
   if (run?.trace === undefined) {
     throw new UsageError(`${check} can't be exported: the check failed without running any nodes.`);
   }
-  const labels = messageLabels({ id: lab }, messagesIn(run.trace));
+  const counted = run.evidence?.inbox?.counts.map(({ example }) => example) ?? [];
+  const labels = messageLabels({ id: lab }, [...messagesIn(run.trace), ...counted]);
   switch (format) {
     case 'shiviz':
       return shivizLog(run.trace);
