@@ -1,4 +1,4 @@
-import { checksOf, expect, fc, listener, property, requirement } from 'harness/author';
+import { checksOf, expect, fc, listener, property } from 'harness/author';
 import { type Lab3, type LeaderObserver, leaders } from './interface.ts';
 import { expectLeader, expectNotified } from './support/leader-expectations.ts';
 
@@ -177,7 +177,7 @@ check(
     title: 'Each observer is notified once of each change of the leader',
     points: 1,
     stage: 'leader-detector',
-    requires: ['3.15', '3.11'],
+    requires: ['3.15'],
   },
   (student) => {
     const detector = new student.MonLeaderDetector([0, 1, 2]);
@@ -189,20 +189,17 @@ check(
       expectNotified('A', a.heard, expected);
       expectNotified('B', b.heard, expected);
     };
-    requirement('3.15', () => {
-      detector.suspect(2);
-      expectBoth([1]);
-      detector.suspect(1);
-      expectBoth([1, 0]);
-      detector.restore(2);
-      expectBoth([1, 0, 2]);
-      detector.suspect(0);
-      expectBoth([1, 0, 2]);
-    });
-    // With all nodes suspected, either the leader or its notification can be wrong.
     detector.suspect(2);
-    expectBoth([1, 0, 2, -1]);
+    expectBoth([1]);
+    detector.suspect(1);
+    expectBoth([1, 0]);
+    detector.restore(2);
+    expectBoth([1, 0, 2]);
+    detector.suspect(0);
+    expectBoth([1, 0, 2]);
+    detector.suspect(2);
     expectLeader(detector, -1, 'the leader while all nodes are suspected');
+    expectBoth([1, 0, 2, -1]);
   },
 );
 
