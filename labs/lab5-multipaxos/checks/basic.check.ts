@@ -54,7 +54,7 @@ checksOf<Lab5>('reconfiguration')(
       expectReads(bank, 'With only the new replicas', 5 * SOON);
     } catch (error) {
       // Only this stage needs `among`.
-      if (!hasCalledAmong) throw notBegun('Reconfiguration (optional): begin with election.among (5.45)');
+      if (!hasCalledAmong) throw notBegun('Reconfiguration (optional): call election.among (5.45)');
       // Only the bank refuses an amount, so the replica took the request for an ordinary transaction.
       const isLeftToBank = run.ids.some((id) => {
         const { val, result } = Object(run.last(id, 'apply'));

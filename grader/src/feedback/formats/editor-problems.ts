@@ -1,3 +1,4 @@
+import { isPremature } from '../../judging/points/limit.ts';
 import { placeOf } from '../../judging/result/failure-text.ts';
 import { marksOf } from '../../judging/result/marks.ts';
 import type { Result } from '../../judging/result/schema.ts';
@@ -31,7 +32,9 @@ export function editorProblems(result: Result, handout: string): readonly string
   );
   const { name, check, failure, isWarning } = currentFinding(result) ?? {};
   if (failure === undefined) {
-    const toDo = result.checks.find((one) => one.failure?.kind === 'not-implemented')?.failure;
+    const toDo = result.checks.find(
+      (one) => one.failure?.kind === 'not-implemented' && !isPremature(one, result),
+    )?.failure;
     const next = toDo && errors.length === 0 ? [format('error', toDo.place, toDo.message)] : errors;
     return [...next, ...warnings];
   }

@@ -23,7 +23,7 @@ export function keyOf(
   const does = compareSteps(harm.right, wrong, failure.run?.trace?.nodes ?? [], format);
   const [before, after] = change.after === '' ? ['With the line', 'Without the line'] : ['Originally', 'Now'];
   const effect = does ? [`${before}: it ${does[0]}.`, `${after}: it ${does[1]}.`] : [];
-  if (harm.violation !== undefined) effect.push(`${does ? 'That is wrong' : after}: it ${harm.violation}.`);
+  if (harm.violation !== undefined) effect.push(`${does ? 'What goes wrong' : after}: it ${harm.violation}.`);
   if (effect.length === 0) return undefined;
   const restart = hasRestarted(wrong, shown) ? ' after a restart,' : '';
   return [

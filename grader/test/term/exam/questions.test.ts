@@ -151,7 +151,7 @@ it('has the whole line and the whole requirement, however long they are', () => 
 });
 
 it.each([
-  ['That is wrong: it has not synced.', harm.right],
+  ['What goes wrong: it has not synced.', harm.right],
   ['Without the line: it has not synced.', harm.steps[2]],
 ])('tells what the rule saw, and then shows the picture: %s', (text, right) => {
   const [question] = about({ ...bugAt(40, ''), harm: { ...harm, right, violation: 'has not synced' } });
