@@ -22,9 +22,9 @@ it.each([
     readDraftFile,
     { by: 'Tia', known: [], seconds: 9, answers: {}, note: 'late', comment: '', outcome: '' },
   ],
-])('reads %s/%d as version 8, and refuses a newer one', (format, version, read, data) => {
+])('reads %s/%d as its latest version, and refuses a newer one', (format, version, read, data) => {
   const named = (number) => ({ ...data, schema: `${format}/${number}` });
-  expect(read(fileWith(named(version)))).toEqual(named(8));
+  expect(read(fileWith(named(version)))).toEqual(named(format === 'lab-failure' ? 9 : 8));
   expect(() => read(fileWith(named(10)))).toThrow('update the tool');
 });
 

@@ -3,6 +3,8 @@
  * crashes, and runs could exchange information. The locked realm freezes the built-in objects; these functions freeze ours.
  */
 
+import { unwrappers } from './state/behind-facade.ts';
+
 const { freeze, getOwnPropertyDescriptors } = Object;
 
 /** Freezes a class whose instances a submission gets or catches: its constructor, prototype and methods. */
@@ -31,18 +33,11 @@ export function facade<T extends object, M extends keyof T & string>(
   return wrap(behind) as Pick<T, M>;
 }
 
-/** The object behind a facade, for the page of a run. Any other value has none. `value` must be no proxy. */
-export function behindFacade(value: object): object | undefined {
-  return unwrappers.get(Object.getPrototypeOf(value))?.(value);
-}
-
 type Wrapper = (behind: object) => object;
 type Methods = Record<string, (...args: readonly unknown[]) => unknown>;
 
 /** By list of methods: the engine optimizes code for few classes better than for one per object. */
 const wrappers = new WeakMap<readonly string[], Wrapper>();
-/** By the prototype of their facades. */
-const unwrappers = new WeakMap<object, (value: object) => object | undefined>();
 
 function wrapperFor(methods: readonly string[]): Wrapper {
   let wrap!: Wrapper;

@@ -197,9 +197,13 @@ check(
     expectBoth([1, 0, 2]);
     detector.suspect(0);
     expectBoth([1, 0, 2]);
+    // A wrong leader would give a wrong notification too, so another detector rules that out first.
+    const other = new student.MonLeaderDetector([0, 1, 2]);
+    for (const id of [1, 0, 2]) other.suspect(id);
+    expectLeader(other, -1, 'the leader while all nodes are suspected');
     detector.suspect(2);
-    expectLeader(detector, -1, 'the leader while all nodes are suspected');
     expectBoth([1, 0, 2, -1]);
+    expectLeader(detector, -1, 'the leader while all nodes are suspected');
   },
 );
 

@@ -7,7 +7,8 @@ import { tallyOf } from '../../../src/term/exam/spread.ts';
 import { scratchFolder } from '../../scratch-folder.ts';
 
 it('repeats a question in a class only after all others have been asked as often', () => {
-  const topics = ['quorums', 'rounds', 'crashes'];
+  // Five of them fill an exam.
+  const topics = [...'abcdefghijklmno'];
   const pool = topics.map((topic) =>
     aboutTheory({ topic, question: `Explain ${topic}.`, good: [`About ${topic}.`], source: 'the handout' }),
   );

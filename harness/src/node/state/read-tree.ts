@@ -1,6 +1,6 @@
 /** Reads a value of a submission into a `Tree`, without running any of its code. */
 import { types } from 'node:util';
-import { behindFacade } from '../harden.ts';
+import { behindFacade } from './behind-facade.ts';
 import { forEachElement, forEachEntry } from './collections.ts';
 import { type Branch, formatTree, type Tree } from './tree.ts';
 
