@@ -18,5 +18,5 @@ it.each([
   const [{ outcomes }] = await judgeMany(lab, [{ bundles: await bundled(lab, id, files), checks }], {}, 1);
   const { failure } = outcomes.get(id);
   expect(failure.message).toMatch(/notifi/);
-  expect(JSON.stringify(failure.log.at(-1))).toContain(wrongCall);
+  expect(failure.counterexample.at(-1)).toContain(wrongCall);
 });
