@@ -10,12 +10,13 @@ import type { Explanation } from '../../feedback/explanation/explanation.ts';
 import { aboutPlants } from '../../feedback/questions/about-code.ts';
 import { explanationOfKey, forStudent, type Question } from '../../feedback/questions/question.ts';
 import { explanationText } from '../../feedback/terminal/explanation-text.ts';
+import { frameLines } from '../../feedback/terminal/frame-text.ts';
 import { sha256 } from '../../files/hash.ts';
 import { writeFile, writeTree } from '../../files/write.ts';
 import { plantBugs, scopeOf, withChange } from '../../judging/planted-bugs.ts';
 import { excerpt } from '../../judging/result/code-frame.ts';
 import { plainText } from '../../plain-text.ts';
-import { paragraph, type Terminal, terminalOf, truncated } from '../../terminal-text.ts';
+import { paragraph, type Terminal, terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 
 /** The kinds take turns. */
@@ -97,7 +98,7 @@ function formatQuestion(all: Question, terminal: Terminal): string {
     terminal.colour.bold(text(question, '')),
     given.map((line) => text(line, '  ')).join('\n'),
     story && formatStory(story, terminal),
-    frame.map((line) => truncated(terminal, plainText(`  ${line}`))).join('\n'),
+    frameLines(frame.map((line) => `  ${line}`).join('\n'), terminal).join('\n'),
   ]
     .filter(Boolean)
     .join('\n\n');

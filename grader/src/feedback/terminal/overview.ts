@@ -1,8 +1,9 @@
 /** The top of a result: how far a student is. */
+import stringWidth from 'string-width';
 import { isNotBegun, isUnfinished } from '../../judging/points/limit.ts';
 import { nextFailure } from '../../judging/points/next-failure.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
-import { paragraph, row, type Terminal, table, truncated } from '../../terminal-text.ts';
+import { paragraph, row, type Terminal, table } from '../../terminal-text.ts';
 import { CHECK_MARKS, type CheckMark, markBeside } from '../check-marks.ts';
 
 const GRADED_LATER = 'graded later';
@@ -73,7 +74,7 @@ export function stageLine(result: Result, terminal: Terminal): string {
   const stages = stagesOf(result).filter(({ checks }) => checks.length > 0);
   const marks = stages.map((stage) => colouredMark(terminal, markOf(stage, result))).join(' ');
   const next = stages.find(({ checks, points, of }) => points < of || verdictOf(checks) !== 'pass');
-  return truncated(terminal, `  ${marks}${next ? `  ${next.title}: ${next.points} of ${next.of}` : ''}`);
+  return paragraph(terminal, `${marks}${next ? `  ${next.title}: ${next.points} of ${next.of}` : ''}`, '  ');
 }
 
 export function stageList(result: Result, terminal: Terminal): string {
@@ -102,10 +103,15 @@ export function stageList(result: Result, terminal: Terminal): string {
       terminal.colour.dim(notes.find((note) => note !== '') ?? ''),
     ];
   });
-  // Narrow terminals have no room for the notes.
-  const texts = [table(rows), table(rows.map((cells) => cells.slice(0, 2)))];
-  const fitting = texts.find((text) => text.split('\n').every((line) => truncated(terminal, line) === line));
-  return fitting ?? rows.map(([title, points]) => `${title}\n    ${points}`).join('\n');
+  const lines = table(rows).split('\n');
+  if (lines.every((line) => stringWidth(line) <= terminal.width)) return lines.join('\n');
+  // In a narrow terminal, the notes go below their stages.
+  return rows
+    .flatMap(([title = '', points = '', note]) => [
+      row(terminal, title, points, '    '),
+      ...(note ? [paragraph(terminal, note, '    ')] : []),
+    ])
+    .join('\n');
 }
 
 export function checkList(result: Result, terminal: Terminal): string {

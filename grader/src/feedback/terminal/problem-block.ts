@@ -1,7 +1,8 @@
 import type { ResultProblem } from '../../judging/result/schema.ts';
-import { counted, plainText } from '../../plain-text.ts';
-import { firstLines, paragraph, type Terminal, truncated } from '../../terminal-text.ts';
+import { abridged, counted, plainText } from '../../plain-text.ts';
+import { paragraph, type Terminal } from '../../terminal-text.ts';
 import { CHECK_MARKS } from '../check-marks.ts';
+import { frameLines } from './frame-text.ts';
 
 export interface ProblemOptions {
   readonly terminal: Terminal;
@@ -11,7 +12,8 @@ export interface ProblemOptions {
   readonly hasShell?: boolean;
 }
 
-const MAX_MESSAGE_ROWS = 3;
+/** In characters. The compiler can quote a type of any size. */
+const MAX_MESSAGE = { listed: 120, explained: 300 };
 const MAX_LISTED = 5;
 
 const KINDS: Readonly<Record<ResultProblem['kind'], string>> = {
@@ -50,7 +52,7 @@ export function warningBlock(
   const [head = '', ...advice] = blockOf({ ...warning, frame: undefined }, { mark, title }, options).split(
     '\n',
   );
-  return [head, ...(code === undefined ? [] : frameLines(options.terminal, code)), ...advice].join('\n');
+  return [head, ...(code === undefined ? [] : frameLines(code, options.terminal)), ...advice].join('\n');
 }
 
 /** A line for each of the first warnings. */
@@ -68,7 +70,8 @@ function listOf(
   if (problems.length === 0) return '';
   const lines = problems.slice(0, MAX_LISTED).map(({ path, line, message }) => {
     const place = line > 0 ? `${pathOf(path)}:${line}` : path;
-    return truncated(terminal, `${mark} ${plainText(`${place}  ${message}`).split('\n')[0]}`);
+    const text = abridged(message.split('\n')[0] ?? '', MAX_MESSAGE.listed);
+    return paragraph(terminal, plainText(`${place}  ${text}`), '  ', `${mark} `);
   });
   const more = terminal.colour.dim(
     `  ${hasShell ? 'Use --verbose' : 'See Problems'} for the details of ${counted(problems.length, `more ${noun}`)}.`,
@@ -83,16 +86,11 @@ function blockOf(
 ): string {
   const at = problem.line > 0 ? `:${problem.line}:${problem.column}` : '';
   const where = problem.path === '' ? '' : `${terminal.colour.bold(`${pathOf(problem.path)}${at}`)}  `;
+  const message = verbose ? problem.message : abridged(problem.message, MAX_MESSAGE.explained);
   return [
-    ...(problem.frame === undefined ? [] : [...frameLines(terminal, problem.frame), '']),
+    ...(problem.frame === undefined ? [] : [...frameLines(problem.frame, terminal), '']),
     `${mark} ${where}${title}`,
-    firstLines(paragraph(terminal, plainText(problem.message), '  '), verbose ? undefined : MAX_MESSAGE_ROWS),
+    paragraph(terminal, plainText(message), '  '),
     ...(problem.instead === undefined ? [] : [paragraph(terminal, plainText(problem.instead), '  ')]),
   ].join('\n');
-}
-
-function frameLines(terminal: Terminal, frame: string): readonly string[] {
-  return plainText(frame)
-    .split('\n')
-    .map((line) => truncated(terminal, line.startsWith('▸') ? terminal.colour.bold(line) : line));
 }

@@ -1,4 +1,5 @@
 import { Chalk } from 'chalk';
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { annotations } from '../../../src/feedback/formats/annotations.ts';
 import { editorProblems } from '../../../src/feedback/formats/editor-problems.ts';
@@ -48,4 +49,37 @@ it('a small terminal shows a failure together with the nearest warning', () => {
 it('a line that threw its own advice gets no second one', () => {
   expect(lastRows(failing({ kind: 'thrown' }, [warningAt(3, 'structure')]))).not.toContain('Advice 3.');
   expect(lastRows(failing({ kind: 'thrown' }, [warningAt(3, 'types')]))).toContain('Advice 3.');
+});
+
+const LONG_LINE = `const total = ${'first + second + '.repeat(2)}Wrong + ${'third + '.repeat(4)}last;`;
+const longWarning = {
+  ...warningAt(1),
+  frame: codeFrame(LONG_LINE, 1, LONG_LINE.indexOf('Wrong') + 1),
+  message: `${'A type with many fields. '.repeat(9)}The end.`,
+};
+const textAt = (width) =>
+  resultText({ ...passing, warnings: Array(4).fill(longWarning) }, { terminal: { ...terminal, width } });
+const WIDTHS = fc.integer({ min: 40, max: 100 });
+
+it('the width changes no word of a warning, and no character of its code', () => {
+  const contentAt = (width) => textAt(width).replace(/[\s│^]/g, '');
+  const whole = contentAt(100);
+  expect(whole).toMatch(/last;.*Theend\./);
+  fc.assert(
+    fc.property(WIDTHS, (width) => {
+      expect(contentAt(width)).toBe(whole);
+    }),
+    { seed: 1, numRuns: 30 },
+  );
+});
+
+it('the pointer stays below its character when the line wraps', () => {
+  fc.assert(
+    fc.property(WIDTHS, (width) => {
+      const rows = textAt(width).split('\n');
+      const i = rows.findIndex((row) => row.endsWith('^'));
+      expect(rows[i - 1][rows[i].indexOf('^')]).toBe('W');
+    }),
+    { seed: 1, numRuns: 30 },
+  );
 });

@@ -3,7 +3,7 @@
  * text continues the line if it fits there whole, and otherwise starts a new one.
  */
 import stringWidth from 'string-width';
-import { type Terminal, wrappedLines } from '../../../terminal-text.ts';
+import { paragraph, type Terminal, wrappedLines } from '../../../terminal-text.ts';
 import { formatIds } from '../node-ids.ts';
 import { captionOf, coloredPieces, type Picture, type Row } from '../row.ts';
 import { gridOf } from './text-grid.ts';
@@ -37,10 +37,11 @@ export function pictureLines(picture: Picture, terminal: Terminal): readonly str
       return `${start(k === 0 ? times[i] : '')}${cells.join('')}${' '.repeat(cells.length > 0 ? GAP : 0)}${text}`;
     }),
   );
-  const caption =
-    terminal.colour.level > 0 && captionOf(picture).length + pitch <= width ? captionOf(picture) : '';
-  const names = `${nodes.map((node) => `${node}`.padEnd(pitch)).join('')}${caption}`.trimEnd();
-  return nodes.length === 0 ? body : [start() + terminal.colour.dim(names), ...body];
+  if (nodes.length === 0) return body;
+  const names = INDENT + ' '.repeat(timeWidth) + nodes.map((node) => `${node}`.padEnd(pitch)).join('');
+  const caption = terminal.colour.level > 0 ? captionOf(picture) : '';
+  const head = paragraph(terminal, caption, ' '.repeat(names.length), names);
+  return [...terminal.colour.dim(head).split('\n'), ...body];
 }
 
 /** By row. What the nodes did lines up in a second column, as far as the lengths allow. */

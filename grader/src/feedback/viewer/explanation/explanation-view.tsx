@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { counted, label } from '../../../plain-text.ts';
+import { label } from '../../../plain-text.ts';
 import type { Explanation } from '../../explanation/explanation.ts';
 import type { StateTable } from '../../explanation/state-table.ts';
 import { layOut } from '../../picture/draw/layout.ts';
@@ -24,15 +24,12 @@ const MAX_ROW = 300;
 /** In px. A narrower page scales the picture down. */
 const PICTURE_WIDTH = 1100;
 const COMPACT_WIDTH = 920;
-/** The last call has the wrong value, so earlier ones are folded. */
-const MAX_CALLS = 20;
 
 /** Renders the explanation of a failure. The page must include `CODE_STYLE` and `EXPLANATION_STYLE`. */
 export function ExplanationView(props: ExplanationProps): JSX.Element {
   const { sentence, values, picture, calls, ending, chain, marks, where, rule } = props.explanation;
   const { files = {}, editorUrl, context } = props;
   const { wire = [], tables = [], callers } = props.explanation;
-  const foldedCount = Math.max(0, calls.length - MAX_CALLS);
   return (
     <div class="explanation">
       {sentence && <p class="sentence">{label(sentence, MAX_SENTENCE)}</p>}
@@ -51,13 +48,7 @@ export function ExplanationView(props: ExplanationProps): JSX.Element {
           }
         />
       )}
-      {foldedCount > 0 && (
-        <details>
-          <summary>{counted(foldedCount, 'earlier line')}</summary>
-          <Calls calls={calls.slice(0, foldedCount)} />
-        </details>
-      )}
-      {calls.length > 0 && <Calls calls={calls.slice(foldedCount)} />}
+      {calls.length > 0 && <Calls calls={calls} />}
       {wire.length > 0 && <WireView wire={wire} />}
       {tables.map((one) => (
         <Fields key={one.head[0]} table={one} />
