@@ -65,6 +65,19 @@ describe('the rules', () => {
     ]);
   });
 
+  it('tell all answers that a leader without a majority got', () => {
+    const [{ text }] = watch(
+      new RaftRules([0, 1, 2, 3, 4]),
+      [0, deliver(1, grant(1))],
+      [0, deliver(2, grant(2))],
+      [0, deliver(2, grant(2))],
+      [0, deliver(3, grant(2, { voteGranted: false })), emit({ type: 'leader', term: 2 })],
+    );
+    expect(text).toContain(
+      'a vote from node 1 in term 1, and 2 votes from node 2 and a refusal from node 3 in term 2;',
+    );
+  });
+
   it('ignore pre-votes that reuse the type of votes', () => {
     expect(violations(...voteTwice([], { preVote: true }))).toEqual([]);
   });

@@ -21,6 +21,7 @@ import { isAhead, START } from '../support/entries.ts';
 import type { History, NodeFacts } from './history.ts';
 import { OwnTime } from './own-time.ts';
 import { handlerOf } from './rule.ts';
+import { formatAnswers } from './vote-answers.ts';
 
 const MAX_SILENCE = MAX_TIMEOUT + MAX_LATENESS;
 
@@ -233,7 +234,7 @@ export class Duties {
       'takes-lead',
       step,
       () =>
-        `has ${history.majority} of ${history.ids.length} votes in term ${term}, but didn’t become the leader`,
+        `has a majority in term ${term} with its own vote, but didn’t become the leader; it got ${formatAnswers(node.answers)}`,
       () => node.isLeader || this.votes === undefined,
     );
   }

@@ -5,6 +5,7 @@ import { invalidField, isCount, isFromLeader, RAFT_TYPES } from '../interface.ts
 import { formatPosition, isAhead } from '../support/entries.ts';
 import { voteName } from './history.ts';
 import { type Act, checkOf, figure2, forgotten, type RaftRule, unstored } from './rule.ts';
+import { formatAnswers } from './vote-answers.ts';
 
 /** The earlier vote of a node that now votes for another candidate in the same term. */
 function otherVote({ node, message, to }: Act) {
@@ -146,9 +147,8 @@ export const ELECTION_RULES: readonly RaftRule[] = [
         indication?.type === 'leader' ? indication.term : message && isFromLeader(message) && message.term;
       if (!isCount(term)) return undefined;
       if (history.inTerm(term).leader === node.id) return undefined;
-      const size = history.voteCount(term, node.id);
-      if (size >= history.majority) return undefined;
-      const text = `leads term ${term} with ${size} of ${history.ids.length} votes; it needs ${history.majority}`;
+      if (history.voteCount(term, node.id) >= history.majority) return undefined;
+      const text = `leads term ${term} after it got ${formatAnswers(node.answers)}; it needs the votes of ${history.majority} nodes in term ${term}, including its own`;
       return { text, named: [...(history.inTerm(term).voters.get(node.id)?.values() ?? [])] };
     }),
   },

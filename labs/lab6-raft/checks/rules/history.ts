@@ -5,6 +5,7 @@
 import type { Effect, Message, NodeId, ObservedStep } from 'harness/author';
 import { isCount, majorityOf, type Position, type RaftMessage, toValue } from '../interface.ts';
 import { Entries, isAhead, keyOf, positionsIn, START } from '../support/entries.ts';
+import type { VoteAnswer } from './vote-answers.ts';
 
 export class NodeFacts {
   crashCount = 0;
@@ -31,7 +32,7 @@ export class NodeFacts {
   /** Up to this index, it may have entries in a snapshot. */
   covered = 0;
   /** Answers to its requests for votes. */
-  answerCount = 0;
+  readonly answers: VoteAnswer[] = [];
   /** The request of this step, unless an earlier one waits for its answer. */
   request: RaftMessage | undefined;
   readonly waiting = { votes: 0, appends: 0 };
@@ -185,7 +186,7 @@ export class History {
     this.learnTerm(node, term, step);
     if (message.type === 'vote') {
       const { voters } = this.inTerm(term);
-      node.answerCount++;
+      node.answers.push({ from, term, isGranted: message.voteGranted });
       if (message.voteGranted) voters.set(node.id, (voters.get(node.id) ?? new Map()).set(from, step));
     }
     if (message.type !== 'append-entries' && message.type !== 'install-snapshot') return;

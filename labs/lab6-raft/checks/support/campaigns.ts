@@ -31,11 +31,11 @@ export function campaign(
     return !voters.includes(to) || (isFromLeader(message) && Number(message.term) >= history.of(to).term);
   });
   for (let tries = 0, refusals = 0; !leads() && refusals < 2 && tries < MAX_TRIES; tries++) {
-    const { answerCount } = node;
+    const answerCount = node.answers.length;
     raft.hurry(candidate);
     if (tries === 0) redeliver(raft, late, [candidate]);
     drain(raft, [candidate, ...voters]);
-    if (node.answerCount > answerCount) refusals++;
+    if (node.answers.length > answerCount) refusals++;
     // Voters may ignore candidates until their leader has been silent for a while.
     else if (tries > 0) for (const id of voters) outwait(raft, id);
   }
