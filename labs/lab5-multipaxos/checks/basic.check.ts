@@ -3,7 +3,7 @@ import { notBegun } from '../../bank-common/not-begun.ts';
 import { change, deposits, overdrafts } from '../../bank-common/transactions.ts';
 import { FixedElection } from '../../paxos-common/scripted-elections.ts';
 import { ALPHA, type Lab5 } from './interface.ts';
-import { runBank, SOON, serve } from './runs.ts';
+import { type Bank, runBank, SOON, serve } from './runs.ts';
 import { expectAnswer, expectCaughtUp, expectReads, expectServed } from './support/expectations.ts';
 import { withOneLoss } from './support/one-loss.ts';
 
@@ -24,6 +24,8 @@ checksOf<Lab5>('bank')(
   },
 );
 
+const CHANGE = change(2, 3);
+
 checksOf<Lab5>('reconfiguration')(
   'rc-works',
   {
@@ -34,7 +36,7 @@ checksOf<Lab5>('reconfiguration')(
     stage: 'reconfiguration',
     isBasic: true,
   },
-  () => {
+  (student) => {
     let hasCalledAmong = false;
     class WatchedElection extends FixedElection {
       override among(nodes: readonly NodeId[]): void {
@@ -46,23 +48,42 @@ checksOf<Lab5>('reconfiguration')(
     const { run } = bank;
     run.start();
     try {
-      expectAnswer(bank, 'In a reliable network', 2, change(2, 3));
+      expectAnswer(bank, 'In a reliable network', 2, CHANGE);
       expectServed(bank, 'While the replicas change', serve(run, [deposits(2 * ALPHA)]), 5 * SOON);
       expectCaughtUp(bank, 'When the replicas are 2 and 3', () => [2, 3], 5 * SOON);
       run.crash(0);
       run.crash(1);
       expectReads(bank, 'With only the new replicas', 5 * SOON);
     } catch (error) {
-      // Only this stage needs `among`.
-      if (!hasCalledAmong) throw notBegun('Reconfiguration (optional): call election.among (5.45)');
-      // Only the bank refuses an amount, so the replica took the request for an ordinary transaction.
-      const isLeftToBank = run.ids.some((id) => {
-        const { val, result } = Object(run.last(id, 'apply'));
-        return val?.transaction?.type === 'reconfigure' && result?.reason === 'amount';
-      });
-      throw isLeftToBank
-        ? notBegun("Reconfiguration (optional): handle 'reconfigure' in Replica (5.39)")
-        : error;
+      if (isBegun(student, bank, hasCalledAmong)) throw error;
+      throw notBegun(
+        hasCalledAmong
+          ? "Reconfiguration (optional): handle 'reconfigure' in Replica (5.39)"
+          : 'Reconfiguration (optional): call election.among (5.45)',
+      );
     }
   },
 );
+
+/**
+ * The stage is begun once the replicas handle `reconfigure` themselves, instead of passing it to the bank. If its result doesn't show
+ * which of the two did, `among` decides, because only this stage needs it.
+ */
+function isBegun(student: Lab5, { run }: Bank, hasCalledAmong: boolean): boolean {
+  const applied = run.ids
+    .flatMap((id) => run.emitted(id, 'apply'))
+    .find(({ val }) => Object(val).transaction?.type === 'reconfigure');
+  const { ok, reason } = Object(applied?.result);
+  // Only the bank refuses an amount.
+  if (reason === 'amount') return false;
+  return hasCalledAmong || (ok === true && !isGrantedByBank(student));
+}
+
+/** No requirement says what a bank does with `reconfigure`, so it may also throw. */
+function isGrantedByBank(student: Lab5): boolean {
+  try {
+    return new student.Bank().execute(CHANGE.account, CHANGE.transaction).ok;
+  } catch {
+    return false;
+  }
+}
