@@ -41,13 +41,15 @@ check(
     const sends = [channel.send('a'), channel.send('b')];
     const first = channel.receive();
     sends.push(channel.send('c'));
-    const received = [await first, await channel.receive(), await channel.receive()];
+    const due = ['a', 'b', 'c'].map((value) => ({ done: false, value }));
+    const received: unknown[] = [];
+    while (received.length < due.length) {
+      received.push(await (received.length === 0 ? first : channel.receive()));
+      expectFields(received, 'the results of receive, after sending "a", "b" and "c"').toEqual(
+        due.slice(0, received.length),
+      );
+    }
     await Promise.all(sends);
-    expectFields(received, 'the results of receive, after sending "a", "b" and "c"').toEqual([
-      { done: false, value: 'a' },
-      { done: false, value: 'b' },
-      { done: false, value: 'c' },
-    ]);
     const other = new student.Channel(1);
     const otherSends = [other.send('x'), other.send('y')];
     const [, before] = await statesOf(otherSends);
@@ -188,13 +190,14 @@ check(
     await full.send(1);
     await full.send(2);
     full.close();
-    const received = [await full.receive(), await full.receive(), await full.receive(), await full.receive()];
-    expectFields(received, 'the results of receive on a closed channel with two values').toEqual([
-      { done: false, value: 1 },
-      { done: false, value: 2 },
-      { done: true },
-      { done: true },
-    ]);
+    const due = [{ done: false, value: 1 }, { done: false, value: 2 }, { done: true }, { done: true }];
+    const received: unknown[] = [];
+    while (received.length < due.length) {
+      received.push(await full.receive());
+      expectFields(received, 'the results of receive on a closed channel with two values').toEqual(
+        due.slice(0, received.length),
+      );
+    }
     const empty = new student.Channel(1);
     const receives = [empty.receive(), empty.receive()];
     await statesOf(receives);

@@ -1,4 +1,4 @@
-import { checksOf, expect, expectFields, fc, formatValue, property } from 'harness/author';
+import { checksOf, expect, expectFields, fc, formatValue, note, property } from 'harness/author';
 import type { Lab1 } from './interface.ts';
 import { expectOwnState } from './support/own-state.ts';
 import { createSink } from './support/sinks.ts';
@@ -21,6 +21,12 @@ check(
   },
 );
 
+/** A closed form, from the generating function. Students can read this file, and the loop is their task. */
+function exactFibonacci(n: number): bigint {
+  const base = 4n << BigInt(n);
+  return (base ** BigInt(n + 1) / (base * base - base - 1n)) % base;
+}
+
 check(
   'fib-recurrence',
   {
@@ -33,6 +39,15 @@ check(
     [fc.integer({ min: 2, max: 300 })],
     (student, n) => {
       const [a, b, c] = [student.fibonacci(n - 2), student.fibonacci(n - 1), student.fibonacci(n)];
+      if (!Object.is(c, a + b)) {
+        // One of the terms may be the wrong number. Then the report must end with its call.
+        for (const [k, term] of [
+          [n - 2, a],
+          [n - 1, b],
+        ] as const)
+          if (term !== exactFibonacci(k))
+            expect(student.fibonacci(k), `fibonacci(${k})`).toBe(exactFibonacci(k));
+      }
       expect(c, `fibonacci(${n}), which is the sum of the two before it`).toBe(a + b);
     },
     { runs: 25 },
@@ -157,6 +172,12 @@ check(
   },
 );
 
+function keepsErrors(student: Lab1, messages: readonly string[]): boolean {
+  const errors = new student.ErrorCollection();
+  for (const message of messages) errors.add(new Error(message));
+  return `${errors.all().map(({ message }) => message)}` === `${messages}`;
+}
+
 check(
   'multi-failures',
   {
@@ -173,12 +194,17 @@ check(
       createSink('d', { max: 0 }),
     ];
     const writer = new student.MultiWriter(sinks.map(({ sink }) => sink));
-    for (const call of ['first', 'second']) {
+    const due = ['short write: 2 of 5 bytes', 'disk full', 'short write: 0 of 5 bytes'];
+    for (const [earlierCount, call] of ['first', 'second'].entries()) {
       const { errors } = writer.write(BYTES.slice());
-      expect(
-        errors.all().map(({ message }) => message),
-        `the errors of the ${call} call`,
-      ).toEqual(['short write: 2 of 5 bytes', 'disk full', 'short write: 0 of 5 bytes']);
+      const messages = errors.all().map(({ message }) => message);
+      // A report shows the code of the last call, which is `all`. If that works, `write` is wrong.
+      if (`${messages}` !== `${due}` && keepsErrors(student, due)) {
+        note('// ErrorCollection works. Again, up to the wrong call:');
+        const other = new student.MultiWriter(sinks.map(({ sink }) => sink));
+        for (let i = 0; i <= earlierCount; i++) other.write(BYTES.slice());
+      }
+      expect(messages, `the errors of the ${call} call`).toEqual(due);
     }
   },
 );

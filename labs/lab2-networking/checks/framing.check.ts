@@ -2,9 +2,10 @@ import { checksOf, expect, property } from 'harness/author';
 import type { Lab2Check } from './interface.ts';
 import { frame, frameOf } from './support/frames.ts';
 import {
+  callsFor,
   decode,
+  expectDecoded,
   expectMessages,
-  expectNoError,
   framingProcess,
   messages,
   split,
@@ -75,20 +76,12 @@ check(
   },
   async (student) => {
     const whole = [frame('one'), frame({ two: [2] }), frame(null)];
-    await expectMessages(student, whole, 'the messages from three chunks with one frame each', [
-      ['one'],
-      [{ two: [2] }],
-      [null],
-    ]);
+    await expectMessages(student, whole, [['one'], [{ two: [2] }], [null]]);
     const merged = [streamOf(['one', 'two', 3])];
-    await expectMessages(student, merged, 'the messages from a chunk with three frames', [['one', 'two', 3]]);
+    await expectMessages(student, merged, [['one', 'two', 3]]);
     const [a, b] = [frame('first'), frame('second')];
     const chunks = [a.subarray(0, 3), Buffer.concat([a.subarray(3), b.subarray(0, 6)]), b.subarray(6)];
-    await expectMessages(student, chunks, 'the messages from chunks that end inside frames', [
-      [],
-      ['first'],
-      ['second'],
-    ]);
+    await expectMessages(student, chunks, [[], ['first'], ['second']]);
   },
 );
 
@@ -103,9 +96,12 @@ check(
   property(
     [messages, splits],
     async (student, all, where) => {
-      const decoded = await decode(student, split(streamOf(all), where), { isEnd: true });
-      await expectNoError(student, decoded);
-      expect(decoded.messages.flat(), 'the messages').toEqual(all);
+      const pieces = split(streamOf(all), where);
+      const due = () => callsFor(all, pieces);
+      await expectDecoded(student, pieces, { isEnd: true }, due, (decoded) => {
+        expect(decoded.errors, 'the error codes').toEqual([]);
+        expect(decoded.messages.flat(), 'the messages').toEqual(all);
+      });
     },
     { runs: 100 },
   ),
@@ -136,13 +132,12 @@ check(
   { title: 'After an error, the decoder stays in error', points: 1, requires: ['2.17'] },
   async (student) => {
     const chunks = [frameOf(Buffer.from('?')), frame('late')];
-    const { messages, errors } = await decode(student, chunks, { isEnd: true, continues: true });
-    expect(messages.flat(), 'the messages after an invalid frame').toEqual([]);
-    expect(errors, 'the error codes of two calls of push and one of end').toEqual([
-      'malformed',
-      'malformed',
-      'malformed',
-    ]);
+    const codes = ['malformed', 'malformed', 'malformed'];
+    const due = () => codes.map((error) => ({ messages: [], error }));
+    await expectDecoded(student, chunks, { isEnd: true, continues: true }, due, ({ messages, errors }) => {
+      expect(messages.flat(), 'the messages after an invalid frame').toEqual([]);
+      expect(errors, 'the error codes of two calls of push and one of end').toEqual(codes);
+    });
   },
 );
 

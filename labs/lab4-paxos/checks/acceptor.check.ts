@@ -1,5 +1,6 @@
 import { checksOf, expect, fc, property, requirement } from 'harness/author';
 import { expectFields } from '../../paxos-common/expect-fields.ts';
+import { withSetup } from '../../paxos-common/setup-calls.ts';
 import { type Lab4, NO_ROUND, NO_VALUE } from './interface.ts';
 import type { AcceptorInput } from './support/oracle.ts';
 import { expectAcceptorAnswer } from './support/role-answers.ts';
@@ -35,7 +36,7 @@ check(
 check(
   'ac-report',
   { title: 'A promise reports the last accepted value', points: 3, stage: 'roles', requires: ['4.2'] },
-  (student) => {
+  withSetup((student, setup) => {
     const acceptor = new student.Acceptor(1);
     const promise = (crnd: number) => acceptor.handlePrepare(prepare(crnd, 2));
     const expected = { to: 2, from: 1 };
@@ -45,8 +46,8 @@ check(
       vrnd: NO_ROUND,
       vval: NO_VALUE,
     });
-    acceptor.handlePrepare(prepare(4));
-    acceptor.handleAccept(accept(4, 'a'));
+    setup(acceptor.handlePrepare(prepare(4)), 'the promise for round 4 (4.1)', { rnd: 4 });
+    setup(acceptor.handleAccept(accept(4, 'a')), 'the learn for round 4 (4.3)', { rnd: 4, val: 'a' });
     const reported = { vrnd: 4, vval: 'a' };
     expectFields(promise(5), "the promise after 'a' was accepted in round 4").toEqual({
       ...expected,
@@ -54,8 +55,8 @@ check(
       ...reported,
     });
     expectFields(promise(8), 'the next promise').toEqual({ ...expected, rnd: 8, ...reported });
-    acceptor.handleAccept(accept(8, 'b'));
-    acceptor.handleAccept(accept(7, 'c'));
+    setup(acceptor.handleAccept(accept(8, 'b')), 'the learn for round 8 (4.3)', { rnd: 8, val: 'b' });
+    setup(acceptor.handleAccept(accept(7, 'c')), 'the learn for round 7, after round 8 (4.3)', undefined);
     expectFields(
       promise(11),
       "the promise after 'b' was accepted in round 8, and round 7 was ignored",
@@ -65,7 +66,7 @@ check(
       vrnd: 8,
       vval: 'b',
     });
-  },
+  }),
 );
 
 check(
@@ -76,7 +77,7 @@ check(
     stage: 'roles',
     requires: ['4.3'],
   },
-  (student) => {
+  withSetup((student, setup) => {
     const acceptor = new student.Acceptor(2);
     const learn = (rnd: number, val: string) => acceptor.handleAccept(accept(rnd, val));
     expectFields(learn(1, 'a'), 'the learn for round 1, without any promise').toEqual({
@@ -84,7 +85,7 @@ check(
       rnd: 1,
       val: 'a',
     });
-    acceptor.handlePrepare(prepare(5));
+    setup(acceptor.handlePrepare(prepare(5)), 'the promise for round 5 (4.1)', { rnd: 5 });
     expect(learn(4, 'b'), 'the learn for round 4, after a promise for round 5').toBeUndefined();
     expectFields(learn(5, 'c'), 'the learn for the promised round 5').toEqual({ from: 2, rnd: 5, val: 'c' });
     expectFields(learn(5, 'c'), 'the learn for a repeated accept').toEqual({ from: 2, rnd: 5, val: 'c' });
@@ -94,10 +95,10 @@ check(
       val: 'd',
     });
     expect(learn(6, 'e'), 'the learn for round 6, after round 7 was accepted').toBeUndefined();
-    acceptor.handlePrepare(prepare(12));
-    acceptor.handlePrepare(prepare(9));
+    setup(acceptor.handlePrepare(prepare(12)), 'the promise for round 12 (4.1)', { rnd: 12 });
+    setup(acceptor.handlePrepare(prepare(9)), 'the promise for round 9, after round 12 (4.1)', undefined);
     expect(learn(10, 'f'), 'the learn for round 10, after promises for round 12 and not 9').toBeUndefined();
-  },
+  }),
 );
 
 const inputs = fc.array(

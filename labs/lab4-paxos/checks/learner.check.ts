@@ -1,5 +1,6 @@
 import { checksOf, expect, fc, property } from 'harness/author';
 import { formatNodeCount } from '../../paxos-common/node-count.ts';
+import { withSetup } from '../../paxos-common/setup-calls.ts';
 import { type Lab4, type Learn, quorumOf } from './interface.ts';
 import { expectLearnerAnswers } from './support/role-answers.ts';
 
@@ -65,9 +66,13 @@ check(
 check(
   'le-once',
   { title: 'A learner returns a value only once', points: 1, stage: 'roles', requires: ['4.10'] },
-  (student) => {
+  withSetup((student, setup) => {
     const learner = new student.Learner(2, 3);
-    learner.handleLearn(learn(0, 1, 'a'));
+    setup(
+      learner.handleLearn(learn(0, 1, 'a')),
+      'the answer to the first learn from 3 nodes (4.8)',
+      undefined,
+    );
     expect(learner.handleLearn(learn(1, 1, 'a')), 'the answer to the second learn').toBe('a');
     for (const [from, rnd] of [
       [2, 1],
@@ -81,7 +86,7 @@ check(
         `the answer to a later learn from node ${from} for round ${rnd}`,
       ).toBeUndefined();
     }
-  },
+  }),
 );
 
 const learns = fc.array(fc.record({ from: fc.nat(4), rnd: fc.nat(4) }), { maxLength: 16, size: 'max' });

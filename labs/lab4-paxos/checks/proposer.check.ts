@@ -1,6 +1,7 @@
 import { checksOf, expect, fc, property } from 'harness/author';
 import { expectFields } from '../../paxos-common/expect-fields.ts';
 import { formatNodeCount } from '../../paxos-common/node-count.ts';
+import { withSetup } from '../../paxos-common/setup-calls.ts';
 import { type Lab4, NO_ROUND, NO_VALUE, type PromiseReport, quorumOf } from './interface.ts';
 import { proposerAnswer } from './support/oracle.ts';
 import { createProposer, increaseCrnd } from './support/role-answers.ts';
@@ -98,25 +99,28 @@ check(
     stage: 'roles',
     requires: ['4.7'],
   },
-  (student) => {
+  withSetup((student, setup) => {
     const proposer = createProposer(student, 1, 3);
     increaseCrnd(proposer, 3);
-    proposer.handlePromise(promise(1, 0, 4));
+    setup(proposer.handlePromise(promise(1, 0, 4)), 'the answer before a quorum (4.5)', undefined);
     proposer.clientValue = 'new';
     expectFields(
       proposer.handlePromise(promise(1, 2, 4)),
       'the accept, after the client value arrived between the two promises',
     ).toEqual({ from: 1, rnd: 4, val: 'new' });
     increaseCrnd(proposer, 3);
-    proposer.handlePromise(promise(1, 0, 7, 5, 'old'));
-    proposer.handlePromise(promise(1, 2, 7));
+    setup(proposer.handlePromise(promise(1, 0, 7, 5, 'old')), 'the answer before a quorum (4.5)', undefined);
+    setup(proposer.handlePromise(promise(1, 2, 7)), 'the accept after a report of old (5)', {
+      rnd: 7,
+      val: 'old',
+    });
     increaseCrnd(proposer, 3);
-    proposer.handlePromise(promise(1, 1, 10));
+    setup(proposer.handlePromise(promise(1, 1, 10)), 'the answer before a quorum (4.5)', undefined);
     expectFields(
       proposer.handlePromise(promise(1, 2, 10)),
       'the accept without a reported value, after a round with one',
     ).toEqual({ from: 1, rnd: 10, val: 'new' });
-  },
+  }),
 );
 
 check(
@@ -127,7 +131,7 @@ check(
     stage: 'roles',
     requires: ['4.7'],
   },
-  (student) => {
+  withSetup((student, setup) => {
     const high: Report = [3, 'b'];
     const low: Report = [2, 'c'];
     const cases: readonly (readonly [Report, Report, string])[] = [
@@ -139,8 +143,12 @@ check(
     ];
     for (const [first, second, val] of cases) {
       const proposer = createProposer(student, 4, 5);
-      proposer.handlePromise(promise(4, 4, 4));
-      proposer.handlePromise(promise(4, 0, 4, ...first));
+      setup(proposer.handlePromise(promise(4, 4, 4)), 'the answer before a quorum (4.5)', undefined);
+      setup(
+        proposer.handlePromise(promise(4, 0, 4, ...first)),
+        'the answer before a quorum (4.5)',
+        undefined,
+      );
       const reports = [first, second].map(([vrnd, vval]) =>
         vrnd === undefined ? 'nothing' : `${vval} (${vrnd})`,
       );
@@ -149,7 +157,7 @@ check(
         `the accept after reports of ${reports.join(' and ')}`,
       ).toEqual({ from: 4, rnd: 4, val });
     }
-  },
+  }),
 );
 
 /** A promise for the current round or a neighboring one, or a new round. */

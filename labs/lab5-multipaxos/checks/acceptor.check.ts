@@ -1,5 +1,6 @@
 import { checksOf, expect, fc, property, requirement } from 'harness/author';
 import { expectFields } from '../../paxos-common/expect-fields.ts';
+import { withSetup } from '../../paxos-common/setup-calls.ts';
 import { type Accept, type Lab5, type Prepare, request } from './interface.ts';
 import { type AcceptorInput, acceptorAnswer } from './support/oracle.ts';
 
@@ -11,6 +12,7 @@ const val = (slot: number, rnd: number) =>
 const prepare = (from: number, slot: number, crnd: number): Prepare => Object.freeze({ from, slot, crnd });
 const accept = (from: number, slot: number, rnd: number): Accept =>
   Object.freeze({ from, slot, rnd, val: val(slot, rnd) });
+const vote = (slot: number, rnd: number) => ({ slot, rnd, val: val(slot, rnd) });
 
 check(
   'ac-promise',
@@ -42,9 +44,9 @@ check(
     stage: 'roles',
     requires: ['5.3'],
   },
-  (student) => {
+  withSetup((student, setup) => {
     const acceptor = new student.Acceptor(0);
-    acceptor.handlePrepare(prepare(1, 1, 4));
+    setup(acceptor.handlePrepare(prepare(1, 1, 4)), 'the promise of round 4 (5.1)', { rnd: 4 });
     for (const slot of [2, 1, 7]) {
       const answer = { from: 0, slot, rnd: 4, val: val(slot, 4) };
       expectFields(acceptor.handleAccept(accept(1, slot, 4)), `the vote in slot ${slot}`).toEqual(answer);
@@ -53,15 +55,15 @@ check(
     expect(acceptor.handleAccept(accept(2, 2, 5))?.slot, 'the slot of the vote for a repeated accept').toBe(
       2,
     );
-  },
+  }),
 );
 
 check(
   'ac-one-round',
   { title: 'One promise holds for all slots', points: 1, stage: 'roles', requires: ['5.1', '5.3'] },
-  (student) => {
+  withSetup((student, setup) => {
     const acceptor = new student.Acceptor(0);
-    acceptor.handlePrepare(prepare(2, 5, 8));
+    setup(acceptor.handlePrepare(prepare(2, 5, 8)), 'the promise of round 8 (5.1)', { rnd: 8 });
     for (const slot of [1, 5, 9]) {
       requirement('5.3', () =>
         expect(
@@ -70,7 +72,7 @@ check(
         ).toBeUndefined(),
       );
     }
-    acceptor.handleAccept(accept(1, 3, 10));
+    setup(acceptor.handleAccept(accept(1, 3, 10)), 'the vote in slot 3 (5.3)', vote(3, 10));
     requirement('5.3', () =>
       expect(
         acceptor.handleAccept(accept(2, 4, 8)),
@@ -83,7 +85,7 @@ check(
         'the answer to a prepare of round 9, after a vote in round 10',
       ).toBeUndefined(),
     );
-  },
+  }),
 );
 
 check(
@@ -94,7 +96,7 @@ check(
     stage: 'roles',
     requires: ['5.2'],
   },
-  (student) => {
+  withSetup((student, setup) => {
     const acceptor = new student.Acceptor(0);
     for (const [slot, rnd] of [
       [4, 1],
@@ -103,7 +105,7 @@ check(
       [2, 4],
       [3, 4],
     ] as const) {
-      acceptor.handleAccept(accept(1, slot, rnd));
+      setup(acceptor.handleAccept(accept(1, slot, rnd)), `the vote in slot ${slot} (5.3)`, vote(slot, rnd));
     }
     const report = (slot: number, vrnd: number) => ({ slot, vrnd, vval: val(slot, vrnd) });
     const promise = acceptor.handlePrepare(prepare(2, 3, 5));
@@ -113,7 +115,8 @@ check(
       report(6, 1),
     ]);
     const before = JSON.stringify(promise);
-    acceptor.handleAccept(accept(2, 4, 5));
+    setup(acceptor.handleAccept(accept(2, 4, 5)), 'the vote in slot 4 (5.3)', vote(4, 5));
+    setup(JSON.stringify(promise), 'the first promise, after a later vote', before);
     expectFields(
       acceptor.handlePrepare(prepare(1, 1, 7))?.slots,
       'the reported votes from slot 1 on, after another vote in slot 4',
@@ -123,15 +126,16 @@ check(
       'the reported votes from slot 7 on',
     ).toEqual([]);
     expect(JSON.stringify(promise), 'the first promise, after later calls').toBe(before);
-  },
+  }),
 );
 
 check(
   'ac-forgets',
   { title: 'Forgotten slots don’t come back', points: 1, stage: 'roles', requires: ['5.5'] },
-  (student) => {
+  withSetup((student, setup) => {
     const acceptor = new student.Acceptor(0);
-    for (const slot of [1, 2, 3, 4]) acceptor.handleAccept(accept(1, slot, 1));
+    for (const slot of [1, 2, 3, 4])
+      setup(acceptor.handleAccept(accept(1, slot, 1)), `the vote in slot ${slot} (5.3)`, vote(slot, 1));
     acceptor.forget(2);
     expect(
       acceptor.handleAccept(accept(1, 2, 1)),
@@ -154,7 +158,7 @@ check(
       acceptor.handleAccept(accept(1, 5, 1)),
       'the answer to round 1 after a promise of round 5',
     ).toBeUndefined();
-  },
+  }),
 );
 
 const round = fc.oneof(

@@ -2,6 +2,7 @@ import { checksOf, fc, property } from 'harness/author';
 import { execute } from '../../bank-common/bank-model.ts';
 import { balance, deposit, transfer, withdrawal } from '../../bank-common/transactions.ts';
 import { expectFields } from '../../paxos-common/expect-fields.ts';
+import { withSetup } from '../../paxos-common/setup-calls.ts';
 import type { Lab5, Transaction } from './interface.ts';
 
 const check = checksOf<Lab5>('bank');
@@ -17,7 +18,7 @@ check(
     stage: 'roles',
     requires: ['5.14', '5.16'],
   },
-  (student) => {
+  withSetup((student, setup) => {
     const bank = new student.Bank();
     expectFields(bank.execute('a', balance), 'the balance of a new account').toEqual(done(0));
     expectFields(bank.execute('a', deposit(7)), 'a deposit of 7').toEqual(done(7));
@@ -25,28 +26,28 @@ check(
       refused(7, 'overdraft'),
     );
     expectFields(bank.execute('a', withdrawal(7)), 'a withdrawal of 7 from 7').toEqual(done(0));
-    bank.execute('a', deposit(10));
+    setup(bank.execute('a', deposit(10)), 'a deposit of 10', done(10));
     expectFields(bank.execute('a', transfer(4, 'b')), 'a transfer of 4 from 10').toEqual(done(6));
     expectFields(bank.execute('b', balance), 'the balance of "b" after a transfer of 4').toEqual(done(4));
     expectFields(bank.execute('b', transfer(5, 'a')), 'a transfer of 5 from 4').toEqual(
       refused(4, 'overdraft'),
     );
     expectFields(bank.execute('a', transfer(6, 'a')), 'a transfer of 6 to the same account').toEqual(done(6));
-  },
+  }),
 );
 
 check(
   'bk-amounts',
   { title: 'Amounts are positive safe integers', points: 1, stage: 'roles', requires: ['5.15'] },
-  (student) => {
+  withSetup((student, setup) => {
     const bank = new student.Bank();
-    bank.execute('a', deposit(6));
+    setup(bank.execute('a', deposit(6)), 'a deposit of 6 (5.14)', done(6));
     for (const amount of [0, -3, 1.5, Number.NaN, Number.POSITIVE_INFINITY, 2 ** 53]) {
       for (const wrong of [deposit(amount), withdrawal(amount), transfer(amount, 'b')])
         expectFields(bank.execute('a', wrong), `a ${wrong.type} of ${amount}`).toEqual(refused(6, 'amount'));
     }
     expectFields(bank.execute('b', balance), 'the balance of "b" after refused transfers').toEqual(done(0));
-  },
+  }),
 );
 
 const account = fc.constantFrom('a', 'b', 'c');

@@ -1,6 +1,7 @@
 import { checksOf, expect, fc, property, requirement } from 'harness/author';
 import { expectFields } from '../../paxos-common/expect-fields.ts';
 import { formatNodeCount } from '../../paxos-common/node-count.ts';
+import { withSetup } from '../../paxos-common/setup-calls.ts';
 import {
   type Accept,
   ALPHA,
@@ -87,35 +88,48 @@ check(
     stage: 'roles',
     requires: ['5.8'],
   },
-  (student) => {
+  withSetup((student, setup) => {
     const reports = [
       promise(2, 0, 8, report(1, 3), report(2, 1)),
       promise(2, 1, 8, report(1, 1), report(2, 4)),
     ] as const;
     for (const [first, second] of [reports, [reports[1], reports[0]]] as const) {
       const proposer = new student.Proposer(2, 3, 0);
-      proposer.increaseCrnd();
-      proposer.increaseCrnd();
-      proposer.handlePromise(first);
+      for (const crnd of [5, 8]) {
+        proposer.increaseCrnd();
+        setup(proposer.crnd, 'the next round of node 2 of 3 (5.6)', crnd);
+      }
+      setup(proposer.handlePromise(first), 'the answer before a quorum (5.7)', undefined);
       expectFields(
         proposer.handlePromise(second),
         'the accepts after votes of rounds 3 and 1 in slot 1, and of rounds 1 and 4 in slot 2',
       ).toEqual([accept(2, 1, 8, val(1, 3)), accept(2, 2, 8, val(2, 4))]);
     }
     const proposer = new student.Proposer(1, 3, 0);
-    proposer.handlePromise(promise(1, 0, 1, report(1, 0)));
+    setup(
+      proposer.handlePromise(promise(1, 0, 1, report(1, 0))),
+      'the answer before a quorum (5.7)',
+      undefined,
+    );
     const answer = proposer.handlePromise(promise(1, 2, 1));
     expectFields(answer, 'the accepts after one vote, of round 0').toEqual([accept(1, 1, 1, val(1, 0))]);
-  },
+  }),
 );
 
 check(
   'pr-no-ops',
   { title: 'Slots without a report get a no-op', points: 1, stage: 'roles', requires: ['5.9'] },
-  (student) => {
+  withSetup((student, setup) => {
     const proposer = new student.Proposer(0, 3, 0);
-    for (let k = 0; k < 2; k++) proposer.increaseCrnd();
-    proposer.handlePromise(promise(0, 1, 6, report(1, 1), report(5, 1)));
+    for (const crnd of [3, 6]) {
+      proposer.increaseCrnd();
+      setup(proposer.crnd, 'the next round of node 0 of 3 (5.6)', crnd);
+    }
+    setup(
+      proposer.handlePromise(promise(0, 1, 6, report(1, 1), report(5, 1))),
+      'the answer before a quorum (5.7)',
+      undefined,
+    );
     proposer.adu = 1;
     expectFields(
       proposer.handlePromise(promise(0, 2, 6, report(3, 2))),
@@ -126,7 +140,7 @@ check(
       accept(0, 4, 6, NO_OP),
       accept(0, 5, 6, val(5, 1)),
     ]);
-  },
+  }),
 );
 
 check(
@@ -137,13 +151,19 @@ check(
     stage: 'roles',
     requires: ['5.10', '5.11'],
   },
-  (student) => {
+  withSetup((student, setup) => {
     const proposer = new student.Proposer(1, 3, 5);
-    proposer.handlePromise(promise(1, 0, 1, report(6, 0)));
+    setup(
+      proposer.handlePromise(promise(1, 0, 1, report(6, 0))),
+      'the answer before a quorum (5.7)',
+      undefined,
+    );
     requirement('5.11', () =>
       expect(proposer.propose(mine(1)), 'the proposal after one promise of 3 nodes').toBeUndefined(),
     );
-    proposer.handlePromise(promise(1, 2, 1));
+    setup(proposer.handlePromise(promise(1, 2, 1)), 'the accepts after a report of slot 6 (5.8)', [
+      accept(1, 6, 1, val(6, 0)),
+    ]);
     for (let slot = 7; slot <= 5 + ALPHA; slot++) {
       const proposal = proposer.propose(mine(slot));
       requirement('5.10', () =>
@@ -166,7 +186,7 @@ check(
     requirement('5.11', () =>
       expect(proposer.propose(mine(21)), 'a proposal without promises of the new round').toBeUndefined(),
     );
-  },
+  }),
 );
 
 const step = fc.oneof(

@@ -21,8 +21,13 @@ check(
     const sent = [3, 0];
     const received = b.receive(sent);
     expect(sent, 'the argument of receive, after the call').toEqual([3, 0]);
+    expect([...received], 'the stamp of a received message').toEqual([3, 2]);
     sent[0] = 9;
+    expect([...received], 'the stamp of a received message, after the caller changed its array').toEqual([
+      3, 2,
+    ]);
     b.tick();
+    expect([...received], 'the stamp of a received message, after one more event').toEqual([3, 2]);
     b.receive([5, 0]);
     expect([...received], 'the stamp of a received message, after two more events').toEqual([3, 2]);
     expect([...b.tick()], 'the stamp of the next event').toEqual([5, 5]);

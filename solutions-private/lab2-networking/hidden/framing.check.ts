@@ -2,7 +2,9 @@ import { checksOf, expect, fc, property } from 'harness/author';
 import type { Lab2Check } from '../../../labs/lab2-networking/checks/interface.ts';
 import { frame, frameOf } from '../../../labs/lab2-networking/checks/support/frames.ts';
 import {
+  type Call,
   decode,
+  expectDecoded,
   messages,
   split,
   splits,
@@ -51,9 +53,12 @@ check(
       student.tell(`byte ${offset} of the stream is changed`);
       const expected = decodeWhole(stream);
       if (!isJson(expected.messages)) return;
-      const decoded = await decode(student, split(stream, where), { isEnd: true });
-      expect(decoded.errors, 'the error codes').toEqual(expected.errors);
-      expect(decoded.messages.flat(), 'the messages before the error').toEqual(expected.messages);
+      const pieces = split(stream, where);
+      const due = () => dueCalls(pieces);
+      await expectDecoded(student, pieces, { isEnd: true }, due, (decoded) => {
+        expect(decoded.errors, 'the error codes').toEqual(expected.errors);
+        expect(decoded.messages.flat(), 'the messages before the error').toEqual(expected.messages);
+      });
     },
     { runs: 60 },
   ),
@@ -66,6 +71,19 @@ check(
 function isJson(value: unknown): boolean {
   if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0);
   return typeof value !== 'object' || value === null || Object.values(value).every(isJson);
+}
+
+/** What a decoder should do with each piece, and then in `end`. */
+function dueCalls(pieces: readonly Uint8Array[]): readonly Call[] {
+  const after = (count: number) => decodeWhole(Buffer.concat(pieces.slice(0, count)));
+  const pushes = pieces.map((_, i) => {
+    const { messages: soFar, errors } = after(i + 1);
+    return {
+      messages: soFar.slice(after(i).messages.length),
+      error: errors.find((code) => code !== 'truncated'),
+    };
+  });
+  return [...pushes, { messages: [], error: after(pieces.length).errors[0] }];
 }
 
 /** What a decoder should do with a whole stream. */

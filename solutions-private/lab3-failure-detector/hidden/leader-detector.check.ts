@@ -1,4 +1,4 @@
-import { checksOf, expect, fc, listener, type ObservedCall, property } from 'harness/author';
+import { checksOf, expect, fc, listener, note, type ObservedCall, property } from 'harness/author';
 import type { Lab3, LeaderObserver } from '../../../labs/lab3-failure-detector/checks/interface.ts';
 import {
   expectLeader,
@@ -81,6 +81,49 @@ check(
   ),
 );
 
+/**
+ * A wrong leader gives a wrong notification too, so the leader is compared first. If only a notification is wrong, the steps are
+ * repeated up to the call that caused it, because a report shows the code of the last call.
+ */
+function playSteps(
+  student: Lab3,
+  nodes: readonly number[],
+  sequence: readonly (Call | Subscription)[],
+  isRepeat = false,
+): void {
+  const detector = new student.MonLeaderDetector([...nodes]);
+  const suspicions = new Suspicions(nodes);
+  const observers: { name: string; heard: readonly ObservedCall[]; expected: number[] }[] = [];
+  const expectAllNotified = (): void => {
+    for (const { name, heard, expected } of observers) expectNotified(name, heard, expected);
+  };
+  for (const next of sequence) {
+    if (next.type === 'subscribe') {
+      const name = `S${observers.length + 1}`;
+      const { observer, heard } = listener<LeaderObserver>(name, 'onTrust', { throws: next.throws });
+      detector.subscribe(observer);
+      observers.push({ name, heard, expected: [] });
+      if (isRepeat) expectAllNotified();
+      continue;
+    }
+    const before = suspicions.leader;
+    detector[next.type](suspicions.add(next));
+    const { leader } = suspicions;
+    if (leader !== before) for (const { expected } of observers) expected.push(leader);
+    if (isRepeat) expectAllNotified();
+    expectLeader(detector, leader, 'the leader');
+    try {
+      expectAllNotified();
+    } catch (error) {
+      if (!isRepeat) {
+        note('// Again, up to the first wrong notification:');
+        playSteps(student, nodes, sequence, true);
+      }
+      throw error;
+    }
+  }
+}
+
 check(
   'every-change-notified',
   {
@@ -90,32 +133,7 @@ check(
     requires: ['3.10', '3.13', '3.15', '3.16', '3.18'],
     hint: 'Try observers that subscribe late, and observers that throw.',
   },
-  property(
-    [ids, steps],
-    (student, nodes, sequence) => {
-      const detector = new student.MonLeaderDetector([...nodes]);
-      const suspicions = new Suspicions(nodes);
-      const observers: { name: string; heard: readonly ObservedCall[]; expected: number[] }[] = [];
-      for (const next of sequence) {
-        if (next.type === 'subscribe') {
-          const name = `S${observers.length + 1}`;
-          const { observer, heard } = listener<LeaderObserver>(name, 'onTrust', { throws: next.throws });
-          detector.subscribe(observer);
-          observers.push({ name, heard, expected: [] });
-          continue;
-        }
-        const before = suspicions.leader;
-        detector[next.type](suspicions.add(next));
-        const { leader } = suspicions;
-        expectLeader(detector, leader, 'the leader');
-        for (const { name, heard, expected } of observers) {
-          if (leader !== before) expected.push(leader);
-          expectNotified(name, heard, expected);
-        }
-      }
-    },
-    { runs: 200 },
-  ),
+  property([ids, steps], (student, nodes, sequence) => playSteps(student, nodes, sequence), { runs: 200 }),
 );
 
 check(

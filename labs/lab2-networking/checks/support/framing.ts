@@ -11,6 +11,12 @@ export interface Decoded {
   readonly errors: readonly string[];
 }
 
+/** What one call of `push` or `end` passes on, and the code of its error. */
+export interface Call {
+  readonly messages: readonly unknown[];
+  readonly error?: string | undefined;
+}
+
 interface DecodeOptions {
   readonly maxBytes?: number;
   /** Whether to call `end()` after the last piece. */
@@ -30,11 +36,50 @@ export async function decode(
   pieces: readonly Uint8Array[],
   options: DecodeOptions = {},
 ): Promise<Decoded> {
+  const { calls, ...decoded } = await callDecoder(student, pieces, options);
+  tellCalls(student, pieces, options, calls);
+  return decoded;
+}
+
+/**
+ * Like `decode`, but `judge` decides whether the check fails. If it does, the report ends with the first call that differs from
+ * `dueCalls`, because the later ones may be correct.
+ */
+export async function expectDecoded(
+  student: Lab2Check,
+  pieces: readonly Uint8Array[],
+  options: DecodeOptions,
+  dueCalls: () => readonly Call[],
+  judge: (decoded: Decoded) => void,
+): Promise<void> {
+  const { calls, ...decoded } = await callDecoder(student, pieces, options);
+  let shown = calls;
+  try {
+    judge(decoded);
+  } catch (mismatch) {
+    const due = dueCalls();
+    const isValid = due.every(({ error }) => error === undefined);
+    for (const [i, { messages, error }] of calls.entries()) {
+      shown = calls.slice(0, i + 1);
+      const call = i < pieces.length ? `call ${i + 1} of push` : 'end';
+      if (isValid && error !== undefined) await throwOwnError(student);
+      expect(error ?? 'no error', `the error code of ${call}`).toBe(due[i]?.error ?? 'no error');
+      expect(messages, `the messages from ${call}`).toEqual(due[i]?.messages ?? []);
+    }
+    throw mismatch;
+  } finally {
+    tellCalls(student, pieces, options, shown);
+  }
+}
+
+async function callDecoder(
+  student: Lab2Check,
+  pieces: readonly Uint8Array[],
+  options: DecodeOptions,
+): Promise<Decoded & { readonly calls: readonly Call[] }> {
   const process = await framingProcess(student);
-  student.about(
-    options.isEnd === true && options.continues !== true ? 'FrameDecoder.end' : 'FrameDecoder.push',
-  );
-  const decoded = await process.run(
+  student.about('FrameDecoder.push');
+  const { messages, errors, failedSteps } = await process.run(
     ({ lab, state }, { pieces, maxBytes, isEnd, continues }) => {
       const { FrameError, FrameDecoder } = lab;
       const messages: unknown[][] = [];
@@ -59,41 +104,58 @@ export async function decode(
     },
     { pieces, ...options },
   );
+  const calls = messages.map((passed, i) => ({ messages: passed, error: errors[failedSteps.indexOf(i)] }));
+  return { messages, errors, calls };
+}
+
+/** Lists the calls in the report, which points to the method of the last one. */
+function tellCalls(
+  student: Lab2Check,
+  pieces: readonly Uint8Array[],
+  options: DecodeOptions,
+  made: readonly Call[],
+): void {
+  student.about(made.length > pieces.length ? 'FrameDecoder.end' : 'FrameDecoder.push');
   const limit = options.maxBytes === undefined ? '' : `, ${options.maxBytes}`;
   student.tell(`new FrameDecoder(onMessage${limit})`);
-  const calls = decoded.messages.map((passed, i) => {
-    const [piece, error] = [pieces[i], decoded.errors[decoded.failedSteps.indexOf(i)]];
+  const calls = made.map(({ messages: passed, error }, i) => {
+    const piece = pieces[i];
     const effects = [
       ...passed.map((message) => `onMessage(${JSON.stringify(message)})`),
-      ...(decoded.failedSteps.includes(i) ? [`throws FrameError ${JSON.stringify(error)}`] : []),
+      ...(error !== undefined ? [`throws FrameError ${JSON.stringify(error)}`] : []),
     ];
     return `  ${piece === undefined ? 'end()' : `push(${format(piece)})`} → ${effects.join(', ') || 'no message'}`;
   });
   const omittedCount = calls.length - MAX_SHOWN_CALLS;
   if (omittedCount > 1) calls.splice(MAX_SHOWN_CALLS / 2, omittedCount, `  … ${omittedCount} more calls`);
   for (const call of calls) student.tell(call);
-  return decoded;
 }
 
 /** Expects these messages from each piece of a valid stream. */
 export async function expectMessages(
   student: Lab2Check,
   pieces: readonly Uint8Array[],
-  note: string,
   expected: Decoded['messages'],
 ): Promise<void> {
-  const decoded = await decode(student, pieces);
-  try {
-    expect(decoded.messages, note).toEqual(expected);
-  } catch (mismatch) {
-    await expectNoError(student, decoded);
-    throw mismatch;
-  }
+  const due = () => expected.map((passed) => ({ messages: passed }));
+  await expectDecoded(student, pieces, {}, due, (decoded) =>
+    expect(decoded.messages, 'the messages').toEqual(expected),
+  );
+}
+
+/** The correct calls for the pieces of `streamOf(all)`: each passes on the messages whose last byte it has. */
+export function callsFor(all: readonly unknown[], pieces: readonly Uint8Array[]): readonly Call[] {
+  const ends = all.map((message, i) => ({ message, end: streamOf(all.slice(0, i + 1)).length }));
+  let offset = 0;
+  return pieces.map((piece) => {
+    const start = offset;
+    offset += piece.length;
+    return { messages: ends.filter(({ end }) => start < end && end <= offset).map(({ message }) => message) };
+  });
 }
 
 /** Throws the decoder's own error, so that the report shows where it came from. */
-export async function expectNoError(student: Lab2Check, { errors }: Decoded): Promise<void> {
-  if (errors.length === 0) return;
+async function throwOwnError(student: Lab2Check): Promise<void> {
   const process = await framingProcess(student);
   await process
     .run(({ state }) => {
