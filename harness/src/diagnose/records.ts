@@ -155,9 +155,11 @@ export const Harm = z.object({
   isPlain: z.boolean().optional(),
   /** The step with the mistake's first effect, as the unchanged code takes it. */
   right: TraceStep,
-  /** The steps that show it, the most important first, and how many of them a reader can't do without. */
+  /** The steps that show it, the most important first. */
   keys: z.array(KeyStep).readonly(),
-  neededCount: z.int(),
+  /** The node of that effect, and the counts of its inputs that `steps` lacks. */
+  inbox: Inbox.omit({ steps: true }),
+  /** The keys, and the node's inputs between them. */
   steps: z.array(TraceStep).readonly(),
 });
 export type Harm = z.infer<typeof Harm>;

@@ -19,7 +19,7 @@ export function failurePicture(failure: CheckFailure, format: Format): Picture |
 }
 
 /** A whole run needs no stored counts. Of a shortened run that an earlier version stored, the inputs are unknown. */
-function inboxIn({ run }: CheckFailure): Run['inbox'] {
+export function inboxIn({ run }: CheckFailure): Run['inbox'] {
   const { trace, evidence, firstViolation, shownSteps = [] } = run ?? {};
   if (evidence?.inbox !== undefined) {
     const { node, counts } = evidence.inbox;

@@ -49,7 +49,7 @@ function aboutBug(bug: PlantedBug, { lab, files }: Code): Offer | undefined {
   const { change, topic, fn, failure } = bug;
   const { check, replay, steps, requirement, isPlain } = bug.harm;
   const story = storyOfBug(bug, lab.manifest);
-  const good = story && keyOf(bug, story, lab);
+  const good = keyOf(bug, lab);
   const trace = failure.run?.trace;
   if (story === undefined || good === undefined || trace === undefined) return undefined;
   const { path, line, before, after } = change;

@@ -7,28 +7,25 @@ import type { Lab } from '../../course/catalogue.ts';
 import type { PlantedBug } from '../../judging/planted-bugs.ts';
 import { sentenceOf } from '../explanation/explanation.ts';
 import { asCode } from './question.ts';
-import { compareSteps, formatEvent, hasRestarted } from './step-sentences.ts';
-import { formatIn, type Story } from './story.ts';
+import { compareSteps, formatEvent } from './step-sentences.ts';
+import { formatIn } from './story.ts';
 
 /** Undefined if the step reads the same with and without the change. */
 export function keyOf(
   { change, harm, failure }: PlantedBug,
-  story: Story,
   lab: Pick<Lab, 'manifest' | 'requirements'>,
 ): readonly string[] | undefined {
   const format = formatIn(lab.manifest);
-  const shown = harm.steps.filter(({ step }) => story.steps.some(({ steps }) => steps.includes(step)));
-  const wrong = shown.find(({ step }) => step === harm.right.step);
+  const wrong = harm.steps.find(({ step }) => step === harm.right.step);
   if (wrong === undefined) return undefined;
   const does = compareSteps(harm.right, wrong, failure.run?.trace?.nodes ?? [], format);
   const [before, after] = change.after === '' ? ['With the line', 'Without the line'] : ['Originally', 'Now'];
   const effect = does ? [`${before}: it ${does[0]}.`, `${after}: it ${does[1]}.`] : [];
   if (harm.violation !== undefined) effect.push(`${does ? 'What goes wrong' : after}: it ${harm.violation}.`);
   if (effect.length === 0) return undefined;
-  const restart = hasRestarted(wrong, shown) ? ' after a restart,' : '';
   return [
     ...formatChange(change),
-    `At ${wrong.time} ms,${restart} node ${wrong.node} ${formatEvent(wrong, format)}.`,
+    `At ${wrong.time} ms, node ${wrong.node} ${formatEvent(wrong, format)}.`,
     ...effect,
     `The run ends like this: ${sentenceOf({ ...failure, run: undefined }, failure.property)}`,
     ...lab.requirements.filter(({ id }) => id === harm.requirement).map(({ id, text }) => `${id}: ${text}`),

@@ -7,6 +7,7 @@ import { questionPicture } from '../picture/picture.ts';
 import type { Picture, Row } from '../picture/row.ts';
 
 export const StoredRow = z.object({
+  /** None in a gap, which counts what a node received. */
   steps: z.array(z.int()).readonly(),
   at: z.string(),
   unit: z.enum(['ms', 'step']).optional(),
@@ -40,19 +41,21 @@ export function storedPicture(
   trace: Trace | undefined,
   showsWrongStep: boolean,
 ): Picture {
-  const { nodes = [], rows: drawn = [] } = (trace && drawnFrom(stored, trace)) ?? {};
-  const rows = stored.map(({ at, node, gets, does, note, isKey }, rank): Row => {
-    const row = drawn[rank];
+  const events = stored.filter(({ steps }) => steps.length > 0);
+  const { nodes = [], rows: drawn = [] } = (trace && drawnFrom(events, trace)) ?? {};
+  const drawnRows = stored.map((one) => drawn[events.indexOf(one)]);
+  const rows = stored.map(({ steps, at, node, gets, does, note, isKey }, rank): Row => {
+    const row = drawnRows[rank];
     const isWrong = isKey && showsWrongStep;
     const words = { at: at.replace(/ ms$/, ''), does, rank, isWrong, note: isWrong ? 'wrong step' : note };
     if (row === undefined)
       return {
         ...words,
-        kind: 'local',
+        kind: steps.length === 0 ? 'gap' : 'local',
         text: node ? `at ${node}: ${gets}` : gets,
         steps: [],
         arrows: [],
-        lanes: [],
+        lanes: drawnRows[rank - 1]?.lanes ?? [],
       };
     const senders = sendersText(row, nodes);
     return {

@@ -1,14 +1,20 @@
-/** The explanation of a failure as a question tells it: without a line of code, and at first without its wrong step. */
+/**
+ * The explanation of a failure as a question tells it: without a line of code, and at first without its wrong step. Like a report's
+ * picture, it has all key steps, and all that the failing node received between them.
+ */
 
-import { type Evidence, formatMessage, type KeyStep, type Trace, type TraceStep } from 'harness/trace';
+import { formatMessage, type KeyStep, type Trace, type TraceStep } from 'harness/trace';
 import * as z from 'zod';
 import type { PlantedBug } from '../../judging/planted-bugs.ts';
 import type { CheckFailure } from '../../judging/result/schema.ts';
 import { type Explanation, sentenceOf } from '../explanation/explanation.ts';
-import { keysOf } from '../explanation/failure-run.ts';
+import { inboxIn, keysOf } from '../explanation/failure-run.ts';
 import { labelIn } from '../explanation/message-labels.ts';
+import { factsOf } from '../picture/facts.ts';
+import { withGaps } from '../picture/gaps.ts';
+import { countedInputs, inputsToDraw } from '../picture/inputs.ts';
 import { questionPicture } from '../picture/picture.ts';
-import type { Format } from '../picture/run.ts';
+import type { Format, Run } from '../picture/run.ts';
 import { hasSameOutputs } from './step-sentences.ts';
 import { StoredRow, storedPicture, storedRows } from './stored-rows.ts';
 
@@ -19,44 +25,45 @@ export const Story = z.object({
 });
 export type Story = z.infer<typeof Story>;
 
-/** What fits above the code on a small screen, and into one screen of a terminal. */
-const ROOM = { lines: 14, characters: 84, linesOfRow: 3 };
-
 type Lab = { readonly id: string };
 
-/** The run of a student's own failure, if it has one that is short enough. */
+/** The run of a student's own failure, if it has one. */
 export function storyOfFailure(failure: CheckFailure, lab: Lab): Story | undefined {
   const { trace, evidence } = failure.run ?? {};
-  if (trace === undefined || evidence === undefined) return undefined;
-  const neededCount = 1 + evidence.steps.findLastIndex(({ role }) => role !== 'context');
+  const keys = keysOf(failure);
+  if (trace === undefined || evidence === undefined || keys.length === 0) return undefined;
   const blamed = evidence.steps
     .filter(({ role }) => role === 'wrong' || role === 'cause')
     .map(({ step }) => step);
-  const steps = fitted(evidence.steps, neededCount, blamed, (keys) =>
-    rowsOf(failure, trace.steps, { ...evidence, steps: keys }, lab),
-  );
-  return (
-    steps && {
-      sentence: sentenceOf(failure.run?.firstViolation ? { ...failure, guarantee: undefined } : failure),
-      steps,
-    }
-  );
+  const run = {
+    trace,
+    keys,
+    format: formatIn(lab),
+    background: evidence.background,
+    inbox: inboxIn(failure),
+  };
+  return {
+    sentence: sentenceOf(failure.run?.firstViolation ? { ...failure, guarantee: undefined } : failure),
+    steps: rowsOf(run, blamed),
+  };
 }
 
-/** The run of a planted bug. Undefined unless a reader can see its wrong step, and all that it depends on. */
+/** The run of a planted bug, if it has one. */
 export function storyOfBug({ harm, failure }: PlantedBug, lab: Lab): Story | undefined {
+  if (failure.run?.trace === undefined) return undefined;
   const { step, time, node } = harm.right;
   const isAboutTimers = harm.steps.some(
     (one) => one.step === step && hasSameOutputs(one, harm.right, formatIn(lab)),
   );
   // Only the row of a cause shows timers.
   const wrong: KeyStep = { step, role: isAboutTimers ? 'cause' : 'conflict' };
-  const keys = harm.keys.map((key) => (key.step === step ? wrong : key));
-  const all = isAboutTimers ? harm.steps : harm.steps.map(withoutTimers);
-  const steps = fitted(keys, harm.neededCount, [step], (some) => rowsOf(failure, all, { steps: some }, lab));
-  return (
-    steps && { sentence: `At ${time} ms, your own code would do something else in node ${node}.`, steps }
-  );
+  const evidence = { steps: harm.keys.map((key) => (key.step === step ? wrong : key)) };
+  const trace = { ...failure.run.trace, steps: isAboutTimers ? harm.steps : harm.steps.map(withoutTimers) };
+  const keys = keysOf({ ...failure, run: { ...failure.run, trace, evidence } });
+  return {
+    sentence: `At ${time} ms, your own code would do something else in node ${node}.`,
+    steps: rowsOf({ trace, keys, format: formatIn(lab), inbox: harm.inbox }, [step]),
+  };
 }
 
 function withoutTimers(step: TraceStep): TraceStep {
@@ -68,40 +75,15 @@ export function formatIn(lab: Lab): Format {
   return (message) => labelIn(lab.id, message, true) ?? formatMessage(message);
 }
 
-function rowsOf(
-  failure: CheckFailure,
-  steps: readonly TraceStep[],
-  evidence: Evidence,
-  lab: Lab,
-): readonly StoredRow[] {
-  const { run } = failure;
-  if (run?.trace === undefined) return [];
-  const format = formatIn(lab);
-  const trace = { ...run.trace, steps };
-  const keys = keysOf({ ...failure, run: { ...run, trace, evidence } });
-  return storedRows(questionPicture({ trace, format, keys, background: evidence.background }));
-}
-
-/** The rows of as many keys as fit, but at least of the first `neededCount`. */
-function fitted(
-  keys: readonly KeyStep[],
-  neededCount: number,
-  blamed: readonly number[],
-  rowsFor: (keys: readonly KeyStep[]) => readonly StoredRow[],
-): Story['steps'] | undefined {
-  for (let count = keys.length; count >= Math.max(1, neededCount); count--) {
-    const rows = rowsFor(keys.slice(0, count)).map((row) => {
-      const isKey = row.steps.some((step) => blamed.includes(step));
-      // Other notes are facts of the run, such as how often a step repeats.
-      return { ...row, isKey, note: isKey ? '' : row.note };
-    });
-    const heights = rows.map(({ gets, does, note }) =>
-      Math.ceil((gets + does + note).length / ROOM.characters),
-    );
-    if (heights.reduce((sum, one) => sum + one, 0) <= ROOM.lines && Math.max(...heights) <= ROOM.linesOfRow)
-      return rows;
-  }
-  return undefined;
+function rowsOf(run: Run, blamed: readonly number[]): readonly StoredRow[] {
+  const facts = factsOf(run, 'question');
+  const inputs = inputsToDraw(questionPicture(run).rows, facts).map(({ step }) => ({ step }));
+  const picture = questionPicture({ ...run, keys: [...run.keys, ...inputs] });
+  return storedRows(withGaps(picture, countedInputs(picture.rows, facts))).map((row) => {
+    const isKey = row.steps.some((step) => blamed.includes(step));
+    // Other notes are facts of the run, such as how often a step repeats.
+    return { ...row, isKey, note: isKey ? '' : row.note };
+  });
 }
 
 export function shownStory(

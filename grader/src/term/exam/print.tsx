@@ -20,6 +20,7 @@ import type { StudentCopy } from './student-copy.ts';
 const STYLE = `${QUESTION_STYLE}
 main,body>footer{max-width:190mm;margin:0 auto;padding:4mm;font-size:14px;overflow-wrap:anywhere}body>footer{color:var(--soft)}
 h3{margin:0}section{margin-top:4mm;break-inside:avoid}section>p{margin:1mm 0}.boxes{float:right;font-weight:400}.code-file{margin-top:3mm}.shown{margin-top:10mm}
+.shown>*{break-inside:avoid}.picture{max-height:230mm}
 .columns{columns:2;gap:3mm;margin-top:3mm}.columns *{font-size:9.5px!important;line-height:1.25!important}.columns .code-file{margin:0 0 2mm;overflow:visible}
 @page{size:A4;margin:12mm}@media print{main{padding:0}body>footer{display:none}.shown{break-before:page;margin:0}}`;
 

@@ -19,7 +19,7 @@ import { label } from '../../plain-text.ts';
 export const QUESTION_STYLE = `${THEME}${CODE_STYLE}${EXPLANATION_STYLE}
 .asked{display:grid;gap:6px;overflow-wrap:anywhere}.asked h2{margin:0;font-size:17px;line-height:1.3}.asked h2 code{font-size:.9em}.asked p{margin:0}
 .given code{display:inline-block;margin:1px 0;padding:0 6px;border-radius:5px;background:var(--panel)}
-.asked .explanation{gap:4px}.asked .picture{max-height:330px}.asked .sentence{color:var(--bad);font-size:14px}
+.asked .explanation{gap:4px}.asked .sentence{color:var(--bad);font-size:14px}
 .key{margin:0;padding:8px 10px;border-radius:8px;background:var(--warn-bg);list-style:none;font-size:13.5px;line-height:1.35;overflow-wrap:anywhere}.key li+li{margin-top:6px}.key code{font-size:12px;line-height:1.35}
 .key .original code{display:block;color:var(--ok)}.key .planted code{display:block;color:var(--bad)}
 .key+.explanation{margin-top:6px}#key-run{inset:52px 320px auto auto;max-width:calc(100vw - 330px);max-height:calc(100vh - 70px);margin:0;padding:10px;border:3px solid var(--warn);border-radius:10px;background:var(--paper);color:inherit;box-shadow:0 6px 30px #0004}

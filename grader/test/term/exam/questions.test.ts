@@ -53,7 +53,7 @@ const failure = {
 };
 const emit = (type) => ({ type: 'emit', indication: { type } });
 const harm = {
-  ...{ check: 'a', right: stepOf(3, [emit('no')]), neededCount: 3 },
+  ...{ check: 'a', right: stepOf(3, [emit('no')]), inbox: { node: 0, counts: [] } },
   requirement: '9.1',
   keys: [3, 2, 1].map((step) => ({ step, role: 'context' })),
   steps: trace.steps.with(2, stepOf(3, [{ type: 'log', text: 'my print' }, emit('yes')])),
@@ -189,13 +189,50 @@ it.each([
   expect(good.slice(0, 2)).toEqual(['It emits `a`.', 'It sends `ask` to 1.']);
 });
 
-it('asks no question whose steps look right, or whose needed steps do not fit', () => {
-  const asked = (other) => about({ ...bugAt(40, 'wrong();'), harm: { ...harm, ...other } });
-  expect(asked({ right: harm.steps[2] })).toEqual([]);
-  const steps = [...harm.steps, ...Array.from({ length: 15 }, (_, i) => stepOf(4 + i))];
-  const keys = steps.map(({ step }) => ({ step, role: 'context' }));
-  expect(asked({ steps, keys })[0].story.steps).toHaveLength(14);
-  expect(asked({ steps, keys, neededCount: 15 })).toEqual([]);
+it('asks no question whose steps look right', () => {
+  expect(about({ ...bugAt(40, 'wrong();'), harm: { ...harm, right: harm.steps[2] } })).toEqual([]);
+});
+
+it('draws every key step, and draws or counts all that the node received in between', () => {
+  const event = { type: 'request', client: 9, request: { type: 'ask' } };
+  fc.assert(
+    fc.property(fc.array(fc.nat(6), { maxLength: 25, size: 'max' }), (inputCounts) => {
+      const whole = [...harm.steps];
+      const inbox = { node: 0, counts: [] };
+      const steps = [...harm.steps];
+      for (const count of inputCounts) {
+        if (count > 3) inbox.counts.push({ after: whole.length, example: event.request, count });
+        for (let i = 0; i < count; i++) whole.push({ ...stepOf(whole.length + 1), event });
+        whole.push(stepOf(whole.length + 1));
+        steps.push(...whole.slice(count > 3 ? -1 : -1 - count));
+      }
+      const keys = whole.filter((one) => one.event !== event).map(({ step }) => ({ step, role: 'context' }));
+      const run = { trace: { ...trace, steps: whole }, evidence: { steps: keys } };
+      const [planted] = about({ ...bugAt(40, 'wrong();'), harm: { ...harm, keys, inbox, steps } });
+      const [own] = aboutFailures(
+        [{ id: 'a', title: 'Elects', verdict: 'fail', failure: { ...failure, run } }],
+        [],
+        code,
+      );
+      const expected = inputCounts.flatMap((count) => [
+        ...(count > 3 ? [`… node 0 also got ${count} ask`] : Array(count).fill('local')),
+        'timer',
+      ]);
+      for (const question of [planted, own]) {
+        const rows = forStudent(question).story.picture.rows.slice(harm.steps.length);
+        expect(rows.map(({ kind, text }) => (kind === 'gap' ? text : kind))).toEqual(expected);
+        for (const { lanes } of rows) expect(lanes).toHaveLength(1);
+      }
+    }),
+    { seed: 1, numRuns: 20 },
+  );
+});
+
+it('shows a restart in the picture of a line, and does not give it as the reason', () => {
+  const steps = harm.steps.with(1, { ...stepOf(2), event: { type: 'start', again: true } });
+  const [{ good, story }] = about({ ...bugAt(40, ''), harm: { ...harm, steps } });
+  expect(story.steps[1].gets).toBe('restart');
+  expect(good.join()).not.toContain('restart');
 });
 
 it('plants no removed line, and shows its run only as a hint', () => {

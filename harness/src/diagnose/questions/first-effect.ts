@@ -28,9 +28,10 @@ export function wrongFirstEffect(
     .find((one) => guarantee === undefined || canBreak(one, guarantee.id));
   if (broken === undefined)
     return ofHarm.some(({ step, role }) => step === first && role === 'harm') ? { right } : undefined;
-  // A rule can't tell whether a node has forgotten something in a crash, or ignores what it still knows.
-  const requirement = hasCrashed(changed, broken) ? undefined : (claimsAbout(broken).quotes ?? undefined);
-  return { right, violation: broken.violation.text, requirement };
+  const { text, requirement } = broken.violation;
+  // A key cites the rule's own requirement or none. No rule can tell whether a node has forgotten something in a crash, or ignores it.
+  const isCited = claimsAbout(broken).quotes === requirement && !hasCrashed(changed, broken);
+  return { right, violation: text, requirement: isCited ? requirement : undefined };
 }
 
 /** The steps of `changed` that break a rule which the unchanged code breaks too. */

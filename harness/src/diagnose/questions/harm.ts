@@ -3,6 +3,7 @@ import type { Body } from '../../checks/lab-test.ts';
 import type { Property } from '../../checks/property.ts';
 import { chooseSteps } from '../../evidence/choose.ts';
 import type { KeyStep } from '../../evidence/evidence.ts';
+import { inboxOf } from '../../evidence/inbox.ts';
 import { withCauses } from '../../evidence/shown.ts';
 import { asContext, distinct } from '../../evidence/steps.ts';
 import { type Failure, isUnsafe, type Replay } from '../../run/failure.ts';
@@ -160,7 +161,7 @@ async function tell(
   ]);
   const slips = ownSlips(original, changed, wrong.step);
   // The student would find their own slip, and the key would call it right.
-  const isOwnSlip = ({ step }: KeyStep): boolean => slips.includes(step);
+  const isOwnSlip = ({ step }: Pick<KeyStep, 'step'>): boolean => slips.includes(step);
   if (needed.length > MAX_NEEDED_STEPS || needed.some(isOwnSlip)) return undefined;
   const isRestart = (step: number): boolean =>
     /^(crash|start)$/.test(trace.steps[step - 1]?.event.type ?? '');
@@ -169,11 +170,17 @@ async function tell(
     ({ step }) => !isUnsafe(failure) || own.some(isRestart) || !isRestart(step),
   );
   const keys = distinct([...needed, ...context.filter((key) => !isOwnSlip(key))]);
+  const { node } = effect.right;
+  if (node === undefined) return undefined;
+  const shownSteps = keys.map(({ step }) => step);
+  const { background } = simulation?.monitors.view ?? {};
+  const { steps: inputs, ...inbox } = inboxOf(trace.steps, { node, shownSteps, background });
+  if (inputs.some(isOwnSlip)) return undefined;
   return {
     ...effect,
     message: failure.message,
     keys,
-    neededCount: needed.length,
-    steps: trace.steps.filter((one) => keys.some(({ step }) => step === one.step)),
+    inbox,
+    steps: trace.steps.filter((one) => shownSteps.includes(one.step) || inputs.includes(one)),
   };
 }

@@ -24,13 +24,13 @@ async function planted(text, body, wanted) {
 }
 
 /** Starts nodes under a rule: the answer to each request has the next of these numbers, and 0 stands for no answer. */
-function startWithRule(numbers, nodes = 1, requirement = undefined) {
+function startWithRule(numbers, nodes = 1, cited = {}) {
   const due = [...numbers];
   const step = ({ event, effects }) => {
     if (event.type !== 'request') return undefined;
     const { n = 0, value = n } = effects.find(({ type }) => type === 'emit')?.indication ?? {};
     const isAllowed = [due.shift()].flat().includes(value);
-    return isAllowed ? undefined : { rule: 'answer', text: `answered ${value}`, handlers: [], requirement };
+    return isAllowed ? undefined : { rule: 'answer', text: `answered ${value}`, handlers: [], ...cited };
   };
   return start(nodes, { monitors: [{ step }] });
 }
@@ -179,7 +179,7 @@ it.each(['rnd', '#rnd'])(
       expect(harm).toMatchObject({ message: 'One vote: it voted again', right: { step: 8, effects: [] } });
       expect(
         harm.keys
-          .slice(0, harm.neededCount)
+          .slice(0, 4)
           .map(({ step }) => step)
           .sort(),
       ).toEqual([3, 6, 7, 8]);
@@ -232,12 +232,13 @@ it.each([
 });
 
 it.each([
-  ['cites the rule that calls the first effect wrong', 0, false, [[3, 'answered 5', '9.1']]],
-  ['cites no requirement after a crash', 0, true, [[5, 'answered 5', undefined]]],
-  ['asks nothing if only a later effect is wrong', [0, 5], false, []],
-])('%s', async (_, second, isRestarted, expected) => {
+  ['cites the rule that calls the first effect wrong', {}, [[3, 'answered 5', '9.1']]],
+  ['cites no requirement after a crash', { isRestarted: true }, [[5, 'answered 5', undefined]]],
+  ['cites no requirement but that of the rule', { quotes: '9.2' }, [[3, 'answered 5', undefined]]],
+  ['asks nothing if only a later effect is wrong', { second: [0, 5] }, []],
+])('%s', async (_, { second = 0, isRestarted, quotes }, expected) => {
   const body = () => {
-    const run = startWithRule([5, second, 0], 1, '9.1');
+    const run = startWithRule([5, second, 0], 1, { requirement: '9.1', quotes });
     run.request(9, 0, { type: 'n', n: 5 });
     if (isRestarted) {
       run.crash(0);
@@ -248,6 +249,19 @@ it.each([
   };
   const { bugs } = await planted(VOTER, body, { changes: 1, topics: { a: 'all', 9.1: 'votes' } });
   expect(bugs.map(({ harm }) => [harm.right.step, harm.violation, harm.requirement])).toEqual(expected);
+});
+
+it.each([2, 20])('keeps or counts the %d requests between the steps of a mistake', async (count) => {
+  const body = () => {
+    const run = startWithRule([5, ...Array(count + 1).fill(0)]);
+    for (const n of [5, ...Array(count).fill(1), 5]) run.request(9, 0, { type: 'n', n });
+    run.expectNow('One vote', () => run.emitted(0).length <= 1 || 'it voted again');
+  };
+  const { bugs } = await planted(VOTER, body, { changes: 1 });
+  const { steps, inbox } = bugs[0].harm;
+  const counted = inbox.counts.reduce((sum, one) => sum + one.count, 0);
+  expect(steps.length + counted).toBe(steps.at(-1).step - steps[0].step + 1);
+  expect(counted > 0).toBe(count > 3);
 });
 
 it.each([

@@ -26,7 +26,8 @@ const MAX_RESULT = 220;
 export function Stage(): JSX.Element {
   return (
     <>
-      <div id="asked" />
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long picture scrolls, also by keyboard */}
+      <div id="asked" tabIndex={0} />
       <div id="code" />
       <div id="repair" />
       <div id="result" />

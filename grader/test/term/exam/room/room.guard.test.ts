@@ -94,7 +94,7 @@ it('an exam goes from the queue to its outcome, and the student sees no answer',
             one.scrollHeight > one.clientHeight + 1 &&
             (one.matches('html') || getComputedStyle(one).overflowY === 'auto'),
         )
-        .filter((one) => !one.matches('.files, aside'))
+        .filter((one) => !one.matches('.files, aside, #asked:has(.picture)'))
         .map((one) => one.tagName);
     for (const one of [page, student]) expect(await one.evaluate(scrolling)).toEqual([]);
     await page.getByRole('heading', { level: 1 }).click();
