@@ -93,12 +93,12 @@ function formatQuestion(all: Question, terminal: Terminal): string {
       ? []
       : [...Array<string>(snippet.line - 1).fill(''), ...snippet.text.split('\n')];
   const numbers = code.map((_, i) => i + 1).slice((snippet?.line ?? 1) - 1);
-  const frame = numbers.length === 0 ? [] : excerpt(code, numbers, [snippet?.marked ?? 0]).split('\n');
+  const frame = numbers.length === 0 ? '' : excerpt(code, numbers, [snippet?.marked ?? 0]);
   return [
     terminal.colour.bold(text(question, '')),
     given.map((line) => text(line, '  ')).join('\n'),
     story && formatStory(story, terminal),
-    frameLines(frame.map((line) => `  ${line}`).join('\n'), terminal).join('\n'),
+    frame && frameLines(frame.replace(/^/gm, '  '), terminal).join('\n'),
   ]
     .filter(Boolean)
     .join('\n\n');

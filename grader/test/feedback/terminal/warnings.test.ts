@@ -51,7 +51,7 @@ it('a line that threw its own advice gets no second one', () => {
   expect(lastRows(failing({ kind: 'thrown' }, [warningAt(3, 'types')]))).toContain('Advice 3.');
 });
 
-const LONG_LINE = `const total = ${'first + second + '.repeat(2)}Wrong + ${'third + '.repeat(4)}last;`;
+const LONG_LINE = `const total = ${'first.second.more.'.repeat(2)}Wrong.and.more.fields.in.one.word + ${'third + '.repeat(2)}last;`;
 const longWarning = {
   ...warningAt(1),
   frame: codeFrame(LONG_LINE, 1, LONG_LINE.indexOf('Wrong') + 1),

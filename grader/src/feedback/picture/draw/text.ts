@@ -40,7 +40,10 @@ export function pictureLines(picture: Picture, terminal: Terminal): readonly str
   if (nodes.length === 0) return body;
   const names = INDENT + ' '.repeat(timeWidth) + nodes.map((node) => `${node}`.padEnd(pitch)).join('');
   const caption = terminal.colour.level > 0 ? captionOf(picture) : '';
-  const head = paragraph(terminal, caption, ' '.repeat(names.length), names);
+  const head =
+    names.length + caption.length <= terminal.width || caption === ''
+      ? `${names}${caption}`.trimEnd()
+      : `${paragraph(terminal, caption, INDENT)}\n${names.trimEnd()}`;
   return [...terminal.colour.dim(head).split('\n'), ...body];
 }
 
