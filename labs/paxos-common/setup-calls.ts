@@ -2,11 +2,13 @@
  * A setup call only prepares a later call, so a wrong answer to it fails no check. But a report shows the code of the last call. So if
  * the check fails after a wrong answer to a setup call, it starts over and ends at that call.
  */
-import { expectFields, note } from 'harness/author';
+import { expectFields, note, requirement } from 'harness/author';
 
-type Setup = (answer: unknown, what: string, expected: unknown) => void;
+/** `id` is the requirement that a wrong answer breaks. */
+type Setup = (id: string, answer: unknown, what: string, expected: unknown) => void;
 
-const compare: Setup = (answer, what, expected) => expectFields(answer, what).toEqual(expected);
+const compare: Setup = (id, answer, what, expected) =>
+  requirement(id, () => expectFields(answer, what).toEqual(expected));
 
 /** Creates the body of a check that passes the answer of each setup call to `setup`. */
 export function withSetup<Lab>(body: (student: Lab, setup: Setup) => void): (student: Lab) => void {

@@ -46,8 +46,8 @@ check(
       vrnd: NO_ROUND,
       vval: NO_VALUE,
     });
-    setup(acceptor.handlePrepare(prepare(4)), 'the promise for round 4 (4.1)', { rnd: 4 });
-    setup(acceptor.handleAccept(accept(4, 'a')), 'the learn for round 4 (4.3)', { rnd: 4, val: 'a' });
+    setup('4.1', acceptor.handlePrepare(prepare(4)), 'the promise for round 4', { rnd: 4 });
+    setup('4.3', acceptor.handleAccept(accept(4, 'a')), 'the learn for round 4', { rnd: 4, val: 'a' });
     const reported = { vrnd: 4, vval: 'a' };
     expectFields(promise(5), "the promise after 'a' was accepted in round 4").toEqual({
       ...expected,
@@ -55,8 +55,8 @@ check(
       ...reported,
     });
     expectFields(promise(8), 'the next promise').toEqual({ ...expected, rnd: 8, ...reported });
-    setup(acceptor.handleAccept(accept(8, 'b')), 'the learn for round 8 (4.3)', { rnd: 8, val: 'b' });
-    setup(acceptor.handleAccept(accept(7, 'c')), 'the learn for round 7, after round 8 (4.3)', undefined);
+    setup('4.3', acceptor.handleAccept(accept(8, 'b')), 'the learn for round 8', { rnd: 8, val: 'b' });
+    setup('4.3', acceptor.handleAccept(accept(7, 'c')), 'the learn for round 7, after round 8', undefined);
     expectFields(
       promise(11),
       "the promise after 'b' was accepted in round 8, and round 7 was ignored",
@@ -85,7 +85,7 @@ check(
       rnd: 1,
       val: 'a',
     });
-    setup(acceptor.handlePrepare(prepare(5)), 'the promise for round 5 (4.1)', { rnd: 5 });
+    setup('4.1', acceptor.handlePrepare(prepare(5)), 'the promise for round 5', { rnd: 5 });
     expect(learn(4, 'b'), 'the learn for round 4, after a promise for round 5').toBeUndefined();
     expectFields(learn(5, 'c'), 'the learn for the promised round 5').toEqual({ from: 2, rnd: 5, val: 'c' });
     expectFields(learn(5, 'c'), 'the learn for a repeated accept').toEqual({ from: 2, rnd: 5, val: 'c' });
@@ -95,8 +95,8 @@ check(
       val: 'd',
     });
     expect(learn(6, 'e'), 'the learn for round 6, after round 7 was accepted').toBeUndefined();
-    setup(acceptor.handlePrepare(prepare(12)), 'the promise for round 12 (4.1)', { rnd: 12 });
-    setup(acceptor.handlePrepare(prepare(9)), 'the promise for round 9, after round 12 (4.1)', undefined);
+    setup('4.1', acceptor.handlePrepare(prepare(12)), 'the promise for round 12', { rnd: 12 });
+    setup('4.1', acceptor.handlePrepare(prepare(9)), 'the promise for round 9, after round 12', undefined);
     expect(learn(10, 'f'), 'the learn for round 10, after promises for round 12 and not 9').toBeUndefined();
   }),
 );

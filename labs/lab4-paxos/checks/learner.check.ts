@@ -69,8 +69,9 @@ check(
   withSetup((student, setup) => {
     const learner = new student.Learner(2, 3);
     setup(
+      '4.8',
       learner.handleLearn(learn(0, 1, 'a')),
-      'the answer to the first learn from 3 nodes (4.8)',
+      'the answer to the first learn from 3 nodes',
       undefined,
     );
     expect(learner.handleLearn(learn(1, 1, 'a')), 'the answer to the second learn').toBe('a');

@@ -102,20 +102,20 @@ check(
   withSetup((student, setup) => {
     const proposer = createProposer(student, 1, 3);
     increaseCrnd(proposer, 3);
-    setup(proposer.handlePromise(promise(1, 0, 4)), 'the answer before a quorum (4.5)', undefined);
+    setup('4.5', proposer.handlePromise(promise(1, 0, 4)), 'the answer before a quorum', undefined);
     proposer.clientValue = 'new';
     expectFields(
       proposer.handlePromise(promise(1, 2, 4)),
       'the accept, after the client value arrived between the two promises',
     ).toEqual({ from: 1, rnd: 4, val: 'new' });
     increaseCrnd(proposer, 3);
-    setup(proposer.handlePromise(promise(1, 0, 7, 5, 'old')), 'the answer before a quorum (4.5)', undefined);
-    setup(proposer.handlePromise(promise(1, 2, 7)), 'the accept after a report of old (5)', {
+    setup('4.5', proposer.handlePromise(promise(1, 0, 7, 5, 'old')), 'the answer before a quorum', undefined);
+    setup('4.7', proposer.handlePromise(promise(1, 2, 7)), 'the accept after a report of old (5)', {
       rnd: 7,
       val: 'old',
     });
     increaseCrnd(proposer, 3);
-    setup(proposer.handlePromise(promise(1, 1, 10)), 'the answer before a quorum (4.5)', undefined);
+    setup('4.5', proposer.handlePromise(promise(1, 1, 10)), 'the answer before a quorum', undefined);
     expectFields(
       proposer.handlePromise(promise(1, 2, 10)),
       'the accept without a reported value, after a round with one',
@@ -143,10 +143,11 @@ check(
     ];
     for (const [first, second, val] of cases) {
       const proposer = createProposer(student, 4, 5);
-      setup(proposer.handlePromise(promise(4, 4, 4)), 'the answer before a quorum (4.5)', undefined);
+      setup('4.5', proposer.handlePromise(promise(4, 4, 4)), 'the answer before a quorum', undefined);
       setup(
+        '4.5',
         proposer.handlePromise(promise(4, 0, 4, ...first)),
-        'the answer before a quorum (4.5)',
+        'the answer before a quorum',
         undefined,
       );
       const reports = [first, second].map(([vrnd, vval]) =>

@@ -46,7 +46,7 @@ check(
   },
   withSetup((student, setup) => {
     const acceptor = new student.Acceptor(0);
-    setup(acceptor.handlePrepare(prepare(1, 1, 4)), 'the promise of round 4 (5.1)', { rnd: 4 });
+    setup('5.1', acceptor.handlePrepare(prepare(1, 1, 4)), 'the promise of round 4', { rnd: 4 });
     for (const slot of [2, 1, 7]) {
       const answer = { from: 0, slot, rnd: 4, val: val(slot, 4) };
       expectFields(acceptor.handleAccept(accept(1, slot, 4)), `the vote in slot ${slot}`).toEqual(answer);
@@ -63,7 +63,7 @@ check(
   { title: 'One promise holds for all slots', points: 1, stage: 'roles', requires: ['5.1', '5.3'] },
   withSetup((student, setup) => {
     const acceptor = new student.Acceptor(0);
-    setup(acceptor.handlePrepare(prepare(2, 5, 8)), 'the promise of round 8 (5.1)', { rnd: 8 });
+    setup('5.1', acceptor.handlePrepare(prepare(2, 5, 8)), 'the promise of round 8', { rnd: 8 });
     for (const slot of [1, 5, 9]) {
       requirement('5.3', () =>
         expect(
@@ -72,7 +72,7 @@ check(
         ).toBeUndefined(),
       );
     }
-    setup(acceptor.handleAccept(accept(1, 3, 10)), 'the vote in slot 3 (5.3)', vote(3, 10));
+    setup('5.3', acceptor.handleAccept(accept(1, 3, 10)), 'the vote in slot 3', vote(3, 10));
     requirement('5.3', () =>
       expect(
         acceptor.handleAccept(accept(2, 4, 8)),
@@ -105,7 +105,7 @@ check(
       [2, 4],
       [3, 4],
     ] as const) {
-      setup(acceptor.handleAccept(accept(1, slot, rnd)), `the vote in slot ${slot} (5.3)`, vote(slot, rnd));
+      setup('5.3', acceptor.handleAccept(accept(1, slot, rnd)), `the vote in slot ${slot}`, vote(slot, rnd));
     }
     const report = (slot: number, vrnd: number) => ({ slot, vrnd, vval: val(slot, vrnd) });
     const promise = acceptor.handlePrepare(prepare(2, 3, 5));
@@ -115,8 +115,8 @@ check(
       report(6, 1),
     ]);
     const before = JSON.stringify(promise);
-    setup(acceptor.handleAccept(accept(2, 4, 5)), 'the vote in slot 4 (5.3)', vote(4, 5));
-    setup(JSON.stringify(promise), 'the first promise, after a later vote', before);
+    setup('5.3', acceptor.handleAccept(accept(2, 4, 5)), 'the vote in slot 4', vote(4, 5));
+    setup('5.2', JSON.stringify(promise), 'the first promise, after a later vote', before);
     expectFields(
       acceptor.handlePrepare(prepare(1, 1, 7))?.slots,
       'the reported votes from slot 1 on, after another vote in slot 4',
@@ -135,7 +135,7 @@ check(
   withSetup((student, setup) => {
     const acceptor = new student.Acceptor(0);
     for (const slot of [1, 2, 3, 4])
-      setup(acceptor.handleAccept(accept(1, slot, 1)), `the vote in slot ${slot} (5.3)`, vote(slot, 1));
+      setup('5.3', acceptor.handleAccept(accept(1, slot, 1)), `the vote in slot ${slot}`, vote(slot, 1));
     acceptor.forget(2);
     expect(
       acceptor.handleAccept(accept(1, 2, 1)),

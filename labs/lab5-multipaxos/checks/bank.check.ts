@@ -26,7 +26,7 @@ check(
       refused(7, 'overdraft'),
     );
     expectFields(bank.execute('a', withdrawal(7)), 'a withdrawal of 7 from 7').toEqual(done(0));
-    setup(bank.execute('a', deposit(10)), 'a deposit of 10', done(10));
+    setup('5.14', bank.execute('a', deposit(10)), 'a deposit of 10', done(10));
     expectFields(bank.execute('a', transfer(4, 'b')), 'a transfer of 4 from 10').toEqual(done(6));
     expectFields(bank.execute('b', balance), 'the balance of "b" after a transfer of 4').toEqual(done(4));
     expectFields(bank.execute('b', transfer(5, 'a')), 'a transfer of 5 from 4').toEqual(
@@ -41,7 +41,7 @@ check(
   { title: 'Amounts are positive safe integers', points: 1, stage: 'roles', requires: ['5.15'] },
   withSetup((student, setup) => {
     const bank = new student.Bank();
-    setup(bank.execute('a', deposit(6)), 'a deposit of 6 (5.14)', done(6));
+    setup('5.14', bank.execute('a', deposit(6)), 'a deposit of 6', done(6));
     for (const amount of [0, -3, 1.5, Number.NaN, Number.POSITIVE_INFINITY, 2 ** 53]) {
       for (const wrong of [deposit(amount), withdrawal(amount), transfer(amount, 'b')])
         expectFields(bank.execute('a', wrong), `a ${wrong.type} of ${amount}`).toEqual(refused(6, 'amount'));

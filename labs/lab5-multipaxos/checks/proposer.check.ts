@@ -97,9 +97,9 @@ check(
       const proposer = new student.Proposer(2, 3, 0);
       for (const crnd of [5, 8]) {
         proposer.increaseCrnd();
-        setup(proposer.crnd, 'the next round of node 2 of 3 (5.6)', crnd);
+        setup('5.6', proposer.crnd, 'the next round of node 2 of 3', crnd);
       }
-      setup(proposer.handlePromise(first), 'the answer before a quorum (5.7)', undefined);
+      setup('5.7', proposer.handlePromise(first), 'the answer before a quorum', undefined);
       expectFields(
         proposer.handlePromise(second),
         'the accepts after votes of rounds 3 and 1 in slot 1, and of rounds 1 and 4 in slot 2',
@@ -107,8 +107,9 @@ check(
     }
     const proposer = new student.Proposer(1, 3, 0);
     setup(
+      '5.7',
       proposer.handlePromise(promise(1, 0, 1, report(1, 0))),
-      'the answer before a quorum (5.7)',
+      'the answer before a quorum',
       undefined,
     );
     const answer = proposer.handlePromise(promise(1, 2, 1));
@@ -123,11 +124,12 @@ check(
     const proposer = new student.Proposer(0, 3, 0);
     for (const crnd of [3, 6]) {
       proposer.increaseCrnd();
-      setup(proposer.crnd, 'the next round of node 0 of 3 (5.6)', crnd);
+      setup('5.6', proposer.crnd, 'the next round of node 0 of 3', crnd);
     }
     setup(
+      '5.7',
       proposer.handlePromise(promise(0, 1, 6, report(1, 1), report(5, 1))),
-      'the answer before a quorum (5.7)',
+      'the answer before a quorum',
       undefined,
     );
     proposer.adu = 1;
@@ -154,14 +156,15 @@ check(
   withSetup((student, setup) => {
     const proposer = new student.Proposer(1, 3, 5);
     setup(
+      '5.7',
       proposer.handlePromise(promise(1, 0, 1, report(6, 0))),
-      'the answer before a quorum (5.7)',
+      'the answer before a quorum',
       undefined,
     );
     requirement('5.11', () =>
       expect(proposer.propose(mine(1)), 'the proposal after one promise of 3 nodes').toBeUndefined(),
     );
-    setup(proposer.handlePromise(promise(1, 2, 1)), 'the accepts after a report of slot 6 (5.8)', [
+    setup('5.8', proposer.handlePromise(promise(1, 2, 1)), 'the accepts after a report of slot 6', [
       accept(1, 6, 1, val(6, 0)),
     ]);
     for (let slot = 7; slot <= 5 + ALPHA; slot++) {

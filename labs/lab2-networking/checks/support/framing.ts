@@ -2,8 +2,6 @@ import { expect, fc } from 'harness/author';
 import type { Lab2Check, Lab2Process, ProcessState } from '../interface.ts';
 import { frame } from './frames.ts';
 
-const MAX_SHOWN_CALLS = 12;
-
 export interface Decoded {
   /** The messages from each piece. */
   readonly messages: readonly (readonly unknown[])[];
@@ -126,8 +124,6 @@ function tellCalls(
     ];
     return `  ${piece === undefined ? 'end()' : `push(${format(piece)})`} → ${effects.join(', ') || 'no message'}`;
   });
-  const omittedCount = calls.length - MAX_SHOWN_CALLS;
-  if (omittedCount > 1) calls.splice(MAX_SHOWN_CALLS / 2, omittedCount, `  … ${omittedCount} more calls`);
   for (const call of calls) student.tell(call);
 }
 
