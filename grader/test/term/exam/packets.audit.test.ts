@@ -152,8 +152,9 @@ describe('the pages', () => {
       ]) {
         await page.goto(pathToFileURL(pathOf(`lab4/${name}.html`)).href);
         expect(await page.locator('script, img, iframe, b:has-text("suspected")').count()).toBe(0);
+        // A question with its picture fits on a sheet, and so does its code.
         const tooLarge = await page.evaluate(
-          '[document.documentElement, ...document.querySelectorAll(".shown")].filter((one) => one.scrollWidth > 703 || (one.className === "shown" && one.scrollHeight > 1020)).length',
+          '[document.documentElement, ...document.querySelectorAll(".shown > *")].filter((one) => one.scrollWidth > 703 || (one !== document.documentElement && one.scrollHeight > 1020)).length',
         );
         expect(tooLarge, name).toBe(0);
         await page.evaluate(axe.source);

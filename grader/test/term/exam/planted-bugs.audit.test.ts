@@ -3,7 +3,11 @@ import { implementations } from '../../../src/authoring/audit/runs/implementatio
 import { bundled, judgeMany } from '../../../src/authoring/audit/runs/judge-many.ts';
 import { readLab } from '../../../src/course/catalogue.ts';
 import { aboutPlants } from '../../../src/feedback/questions/about-code.ts';
+import { KINDS } from '../../../src/feedback/questions/question.ts';
 import { plantBugs, scopeOf, withChange } from '../../../src/judging/planted-bugs.ts';
+import { readOral } from '../../../src/term/exam/lab-questions.ts';
+import { planExam } from '../../../src/term/exam/plan.ts';
+import { aboutTheory, drawQuestions, WANTED } from '../../../src/term/exam/questions.ts';
 
 describe.each([3, 4, 5, 6])('in Lab %d', (number) => {
   const lab = readLab(number);
@@ -23,19 +27,19 @@ describe.each([3, 4, 5, 6])('in Lab %d', (number) => {
   }
 
   it.each(implementations(lab).filter(({ kind }) => kind === 'variant'))(
-    '8 lines can be changed or removed in $name, each costs points, and none is in the bank',
+    '$name fills an exam with each kind about its code, each change costs points, and none is in the bank',
     async ({ files }) => {
-      const wanted = {
-        ...scopeOf(lab, () => true),
-        seed: 1,
-        changes: 8,
-        removals: 5,
-        predictions: 0,
-        avoid: [],
-      };
-      const { bugs } = await plantBugs(lab, files, wanted);
-      const lines = aboutPlants({ bugs, predictions: [] }, { lab, files }).map(({ subject }) => subject);
-      expect(new Set(lines).size).toBeGreaterThanOrEqual(8);
+      const wanted = { ...scopeOf(lab, () => true), ...WANTED, seed: 1, avoid: [] };
+      const { bugs, predictions } = await plantBugs(lab, files, wanted);
+      const pool = [
+        ...aboutPlants({ bugs, predictions }, { lab, files }),
+        ...readOral(lab).questions.theory.map(aboutTheory),
+      ];
+      const drawn = drawQuestions(pool, { taken: new Set() }).map((question) => ({ lab: '', question }));
+      const kinds = planExam(drawn, 15).map(({ question }) => question.kind);
+      expect(kinds).toEqual(expect.arrayContaining(['predict', 'planted-bug', 'needed-line']));
+      const minutesLeft = kinds.reduce((left, kind) => left - KINDS[kind].minutes, 15);
+      expect(minutesLeft).toBeLessThan(KINDS.theory.minutes);
       expect(bugs.map(({ change }) => change.path)).not.toContain('bank.ts');
       expect(await findHarmless(files, bugs)).toEqual([]);
     },
