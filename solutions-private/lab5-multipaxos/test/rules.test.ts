@@ -441,3 +441,10 @@ describe('a warning of Lab 5', () => {
     ]);
   });
 });
+
+it('claims no earlier execution when the first apply has a wrong slot', () => {
+  const run = new Run();
+  run.step(2, START);
+  expect(run.step(2, TICK, [apply(0, first, 1)])).toBe('in-order');
+  expect(run.violations[0].text).toBe('emitted apply for slot 0, but slot 1 is next');
+});

@@ -88,7 +88,7 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
       if (slot === executed + 1 || skipsState(now, executed, slot)) return undefined;
       // With the value of the next slot, only its number is wrong.
       const field = isSameValue(log.at(executed + 1)?.val, val) ? 'slot' : undefined;
-      const text = `executed slot ${formatValue(slot)} after slot ${executed}`;
+      const text = `emitted apply for slot ${formatValue(slot)}, but slot ${executed + 1} is next`;
       return { text, field, named: [now.node.executedIn.get(executed)] };
     }),
   },
