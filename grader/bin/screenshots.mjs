@@ -131,8 +131,8 @@ async function openQuestion(page) {
   await page.getByRole('button', { name: /^Start/ }).click();
   const student = await browser.newPage();
   await student.goto(await page.getByText('Open the student’s window').getAttribute('href'));
-  await page.getByText('Why is this line needed?').first().click();
-  await page.getByRole('heading', { name: /line/ }).first().waitFor();
+  await page.getByText('Find the bug').first().click();
+  await page.getByRole('heading', { level: 2 }).first().waitFor();
 }
 
 /** An exam shows a whole solution and its answers. The sample lab's solution comes with the tool, so it is no secret. */
