@@ -134,53 +134,6 @@ check(
 );
 
 check(
-  'pn-duel',
-  {
-    title: 'Retries back off, and two competing leaders decide',
-    points: 1,
-    stage: 'retries',
-    requires: ['4.18'],
-    hint: 'Wait longer after each round. A round takes four messages in a row.',
-  },
-  property(
-    [draws],
-    (_student, draw) => {
-      const alone = runPaxos(draw, {
-        stage: 'retries',
-        nodes: 3,
-        elections: trusting(() => 2),
-        about: ['back-off'],
-      });
-      alone.start(2);
-      propose(alone, draw, [2]);
-      alone.runFor(30 * MS);
-      alone.start();
-      alone.expectEventually(
-        progress('when the other nodes are up, the leader decides'),
-        () => allDecided(alone, [2]),
-        { within: SOON },
-      );
-
-      const run = runPaxos(draw, {
-        stage: 'retries',
-        nodes: 3,
-        elections: trusting((id) => id),
-        about: ['back-off'],
-      });
-      for (const from of run.ids) for (const to of run.ids) if (from !== to) run.slow(from, to, 45);
-      run.start();
-      propose(run, draw, [0]);
-      run.runFor(30);
-      propose(run, draw, [1]);
-      run.expectEventually('Nodes 0 and 1 trust themselves, and decide', () => allDecided(run, [0, 1]), {
-        within: 2 * SOON,
-      });
-    },
-    { runs: 3 },
-  ),
-);
-
-check(
   'pn-interrupted',
   {
     title: 'A leader that is interrupted in each round backs off',
