@@ -24,7 +24,9 @@ it.each([
   ],
 ])('reads %s/%d as its latest version, and refuses a newer one', (format, version, read, data) => {
   const named = (number) => ({ ...data, schema: `${format}/${number}` });
-  expect(read(fileWith(named(version)))).toEqual(named(format === 'lab-failure' ? 9 : 8));
+  expect(read(fileWith(named(version)))).toEqual(
+    named(['lab-failure', 'oral-packet'].includes(format) ? 9 : 8),
+  );
   expect(() => read(fileWith(named(10)))).toThrow('update the tool');
 });
 
