@@ -22,14 +22,14 @@ export function readPages(...paths: readonly string[]): Page[] {
   return files.map((path) => ({ path, text: readFileSync(join(root, path), 'utf8') }));
 }
 
-/** Code blocks without a language contain commands and output. */
-const BLOCK = /^```(\w*)\n(.*?)^```$/gms;
+/** Commands are in blocks without a language, or follow `$ ` in a `console` block. */
+const BLOCK = /^```(\w*)[^\n]*\n(.*?)^```$/gms;
 const COMMAND = /^(npm|npx|git|sudo|node \S+\.m?js)( |$)/;
 
 /** The code in a page that may be a command: lines of code blocks, and inline code. */
 export function codeIn({ text }: Page): string[] {
   const lines = [...text.matchAll(BLOCK)].flatMap(([, language, code = '']) =>
-    language === '' ? code.split('\n') : [],
+    language === '' ? code.split('\n') : (code.match(/(?<=^\$ ).*/gm) ?? []),
   );
   const inline = [...text.replace(BLOCK, '').matchAll(/`([^`\n]+)`/g)].map(([, code = '']) => code);
   return [...lines, ...inline];
@@ -87,10 +87,10 @@ const REPLACEMENTS: readonly (readonly [string | RegExp, string])[] = [
   [/ demo -- term.*/, ' demo -- term --students 2 --groups 1'],
 ];
 
-/** The different commands in `pages`, as tests run them. */
+/** The different commands in `pages`, as tests run them. Those in `console` blocks are left to `followPage`. */
 export function runnableCommands(pages: readonly Page[]): string[] {
   const commands = pages
-    .flatMap(commandsIn)
+    .flatMap((page) => commandsIn({ ...page, text: page.text.replace(/^\$ .*/gm, '') }))
     .filter((command) => !NOT_RUN.some(([pattern]) => pattern.test(command)))
     .map((command) => REPLACEMENTS.reduce((text, [from, to]) => text.replace(from, to), command));
   return [...new Set(commands)];
