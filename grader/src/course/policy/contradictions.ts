@@ -15,7 +15,10 @@ export function* contradictionsIn(settings: Settings): Generator<Contradiction> 
   if (passAbove === undefined && passAt === undefined)
     yield at('passAt', 'is missing; add the points that it takes to pass, such as "passAt": 50');
   if (passAbove !== undefined && passAt !== undefined)
-    yield at('passAt', 'passAbove also sets the pass mark; keep passAt (at least) or passAbove (more than)');
+    yield at(
+      'passAt',
+      'passAbove also sets the passing score; keep passAt (at least) or passAbove (more than)',
+    );
   yield* inSlipDays(settings);
   yield* inApproval(settings);
   yield* inFinalGrade(settings);
@@ -121,7 +124,8 @@ function* inFinalGrade({ finalGrade }: Settings): Generator<Contradiction> {
     if (typeof part !== 'number' && part.share === 0 && (part.passAt ?? 0) > 0)
       yield {
         path,
-        message: 'has a pass mark, but a part without a share does not count; give it a share, or remove it',
+        message:
+          'has a passing score, but a part without a share does not count; give it a share, or remove it',
       };
   }
 }

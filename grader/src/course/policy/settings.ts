@@ -77,7 +77,7 @@ const FinalPart = z.union(
   ],
   {
     error:
-      'must be a share in percent, such as 60, or have its own pass mark or maximum, such as { "share": 60, "passAt": 40, "outOf": 80 }',
+      'must be a share in percent, such as 60, or have its own passing score or maximum, such as { "share": 60, "passAt": 40, "outOf": 80 }',
   },
 );
 

@@ -27,7 +27,7 @@ import { seenIn } from './sources.ts';
 export function whyOutdated(book: Book, { lab, result, grading }: Graded): string | undefined {
   const { course } = book;
   if (hasOtherRules(result, { ...passMarkOf(course, lab), safetyLimit: course.safetyLimit }))
-    return 'graded before `safetyLimit` or the pass mark changed in course.json';
+    return 'graded before `safetyLimit` or the passing score changed in course.json';
   const today = todaysChecks(book, lab);
   if (today !== undefined) {
     if (today.hash && grading.hashes.checks !== today.hash) return 'graded before the checks changed';
