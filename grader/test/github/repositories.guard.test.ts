@@ -1,10 +1,12 @@
 import { readdirSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { repositoriesCommand } from '../../src/cli/staff/term/repositories.ts';
+import { hashesOf, MANIFEST } from '../../src/course/assignment-manifest.ts';
 import { Refused } from '../../src/platforms/github/api.ts';
 import { connect, repositoryUrls } from '../../src/platforms/github/organization.ts';
 import { writeInto } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
+import { git } from '../handout/handout.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { FakeGitHub } from './server.ts';
 
@@ -222,4 +224,37 @@ describe('the client', () => {
     server.failures.push({ headers: { 'content-type': 'text/html' }, body: '<html>' });
     await expect(client().repositories('course')).rejects.toThrow('/api/v3');
   });
+});
+
+describe('a repository for several labs', () => {
+  async function treeOf(ids: string[]) {
+    const tree = new Map(ids.map((id) => [`${id}.md`, Buffer.from(id)]));
+    const tool = { name: 'distributed-systems-labs', version: '0.1.0' };
+    const manifest = {
+      schema: 'lab-handout/1',
+      tool,
+      labs: ids,
+      student: [],
+      given: [],
+      files: hashesOf(tree),
+    };
+    return tree.set(MANIFEST, Buffer.from(JSON.stringify(manifest)));
+  }
+  const run = (options) => create(options, (labs) => treeOf(labs.map(({ manifest }) => manifest.id)));
+  const paths = () => git(server.repositories.get('labs-ann').folder, 'ls-tree', '--name-only', 'main');
+
+  it.each(['create', 'update'])(
+    'gains a lab with %s, and loses only one that the course lacks',
+    async (what) => {
+      await create({ names: 'labs-{owner}' }, () => treeOf(['lab1', 'lab9']));
+      await run({ what, labs: [2], dryRun: true });
+      expect(await paths()).toBe('handout.json\nlab1.md\nlab9.md');
+      await run({ what, labs: [2] });
+      expect(printed).toContain(
+        'labs-ann: Lab 2 added, Lab 9 removed (course.json no longer lists it), 2 files updated',
+      );
+      await run({ what, labs: [1] });
+      expect(await paths()).toBe('handout.json\nlab1.md\nlab2.md');
+    },
+  );
 });

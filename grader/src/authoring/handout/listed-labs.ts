@@ -1,7 +1,7 @@
 import { listedLabNumbers } from '../../course/catalogue.ts';
 import { FILE, readCourseHere } from '../../course/course-here.ts';
 import type { Course } from '../../course/policy/course.ts';
-import { labNumber } from '../../course/policy/lab-id.ts';
+import { byLabNumber, labName, labNumber } from '../../course/policy/lab-id.ts';
 import { UsageError } from '../../usage-error.ts';
 
 function numbersIn({ labs }: Course): number[] {
@@ -28,4 +28,27 @@ export function requireListed(numbers: readonly number[], term?: Course): readon
   throw new UsageError(
     `lab${other} is not part of the course. Add it to "labs" in ${term === undefined ? FILE : 'course.json'}, or choose other labs with --lab.`,
   );
+}
+
+/**
+ * An update adds labs to those that are `present` in a repository. A lab leaves only when the course no longer lists it.
+ * A `term` with its own rules keeps its labs while the checkout is prepared for the next one.
+ */
+export function labsAfterUpdate(
+  present: readonly string[],
+  requested: readonly string[],
+  term?: Course,
+): {
+  readonly labs: readonly string[];
+  readonly added: readonly string[];
+  readonly removed: readonly string[];
+} {
+  const listed = [...readCourseHere().labs, ...(term?.labs ?? [])].map(({ id }) => id);
+  const added = requested.filter((id) => !present.includes(id));
+  const labs = [...present.filter((id) => listed.includes(id)), ...added].sort(byLabNumber);
+  if (labs.length === 0)
+    throw new UsageError(
+      `The repository has only ${present.map(labName).join(', ')}, which ${FILE} no longer lists. Name a lab to add with --lab.`,
+    );
+  return { labs, added, removed: present.filter((id) => !labs.includes(id)) };
 }

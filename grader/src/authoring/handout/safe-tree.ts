@@ -1,10 +1,8 @@
 import type { Tree } from '../../course/assignment-manifest.ts';
 import type { Lab } from '../../course/catalogue.ts';
-import { labNumber } from '../../course/policy/lab-id.ts';
 import { UsageError } from '../../usage-error.ts';
 import { handoutTree } from './contents.ts';
 import { findLeaks, type Leak } from './leak-scan.ts';
-import { requireListed } from './listed-labs.ts';
 import { readSecrets } from './secrets.ts';
 
 const MAX_LEAKS = 60;
@@ -15,7 +13,6 @@ export async function safeHandoutTree(
   labs: readonly Lab[],
   privateFolder: string | undefined,
 ): Promise<Tree> {
-  requireListed(labs.map(({ manifest }) => labNumber(manifest.id)));
   const tree = await handoutTree(root, labs);
   rejectLeaks(findLeaks(tree, readSecrets(root, privateFolder)));
   return tree;

@@ -2,13 +2,14 @@ import { readdirSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { handoutTree } from '../../../authoring/handout/contents.ts';
 import { findLeaksInRepository } from '../../../authoring/handout/leak-scan.ts';
-import { listedLabs, requireListed } from '../../../authoring/handout/listed-labs.ts';
+import { labsAfterUpdate, listedLabs, requireListed } from '../../../authoring/handout/listed-labs.ts';
 import { writeRepository } from '../../../authoring/handout/repository.ts';
 import { rejectLeaks, safeHandoutTree } from '../../../authoring/handout/safe-tree.ts';
 import { readSecrets } from '../../../authoring/handout/secrets.ts';
 import { readManifest, updateHandout } from '../../../authoring/handout/update.ts';
 import type { Tree } from '../../../course/assignment-manifest.ts';
 import { readLab } from '../../../course/catalogue.ts';
+import { FILE } from '../../../course/course-here.ts';
 import { parseLabs } from '../../../course/parse-labs.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { sha256 } from '../../../files/hash.ts';
@@ -64,15 +65,20 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
   return 0;
 }
 
-/** `npm run handout -- --update DIR`: updates the labs that the clone has, or those in `--lab`. */
+/** `npm run handout -- --update DIR`: updates the labs that the clone has, and adds those in `--lab`. */
 async function updateCommand(root: string, folder: string, options: HandoutOptions): Promise<number> {
   if (options.out !== undefined) throw new UsageError('--out and --update exclude each other. Use only one.');
-  const present = readManifest(folder).labs.map(labNumber);
-  const numbers = parseLabs(options.labs ?? present.join(','));
-  requireListed(numbers.filter((number) => !present.includes(number)));
-  const labs = numbers.map(readLab);
-  const tree = await safeHandoutTree(root, labs, options.private);
+  const present = readManifest(folder).labs;
+  const requested = options.labs === undefined ? [] : requireListed(parseLabs(options.labs));
+  const { labs, added, removed } = labsAfterUpdate(
+    present,
+    requested.map((number) => `lab${number}`),
+  );
+  const tree = await safeHandoutTree(root, labs.map(labNumber).map(readLab), options.private);
   const update = updateHandout(folder, tree, options.date, options.message);
+  for (const id of added) console.log(`Added ${labName(id)}.`);
+  for (const id of removed)
+    console.log(`Removed ${labName(id)}, because ${FILE} no longer lists it. The students' own files stay.`);
   for (const path of update.skippedStarterCode) {
     console.log(`Not updated, because it belongs to the student: ${path}`);
   }

@@ -7,9 +7,11 @@
 import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { labsAfterUpdate } from '../../../authoring/handout/listed-labs.ts';
 import { writeRepository } from '../../../authoring/handout/repository.ts';
-import { updateHandout } from '../../../authoring/handout/update.ts';
-import type { Tree } from '../../../course/assignment-manifest.ts';
+import { readManifest, updateHandout } from '../../../authoring/handout/update.ts';
+import { MANIFEST, type Tree } from '../../../course/assignment-manifest.ts';
+import { labName } from '../../../course/policy/lab-id.ts';
 import { GitError, git, line } from '../../../git.ts';
 import { counted, plainText } from '../../../plain-text.ts';
 import { accessOf } from '../../../term/gradebook/book/access.ts';
@@ -81,12 +83,17 @@ export async function createRepository(job: Job, target: Target): Promise<Reposi
     return { changes: [], problems: ['it is public: make it private in its settings'] };
   if (!(await claim(job, target, repository))) return notTheirs(job, target, REUSED);
   const changes = known === undefined ? ['created'] : [];
+  const problems: string[] = [];
   if (known === undefined || isEmpty(job, repository)) {
     if (!isDryRun) await pushFirstVersion(job, repository, target.labs);
     changes.push(isDryRun ? 'push the files' : 'files pushed');
+  } else if (isShared(job, target, repository)) {
+    const update = await pushUpdate(job, target, repository, (clone) => lacksLab(clone, target));
+    changes.push(...update.changes);
+    problems.push(...update.problems);
   }
   const access = await grantAccess(job, repository, members);
-  const problems = [...access.problems];
+  problems.push(...access.problems);
   const notes: string[] = [];
   if (!isDryRun) {
     const rules =
@@ -98,6 +105,17 @@ export async function createRepository(job: Job, target: Target): Promise<Reposi
     if (label) problems.push(`can't create the label for regrade requests: ${label.message}`);
   }
   return { changes: [...changes, ...access.changes], problems, notes };
+}
+
+/** Whether a repository is for several labs, so that it may lack the later ones. */
+function isShared({ book }: Job, { labs }: Target, { id }: Repository): boolean {
+  const earlier = book.searches.filter(({ repository }) => repository?.id === id).map(({ lab }) => lab);
+  return new Set([...earlier, ...labs]).size > 1;
+}
+
+/** A repository that staff filled in another way has no manifest, and is left alone. */
+function lacksLab(clone: string, { labs }: Target): boolean {
+  return existsSync(join(clone, MANIFEST)) && labs.some((lab) => !readManifest(clone).labs.includes(lab));
 }
 
 /** Records the members. Returns false if a group has only the name in common with the one that worked there. */
@@ -226,26 +244,42 @@ async function refusalOf(request: Promise<void>): Promise<Refused | undefined> {
 
 /** Merges the current version of the assignment into a student's repository. The student's files don't change. */
 export async function updateRepository(job: Job, target: Target): Promise<RepositoryChanges> {
-  const { existing, isDryRun, token } = job;
-  const repository = existing.get(target.name);
+  const repository = job.existing.get(target.name);
   if (repository === undefined)
     return { changes: [], problems: ['no such repository; create it with `npm run repositories -- create`'] };
   if (!job.current.has(target.name)) return notTheirs(job, target, EARLIER);
-  const { clone_url: url, default_branch: branch } = repository;
-  const tree = await job.treeOf(target.labs);
+  return pushUpdate(job, target, repository, () => true);
+}
+
+async function pushUpdate(
+  job: Job,
+  target: Target,
+  { clone_url: url, default_branch: branch }: Repository,
+  isNeeded: (clone: string) => boolean,
+): Promise<RepositoryChanges> {
+  const { book, isDryRun, token } = job;
   const env = gitAccess(url, token);
   // A student may push at the same time.
   for (let attempt = 1; ; attempt++) {
     const folder = mkdtempSync(join(job.scratch, 'clone-'));
     try {
       git(folder, ['clone', '-q', '--template=', '--branch', branch, url, '.'], { env });
+      if (!isNeeded(folder)) return { changes: [], problems: [] };
+      const { labs, added, removed } = labsAfterUpdate(readManifest(folder).labs, target.labs, book.course);
+      const tree = await job.treeOf(labs);
       const { commit, changed, changedByStudent } = updateHandout(folder, tree, job.date, job.message);
       if (commit === undefined) return { changes: [], problems: [] };
       const problems = changedByStudent.map((path) => `the student had changed ${path}`);
       const files = counted(changed.length, 'file');
-      if (isDryRun) return { changes: [`update ${files}`], problems };
-      git(folder, ['push', '-q', url, `${commit}:refs/heads/${branch}`], { env });
-      return { changes: [`${files} updated`], problems };
+      if (!isDryRun) git(folder, ['push', '-q', url, `${commit}:refs/heads/${branch}`], { env });
+      const changes = [
+        ...added.map(labName).map((lab) => (isDryRun ? `add ${lab}` : `${lab} added`)),
+        ...removed
+          .map(labName)
+          .map((lab) => `${isDryRun ? `remove ${lab}` : `${lab} removed`} (course.json no longer lists it)`),
+        isDryRun ? `update ${files}` : `${files} updated`,
+      ];
+      return { changes, problems };
     } catch (error) {
       if (!(error instanceof GitError) || attempt === 3) throw error;
     } finally {
