@@ -183,7 +183,7 @@ export const generalCommands = (
         ...text('tell the students what has changed, in the message of the commit'),
         needs: ['update'],
       },
-      lab: text('Include only these labs, such as 1,2'),
+      lab: text('The labs to hand out, such as 1,2. An update adds them to those in the repository'),
       private: text('The private folder, to make sure that nothing in it is handed out'),
       gradescope: flag('Write the autograder of one lab for Gradescope; --out names the zip file'),
       hidden: {
@@ -361,7 +361,7 @@ export const generalCommands = (
     options: () => ({
       student: { ...text('Login or student id'), demandOption: true },
       private: PRIVATE,
-      at: text('Use this time instead of now, such as 2027-03-20T12:00'),
+      at: text('Use this time instead of now, such as "2027-03-20 12:00"'),
     }),
     run: async ({ student, private: named, at }) => {
       const { slipCommand } = await import('./staff/term/slip.ts');

@@ -1,7 +1,8 @@
+/** The one parser for dates and times that people write: in course.json, flags, tables and forms. */
 import { Temporal } from 'temporal-polyfill';
 
 /** A time in ISO 8601, or a message that starts with the quoted text. The caller adds the file, row and column. */
-type ParsedTime =
+export type ParsedTime =
   | { readonly value: string; readonly problem?: undefined }
   | { readonly value?: undefined; readonly problem: string };
 
@@ -26,15 +27,24 @@ const YEAR_LAST = /^([a-z]+ \d\d?) (\d\d:\d\d:\d\d(?: utc| gmt)?) (\d{4})/;
 export function parseDateOrTime(text: string): ParsedTime {
   const parts = parseParts(text);
   if (typeof parts === 'object') return { value: format(parts) };
-  return fail(text, parts ?? 'is not a date or time; write one such as 2020-05-01 or 2020-05-01T10:00:00Z');
+  return fail(text, parts ?? 'is not a date or time; write one such as 2027-03-12 or 2027-03-12 23:59');
+}
+
+/** A date without a time of day. */
+export function parseDate(text: string): ParsedTime {
+  const parts = parseParts(text);
+  if (typeof parts !== 'object') return fail(text, parts ?? 'is not a date; write one such as 2027-03-12');
+  return parts.clock === ''
+    ? { value: parts.date }
+    : fail(text, `has a time of day; write only ${parts.date}`);
 }
 
 /** A minute on the clocks of `timeZone`, such as `2020-02-23T23:59`. A time with an offset is converted. */
 export function parseLocalTime(text: string, timeZone: string): ParsedTime {
   const parts = parseParts(text);
   if (typeof parts !== 'object')
-    return fail(text, parts ?? 'is not a local time; write one such as 2020-02-23T23:59');
-  if (parts.clock === '') return fail(text, `has no time of day; write one such as ${parts.date}T23:59`);
+    return fail(text, parts ?? 'is not a local time; write one such as 2027-03-12 23:59');
+  if (parts.clock === '') return fail(text, `has no time of day; write one such as ${parts.date} 23:59`);
   const local =
     parts.offset === '' ? format(parts) : Temporal.Instant.from(format(parts)).toString({ timeZone });
   return { value: local.slice(0, 'YYYY-MM-DDThh:mm'.length) };
@@ -47,7 +57,7 @@ export function parseInstant(text: string, timeZone?: string): ParsedTime {
   if (parts?.offset) return { value: Temporal.Instant.from(format(parts)).toString() };
   if (timeZone === undefined)
     return fail(text, 'is not a time with an offset; write one such as 2020-02-20T22:10:00Z');
-  if (parts === undefined) return fail(text, 'is not a time; write one such as 2027-03-20T12:00');
+  if (parts === undefined) return fail(text, 'is not a time; write one such as 2027-03-12 23:59');
   return {
     value: Temporal.PlainDateTime.from(format(parts)).toZonedDateTime(timeZone).toInstant().toString(),
   };
@@ -75,6 +85,8 @@ function parseParts(written: string): Parts | string | undefined {
   const [, day = text, hour, minute = '00', second, half, utc, sign, hours = '0', minutes = '00'] =
     CLOCK.exec(text) ?? [];
   const [date, other] = possibleDates(day);
+  if (date === undefined && /^\d{4}-\d\d-\d\d$/.test(day))
+    return 'is not in the calendar; check the day and month';
   if (date === undefined) return parseRareIso(written);
   if (other !== undefined) return `can mean ${date} or ${other}; write the date as YYYY-MM-DD`;
   if (hour === undefined) return { date, clock: '', offset: '' };

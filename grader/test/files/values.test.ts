@@ -1,7 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { dateOf } from '../../src/course/policy/dates.ts';
 import { parseDecimal, parseWholeNumber } from '../../src/files/numbers.ts';
 import { parseDateOrTime, parseInstant, parseLocalTime } from '../../src/files/times.ts';
+import { olderThan } from '../../src/term/gradebook/actions/purge-dates.ts';
+import { adjustmentErrors, plainValue } from '../../src/term/gradebook/tables/adjustment-rows.ts';
 
 describe('times', () => {
   it.each([
@@ -17,6 +20,10 @@ describe('times', () => {
     '20260322T225900Z',
   ])('reads %s', (text) => {
     expect(parseLocalTime(text, 'Europe/Oslo')).toEqual({ value: '2026-03-22T23:59' });
+    expect(plainValue('resit', `${text} cap 70 from ${text}`, 'Europe/Oslo')).toBe(
+      '2026-03-22T23:59 cap 70 from 2026-03-22T23:59',
+    );
+    expect(['22.03.2026', '23 March 2026'].map((day) => olderThan(day)(dateOf(text)))).toEqual([false, true]);
   });
 
   it.each([
@@ -29,6 +36,7 @@ describe('times', () => {
     ['2026-03-22 12:00 CST', /not a local time/],
   ])('explains why it rejects %s', (text, message) => {
     expect(parseLocalTime(text, 'Europe/Oslo').problem).toMatch(message);
+    expect(adjustmentErrors('resit', 'lab3', plainValue('resit', text, 'Europe/Oslo'))).toHaveLength(1);
   });
 
   it('never guesses a time zone', () => {

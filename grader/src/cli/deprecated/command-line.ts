@@ -1,5 +1,6 @@
 /** Options and commands of release 1. `--help` hides the options; using one prints its `deprecated` text. */
 import { existsSync } from 'node:fs';
+import { parseDateOrTime, toUtc } from '../../files/times.ts';
 import { UsageError } from '../../usage-error.ts';
 
 const flag = (deprecated: string) => ({ type: 'boolean', hidden: true, deprecated }) as const;
@@ -36,8 +37,8 @@ export const OLD_FEEDBACK_FILES = {
 
 /** Parses `handout --date`. */
 export function commitDate(value: string): string {
-  const time = /^\d{4}-\d{2}-\d{2}/.test(value) ? Date.parse(value) : 0;
-  if (time > 0) return `${new Date(time).toISOString().slice(0, 19)}Z`;
+  const time = Date.parse(parseDateOrTime(value).value ?? '');
+  if (time > 0) return toUtc(time);
   throw new UsageError(`--date requires a date such as 2027-08-15 or 2027-08-15T12:00:00Z, not "${value}".`);
 }
 

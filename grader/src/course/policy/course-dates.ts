@@ -1,14 +1,8 @@
 import { Temporal } from 'temporal-polyfill';
+import type { ParsedTime } from '../../files/times.ts';
 
 const DAYS = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'];
-const WEEK = `week (?:[1-9]|[1-4]\\d|5[0-3]), (?:${DAYS.join('|')})`;
-const DATE = '\\d{4}-\\d{2}-\\d{2}';
-const TIME = '(?:[01]\\d|2[0-3]):[0-5]\\d';
-
-/** A day in `labs/course.json`: `week 17, Thursday` or `2027-04-29`. */
-export const WRITTEN_DAY = new RegExp(`^(?:${WEEK}|${DATE})$`);
-/** A time in `labs/course.json`: `week 4, Thursday 23:59` or `2027-01-28T23:59`. */
-export const WRITTEN_TIME = new RegExp(`^(?:${WEEK} ${TIME}|${DATE}T${TIME})$`);
+const WEEK = new RegExp(`^week ([1-9]|[1-4]\\d|5[0-3]), (${DAYS.join('|')})( .+)?$`);
 
 /** Labs may be due out of order, but not by half a year. */
 const MAX_WEEKS_BACK = 26;
@@ -28,20 +22,31 @@ export function yearOfWeek(written: string, year: number, earlier: readonly stri
 }
 
 /**
- * Converts a day or time from `labs/course.json` to ISO 8601. Weeks are those of the ISO year `year`. Returns undefined for
- * a week without a year. Throws `RangeError` for a date that doesn't exist.
+ * Converts a day or time from `labs/course.json` to ISO 8601. A week and a weekday can stand for the date, and `parse` reads all else.
+ * Weeks are those of the ISO year `year`. Returns undefined for a week without a year. Throws `RangeError` for an invalid text.
  */
-export function resolveDate(written: string, year: number | undefined): string | undefined {
-  const [, week, day = '', time] = /^week (\d+), (\w+)(?: (.+))?$/.exec(written) ?? [];
-  if (week === undefined) {
-    if (!exists(written)) throw new RangeError(`${written} is not in the calendar; check the day and month`);
-    return written;
+export function resolveDate(
+  written: string,
+  year: number | undefined,
+  parse: (text: string) => ParsedTime,
+): string | undefined {
+  if (!/week/i.test(written)) {
+    const { value, problem } = parse(written);
+    if (problem !== undefined) throw new RangeError(problem);
+    return value;
   }
+  const [, week, day = '', time = ''] = WEEK.exec(written) ?? [];
+  // Any year will do to check the time of day.
+  const date = week && firstMonday(year ?? 2000).add({ days: (Number(week) - 1) * 7 + DAYS.indexOf(day) });
+  const value = date && parse(`${date}${time}`).value;
+  if (!value)
+    throw new RangeError(
+      `"${written}" is not valid; write a week (1 to 53) and a day, such as "week 4, Thursday 23:59" for a deadline, or "week 17, Thursday" for the oral exam`,
+    );
   if (year === undefined) return undefined;
   if (Number(week) > weeksIn(year))
     throw new RangeError(`${year} has only ${weeksIn(year)} weeks; use an earlier week or an exact date`);
-  const date = firstMonday(year).add({ days: (Number(week) - 1) * 7 + DAYS.indexOf(day) });
-  return time === undefined ? date.toString() : `${date}T${time}`;
+  return value;
 }
 
 /** The Monday of ISO week 1, which contains January 4. */
@@ -52,13 +57,4 @@ function firstMonday(year: number): Temporal.PlainDate {
 
 function weeksIn(year: number): number {
   return firstMonday(year).until(firstMonday(year + 1)).days / 7;
-}
-
-function exists(date: string): boolean {
-  try {
-    Temporal.PlainDateTime.from(date, { overflow: 'reject' });
-    return true;
-  } catch {
-    return false;
-  }
 }

@@ -6,6 +6,7 @@
  * into the grades of a student, and `what-if/` asks how other work would change these.
  */
 import { parseJson } from '../../files/json.ts';
+import { type ParsedTime, parseDate, parseLocalTime } from '../../files/times.ts';
 import { UsageError } from '../../usage-error.ts';
 import { contradictionsIn } from './contradictions.ts';
 import { resolveDate, yearOfWeek } from './course-dates.ts';
@@ -40,9 +41,14 @@ const CourseWithDates = Settings.transform((file, context): Course => {
     context.addIssue({ code: 'custom', path, message });
   for (const { path, message } of contradictionsIn(file)) issue([...path], message);
   const earlier: string[] = [];
-  const resolve = (written: string, ...path: (string | number)[]): string | undefined => {
+  const parseTime = (text: string): ParsedTime => parseLocalTime(text, file.timeZone);
+  const resolve = (
+    written: string,
+    parse: typeof parseTime,
+    ...path: (string | number)[]
+  ): string | undefined => {
     try {
-      const date = resolveDate(written, file.year && yearOfWeek(written, file.year, earlier));
+      const date = resolveDate(written, file.year && yearOfWeek(written, file.year, earlier), parse);
       if (date !== undefined) earlier.push(date);
       return date;
     } catch (error) {
@@ -53,11 +59,16 @@ const CourseWithDates = Settings.transform((file, context): Course => {
   };
   const labs = [...file.labs.entries()]
     .sort(([, a], [, b]) => byLabNumber(a.id, b.id))
-    .map(([index, lab]) => ({ index, lab, deadline: resolve(lab.deadline, 'labs', index, 'deadline') }))
+    .map(([index, lab]) => ({
+      index,
+      lab,
+      deadline: resolve(lab.deadline, parseTime, 'labs', index, 'deadline'),
+    }))
     .sort((a, b) => a.index - b.index)
     .map(({ lab, deadline }) => ({ ...lab, deadline }));
-  const lastDay = resolve(file.lastDay, 'lastDay');
-  const oralExam = file.oralExam === undefined ? {} : { oralExam: resolve(file.oralExam, 'oralExam') };
+  const lastDay = resolve(file.lastDay, parseTime, 'lastDay');
+  const oralExam =
+    file.oralExam === undefined ? {} : { oralExam: resolve(file.oralExam, parseDate, 'oralExam') };
   for (const { id, deadline } of labs) {
     if (deadline !== undefined && lastDay !== undefined && deadline > lastDay)
       issue(['lastDay'], `the deadline of ${id} is after this day; choose a later day`);

@@ -1,4 +1,5 @@
 import { Temporal } from 'temporal-polyfill';
+import { parseInstant } from '../../files/times.ts';
 import { timeCache } from './time-cache.ts';
 
 const DAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'];
@@ -59,15 +60,8 @@ export function dayCount(days: number): string {
  * The date in a text that is a date, a local time or an instant, which is converted to UTC. Undefined for any other text.
  */
 export function dateOf(text: string): Temporal.PlainDate | undefined {
-  if (!/^\d{4}-\d{2}-\d{2}(?![^T ])/.test(text)) return undefined;
-  try {
-    return Temporal.Instant.from(text).toZonedDateTimeISO('UTC').toPlainDate();
-  } catch {
-    // Not an instant, but maybe a date or a local time.
-  }
-  try {
-    return Temporal.PlainDate.from(text);
-  } catch {
-    return undefined;
-  }
+  const { value } = parseInstant(text, 'UTC');
+  return value === undefined
+    ? undefined
+    : Temporal.Instant.from(value).toZonedDateTimeISO('UTC').toPlainDate();
 }

@@ -1,4 +1,5 @@
 import { Temporal } from 'temporal-polyfill';
+import { parseLocalTime } from '../../files/times.ts';
 import type { Adjustment } from './adjustments.ts';
 import type { DatedCourse } from './course.ts';
 import { lastInstant } from './lateness.ts';
@@ -21,10 +22,16 @@ export interface ResitTerms {
   readonly from?: string | undefined;
 }
 
-const TIME = String.raw`(\d{4}-\d\d-\d\dT\d\d:\d\d)`;
-const VALUE = new RegExp(String.raw`^${TIME}(?: cap (100|\d\d?(?:\.\d+)?))?(?: from ${TIME})?$`);
+const VALUE = /^(.+?)(?: cap (100|\d\d?(?:\.\d+)?))?(?: from (.+))?$/;
 
-/** Reads a value such as `2027-05-20T23:59 cap 70 from 2027-05-01T00:00`. */
+/** A value as staff typed it, with its times in ISO 8601. An invalid time stays as it is. */
+export function plainResit(value: string, timeZone: string): string {
+  const plain = (time: string): string => parseLocalTime(time, timeZone).value ?? time;
+  const { until = '', from = '' } = parseResit(value) ?? {};
+  return plain(until) + value.slice(until.length, value.length - from.length) + plain(from);
+}
+
+/** Splits a value such as `2027-05-20T23:59 cap 70 from 2027-05-01T00:00`. */
 export function parseResit(value: string): ResitTerms | undefined {
   const [, until, cap, from] = VALUE.exec(value) ?? [];
   return until === undefined ? undefined : { until, cap: cap === undefined ? undefined : Number(cap), from };

@@ -1,6 +1,5 @@
 import { Temporal } from 'temporal-polyfill';
 import * as z from 'zod';
-import { WRITTEN_DAY, WRITTEN_TIME } from './course-dates.ts';
 import { LAB_ID } from './lab-id.ts';
 import { DEFAULT_SEARCH_FACTOR } from './search-factor.ts';
 
@@ -8,15 +7,9 @@ const timeZone = z
   .string()
   .refine(isTimeZone, { error: 'is not a time zone; write one such as Europe/Oslo' });
 
-const writtenTime = z.string().regex(WRITTEN_TIME, {
-  error: ({ input }) =>
-    `"${input}" is not a time; write a week (1 to 53), day and time, such as "week 4, Thursday 23:59", or an exact time, such as "2027-01-28T23:59"`,
-});
-
-const writtenDay = z.string().regex(WRITTEN_DAY, {
-  error: ({ input }) =>
-    `"${input}" is not a day; write a week (1 to 53) and day, such as "week 17, Thursday", or an exact date, such as "2027-04-29"`,
-});
+// `course.ts` parses these, because that takes the year and the time zone.
+const writtenTime = z.string().meta({ examples: ['week 4, Thursday 23:59', '2027-03-12 23:59'] });
+const writtenDay = z.string().meta({ examples: ['week 17, Thursday', '2027-04-29'] });
 
 const percentage = z.number().min(0).max(100);
 const passAt = percentage.positive({

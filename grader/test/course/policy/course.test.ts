@@ -64,6 +64,18 @@ describe('dates of a course', () => {
     expect(() => readDatedCourse(text, 'x/course.json')).toThrow(/^x\/course\.json .*"year"/);
   });
 
+  it.each([
+    '2020-02-20T23:59',
+    '2020-02-20 23:59',
+    '20.02.2020 23:59:00',
+    'Thu 20 February 2020 23:59',
+    '2020-02-20T22:59Z',
+    'week 8, Thursday 11:59 pm',
+  ])('give the same rules if a deadline is spelled %s', (deadline) => {
+    const text = withLab3({ deadline }, { lastDay: '2020-04-22 23:59', oralExam: '23 April 2020' });
+    expect(readCourse(text, 'x')).toEqual(readCourse(POLICY_2020, 'x'));
+  });
+
   it('need no year if all are exact', () => {
     const { year: _, ...exact } = readDatedCourse(POLICY_2020, 'x');
     expect(readDatedCourse(JSON.stringify(exact), 'x')).toEqual(exact);
@@ -80,6 +92,10 @@ describe('a course is rejected with', () => {
   it.each([
     ['a deadline without a time', deadline('2020-02-20'), /labs\.2\.deadline: "2020-02-20"/],
     ['a misspelled weekday', deadline('week 8, Thrusday 23:59'), /labs\.2\.deadline: .*Thrusday/],
+    ['an ambiguous date', deadline('2/3/2020 23:59'), /labs\.2\.deadline: .*can mean/],
+    ['a wrong hour, even without a year', deadline('week 8, Thursday 25:00', { year: undefined }), /25:00/],
+    ['a week without a time', deadline('week 8, Thursday'), /labs\.2\.deadline: /],
+    ['a time for the oral exam', courseWith({ oralExam: '2020-04-23 09:00' }), /oralExam: .*time of day/],
     ['week 0', deadline('week 0, Thursday 23:59'), /labs\.2\.deadline: .*1 to 53/],
     ['week 54', courseWith({ oralExam: 'week 54, Friday' }), /oralExam: .*1 to 53/],
     ['week 53 in a year of 52', courseWith({ year: 2027, oralExam: 'week 53, Friday' }), /oralExam: .*52/],

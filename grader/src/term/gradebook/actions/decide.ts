@@ -46,7 +46,7 @@ export function decide(
   const isPoints = given.kind === 'points' && given.lab !== undefined;
   if (typeof request === 'number' && !isPoints)
     throw new UsageError('--request requires --lab and --points.');
-  const change = { ...given, value: plainValue(given.kind, given.value) };
+  const change = { ...given, value: plainValue(given.kind, given.value, course.timeZone) };
   return changeFolder(folder, () => {
     const book = openBook(folder, course);
     const logins = membersOf(book, name, change.lab);

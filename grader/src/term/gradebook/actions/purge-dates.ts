@@ -7,7 +7,7 @@ import { dateOf } from '../../../course/policy/dates.ts';
 import type { Row } from '../../../files/csv.ts';
 import { parseValidJson } from '../../../files/json.ts';
 import { readInput } from '../../../files/limits.ts';
-import { parseDateOrTime } from '../../../files/times.ts';
+import { parseDate } from '../../../files/times.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { originalsOf, resultFileOf, unpack } from '../results/originals.ts';
 import { instantOf } from '../tables/submissions.ts';
@@ -15,14 +15,13 @@ import { termFiles } from './archive.ts';
 
 /** Returns a function that is undefined for unknown dates. */
 export function olderThan(before: string): (date: Temporal.PlainDate | undefined) => boolean | undefined {
-  const limit = /^\d{4}-\d{2}-\d{2}$/.test(before) ? dateOf(before) : undefined;
-  if (limit === undefined)
-    throw new UsageError(`--before requires a date such as 2027-01-01, not "${before}".`);
+  const { value: limit, problem } = parseDate(before);
+  if (limit === undefined) throw new UsageError(`--before ${problem}.`);
   return (date) => (date === undefined ? undefined : Temporal.PlainDate.compare(date, limit) < 0);
 }
 
 export function dateIn(row: Row, column: string): Temporal.PlainDate | undefined {
-  return dateOf(parseDateOrTime(row.cell(column)).value ?? '');
+  return dateOf(row.cell(column));
 }
 
 export function submissionDate(row: Row): Temporal.PlainDate | undefined {

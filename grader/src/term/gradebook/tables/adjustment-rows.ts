@@ -5,11 +5,11 @@ import {
   isFinalAbsence,
 } from '../../../course/policy/adjustments.ts';
 import { inRecordedOrder } from '../../../course/policy/recorded-order.ts';
-import { parseResit } from '../../../course/policy/resits.ts';
+import { parseResit, plainResit } from '../../../course/policy/resits.ts';
 import type { Table, ValidationErrors } from '../../../files/csv.ts';
 import { isOldOralImport } from '../../../files/formats/gradebook.ts';
 import { parseDecimal, parseWholeNumber } from '../../../files/numbers.ts';
-import { parseDateOrTime } from '../../../files/times.ts';
+import { parseDateOrTime, parseLocalTime } from '../../../files/times.ts';
 import { byLogin } from '../../lookup.ts';
 import { parseMarks } from './attempts.ts';
 import { hasColumns, type KnownNames, parseLab, parseStudent } from './rows.ts';
@@ -28,7 +28,7 @@ export function readAdjustments(table: Table, known: KnownNames, errors: Validat
     const required = { id: cell('id'), reason: cell('reason'), by: cell('by'), at: isoTime(cell('at')) };
     const login = parseStudent(row, known, errors);
     const kind = ADJUSTMENT_KINDS.find((one) => one === cell('kind').toLowerCase());
-    const value = plainValue(kind, cell('value'));
+    const value = plainValue(kind, cell('value'), known.course.timeZone);
     const lab = row.cell('lab') === '' ? undefined : parseLab(row, known, errors);
     const problems = [
       ...(kind === undefined
@@ -102,7 +102,8 @@ function isoTime(text: string): string {
 }
 
 /** The value of an adjustment, with a number such as `+2,5` in its plain form. */
-export function plainValue(kind: string | undefined, text: string): string {
+export function plainValue(kind: string | undefined, text: string, timeZone: string): string {
+  if (kind === 'resit') return plainResit(text, timeZone);
   if (kind === 'late-registration') return String(parseWholeNumber(text) ?? text);
   if (kind === 'lift-limit' || isAttempt(kind)) return text.toLowerCase();
   return kind === 'revoke' || kind?.startsWith('oral-') ? text : (parseDecimal(text) ?? text);
@@ -143,13 +144,13 @@ export function adjustmentErrors(kind: AdjustmentKind, lab: string | undefined, 
     case 'resit': {
       const { until = '', from = until } = parseResit(value) ?? {};
       const isValid =
-        from <= until && [from, until].every((time) => parseDateOrTime(time).value !== undefined);
+        from <= until && [from, until].every((time) => parseLocalTime(time, 'UTC').value === time);
       return [
         ...labErrors,
         ...(isValid
           ? []
           : [
-              `resit must have a local time and may have a cap and an earlier start, such as "2027-05-20T23:59 cap 70 from 2027-05-01T00:00", not ${given}`,
+              `resit must have a local time and may have a cap and an earlier start, such as "2027-05-20 23:59 cap 70 from 2027-05-01 00:00", not ${given}`,
             ]),
       ];
     }
