@@ -29,6 +29,11 @@ export function canOpenFiles({ platform, env }: Surroundings): boolean {
   return platform === 'darwin' && !env.BROWSER;
 }
 
+/** If so, the user doesn't sit at this machine's screen. */
+export function isOverSsh(env: NodeJS.ProcessEnv): boolean {
+  return Boolean(env.SSH_CONNECTION || env.SSH_CLIENT || env.SSH_TTY);
+}
+
 /** An entry is a path, which may contain spaces, or a command line, in which `%s` stands for the address. */
 function parseEntry(entry: string, address: string): Command[] {
   if (existsSync(entry)) return [[entry, address]];
@@ -40,8 +45,7 @@ function parseEntry(entry: string, address: string): Command[] {
 }
 
 function systemCommands(address: string, { platform, env }: Surroundings): Command[] {
-  // The user doesn't sit at this machine's screen.
-  if (env.SSH_CONNECTION || env.SSH_CLIENT || env.SSH_TTY) return [];
+  if (isOverSsh(env)) return [];
   if (platform === 'darwin') return [['open', address]];
   if (platform === 'win32') return [['rundll32', WINDOWS_HANDLER, address]];
   const desktop: Command[] = env.DISPLAY || env.WAYLAND_DISPLAY ? [['xdg-open', address]] : [];

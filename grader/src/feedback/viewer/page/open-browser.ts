@@ -1,8 +1,9 @@
 import { spawn } from 'node:child_process';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { quote } from '../../../course/shell-text.ts';
 import { plainText } from '../../../plain-text.ts';
-import { browserCommands, type Command, canOpenFiles } from './browser-commands.ts';
+import { browserCommands, type Command, canOpenFiles, isOverSsh } from './browser-commands.ts';
 import { pageAddress } from './page-address.ts';
 
 /** A command that hasn't failed by now is the browser itself. */
@@ -24,12 +25,28 @@ export function openAddress(address: string): void {
   });
 }
 
+/** Over ssh, prints how to reach the address of a server on this machine. */
+export function adviseTunnel(address: string): void {
+  const { hostname, port } = new URL(address);
+  if (hostname === '127.0.0.1') adviseOverSsh(`ssh -N -L ${port}:127.0.0.1:${port} USER@SERVER`);
+}
+
 /** Shows a self-contained HTML file in a browser, or prints how to open it. Resolves when the command may exit. */
 export async function openPage(path: string): Promise<void> {
   const address = hasBrowser() ? await addressOf(path) : undefined;
   if (address !== undefined && (await withinLimit(startBrowser(address))))
     console.error(`Opening ${plainText(path)} at ${address}`);
-  else console.error(`No browser opened the page. Open this file in one:  ${plainText(resolve(path))}`);
+  else {
+    const file = plainText(resolve(path));
+    console.error(`No browser opened the page. Open this file in one:  ${file}`);
+    adviseOverSsh(`scp USER@SERVER:${quote(file)} .`);
+  }
+}
+
+/** This machine doesn't know the name by which the user reaches it. */
+function adviseOverSsh(command: string): void {
+  if (isOverSsh(process.env))
+    console.error(`Over ssh, first run this on your own computer, with your login and server:\n  ${command}`);
 }
 
 async function addressOf(path: string): Promise<string | undefined> {

@@ -29,9 +29,14 @@ function withPage(record: ServerRecord, path: string): ServerRecord {
   return { ...record, pages: [...record.pages, { name: randomBytes(5).toString('hex'), path }] };
 }
 
-/** A container shares the folder with its host, and a server accepts only the proxy that it started with. */
+/**
+ * Each machine, folder and proxy has its own server. A container shares the folder with its host, a copy of the folder includes the
+ * original's record, and a server accepts only the proxy that it started with.
+ */
 function recordFile(): string {
-  const place = [hostname(), process.env.LAB_PROXY_URL, process.env.VSCODE_PROXY_URI].join('\n');
+  const place = [hostname(), process.cwd(), process.env.LAB_PROXY_URL, process.env.VSCODE_PROXY_URI].join(
+    '\n',
+  );
   return resolve('.lab', 'page-servers', `${sha256(place).slice(0, 16)}.json`);
 }
 

@@ -8,7 +8,7 @@ import { plainText } from '../../../plain-text.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { jsonInPage, textInPage } from '../failure-page/in-page.ts';
 import { untilInterrupted } from '../page/local-server.ts';
-import { openAddress, shouldOpenUnasked } from '../page/open-browser.ts';
+import { adviseTunnel, openAddress, shouldOpenUnasked } from '../page/open-browser.ts';
 import { loadForStepping } from './load.ts';
 import { servePage } from './server.ts';
 import { type Beginning, Stepping } from './stepping.ts';
@@ -50,6 +50,7 @@ export async function serveStepper(lab: Lab, options: StepperOptions): Promise<n
   );
   console.log(`Open this in a browser on this machine:\n\n  ${page.address}\n`);
   if (shouldOpenUnasked()) openAddress(page.address);
+  else adviseTunnel(page.address);
   if (first.error !== undefined) console.log(plainText(first.error));
   if (first.stopped !== undefined) console.log(`The saved run ends early: ${plainText(first.stopped)}.`);
   console.log(

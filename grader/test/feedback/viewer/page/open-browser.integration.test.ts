@@ -1,11 +1,11 @@
 import { once } from 'node:events';
-import { readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { serveLocally } from '../../../../src/feedback/viewer/page/local-server.ts';
-import { openPage } from '../../../../src/feedback/viewer/page/open-browser.ts';
+import { adviseTunnel, openPage } from '../../../../src/feedback/viewer/page/open-browser.ts';
 import { pageAddress } from '../../../../src/feedback/viewer/page/page-address.ts';
 import { readRecord } from '../../../../src/feedback/viewer/page/server-record.ts';
 import { scratchFolder } from '../../../scratch-folder.ts';
@@ -108,4 +108,22 @@ it.each([
   await openPage(page);
   expect(printed).toContain(reason);
   expect(printed).toContain(`Open this file in one:  ${page}`);
+});
+
+it('gives a copy of the folder its own server', async () => {
+  await pageAddress(page);
+  const copy = scratchFolder();
+  cpSync(folder, copy, { recursive: true });
+  vi.spyOn(process, 'cwd').mockReturnValue(copy);
+  writeFileSync(join(copy, 'my page.html'), 'copy');
+  expect(await (await fetch(await pageAddress('my page.html'))).text()).toBe('copy');
+});
+
+it.each([true, false])('says how to reach a page or a server only over ssh: %s', async (isOverSsh) => {
+  vi.stubEnv('BROWSER', 'none');
+  if (!isOverSsh) for (const name of ['SSH_CONNECTION', 'SSH_CLIENT', 'SSH_TTY']) vi.stubEnv(name, '');
+  adviseTunnel('http://127.0.0.1:4321/secret/');
+  await openPage(page);
+  expect(/scp USER@SERVER:(["']).*my page\.html\1 \./.test(printed)).toBe(isOverSsh);
+  expect(printed.includes('ssh -N -L 4321:127.0.0.1:4321 ')).toBe(isOverSsh);
 });
