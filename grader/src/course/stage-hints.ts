@@ -4,13 +4,16 @@ import { join, relative } from 'node:path';
 import { courseRoot } from 'harness/runtime';
 import { labFolders } from './built-labs.ts';
 
-/** The place of the first hint, as a path with a line, which a terminal opens with one click. */
-export function hintsOfStage(lab: string, title: string): string | undefined {
+/** The place of the first hint. */
+export function hintsOfStage(
+  lab: string,
+  title: string,
+): { readonly path: string; readonly line: number } | undefined {
   const folder = labFolders().find((name) => name.startsWith(`${lab}-`));
   const handout = folder && join(courseRoot(), 'labs', folder, 'README.md');
   if (handout === undefined || !existsSync(handout)) return undefined;
   const line = firstHintIn(readFileSync(handout, 'utf8'), title);
-  return line === undefined ? undefined : `${relative('', handout)}:${line}`;
+  return line === undefined ? undefined : { path: relative('', handout), line };
 }
 
 function firstHintIn(handout: string, title: string): number | undefined {

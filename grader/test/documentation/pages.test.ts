@@ -61,6 +61,12 @@ describe('links', () => {
     }
   });
 
+  // The editor's preview opens another page at its top.
+  it.each(readPages('labs'))('of $path name the section of another page', ({ text }) => {
+    for (const [link, label, anchor] of text.matchAll(/\[([^\]]+)\]\([^):#]+\.md#([^)]+)\)/g))
+      expect(anchorsIn(`# ${label}`)[0], link).toContain(anchor);
+  });
+
   it('lead from the README to all pages and pictures', () => {
     const found = new Set(['README.md']);
     for (const path of found) {

@@ -259,7 +259,8 @@ function findingBlocks(finding: ReportItem, result: Result, options: ResultOptio
   const stage = result.stages?.find(({ id }) => id === stageId);
   const place = stage && hintsOfStage(result.lab.id, stage.title);
   // The editor's preview of a handout ignores the line.
-  const hints = place && options.links ? `${place}, under “${stage?.title}”` : place;
+  const hints =
+    place && (options.links ? `${place.path}, under “${stage?.title}”` : `${place.path}:${place.line}`);
   const command = nextAction(finding, options);
   const view = { terminal, source, pathOf, hints, isBrief: !verbose && !isReport, hasAllTraffic: verbose };
   return [heading, ...failureText(explanation, { label, command }, view)];

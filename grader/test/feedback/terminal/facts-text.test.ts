@@ -64,8 +64,8 @@ it('gives the calls down to the effect, and each file once', () => {
 it.each([3, 4, 5, 6])('links each stage of Lab %i to its own hints', (number) => {
   const { id, stages } = readLab(number).manifest;
   for (const [i, { title }] of stages.entries()) {
-    const [path, line] = hintsOfStage(id, title).split(':');
-    const lines = readFileSync(path, 'utf8').split('\n').slice(0, Number(line));
+    const { path, line } = hintsOfStage(id, title);
+    const lines = readFileSync(path, 'utf8').split('\n').slice(0, line);
     expect(lines.at(-1)).toContain('Hint:');
     expect(lines.findLast((one) => one.startsWith('## '))).toContain(`Stage ${i + 1}:`);
   }

@@ -52,7 +52,7 @@ describe('the sheet', () => {
     const result = staged();
     const stages = result.stages.map((stage) => ({ ...stage, title: 'Leader detector Ω' }));
     const text = print({ ...result, lab: { ...result.lab, id: 'lab3' }, stages }, { links: {} });
-    expect(text).toMatch(/Hints: \S+, under “Leader detector Ω”/);
+    expect(text).toMatch(/Hints: \S+README\.md, under “Leader detector Ω”/);
   });
 
   it('explains the run that cuts the score before an earlier failure', () => {
