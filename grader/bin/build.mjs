@@ -1,4 +1,5 @@
 // Starts the build of dist/, which is described in grader/build/dist.ts. `npm ci` runs it, and so does each command if a source is newer.
+import './node-version.mjs';
 import { readdirSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';

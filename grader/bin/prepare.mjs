@@ -1,4 +1,5 @@
 // npm runs this after `npm ci`, before `npm pack`, and to install from git.
+import './node-version.mjs';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 

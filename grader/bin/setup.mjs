@@ -1,10 +1,12 @@
 // `npm run setup`: installs the programs that tests and grading need, if they are missing.
+import './node-version.mjs';
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { delimiter, dirname, join } from 'node:path';
-import { findChromium } from './chromium.mjs';
 
+// On an old Node, its package isn't installed. A static import would fail before the version is checked.
+const { findChromium } = await import('./chromium.mjs');
 const PLAYWRIGHT = dirname(createRequire(import.meta.url).resolve('playwright-core/package.json'));
 
 const PROGRAMS = [

@@ -1,3 +1,4 @@
+import './node-version.mjs';
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';

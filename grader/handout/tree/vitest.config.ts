@@ -1,8 +1,20 @@
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { hasScenarios, listTests } from './grader/vitest/list-tests.ts';
 
 const root = import.meta.dirname;
+
+/** In Windows PowerShell, `>` writes UTF-16, which Vite can't read. */
+const utf16 = {
+  name: 'utf-16',
+  load(path: string) {
+    if (!path.endsWith('.ts') || !existsSync(path)) return undefined;
+    const bytes = readFileSync(path);
+    if (bytes[0] !== 0xff && bytes[0] !== 0xfe) return undefined;
+    return new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : 'utf-16be').decode(bytes);
+  },
+};
 
 /** Scenarios need the setup of the labs' checks. Other tests must not get it: it freezes the built-in objects. */
 const scenarios = {
@@ -20,7 +32,7 @@ export default defineConfig({
     projects: [
       join(root, 'labs', 'vitest.config.ts'),
       {
-        plugins: [scenarios, listTests],
+        plugins: [utf16, scenarios, listTests],
         resolve: {
           alias: {
             'harness/student': join(root, 'harness', 'src', 'student.ts'),

@@ -27,7 +27,7 @@ export function decodeText(bytes: Uint8Array, file: string, format = 'UTF-8'): s
   return text;
 }
 
-function utf16Of([a, b, c, d]: Uint8Array): string | undefined {
+export function utf16Of([a, b, c, d]: Uint8Array): string | undefined {
   if ((a === 0xff && b === 0xfe) || (a && b === 0 && c && d === 0)) return 'utf-16le';
   if ((a === 0xfe && b === 0xff) || (a === 0 && b && c === 0 && d)) return 'utf-16be';
   return undefined;

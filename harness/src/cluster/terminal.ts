@@ -1,4 +1,5 @@
 import { clearScreenDown, createInterface, cursorTo, type Interface, moveCursor } from 'node:readline';
+import { scriptText } from './script-text.ts';
 
 const PROMPT = '> ';
 const HISTORY_SIZE = 500;
@@ -21,7 +22,7 @@ export class Terminal {
     this.#output = output;
     this.#hasPrompt = hasPrompt;
     this.#lines = createInterface({
-      input,
+      input: hasPrompt ? input : scriptText(input),
       ...(hasPrompt && { output }),
       terminal: hasPrompt,
       prompt: '',

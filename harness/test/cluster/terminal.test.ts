@@ -1,4 +1,4 @@
-import { PassThrough } from 'node:stream';
+import { PassThrough, Readable } from 'node:stream';
 import { expect, it, vi } from 'vitest';
 import { Terminal } from '../../src/cluster/terminal.ts';
 
@@ -23,4 +23,16 @@ it('recalls a line, and lets Ctrl+C cancel a command, then a line, then the cons
   });
   expect((await type(`kil${CTRL_C}status\r`))?.line).toBe('status');
   expect(await type(CTRL_C)).toBeUndefined();
+});
+
+const SCRIPT = '\uFEFFdeposit Åse 5\r\nstop';
+
+it.each([
+  ['UTF-8', Buffer.from(SCRIPT)],
+  ['UTF-16', Buffer.from(SCRIPT, 'utf16le')],
+  ['big-endian UTF-16', Buffer.from(SCRIPT, 'utf16le').swap16()],
+])('reads a script in %s with a byte order mark', async (_, bytes) => {
+  const input = Readable.from([bytes.subarray(0, 1), bytes.subarray(1)]);
+  const terminal = new Terminal(input, new PassThrough(), false);
+  for (const line of ['deposit Åse 5', 'stop', undefined]) expect((await terminal.read())?.line).toBe(line);
 });

@@ -21,6 +21,7 @@ const COPIED = [
   'LICENSE',
   'tsconfig.json',
   'labs/course.schema.json',
+  'grader/bin/node-version.mjs',
   'grader/vitest/own-tests.config.mjs',
   'harness/src/student-globals.d.ts',
 ];

@@ -7,7 +7,8 @@ import { sourceOf } from './check.ts';
 
 /** `npm test` in an assignment repository. It skips untouched labs, whose sample scenarios all fail. Returns the exit code. */
 export async function testChangedLabs(root: string, course: Course): Promise<number> {
-  const labs = changedLabs(root, listedLabNumbers(course).map(readLab));
+  const listed = listedLabNumbers(course).map(readLab);
+  const labs = changedLabs(root, listed);
   const tested = labs.filter((lab) => listOwnTests(skeletonFolder(lab)).length > 0);
   if (tested.length === 0)
     console.log(
@@ -22,6 +23,8 @@ export async function testChangedLabs(root: string, course: Course): Promise<num
     exitCode = Math.max(exitCode, await runOwnTests(lab, course, options));
     console.log('');
   }
-  console.log(`For your points, run:  ${commandLine(labs.at(-1)?.manifest.id ?? 'labN', '--check')}`);
+  const current = labs.at(-1) ?? listed[0];
+  if (current !== undefined)
+    console.log(`For your points, run:  ${commandLine(current.manifest.id, '--check')}`);
   return exitCode;
 }

@@ -1,14 +1,11 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { statSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { dirname, join } from 'node:path';
-import { toolRoot } from 'harness/runtime';
+import { join } from 'node:path';
 import { type Lab, skeletonFolder } from '../../course/catalogue.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { listFiles } from '../../files/list.ts';
 import { UsageError } from '../../usage-error.ts';
 import { runScenarios, type TestOptions } from './run-scenarios.ts';
+import { runVitest } from './run-vitest.ts';
 import { hasScenarios, readScenarioFile } from './scenario-file.ts';
 
 /** Runs a student's `*.test.ts`: scenarios in the judge, and other tests with Vitest. Returns the exit code. */
@@ -46,23 +43,4 @@ export function listOwnTests(folder: string): readonly string[] {
   return listFiles(folder).filter(
     (path) => path.endsWith('.test.ts') && !/(^|\/)(node_modules\/|\.)/.test(path),
   );
-}
-
-async function runVitest(folder: string, except: readonly string[]): Promise<boolean> {
-  const root = toolRoot();
-  const vitest = join(
-    dirname(createRequire(join(root, 'package.json')).resolve('vitest/package.json')),
-    'vitest.mjs',
-  );
-  const config = join(root, 'grader', 'vitest', 'own-tests.config.mjs');
-  const excluded = except.map((path) => `--exclude=${path.replace(/[()[\]{}*?!]/g, '\\$&')}`);
-  const child = spawn(
-    process.execPath,
-    [vitest, 'run', '--config', config, '--configLoader=native', '--root', folder, ...excluded],
-    {
-      stdio: 'inherit',
-    },
-  );
-  const [code] = await once(child, 'exit');
-  return code === 0;
 }

@@ -4,6 +4,7 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { type BuildFailure, build, type Plugin } from 'esbuild';
 import { builtFile, courseRoot } from 'harness/runtime';
 import type { ExpectedCheck } from '../../course/catalogue.ts';
+import { utf16Of } from '../../files/text.ts';
 import { plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
 
@@ -25,8 +26,14 @@ const CONSOLE =
 /** Whether a test file imports the simulator. All others are for Vitest. */
 export function hasScenarios(path: string): boolean {
   return /^(?:import(?! type)\b.*|\s*\}) from ['"](?:(?:\.\.\/)+labs\/|harness\/author)/m.test(
-    readFileSync(path, 'utf8'),
+    readCode(path),
   );
+}
+
+/** In Windows PowerShell, `--export test > x.test.ts` writes UTF-16. The decoder also drops a byte order mark. */
+function readCode(path: string): string {
+  const bytes = readFileSync(path);
+  return new TextDecoder(utf16Of(bytes)).decode(bytes);
 }
 
 /** Bundles and loads a file. Throws `UsageError` if it has an error. */
@@ -85,6 +92,7 @@ async function bundle(path: string): Promise<{ readonly code: string; readonly m
 const imports: Plugin = {
   name: 'imports-of-scenarios',
   setup(builder) {
+    builder.onLoad({ filter: /\.ts$/ }, ({ path }) => ({ contents: readCode(path), loader: 'ts' }));
     builder.onResolve({ filter: LABS }, ({ path, kind }) =>
       builder.resolve(path.replace(LABS, './'), { kind, resolveDir: join(courseRoot(), 'labs') }),
     );

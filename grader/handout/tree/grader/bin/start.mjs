@@ -1,4 +1,5 @@
 // Loads the command line from dist/, which comes built.
+import './node-version.mjs';
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
