@@ -25,7 +25,7 @@ beforeAll(async () => {
     cpSync(solutionOf(number), join(clone, folder), { recursive: true });
   }
   replaceIn(clone, 'skeletons/lab4-paxos/proposer.ts', 'val = promise.vval;', '');
-  for (const check of ['pn-agreement', 'ex-two-proposers'])
+  for (const check of ['pn-agreement', 'pn-races', 'ex-two-proposers'])
     await runDocumented(`npm run lab4 -- --check --only ${check}`, clone);
   for (const { text } of readPages('docs/for-students'))
     for (const [, code = '', path = ''] of text.matchAll(EXAMPLE_FILE)) writeFile(join(clone, path), code);
