@@ -98,7 +98,8 @@ it('leaves out groups, the limit, and parts without a share', () => {
 it.each(readPages('labs', 'docs/for-students', 'grader/handout/tree', 'grader/lab-template'))(
   '$path states no rule of one course',
   ({ text }) => {
-    expect(text).not.toMatch(
+    // A sample screen is that of an example course.
+    expect(text.replace(/^```console\n.*?^```$/gms, '')).not.toMatch(
       /\b(oral|exam|(slip|late|extra) days?|week \d+|weight \d+|work alone|in pairs|partner|your group|(last|best) submission|pass\/fail|lab grade|pass mark|limited to \d+|(more than|above) 60|\d+ hours)\b/i,
     );
   },

@@ -68,7 +68,7 @@ export async function runScenarios(
     const brief = (text: string): readonly string[] => [
       `${label}\n${paragraph(terminal, plainText(text), '  ')}`,
     ];
-    if (failure === undefined) return brief(`No verdict: ${reason}.`);
+    if (failure === undefined) return brief(`Inconclusive: ${reason}.`);
     if (failure.kind === 'blocked' || failure.kind === 'not-implemented') return brief(failure.message);
     const file = files.find(({ scenarios }) => scenarios.some((one) => one.id === id));
     if (failure.kind === 'check' && file !== undefined) return brief(file.formatError(failure.message));

@@ -174,7 +174,7 @@ function aboutFailure(
 /** What a report without a marked line says about the code. The mistake may be elsewhere. */
 function formatPlace({ kind, cause, place, chain }: CheckFailure, files: readonly SourceFile[]): string {
   if (place === undefined)
-    return `We don’t know which line causes this.${chain ? ' The report quotes the code that ran.' : ''}`;
+    return `We don’t know which line causes this.${chain ? ' The explanation quotes the code that ran.' : ''}`;
   const { path, line } = place;
   const code = asCode(snippetOf(files, path, line, 1).text.trim());
   const verb = kind === 'thrown' && cause === undefined ? 'threw' : 'stopped';

@@ -282,7 +282,9 @@ function unexplained(check: CheckResult, { terminal, again, links }: ResultOptio
   const command = isHidden || links ? undefined : again?.(check.id, false);
   return [
     checkRow(terminal, check, lost([check])),
-    ...(isHidden ? [] : [paragraph(terminal, `No verdict: ${plainText(check.reason ?? 'not run')}.`, '  ')]),
+    ...(isHidden
+      ? []
+      : [paragraph(terminal, `Inconclusive: ${plainText(check.reason ?? 'not run')}.`, '  ')]),
     ...(check.hint === '' || !isHidden ? [] : [labelled(terminal, 'Hint', check.hint)]),
     ...(command === undefined ? [] : [labelled(terminal, 'Again', command)]),
   ].join('\n');

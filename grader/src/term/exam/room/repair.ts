@@ -61,9 +61,9 @@ export async function judgeRepair(
       ? { verdict: 'This is the code that failed. Change a line.', isRight: false }
       : { verdict: 'Right: this is your original line.', isRight: true };
   if (isOwn && !canRunRepair(lab, question.subject))
-    return { verdict: "No verdict: only the lab's simulated checks can run here. Explain your repair." };
+    return { verdict: "Inconclusive: only the lab's simulated checks can run here. Explain your repair." };
   if (original === undefined)
-    return { verdict: 'No verdict: this submission no longer has a result. Explain your repair.' };
+    return { verdict: 'Inconclusive: this submission no longer has a result. Explain your repair.' };
   const [shown, success] = isOwn ? ['check', 'check now passes'] : ['run', 'run is repaired'];
   const compare = comparisonFor(repair, original);
   const request = { manifest: lab.manifest, checks: [...lab.checks], files: [...files], runs: [], compare };
@@ -83,9 +83,9 @@ export async function judgeRepair(
       isRight: true,
     };
   if (comparison?.type === 'not-reproduced')
-    return { verdict: 'No verdict: here, this check also passes without your repair.' };
+    return { verdict: 'Inconclusive: here, this check also passes without your repair.' };
   if (comparison?.type !== 'worse')
-    return { verdict: 'No verdict: the machine may be too busy. Run it again.' };
+    return { verdict: 'Inconclusive: the machine may be too busy. Run it again.' };
   const { check, requirement } = comparison;
   if (on === 'shown' && isOwn && requirement !== undefined)
     return {
