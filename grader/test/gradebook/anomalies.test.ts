@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { adjust, membersOf } from '../../src/term/gradebook/actions/adjust.ts';
 import { termFiles } from '../../src/term/gradebook/actions/archive.ts';
-import { confirm, openAnomalies } from '../../src/term/gradebook/actions/confirm.ts';
+import { openAnomalies } from '../../src/term/gradebook/actions/confirm.ts';
 import { needsRelease, release } from '../../src/term/gradebook/actions/release.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { misnamedFiles } from '../../src/term/gradebook/folder/misnamed-files.ts';
 import { storeCollected } from '../../src/term/gradebook/tables/collected.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
+import { confirm } from './confirm.ts';
 import { errorsOf, type FileContents, folderWith, ROSTER, resultFiles, writeInto } from './folders.ts';
 import { course2020 } from './records.ts';
 

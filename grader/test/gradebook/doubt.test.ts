@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { rulesPage } from '../../src/feedback/formats/rules-page.ts';
-import { confirm } from '../../src/term/gradebook/actions/confirm.ts';
 import { canBeSettled } from '../../src/term/gradebook/attention/finding.ts';
 import { runCommand } from '../run-command.ts';
+import { confirm } from './confirm.ts';
 import { Uploads } from './doubt.ts';
 import { resultFiles, writeInto } from './folders.ts';
 import { oslo } from './records.ts';

@@ -2,7 +2,6 @@ import { parse } from 'csv-parse/sync';
 import { describe, expect, it, vi } from 'vitest';
 import { importCommand } from '../../src/cli/staff/term/oral.ts';
 import { feedbackPages } from '../../src/platforms/github/feedback-pages.ts';
-import { confirm } from '../../src/term/gradebook/actions/confirm.ts';
 import { decide } from '../../src/term/gradebook/actions/decide.ts';
 import { release } from '../../src/term/gradebook/actions/release.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
@@ -11,6 +10,7 @@ import { groupFailures } from '../../src/term/pages/failures.ts';
 import { personJson } from '../../src/term/report/person.ts';
 import { reportFiles } from '../../src/term/report/report.ts';
 import { serveReport } from '../../src/term/report/serve.ts';
+import { confirm } from '../gradebook/confirm.ts';
 import { folderWith, ROSTER, resultFiles, resultOf, writeInto } from '../gradebook/folders.ts';
 import { course2020, POLICY_2020 } from '../gradebook/records.ts';
 

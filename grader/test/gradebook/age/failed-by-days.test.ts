@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { confirm } from '../../../src/term/gradebook/actions/confirm.ts';
 import { release } from '../../../src/term/gradebook/actions/release.ts';
 import { upgradeFolder } from '../../../src/term/gradebook/tables/change.ts';
 import { recordSeen } from '../../../src/term/gradebook/tables/seen.ts';
+import { confirm } from '../confirm.ts';
 import { Uploads } from '../doubt.ts';
 
 afterEach(() => vi.useRealTimers());

@@ -1,32 +1,14 @@
-import { join } from 'node:path';
-import { addRows } from '../../../files/csv.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { isCalled } from '../../names.ts';
 import type { Finding } from '../attention/finding.ts';
 import { findingsOf } from '../attention/rules.ts';
 import type { Book } from '../book/book.ts';
 import { studentLab } from '../scores/student-lab.ts';
-import { changeFolder } from '../tables/change.ts';
-import { CONFIRMATION_COLUMNS, type Confirmation } from '../tables/decisions.ts';
+import type { Confirmation } from '../tables/decisions.ts';
 
 /** What staff can confirm in one lab of a student. */
 export function openAnomalies(book: Book, login: string, lab: string): readonly Finding[] {
   return findingsOf(book, studentLab(book, login, lab), ['anomaly', 'failure']);
-}
-
-/** Records that the grades of some students are right despite their current anomalies. Read `book` within the same `changeFolder`. */
-export function confirm(
-  book: Book,
-  logins: readonly string[],
-  given: Omit<Confirmation, 'login' | 'anomaly'>,
-  findingsFor = (login: string): readonly Finding[] => openAnomalies(book, login, given.lab),
-): readonly Confirmation[] {
-  const rows = confirmationsFor(logins, given, findingsFor);
-  if (rows.length > 0)
-    changeFolder(book.folder, () =>
-      addRows(join(book.folder, 'confirmations.csv'), CONFIRMATION_COLUMNS, rows),
-    );
-  return rows;
 }
 
 export function confirmationsFor(
