@@ -12,8 +12,6 @@ import { escapeInline, formatCodeBlock } from './markdown-text.ts';
 export const MAX_BYTES = 1_000_000;
 
 interface MarkdownOptions {
-  /** Details of more failures are omitted. */
-  readonly maxBytes?: number;
   /** For a page with its own title and score. It also states the limit, which staff may have lifted. */
   readonly hasTitle?: boolean;
   /** Markdown to add after the details of a failed check. `others` failed for the same cause. */
@@ -22,11 +20,11 @@ interface MarkdownOptions {
 
 /**
  * Formats results as a step summary: points by part, outlook, days late, and the smallest counterexample of
- * each cause of failures. The most valuable failures come first, up to `maxBytes` of UTF-8.
+ * each cause of failures. The most valuable failures come first, up to `MAX_BYTES` of UTF-8.
  */
 export function markdown(
   results: readonly Result[],
-  { maxBytes = MAX_BYTES, hasTitle = false, after = () => '' }: MarkdownOptions = {},
+  { hasTitle = false, after = () => '' }: MarkdownOptions = {},
 ): string {
   const headers = results.map((result) => formatHeader(result, hasTitle));
   const details = results
@@ -77,7 +75,7 @@ export function markdown(
       isHidden && all[i - 1]?.isHidden !== true ? `### Hidden checks\n\n${text}` : text,
     );
   const kept: string[] = [];
-  let room = maxBytes - Buffer.byteLength(headers.join('\n')) - 200;
+  let room = MAX_BYTES - Buffer.byteLength(headers.join('\n')) - 200;
   for (const text of details) {
     const size = Buffer.byteLength(text) + 2;
     if (size > room) break;

@@ -1,6 +1,6 @@
 /** Counts what a class is asked, so that the next student gets the questions that the fewest could tell them about. */
 import type { Question } from '../../feedback/questions/question.ts';
-import { UsageError } from '../../usage-error.ts';
+import { unlessInvalid } from '../../usage-error.ts';
 import { cachedByFile, type Exam, readExam } from './saved-packet.ts';
 
 /** By trait: the number of questions that have it. */
@@ -36,14 +36,11 @@ function traitsIn({ questions, earlier }: Exam): readonly string[] {
 }
 
 const readTraits = cachedByFile((file) => {
-  try {
+  // The queue reports an unreadable packet. It must not stop the exams of other groups.
+  return unlessInvalid(() => {
     const exam = readExam(file);
     return exam && traitsIn(exam);
-  } catch (error) {
-    // The queue reports an unreadable packet. It must not stop the exams of other groups.
-    if (error instanceof UsageError) return undefined;
-    throw error;
-  }
+  });
 });
 
 export function tallyOf(packetFiles: readonly string[]): Tally {

@@ -7,12 +7,14 @@
 
 import { gradesOf, scoreOf } from '../../course/policy/grades/grades.ts';
 import { labName } from '../../course/policy/lab-id.ts';
+import { unlessInvalid } from '../../usage-error.ts';
 import { awaitedBy } from './age/awaited.ts';
-import { editedRules, rulesAfter, unlessInvalid } from './age/rules.ts';
+import { editedRules, rulesAfter } from './age/rules.ts';
 import { BLOCKING, findingsOf } from './attention/rules.ts';
 import { type Book, openBook } from './book/book.ts';
 import { oncePerBook } from './book/once-per-lab.ts';
 import { studentLab } from './scores/student-lab.ts';
+import { formatPassed } from './scores/verdict.ts';
 
 /** Such as `lab grade: 80.00 → 75.00`. Empty if the answer doesn't matter to this student. */
 export function ruleEffects(book: Book, login: string): string[] {
@@ -46,7 +48,7 @@ function outcomeOf(book: Book, login: string): Outcome {
   const grades = gradesOf(book.course, book.recordOf(login));
   const scores = grades.labs.map((one) => [
     labName(one.lab),
-    `${scoreOf(one)?.toFixed2() ?? 'exempt'} (${verdict(one.isWaiting ? undefined : one.passed)})`,
+    `${scoreOf(one)?.toFixed2() ?? 'exempt'} (${formatPassed(one.isWaiting ? undefined : one.passed)})`,
   ]);
   const needs = grades.labs.flatMap(({ lab }) => {
     const one = studentLab(book, login, lab, grades);
@@ -60,16 +62,11 @@ function outcomeOf(book: Book, login: string): Outcome {
     values: {
       ...Object.fromEntries(scores),
       'lab grade': grades.grade.grade?.toFixed2(),
-      'lab part': verdict(grades.labPartPassed),
+      'lab part': formatPassed(grades.labPartPassed),
       'final grade': grades.final?.toFixed2(),
       letter: grades.letter,
-      course: verdict(grades.finalPassed),
+      course: formatPassed(grades.finalPassed),
     },
     needs,
   };
-}
-
-function verdict(isPassed: boolean | undefined): string {
-  if (isPassed === undefined) return 'open';
-  return isPassed ? 'passed' : 'not passed';
 }

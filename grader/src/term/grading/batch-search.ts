@@ -6,7 +6,7 @@ import { searchFactorOf } from '../../course/policy/search-factor.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { UnreadableSubmission } from '../../submissions/selection.ts';
-import { UsageError } from '../../usage-error.ts';
+import { unlessInvalid } from '../../usage-error.ts';
 import { type Book, type OwnerWork, openBook } from '../gradebook/book/book.ts';
 import { needsSearch } from '../gradebook/results/conditions.ts';
 import { loadResult, readResultFile } from '../gradebook/results/result-file.ts';
@@ -75,6 +75,7 @@ function countedResults(
       .get(owner)
       ?.slice(-1)
       .map((row) => ({ path: resultPathOf(row) })) ?? [];
+  // The commands that need the whole private folder report its errors.
   const book = unlessInvalid(() =>
     hasDates(course) ? openBook(folder, course, { results: listResultsIn(store.folder) }) : undefined,
   );
@@ -91,16 +92,6 @@ function countedResults(
           labs.has(work.lab) ? work.members.flatMap((login) => countedFor(book, login, work)) : [],
         );
   return groupBy(counted, ({ path }) => path);
-}
-
-/** The commands that need the whole private folder report its errors. */
-function unlessInvalid<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof UsageError) return undefined;
-    throw error;
-  }
 }
 
 /** Searches each row, and writes its result at once. The same files are searched only once. */

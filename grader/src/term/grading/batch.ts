@@ -12,7 +12,7 @@ import type { Sandbox } from '../../jail/sandbox.ts';
 import { Result } from '../../judging/result/schema.ts';
 import { counted } from '../../plain-text.ts';
 import { UnavailableSubmission, UnreadableSubmission } from '../../submissions/selection.ts';
-import { UsageError } from '../../usage-error.ts';
+import { UsageError, unlessInvalid } from '../../usage-error.ts';
 import { findStudent, openBook } from '../gradebook/book/book.ts';
 import { rowsThatCount } from '../gradebook/book/pending.ts';
 import { privateFolderAt } from '../gradebook/folder/location.ts';
@@ -188,12 +188,8 @@ function printRegrades({ store, labOf, termsOf }: Batch, rows: readonly Submissi
 
 /** The ungraded rows that count. Grading doesn't need a roster or dates, so there may be none. */
 function rowsToGradeFirst(folder: string, course: Course): ReadonlySet<string> {
-  try {
-    if (hasDates(course)) return rowsThatCount(folder, course);
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-  }
-  return new Set();
+  if (!hasDates(course)) return new Set();
+  return unlessInvalid(() => rowsThatCount(folder, course)) ?? new Set();
 }
 
 async function gradeEach(sandbox: Sandbox, context: Batch, rows: readonly SubmissionRow[]): Promise<void> {

@@ -2,7 +2,7 @@ import { gradesOf } from '../../course/policy/grades/grades.ts';
 import { passes } from '../../course/policy/pass-mark.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { counted } from '../../plain-text.ts';
-import { UsageError } from '../../usage-error.ts';
+import { unlessInvalid } from '../../usage-error.ts';
 import { readBook } from '../gradebook/book/book.ts';
 import { type Graded, type ListResults, listResults } from '../gradebook/results/results.ts';
 import { readPolicy } from '../gradebook/tables/policy.ts';
@@ -42,7 +42,7 @@ function formatSum(result: Result): string {
 /** Considers groups, adjustments, and which submission counts. Undefined if there are no grades: grading needs no roster. */
 function failingStudents(term: string | undefined, all: readonly Replacement[]): string[] | undefined {
   if (term === undefined) return undefined;
-  try {
+  return unlessInvalid(() => {
     const passed = (when: keyof Replacement) =>
       passedWith(
         term,
@@ -50,10 +50,7 @@ function failingStudents(term: string | undefined, all: readonly Replacement[]):
       );
     const after = new Set(passed('after'));
     return passed('before').filter((one) => !after.has(one));
-  } catch (error) {
-    if (error instanceof UsageError) return undefined;
-    throw error;
-  }
+  });
 }
 
 /** The labs and logins of the students who pass if these results replace the current ones. */

@@ -12,6 +12,7 @@ import { listFindings } from '../gradebook/attention/list.ts';
 import { noGradeText } from '../gradebook/scores/ledger-text.ts';
 import { describeLimit } from '../gradebook/scores/limit-text.ts';
 import { formatOpenLabPart } from '../gradebook/scores/open-text.ts';
+import { formatPassed } from '../gradebook/scores/verdict.ts';
 import type { StudentEntry, StudentLabEntry } from '../gradebook/term.ts';
 import { AdjustmentsTable } from './adjustments.tsx';
 import { Decisions } from './decisions.tsx';
@@ -151,8 +152,7 @@ function fact(name: string, value: ComponentChildren) {
 
 /** `72.22 (lab part not passed)`. */
 function describeGrade({ grade: { grade }, labPartPassed }: Grades): string {
-  const passed = labPartPassed === undefined ? 'open' : labPartPassed ? 'passed' : 'not passed';
-  return `${grade?.toFixed2() ?? 'none'} (lab part ${passed})`;
+  return `${grade?.toFixed2() ?? 'none'} (lab part ${formatPassed(labPartPassed)})`;
 }
 
 function BestChoice({

@@ -2,7 +2,7 @@ import { escapeFormula, FOR_EXCEL, formatCsv } from '../../files/csv.ts';
 import { plainText } from '../../plain-text.ts';
 import { describeLimit } from '../gradebook/scores/limit-text.ts';
 import { pointsOf } from '../gradebook/scores/score.ts';
-import { hasPassed } from '../gradebook/scores/verdict.ts';
+import { formatPassed, hasPassed } from '../gradebook/scores/verdict.ts';
 import { ADJUSTMENT_COLUMNS } from '../gradebook/tables/adjustment-rows.ts';
 import { formatMark, partField, partNames } from '../gradebook/tables/marks.ts';
 import type { ReleasedScore } from '../gradebook/tables/releases.ts';
@@ -70,11 +70,6 @@ function gradesCsv({ students, book: { course, marks } }: Term): string {
     ({ student }) => formatMark(byLogin.get(student.login), name),
   ]);
   return csv(students, { ...before, ...Object.fromEntries(partColumns), ...after });
-}
-
-function formatPassed(passed: boolean | undefined): string {
-  if (passed === undefined) return 'open';
-  return passed ? 'passed' : 'not passed';
 }
 
 function formatScore(score: ReleasedScore | undefined): string | undefined {

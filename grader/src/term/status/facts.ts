@@ -7,7 +7,7 @@ import { finalParts } from '../../course/policy/grades/final-grade.ts';
 import { isPractice } from '../../course/policy/grades/lab-grade.ts';
 import { needsOralExam } from '../../course/policy/grades/outlook.ts';
 import { lastInstant } from '../../course/policy/lateness.ts';
-import { UsageError } from '../../usage-error.ts';
+import { unlessInvalid } from '../../usage-error.ts';
 import { examinedLabs, examineeOf } from '../exam/room/queue.ts';
 import { isPrepared } from '../exam/room/readiness.ts';
 import { unreleased } from '../gradebook/actions/release.ts';
@@ -171,13 +171,8 @@ function missingPart(book: Book, { student, isFinal, grades }: StudentEntry): St
 function needsQuestions(term: Term, entry: StudentEntry): boolean {
   if (entry.isFinal || entry.grades.labPartPassed === false) return false;
   const examinee = examineeOf(term, entry);
-  try {
-    return !examinee.isPassed && !isPrepared(term.book, examinee);
-  } catch (error) {
-    // `oral` names the damaged packet.
-    if (error instanceof UsageError) return true;
-    throw error;
-  }
+  // `oral` names the damaged packet.
+  return unlessInvalid(() => !examinee.isPassed && !isPrepared(term.book, examinee)) ?? true;
 }
 
 function labFacts(term: Term, { id, deadline, release, owners }: LabEntry): LabFacts {

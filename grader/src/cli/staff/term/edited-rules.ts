@@ -8,13 +8,13 @@ import {
   declineChanges,
   formatChanges,
   readEditedRules,
-  unlessInvalid,
 } from '../../../term/gradebook/age/rules.ts';
 import { openBook, PrivateFolderError } from '../../../term/gradebook/book/book.ts';
 import { DECLINED_RULES, type Policy, readPolicy } from '../../../term/gradebook/tables/policy.ts';
 import { termOf } from '../../../term/gradebook/term.ts';
 import { groupBy } from '../../../term/lookup.ts';
 import { startRecords } from '../../../term/status/heard.ts';
+import { unlessInvalid } from '../../../usage-error.ts';
 import type { askInTerminal } from '../ask.ts';
 
 /** Asks whether the edits of `labs/course.json` apply to this term, unless the run is unattended. Returns the term's policy afterwards. */
@@ -47,6 +47,7 @@ export async function settleRules(
 
 /** Students with the same changes share a line. */
 function formatEffects(folder: string, { course }: Policy): string {
+  // The term's files may fit only one of the two sets of rules, which must not prevent the question.
   const affected = unlessInvalid(() =>
     termOf(openBook(folder, course)).students.filter(({ ruleEffects }) => ruleEffects.length > 0),
   );

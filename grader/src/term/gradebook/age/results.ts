@@ -8,7 +8,7 @@ import type { Course } from '../../../course/policy/course.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../../course/policy/pass-mark.ts';
 import type { Result } from '../../../judging/result/schema.ts';
-import { UsageError } from '../../../usage-error.ts';
+import { unlessInvalid } from '../../../usage-error.ts';
 import { groupBy } from '../../lookup.ts';
 import type { Book } from '../book/book.ts';
 import { oncePerLab } from '../book/once-per-lab.ts';
@@ -52,14 +52,11 @@ export function whyOutdated(book: Book, { lab, result, grading }: Graded): strin
 
 /** The hash of a lab's checks in this checkout. Undefined if it lacks the lab or its hidden checks, or can't build them. */
 export function checksHere(course: Course, id: string): string | undefined {
-  try {
+  // Grading reports any error. Reading grades must not need the labs.
+  return unlessInvalid(() => {
     const lab = readLabOf(course, labNumber(id));
     return lab.staff ? checksHash(lab) : undefined;
-  } catch (error) {
-    // Grading reports this. Reading grades must not need the labs.
-    if (error instanceof UsageError) return undefined;
-    throw error;
-  }
+  });
 }
 
 /** Whether the checkout has the dates of a later term, and so its checks. */

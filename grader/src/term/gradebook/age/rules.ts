@@ -19,7 +19,7 @@ import { formatJson } from '../../../files/json.ts';
 import { readText } from '../../../files/text.ts';
 import { writeFile } from '../../../files/write.ts';
 import { plainText } from '../../../plain-text.ts';
-import { UsageError } from '../../../usage-error.ts';
+import { UsageError, unlessInvalid } from '../../../usage-error.ts';
 import { type Book, readBook } from '../book/book.ts';
 import { oncePerBook } from '../book/once-per-lab.ts';
 import { addLines, changeFolder } from '../tables/change.ts';
@@ -51,6 +51,7 @@ export function readEditedRules({
   const declined = all.filter((change) => linesFor(change).some((line) => lines.includes(line)));
   const undecided = all.filter((change) => !declined.includes(change));
   if (undecided.length === 0) return { ...UNEDITED, declined };
+  // An error in the edited rules is shown after the answer, and must not prevent the question.
   const edited = unlessInvalid(() => rulesAfter(course, undecided)) ?? here;
   const waitingLabs = course.labs
     .map(({ id }) => id)
@@ -75,16 +76,6 @@ function passedMoments(course: DatedCourse, lab: string, now: string): number {
 /** The rules after a yes. Throws `UsageError` if they are invalid, which they can be without an edit that was declined. */
 export function rulesAfter(course: DatedCourse, changes: readonly RuleChange[]): DatedCourse {
   return readDatedCourse(formatJson(withChanges(course, changes)), RELEASED_COURSE);
-}
-
-/** The term's files may fit only one of the two sets of rules. The error is shown after the answer, and must not prevent the question. */
-export function unlessInvalid<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof UsageError) return undefined;
-    throw error;
-  }
 }
 
 export const editedRules = oncePerBook(readEditedRules);

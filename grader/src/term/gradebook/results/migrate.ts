@@ -2,7 +2,7 @@ import { statSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { readInput } from '../../../files/limits.ts';
 import { writeFile } from '../../../files/write.ts';
-import { UsageError } from '../../../usage-error.ts';
+import { unlessInvalid } from '../../../usage-error.ts';
 import { keepOriginal } from './originals.ts';
 import { formatScores, parseResultFile, resultFilesIn } from './result-file.ts';
 
@@ -30,12 +30,9 @@ export function migrateResults(folder: string): number {
 
 /** Invalid files stay as they are. Reading the term reports them, and they must not block the commands that repair it. */
 function split(path: string): { original: Buffer; scores: string } | undefined {
-  try {
+  return unlessInvalid(() => {
     const original = readInput(path, 'result');
     const file = parseResultFile(original, path);
     return file.isComplete ? { original, scores: formatScores(file) } : undefined;
-  } catch (error) {
-    if (error instanceof UsageError) return undefined;
-    throw error;
-  }
+  });
 }

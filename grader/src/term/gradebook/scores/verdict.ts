@@ -17,6 +17,11 @@ export function hasPassed({ passed, isOpen }: LabAssessment): boolean | undefine
   return isOpen ? undefined : passed;
 }
 
+export function formatPassed(passed: boolean | undefined): string {
+  if (passed === undefined) return 'open';
+  return passed ? 'passed' : 'not passed';
+}
+
 /** The verdict for staff. */
 export function currentVerdict(assessment: LabAssessment): Verdict | 'open' {
   return assessment.isOpen && !assessment.isWaiting ? 'open' : verdictOf(assessment);
