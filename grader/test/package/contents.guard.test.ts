@@ -25,20 +25,21 @@ it('the package passes the leak scan', () => {
   expect(findLeaks(tree, readSecrets(root, undefined))).toEqual([]);
 });
 
-it("has no files that the scan can't read, except the students' pictures", () => {
+it("has no files that the scan can't read, except the pictures of the manual and the handouts", () => {
   const isOpaque = (path) => /\.(map|png|svg|pdf|gz|tgz|zip|bundle)$/.test(path);
-  const isForStudents = (path) => /^docs\/for-students\/|^labs\/[^/]+\/pictures\/[^/]+\.svg$/.test(path);
-  expect(paths.filter((path) => isOpaque(path) && !isForStudents(path))).toEqual([]);
+  const isPublic = (path) =>
+    /^docs\/for-students\/|^docs\/pictures\/[^/]+\.png$|^labs\/[^/]+\/pictures\/[^/]+\.svg$/.test(path);
+  expect(paths.filter((path) => isOpaque(path) && !isPublic(path))).toEqual([]);
 });
 
-it('has the command, the entry points, the public labs and the templates', () => {
+it('has the command, the entry points, the manual, the public labs and the templates', () => {
   const wanted = [
     'CHANGELOG.md',
     ...Object.values(manifest.bin),
     ...Object.keys(readJson('harness/package.json').exports).flatMap((name) =>
       Object.values(manifest.exports[name]),
     ),
-    ...['labs', 'skeletons', 'grader/course-template', 'grader/lab-template'].flatMap((folder) =>
+    ...['docs', 'labs', 'skeletons', 'grader/course-template', 'grader/lab-template'].flatMap((folder) =>
       listFiles(join(root, folder)).map((path) => `${folder}/${path}`),
     ),
   ];
