@@ -131,3 +131,10 @@ it("the reference shows its example's output", () => {
   const [, json, output] = /```json\n(.*?)```.*?```markdown\n(.*?)```/s.exec(reference);
   expect(rulesPage(readAnnouncedCourse(json, 'course.json'))).toBe(output);
 });
+
+it("the rules give a part's passing score in its own points", () => {
+  const finalGrade = { labs: 40, essay: { share: 10, outOf: 10, passAt: 55 }, exam: { share: 50, outOf: 7 } };
+  const page = rules('points', { finalGrade }).replaceAll('\\', '');
+  expect(page).toContain('at least 5.5 of 10 points');
+  expect(page).toContain('more than 4.2 of 7 points');
+});

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { courseRoot } from 'harness/runtime';
 import { expect, it } from 'vitest';
-import { droppedPictures, stagedText } from '../../src/authoring/handout/staged-text.ts';
+import { stagedText as adapt, droppedPictures } from '../../src/authoring/handout/staged-text.ts';
 import { prebuiltFiles } from '../../src/course/built-labs.ts';
 import { readLab, readLabOf } from '../../src/course/catalogue.ts';
 import { checksHash } from '../../src/course/checks-hash.ts';
@@ -16,10 +16,19 @@ const pointsOf = (lab) =>
   lab.manifest.stages.map(({ id }) => sum(checksIn(lab, id).map(({ points }) => points)));
 const handoutOf = (lab) => readFileSync(join(courseRoot(), 'labs', lab.manifest.folder, 'README.md'), 'utf8');
 
-it.each([3, 4, 5, 6].map(readLab))('the handout of $manifest.id has the points of its checks', (lab) => {
-  expect(stagedText(handoutOf(lab), lab, lab)).toBe(handoutOf(lab));
-  expect(handoutOf(lab)).not.toMatch(/^#.*\d points/m);
-});
+function adapted(handout, whole, lab) {
+  const warnings = [];
+  return { text: adapt(handout, whole, lab, (one) => warnings.push(one)), warnings };
+}
+const stagedText = (...args) => adapted(...args).text;
+
+it.each([1, 2, 3, 4, 5, 6].map(readLab))(
+  'the handout of $manifest.id has the points of its checks',
+  (lab) => {
+    expect(adapted(handoutOf(lab), lab, lab)).toEqual({ text: handoutOf(lab), warnings: [] });
+    if (lab.manifest.stages) expect(handoutOf(lab)).not.toMatch(/^#.*\d points/m);
+  },
+);
 
 it("a dropped stage is in neither the checks, the handout nor the students' copy", () => {
   const lab = lab5With({ reconfiguration: 0, disk: 34 });
@@ -37,11 +46,18 @@ it.each([3, 4, 5, 6].map(readLab))(
   '$manifest.id loses just the rows, sections and pictures of dropped stages',
   (whole) => {
     const { stages, folder } = whole.manifest;
-    const sectionsOf = (text) => text.split(/^(?=## )/m).filter((one) => one.startsWith('## Stage'));
+    const sectionsOf = (text) =>
+      text
+        .replace(/ \([\d., ]+\)/g, '')
+        .split(/^(?=## )/m)
+        .filter((one) => one.startsWith('## Stage'));
     for (let count = 1; count < stages.length; count++) {
       const dropped = stages.slice(count).map(({ id }) => id);
       const lab = withStages(whole, Object.fromEntries(dropped.map((id) => [id, 0])));
-      const handout = stagedText(handoutOf(whole), whole, lab);
+      const { text: handout, warnings } = adapted(handoutOf(whole), whole, lab);
+      const cited = whole.requirements.filter(({ id }) => handout.match(/\d+\.\d+/g).includes(id));
+      const dangling = cited.filter(({ id }) => !handout.includes(`**${id}**`));
+      expect([dangling, warnings]).toEqual([[], []]);
       expect(sectionsOf(handout)).toEqual(sectionsOf(handoutOf(whole)).slice(0, count));
       expect(handout.split('\n## ')[0].match(/ \d+ \|$/gm)).toHaveLength(count);
       const further = {
@@ -93,4 +109,35 @@ it("results are compared with the stages of their term, and not with the checkou
   const course = { labs: [{ id: 'lab3', stages: { 'leader-node': 50 } }] };
   expect(checksHere(course, 'lab3')).toBe(checksHash(readLabOf(course, 3)));
   expect(checksHere(course, 'lab3')).not.toBe(checksHash(readLab(3)));
+});
+
+it('a translated table gets the same rows, and the limits of dropped stages go', () => {
+  const [whole, lab] = [readLab(5), lab5With({ forgetting: 0, reconfiguration: 0 })];
+  const translate = (text) => text.replace(/^\| stage .*/m, '| Stufe | Ergebnis | Punkte |');
+  const text = translate(stagedText(handoutOf(whole), whole, lab));
+  expect(adapted(translate(handoutOf(whole)), whole, lab)).toEqual({ text, warnings: [] });
+  expect(text).not.toMatch(/Freeing a slot|in stage 8/);
+});
+
+it.each([
+  [/^\| 2\. One leader.*\n/m, '', /one row for each of the lab's 8 stages/],
+  [/(?<=\| \d+) \|$/gm, ' P. |', /can't fill in the points/],
+  ['## Stage 8', '## Stufe 8', /dropped stage "reconfiguration"/],
+  ['## Points\n', '## Points\nMind 5.44.\n', /mentions requirement 5\.44/],
+])('warns of a handout in which %s is %j', (from, to, warning) => {
+  const lab = lab5With({ reconfiguration: 0 });
+  expect(adapted(handoutOf(lab).replace(from, to), readLab(5), lab).warnings).toContainEqual(
+    expect.stringMatching(warning),
+  );
+});
+
+it('a heading gets the points of its checks, or a warning if it names no part', () => {
+  const ours = readLab(2);
+  const lab = { ...ours, expected: [...ours.expected, { part: 'udp', points: 1 }] };
+  expect(stagedText(handoutOf(lab), lab, lab)).toContain('## UDP server (8 points)');
+  const translated = handoutOf(lab).replace('UDP server (7 points)', 'UDP-Dienst (7 Punkte)');
+  expect(adapted(translated, ours, ours).warnings).toEqual([]);
+  expect(adapted(translated, lab, lab).warnings).toEqual([
+    expect.stringMatching(/UDP-Dienst.*UDP server has 8/),
+  ]);
 });

@@ -103,6 +103,7 @@ describe('npm run handout', () => {
     const text = (path: string) => tree.get(path)?.toString('utf8') ?? '';
     const labs = new Set([...tree.keys()].flatMap((path) => /lab\d-[a-z-]+/.exec(path)?.[0] ?? []));
     expect([...labs]).toEqual(['lab3-failure-detector']);
+    expect(text('docs/for-students/getting-started.md')).not.toContain('lab1');
     expect(JSON.parse(text('package.json')).scripts).not.toHaveProperty('lab4');
     expect(JSON.parse(text('tsconfig.json')).compilerOptions).toMatchObject({
       strict: true,

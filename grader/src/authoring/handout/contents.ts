@@ -14,6 +14,7 @@ import { rulesPage } from '../../feedback/formats/rules-page.ts';
 import { formatJson } from '../../files/json.ts';
 import { listFiles } from '../../files/list.ts';
 import { readText } from '../../files/text.ts';
+import { plainText } from '../../plain-text.ts';
 import { keepHandedOut } from '../../submissions/starter-history.ts';
 import { editorSettings } from './editor-settings.ts';
 import { folderFiles } from './folder-files.ts';
@@ -24,7 +25,6 @@ import { droppedPictures, stagedText } from './staged-text.ts';
 import { toolFiles } from './tool-files.ts';
 
 const GUIDES = 'docs/for-students';
-const TUTORIAL = `${GUIDES}/tutorial.md`;
 
 /** Creates the files of the assignment repository for `labs` of the course `root`. The same input gives the same bytes. */
 export async function handoutTree(root: string, labs: readonly Lab[]): Promise<Tree> {
@@ -32,21 +32,21 @@ export async function handoutTree(root: string, labs: readonly Lab[]): Promise<T
   const manifests = labs.map(({ manifest }) => manifest);
   const ofLabs = labFiles(root, manifests);
   const tool = toolFiles();
-  const tree = new Map([...ofLabs, ...tool.files, ...guides(root)]);
+  const tree = new Map([...ofLabs, ...tool.files, ...guides(root, labs)]);
   const text = (path: string) => tree.get(path)?.toString('utf8') ?? '';
   const set = (path: string, content: string) => tree.set(path, Buffer.from(content));
   tree.set(COURSE, readFileSync(join(root, COURSE)));
   set('RULES.md', rulesPage(readAnnouncedCourse(readText(join(root, COURSE), 'json'), COURSE)));
   for (const [name, content] of prebuiltFiles(labs)) set(`dist/${name}`, content);
-  for (const lab of labs.filter(({ manifest }) => manifest.stages !== undefined)) {
+  for (const lab of labs) {
     const [path, whole] = [
       `labs/${lab.manifest.folder}/README.md`,
       readLabOf(undefined, labNumber(lab.manifest.id)),
     ];
     for (const picture of droppedPictures(text(path), whole, lab)) tree.delete(picture);
-    // Without the hidden checks, only the authors know the points of a stage.
-    if (lab.staff || lab.hash !== whole.hash) set(path, stagedText(text(path), whole, lab));
-    if (tree.has(ruleExamplesPath(lab)))
+    const warn = (problem: string): void => console.error(plainText(`Warning: ${path}: ${problem}`));
+    if (tree.has(path)) set(path, stagedText(text(path), whole, lab, warn));
+    if (lab.manifest.stages !== undefined && tree.has(ruleExamplesPath(lab)))
       set(ruleExamplesPath(lab), formatRuleExamples(readRuleExamples(lab, root)));
   }
 
@@ -68,8 +68,6 @@ export async function handoutTree(root: string, labs: readonly Lab[]): Promise<T
     }),
   );
   set('README.md', fillReadme(text('README.md'), labs));
-  // Any lab's command runs the tutorial, and this repository may not have Lab 1.
-  if (tree.has(TUTORIAL)) set(TUTORIAL, text(TUTORIAL).replace(/\blab1(?= --)/g, manifests[0]?.id ?? 'lab1'));
   const given = manifests.flatMap((lab) => lab.given.map((path) => `skeletons/${lab.folder}/${path}`));
   const settings = editorSettings({
     paths: [...tree.keys(), MANIFEST],
@@ -91,11 +89,25 @@ export async function handoutTree(root: string, labs: readonly Lab[]): Promise<T
 }
 
 /** The guides of the course if it has its own, otherwise those of the tool. */
-function guides(root: string): Tree {
+function guides(root: string, labs: readonly Lab[]): Tree {
   const [from, paths] = existsSync(join(root, GUIDES))
     ? [root, folderFiles(root, GUIDES)]
     : [toolRoot(), listFiles(join(toolRoot(), GUIDES)).map((path) => `${GUIDES}/${path}`)];
-  return new Map(paths.map((path) => [path, readFileSync(join(from, path))]));
+  return new Map(
+    paths.map((path) => {
+      const content = readFileSync(join(from, path));
+      return [path, path.endsWith('.md') ? Buffer.from(fillGuide(content.toString('utf8'), labs)) : content];
+    }),
+  );
+}
+
+/** Guides are written for our course. This repository may begin with another lab, and its labs may have more hidden points. */
+function fillGuide(guide: string, labs: readonly Lab[]): string {
+  return guide
+    .replace(/(?<=npm run )lab1\b|\blab1(?= --|-…)/g, labs[0]?.manifest.id ?? 'lab1')
+    .replace(/(?<=up to )\d+(?= of a lab's 100 points)/gi, (written) =>
+      String(Math.max(Number(written), ...labs.map(({ hiddenPoints }) => hiddenPoints))),
+    );
 }
 
 function fillReadme(template: string, labs: readonly Lab[]): string {

@@ -1,31 +1,29 @@
 import type { Lab } from '../../course/catalogue.ts';
-import { checksIn, sum } from '../../course/stages.ts';
+import { checksIn } from '../../course/stages.ts';
+import { type Warn, withPoints } from './handout-points.ts';
 
 type Stages = NonNullable<Lab['manifest']['stages']>;
 
 const STAGE_HEADING = /^## Stage (\d+)\b/;
-const STAGE_TABLE = /^(\| stage \|.* points \|\n.*\n)((?:\|.*\n)+)/m;
+const CITATION = / \((\d+\.\d+(?:, \d+\.\d+)*)\)/g;
 const PICTURE = /(?<=\]\()pictures\/[\w-]+\.svg/g;
 const REQUIREMENT = /^ *[-*] \*\*(\d{1,3}\.\d+)\*\* .*\n(?:(?! *[-*] |\s*\n).+\n)*/gm;
 
 /**
- * The handout of `whole`, for a course that uses it as `lab`. The table of stages gets their points. A stage's section stays or goes
+ * The handout of `whole`, for a course that uses it as `lab`. It gets the course's points. A stage's section stays or goes
  * as a whole. Elsewhere, requirements that only dropped stages test are left out, and so is a section that has no others.
  */
-export function stagedText(handout: string, whole: Lab, lab: Lab): string {
+export function stagedText(handout: string, whole: Lab, lab: Lab, warn: Warn): string {
   const tested = ({ expected }: Lab): string[] => expected.flatMap(({ requires }) => requires);
   const isDropped = (id = ''): boolean => tested(whole).includes(id) && !tested(lab).includes(id);
-  const stages = lab.manifest.stages ?? [];
   const dropped = droppedStages(whole, lab);
-  return handout
-    .replaceAll('\r\n', '\n')
-    .replace(STAGE_TABLE, (_, head: string, body: string) => {
-      const rows = body.split('\n');
-      const pointsOf = (id: string): number => sum(checksIn(lab, id).map(({ points }) => points));
-      return (
-        head + stages.map(({ id }, i) => `${rows[i]?.replace(/\d+ \|$/, `${pointsOf(id)} |`)}\n`).join('')
+  const original = handout.replaceAll('\r\n', '\n');
+  for (const [i, stage] of (whole.manifest.stages ?? []).entries())
+    if (dropped.includes(stage) && !new RegExp(`^## Stage ${i + 1}\\b`, 'm').test(original))
+      warn(
+        `it may still describe the dropped stage "${stage.id}". Start the heading of that section with "## Stage ${i + 1}".`,
       );
-    })
+  const text = original
     .split(/^(?=## )/m)
     .map((section) => {
       const number = STAGE_HEADING.exec(section)?.[1];
@@ -33,17 +31,43 @@ export function stagedText(handout: string, whole: Lab, lab: Lab): string {
         return dropped.some(({ id }) => id === whole.manifest.stages?.[Number(number) - 1]?.id)
           ? ''
           : section;
-      const ids = [...section.matchAll(REQUIREMENT)].map(([, id]) => id);
+      const ids = requirementsIn(section);
       if (ids.length > 0 && ids.every(isDropped)) return '';
       return section.replace(REQUIREMENT, (item, id: string) => (isDropped(id) ? '' : item));
     })
     .join('')
     .replace(/^## Demonstration\n/m, (heading) => heading + demonstrationNote(whole, dropped));
+  const kept = requirementsIn(text);
+  const removed = requirementsIn(original).filter((id) => !kept.includes(id));
+  return withPoints(withoutCitations(text, removed, warn), whole, lab, warn);
+}
+
+function requirementsIn(text: string): string[] {
+  return [...text.matchAll(REQUIREMENT)].map(([, id = '']) => id);
+}
+
+/** Deletes citations such as `(5.37)` of the `removed` requirements, and each table row whose first cell cites only these. */
+function withoutCitations(text: string, removed: readonly string[], warn: Warn): string {
+  const keptOf = (ids = ''): string =>
+    ids
+      .split(', ')
+      .filter((id) => !removed.includes(id))
+      .join(', ');
+  const left = text
+    .replace(/^\|([^|\n]*).*\n/gm, (row, first: string) => {
+      const cited = [...first.matchAll(CITATION)];
+      return cited.length > 0 && cited.every(([, ids]) => keptOf(ids) === '') ? '' : row;
+    })
+    .replace(CITATION, (_, ids: string) => keptOf(ids) && ` (${keptOf(ids)})`);
+  for (const id of new Set(left.match(/\d+(?:\.\d+)+/g)))
+    if (removed.includes(id))
+      warn(`it mentions requirement ${id}, which belongs to a dropped stage. Reword that sentence.`);
+  return left;
 }
 
 /** The paths of the dropped stages' pictures, except those that students still see. `handout` is that of `whole`. */
 export function droppedPictures(handout: string, whole: Lab, lab: Lab): string[] {
-  const staged = stagedText(handout, whole, lab);
+  const staged = stagedText(handout, whole, lab, () => {});
   const named = droppedStages(whole, lab).map(({ id }) => `pictures/${id}.svg`);
   return [...new Set([...(handout.match(PICTURE) ?? []), ...named])]
     .filter((path) => !staged.includes(path))

@@ -34,9 +34,12 @@ export function passes(score: number | Rational, { passAbove, passAt }: PassMark
   return passAt === undefined ? points.exceeds(Rational.of(passAbove)) : !Rational.of(passAt).exceeds(points);
 }
 
-/** Such as "at least 90" or "more than 60". */
-export function markText({ passAbove, passAt }: PassMark): string {
-  return passAt === undefined ? `more than ${passAbove}` : `at least ${passAt}`;
+/** Such as "at least 90" or "more than 60", for work that has `outOf` points. */
+export function markText({ passAbove, passAt }: PassMark, outOf = 100): string {
+  const points = Rational.of(passAt ?? passAbove)
+    .times(Rational.of(outOf))
+    .over(Rational.of(100));
+  return `${passAt === undefined ? 'more than' : 'at least'} ${points.toDecimal()}`;
 }
 
 /** The highest whole score that does not pass. */

@@ -160,10 +160,10 @@ function finalGrade(course: Course): RulesSection {
       title,
       rules: [hasLabGrade ? 'Your final points are your lab grade.' : 'The course is pass/fail.'],
     };
-  const rows = parts.map(({ name, share, mark }) => [
+  const rows = parts.map(({ name, share, mark, outOf }) => [
     name,
     `${share}%`,
-    passes(0, mark) ? 'no minimum' : `${markText(mark)} of 100 points`,
+    passes(0, mark) ? 'no minimum' : `${markText(mark, outOf)} of ${outOf} points`,
   ]);
   return {
     title,
@@ -173,7 +173,7 @@ function finalGrade(course: Course): RulesSection {
     },
     rules: [
       hasLabGrade || share === 0
-        ? 'Your final points are the mean of these parts, weighted by their shares.'
+        ? `Your final points are the mean of these parts${parts.some(({ outOf }) => outOf !== 100) ? ' in percent' : ''}, weighted by their shares.`
         : 'The labs have no grade, so there are no final points: the course is pass/fail.',
     ],
   };
