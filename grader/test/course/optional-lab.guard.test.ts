@@ -7,6 +7,7 @@ import { toolRoot } from 'harness/runtime';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { courseFiles } from '../../src/authoring/course/course-files.ts';
 import { writeAll } from '../../src/authoring/course/create-course.ts';
+import { POLICIES } from '../../src/authoring/course/policies.ts';
 import { builtPart, labFolders, prebuiltFiles } from '../../src/course/built-labs.ts';
 import { labNumbers, readLab } from '../../src/course/catalogue.ts';
 import { solutionOf } from '../cli/submissions.ts';
@@ -108,5 +109,78 @@ describe('a course that lists Lab 6', () => {
       unofficial: [],
       grading: { sandbox: 'bubblewrap' },
     });
+  });
+});
+
+describe('a course that staff have edited', () => {
+  function edit(root: string, change): void {
+    const course = readJson(root, 'labs/course.json');
+    change(course);
+    writeFileSync(join(root, 'labs/course.json'), JSON.stringify(course));
+  }
+  function run(root: string, ...args: string[]) {
+    vi.stubEnv('DS_LABS_COURSE', root);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    return runCommand(root, ...args);
+  }
+
+  it('keeps a lab in the repository until it is no longer listed', async () => {
+    const [root, out] = [courseWith(['lab2', 'lab3'], /\/lab[1456]-/), join(scratchFolder(), 'students')];
+    const guide = join(root, 'docs/for-students/getting-started.md');
+    writeFileSync(guide, "$ npm run lab1 -- --check in skeletons/lab1-…/, up to 5 of a lab's 100 points");
+    await run(root, 'handout', '--out', out, '--lab', '2');
+    expect((await run(root, 'handout', '--update', out, '--lab', '3')).stdout).toContain('Added Lab 3.');
+    expect(readJson(out, 'handout.json').labs).toEqual(['lab2', 'lab3']);
+    edit(root, ({ labs }) => labs.shift());
+    expect((await run(root, 'handout', '--update', out)).stdout).toContain('Removed Lab 2, because');
+    expect(['labs', 'skeletons'].map((top) => existsSync(join(out, top, 'lab2-networking')))).toEqual([
+      false,
+      true,
+    ]);
+    expect(readFileSync(guide.replace(root, out), 'utf8')).toBe(
+      "$ npm run lab3 -- --check in skeletons/lab3-…/, up to 30 of a lab's 100 points",
+    );
+  });
+
+  it('is refused by all commands for an unknown stage, while a stored term still opens', async () => {
+    const root = courseWith(FIVE);
+    edit(root, (course) => {
+      course.year = 2020;
+      course.labs[4].stages = { forgeting: 0 };
+    });
+    const term = (files = {}) => ['report', '--private', folderWith({ 'roster.csv': ROSTER, ...files })];
+    for (const args of [
+      ['rules'],
+      ['handout', '--lab', '2', '--out', scratchFolder()],
+      ['lab1', '--check'],
+      term(),
+    ])
+      expect(await run(root, ...args)).toMatchObject({
+        exitCode: 2,
+        stdout: '',
+        stderr: expect.stringContaining('no stage "forgeting"'),
+      });
+    const stored = term({ 'course.json': readFileSync(join(root, 'labs/course.json'), 'utf8') });
+    expect(await run(root, ...stored)).toMatchObject({ stderr: '' });
+  });
+
+  it('gets warnings of a low passing score and a missing lab, which no preset gets', async () => {
+    const root = courseWith(FIVE);
+    edit(root, ({ labs }) => {
+      Object.assign(labs[0], { grading: 'practice', passAt: 10 });
+      labs[1].passAt = 60;
+      labs[4].id = 'lab7';
+    });
+    expect(await run(root, 'rules')).toMatchObject({
+      exitCode: 0,
+      stderr: expect.stringMatching(/lab7 has no folder.*may pass Lab 2\..*"passAt": 61/s),
+    });
+    for (const name of POLICIES) {
+      cpSync(
+        join(toolRoot(), `grader/course-template/policies/${name}.json`),
+        join(root, 'labs/course.json'),
+      );
+      expect(await run(root, 'rules')).toMatchObject({ exitCode: 0, stderr: '' });
+    }
   });
 });

@@ -3,8 +3,8 @@
 import { join } from 'node:path';
 import { FULL_POINTS, readLabOf } from '../../../course/catalogue.ts';
 import { checksHash } from '../../../course/checks-hash.ts';
-import { readCourseHere } from '../../../course/course-here.ts';
-import type { Course } from '../../../course/policy/course.ts';
+import { FILE, textHere } from '../../../course/course-here.ts';
+import { type Course, readCourse } from '../../../course/policy/course.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../../course/policy/pass-mark.ts';
 import type { Result } from '../../../judging/result/schema.ts';
@@ -61,7 +61,10 @@ export function checksHere(course: Course, id: string): string | undefined {
 
 /** Whether the checkout has the dates of a later term, and so its checks. */
 export function isPastTerm({ lastDay }: Course): boolean {
-  return lastDay !== undefined && readCourseHere().labs.every(({ deadline = '' }) => deadline > lastDay);
+  return (
+    lastDay !== undefined &&
+    readCourse(textHere(), FILE).labs.every(({ deadline = '' }) => deadline > lastDay)
+  );
 }
 
 /** Undefined if only earlier releases graded the lab. No change of the checks outdates an archive or a past term. */

@@ -2,7 +2,13 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
 import { FILE, readCourseHere, textHere } from '../../../course/course-here.ts';
-import { type Course, type DatedCourse, hasDates, readDatedCourse } from '../../../course/policy/course.ts';
+import {
+  type Course,
+  type DatedCourse,
+  hasDates,
+  readCourse,
+  readDatedCourse,
+} from '../../../course/policy/course.ts';
 import { readTableFile } from '../../../files/csv.ts';
 import { writeJson } from '../../../files/json.ts';
 import { readText } from '../../../files/text.ts';
@@ -24,6 +30,8 @@ export interface Policy {
 /** Reads the policy for a private folder. Throws `UsageError` if it is invalid, has no dates, or can't be that of the term. */
 export function readPolicy(folder: string): Policy {
   const own = ownPolicyFile(folder);
+  // Stored rules aren't compared with today's labs, so that an old term always opens.
+  if (own === undefined) readCourseHere();
   const text = own === undefined ? textHere() : readText(own, 'json');
   const course = readDatedCourse(text, own ?? FILE);
   if (own === undefined) requireSameTerm(folder, course);
@@ -79,7 +87,7 @@ const warned = new Set<string>();
 /** Assignment repositories get the course of the checkout, and students must see a limit before they submit. */
 function warnOfUnseenLimit(path: string, own: DatedCourse): void {
   if (own.safetyLimit !== true || warned.has(path)) return;
-  if (readCourseHere().safetyLimit === true) return;
+  if (readCourse(textHere(), FILE).safetyLimit === true) return;
   warned.add(path);
   console.error(
     `Warning: safetyLimit is on in ${path}, but off in ${FILE}, so students don't see the limit before they submit. Turn it on there too, and update the assignment repositories.`,
