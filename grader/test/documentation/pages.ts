@@ -72,7 +72,7 @@ const REPLACEMENTS: readonly (readonly [string | RegExp, string])[] = [
   [/ gradebook --students \d+$/, ' gradebook --students 2'],
   [/ bench -- bugs$/, '$& --lab 4 --only ignores-reported-values --seeds 1 --budget 5000'],
   [/ bench -- push --lab [\d,]+$/, ' bench -- push --lab 3'],
-  [/ bench -- check$/, '$& --lab 1'],
+  [/ bench -- check --lab [\d,]+$/, ' bench -- check --lab 1'],
   [/ bench -- grade --lab [\d,]+$/, ' bench -- grade --lab 1'],
   [/ --only held-out-b$/, '$& --lab 3'],
   [/ bench -- lines$/, '$& --lab 3 --only ids-sorted'],
