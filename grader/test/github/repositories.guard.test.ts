@@ -257,4 +257,18 @@ describe('a repository for several labs', () => {
       expect(await paths()).toBe('handout.json\nlab1.md\nlab2.md');
     },
   );
+
+  it('gets no lab that only its own manifest names', async () => {
+    const forged = (await treeOf(['lab1', 'lab5'])).get(MANIFEST);
+    await create({ names: 'labs-{owner}' }, async () => (await treeOf(['lab1'])).set(MANIFEST, forged));
+    expect(await run({ what: 'update' })).toBe(1);
+    expect(printed.join()).toContain("lists Lab 5, which this term hasn't handed out");
+    expect(await paths()).toBe('handout.json\nlab1.md');
+  });
+
+  it('stops no other repository if its manifest is damaged', async () => {
+    await create({ names: 'labs-{owner}' }, async () => new Map([[MANIFEST, Buffer.from('{')]]));
+    expect(await run({ labs: [2] })).toBe(1);
+    expect(printed.join()).toMatch(/labs-ann: needs attention.*labs-bob_uni: needs attention/s);
+  });
 });

@@ -18,6 +18,7 @@ import { accessOf } from '../../../term/gradebook/book/access.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
 import { commandOf, type GivenOptions } from '../../../term/gradebook/remedies/command.ts';
 import type { Member } from '../../../term/gradebook/tables/collected.ts';
+import { readSeen, recordSeen } from '../../../term/gradebook/tables/seen.ts';
 import { NameMap, sameName } from '../../../term/names.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { isEverStudent, studentLogin } from '../accounts.ts';
@@ -264,14 +265,26 @@ async function pushUpdate(
     const folder = mkdtempSync(join(job.scratch, 'clone-'));
     try {
       git(folder, ['clone', '-q', '--template=', '--branch', branch, url, '.'], { env });
-      if (!isNeeded(folder)) return { changes: [], problems: [] };
-      const { labs, added, removed } = labsAfterUpdate(readManifest(folder).labs, target.labs, book.course);
+      if (!inClone(folder, () => isNeeded(folder))) return { changes: [], problems: [] };
+      const { labs, added, removed } = inClone(folder, () =>
+        labsAfterUpdate(readManifest(folder).labs, target.labs, book.course),
+      );
+      // Students can edit the manifest, which must not get them a lab early.
+      const early = labs.find((lab) => !target.labs.includes(lab) && !isHandedOut(book, lab));
+      if (early !== undefined) {
+        const problem = `not updated: its ${MANIFEST} lists ${labName(early)}, which this term hasn't handed out. Correct that file, or hand out the lab`;
+        return { changes: [], problems: [problem] };
+      }
       const tree = await job.treeOf(labs);
-      const { commit, changed, changedByStudent } = updateHandout(folder, tree, job.date, job.message);
+      const { commit, changed, changedByStudent } = inClone(folder, () =>
+        updateHandout(folder, tree, job.date, job.message),
+      );
       if (commit === undefined) return { changes: [], problems: [] };
       const problems = changedByStudent.map((path) => `the student had changed ${path}`);
       const files = counted(changed.length, 'file');
       if (!isDryRun) git(folder, ['push', '-q', url, `${commit}:refs/heads/${branch}`], { env });
+      const unrecorded = isDryRun ? [] : added.filter((lab) => !isHandedOut(book, lab));
+      for (const lab of unrecorded) recordSeen(book.folder, [{ lab, what: 'github' }]);
       const changes = [
         ...added.map(labName).map((lab) => (isDryRun ? `add ${lab}` : `${lab} added`)),
         ...removed
@@ -285,6 +298,20 @@ async function pushUpdate(
     } finally {
       rmSync(folder, { recursive: true, force: true });
     }
+  }
+}
+
+function isHandedOut({ folder, searches }: Book, lab: string): boolean {
+  const records = readSeen(folder).filter(({ what }) => what === 'github');
+  return [...searches, ...records].some((one) => one.lab === lab);
+}
+
+/** A damaged repository needs attention. Unlike bad input from staff, it must not stop the command. */
+function inClone<T>(folder: string, use: () => T): T {
+  try {
+    return use();
+  } catch (error) {
+    throw error instanceof UsageError ? new Error(error.message.replaceAll(folder, 'this')) : error;
   }
 }
 
