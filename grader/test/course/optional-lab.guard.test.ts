@@ -162,6 +162,10 @@ describe('a course that staff have edited', () => {
       });
     const stored = term({ 'course.json': readFileSync(join(root, 'labs/course.json'), 'utf8') });
     expect(await run(root, ...stored)).toMatchObject({ stderr: '' });
+    const saved = JSON.stringify(readJson(root, 'labs/course.json'), (key, value) =>
+      key === 'stages' ? undefined : value,
+    );
+    expect(await run(root, ...term({ 'released-course.json': saved }))).toMatchObject({ stderr: '' });
   });
 
   it('gets warnings of a low passing score and a missing lab, which no preset gets', async () => {

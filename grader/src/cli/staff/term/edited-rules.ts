@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { FILE } from '../../../course/course-here.ts';
+import { FILE, readCourseHere } from '../../../course/course-here.ts';
 import { now } from '../../../files/times.ts';
 import { counted, plainText } from '../../../plain-text.ts';
 import { settingName } from '../../../term/gradebook/age/rule-changes.ts';
@@ -29,6 +29,8 @@ export async function settleRules(
       plainText(`Note: ${DECLINED_RULES} keeps this term's own ${declined.map(settingName).join(', ')}.`),
     );
   if (undecided.length === 0 || ask === undefined) return policy;
+  // Throws if the edit is invalid, so that it can't be accepted.
+  readCourseHere();
   console.log(formatChanges(undecided));
   console.log(formatEffects(folder, policy));
   const answer = await ask('Does this apply to this term? Enter alone decides nothing.', null);

@@ -11,8 +11,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { commandLine } from '../../../course/command-line.ts';
-import { FILE, readCourseHere } from '../../../course/course-here.ts';
-import { type DatedCourse, hasDates, readDatedCourse } from '../../../course/policy/course.ts';
+import { FILE, textHere } from '../../../course/course-here.ts';
+import { type DatedCourse, hasDates, readCourse, readDatedCourse } from '../../../course/policy/course.ts';
 import { dueDatesOf } from '../../../course/policy/grades/due-dates.ts';
 import { DEFAULT_SEARCH_FACTOR } from '../../../course/policy/search-factor.ts';
 import { formatJson } from '../../../files/json.ts';
@@ -43,7 +43,8 @@ export function readEditedRules({
   now,
 }: Pick<Book, 'folder' | 'course' | 'now'>): EditedRules {
   if (!hasSavedRules(folder) || isPastTerm(course)) return UNEDITED;
-  const here = readCourseHere();
+  // A stage that doesn't exist must not keep a running term from opening.
+  const here = readCourse(textHere(), FILE);
   if (!hasDates(here)) return UNEDITED;
   const path = join(folder, DECLINED_RULES);
   const lines = existsSync(path) ? readText(path, 'log').split(/\r?\n/) : [];
