@@ -48,12 +48,6 @@ async function writeFiles(): Promise<void> {
     join(folder, 'groups.csv'),
     'lab,group,login\nlab3,north,ada\nlab3,north,bob\nlab3,south,eve\n',
   );
-  writeFileSync(
-    join(home, 'export.csv'),
-    'Student,ID,SIS User ID,SIS Login ID,Section,Lab 3 (503)\n    Points Possible,,,,,100\nAda,5,1,,A,\nBob,6,2,,A,\nEve,7,3,,A,\n',
-  );
-  for (const path of ['submissions/lab3', 'earlier/2026/p1'])
-    cpSync(solutionOf(3), join(home, path), { recursive: true });
 }
 
 /** The end of Lab 3 in a small course: two groups submitted, and their results are released. */
@@ -66,9 +60,6 @@ beforeAll(async () => {
   await run('npm run repositories -- create --org course --lab 3');
   await github.push('lab3-north', '.', '2021-02-20T12:00:00Z', 3);
   await github.push('lab3-south', 'mon-leader-detector.ts', '2021-02-20T12:00:00Z', 3);
-  const { folder } = github.repository('lab3-north');
-  await git(home, 'clone', '-q', folder, 'clones/anna');
-  await git(folder, 'bundle', 'create', '-q', join(home, 'anna.bundle'), 'HEAD', 'main');
   await run('npm run deadline -- --lab 3 --yes');
 });
 afterAll(() => github.stop());

@@ -122,7 +122,7 @@ export function taskText(term: TermFacts, job: Job): string {
     case 'enter-score':
       return `replace an exemption with a carried-over score for ${names}`;
     case 'enter-marks':
-      return `fill in marks.csv (0 to 100, or \`absent\`) for ${names}`;
+      return `fill in marks.csv (the mark, or \`absent\`) for ${names}`;
     case 'done':
       return term.students.length === 1
         ? 'The grade is final'
