@@ -12,7 +12,7 @@ export async function initCommand(
   const contents =
     staff === undefined
       ? 'It has the public part of the labs. Official grades for them also require the solutions and hidden checks: see README.md.'
-      : `It has the solutions and hidden checks of ${staff}, so keep it private.`;
+      : 'It has the solutions and hidden checks, so keep it private.';
   console.log(`Created a course in ${folder}.
 ${contents}
 Set your dates and rules in labs/course.json.
