@@ -144,6 +144,7 @@ function oralRules(course: Course): string[] {
   if (!hasOralExam(course) && !course.oralExamRequired) return [];
   return [
     ...(hasOralExam(course) ? [`Date: ${formatDate(course.oralExam)}.`] : []),
+    'Expect questions about your own code, such as why a line is needed. To practice, run the command of a lab with --quiz.',
     course.oralExamRequired
       ? 'You must pass the oral exam. It can also change your scores.'
       : "If you are examined and fail, you don't pass. The exam can also change your scores.",
