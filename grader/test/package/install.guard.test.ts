@@ -31,7 +31,6 @@ const env = {
   PATH: process.env.PATH.split(delimiter)
     .filter((path) => !path.includes('node_modules'))
     .join(delimiter),
-  npm_config_prefer_offline: 'true',
   npm_config_audit: 'false',
   // npx must not download a command that is missing.
   npm_config_yes: 'false',
