@@ -7,7 +7,8 @@ import { applyMutant, readMutants } from '../src/authoring/lab/mutants.ts';
 import { WAITING_FOR_CHANGE } from '../src/cli/student/watch.ts';
 import { privateFolder, readLab } from '../src/course/catalogue.ts';
 import { UsageError } from '../src/usage-error.ts';
-import { printMedians, program } from './commands.ts';
+import { program } from './commands.ts';
+import { printMedians } from './compare.ts';
 
 const LAB = 5;
 const RUN_COUNT = 3;
