@@ -22,6 +22,7 @@ import {
   verdictOn,
 } from './extra-runs.ts';
 import { createJob, GUARD_MS, supervision, WAIT_MS } from './job.ts';
+import { inJudgingOrder } from './judging-order.ts';
 import type { Judging, JudgingOptions } from './options.ts';
 import { exporting } from './own-lab.ts';
 import type { SavedFailure } from './result/saved-failures.ts';
@@ -130,30 +131,10 @@ export function supervisionFor(options: JudgingOptions): SupervisorOptions {
   });
 }
 
-const JUDGING_ORDER: readonly ExpectedCheck['kind'][] = ['property', 'example', 'exploration'];
-
-/**
- * Two judge processes take checks from opposite ends. The longest ones are at the ends, so that both processes finish at about the same
- * time: properties of later parts, and explorations. Checks with processes have only one judge process. Those that wait for long mostly
- * have many points.
- */
-function inJudgingOrder(checks: readonly ExpectedCheck[], mode: Mode): readonly ExpectedCheck[] {
-  if (mode === 'processes') {
-    return checks.toSorted((a, b) => b.points - a.points || Number(b.hidden) - Number(a.hidden));
-  }
-  const parts = [...new Set(checks.map(({ part }) => part))];
-  return checks.toSorted(
-    (a, b) =>
-      JUDGING_ORDER.indexOf(a.kind) - JUDGING_ORDER.indexOf(b.kind) ||
-      Number(b.hidden) - Number(a.hidden) ||
-      parts.indexOf(b.part) - parts.indexOf(a.part),
-  );
-}
-
 function jobFor(judging: Judging, mode: Mode, submission: string): Job {
   const { lab, checks, seeds, seedsOf, launcher, deep, inspect, official, patience = 1 } = judging;
   return createJob({ ...lab, manifest: exporting(lab, judging.own) }, mode, submission, {
-    ids: inJudgingOrder(checks, mode).map(({ id }) => id),
+    ids: inJudgingOrder(checks, mode, lab.manifest).map(({ id }) => id),
     ...{ seeds: [...seeds], seedsOf, launcher, deep, isAlone: official === 'retry' },
     ...(deep === true && { limitMs: DEEP_CPU_LIMIT_MS }),
     ...(mode === 'processes' && { limitMs: WAIT_MS * patience }),

@@ -1,4 +1,4 @@
-import { NotExamined, type Outcome } from 'harness/runtime';
+import { NotExamined, type Outcome, prepareJudgeProcesses } from 'harness/runtime';
 import type { Recording } from 'harness/trace';
 import type { ExpectedCheck, Lab } from '../course/catalogue.ts';
 import { commandLine } from '../course/command-line.ts';
@@ -12,7 +12,9 @@ import { UsageError } from '../usage-error.ts';
 import { examine } from './examine.ts';
 import { reportOutcome } from './explain.ts';
 import type { Extra } from './extra-runs.ts';
-import type { Judged } from './judges.ts';
+import { FailingStage } from './failing-stage.ts';
+import type { Findings } from './hints/find-hints.ts';
+import { type Judged, supervisionFor } from './judges.ts';
 import type { LastChecks } from './last-checks.ts';
 import { latenessNow } from './lateness-now.ts';
 import type { Judging, JudgingOptions } from './options.ts';
@@ -25,7 +27,7 @@ import { type SavedFailure, SavedFailures } from './result/saved-failures.ts';
 import { type CheckFailure, Result } from './result/schema.ts';
 import { addSuspects } from './suspects.ts';
 import { findWarnings, type Warnings } from './warnings.ts';
-import { withHints } from './with-hints.ts';
+import { searchHints, withHints } from './with-hints.ts';
 
 export interface CheckOptions extends JudgingOptions {
   /** Run exactly these checks. */
@@ -59,9 +61,22 @@ export async function judgeSubmission(
   const safetyLimit = course.safetyLimit === true && options.replay === undefined;
 
   onProgress({ type: 'planned', checks: chosen.length });
-  const gate = new Gate(onProgress);
   const stopCompiler = new AbortController();
   let searching: Promise<Warnings> | undefined;
+  let wantsHints = false;
+  let findings: Promise<Findings> | undefined;
+  const failing = new FailingStage(lab.manifest);
+  const gate = new Gate((progress) => {
+    onProgress(progress);
+    const stage = progress.type === 'ended' ? failing.take(progress.check, progress.outcome) : undefined;
+    if (stage === undefined) return;
+    onProgress({ type: 'failing', stage });
+    // This process is idle while the judges work.
+    if (wantsHints)
+      findings ??= searching?.then(({ warnings }) => searchHints(submission.files, lab, warnings));
+    // `withHints` reports a rejection.
+    findings?.catch(() => {});
+  });
   const judging: Judging = {
     ...options,
     ...(options.deep === true && { searchFactor: Math.max(DEFAULT_SEARCH_FACTOR, searchFactorOf(course)) }),
@@ -78,6 +93,7 @@ export async function judgeSubmission(
     code,
     explain,
   } = await examine(submission, judging, (examination) => {
+    wantsHints = !debug && examination.problems.length === 0;
     searching = findWarnings(submission.files, lab, examination, stopCompiler.signal);
     // It is awaited after the checks. Until then, a rejection must not end the process.
     searching.catch(() => {});
@@ -137,7 +153,13 @@ export async function judgeSubmission(
     } satisfies Result);
   const early = resultOf(found);
   onProgress({ type: 'scored', result: early });
-  const judged = await withNextShrunk(found, early);
+  // One process shrinks the failure, and the next records it. The second loads while the first works.
+  const isShrunkNow = !debug && nextFailure(early)?.failure.run?.isUnshrunk === true;
+  const stopUnused = prepareJudgeProcesses(isShrunkNow ? 2 : 0, supervisionFor(options));
+  const judged = await withNextShrunk(found, early).catch((error: unknown) => {
+    stopUnused();
+    throw error;
+  });
   const result = judged === found ? early : resultOf(judged);
   const changed = options.last?.changedFor(nextFailure(result)?.check.id ?? '');
   const search = {
@@ -146,7 +168,7 @@ export async function judgeSubmission(
     suggestEdits: course.suggestEdits,
     isDrawn: (memory !== undefined && options.draw !== undefined) || options.onRecorded !== undefined,
   };
-  const diagnosis = await addSuspects(result, lab, code, submission.files, search);
+  const diagnosis = await addSuspects(result, lab, code, submission.files, search).finally(stopUnused);
   if (memory !== undefined && options.replay === undefined) remember(memory, result, judged.extra, saved);
   else if (memory !== undefined) {
     // A replay keeps its saved run, but it can find new ones.
@@ -160,6 +182,7 @@ export async function judgeSubmission(
     ...search,
     outline: code.outline,
     ran: diagnosis?.ran,
+    findings,
   });
   if (memory !== undefined) options.draw?.(hinted, judged, memory, diagnosis?.recording);
   if (diagnosis?.recording !== undefined) options.onRecorded?.(diagnosis.recording);

@@ -7,6 +7,8 @@ export type Progress =
   | { readonly type: 'planned'; readonly checks: number }
   /** The points are final, but the failure to fix next is not explained yet. */
   | { readonly type: 'scored'; readonly result: Result }
+  /** The first stage that fails so far, such as `stage 2`. */
+  | { readonly type: 'failing'; readonly stage: string }
   | { readonly type: 'started'; readonly check: ExpectedCheck }
   | {
       /** `repeated`: the run of the option `first`. */

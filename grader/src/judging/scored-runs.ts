@@ -38,8 +38,11 @@ export async function runScored(
         ...supervisor,
         ...(Object.keys(changes.stopAt ?? {}).length > 0 && { workers: 1 }),
         ...(official === undefined && { needed: (outcomes) => neededForLimit(lab, checks, outcomes) }),
-        onProgress: (one) =>
-          supervisor.onProgress?.(one.type === 'end' ? { ...one, outcome: amend(one.outcome) } : one),
+        // Official grading keeps these outcomes if its jail is stopped. A student hears of a failure before the search for its harm.
+        ...(official !== undefined && {
+          onProgress: (one) =>
+            supervisor.onProgress?.(one.type === 'end' ? { ...one, outcome: amend(one.outcome) } : one),
+        }),
       },
     );
   const isThrifty = safetyLimit === true && deep !== true && !hasProcesses;

@@ -2,7 +2,7 @@ import type { Diagnosis, SourceFile } from 'harness/runtime';
 import type { Lab } from '../course/catalogue.ts';
 import { confirmedHint } from './confirm-hint.ts';
 import type { LabOutline } from './hints/code.ts';
-import type { Hint } from './hints/find-hints.ts';
+import type { Findings, Hint } from './hints/find-hints.ts';
 import type { JudgingOptions } from './options.ts';
 import { nextFailure } from './points/next-failure.ts';
 import { codeFrame } from './result/code-frame.ts';
@@ -13,6 +13,8 @@ interface Options extends JudgingOptions {
   readonly outline: Outline;
   /** By path: the lines that ran in the next failure, if it was recorded. */
   readonly ran: Diagnosis['ran'] | undefined;
+  /** The result of `searchHints`, if that was started earlier. */
+  readonly findings?: Promise<Findings> | undefined;
 }
 
 const MAX_HINTS = 20;
@@ -25,6 +27,17 @@ export function outlineOf({ manifest, requirements }: Lab): LabOutline {
   };
 }
 
+/** Reads the code for slips, and for the causes of its type errors. That takes a second, mostly to load the compiler. */
+export async function searchHints(
+  files: readonly SourceFile[],
+  lab: Lab,
+  warnings: readonly ResultProblem[],
+): Promise<Findings> {
+  const { findHints } = await import('./hints/find-hints.ts');
+  const typeErrors = warnings.filter(({ kind }) => kind === 'types');
+  return findHints(files, outlineOf(lab), typeErrors);
+}
+
 /** Moves type errors to their causes, and adds the hint that the next failure confirms. Verdicts and points stay. */
 export async function withHints(
   result: Result,
@@ -35,13 +48,10 @@ export async function withHints(
   // The types of a rejected file mean little, and finding them can take minutes.
   if (result.problems.length > 0) return result;
   const { warnings = [] } = result;
-  const typeErrors = warnings.filter(({ kind }) => kind === 'types');
   const next = options.inspect !== undefined ? undefined : nextFailure(result);
-  if (next === undefined && typeErrors.length === 0) return result;
-  // The compiler takes a second to load.
-  const { findHints } = await import('./hints/find-hints.ts');
+  if (next === undefined && !warnings.some(({ kind }) => kind === 'types')) return result;
   try {
-    const { errors, hints } = findHints(files, outlineOf(lab), typeErrors);
+    const { errors, hints } = await (options.findings ?? searchHints(files, lab, warnings));
     const causes = errors.map((error): ResultProblem => {
       const text = files.find(({ path }) => path === error.path)?.text ?? '';
       return { ...error, kind: 'types', frame: codeFrame(text, error.line, error.column) };

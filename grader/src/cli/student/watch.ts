@@ -71,7 +71,7 @@ export function watchChecks(
         screen.show((terminal, height) =>
           firstLines(formatVerdict(first, progress.outcome, terminal), height),
         );
-      screen.showProgress(`Checking  ${count.take(progress)}`);
+      screen.showProgress(count.take(progress));
     });
     last = lastFailure(lab, nextFailure(result)?.name ?? (first && nameOf(first)));
     screen.show(view, WAITING_FOR_CHANGE);

@@ -2,6 +2,7 @@ import type { ExpectedCheck } from '../../course/catalogue.ts';
 import { nextFailure } from '../../judging/points/next-failure.ts';
 import type { Progress as CheckProgress } from '../../judging/progress-gate.ts';
 import type { Terminal } from '../../terminal-text.ts';
+import { CHECK_MARKS } from '../check-marks.ts';
 
 type Progress = CheckProgress | { readonly type: 'ended'; readonly check: ExpectedCheck };
 
@@ -10,6 +11,8 @@ const CHECKS_PER_LINE = 10;
 
 export class ProgressCount {
   #planned = 0;
+  #activity = 'structure and types';
+  #cross = '';
   readonly #ended = new Set<string>();
 
   get ended(): number {
@@ -24,10 +27,17 @@ export class ProgressCount {
     }
     if (progress.type === 'planned') this.#planned = progress.checks;
     if (progress.type === 'ended') this.#ended.add(progress.check.id);
+    if (progress.type === 'failing') this.#cross = `${CHECK_MARKS.fail} ${progress.stage} fails · `;
+    if ('check' in progress) this.#activity = progress.check.title;
     const count = `${String(this.ended).padStart(String(this.#planned).length)}/${this.#planned}`;
-    const what = progress.type === 'planned' ? 'structure and types' : progress.check.title;
-    return `${count}  ${what}`;
+    return `${this.#cross}Checking  ${count}  ${this.#activity}`;
   }
+}
+
+/** A line of progress is faint, unless it has bad news. */
+export function dimmed({ colour }: Terminal, line: string): string {
+  const cross = CHECK_MARKS.fail;
+  return line.startsWith(cross) ? colour.red(cross) + line.slice(cross.length) : colour.dim(line);
 }
 
 /** Shows progress in a single updating line if the output is a terminal, and otherwise in a few lines of the log. */
@@ -50,7 +60,8 @@ export class ProgressLine {
     const { ended } = this.#count;
     if (this.#stream.isTTY === true) this.#show(text);
     else if (progress.type === 'scored' && text !== '') this.#log.write(`${text}\n`);
-    else if (ended > before && ended % CHECKS_PER_LINE === 0) this.#log.write(`Checking  ${text}\n`);
+    else if (progress.type === 'failing' || (ended > before && ended % CHECKS_PER_LINE === 0))
+      this.#log.write(`${text}\n`);
   }
 
   /** Clears the updating line. */
@@ -61,6 +72,6 @@ export class ProgressLine {
 
   #show(text: string): void {
     this.#shown = true;
-    this.#stream.write(`\r\u001b[2K${this.#terminal.colour.dim(text.slice(0, this.#terminal.width - 1))}`);
+    this.#stream.write(`\r\u001b[2K${dimmed(this.#terminal, text.slice(0, this.#terminal.width - 1))}`);
   }
 }

@@ -1,4 +1,5 @@
 import { heightOf, type Terminal, terminalOf, truncated } from '../../terminal-text.ts';
+import { dimmed } from './progress.ts';
 import type { Links } from './result-text.ts';
 
 /** Formats a text in at most `height` lines, if there is a limit. */
@@ -47,7 +48,7 @@ export class WatchScreen {
   }
 
   #statusLine(): string {
-    return terminalOf(this.#stream).colour.dim(this.#cut(this.#status));
+    return dimmed(terminalOf(this.#stream), this.#cut(this.#status));
   }
 
   /** A window can be narrower than the narrowest text, and tabs have no fixed width. */

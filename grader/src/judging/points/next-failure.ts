@@ -167,12 +167,16 @@ export function turnOf(
   return later > own ? later + 0.5 : own;
 }
 
-/** Plain calls come before runs, runs with a wrong step before others, scripted before random before explored, and short before long. */
+/**
+ * Plain calls come before runs, runs with a wrong step before others, and scripted before random before explored. Scripted runs keep their
+ * order, because authors declare the plain case first. Of the others, the shortest comes first.
+ */
 export function simplestFirst(a: CheckFailure, b: CheckFailure): number {
   const vagueness = ({ run, place }: CheckFailure): number =>
     run === undefined ? 0 : (place ?? run.firstViolation) ? 1 : 2;
   const breadth = ({ run, seed }: CheckFailure): number =>
     run?.trace?.untimed ? 2 : Number(seed !== undefined);
   const length = ({ run }: CheckFailure): number => run?.shrunkFrom ?? run?.steps ?? 0;
-  return vagueness(a) - vagueness(b) || breadth(a) - breadth(b) || length(a) - length(b);
+  const isScripted = breadth(a) === 0;
+  return vagueness(a) - vagueness(b) || breadth(a) - breadth(b) || (isScripted ? 0 : length(a) - length(b));
 }

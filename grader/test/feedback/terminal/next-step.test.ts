@@ -22,8 +22,8 @@ const staged = (suspects = [suspect(7)], points = 30) =>
   scored([
     { points },
     { points: 10, stage: 'second', failure: UNSAFE },
-    { points: 10, failure: { ...stuck('long run'), run: { steps: 2, shrunkFrom: 90 } } },
-    { points: 10, failure: { ...stuck('short run'), run: { steps: 9 }, suspects } },
+    { points: 10, failure: { ...stuck('long run'), seed: 3, run: { steps: 2, shrunkFrom: 90 } } },
+    { points: 10, failure: { ...stuck('short run'), seed: 3, run: { steps: 9 }, suspects } },
   ]);
 const stuck = (text) => ({ ...STUCK, guarantee: { ...STUCK.guarantee, text } });
 
@@ -35,6 +35,16 @@ describe('the sheet', () => {
     );
     expect(text).not.toContain('Long run');
     expect(print(staged(), { verbose: true })).toContain('Long run');
+  });
+
+  it('explains the first declared of equally bad scripted failures, however long it is', () => {
+    fc.assert(
+      fc.property(fc.array(fc.nat(500), { minLength: 2 }), (lengths) => {
+        const rows = lengths.map((steps) => ({ points: 1, failure: { ...STUCK, run: { steps } } }));
+        expect(nextFailure(scored(rows)).name).toBe('c0');
+      }),
+      { seed: 1, numRuns: 20 },
+    );
   });
 
   it('has a link, and nothing to type, in a terminal without a shell', () => {
