@@ -37,8 +37,6 @@ export class Findings {
   stuckSteps = 0;
   /** The wrong step at which the check ended the run. */
   fatal: FirstViolation | undefined;
-  /** What the check has measured the size of. */
-  readonly measured = new Set<'memory' | 'storage'>();
   readonly #simulation: Simulation;
 
   constructor(simulation: Simulation) {

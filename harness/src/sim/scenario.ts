@@ -283,13 +283,11 @@ export class Scenario {
 
   /** The size of a node's state in characters of its encoding, to check memory bounds. Variables of closures don't count. */
   stateSize(id: NodeId): number {
-    this.#findings.measured.add('memory');
     return encodeState(this.#simulation.state(id), this.#simulation.constantsOf(id)).length;
   }
 
   /** How many keys of a node's storage have a value, and the size of these values as JSON. */
   storedSize(id: NodeId): { readonly keys: number; readonly characters: number } {
-    this.#findings.measured.add('storage');
     const store = this.#simulation.store(id);
     const values = [...new Set([...store.durable.keys(), ...store.unsynced.keys()])]
       .map((key) => store.get(key))

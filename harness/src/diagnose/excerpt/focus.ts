@@ -5,7 +5,7 @@
  * - A wrong value: the expression that computed it.
  * - Any other wrong effect: the last condition before it, in the function that made the message.
  * - A missing effect that a rule names: the condition that skipped it.
- * - Too much memory, or messages that go back and forth: the lines that add or send them.
+ * - Messages that go back and forth: the lines that send them.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { KeyStep } from '../../evidence/evidence.ts';
@@ -17,7 +17,6 @@ import { lastName, nameOfRoutine } from '../graph/syntax.ts';
 import { isInside } from '../sites.ts';
 import { guardOf, isConstant } from './conditions.ts';
 import { exchangeAt } from './exchange.ts';
-import { growingWrite } from './growth.ts';
 import { makerOf } from './maker.ts';
 import { stopOf, stopsIn } from './stop.ts';
 import { causesOf, stackOf, trailOf } from './trail.ts';
@@ -54,9 +53,7 @@ export function wrongStepOf({ graph, keys, wrong, isStall, hasThrown }: Recorded
 export function focusOf(wrongStep: WrongStep | undefined, run: RecordedRun): Focus | undefined {
   if (run.hasThrown) return atException(run);
   if (run.run === undefined) return atResult(run.graph.recorder.calls.at(-1)?.step ?? 0, run);
-  if (wrongStep !== undefined) return inStep(wrongStep, run);
-  const grown = run.isStall || run.wrong ? undefined : growingWrite(run);
-  return grown && { at: grown, kind: 'action' };
+  return wrongStep && inStep(wrongStep, run);
 }
 
 function inStep({ step, role, asked }: WrongStep, run: RecordedRun): Focus | undefined {

@@ -14,7 +14,7 @@ export function isData(value: unknown): value is object {
   return isCollection(value) || Object.getPrototypeOf(value) === Object.prototype;
 }
 
-export function sizeOf(value: object): number {
+function sizeOf(value: object): number {
   if (Array.isArray(value)) return value.length;
   if (types.isMap(value)) return Reflect.get(Map.prototype, 'size', value);
   return types.isSet(value) ? Reflect.get(Set.prototype, 'size', value) : Object.keys(value).length;

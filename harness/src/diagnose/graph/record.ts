@@ -15,7 +15,6 @@ import { watchEffects } from '../../node/effect-recorder.ts';
 import { currentOutput, type Print } from '../../node/output.ts';
 import type { Subject, SubjectBody } from '../../run/subject.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
-import type { Findings } from '../../sim/findings.ts';
 import type { FirstViolation } from '../../sim/monitors/monitor-set.ts';
 import { withDownNodes } from '../../sim/traces/faults.ts';
 import { StateRecorder } from '../../sim/traces/state-recorder.ts';
@@ -45,7 +44,6 @@ export interface RecordedRun {
   readonly restarts?: Restarts | undefined;
   readonly hasThrown: boolean;
   readonly isStall: boolean;
-  readonly measured?: Findings['measured'] | undefined;
 }
 
 /** In steps. */
@@ -144,7 +142,7 @@ async function recordCheck(
   const [trace, view] = [simulation?.trace?.trace(), simulation?.monitors.view];
   const wrong = findings?.causeOf(log.ending);
   return {
-    ...{ wrong, compared, run: simulation, measured: findings?.measured, isTimed: true },
+    ...{ wrong, compared, run: simulation, isTimed: true },
     steps: trace ? withDownNodes(trace, trace).steps : [],
     callStates: simulation ? undefined : stateRecorder.states,
     keys: trace === undefined ? [] : chooseSteps(trace, log.ending.topic ?? { type: 'other' }, wrong, view),
