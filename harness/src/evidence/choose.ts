@@ -8,7 +8,7 @@ import type { Trace, TraceStep } from '../sim/traces/trace.ts';
 import { countedSteps } from './counted.ts';
 import type { KeyStep } from './evidence.ts';
 import { withCauses } from './shown.ts';
-import { lostTimer, missedRetry, type Stall, stallSteps } from './stall.ts';
+import { expiredTimer, lostTimer, missedRetry, type Stall, stallSteps } from './stall.ts';
 import { asContext, distinct, foreground, outputsOf } from './steps.ts';
 
 /** The steps of `trace` that show a failure, the most important first. */
@@ -44,7 +44,9 @@ export function chooseSteps(
     return distinct([...(due === undefined ? lostTimer(before) : []), ...keys, ...stallSteps(before, stall)]);
   }
   if (keys.length > 0) return withCauses(keys, run);
-  return topic.type === 'stall' ? distinct([...lostTimer(steps), ...stallSteps(steps, stall)]) : end();
+  if (topic.type !== 'stall') return end();
+  const timer = [...lostTimer(steps), ...expiredTimer(trace.steps)].slice(0, 1);
+  return distinct([...timer, ...stallSteps(steps, stall)]);
 }
 
 function keysOf(steps: readonly TraceStep[], topic: Topic, wrong: FirstViolation | undefined): KeyStep[] {

@@ -10,9 +10,12 @@ export function liveFields(simulation: Simulation): readonly FieldRow[] {
   const initial = hosts.map(({ initialFields = '' }) => initialFields);
   const isInitial = ({ path, values }: Field): boolean =>
     isDeepStrictEqual(values, path.reduce(entriesAt, initial));
+  // An id needs no row, but it stays in the list: a round that never grew is also the id.
+  const isOwnId = (field: Field): boolean =>
+    hosts.length > 1 && isInitial(field) && hosts.every(({ id }, i) => field.values[i] === String(id));
   return fieldsOf(hosts.map((host) => host.readFields()))
     .toSorted((a, b) => Number(isInitial(a)) - Number(isInitial(b)))
     .toSorted((a, b) => Number(differs(b.values)) - Number(differs(a.values)))
     .slice(0, MAX_ROWS)
-    .map(({ path, values }) => rowOf(path.join('.'), values));
+    .map((field) => rowOf(field.path.join('.'), isOwnId(field) ? ['own id'] : field.values));
 }

@@ -100,6 +100,22 @@ export function lostTimer(steps: readonly TraceStep[]): readonly KeyStep[] {
     .map(({ step }) => ({ step, role: 'last-timer' }));
 }
 
+/** The last firing of a timer that nodes set at their start, if it has run out at all nodes that are up. */
+export function expiredTimer(steps: readonly TraceStep[]): readonly KeyStep[] {
+  const crashes = new Map(
+    steps.filter(({ event }) => event.type === 'crash').map(({ node, step }) => [node, step]),
+  );
+  const lives = steps.filter(({ node, step }) => step > (crashes.get(node) ?? 0));
+  const atStart = lives.filter(({ event }) => event.type === 'start').flatMap(({ effects }) => effects);
+  for (const name of new Set(atStart.flatMap((one) => (one.type === 'setTimer' ? one.name : [])))) {
+    const uses = lives.filter((one) => timersOf(one).includes(name));
+    const lastUses = [...new Map(uses.map((one) => [one.node, one])).values()];
+    if (lastUses.every(({ effects }) => !effects.some((one) => 'name' in one && one.name === name)))
+      return uses.slice(-1).map(({ step }) => ({ step, role: 'last-timer' }));
+  }
+  return [];
+}
+
 /** The timers that fire in a step, or that it sets or cancels. */
 function timersOf({ event, effects }: TraceStep): readonly string[] {
   const names = effects.flatMap((one) => ('name' in one ? one.name : []));
