@@ -194,7 +194,10 @@ function replayed(
   return chosen;
 }
 
-function chooseChecks(lab: Lab, { only, ids }: CheckOptions): readonly ExpectedCheck[] {
+export function chooseChecks(
+  lab: Lab,
+  { only, ids }: Pick<CheckOptions, 'only' | 'ids'>,
+): readonly ExpectedCheck[] {
   if (ids !== undefined) return lab.expected.filter(({ id }) => ids.includes(id));
   if (only === undefined) return lab.expected;
   const wanted = only.toLowerCase();

@@ -24,6 +24,7 @@ import type { Result } from '../../judging/result/schema.ts';
 import { readStudentFiles } from '../../submissions/student-files.ts';
 import { terminalOf } from '../../terminal-text.ts';
 import { findNamed } from './failure-names.ts';
+import { namedCheck, printingChecks } from './shown-prints.ts';
 import { formatContextOf } from './surroundings.ts';
 import type { Check } from './watch.ts';
 
@@ -90,7 +91,9 @@ export function checkOf(lab: Lab, course: Course, folder: string, options: Check
       );
     const chosen =
       named?.check === undefined ? { replay: named?.saved } : { ids: [named.check], only: named.check };
-    const showsPrints = (named?.saved ?? named?.check ?? options.only) !== undefined && !options.watch;
+    const single = named?.check ?? named?.saved?.check ?? namedCheck(lab, options.only);
+    const showsPrints = single !== undefined || options.verbose === true;
+    const startsWithPrints = showsPrints || (options.only !== undefined && !options.watch);
     // With other runs than last time, a new failure need not come from the edit.
     const isPlain = memory && !options.deep && (named ?? own ?? options.seed) === undefined;
     const last = isPlain
@@ -132,10 +135,11 @@ export function checkOf(lab: Lab, course: Course, folder: string, options: Check
       (progress) => {
         if (progress.type !== 'scored' || format !== undefined) return onProgress(progress);
         ms = performance.now() - start;
-        // Prints come before the result.
         onProgress(
           progress,
-          showsPrints ? undefined : (terminal) => resultHead(progress.result, { ...shown, ms, terminal }),
+          startsWithPrints
+            ? undefined
+            : (terminal) => resultHead(progress.result, { ...shown, ms, terminal }),
         );
       },
     );
@@ -143,17 +147,21 @@ export function checkOf(lab: Lab, course: Course, folder: string, options: Check
     const passedBefore = last?.brokenByEdit(result.checks);
     if (format !== undefined)
       return { result, view: () => formatResult(result, format, formatContextOf(folder)) };
-    if (showsPrints)
-      return {
-        result,
-        view: (terminal) =>
-          formatPrints(result.checks, terminal) +
-          resultText(withoutOutput(result), { ...shown, passedBefore, ms, terminal }),
-      };
+    const printing = options.verbose ? result.checks : startsWithPrints ? printingChecks(result, single) : [];
     return {
       result,
-      view: (terminal, maxHeight, links) =>
-        resultText(result, { ...shown, passedBefore, ms, terminal, maxHeight, links }),
+      view: (terminal, maxHeight, links) => {
+        const text = resultText(withoutOutput(result, printing), {
+          ...shown,
+          passedBefore,
+          ms,
+          terminal,
+          maxHeight,
+          links,
+        });
+        const rows = (formatPrints(printing, terminal) + text).split('\n');
+        return rows.slice(Math.max(0, rows.length - (maxHeight ?? rows.length))).join('\n');
+      },
     };
   };
 }

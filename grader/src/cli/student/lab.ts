@@ -41,7 +41,7 @@ const OPTIONS = {
     ...integer('runs', 1, 'also run the random checks with this many new seeds (no points)'),
     needs: CHECK,
   },
-  verbose: { ...flag('list all checks, and explain all failures'), needs: CHECK_OR_TEST },
+  verbose: { ...flag('show all checks, failures and prints'), needs: CHECK_OR_TEST },
   seed: {
     ...integer('seed', 0, 'use this seed for the random checks (unofficial result)'),
     needs: [...CHECK_OR_TEST, 'quiz'],

@@ -42,10 +42,11 @@ export async function runScenarios(
   const extended = withScenarios(lab, files);
   const outcomes: Outcome[] = [];
   const recordings: Recording[] = [];
+  const showsPrints = options.verbose === true || (only !== undefined && ids.length === 1);
   const result = await judgeSubmission(
     extended,
     course,
-    { folder, seed, ids, showsPrints: only !== undefined, onRecorded: (one) => recordings.push(one) },
+    { folder, seed, ids, showsPrints, onRecorded: (one) => recordings.push(one) },
     (progress) => {
       if (progress.type === 'ended') outcomes.push(progress.outcome);
     },
@@ -93,7 +94,7 @@ export async function runScenarios(
     `Scenarios: ${passed.length} passed, ${failed.length} failed.`,
   ];
   console.log(
-    formatPrints(only === undefined ? failed : checks, terminal) +
+    formatPrints(showsPrints ? checks : failed, terminal) +
       blocks.filter((block) => block !== '').join('\n\n'),
   );
   const page = failed.map(({ id }) => memory.pictureOf(id)).find(existsSync);

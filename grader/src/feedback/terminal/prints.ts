@@ -17,9 +17,11 @@ export function formatPrints(
 }
 
 /** For a result below the prints, which needn't repeat them. */
-export function withoutOutput(result: Result): Result {
+export function withoutOutput(result: Result, printed: readonly CheckResult[]): Result {
   return {
     ...result,
-    checks: result.checks.map((check) => (check.hidden ? check : { ...check, output: '' })),
+    checks: result.checks.map((check) =>
+      check.hidden || !printed.includes(check) ? check : { ...check, output: '' },
+    ),
   };
 }
