@@ -7,6 +7,7 @@ import type { FirstViolation } from '../sim/monitors/monitor-set.ts';
 import type { SituationCount, SituationWatch } from '../sim/monitors/situations.ts';
 import { CalledObjects } from './called-objects.ts';
 import { formatValue, truncate } from './format-value.ts';
+import { type Involved, involvedCalls } from './involved-calls.ts';
 
 /** The simulation of a run, for its report. */
 export interface RunReporter {
@@ -41,6 +42,8 @@ const MAX_LINES = 400;
 export class CallLog {
   readonly #lines: string[] = [];
   readonly #names = new Map<string, number>();
+  /** The name of the object whose field or method was read last, unless another was made since. */
+  lastRead: string | undefined;
   #dropped = 0;
   #depth = 0;
   readonly #simulations: RunReporter[] = [];
@@ -65,7 +68,8 @@ export class CallLog {
     const word = (className.match(/[A-Z][a-z0-9]*$/)?.[0] ?? className).toLowerCase();
     const count = (this.#names.get(word) ?? 0) + 1;
     this.#names.set(word, count);
-    return count === 1 ? word : `${word}${count}`;
+    this.lastRead = undefined;
+    return numbered(word, count);
   }
 
   /** Adds a line, indented by the current call depth. */
@@ -148,6 +152,16 @@ export class CallLog {
     return [...own, ...(this.reported?.lines(ending).map(truncate) ?? [])];
   }
 
+  /** What a failure at this point involves. Unknown if the last lines are missing. */
+  involved(): Involved | undefined {
+    if (this.#dropped > 0) return undefined;
+    const objects = [...this.#names].flatMap(([word, length]) =>
+      Array.from({ length }, (_, i) => numbered(word, i + 1)),
+    );
+    const promises = Array.from({ length: this.#promises }, (_, i) => `p${i + 1}`);
+    return involvedCalls(this.#lines, new Set([...objects, ...promises]), this.lastRead);
+  }
+
   report(ending: Ending): RunReport | undefined {
     this.ending = ending;
     return this.reported?.report(ending);
@@ -191,4 +205,8 @@ export class CallLog {
     const line = this.#lines[at];
     if (line !== undefined) this.#lines[at] = line + truncate(text);
   }
+}
+
+function numbered(word: string, count: number): string {
+  return count === 1 ? word : `${word}${count}`;
 }

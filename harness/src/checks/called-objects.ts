@@ -16,9 +16,9 @@ export class CalledObjects {
     this.#objects.delete(oldest);
   }
 
-  /** Records their fields as the state after call number `step`. */
-  record(step: number, recorder: StateRecorder): void {
-    const names = [...this.#objects.keys()].sort();
+  /** Records the fields of the `involved` ones as the state after call number `step`. */
+  record(step: number, recorder: StateRecorder, involved: ReadonlySet<string> | undefined): void {
+    const names = [...this.#objects.keys()].filter((name) => involved?.has(name) ?? true).sort();
     recorder.add(step, names, (name) => ({ name, fields: treeOf(this.#objects.get(name)) }));
   }
 }

@@ -80,6 +80,7 @@ function loggedInstance(instance: object, className: string, label: string, log:
   const target: object = Object.isExtensible(instance) ? instance : Object.create(instance);
   const proxy: object = new Proxy(target, {
     get(_target, key) {
+      log.lastRead = label;
       const value: unknown = Reflect.get(instance, key);
       if (key === 'constructor' || typeof value !== 'function') return value;
       // Methods called by the language, such as iterators, are not logged. They too need the real instance for private members.

@@ -13,6 +13,7 @@ import { describeFailure } from '../run/describe-error.ts';
 import type { Failure } from '../run/failure.ts';
 import { RunFailed, Subject } from '../run/subject.ts';
 import { RECORD_FD, writeRecord } from '../system/json-lines.ts';
+import { narrowCalls } from './narrow-calls.ts';
 import { withPrints } from './record-prints.ts';
 import type { Job, JudgeRecord, Outcome } from './records.ts';
 import { runBody } from './run-body.ts';
@@ -213,7 +214,8 @@ async function runCheck(
   } catch (error) {
     const seed = usage.seed === undefined ? {} : { seed: usage.seed };
     if (error instanceof RunFailed) {
-      return end({ verdict: 'fail', failure: { ...error.failure, ...seed } });
+      const failure = job.skipsExplaining ? error.failure : await narrowCalls(error.failure, body, subject);
+      return end({ verdict: 'fail', failure: { ...failure, ...seed } });
     }
     if (error instanceof Inconclusive || error instanceof LinearizabilityUnknown) {
       return end({ verdict: 'inconclusive', cause: 'search', reason: error.message });

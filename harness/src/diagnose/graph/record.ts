@@ -99,8 +99,12 @@ async function recordCheck(
   let log: CallLog | undefined;
   let compared: FailedExpectation | undefined;
   const stateRecorder = new StateRecorder();
+  let involved: ReadonlySet<string> | undefined;
   clock.beforeCall = () => {
-    if (stateRecorder.shouldRecord(clock.callCount)) log?.objects.record(clock.callCount, stateRecorder);
+    if (!stateRecorder.shouldRecord(clock.callCount)) return;
+    log?.objects.record(clock.callCount, stateRecorder, involved);
+    // The log already has the line of the call that begins.
+    involved = log?.involved()?.names;
   };
   const body: SubjectBody = (student) => {
     ({ log } = currentRun());
@@ -137,7 +141,7 @@ async function recordCheck(
     ((failure.kind === 'thrown') !== ending.hasThrown || failure.run?.steps !== ending.steps)
   )
     return undefined;
-  log.objects.record(clock.callCount, stateRecorder);
+  log.objects.record(clock.callCount, stateRecorder, log.involved()?.names);
   const { simulation, findings } = log.reported ?? {};
   const [trace, view] = [simulation?.trace?.trace(), simulation?.monitors.view];
   const wrong = findings?.causeOf(log.ending);
