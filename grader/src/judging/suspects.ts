@@ -54,6 +54,8 @@ export async function addSuspects(
     sources: Object.fromEntries(own.map(({ path, text }) => [path, text])),
     isDrawn: options.isDrawn === true,
     suggestEdits: options.suggestEdits,
+    place: failure.run?.firstViolation?.places[0],
+    passedEarlier: passedEarlier(check.stage, result).filter((id) => modeOf(lab, id) === mode),
     ...checksToCompare(next, result, lab),
   };
   const job = createJob({ ...lab, manifest: exporting(lab, options.own) }, mode, bundle.code, {
@@ -63,6 +65,21 @@ export async function addSuspects(
   const { diagnosis } = await runJudgeProcess(job, supervisionFor(options), GUARD_MS);
   if (diagnosis !== undefined) addDiagnosis(failure, diagnosis, outline, options);
   return diagnosis;
+}
+
+/** The checks of each stage before `stage` in which all ran and found nothing. Hidden ones don't count, or the excerpt would reveal their verdicts. */
+export function passedEarlier(
+  stage: string | undefined,
+  { checks, stages = [], deductions = [] }: Pick<Result, 'checks' | 'stages' | 'deductions'>,
+): readonly string[] {
+  const position = stages.findIndex(({ id }) => id === stage);
+  return stages.slice(0, Math.max(0, position)).flatMap((earlier) => {
+    const own = checks.filter((check) => check.stage === earlier.id && !check.hidden);
+    const isRight = own.every(
+      ({ id, verdict }) => verdict === 'pass' && !deductions.some(({ check }) => check === id),
+    );
+    return isRight ? own.map(({ id }) => id) : [];
+  });
 }
 
 /** The public checks of the same mode, those of the failure's part first. With them, staff see the same lines as students. */

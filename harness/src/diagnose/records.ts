@@ -46,6 +46,10 @@ export const DiagnosisRequest = z.object({
   /** Further checks that failed in the same way, and checks that passed. */
   failed: z.array(FailedCheck),
   passed: z.array(z.string()),
+  /** Where the report puts the wrong step. */
+  place: CallPlace.optional(),
+  /** The public checks of the earlier stages that passed. */
+  passedEarlier: z.array(z.string()).readonly().optional(),
 });
 export type DiagnosisRequest = z.infer<typeof DiagnosisRequest>;
 
@@ -54,6 +58,8 @@ export const Diagnosis = z.object({
   /** The stack at the wrong effect, the innermost call first. */
   callers: z.array(CallPlace).optional(),
   restart: Restart.optional(),
+  /** An earlier stage found the method at the request's `place` right. */
+  isPlaceTested: z.boolean().optional(),
   /** The steps that the excerpt is about, with their numbers in the whole run. */
   steps: z.array(TraceStep).readonly(),
   /** What the failing node received between these steps and the reported ones. */

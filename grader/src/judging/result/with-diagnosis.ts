@@ -25,7 +25,7 @@ function decidingLines(chain: Chain): Chain[number]['lines'] {
 /** A repair often gives the solution away, so it needs `suggestEdits`. */
 export function addDiagnosis(
   failure: CheckFailure,
-  { chain, callers, restart, steps, inbox, repair }: Diagnosis,
+  { chain, callers, restart, steps, inbox, repair, isPlaceTested }: Diagnosis,
   outline: Outline,
   { changed = {}, suggestEdits }: Options,
 ): void {
@@ -47,8 +47,21 @@ export function addDiagnosis(
   const step = steps.find((one) => one.step === first?.step);
   if (first?.isStop && step !== undefined && lines[0] !== undefined)
     failure.ignored = { step, text: `${lines[0].path}:${lines[0].line} stopped it` };
+  if (failure.run !== undefined && isPlaceTested) failure.run = placedAtHandler(failure.run);
   if (failure.run !== undefined)
     failure.run = withKeys(withInbox(withSteps(failure.run, steps), inbox), steps);
+}
+
+/** Editors and pages point to the place of the wrong step, so it moves out of a method that is right. */
+function placedAtHandler(run: Run): Run {
+  const { firstViolation: wrong, trace } = run;
+  if (wrong === undefined) return run;
+  const entered = trace?.steps.find(({ step }) => step === wrong.step)?.details?.entered;
+  const handler = entered?.path === undefined ? [] : [{ ...entered, path: entered.path }];
+  return {
+    ...run,
+    firstViolation: { ...wrong, places: wrong.places.length > 1 ? wrong.places.slice(-1) : handler },
+  };
 }
 
 /** Makes key steps of the excerpt's steps. They rank after the steps that the failure consists of. */

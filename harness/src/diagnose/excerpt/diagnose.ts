@@ -19,6 +19,7 @@ import { diskAt } from './disk.ts';
 import { focusOf, wrongStepOf } from './focus.ts';
 import { Quoter } from './quote.ts';
 import { recordingOf } from './recording.ts';
+import { withoutTestedMethods } from './tested-methods.ts';
 import { causesOf, stackOf } from './trail.ts';
 import { Words } from './words.ts';
 
@@ -33,7 +34,7 @@ export async function diagnose(
   seed: number,
   load: Load,
 ): Promise<Diagnosis | undefined> {
-  const { target, map, sources, isDrawn, reported } = request;
+  const { target, map, sources, isDrawn, reported, passedEarlier = [] } = request;
   const sites = new Sites(code, new SourceMap(map), Object.keys(sources));
   const body = bodies.get(target.id);
   const run = body && (await record(target, body, sites, load));
@@ -49,7 +50,9 @@ export async function diagnose(
   const repair = canRepair
     ? await findRepair([...suspected, ...ran], request, sites, bodies, seed, load)
     : undefined;
-  const quotes = focus === undefined ? [] : new Quoter(run, words).excerptOf(focus);
+  const excerpt = focus === undefined ? [] : new Quoter(run, words).excerptOf(focus);
+  const earlier = passedEarlier.flatMap((id) => bodies.get(id) ?? []);
+  const { quotes, isPlaceTested } = await withoutTestedMethods(excerpt, request.place, run, earlier, load);
   const chain = quotes.map(({ link }) => link);
   const evaluations = quotes.map((one) => one.evaluations);
   const steps = run.steps.filter(({ step }) => chain.some((link) => link.step === step));
@@ -57,6 +60,7 @@ export async function diagnose(
   const hasAllSteps = shownSteps.every((step) => step <= run.steps.length);
   return {
     chain,
+    isPlaceTested,
     callers: effect && stackOf(effect).map((one) => words.placeOf(one)),
     restart: wrongStep && restartBefore(wrongStep.step, run),
     steps,
