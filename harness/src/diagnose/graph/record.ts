@@ -15,7 +15,6 @@ import { watchEffects } from '../../node/effect-recorder.ts';
 import { currentOutput, type Print } from '../../node/output.ts';
 import type { Subject, SubjectBody } from '../../run/subject.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
-import type { Findings } from '../../sim/findings.ts';
 import type { FirstViolation } from '../../sim/monitors/monitor-set.ts';
 import { withDownNodes } from '../../sim/traces/faults.ts';
 import { StateRecorder } from '../../sim/traces/state-recorder.ts';
@@ -45,7 +44,6 @@ export interface RecordedRun {
   readonly restarts?: Restarts | undefined;
   readonly hasThrown: boolean;
   readonly isStall: boolean;
-  readonly measured?: Findings['measured'] | undefined;
 }
 
 /** In steps. */
@@ -101,8 +99,12 @@ async function recordCheck(
   let log: CallLog | undefined;
   let compared: FailedExpectation | undefined;
   const stateRecorder = new StateRecorder();
+  let involved: ReadonlySet<string> | undefined;
   clock.beforeCall = () => {
-    if (stateRecorder.shouldRecord(clock.callCount)) log?.objects.record(clock.callCount, stateRecorder);
+    if (!stateRecorder.shouldRecord(clock.callCount)) return;
+    log?.objects.record(clock.callCount, stateRecorder, involved);
+    // The log already has the line of the call that begins.
+    involved = log?.involved()?.names;
   };
   const body: SubjectBody = (student) => {
     ({ log } = currentRun());
@@ -139,12 +141,12 @@ async function recordCheck(
     ((failure.kind === 'thrown') !== ending.hasThrown || failure.run?.steps !== ending.steps)
   )
     return undefined;
-  log.objects.record(clock.callCount, stateRecorder);
+  log.objects.record(clock.callCount, stateRecorder, log.involved()?.names);
   const { simulation, findings } = log.reported ?? {};
   const [trace, view] = [simulation?.trace?.trace(), simulation?.monitors.view];
   const wrong = findings?.causeOf(log.ending);
   return {
-    ...{ wrong, compared, run: simulation, measured: findings?.measured, isTimed: true },
+    ...{ wrong, compared, run: simulation, isTimed: true },
     steps: trace ? withDownNodes(trace, trace).steps : [],
     callStates: simulation ? undefined : stateRecorder.states,
     keys: trace === undefined ? [] : chooseSteps(trace, log.ending.topic ?? { type: 'other' }, wrong, view),
