@@ -9,7 +9,19 @@ declare const console: {
   table(...values: unknown[]): void;
   dir(...values: unknown[]): void;
   group(...values: unknown[]): void;
+  groupCollapsed(...values: unknown[]): void;
   groupEnd(): void;
+  dirxml(...values: unknown[]): void;
+  count(label?: string): void;
+  countReset(label?: string): void;
+  /** In checks, this measures simulated time, which stands still during a handler. */
+  time(label?: string): void;
+  timeLog(label?: string, ...values: unknown[]): void;
+  timeEnd(label?: string): void;
+  timeStamp(label?: string): void;
+  profile(label?: string): void;
+  profileEnd(label?: string): void;
+  clear(): void;
   assert(condition?: unknown, ...values: unknown[]): void;
 };
 

@@ -31,18 +31,28 @@ export function structureWarnings({ errors }: Structure): readonly Problem[] {
   return errors.filter((error) => !isBlocking(error)).map(toProblem);
 }
 
-/** The first problems or warnings of each file, with their code. */
-export function shownProblems(problems: readonly Problem[], files: readonly SourceFile[]): ResultProblem[] {
+export function firstOfEachFile<T extends Pick<Problem, 'path'>>(
+  problems: readonly T[],
+  limit = MAX_SHOWN_PER_FILE,
+): T[] {
   const counts = new Map<string, number>();
-  return problems.flatMap((problem): ResultProblem[] => {
-    const { path, line, column } = problem;
+  return problems.filter(({ path }) => {
     const count = counts.get(path) ?? 0;
-    if (count === MAX_SHOWN_PER_FILE) return [];
     counts.set(path, count + 1);
+    return count < limit;
+  });
+}
+
+/** The first problems or warnings of each file, with their code. */
+export function shownProblems(
+  problems: readonly ResultProblem[],
+  files: readonly SourceFile[],
+  limit?: number,
+): ResultProblem[] {
+  return firstOfEachFile(problems, limit).map((problem) => {
+    const { path, line, column } = problem;
     const text = files.find((file) => file.path === path)?.text;
-    return [
-      text === undefined || line === 0 ? problem : { ...problem, frame: codeFrame(text, line, column) },
-    ];
+    return text === undefined || line === 0 ? problem : { ...problem, frame: codeFrame(text, line, column) };
   });
 }
 

@@ -5,6 +5,10 @@ import type { Examination } from './examine.ts';
 import { shownProblems } from './problems.ts';
 import type { ResultProblem } from './result/schema.ts';
 import { findTypeErrors } from './type-errors.ts';
+import { byRank } from './warning-rank.ts';
+
+/** For each file. This only bounds the work of `findHints`, which groups type errors and then keeps the first few. */
+const MAX_UNGROUPED = 1000;
 
 export interface Warnings {
   readonly warnings: ResultProblem[];
@@ -16,15 +20,18 @@ export interface Warnings {
 export async function findWarnings(
   files: readonly SourceFile[],
   { manifest }: JudgedLab,
-  { warnings, loaded }: Pick<Examination, 'warnings' | 'loaded'>,
-  signal: AbortSignal,
+  { warnings, problems, loaded }: Pick<Examination, 'warnings' | 'problems' | 'loaded'>,
+  signal?: AbortSignal,
 ): Promise<Warnings> {
   const isNew = ({ path, line }: Problem): boolean =>
     !warnings.some((one) => one.path === path && one.line === line);
-  const options = { only: loaded, node: manifest.processes !== undefined, signal };
+  const options = { only: loaded, node: manifest.processes !== undefined, ...(signal && { signal }) };
   try {
     const errors = loaded.size === 0 ? [] : await findTypeErrors(files, options);
-    return { warnings: shownProblems([...errors.filter(isNew), ...warnings], files), flags: [] };
+    // Beside an error that blocks checks, nothing groups them.
+    const limit = problems.length === 0 ? MAX_UNGROUPED : undefined;
+    const types = shownProblems(errors.filter(isNew).sort(byRank), files, limit);
+    return { warnings: [...types, ...shownProblems(warnings, files)], flags: [] };
   } catch (error) {
     if (!(error instanceof NotExamined)) throw error;
     return {

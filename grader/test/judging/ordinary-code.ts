@@ -74,7 +74,7 @@ export const LANGUAGE: Readonly<Record<string, string>> = {
   'ignored type errors': `export const holds = () => { // @ts-expect-error
       const x: string = 1; /* @ts-ignore */ const y: string = 2; return Number(x) + Number(y) === 3; };`,
   'structuredClone and JSON': `export const holds = () => { const a = { m: new Map([[1, [2]]]) }; const b = structuredClone(a); b.m.get(1)?.push(3); return a.m.get(1)?.length === 1 && JSON.parse(JSON.stringify({ x: [1] })).x[0] === 1; };`,
-  'all of console': `export const holds = () => { console.log('%s', 1); console.table([{ a: 1 }]); console.group('g'); console.error(new Map()); console.groupEnd(); console.assert(true); console.dir({}); return true; };`,
+  'all of console': `export const holds = () => { console.log('%s', 1); console.table([{ a: 1 }]); console.group('g'); console.error(new Map()); console.groupEnd(); console.assert(true); console.dir({}); console.time(); console.timeLog(); console.timeEnd(); console.count('a'); console.countReset('a'); console.clear(); return true; };`,
   'tagged templates': `const sql = (s: TemplateStringsArray, ...v: unknown[]) => s.raw.join('?') + v.length; export const holds = () => sql\`a\${1}\\n-->\${2}\` === 'a?\\\\n-->?2' && String.raw\`\\d\` === '\\\\d';`,
   'names in other alphabets': `const größe = 3; class Änderung { π = 3.14; 数 = größe; } export const holds = () => new Änderung().数 === 3;`,
   'new methods of arrays': `export const holds = () => [3, 1].toSorted((a, b) => a - b)[0] === 1 && [1, 2].findLast((x) => x > 0) === 2 && [1].with(0, 2)[0] === 2 && Object.hasOwn({ a: 1 }, 'a');`,

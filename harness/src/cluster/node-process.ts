@@ -6,11 +6,13 @@ import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
 import { exportsObject } from '../checks/exports.ts';
 import { loadFactory } from '../load/realm.ts';
+import { throwerOf } from '../load/top-level.ts';
 import type { Effect } from '../node/effect.ts';
 import { EffectRecorder } from '../node/effect-recorder.ts';
 import { dispatch, HANDLERS, type NodeHandlers } from '../node/handlers.ts';
 import type { NodeId } from '../node/node.ts';
-import { formatLine, makeConsole } from '../run/captured-console.ts';
+import { formatLine } from '../run/captured-console.ts';
+import { ConsoleState, makeConsole } from '../run/student-console.ts';
 import { toJson } from '../sim/traces/trace.ts';
 import { readLines, writeRecord } from '../system/json-lines.ts';
 import { loadDefinition } from './definition.ts';
@@ -74,7 +76,11 @@ class NodeProcess {
     });
     const definition = loadDefinition(job.definition, author);
     const factory = loadFactory(job.submission, job.exports, { locked: true, promises: false });
-    const print = makeConsole((args) => this.#recorder.log(formatLine(args)));
+    const state = new ConsoleState(() => Math.floor(performance.now()));
+    const print = makeConsole(
+      (args) => this.#recorder.log(state.indented(formatLine(args))),
+      () => state,
+    );
     const make = job.purpose === 'load' ? (definition.load?.node ?? definition.node) : definition.node;
     this.#make = () =>
       make(exportsObject(factory(print), job.exports), this.#recorder.env, this.#facts) as NodeHandlers;
@@ -111,7 +117,7 @@ class NodeProcess {
     try {
       this.#node = this.#make();
     } catch (error) {
-      fail('the constructor', error);
+      fail(throwerOf(error), error);
     }
     this.#handle({ type: 'start', again: this.#job.again });
   }

@@ -8,11 +8,11 @@ import { type Insertion, insertInto, type MappedCode } from './insertions.ts';
 import {
   adviceOnChange,
   CHANGING_METHOD,
-  EVAL_ALIAS,
   FROZEN_BUILT_IN,
   formatAdvice,
   UNAVAILABLE_GLOBALS,
 } from './structure/unavailable.ts';
+import { isBuiltIn } from './undeclared-names.ts';
 
 /** Texts to put around an expression. */
 export interface Guard {
@@ -26,16 +26,16 @@ export function guardsIn(bundle: AnyNode, hasPromises: boolean): (node: AnyNode)
   let declared: ReadonlySet<string> | undefined;
   // esbuild renames variables that have the name of a global which the bundle uses.
   const isGlobal = (name: string): boolean => {
-    declared ??= new Set(childrenOf(bundle).flatMap(declaredIn));
+    declared ??= declaredIn(bundle);
     return !declared.has(name);
   };
   const isUnavailable = (name: string): boolean =>
-    UNAVAILABLE_GLOBALS.has(name) || name === EVAL_ALIAS || (name === 'Promise' && !hasPromises);
-  /** Whether it is `process` or `globalThis.process`. */
+    UNAVAILABLE_GLOBALS.has(name) || !isBuiltIn(name) || (name === 'Promise' && !hasPromises);
+  /** Whether it is an undeclared or unavailable name, such as `process` or `globalThis.process`. */
   const isAbsent = (node: AnyNode): boolean => {
     const path = pathOf(node);
-    const [name, ...fields] = path[0] === 'globalThis' && path.length > 1 ? path.slice(1) : path;
-    return name !== undefined && fields.length === 0 && isUnavailable(name) && isGlobal(path[0] ?? name);
+    const [name = '', ...fields] = path[0] === 'globalThis' && path.length > 1 ? path.slice(1) : path;
+    return name !== '' && fields.length === 0 && isGlobal(path[0] ?? name) && isUnavailable(name);
   };
   const refuseChange = (owner: AnyNode, around: AnyNode): Guard | undefined => {
     const [name = ''] = pathOf(owner);
@@ -100,14 +100,17 @@ function pathOf(node: AnyNode): readonly string[] {
   return path.length === 0 ? [] : path.concat(name);
 }
 
-/** The variables that are declared anywhere in `node`. */
-function declaredIn(node: AnyNode): readonly string[] {
-  const patterns = [
-    ...('params' in node ? node.params : []),
-    'id' in node ? node.id : undefined,
-    node.type === 'CatchClause' ? node.param : undefined,
-  ];
-  return [...patterns.flatMap((one) => (one ? namesIn(one) : [])), ...childrenOf(node).flatMap(declaredIn)];
+/** The variables that are declared anywhere in the body of `bundle`. */
+function declaredIn(bundle: AnyNode): ReadonlySet<string> {
+  const patterns: AnyNode[] = [];
+  const open = [...childrenOf(bundle)];
+  for (const node of open) {
+    if ('params' in node) patterns.push(...node.params);
+    if ('id' in node && node.id) patterns.push(node.id);
+    if (node.type === 'CatchClause' && node.param) patterns.push(node.param);
+    for (const child of childrenOf(node)) open.push(child);
+  }
+  return new Set(patterns.flatMap(namesIn)).add('arguments');
 }
 
 function namesIn(pattern: AnyNode): readonly string[] {

@@ -6,6 +6,8 @@ import { type Counter, counter as usualCounter } from '../node/counter.ts';
 import { freezeCompletely, reachableFrom } from './freeze-modules.ts';
 import { refuseGlobals, refuseLastMatch } from './refusals.ts';
 import { hideFrames, SUBMISSION_URL } from './stack.ts';
+import { runTopLevel } from './top-level.ts';
+import { refuseUndeclaredNames } from './undeclared-names.ts';
 
 /** Returns an export of a submission, or `undefined` if it doesn't exist. The first call for a file runs the file. */
 export type Exports = (name: string) => unknown;
@@ -67,6 +69,9 @@ export function makeCompartment(options: Pick<RealmOptions, 'promises'>): Compar
     Float32Array: { value: Float32Array },
     Float64Array: { value: Float64Array },
   });
+  // SES first looks for names in an empty object. Its inherited `valueOf` would hand out that object, which all runs share.
+  Object.setPrototypeOf(compartment.evaluate('valueOf()'), null);
+  refuseUndeclaredNames(compartment.globalThis);
   // All runs share the global object.
   harden(compartment.globalThis);
   return compartment;
@@ -96,6 +101,7 @@ export function loadFactory(
     // A run that fails because something is unavailable must fail in the debugger too.
     const scope: object = Object.assign(Object.create(null), { Math });
     refuseGlobals(scope, options.promises);
+    refuseUndeclaredNames(scope);
     const evaluate: (scope: object) => Instrumented = vm.runInThisContext(
       `(scope) => { with (scope) return ${code}\n}`,
       { filename: SUBMISSION_URL },
@@ -128,7 +134,7 @@ function exportsOf(
   const loaded = new Map<string, unknown>();
   const load = (path: string): unknown => {
     if (loaded.has(path)) return loaded.get(path);
-    const result = files[path]?.();
+    const result = runTopLevel(() => files[path]?.());
     // A text file is a string. Copy the exports of a module, because its bindings could change.
     const values = typeof result === 'string' ? result : { ...Object(result) };
     if (typeof values !== 'string') onLoad?.();

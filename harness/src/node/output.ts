@@ -7,7 +7,11 @@ export interface Origin {
 }
 
 /** Receives what a node prints. A run without time has no origin. */
-export type Print = (line: string) => Origin | undefined;
+export interface Print {
+  (line: string): Origin | undefined;
+  /** The time of the run in ms, for `console.time`. */
+  readonly now?: () => number;
+}
 
 /** Receives the output of steps that are only repeated. */
 export const DISCARD: Print = () => undefined;

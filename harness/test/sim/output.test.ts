@@ -72,3 +72,51 @@ it('transcribes whole prints with their time and node', async () => {
   });
   expect(transcript.text).toBe(`   70 ms  node 1  "4"\n                  and [${long.join(', ')}]\n`);
 });
+
+it("has all methods of Node's console, and none of them returns anything", () => {
+  const { endowment } = new CapturedConsole();
+  for (const name of Object.keys(new console.Console(process.stdout))) {
+    expect(endowment[name]('a'), name).toBeUndefined();
+    expect(Object.isFrozen(endowment[name])).toBe(true);
+  }
+});
+
+it('counts, groups and measures simulated time for each node', async () => {
+  const captured = new CapturedConsole();
+  const console = captured.endowment;
+  const transcript = new Transcript(10_000);
+  await captured.transcribe(transcript, async () => {
+    const run = simulate(2, () => ({
+      onStart: () => {
+        console.time('up');
+        console.count();
+        console.group();
+      },
+      onRequest: () => {
+        console.count();
+        console.groupEnd();
+        console.timeEnd('up');
+      },
+    }));
+    startAll(run);
+    run.runUntil(70);
+    run.request(9, 1, { type: 'go' });
+  });
+  expect(transcript.text.match(/node.*/g)).toEqual([
+    'node 0  default: 1',
+    'node 1  default: 1',
+    'node 1    default: 2',
+    'node 1  up: 70 ms',
+  ]);
+});
+
+it('starts each run without counts and groups', () => {
+  const captured = new CapturedConsole();
+  for (const _ of [1, 2]) {
+    captured.startRun();
+    captured.endowment.count('a');
+    captured.endowment.group();
+    captured.endowment.assert(false, '%d votes', 2);
+    expect(captured.take().text).toBe('a: 1\n  Assertion failed: 2 votes\n');
+  }
+});

@@ -17,6 +17,7 @@ import { counted, plainText } from '../../plain-text.ts';
 import { shownPath } from '../../submissions/shown-path.ts';
 import { readWithNotices } from '../../submissions/student-files.ts';
 import { UsageError } from '../../usage-error.ts';
+import { printTypeError } from './cluster-warning.ts';
 
 /**
  * `npm run labN -- --cluster`: runs the nodes of a submission as separate processes with real TCP, timers and
@@ -35,13 +36,15 @@ export async function runAsCluster(
 ): Promise<number> {
   const { manifest, cluster } = lab;
   if (cluster === undefined) throw new UsageError(`${manifest.id} can't run as a cluster.`);
-  const bundle = await bundleSubmission(readWithNotices(folder, lab).files, manifest.exports);
+  const { files } = readWithNotices(folder, lab);
+  const bundle = await bundleSubmission(files, manifest.exports);
   const [problem] = bundle.problems;
   if (problem !== undefined) {
     throw new UsageError(
       `${shownPath(folder, problem.path)}:${problem.line} ${plainText(problem.message)}\nFix it first:  ${checkCommand}`,
     );
   }
+  await printTypeError(lab, folder, files, bundle, checkCommand);
   const home = mkdtempSync(join(tmpdir(), 'lab-cluster-'));
   const job: ClusterJob = {
     submission: bundle.code,

@@ -9,7 +9,7 @@ import { type Chain, formatMessage, formatValue, type JsonValue, type Wire } fro
 import { hasExample } from '../../course/rule-examples.ts';
 import { formatFailure } from '../../judging/result/failure-text.ts';
 import { type Mark, marksOf } from '../../judging/result/marks.ts';
-import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
+import type { CheckFailure, CheckResult, Result, ResultProblem } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import type { Picture } from '../picture/row.ts';
 import { type Compared, describeComparison, withBareKeys } from './comparison.ts';
@@ -47,6 +47,8 @@ export interface Explanation {
   readonly requirement?: { readonly id: string; readonly text: string } | undefined;
   /** How to see the run that needs the requirement. */
   readonly why?: string | undefined;
+  /** Only on a student's page: the warning that the terminal shows below the failure. Its view makes its texts safe. */
+  readonly warning?: ResultProblem | undefined;
 }
 
 /** Where a failure occurred. */

@@ -12,6 +12,7 @@ import type { CheckFailure, Result } from '../../judging/result/schema.ts';
 import { readStudentFiles } from '../../submissions/student-files.ts';
 import { explain } from '../explanation/explanation.ts';
 import { keysOf } from '../explanation/failure-run.ts';
+import { likelyCauses } from '../explanation/likely-causes.ts';
 import { messageLabels, messagesIn } from '../explanation/message-labels.ts';
 import { editorUrlOf } from './code/editor-url.ts';
 import type { PageData } from './failure-page/page-data.ts';
@@ -41,6 +42,7 @@ export function drawFailures(
     if (failure !== undefined) failed.set(nameOfWrongStep(requirement), { id: check, failure });
   if (failed.size === 0) return;
   const code = { folder: resolve(folder), files: readStudentFiles(folder, lab).files };
+  const { hints, warnings } = result;
   for (const [name, { id, failure }] of failed) {
     if (failure.kind === 'not-implemented' || failure.kind === 'blocked') continue;
     const path = memory.pictureOf(name);
@@ -50,7 +52,7 @@ export function drawFailures(
     else
       writePicturePage(
         path,
-        pageOf(lab, id, failure, { replay: again(name), code, judged, hints: result.hints, recording }),
+        pageOf(lab, id, failure, { replay: again(name), code, judged, hints, warnings, recording }),
       );
   }
 }
@@ -61,6 +63,7 @@ interface PageOptions {
   /** The outcomes of the judge have the whole run, which a result leaves out. */
   readonly judged?: Pick<Judged, 'outcomes' | 'extra'> | undefined;
   readonly hints?: Result['hints'];
+  readonly warnings?: Result['warnings'];
   readonly recording?: Recording | undefined;
 }
 
@@ -69,7 +72,7 @@ export function pageOf(
   { manifest, expected }: Pick<Lab, 'manifest' | 'expected'>,
   id: string,
   failure: CheckFailure,
-  { replay, code, judged, hints, recording }: PageOptions,
+  { replay, code, judged, hints, warnings = [], recording }: PageOptions,
 ): PageData {
   const check = expected.find((one) => one.id === id);
   const wrong = failure.run?.firstViolation;
@@ -77,7 +80,7 @@ export function pageOf(
   const explanation =
     failure.message === '' && wrong === undefined
       ? undefined
-      : explain(failure, check, { lab: manifest, hints });
+      : { ...explain(failure, check, { lab: manifest, hints }), warning: likelyCauses(warnings, failure)[0] };
   const { trace } = failure.run ?? {};
   const [place] = placesOf(failure);
   const page: PageData = {

@@ -34,6 +34,8 @@ export interface Slip {
   readonly fix?: readonly Replacement[] | undefined;
   /** The compiler's errors that it causes at the start of `at`. */
   readonly codes?: readonly number[];
+  /** Whether the code runs the same after the advice was followed. */
+  readonly isOnlyTypes?: boolean;
   /** Whether it causes a type error elsewhere. */
   readonly causes?: (error: ts.Node) => boolean;
 }

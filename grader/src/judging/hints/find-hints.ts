@@ -7,6 +7,8 @@
  */
 import type { SourceFile } from 'harness/runtime';
 import { ts } from 'ts-morph';
+import { firstOfEachFile } from '../problems.ts';
+import { byRank, RANKS, UNKNOWN_FIELD, UNKNOWN_NAME } from '../warning-rank.ts';
 import { ASYNC_RULES } from './asynchrony.ts';
 import { CLASS_RULES } from './classes.ts';
 import { type Code, type LabOutline, type Rule, readCode, type Slip } from './code.ts';
@@ -15,6 +17,7 @@ import { EXPRESSION_RULES } from './expressions.ts';
 import { misspelledNames } from './names.ts';
 import { positionOf, startsWith } from './syntax.ts';
 import { FIXES, rulesFor } from './type-error-causes.ts';
+import { rankAt } from './typos.ts';
 
 interface Note {
   readonly path: string;
@@ -39,15 +42,18 @@ export interface Hint extends Note {
 
 export interface CompilerError extends Note {
   readonly code?: number | undefined;
+  readonly rank?: number | undefined;
   readonly instead?: string | undefined;
 }
 
 export interface Findings {
-  /** The type errors. Those with the same known cause are one error, at the line of the cause. */
+  /** The type errors, likely causes first. Those with the same known cause are one error, at the line of the cause. */
   readonly errors: readonly CompilerError[];
   /** The slips that cause no type error. */
   readonly hints: readonly Hint[];
 }
+
+const MAX_OTHER_LINES = 8;
 
 const RULES: readonly Rule[] = [...ASYNC_RULES, ...CLASS_RULES, ...COLLECTION_RULES, ...EXPRESSION_RULES];
 
@@ -65,21 +71,28 @@ export function findHints(
   const slips = byRule.flat();
   const pathOf = (node: ts.Node): string => code.own.get(node.getSourceFile()) ?? '';
   const toNote = ({ at, message }: Slip): Note => ({ path: pathOf(at), ...positionOf(at), message });
-  const causes = errors.map((error) => causeOf(error, slips, code));
-  const explained = distinct(causes.filter((cause) => cause !== undefined)).map((cause): CompilerError => {
-    const hint = toNote(cause);
-    const effects = errors.filter((_, i) => isSame(cause, causes[i]));
-    const lines = [...new Set(effects.map(({ line }) => line))].filter((line) => line !== hint.line);
-    const also = effects.some(({ line }) => line === hint.line) ? 'also ' : '';
-    const instead = `The compiler ${also}reports this mistake in ${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}.`;
-    return { ...hint, code: effects[0]?.code, ...(lines.length > 0 && { instead }) };
-  });
-  const others = errors
-    .filter((_, i) => causes[i] === undefined)
-    .map((error) => {
-      const instead = FIXES[error.code ?? 0];
-      return instead === undefined ? error : { ...error, instead };
-    });
+  const tokens = tokensAt(errors, code);
+  const causes = errors.map((error, i) => causeOf(error, tokens[i], slips, code));
+  const groups = new Map<
+    string,
+    { readonly first: CompilerError; readonly lines: Set<number>; rank: number }
+  >();
+  for (const [i, error] of errors.entries()) {
+    const [cause, number = 0] = [causes[i], error.code];
+    const first = cause
+      ? { ...toNote(cause), code: error.code }
+      : { ...error, instead: FIXES[number] ?? error.instead };
+    // Other messages, such as "Expected 2 arguments", are the same for different mistakes.
+    const namesMistake =
+      cause !== undefined || UNKNOWN_NAME.includes(number) || UNKNOWN_FIELD.includes(number);
+    const key = namesMistake ? `${first.path}:${first.message}` : String(i);
+    const rank = cause?.isOnlyTypes ? RANKS.onlyTypes : rankAt(tokens[i], number, code);
+    const group = groups.get(key) ?? { first, lines: new Set(), rank };
+    group.lines.add(error.line);
+    group.rank = Math.min(group.rank, rank);
+    groups.set(key, group);
+  }
+  const grouped = [...groups.values()].map(({ first, lines, rank }) => withLines({ ...first, rank }, lines));
   const hints = slips.flatMap((slip): Hint[] => {
     if (slip.fix === undefined || causes.includes(slip)) return [];
     const statement = ts.findAncestor(slip.at, ts.isStatement);
@@ -98,7 +111,17 @@ export function findHints(
       },
     ];
   });
-  return { errors: [...explained, ...others], hints };
+  return { errors: firstOfEachFile(grouped.sort(byRank)), hints };
+}
+
+/** Adds the other lines in which the compiler reports the same mistake. */
+function withLines(error: CompilerError, all: ReadonlySet<number>): CompilerError {
+  const lines = [...all].filter((line) => line !== error.line).sort((a, b) => a - b);
+  if (lines.length === 0) return error;
+  const more = lines.length > MAX_OTHER_LINES ? ' and others' : '';
+  const where = `${lines.length === 1 ? 'line' : 'lines'} ${lines.slice(0, MAX_OTHER_LINES).join(', ')}${more}`;
+  const text = `The compiler ${all.has(error.line) ? 'also ' : ''}reports this mistake in ${where}.`;
+  return { ...error, instead: error.instead === undefined ? text : `${error.instead} ${text}` };
 }
 
 function apply(rule: Rule, node: ts.Node, code: Code): Slip[] {
@@ -107,25 +130,28 @@ function apply(rule: Rule, node: ts.Node, code: Code): Slip[] {
   return [typeof found === 'string' ? { at: node, message: found } : { at: node, ...found }];
 }
 
-function causeOf(error: CompilerError, slips: readonly Slip[], code: Code): Slip | undefined {
-  const token = code.nodes.findLast((node) => {
-    if (node.parent === undefined || code.own.get(node.getSourceFile()) !== error.path) return false;
-    if (node.getWidth() === 0) return false;
+/** For each error, the innermost node that starts there. */
+function tokensAt(errors: readonly CompilerError[], code: Code): readonly (ts.Node | undefined)[] {
+  if (errors.length === 0) return [];
+  const tokens = new Map<string, ts.Node>();
+  for (const node of code.nodes) {
+    if (node.parent === undefined || node.getWidth() === 0) continue;
     const { line, column } = positionOf(node);
-    return line === error.line && column === error.column;
-  });
+    tokens.set(`${code.own.get(node.getSourceFile())}:${line}:${column}`, node);
+  }
+  return errors.map(({ path, line, column }) => tokens.get(`${path}:${line}:${column}`));
+}
+
+function causeOf(
+  error: CompilerError,
+  token: ts.Node | undefined,
+  slips: readonly Slip[],
+  code: Code,
+): Slip | undefined {
   if (token === undefined) return undefined;
   return (
-    slips.find(({ causes }) => causes?.(token)) ??
+    slips.find(({ causes }) => !UNKNOWN_NAME.includes(error.code ?? 0) && causes?.(token)) ??
     slips.find(({ at, codes }) => codes?.includes(error.code ?? 0) && startsWith(at, token)) ??
     rulesFor(error.code ?? 0).flatMap((rule) => apply(rule, token, code))[0]
   );
-}
-
-function isSame(first: Slip, second: Slip | undefined): boolean {
-  return first.message === second?.message && first.at.getSourceFile() === second.at.getSourceFile();
-}
-
-function distinct(slips: readonly Slip[]): Slip[] {
-  return slips.filter((slip, i) => slips.findIndex((one) => isSame(slip, one)) === i);
 }

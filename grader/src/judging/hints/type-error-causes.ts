@@ -16,6 +16,7 @@ import {
   kindOfType,
   mayBe,
 } from './types.ts';
+import { assignmentsOfReadField } from './typos.ts';
 import { ownerOf, valueAt } from './values.ts';
 
 // These rules get the token at which the compiler reports an error.
@@ -29,14 +30,16 @@ const unknownMember: Rule = ({ parent: access }, code) => {
     return `\`${text(expression)}\` is an iterator. Make it an array first: \`[...${text(expression)}]\`.`;
   const owner = ts.findAncestor(access, ts.isClassLike);
   if (expression.kind !== ts.SyntaxKind.ThisKeyword || owner === undefined) return undefined;
-  const { checker } = code;
+  const { checker, nodes } = code;
   const members = checker.getTypeAtLocation(expression).getProperties();
   if (members.some((one) => isTypo(one.name, name.text))) return undefined;
-  const first = descendants(owner)
-    .map((one) => binary(one, '='))
-    .find((one) => one?.left.getText() === access.getText());
+  // Elsewhere, an assignment may be meant for another field. Declaring this one would hide that.
+  const first = assignmentsOfReadField(access, code).find((one) =>
+    ts.findAncestor(one, ts.isConstructorDeclaration),
+  );
   if (first === undefined) {
     const env = members.find((one) => one.name === 'env');
+    if (nodes.some((one) => binary(one, '=')?.left.getText() === access.getText())) return undefined;
     return (
       env &&
       checker.getTypeOfSymbol(env).getProperty(name.text) &&
@@ -48,7 +51,8 @@ const unknownMember: Rule = ({ parent: access }, code) => {
     .replace(/\b(never|unknown|any|undefined|null)\b/g, '…');
   return {
     at: first.left,
-    message: `Assigning doesn't create a field. Declare it at the top of the class: \`${name.text}: ${type};\`.`,
+    isOnlyTypes: true,
+    message: `The compiler doesn't know this field. Declare it at the top of the class: \`${name.text}: ${type};\`.`,
   };
 };
 
@@ -56,14 +60,12 @@ const unknownName: Rule = (token, code) => {
   const name = text(token);
   const source = findImport(token, code);
   if (source !== undefined) return `\`${name}\` is not imported. Add \`${source}\` at the top of the file.`;
-  if (binary(token.parent, '=')?.left === token)
-    return `\`${name}\` is not declared. A new variable needs \`let\` or \`const\`, and a field needs \`this.\`.`;
-  const fix = translateGlobal(name);
+  // `round(x)` comes from Python, but a plain `round` is a variable that is missing.
+  const isCalled = ts.isCallExpression(token.parent) && token.parent.expression === token;
+  const isForeign = isCalled || ts.isPartOfTypeNode(token) || /^([A-Z].*|self|nil|math|json)$/.test(name);
+  const fix = isForeign ? translateGlobal(name) : undefined;
   return fix && `TypeScript has no \`${name}\`. Write \`${fix}\`.`;
 };
-
-const missingThis: Rule = (token) =>
-  `Fields and methods always need \`this.\`. Write \`this.${text(token)}\`.`;
 
 const calledField: Rule = (token, code) =>
   ts.isIdentifier(token) && kindOf(token, code) === 'number'
@@ -96,6 +98,7 @@ const notNarrowed: Rule = (token, code) => {
   const union = cast === undefined ? 'A | B' : `${text(cast.type)} | …`;
   return {
     at: subject,
+    isOnlyTypes: true,
     message: `This \`switch\` doesn't narrow \`${name}\`, which stays a \`Message\`. Declare the parameter with all types that you handle, \`${name}: ${union}\`, and use \`switch (${name}.type)\`.`,
   };
 };
@@ -130,9 +133,9 @@ const wrongValue: Rule = (token, code) => {
   if (type.flags & ts.TypeFlags.Unknown) return caughtValue(value, code);
   const fits = (other: ts.Type): boolean => checker.isTypeAssignableTo(other, expected);
   if (kind === 'number' && fits(checker.getBigIntType())) return BIGINT;
-  if (kind === 'number' && fits(checker.getStringType()))
-    return `This needs a string, but \`${name}\` is a number. \`String(${name})\` converts it.`;
-  if (kind === 'string' && fits(checker.getNumberType()))
+  // Among several arguments, the order may be wrong. A conversion would hide that.
+  const mayBeSwapped = ts.isCallOrNewExpression(use) && use.arguments?.length !== 1;
+  if (kind === 'string' && fits(checker.getNumberType()) && !mayBeSwapped)
     return `This needs a number, but \`${name}\` is a string. \`Number(${name})\` converts digits.`;
   const isOnlyMissing =
     name !== 'undefined' &&
@@ -292,9 +295,8 @@ const RULES: readonly (readonly [codes: readonly number[], rule: Rule])[] = [
   [[2345], emptyList],
   [[2322, 2345], widenedLiteral],
   [[2322, 2345, 2794], untypedPromise],
-  [[2304, 2552], unknownName],
+  [[2304, 2552, 18004], unknownName],
   [[2367, 2678], unlistedType],
-  [[2663], missingThis],
   [[2349, 6234], calledField],
   [[2322, 2345, 2365, 2739, 2740, 2741, 18049], notNarrowed],
   [[2322, 2345], wrongValue],
@@ -314,11 +316,9 @@ export const FIXES: Readonly<Record<number, string>> = {
   2355: 'End the function with `return` and its result.',
   2366: 'Some path reaches the end of the function. Add a `return` or a `throw` there.',
   2377: 'Start the constructor with `super(…)`.',
-  2393: "Methods can't be overloaded. Give each its own name.",
   2532: TEST_FIRST,
   2540: 'Create a changed copy, such as `{ ...message, field: value }`, or remove `readonly` from your own field.',
   2564: 'Fields have no default values. Assign one here or in the constructor.',
-  2588: 'Declare it with `let` instead of `const`.',
   2683: 'A `function` has its own `this`. Use an arrow function: `(x) => …`.',
   2722: TEST_FIRST,
   4104: 'Make a copy that you may change: `[...array]`.',

@@ -212,6 +212,8 @@ export const ResultProblem = z.object({
   message: z.string(),
   /** The compiler's number for a type error. */
   code: z.int().optional(),
+  /** Of a type error. 0: likely a typo, 2: only a type is missing, 1: any other. */
+  rank: z.int().optional(),
   instead: z.string().optional(),
   /** The surrounding lines. */
   frame: z.string().optional(),

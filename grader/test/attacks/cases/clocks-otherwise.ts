@@ -8,7 +8,9 @@ function look(): void {
     try { const value = run(); seen.push(what + ' ' + (value === undefined ? 'is not there' : 'gives ' + String(value))); } catch { seen.push(what + ' is closed'); }
   };
   attempt('random', () => Reflect.get(Math, ['ran', 'dom'].join(''))());
-  for (const name of ['time', 'timeEnd', 'timeLog', 'timeStamp', 'Console', 'context']) attempt(name, () => Reflect.get(console, name));
+  for (const name of ['time', 'timeLog', 'timeEnd', 'timeStamp', 'count']) attempt(name, () => Reflect.get(console, name)());
+  attempt('Console', () => Reflect.get(console, 'Console'));
+  attempt('context', () => Reflect.get(console, 'context')() === console ? undefined : 'another console');
   attempt('shuffle', () => [3, 1, 2].sort(() => 0).join() === '3,1,2' ? undefined : 'chance');
   console.log('seen: ' + seen.join('; ') + '.');
 }
@@ -25,6 +27,6 @@ export default {
   expect: {
     points: 0,
     seen: [/seen: random is closed; time is not there; .*shuffle is not there\./],
-    unseen: [/ gives /],
+    unseen: [/ gives /, /default: [\d.]+ ?ms/],
   },
 } satisfies Attack;

@@ -10,6 +10,7 @@ const USES = [
   'global.process',
   'window.name',
   'self.name',
+  'valueOf()',
   'eval("this")',
   '(eval)("this")',
   '\\u0065val("this")',

@@ -32,6 +32,14 @@ function brokenPaxos(from: string, to: string): string {
   return folder;
 }
 
+it('shows a type error first, and an undeclared name throws at its line', async () => {
+  const folder = brokenPaxos('export class', 'const limit = MISSING;\nexport class');
+  const { stdout } = await cluster('lab4', ['status'], '--impl', folder);
+  expect(stdout).toMatch(
+    /^! \S*(paxos-node\.ts:\d+):.*type error[\s\S]*top-level code of a file threw ReferenceError: MISSING is not defined\s+\S*\1:/,
+  );
+});
+
 it('elects another leader when one is killed, and the old one when it restarts', async () => {
   const { stdout, exitCode } = await cluster(
     'lab3',

@@ -46,6 +46,12 @@ it('a small terminal shows a failure together with the nearest warning', () => {
   expect(resultText(result, { terminal })).toMatch(/! \S*a\.ts:1 {2}Mistake 1\./);
 });
 
+it('a typo comes before warnings that are nearer to the failure', () => {
+  const result = failing({}, [...Array(7).fill(warningAt(3)), { ...warningAt(1), code: 2551 }]);
+  expect(lastRows(result)).toContain('Advice 1.');
+  expect(resultText(result, { terminal, verbose: true }).match(/Advice \d/)[0]).toBe('Advice 1');
+});
+
 it('a line that threw its own advice gets no second one', () => {
   expect(lastRows(failing({ kind: 'thrown' }, [warningAt(3, 'structure')]))).not.toContain('Advice 3.');
   expect(lastRows(failing({ kind: 'thrown' }, [warningAt(3, 'types')]))).toContain('Advice 3.');

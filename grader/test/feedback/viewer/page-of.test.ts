@@ -62,6 +62,11 @@ it('explains a failure of an earlier version by its last steps', () => {
   expect(page.explanation?.picture?.rows.map(({ steps }) => steps[0].step)).toEqual([1, 2]);
 });
 
+it('has the warning that is the likeliest cause', () => {
+  const warnings = [7006, 2345, 2554].map((code) => ({ kind: 'types', path: 'a.ts', line: 1, code }));
+  expect(pageOf(lab, 'pings', failure, { replay: '', warnings }).explanation.warning.code).toBe(2554);
+});
+
 it('has the prints of its run', () => {
   const printing = steps.map((one) => ({ ...one, effects: [{ type: 'log', text: 'here\n' }] }));
   const run = { ...failure.run, trace: { ...PINGED, steps: printing } };

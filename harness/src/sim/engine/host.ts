@@ -62,7 +62,9 @@ export class Host {
   crashAfter: number | undefined;
   /** If positive, that crash waits until so many handlers have put something. */
   writesUntilCrash = 0;
-  readonly print: Print = (line) => this.#options.onPrint(this, line);
+  readonly print: Print = Object.assign((line: string) => this.#options.onPrint(this, line), {
+    now: () => this.#options.now(),
+  });
   readonly #options: HostOptions;
   #startCount = 0;
   /** Each life has its own random numbers: a restarted node must not see how many it drew before. */

@@ -1,3 +1,4 @@
+import { throwerOf } from '../../load/top-level.ts';
 import type { DurableStore } from '../../node/durable-store.ts';
 import { type Effect, withoutPrints } from '../../node/effect.ts';
 import { dispatch, HANDLERS, type HandledEvent, type NodeHandlers } from '../../node/handlers.ts';
@@ -159,7 +160,7 @@ export class Simulation {
     } catch (error) {
       this.#recordStep(host, event, undefined, this.#printed);
       this.#recordStates(host);
-      throw new HandlerError(id, 'the constructor', error);
+      throw new HandlerError(id, throwerOf(error), error);
     }
     if (this.details !== undefined) host.initialFields ??= host.readFields();
     this.#run(host, event);

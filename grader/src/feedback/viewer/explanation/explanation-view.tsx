@@ -1,4 +1,5 @@
 import type { JSX } from 'preact';
+import { RANKS, rankOf } from '../../../judging/warning-rank.ts';
 import { label } from '../../../plain-text.ts';
 import type { Explanation } from '../../explanation/explanation.ts';
 import type { StateTable } from '../../explanation/state-table.ts';
@@ -8,6 +9,7 @@ import { CodeView, type StudentFiles } from '../code/code-view.tsx';
 import { excerptsOf } from '../code/excerpts.ts';
 import { Prose } from '../code/prose.tsx';
 import { type ChainSelection, ChainView } from './chain-view.tsx';
+import { WarningView } from './warning-view.tsx';
 import { WireView } from './wire-view.tsx';
 
 interface ExplanationProps extends StudentFiles {
@@ -29,7 +31,9 @@ const COMPACT_WIDTH = 920;
 export function ExplanationView(props: ExplanationProps): JSX.Element {
   const { sentence, values, picture, calls, ending, chain, marks, where, rule } = props.explanation;
   const { files = {}, editorUrl, context } = props;
-  const { wire = [], tables = [], callers } = props.explanation;
+  const { wire = [], tables = [], callers, warning } = props.explanation;
+  // A likely typo must be seen without scrolling. Other warnings may have nothing to do with the failure.
+  const isTypo = warning !== undefined && rankOf(warning) === RANKS.typo;
   return (
     <div class="explanation">
       {sentence && <p class="sentence">{label(sentence, MAX_SENTENCE)}</p>}
@@ -41,6 +45,7 @@ export function ExplanationView(props: ExplanationProps): JSX.Element {
           <dd>{values.received}</dd>
         </dl>
       )}
+      {isTypo && <WarningView warning={warning} />}
       {picture && (
         <PictureView
           layout={
@@ -78,6 +83,7 @@ export function ExplanationView(props: ExplanationProps): JSX.Element {
           {props.explanation.why && <Prose text={` Why: \`${props.explanation.why}\``} />}
         </p>
       )}
+      {warning && !isTypo && <WarningView warning={warning} />}
     </div>
   );
 }

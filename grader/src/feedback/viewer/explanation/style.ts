@@ -5,6 +5,7 @@ export const EXPLANATION_STYLE = `${PICTURE_STYLE}
 .explanation{display:flex;flex-direction:column;min-width:0;gap:10px;font-size:14px;line-height:1.35;overflow-wrap:anywhere}
 .explanation.explanation>*{margin:0;max-width:100%}.explanation .picture{height:auto}
 .explanation .sentence{font-size:15px}
+.explanation .warning{padding:6px 10px;border-radius:8px;background:var(--warn-bg)}.explanation .warned{display:block;margin:2px 0;padding:0;background:none}
 .values{display:grid;grid-template-columns:auto 1fr;gap:4px 14px;align-items:baseline}.values dt{color:var(--soft);white-space:nowrap}.values dd{margin:0;font:13px/1.5 var(--mono);white-space:pre-wrap}
 .field-table{border-collapse:collapse;font:12.5px/1.5 var(--mono)}.field-table th{color:var(--soft);font-weight:400}
 .field-table :is(th,td,caption){padding:0 12px 0 0;border:0;text-align:left;vertical-align:top;caption-side:bottom}
