@@ -11,9 +11,8 @@ import {
   type Structure,
 } from 'harness/runtime';
 import { codeFrame } from './result/code-frame.ts';
+import { firstOfEachFile } from './result/first-of-each-file.ts';
 import type { ResultProblem } from './result/schema.ts';
-
-const MAX_SHOWN_PER_FILE = 20;
 
 /** The problems in the files that checks load. If the structure check and the bundler find the same one, the first explains it better. */
 export function loadingProblems(structure: Structure, bundles: Bundles): readonly Problem[] {
@@ -29,18 +28,6 @@ export function loadingProblems(structure: Structure, bundles: Bundles): readonl
 
 export function structureWarnings({ errors }: Structure): readonly Problem[] {
   return errors.filter((error) => !isBlocking(error)).map(toProblem);
-}
-
-export function firstOfEachFile<T extends Pick<Problem, 'path'>>(
-  problems: readonly T[],
-  limit = MAX_SHOWN_PER_FILE,
-): T[] {
-  const counts = new Map<string, number>();
-  return problems.filter(({ path }) => {
-    const count = counts.get(path) ?? 0;
-    counts.set(path, count + 1);
-    return count < limit;
-  });
 }
 
 /** The first problems or warnings of each file, with their code. */

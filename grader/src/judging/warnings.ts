@@ -4,8 +4,8 @@ import type { JudgedLab } from '../course/catalogue.ts';
 import type { Examination } from './examine.ts';
 import { shownProblems } from './problems.ts';
 import type { ResultProblem } from './result/schema.ts';
+import { byRank } from './result/warning-rank.ts';
 import { findTypeErrors } from './type-errors.ts';
-import { byRank } from './warning-rank.ts';
 
 /** For each file. This only bounds the work of `findHints`, which groups type errors and then keeps the first few. */
 const MAX_UNGROUPED = 1000;

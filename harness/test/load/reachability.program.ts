@@ -62,7 +62,7 @@ function inspect(result: unknown, path: string, depth: number): void {
       Reflect.apply(result, undefined, []);
     } catch {}
   }
-  if (Reflect.get(globalThis, MARK) === true || Reflect.get(compartment.globalThis, MARK) === true) {
+  if (Reflect.get(globalThis, MARK) === true || Object.hasOwn(compartment.globalThis, MARK)) {
     evaluators.add(path);
     Reflect.deleteProperty(globalThis, MARK);
     Reflect.deleteProperty(compartment.globalThis, MARK);

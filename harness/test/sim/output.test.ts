@@ -1,3 +1,4 @@
+import { Console } from 'node:console';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { CapturedConsole } from '../../src/run/captured-console.ts';
@@ -75,7 +76,7 @@ it('transcribes whole prints with their time and node', async () => {
 
 it("has all methods of Node's console, and none of them returns anything", () => {
   const { endowment } = new CapturedConsole();
-  for (const name of Object.keys(new console.Console(process.stdout))) {
+  for (const name of Object.keys(new Console(process.stdout))) {
     expect(endowment[name]('a'), name).toBeUndefined();
     expect(Object.isFrozen(endowment[name])).toBe(true);
   }

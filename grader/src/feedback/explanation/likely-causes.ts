@@ -1,5 +1,5 @@
 import type { CheckFailure, ResultProblem } from '../../judging/result/schema.ts';
-import { byRank } from '../../judging/warning-rank.ts';
+import { byRank } from '../../judging/result/warning-rank.ts';
 
 /** The warnings that add something to a failure, its likeliest cause first: by rank, and then by nearness. */
 export function likelyCauses(

@@ -7,8 +7,8 @@
  */
 import type { SourceFile } from 'harness/runtime';
 import { ts } from 'ts-morph';
-import { firstOfEachFile } from '../problems.ts';
-import { byRank, RANKS, UNKNOWN_FIELD, UNKNOWN_NAME } from '../warning-rank.ts';
+import { firstOfEachFile } from '../result/first-of-each-file.ts';
+import { byRank, RANKS, UNKNOWN_FIELD, UNKNOWN_NAME } from '../result/warning-rank.ts';
 import { ASYNC_RULES } from './asynchrony.ts';
 import { CLASS_RULES } from './classes.ts';
 import { type Code, type LabOutline, type Rule, readCode, type Slip } from './code.ts';

@@ -72,15 +72,19 @@ const calledField: Rule = (token, code) =>
     ? `\`${token.text}\` is a number, not a method. Remove the parentheses.`
     : undefined;
 
-function isGeneralMessage(node: ts.Node, code: Code): boolean {
-  const source = declarationOf(node, code);
-  return source !== undefined && ts.isParameter(source) && source.type?.getText() === 'Message';
+/** The parameter of the type `Message` that `node` names, also through `const copy = message`. */
+function generalMessage(node: ts.Node, code: Code): ts.ParameterDeclaration | undefined {
+  const own = declarationOf(node, code);
+  const copied = own && ts.isVariableDeclaration(own) && own.type === undefined ? own.initializer : undefined;
+  const source = copied && ts.isIdentifier(copied) ? declarationOf(copied, code) : own;
+  return source && ts.isParameter(source) && source.type?.getText() === 'Message' ? source : undefined;
 }
 
 const notNarrowed: Rule = (token, code) => {
   const value = valueAt(token);
   const message = ownerOf(value, code);
-  if (!isGeneralMessage(message, code)) return undefined;
+  const parameter = generalMessage(message, code);
+  if (parameter === undefined) return undefined;
   const name = text(message);
   const subject = ts.findAncestor(token, ts.isSwitchStatement)?.expression;
   if (
@@ -92,14 +96,14 @@ const notNarrowed: Rule = (token, code) => {
       value === message
         ? `Cast it: \`${name} as …\``
         : `Convert each one where you read it, with \`Number(${name}.…)\` or \`String(${name}.…)\`, or cast it with \`as\``;
-    return `The fields of a \`Message\` can be anything. ${fix}. Or declare \`${name}\` as a union of the messages that you expect.`;
+    return `The fields of a \`Message\` can be anything. ${fix}. Or declare \`${text(parameter.name)}\` as a union of the messages that you expect.`;
   }
   const cast = descendants(subject).find(ts.isAsExpression);
   const union = cast === undefined ? 'A | B' : `${text(cast.type)} | …`;
   return {
     at: subject,
     isOnlyTypes: true,
-    message: `This \`switch\` doesn't narrow \`${name}\`, which stays a \`Message\`. Declare the parameter with all types that you handle, \`${name}: ${union}\`, and use \`switch (${name}.type)\`.`,
+    message: `This \`switch\` doesn't narrow \`${name}\`, which stays a \`Message\`. Declare the parameter with all types that you handle, \`${text(parameter.name)}: ${union}\`, and use \`switch (${name}.type)\`.`,
   };
 };
 

@@ -97,6 +97,7 @@ const STATEMENTS = [
   ["this.n = Number(this.env.storage.get('k'));", 'NaN'],
   ["this.n = Number(this.env.storage.get('k') ?? 0);"],
   ["switch ((m as Wire).type) { case 'one':\nthis.add(m.n);\nthis.run(k, m, b, m); }", 'm: Wire'],
+  ["const r = m; switch (r.type) { case 'one':\nthis.add(r.n);\nthis.run(k, r, b, m); }", 'm: A | B'],
 ].map(([code, fix], i) => ({ code, fix, path: `s${i}.ts`, text: method(code) }));
 
 describe('a statement', () => {

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { RANKS, rankOf } from '../../../judging/warning-rank.ts';
+import { RANKS, rankOf } from '../../../judging/result/warning-rank.ts';
 import { label } from '../../../plain-text.ts';
 import type { Explanation } from '../../explanation/explanation.ts';
 import type { StateTable } from '../../explanation/state-table.ts';
