@@ -11,9 +11,8 @@ import {
   type Structure,
 } from 'harness/runtime';
 import { codeFrame } from './result/code-frame.ts';
+import { firstOfEachFile } from './result/first-of-each-file.ts';
 import type { ResultProblem } from './result/schema.ts';
-
-const MAX_SHOWN_PER_FILE = 20;
 
 /** The problems in the files that checks load. If the structure check and the bundler find the same one, the first explains it better. */
 export function loadingProblems(structure: Structure, bundles: Bundles): readonly Problem[] {
@@ -32,17 +31,15 @@ export function structureWarnings({ errors }: Structure): readonly Problem[] {
 }
 
 /** The first problems or warnings of each file, with their code. */
-export function shownProblems(problems: readonly Problem[], files: readonly SourceFile[]): ResultProblem[] {
-  const counts = new Map<string, number>();
-  return problems.flatMap((problem): ResultProblem[] => {
+export function shownProblems(
+  problems: readonly ResultProblem[],
+  files: readonly SourceFile[],
+  limit?: number,
+): ResultProblem[] {
+  return firstOfEachFile(problems, limit).map((problem) => {
     const { path, line, column } = problem;
-    const count = counts.get(path) ?? 0;
-    if (count === MAX_SHOWN_PER_FILE) return [];
-    counts.set(path, count + 1);
     const text = files.find((file) => file.path === path)?.text;
-    return [
-      text === undefined || line === 0 ? problem : { ...problem, frame: codeFrame(text, line, column) },
-    ];
+    return text === undefined || line === 0 ? problem : { ...problem, frame: codeFrame(text, line, column) };
   });
 }
 

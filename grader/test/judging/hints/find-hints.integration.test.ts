@@ -75,7 +75,13 @@ const STATEMENTS = [
   ['add(k);', 'this.add'],
   ['const n = k;', 'this.n'],
   ['const n = k; this.add(n);'],
-  ['this.total = k;\nthis.add(this.total);', 'total: number;'],
+  ['this.total = k;\nthis.add(this.total);', "'total' does not exist"],
+  ['class B { constructor() { this.total = k; }\nget() { return this.total; } }', 'total: number;'],
+  ['class B { voted = 0; constructor() { this.votedFor = k; } }', "'votedFor' does not exist"],
+  ['this.n = n;', "Cannot find name 'n'"],
+  ['this.n = round;', "Cannot find name 'round'"],
+  ['let count = 0; cuont = count;', "Cannot find name 'cuont'"],
+  ["this.env.setTimer(k, 'tick');", 'not assignable'],
   ['this.now();', 'this.env.now'],
   ['this.list.forEach(this.add);', 'loses'],
   ['this.list.forEach(this.add, this);'],
@@ -91,6 +97,7 @@ const STATEMENTS = [
   ["this.n = Number(this.env.storage.get('k'));", 'NaN'],
   ["this.n = Number(this.env.storage.get('k') ?? 0);"],
   ["switch ((m as Wire).type) { case 'one':\nthis.add(m.n);\nthis.run(k, m, b, m); }", 'm: Wire'],
+  ["const r = m; switch (r.type) { case 'one':\nthis.add(r.n);\nthis.run(k, r, b, m); }", 'm: A | B'],
 ].map(([code, fix], i) => ({ code, fix, path: `s${i}.ts`, text: method(code) }));
 
 describe('a statement', () => {
