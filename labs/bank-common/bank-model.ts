@@ -72,8 +72,7 @@ function accountsOf({ account, transaction }: Order): readonly string[] {
 }
 
 /** `12`, or `refused (overdraft), balance 3`. */
-export function formatResult(result: Result | undefined): string {
-  if (result === undefined) return 'no result';
+export function formatResult(result: Result): string {
   const { ok, balance, reason } = result;
   return ok ? String(balance) : `refused (${reason}), balance ${balance}`;
 }

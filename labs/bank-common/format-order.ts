@@ -11,7 +11,7 @@ export function formatRequest(val: unknown): string {
 
 /** A value in a picture. */
 export function formatEntry(val: unknown): string {
-  if (!isValue(val)) return 'invalid value';
+  if (!isValue(val)) return formatValue(val);
   return val.noop ? 'no-op' : `${formatOrder(val)} (${formatRequestId(val.clientId, val.clientSeq)})`;
 }
 

@@ -17,6 +17,23 @@ export default defineLab({
     RpcClient: 'rpc-client.ts',
     Transport: 'transport.ts',
   },
+  returns: {
+    startUdpServer: 'promise of object',
+    startHttpServer: 'promise of object',
+    'startUdpServer.close': 'promise',
+    'startHttpServer.close': 'promise',
+    encodeFrame: 'bytes',
+    'FrameDecoder.push': 'anything',
+    'FrameDecoder.end': 'anything',
+    'RpcServer.listen': 'promise of number',
+    'RpcServer.close': 'promise',
+    'RpcClient.call': 'promise',
+    'RpcClient.close': 'promise',
+    'Transport.start': 'promise of number',
+    'Transport.onMessage': 'anything',
+    'Transport.send': 'promise',
+    'Transport.close': 'promise',
+  },
   servers: {
     http: { start: 'startHttpServer', example: 'curl -i http://127.0.0.1:PORT/counter' },
     udp: {

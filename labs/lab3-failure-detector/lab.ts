@@ -18,6 +18,18 @@ export default defineLab({
     UNKNOWN_ID: 'mon-leader-detector.ts',
     LeaderNode: 'leader-node.ts',
   },
+  returns: {
+    'EvtFailureDetector.onStart': 'anything',
+    'EvtFailureDetector.onMessage': 'anything',
+    'EvtFailureDetector.onTimer': 'anything',
+    'MonLeaderDetector.leader': 'number',
+    'MonLeaderDetector.suspect': 'anything',
+    'MonLeaderDetector.restore': 'anything',
+    'MonLeaderDetector.subscribe': 'anything',
+    'LeaderNode.onStart': 'anything',
+    'LeaderNode.onMessage': 'anything',
+    'LeaderNode.onTimer': 'anything',
+  },
   example: {
     title: 'The leader crashes and restarts',
     text: 'Node 1 leads until it crashes. Node 0 suspects it after a whole period without a reply, and leads. When node 1 replies again, node 0 restores it, and waits longer from then on.',

@@ -13,6 +13,17 @@ export default defineLab({
     Learner: 'learner.ts',
     PaxosNode: 'paxos-node.ts',
   },
+  returns: {
+    'Acceptor.handlePrepare': 'object or undefined',
+    'Acceptor.handleAccept': 'object or undefined',
+    'Proposer.increaseCrnd': 'anything',
+    'Proposer.handlePromise': 'object or undefined',
+    'Learner.handleLearn': 'string or undefined',
+    'PaxosNode.onStart': 'anything',
+    'PaxosNode.onMessage': 'anything',
+    'PaxosNode.onTimer': 'anything',
+    'PaxosNode.onRequest': 'anything',
+  },
   builtOn: { lab: 'lab3', exports: ['EvtFailureDetector', 'MonLeaderDetector'] },
   example: {
     title: 'A new leader keeps the value of a crashed one',

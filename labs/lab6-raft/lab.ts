@@ -8,6 +8,12 @@ export default defineLab({
   files: ['**/*.ts'],
   given: ['messages.ts'],
   exports: { Replica: 'replica.ts' },
+  returns: {
+    'Replica.onStart': 'anything',
+    'Replica.onMessage': 'anything',
+    'Replica.onTimer': 'anything',
+    'Replica.onRequest': 'anything',
+  },
   example: {
     title: 'A new leader replaces an uncommitted entry',
     text: 'Node 0 leads, and is cut off with a deposit of 1 in its log. Node 1 wins term 2, and commits a deposit of 2 at the same index. When node 0 is back, it follows node 1 and replaces its entry.',

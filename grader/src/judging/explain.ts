@@ -120,6 +120,8 @@ export function explainer(
     const chain = chainOfSites(sites, map, code, outline);
     const stack = failure.kind === 'thrown' ? failure.frames : (failure.run?.firstViolation?.frames ?? []);
     const callers = placesOf(stack, map).map(({ path, line, fn }) => ({ path, line, fn }));
+    const [header, ...lines] = failure.stack?.split('\n') ?? [];
+    const testFrames = lines.filter((line) => /\.test\.ts:\d/.test(line));
     const hint = failure.run?.firstViolation?.hint;
     const requirement = failure.requirement ?? failure.run?.firstViolation?.requirement;
     return {
@@ -141,6 +143,8 @@ export function explainer(
       ...(lastCall === undefined ? {} : { lastCall }),
       ...(run === undefined ? {} : { run }),
       ...(callers.length > 0 && { callers }),
+      ...(failure.mismatch && { mismatch: failure.mismatch }),
+      ...(testFrames.length > 0 && { testStack: [header, ...testFrames].join('\n') }),
       ...(wire && { wire }),
       ...(chain.length > 0 && { chain }),
       ...(failure.history === undefined ? {} : { history: failure.history }),

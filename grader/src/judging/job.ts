@@ -27,6 +27,7 @@ export function createJob(
   return {
     submission,
     exports: exportsFor(manifest, mode),
+    returns: manifest.returns,
     checks: [...checks],
     mode,
     limitMs: mode === 'processes' ? WAIT_MS : CPU_LIMIT_MS,

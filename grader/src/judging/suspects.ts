@@ -36,7 +36,9 @@ export async function addSuspects(
   const mode = modeOf(lab, check.id);
   const bundle = bundles.get(mode);
   const isRepeatable =
-    ['expectation', 'property', 'thrown'].includes(failure.kind) && failure.cause === undefined;
+    ['expectation', 'property', 'thrown'].includes(failure.kind) &&
+    failure.cause === undefined &&
+    failure.message !== failure.mismatch?.text;
   if (bundle === undefined || mode === 'processes' || !isRepeatable) return undefined;
   const own = [...files, ...(options.own?.files ?? [])].filter(
     ({ path }) => !lab.manifest.given.includes(path),

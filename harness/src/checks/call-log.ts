@@ -7,6 +7,7 @@ import type { FirstViolation } from '../sim/monitors/monitor-set.ts';
 import type { SituationCount, SituationWatch } from '../sim/monitors/situations.ts';
 import { CalledObjects } from './called-objects.ts';
 import { formatValue, truncate } from './format-value.ts';
+import { Mismatches } from './mismatches.ts';
 
 /** The simulation of a run, for its report. */
 export interface RunReporter {
@@ -58,7 +59,10 @@ export class CallLog {
   ending: Ending = {};
 
   /** A log that is not `isKept` has no lines. Formatting them takes longer than many runs. */
-  constructor(private readonly isKept = true) {}
+  constructor(
+    private readonly isKept = true,
+    readonly mismatches: Mismatches = new Mismatches(),
+  ) {}
 
   /** Returns a variable name for a new object: `detector` for the first `MonLeaderDetector`, then `detector2`. */
   newName(className: string): string {
@@ -95,7 +99,8 @@ export class CallLog {
     this.#depth++;
     try {
       const result = withBudget(make);
-      if (types.isPromise(result)) this.#logPromise(result, line, at);
+      this.mismatches.contract.checkResult(name, result);
+      if (types.isPromise(result)) this.#logPromise(name, result, line, at);
       else if (result !== undefined && at >= 0 && !this.#lines[at]?.trimStart().startsWith('const '))
         this.#append(at, ` // → ${formatValue(result)}`);
       return result;
@@ -164,7 +169,7 @@ export class CallLog {
   }
 
   /** Names the promise of a call, and adds another line when it settles: other calls may come between the two. */
-  #logPromise(promise: Promise<unknown>, line: () => string, at: number): void {
+  #logPromise(call: string, promise: Promise<unknown>, line: () => string, at: number): void {
     const name = `p${++this.#promises}`;
     const task = this.#task;
     const start = '  '.repeat(this.#depth - 1) + task;
@@ -179,7 +184,10 @@ export class CallLog {
     // The submission may have replaced the promise's own `then`.
     Promise.prototype.then.call(
       promise,
-      (value) => settle(() => (value === undefined ? 'is fulfilled' : `is fulfilled: ${formatValue(value)}`)),
+      (value) => {
+        this.mismatches.contract.checkFulfilled(call, value);
+        settle(() => (value === undefined ? 'is fulfilled' : `is fulfilled: ${formatValue(value)}`));
+      },
       (error) => {
         this.rejections.push(error);
         settle(() => `is rejected: ${formatValue(error)}`);

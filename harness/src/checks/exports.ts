@@ -45,9 +45,10 @@ export function loggedExports(
   files: Readonly<Record<string, string>>,
   log: CallLog,
 ): object {
-  return exportsObject(exports, files, (value, name) =>
-    typeof value === 'function' ? loggedFunction(value as Callable, name, log) : value,
-  );
+  return exportsObject(exports, files, (value, name) => {
+    log.mismatches.contract.checkExport(name, value);
+    return typeof value === 'function' ? loggedFunction(value as Callable, name, log) : value;
+  });
 }
 
 type Callable = ((...args: unknown[]) => unknown) & (new (...args: unknown[]) => object);
@@ -81,6 +82,8 @@ function loggedInstance(instance: object, className: string, label: string, log:
   const proxy: object = new Proxy(target, {
     get(_target, key) {
       const value: unknown = Reflect.get(instance, key);
+      if (typeof value !== 'function')
+        log.mismatches.noteField(className, typeof key === 'symbol' ? `[${key.description}]` : key, instance);
       if (key === 'constructor' || typeof value !== 'function') return value;
       // Methods called by the language, such as iterators, are not logged. They too need the real instance for private members.
       if (typeof key === 'symbol')

@@ -10,6 +10,14 @@ const id = z.string().regex(/^[a-z][a-z0-9-]*$/, 'an id consists of lower-case w
 export const Mode = z.enum(['simulated', 'promises', 'processes']);
 export type Mode = z.infer<typeof Mode>;
 
+const KINDS = 'undefined|null|boolean|number|bigint|string|function|array|bytes|collection|object';
+const ReturnedKind = z
+  .string()
+  .regex(
+    new RegExp(`^(anything|promise|(promise of )?(${KINDS})( or (${KINDS}))*)$`),
+    `write "anything", "promise", or a text like "object or undefined" or "promise of number" with the words ${KINDS}`,
+  );
+
 const PartEntry = z.strictObject({
   id,
   title: z.string().min(1),
@@ -43,6 +51,8 @@ export const LabManifest = z.strictObject({
   given: z.array(z.string()).default([]),
   /** Maps each export that checks use to the student file that should have it. */
   exports: z.record(z.string(), z.string()),
+  /** What each function or `Class.method` that checks call returns. A failure then names one that is missing or returns something else. */
+  returns: z.record(z.string(), ReturnedKind).optional(),
   /** An earlier lab. With `--own-lab3`, checks use the group's own solution of it instead of the given one. */
   builtOn: z
     .strictObject({ lab: z.string().regex(/^lab[1-9]\d{0,2}$/), exports: z.array(z.string()).min(1) })

@@ -123,7 +123,15 @@ function groupTasks(job: Job, bodies: ReadonlyMap<string, unknown>): (readonly T
 
 type TaskOptions = Pick<
   Job,
-  'exports' | 'launcher' | 'seeds' | 'seedsOf' | 'replays' | 'maxRuns' | 'skipsExplaining' | 'failsSilence'
+  | 'exports'
+  | 'returns'
+  | 'launcher'
+  | 'seeds'
+  | 'seedsOf'
+  | 'replays'
+  | 'maxRuns'
+  | 'skipsExplaining'
+  | 'failsSilence'
 > &
   Pick<Program, 'pings'>;
 
@@ -141,6 +149,7 @@ export async function judgeTask(
     runner: programFile,
     code: task.code,
     files: job.exports,
+    returns: job.returns,
     launcher: job.launcher,
     pool,
     pings: job.pings,
@@ -251,6 +260,7 @@ class ProcessRunner {
     const students = new Students<unknown>(scope, this.#sharedScope, this.#program, this.#shared);
     const whole = new Scope(this.#limitMs * RUN_PATIENCE);
     whole.onTimeout(() => scope.diagnose());
+    this.#sharedScope.mismatch = undefined;
     const startedAt = wireTime();
     let failed: ProcessRunFailed | undefined;
     let isUnwritten = false;
@@ -264,6 +274,8 @@ class ProcessRunner {
       const log = new CallLog();
       for (const line of scope.log) log.add(() => line);
       log.lastCall = scope.about ?? scope.lastExport ?? this.#sharedScope.lastExport;
+      const mismatch = scope.mismatch ?? this.#sharedScope.mismatch;
+      if (mismatch !== undefined) log.mismatches.add(mismatch);
       const failure = addValues(describeFailure(error, log), values);
       isUnwritten = error instanceof StudentError && failure.kind === 'not-implemented';
       // A process reports a message before it sends it, but the report may still be in its pipe.

@@ -96,7 +96,7 @@ async function listMutations(
 function loaderFor(job: Job): Load {
   return (code, counter) => {
     const factory = loadFactory(code, job.exports, realmOptions(job), counter);
-    return () => new Subject(factory, job.exports, job.mode);
+    return () => new Subject(factory, job.exports, job.mode, false, job.returns);
   };
 }
 
@@ -160,7 +160,7 @@ function write(record: JudgeRecord): void {
 function loadSubmission(code: string, job: Job, counter?: Counter): Subject | Failure {
   try {
     const factory = loadFactory(code, job.exports, realmOptions(job), counter);
-    return new Subject(factory, job.exports, job.mode, job.countsSituations);
+    return new Subject(factory, job.exports, job.mode, job.countsSituations, job.returns);
   } catch (error) {
     return { ...describeFailure(error, new CallLog()), kind: 'thrown' };
   }

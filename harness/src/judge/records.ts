@@ -24,6 +24,8 @@ const Code = z.object({
   others: z.record(z.string(), z.string()).optional(),
   /** Maps each export that checks use to the student file that should have it. */
   exports: z.record(z.string(), z.string()),
+  /** As in the manifest. */
+  returns: z.record(z.string(), z.string()).optional(),
   /** The bundled check files, in CommonJS. */
   checks: z.array(z.object({ name: z.string(), code: z.string() })),
   /** All checks of a job have the same mode. */

@@ -14,6 +14,7 @@ import { broken, type Guarantee } from '../node/guarantee.ts';
 import { describeFailure } from '../run/describe-error.ts';
 import { claimsAbout, type Failure } from '../run/failure.ts';
 import { RunFailed, type Subject } from '../run/subject.ts';
+import { isThrownInCheck, withMismatch } from '../run/with-mismatch.ts';
 import type { Topic } from '../sim/engine/topic.ts';
 import { formatMessage, formatTrace } from '../sim/traces/format-trace.ts';
 import { viewOf } from '../sim/traces/run-view.ts';
@@ -34,13 +35,21 @@ export async function runExploration(
   usage: { worlds: number },
 ): Promise<string> {
   const depth = { within: (steps: number) => ({ bound: deep ? {} : { depth: steps } }) };
-  const result = await subject.explore((student) => body.search(student, depth), deep);
+  const search = (student: unknown): Result => body.search(student, depth);
+  const mismatches = subject.newMismatches();
+  const result = await subject.explore(search, deep, (value, name) => mismatches.sampled(value, name));
   usage.worlds = result.worlds;
   const notes = result.notes.length === 0 ? result.summary : `${result.summary}. ${result.notes.join(' ')}`;
   if (result.verdict === 'pass') return notes;
   const failure = result.failure && describeResult(body, result, result.failure);
   if (failure === undefined || result.verdict === 'inconclusive') throw new Inconclusive(notes);
-  throw new RunFailed(failure);
+  if (isThrownInCheck(failure) && withMismatch(failure, mismatches).mismatch === undefined) {
+    // Checking each result would slow down every search, so only this one is repeated with it.
+    const output = subject.console.take();
+    await subject.explore(search, deep, (value, name) => mismatches.checking(value, name));
+    subject.console.restore(output);
+  }
+  throw new RunFailed(withMismatch(failure, mismatches));
 }
 
 function describeResult(
@@ -81,12 +90,15 @@ function describeResult(
       return { kind: 'property', message: result.summary, quotes: null, ...common, counterexample };
     }
     case 'error': {
-      const { kind, message, frames, missing, cause } = describeFailure(failure.error, new CallLog());
-      const node = kind === 'not-implemented' ? '' : `node ${failure.node}: `;
+      const { kind, message, frames, missing, cause, stack } = describeFailure(failure.error, new CallLog());
+      const node = ['not-implemented', 'missing-export', 'check'].includes(kind)
+        ? ''
+        : `node ${failure.node}: `;
       return {
         ...common,
         ...(missing === undefined ? {} : { missing }),
         ...(cause === undefined ? {} : { cause }),
+        ...(stack === undefined ? {} : { stack }),
         ...{ kind, message: node + message, frames },
       };
     }

@@ -4,6 +4,8 @@ import { EnvError, TooManyEffects } from './env-error.ts';
 import { toMessage, toValue } from './message.ts';
 import type { Env, Message, NodeId, Value } from './node.ts';
 import { markProgress } from './progress.ts';
+import { treeOf } from './state/read-tree.ts';
+import { formatTree } from './state/tree.ts';
 
 /** The limit of timers in a real process: 24.8 days. */
 export const MAX_TIMER_MS = 2 ** 31 - 1;
@@ -157,7 +159,10 @@ export class EffectRecorder {
   #send(to: NodeId, message: Message): void {
     this.#checkRoom('env.send()', 1);
     if (!this.#nodes.includes(to)) {
-      const rule = `there is no node ${shown(to)}.`;
+      const rule =
+        Object(to) === to
+          ? `the first argument must be a node id, not ${shown(to)}.`
+          : `there is no node ${shown(to)}.`;
       throw new EnvError('env.send()', rule, `Send to one of env.nodes: ${this.#nodes.join(', ')}.`);
     }
     this.#add({ type: 'send', to, message: toMessage(message, 'message', this.#maxBytes) });
@@ -173,7 +178,10 @@ export class EffectRecorder {
     this.#checkRoom('env.setTimer()', 1);
     checkText('env.setTimer()', 'name', name);
     if (!(typeof ms === 'number' && ms >= 0 && ms <= MAX_TIMER_MS)) {
-      const rule = `the timer "${name}" can't wait ${shown(ms)} ms.`;
+      const rule =
+        Object(ms) === ms
+          ? `the delay of the timer "${name}" must be a number, not ${shown(ms)}.`
+          : `the timer "${name}" can't wait ${shown(ms)} ms.`;
       throw new EnvError('env.setTimer()', rule, `Give a number of ms from 0 to ${MAX_TIMER_MS}.`);
     }
     // Round up, so that no timer fires early. Adding 0 turns -0 into 0.
@@ -223,7 +231,7 @@ function checkText(call: string, what: string, text: unknown): void {
 function shown(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value.slice(0, 40));
   if (typeof value === 'number') return Object.is(value, -0) ? '-0' : String(value);
-  return value === null || value === undefined ? String(value) : `a value of type ${typeof value}`;
+  return typeof value === 'function' ? 'a function' : formatTree(treeOf(value), 60);
 }
 
 /** Freezes an `Env`, its objects and its functions, which could hold state too. */

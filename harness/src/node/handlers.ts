@@ -38,8 +38,17 @@ export function handlerFor(node: NodeHandlers | undefined, event: NodeEvent): st
 /** An event that a handler takes. */
 export type HandledEvent = Extract<NodeEvent, { type: keyof typeof HANDLERS }>;
 
+/** How many events of each type this process has given to nodes. A missing handler explains only a run that needed it. */
+export const dispatched: Record<HandledEvent['type'], number> = {
+  start: 0,
+  deliver: 0,
+  timer: 0,
+  request: 0,
+};
+
 /** Calls the handler for `event`. */
 export function dispatch(node: NodeHandlers, event: HandledEvent): void {
+  dispatched[event.type]++;
   // With `node.onMessage`, V8 can collect the class of every run that loads the submission again, and compile for minutes.
   const handler: ((...args: never[]) => void) | undefined = node[HANDLERS[event.type]];
   if (handler !== undefined && handler !== null) Reflect.apply(handler, node, argumentsOf(event));

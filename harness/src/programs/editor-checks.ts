@@ -49,7 +49,7 @@ export async function registerChecks(
         promises: mode !== 'simulated',
         stacks: 'unsafe-debug',
       });
-      const subject = new Subject(factory, exports, mode);
+      const subject = new Subject(factory, exports, mode, false, manifest.returns);
       return [[mode, { subject, map: new SourceMap(map) }] as const];
     }),
   );
@@ -66,7 +66,11 @@ export async function registerChecks(
     test(id, async () => {
       const program = bundles.get('processes');
       if (mode === 'processes' && program !== undefined) {
-        const options = { exports: exportsFor(manifest, 'processes'), seeds: [manifest.seed] };
+        const options = {
+          exports: exportsFor(manifest, 'processes'),
+          returns: manifest.returns,
+          seeds: [manifest.seed],
+        };
         const task = { id, check: id, code: program.code };
         const { outcome } = await judgeTask(task, body, options, builtFile('runner.cjs'), WAIT_MS);
         if (outcome.failure !== undefined) throw toError(outcome.failure, new SourceMap(program.map), folder);
@@ -99,6 +103,6 @@ function toError(failure: Failure, map: SourceMap, folder: string): Error {
   if (place !== undefined) {
     const at = `${join(folder, place.path)}:${place.line}:${place.column}`;
     error.stack = `${error.name}: ${error.message}\n    at ${place.fn} (${at})`;
-  }
+  } else if (failure.kind === 'check' && failure.stack !== undefined) error.stack = failure.stack;
   return error;
 }

@@ -23,6 +23,7 @@ import {
 } from '../sockets/errors.ts';
 import type { RemoteError } from '../sockets/protocol.ts';
 import { claimsAbout, type Failure } from './failure.ts';
+import { withMismatch } from './with-mismatch.ts';
 
 /** Error names and messages can be of any length. */
 const MAX_TEXT = 10_000;
@@ -49,7 +50,7 @@ export function describeFailure(error: unknown, log: CallLog): Failure {
   const isUnrelated =
     run !== undefined &&
     (description.kind === 'thrown' || (description.liveness && requirement === undefined));
-  return {
+  const failure: Failure = {
     ...description,
     ...(guarantee === undefined ? {} : { guarantee }),
     ...(requirement === undefined ? {} : { requirement }),
@@ -60,6 +61,7 @@ export function describeFailure(error: unknown, log: CallLog): Failure {
     ...(log.lastCall === undefined ? {} : { call: log.lastCall }),
     ...(run === undefined ? {} : { run }),
   };
+  return withMismatch(failure, log.mismatches);
 }
 
 type Description = Omit<Failure, 'counterexample' | 'call' | 'run'>;
@@ -151,7 +153,13 @@ function describe(error: unknown, verb: 'threw' | 'rejected with' = 'threw'): De
     return { kind: 'thrown', message: error.message, cause: 'loop', frames: error.frames };
   }
   if (error instanceof EnvError || error instanceof MessageError) {
-    return { kind: 'thrown', message: error.message, frames: submissionFrames(readText(error, 'stack')) };
+    const frames = submissionFrames(readText(error, 'stack'));
+    return {
+      kind: 'thrown',
+      message: error.message,
+      frames,
+      ...(frames.length === 0 && { stack: wholeStack(error).slice(0, MAX_TEXT) }),
+    };
   }
   if (error instanceof InvalidPort) return { kind: 'thrown', message: error.message, frames: [] };
   if (error instanceof WaitTimeout || error instanceof ConnectionClosed) {
@@ -177,7 +185,17 @@ function describe(error: unknown, verb: 'threw' | 'rejected with' = 'threw'): De
   const advice = name === 'TypeError' && FROZEN.test(message) ? FROZEN_ADVICE : '';
   if (frames.length > 0)
     return { kind: 'thrown', message: `${verb} ${name}${message && `: ${message}`}${advice}`, frames };
-  return { kind: 'check', message: `${name}: ${message}\n${wholeStack(error).slice(0, MAX_TEXT)}`, frames };
+  return {
+    kind: 'check',
+    message: formatErrorInCheck(name, message),
+    frames,
+    stack: wholeStack(error).slice(0, MAX_TEXT),
+  };
+}
+
+function formatErrorInCheck(name: string, message: string): string {
+  const advice = name === 'TypeError' ? '. Compare your methods and their results with the starter code' : '';
+  return `the check could not go on: ${name}: ${message}${advice}`;
 }
 
 /** Whether starter code threw this. */
@@ -189,6 +207,8 @@ function isNotImplemented(error: unknown): boolean {
 function describeRemote({ name, message, stack, missing }: RemoteError, thrown: string): Description {
   if (missing !== undefined) return { kind: 'missing-export', message, missing, frames: [] };
   const frames = submissionFrames(stack);
+  if (name === 'TypeError' && frames.length === 0 && stack.includes('check.js:'))
+    return { kind: 'thrown', message: formatErrorInCheck(name, message), frames, stack };
   return name === 'NotImplemented'
     ? { kind: 'not-implemented', message, frames }
     : { kind: 'thrown', message: thrown, frames };

@@ -54,6 +54,10 @@ export const Failure = z.object({
   cause: StopCause.optional(),
   /** The name of the missing export. */
   missing: z.string().optional(),
+  /** A function or method that was missing in this run, or returned the wrong kind of value. */
+  mismatch: z.object({ name: z.string(), text: z.string() }).optional(),
+  /** Of an error in the check's own code, for its author. Results don't have it. */
+  stack: z.string().optional(),
   expected: z.string().optional(),
   received: z.string().optional(),
   /** Stack frames in the bundled submission, innermost first. */

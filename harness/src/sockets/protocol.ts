@@ -2,6 +2,7 @@
  * The protocol between the judge and a student's process: JSON lines over the process's stdin and stdout. Replies carry data for
  * the check; they never decide a verdict.
  */
+import type { Mismatch, Returns } from '../node/contract.ts';
 
 /** An error from a student's process. */
 export interface RemoteError {
@@ -22,6 +23,7 @@ export type Request =
       readonly code: string;
       /** The student file of each export. */
       readonly files: Readonly<Record<string, string>>;
+      readonly returns: Returns;
     }
   /** `code` is the source of a function that takes a `RunContext` and `argument`. */
   | { readonly type: 'run'; readonly id: number; readonly code: string; readonly argument: unknown }
@@ -49,6 +51,7 @@ export type Reply =
       readonly error: RemoteError;
       readonly lastExport?: string | undefined;
     }
+  | { readonly type: 'mismatch'; readonly mismatch: Mismatch }
   | { readonly type: 'emitted'; readonly value?: unknown }
   /** `json` is an `Activity`. */
   | { readonly type: 'activity'; readonly json: string }

@@ -20,6 +20,7 @@ export const ReplySchema: z.ZodType<Reply> = z.discriminatedUnion('type', [
     lastExport: z.string().optional(),
   }),
   z.object({ type: z.literal('threw'), id: z.int(), error, lastExport: z.string().optional() }),
+  z.object({ type: z.literal('mismatch'), mismatch: z.object({ name: z.string(), text: z.string() }) }),
   z.object({ type: z.literal('emitted'), value: z.unknown().optional() }),
   z.object({ type: z.literal('activity'), json: z.string() }),
   z.object({ type: z.literal('crashed'), error }),

@@ -1,3 +1,4 @@
+import type { Contract, createContract } from '../node/contract.ts';
 import type { LineCodec } from './line-codec.ts';
 import type { RemoteError, Reply, Request, SignedReply } from './protocol.ts';
 import type { Tap } from './wire/tap.ts';
@@ -9,6 +10,8 @@ export interface Platform {
   readonly labCodec: LineCodec;
   /** Evaluates the source of a function in this realm. */
   compile(code: string): unknown;
+  /** Belongs to this realm. */
+  readonly createContract: typeof createContract;
   /** Evaluates a bundled submission. Returns a function for each file, which runs the file on its first call and returns its exports. */
   load(code: string): Readonly<Record<string, () => Readonly<Record<string, unknown>>>>;
   /** Returns a module that submissions may import. */
@@ -45,7 +48,7 @@ export interface RequestHandler {
 export function createRequestHandler(platform: Platform): RequestHandler {
   // `platform` itself belongs to the submission's realm: read it once, before the submission runs.
   const { codec, labCodec, compile, load, require, isError, write, afterInput, exit } = platform;
-  const { activeResources, activeHandles, input } = platform;
+  const { activeResources, activeHandles, input, createContract } = platform;
   const { restart, reportOpen } = platform.tap;
   const NEWLINE = 10;
   /** Bytes that are decoded at once: each is an argument of one call. */
@@ -53,6 +56,7 @@ export function createRequestHandler(platform: Platform): RequestHandler {
   const MAX_TEXT = 10_000;
   let loaders: ReturnType<Platform['load']> = {};
   let files: Readonly<Record<string, string>> = {};
+  let contract: Contract;
   let lastExport: string | undefined;
   /** The export that each error is about. */
   const missingExports = new Map<unknown, string>();
@@ -68,7 +72,7 @@ export function createRequestHandler(platform: Platform): RequestHandler {
       const file = Object.hasOwn(files, name) ? files[name] : undefined;
       lastExport = name;
       const value = file === undefined ? undefined : loaders[file]?.()[name];
-      if (value !== undefined) return value;
+      if (value !== undefined) return contract.watched(name, value);
       const error = new Error(
         `${file} does not export ${name}: write \`export\` before its declaration, and keep its name`,
       );
@@ -99,6 +103,7 @@ export function createRequestHandler(platform: Platform): RequestHandler {
       case 'load':
         token = request.token ?? token;
         files = request.files;
+        contract = createContract(request.returns, (mismatch) => reply({ type: 'mismatch', mismatch }));
         lastExport = undefined;
         context = createContext();
         restart();

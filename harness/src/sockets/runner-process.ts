@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { Stall } from '../load/watchdog.ts';
+import type { Returns } from '../node/contract.ts';
 import { BARE_ENV, Child } from '../system/child.ts';
 import { editorDebuggerEnv } from '../system/editor-debugger.ts';
 import { createLineCodec } from './line-codec.ts';
@@ -75,11 +76,11 @@ export class RunnerProcess {
   }
 
   /** Loads a submission. `files` has the student file of each export. */
-  load(code: string, files: Readonly<Record<string, string>>): void {
+  load(code: string, files: Readonly<Record<string, string>>, returns: Returns = {}): void {
     // A submission that is already running must not see the token.
     const token = this.#hasLoaded ? {} : { token: this.#token };
     this.#hasLoaded = true;
-    this.send({ type: 'load', code, files, ...token });
+    this.send({ type: 'load', code, files, returns, ...token });
   }
 
   send(request: Request): void {

@@ -11,6 +11,7 @@ import vm from 'node:vm';
 import { ALLOWED_MODULES } from '../load/allowed-modules.ts';
 import { SUBMISSION_URL } from '../load/stack.ts';
 import { CPU_LIMIT_MS, startWatchdog } from '../load/watchdog.ts';
+import { createContract } from '../node/contract.ts';
 import { markProgress, setInSubmission } from '../node/progress.ts';
 import { createCheckRealm } from './check-realm.ts';
 import { createLineCodec } from './line-codec.ts';
@@ -85,6 +86,7 @@ function createPlatform(): Platform {
     codec: createCodec(evaluateInCheckRealm('JSON.parse') as typeof JSON.parse, newBuffer),
     labCodec: createCodec(JSON.parse, newBuffer),
     compile: evaluateInCheckRealm,
+    createContract: evaluateInCheckRealm(createContract.toString()) as typeof createContract,
     load: (code) => vm.runInThisContext(code, { filename: SUBMISSION_URL })(restrictedRequire()),
     require: restrictedRequire(),
     isError: (thrown) => isNativeError(thrown),

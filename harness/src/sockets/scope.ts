@@ -1,3 +1,4 @@
+import type { Mismatch } from '../node/contract.ts';
 import { waitOnce } from '../system/machine-load.ts';
 import { ConnectionClosed, WaitTimeout } from './errors.ts';
 import { WireLog } from './wire/log.ts';
@@ -26,6 +27,8 @@ export class Scope {
   readonly log: string[] = [];
   /** The export that the check used last. Failures without a place of their own point to it. */
   lastExport: string | undefined;
+  /** The latest one that a process has reported. */
+  mismatch: Mismatch | undefined;
   /** What the check is about, such as `RpcClient.call`. It takes precedence over `lastExport`. */
   about: string | undefined;
   /** Whether the check runs in a process that an earlier check has used. */

@@ -1,4 +1,5 @@
 import { CPU_LIMIT_MS, formatStall } from '../load/watchdog.ts';
+import type { Returns } from '../node/contract.ts';
 import { waitPatiently } from '../system/machine-load.ts';
 import { MachineError, ProcessDied, ProcessStalled, StudentError } from './errors.ts';
 import { Notifier } from './notifier.ts';
@@ -14,6 +15,7 @@ export interface Program {
   readonly code: string;
   /** The student file of each export. */
   readonly files: Readonly<Record<string, string>>;
+  readonly returns?: Returns | undefined;
   /** The command line of a jail, which goes before `node …`. */
   readonly launcher?: readonly string[] | undefined;
   /**
@@ -105,7 +107,7 @@ export class StudentProcess<S, State = Record<string, unknown>> implements Proce
     scope.onClose((isReusable) => (isReusable ? this.#release() : this.kill()));
     scope.outputs.push(() => ({ beginning: this.output, printed: this.#printed }));
     scope.onTimeout(() => this.#diagnose());
-    this.#process.load(program.code, program.files);
+    this.#process.load(program.code, program.files, program.returns);
   }
 
   get pid(): number | undefined {
@@ -246,6 +248,9 @@ export class StudentProcess<S, State = Record<string, unknown>> implements Proce
         break;
       case 'crashed':
         this.#crash = reply.error;
+        break;
+      case 'mismatch':
+        this.#scope.mismatch = reply.mismatch;
         break;
       case 'activity':
         this.#scope.wire.add(this, reply.json);

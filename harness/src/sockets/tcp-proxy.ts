@@ -3,7 +3,7 @@ import { connect, createServer, type Server, type Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { RELIABLE, type TcpConditions } from './conditions.ts';
 import { OwnSocketError } from './errors.ts';
-import { LOOPBACK, portOf } from './loopback.ts';
+import { LOOPBACK, portOf, requirePort } from './loopback.ts';
 import { Notifier } from './notifier.ts';
 import { failOnError, hasLocalCause, untilListening } from './own-sockets.ts';
 import type { Scope } from './scope.ts';
@@ -27,8 +27,7 @@ export class TcpProxy {
   connections = 0;
   /** Whether new connections are reset at once. A client sees that before or after its 'connect' event, by chance: prefer `refuseDuring`. */
   isRefusing = false;
-  /** The port that new connections are forwarded to. */
-  target: number;
+  #target = 0;
   readonly #scope: Scope;
   readonly #server: Server;
   #port = 0;
@@ -70,6 +69,16 @@ export class TcpProxy {
     await untilListening(proxy.#server);
     proxy.#port = portOf(proxy.#server);
     return proxy;
+  }
+
+  /** The port that new connections are forwarded to, or 0 if it is not known yet. */
+  get target(): number {
+    return this.#target;
+  }
+
+  set target(port: number) {
+    if (port !== 0) requirePort(port);
+    this.#target = port;
   }
 
   get port(): number {

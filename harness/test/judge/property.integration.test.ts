@@ -147,6 +147,26 @@ describe('a run', () => {
     expect(outcomes[0]?.verdict).toBe('pass');
   });
 
+  it('names a method that is no method, and keeps the stack of a broken check out of its message', async () => {
+    const { outcomes } = await judgeTexts(
+      'export class Subject { get a() { return 1; } b = 1; static c() {} }',
+      checks(`labTest('a', (student) => { new student.Subject().a(); });
+        labTest('b', (student) => { new student.Subject().b(); });
+        labTest('c', (student) => { new student.Subject().c(); });
+        labTest('broken', (student) => { new student.Subject().b; [].oops(); });`),
+    );
+    expect(outcomes.map(({ failure }) => failure?.message)).toEqual([
+      'Subject has no method a, which the check calls: yours is a getter',
+      'Subject has no method b, which the check calls: yours is a field',
+      'Subject has no method c, which the check calls: yours is static',
+      expect.stringMatching(/^the check could not go on: TypeError: .*oops is not a function.*$/),
+    ]);
+    expect(outcomes[3]?.failure).toMatchObject({
+      kind: 'check',
+      stack: expect.stringMatching(/\n +at .*:\d+/),
+    });
+  });
+
   it('fails for a missing export', async () => {
     const { outcomes } = await judgeTexts(
       'export class Other {}',

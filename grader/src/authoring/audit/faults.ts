@@ -25,6 +25,12 @@ export function auditFaults(audited: readonly Audited[], passAbove: number): str
         ? []
         : [`the trivial submission ${name} passes with ${points} points; make the checks stricter${raise}`];
     }
+    const seen = [...outcomes.values(), ...(caught === undefined ? [] : [caught.outcome])];
+    const broken = seen.find(({ failure }) => failure?.kind === 'check');
+    if (broken !== undefined)
+      return [
+        `${subject}: the check ${broken.id} itself fails: ${broken.failure?.stack ?? broken.failure?.message}`,
+      ];
     if (isCorrect(one)) {
       const lost = [...outcomes]
         .filter(([, outcome]) => outcome.verdict !== 'pass' || hasFinding(outcome, 'wrong-step'))
@@ -33,10 +39,6 @@ export function auditFaults(audited: readonly Audited[], passAbove: number): str
         return [`${subject} loses ${FULL_POINTS - points} points: ${lost.join(', ')}`];
       return lost.length === 0 ? [] : [`${subject} gets a warning or a failure: ${lost.join(', ')}`];
     }
-    const seen = [...outcomes.values(), ...(caught === undefined ? [] : [caught.outcome])];
-    const broken = seen.find(({ failure }) => failure?.kind === 'check');
-    if (broken !== undefined)
-      return [`${subject}: the check ${broken.id} itself fails: ${broken.failure?.message}`];
     if (kind === 'design') return [];
     if (!seen.some((outcome) => hasFinding(outcome, 'wrong-step'))) return [`${subject} passes all checks`];
     const failure = caught?.outcome.failure;

@@ -86,7 +86,8 @@ export function explain(
       : '';
   return {
     sentence: plainText(
-      text && values ? `${capitalized(text)}:` : problemOf(failure, check?.title) + gravity,
+      mismatchOf(failure) +
+        (text && values ? `${capitalized(text)}:` : problemOf(failure, check?.title) + gravity),
     ),
     ...(values && { values: { expected: plainText(values.expected), received: plainText(values.received) } }),
     rule: ruleOf(failure, check?.title),
@@ -108,7 +109,18 @@ export function explain(
 export function sentenceOf(failure: CheckFailure, title?: string): string {
   const { property = title, guarantee, history } = failure;
   const isGuarantee = !isAboutWrongStep(failure) && (guarantee?.text || history?.blocked !== undefined);
-  return problemOf(failure, title) + (isGuarantee && property !== title ? ` This breaks “${property}”.` : '');
+  return (
+    mismatchOf(failure) +
+    problemOf(failure, title) +
+    (isGuarantee && property !== title ? ` This breaks “${property}”.` : '')
+  );
+}
+
+/** A missing method or a wrong kind of result comes first, unless the rest of the sentence already shows it. */
+function mismatchOf({ mismatch, message, received }: CheckFailure): string {
+  if (mismatch === undefined || message.includes(mismatch.text)) return '';
+  const isCompared = received !== undefined && mismatch.text.includes(` returned ${received}, `);
+  return isCompared ? '' : `${plainText(sentence(mismatch.text))} `;
 }
 
 /** Unless a safety guarantee broke, how the check failed in the end matters less than the first wrong step. */

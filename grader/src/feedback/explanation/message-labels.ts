@@ -55,10 +55,11 @@ function messageOf(part: TraceEvent | TraceEffect): JsonValue | undefined {
   return 'indication' in part ? part.indication : undefined;
 }
 
-/** A submission can send anything, so fields that a label needs may be missing. */
+/** A submission can send anything, so fields that a label needs may be missing or of another kind. Such a message gets no label, and is shown as it is. */
 function tryLabel(labelOf: LabelOf, message: JsonValue, isDetailed: boolean): string | undefined {
   try {
-    return labelOf(fromJson(message), isDetailed);
+    const label = labelOf(fromJson(message), isDetailed);
+    return /\bundefined\b|"null"|\[object \w+\]/.test(label ?? '') ? undefined : label;
   } catch {
     return undefined;
   }

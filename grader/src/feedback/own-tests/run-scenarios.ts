@@ -71,7 +71,8 @@ export async function runScenarios(
     if (failure === undefined) return brief(`Inconclusive: ${reason}.`);
     if (failure.kind === 'blocked' || failure.kind === 'not-implemented') return brief(failure.message);
     const file = files.find(({ scenarios }) => scenarios.some((one) => one.id === id));
-    if (failure.kind === 'check' && file !== undefined) return brief(file.formatError(failure.message));
+    if (failure.kind === 'check' && file !== undefined)
+      return brief(file.formatError(failure.testStack ?? failure.message));
     const run =
       options.verbose && failure.run ? failure.counterexample.map((line) => `  ${plainText(line)}`) : [];
     const explanation = explain(failure, undefined, { ...result, pathOf: view.pathOf });

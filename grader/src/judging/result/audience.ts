@@ -122,6 +122,8 @@ export const SECRET_FAILURE = {
   received: 'no',
   place: 'no',
   lastCall: 'no',
+  mismatch: 'no',
+  testStack: 'no',
   suspects: 'no',
   ignored: 'no',
   chain: 'no',

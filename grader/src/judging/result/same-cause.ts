@@ -36,6 +36,7 @@ function isSameCharge(a: CheckResult, b: CheckResult): boolean {
 /** Whether the mistake that `earlier` shows can also be the one behind the run `later`. Shrinking changes nothing that this reads. */
 export function mayCause(earlier: CheckFailure, later: CheckFailure): boolean {
   const { requirement } = later;
+  if (isSameLack(earlier, later)) return true;
   if (earlier.kind === 'thrown' || later.kind === 'thrown') return isSameError(earlier, later);
   if (earlier.requirements?.some(({ id }) => id === requirement)) return true;
   if (requirement === undefined && earlier.guarantee && earlier.guarantee.id === later.guarantee?.id)
@@ -58,7 +59,7 @@ export function endsAlike(a: CheckFailure, b: CheckFailure): boolean {
 function isSameCause(earlier: CheckFailure, later: CheckFailure): boolean {
   // A violation of safety is never filed under a milder failure.
   if (later.guarantee?.kind === 'safety' && earlier.guarantee?.kind !== 'safety') return false;
-  if (endsAlike(earlier, later)) return true;
+  if (endsAlike(earlier, later) || isSameLack(earlier, later)) return true;
   const [rule, other] = [earlier, later].map(({ run }) => run?.firstViolation?.rule);
   if (rule !== undefined && other !== undefined) return rule === other;
   if (earlier.kind === 'thrown' || later.kind === 'thrown') return isSameError(earlier, later);
@@ -67,6 +68,16 @@ function isSameCause(earlier: CheckFailure, later: CheckFailure): boolean {
   const needed = new Set(later.requirements?.map(({ id }) => id));
   if (requirements.length === 0 || !requirements.every(({ id }) => needed.has(id))) return false;
   return rule !== undefined || other !== undefined || isSameFunction(earlier.lastCall, later.lastCall);
+}
+
+/** Whether both lack the same export, method or kind of result. */
+function isSameLack(a: CheckFailure, b: CheckFailure): boolean {
+  if (a.mismatch && b.mismatch) return a.mismatch.name === b.mismatch.name;
+  const method = (a.mismatch ?? b.mismatch)?.name.split('.')[1];
+  // The student's own code may call the method too.
+  if (method !== undefined)
+    return [a, b].some(({ message }) => message.endsWith(`.${method} is not a function`));
+  return (a.kind === 'missing-export' || a.kind === 'check') && a.message === b.message;
 }
 
 /** Whether both threw at the same line, or looped in the same function. */

@@ -95,6 +95,10 @@ export const CheckFailure = z.object({
   place: Place.optional(),
   /** The check's last call of the submission, if nothing was thrown. */
   lastCall: Place.optional(),
+  /** A function or method that was missing in this run, or returned the wrong kind of value. */
+  mismatch: z.object({ name: z.string(), text: z.string() }).optional(),
+  /** An error that a student's own test threw, with only its frames in test files. */
+  testStack: z.string().optional(),
   /** The code to show instead of the places, most likely first. Empty: unknown. Absent: not searched for. */
   suspects: z.array(Suspect).optional(),
   /** In a stall: the last handler that got what was awaited and did nothing. `text` names the condition that stopped it. */

@@ -87,8 +87,12 @@ export function requireSet(
 ): Mistake | undefined {
   const detector = history.detectorOf(step);
   if (detector === undefined) return undefined;
-  const actual = readNodes(Reflect.get(detector, field));
-  if (actual === undefined) return mistake(step, history, `has no Set of node ids in ${field}`);
+  const value: unknown = Reflect.get(detector, field);
+  const actual = readNodes(value);
+  if (actual === undefined) {
+    const text = `has ${field} = ${formatValue(value)}; expected ${formatSet(nodes)}`;
+    return { ...mistake(step, history, text), field };
+  }
   if (actual.length === nodes.size && actual.every((id) => nodes.has(id))) return undefined;
   const text = `has ${field} = ${formatSet(actual)}; expected ${formatSet(nodes)}`;
   return { ...mistake(step, history, text), field };
@@ -99,7 +103,8 @@ export function requireDelay(step: ObservedStep, history: History): Mistake | un
   if (detector === undefined) return undefined;
   const actual = Reflect.get(detector, 'delay');
   if (actual === history.after(step).delay) return undefined;
-  if (typeof actual !== 'number') return mistake(step, history, 'has no number in delay');
+  if (typeof actual !== 'number')
+    return mistake(step, history, `has delay = ${formatValue(actual)}; expected a number`);
   const text = `has a delay of ${formatValue(actual)} ms; expected ${formatDelay(step, history)}`;
   return {
     ...mistake(step, history, text),

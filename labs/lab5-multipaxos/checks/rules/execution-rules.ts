@@ -265,18 +265,20 @@ function firstExecution({ node }: Step, matches: (val: Value) => boolean): Obser
 }
 
 function wrongResult(
-  due: Parameters<typeof formatResult>[0],
+  due: Parameters<typeof formatResult>[0] | undefined,
   given: unknown,
   what: string,
 ): Pick<Mistake, 'text' | 'field'> | undefined {
   const result = toResult(given);
   const isRight = due === undefined || result === undefined ? due === result : isSameResult(due, result);
-  return isRight
-    ? undefined
-    : {
-        text: `${what} with the result ${formatResult(result)}; expected ${formatResult(due)}`,
-        field: 'result',
-      };
+  if (isRight) return undefined;
+  // A value that isn't a `Result` is compared with all fields of the right one.
+  const [was, format] = result ? [formatResult(result), formatResult] : [formatValue(given), formatValue];
+  const actual = given === undefined ? 'without a result' : `with the result ${was}`;
+  return {
+    text: `${what} ${actual}; expected ${due === undefined ? 'no result' : format(due)}`,
+    field: 'result',
+  };
 }
 
 function wrongBalance(due: ReadonlyMap<string, number>, accounts: readonly unknown[]): string | undefined {

@@ -1,0 +1,25 @@
+import type { Mismatches } from '../checks/mismatches.ts';
+import type { Failure } from './failure.ts';
+
+/** Whether the run ended with an error at no line of the submission. */
+export function isThrownInCheck({ kind, stack }: Failure): boolean {
+  return (kind === 'check' || kind === 'thrown') && stack !== undefined;
+}
+
+/** Adds the mismatch of a failed run, if it had one. It replaces an error in the check's code, which a student can't read. */
+export function withMismatch(failure: Failure, mismatches: Mismatches): Failure {
+  if (failure.kind === 'not-implemented' || failure.kind === 'missing-export' || failure.cause)
+    return failure;
+  try {
+    const mismatch = mismatches.find(failure.message);
+    if (mismatch === undefined) return failure;
+    return {
+      ...failure,
+      mismatch,
+      ...(isThrownInCheck(failure) && { kind: 'thrown', message: mismatch.text }),
+    };
+  } catch {
+    // The submission's object throws when it is read. The failure is complete without a mismatch.
+    return failure;
+  }
+}
