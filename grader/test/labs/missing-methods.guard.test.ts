@@ -22,6 +22,7 @@ const CHECKS: Readonly<Record<number, Readonly<Record<string, RegExp>>>> = {
     'multi-all': /^Multi/,
     'parse-examples': /^parse/,
     'mutex-excludes': /^Mutex($|.*lock)/,
+    'mutex-order': /unlock/,
     'mutex-run-exclusive': /Exclusive/,
     'channel-order': /^Channel($|.send|.receive)/,
     'channel-iterates': /close|Symbol/,
@@ -35,7 +36,8 @@ const CHECKS: Readonly<Record<number, Readonly<Record<string, RegExp>>>> = {
     quorums: /Size/,
     classified: /^classify/,
     'pp-at-least-once': /^AtLeast/,
-    'pp-explored': /^Exactly/,
+    'pp-explored': /^Exactly.*Request/,
+    'pp-exactly-once': /^Exactly/,
   },
   2: {
     'udp-lifecycle': /Udp/,

@@ -9,6 +9,8 @@ const EVENT_TYPES = Object.keys(HANDLERS) as readonly HandledEvent['type'][];
 /** Notices in one run where a submission lacks a method or returns the wrong kind of value, in case the run fails. */
 export class Mismatches {
   readonly contract: Contract;
+  /** Whether the check has called a missing method directly. */
+  hasMissedMethod = false;
   #latest: Mismatch | undefined;
   /** What the check last read from an object without getting a function. It may have wanted a field. */
   #lastField: readonly [owner: string, key: string, instance: object] | undefined;
@@ -26,8 +28,10 @@ export class Mismatches {
   }
 
   noteField(owner: string, key: string, instance: object): void {
-    if (`${owner}.${key}` in this.returns) this.add(this.contract.missingMethod(owner, key, instance));
-    else this.#lastField = [owner, key, instance];
+    if (`${owner}.${key}` in this.returns) {
+      this.hasMissedMethod = true;
+      this.add(this.contract.missingMethod(owner, key, instance));
+    } else this.#lastField = [owner, key, instance];
   }
 
   /** An export for simulations and searches. Only the first `new` is watched, so they lose no speed. */

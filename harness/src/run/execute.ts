@@ -3,6 +3,7 @@ import type { CallLog } from '../checks/call-log.ts';
 import { beginBudget, endBudget } from '../node/counter.ts';
 import { describeFailure } from './describe-error.ts';
 import type { Failure } from './failure.ts';
+import { withMismatch } from './with-mismatch.ts';
 
 type Start = () => void | Promise<void>;
 
@@ -52,7 +53,7 @@ export async function runPromises(start: Start, log: CallLog): Promise<Failure |
     const { message, ...rest } = describeFailure(rejections[0], log);
     return { ...rest, message: `unhandled rejection: ${message}` };
   }
-  return isSettled ? undefined : describeDeadlock(log);
+  return isSettled ? undefined : withMismatch(describeDeadlock(log), log.mismatches);
 }
 
 /** Calls `start`, waits for all promise callbacks that it causes, and returns the rejections that nothing handled. */

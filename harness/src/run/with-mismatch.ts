@@ -13,6 +13,11 @@ export function withMismatch(failure: Failure, mismatches: Mismatches): Failure 
   try {
     const mismatch = mismatches.find(failure.message);
     if (mismatch === undefined) return failure;
+    if (mismatches.hasMissedMethod && failure.frames.length === 0 && !isThrownInCheck(failure)) {
+      // The check caught the error of that call, so what followed would only mislead.
+      const { expected: _, received: __, property: ___, ...rest } = failure;
+      return { ...rest, mismatch, message: mismatch.text, quotes: null };
+    }
     return {
       ...failure,
       mismatch,

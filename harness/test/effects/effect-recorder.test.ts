@@ -211,6 +211,9 @@ describe('env rejects', () => {
   });
 
   it('unknown nodes', () => {
+    expect(() => effectsOf((env) => env.send({ to: 1 } as never, ping))).toThrow(
+      'must be a node id, not {to: 1}.',
+    );
     expect(() => effectsOf((env) => env.send(7, ping))).toThrow(
       'env.send(): there is no node 7. Send to one of env.nodes: 1, 2, 3.',
     );

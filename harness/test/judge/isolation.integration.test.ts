@@ -44,7 +44,7 @@ describe('a submission', () => {
       CHECKS,
       { job: { limitMs: 2000 } },
     );
-    expect(outcomes.map(({ failure }) => failure?.message.split('\n')[0])).toEqual([
+    expect(outcomes.map(({ failure }) => (failure?.stack ?? failure?.message)?.split('\n')[0])).toEqual([
       undefined,
       undefined,
       "TypeError: Cannot read properties of undefined (reading 'push')",
@@ -60,7 +60,7 @@ describe('a submission', () => {
     );
     expect(outcomes[0]?.failure).toMatchObject({ kind: 'thrown', message: 'threw Error: here' });
     expect(place('plain')).toMatchObject({ path: 'subject.ts' });
-    expect(outcomes[2]?.failure?.message).toMatch(/at .*texts\.check\.ts/);
+    expect(outcomes[2]?.failure?.stack).toMatch(/at .*texts\.check\.ts/);
   });
 
   it("can't store anything in objects that it receives or catches", async () => {
