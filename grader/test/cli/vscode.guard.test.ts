@@ -183,6 +183,7 @@ it('shows the page of the failure with --open', async () => {
   writeFileSync(browser, program, { mode: 0o755 });
   const { stdout } = await commandWith({ BROWSER: browser }, repository, 'lab1', '--check', '--open');
   const [, name] = /--replay ([\w-]+)/.exec(stdout);
+  expect(stdout).not.toContain('--open');
   expect(await shown).toBe(read(`.lab/lab1-${name}.html`));
   server.close();
 });

@@ -133,7 +133,7 @@ check(
 
 check(
   'channel-values',
-  { title: 'A channel accepts undefined and other values', points: 1, requires: ['1.27'] },
+  { title: 'A channel must accept any value, even undefined', points: 1, requires: ['1.27'] },
   async (student) => {
     const values = [undefined, null, 0, '', false];
     for (const value of values) {

@@ -16,13 +16,13 @@ const check = checksOf<Lab1>('first-node');
 check(
   'pp-ping-pong',
   {
-    title: 'A text is sent, delivered and confirmed',
+    title: 'A text is sent, delivered and answered',
     points: 1,
     requires: ['1.53', '1.54', '1.55', '1.57', '1.61'],
   },
   () => {
     const run = simulateNodes('AtLeastOnceNode', { nodes: 3 });
-    run.expectRules('A text is sent, delivered and confirmed');
+    run.expectRules('A text is sent, delivered and answered');
     run.start();
     const texts = [
       { from: 0, to: 1, text: 'hello' },

@@ -129,7 +129,7 @@ check(
 
 check(
   'frame-error-stays',
-  { title: 'After an error, the decoder stays in error', points: 1, requires: ['2.17'] },
+  { title: 'After an error, the decoder must stay in error', points: 1, requires: ['2.17'] },
   async (student) => {
     const chunks = [frameOf(Buffer.from('?')), frame('late')];
     const codes = ['malformed', 'malformed', 'malformed'];
@@ -143,7 +143,7 @@ check(
 
 check(
   'frame-truncated',
-  { title: 'A stream that ends inside a frame is truncated', points: 1, requires: ['2.18'] },
+  { title: 'A stream that ends inside a frame must be reported as truncated', points: 1, requires: ['2.18'] },
   async (student) => {
     const whole = frame('hello');
     for (const length of [1, 3, 4, whole.length - 1]) {

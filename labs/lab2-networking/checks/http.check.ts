@@ -51,7 +51,7 @@ check(
 
 check(
   'http-not-found',
-  { title: 'Every other path is not found', points: 1, requires: ['2.11'] },
+  { title: 'Every other path must get the status 404', points: 1, requires: ['2.11'] },
   async (student) => {
     const port = await startHttpServer(student);
     for (const path of ['/nowhere', '/counter/', '/Counter', '/a?path=/counter', '//', '/%']) {

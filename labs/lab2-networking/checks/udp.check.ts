@@ -22,7 +22,7 @@ check(
 
 check(
   'udp-unknown',
-  { title: 'Every other datagram is an unknown command', points: 1, requires: ['2.5'] },
+  { title: 'Every other datagram must be answered as an unknown command', points: 1, requires: ['2.5'] },
   async (student) => {
     const port = await startUdpServer(student);
     const invalid = Buffer.concat([Buffer.from('UPPER|:|'), Buffer.from([0xff])]);

@@ -157,13 +157,18 @@ check(
 
 check(
   'fd-delay-unbounded',
-  { title: 'The delay grows without a limit', points: 2, stage: 'failure-detector', requires: ['3.7'] },
+  {
+    title: 'The delay must keep growing, however long it already is',
+    points: 2,
+    stage: 'failure-detector',
+    requires: ['3.7'],
+  },
   () => {
     const delta = 60_000;
     const run = runDetectors({ nodes: [0, 4, 9], delta });
     run.drop('all messages', () => true);
     run.start(0);
-    run.expectRules('The delay grows without a limit', 'increase-delay');
+    run.expectRules('The delay must keep growing, however long it already is', 'increase-delay');
     runTimeouts(run, 2);
     const first = readDelay(run);
     // Nodes 4 and 9 are suspected, and from now on one of them is restored at each timeout.
@@ -203,7 +208,7 @@ check(
 check(
   'fd-itself',
   {
-    title: 'A node treats itself like any other node',
+    title: 'A node must treat itself like any other node',
     points: 1,
     stage: 'failure-detector',
     requires: ['3.5', '3.8'],
@@ -213,7 +218,7 @@ check(
     run.drop('all messages', () => true);
     run.start(0);
     run.expectRules(
-      'A node treats itself like any other node',
+      'A node must treat itself like any other node',
       'suspect-silent-nodes',
       'request-itself',
       'request-all',

@@ -116,7 +116,7 @@ check(
 
 check(
   'negative-ignored',
-  { title: 'Negative ids are ignored', points: 1, stage: 'leader-detector', requires: ['3.12'] },
+  { title: 'Negative ids must be ignored', points: 1, stage: 'leader-detector', requires: ['3.12'] },
   (student) => {
     const detector = new student.MonLeaderDetector([-3, 1, -7, 0]);
     expect(detector.leader(), 'the leader of -3, 1, -7 and 0').toBe(1);

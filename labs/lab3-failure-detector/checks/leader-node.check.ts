@@ -154,7 +154,7 @@ check(
 check(
   'ln-partition',
   {
-    title: 'Each side of a partition has a leader, and all nodes agree after it heals',
+    title: 'Each side of a partition must have a leader, and all nodes agree after it heals',
     points: 2,
     stage: 'leader-node',
     isBasic: true,

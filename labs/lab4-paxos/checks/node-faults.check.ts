@@ -105,7 +105,7 @@ check(
 check(
   'pn-keep-trying',
   {
-    title: 'A leader without a quorum keeps trying',
+    title: 'A leader without a quorum must keep trying',
     points: 1,
     stage: 'retries',
     requires: ['4.17'],

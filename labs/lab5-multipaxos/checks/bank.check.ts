@@ -13,7 +13,7 @@ const refused = (left: number, reason: string) => ({ reason, ok: false, balance:
 check(
   'bk-transactions',
   {
-    title: 'Deposit, withdrawal, transfer and balance',
+    title: 'Deposit, withdrawal, transfer and balance give the right results',
     points: 1,
     stage: 'roles',
     requires: ['5.14', '5.16'],

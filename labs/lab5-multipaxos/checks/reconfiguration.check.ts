@@ -217,7 +217,7 @@ check(
 check(
   'rc-changes',
   {
-    title: 'The replicas change again and again, during outages',
+    title: 'The bank survives repeated changes of its replicas during outages',
     points: 1,
     stage: 'reconfiguration',
     requires: ['5.23', '5.39', '5.41', '5.42', '5.44', '5.45'],

@@ -49,7 +49,7 @@ check(
 check(
   'rc-large-state',
   {
-    title: 'A state can be larger than a message or a stored value',
+    title: 'Replicas cope with a state that is larger than a message or a stored value',
     points: 1,
     stage: 'reconfiguration',
     requires: ['5.38'],

@@ -196,7 +196,7 @@ check(
 
 check(
   'rp-minority',
-  { title: 'A minority makes no progress and does no harm', points: 1, requires: ['5.23'], stage },
+  { title: 'A minority must make no progress and do no harm', points: 1, requires: ['5.23'], stage },
   () => {
     // Nodes 0 and 1 are half of four, and a minority of five. Each of their messages arrives twice.
     for (const others of [

@@ -138,7 +138,7 @@ check(
 check(
   'el-split-votes',
   {
-    title: 'Each election starts with no votes and a new timeout',
+    title: 'Each election must start with no votes and a new timeout',
     points: 1,
     stage,
     requires: ['6.2', '6.4'],
@@ -164,7 +164,12 @@ check(
 
 check(
   'el-timers',
-  { title: 'Replicas vote, wait and time out in every role', points: 1, stage, requires: ['6.2', '6.3'] },
+  {
+    title: 'In every role, replicas follow the rules for votes and timeouts',
+    points: 1,
+    stage,
+    requires: ['6.2', '6.3'],
+  },
   () => {
     for (const candidateCount of [1, 2]) {
       const raft = new Raft({ nodes: 5, delay: 1 });

@@ -62,7 +62,7 @@ check(
 
 check(
   'ss-refused',
-  { title: 'A refused request stays refused', points: 1, stage, requires: ['6.28'] },
+  { title: 'A refused request must stay refused', points: 1, stage, requires: ['6.28'] },
   () => {
     const raft = new Raft({ hasDisk: true });
     const overdraft = request(100, 1, 'a', withdrawal(5));

@@ -165,7 +165,7 @@ check(
 check(
   'sn-late-messages',
   {
-    title: 'Old entries and snapshots take a follower nowhere',
+    title: 'Old entries and snapshots must not take a follower back',
     points: 1,
     stage,
     requires: ['6.33', '6.34', '6.36'],

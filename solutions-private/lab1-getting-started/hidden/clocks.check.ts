@@ -6,7 +6,7 @@ const check = checksOf<Lab1>('time');
 check(
   'stamps-stay',
   {
-    title: 'Stamps never change',
+    title: 'Later events must leave earlier stamps unchanged',
     points: 1,
     requires: ['1.43'],
     hint: 'Create a new array for each event.',

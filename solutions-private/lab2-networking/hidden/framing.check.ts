@@ -16,7 +16,7 @@ const check = checksOf<Lab2Check>('framing');
 check(
   'frame-malformed',
   {
-    title: 'A text that is not JSON in UTF-8 is malformed',
+    title: 'A text that is not JSON in UTF-8 must be reported as malformed',
     points: 2,
     requires: ['2.16'],
     hint: 'By default, Node replaces invalid bytes when it decodes UTF-8.',

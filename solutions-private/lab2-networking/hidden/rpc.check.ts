@@ -15,7 +15,7 @@ const check = checksOf<Lab2Check>('rpc');
 check(
   'rpc-store-bounded',
   {
-    title: 'The server forgets old replies',
+    title: 'The server must forget old replies',
     points: 3,
     requires: ['2.23'],
     hint: 'When you delete a reply, remember the highest id that you have deleted. Calls can finish in any order.',

@@ -211,7 +211,7 @@ async function receiveNumbers(node: Lab2Process | undefined, count: number): Pro
 check(
   'tp-slow-peer',
   {
-    title: 'A slow peer slows its senders down',
+    title: 'Senders must wait for a slow peer',
     points: 2,
     requires: ['2.41'],
     hint: 'When write returns false, wait for the drain event before you write more.',

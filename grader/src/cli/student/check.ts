@@ -30,6 +30,7 @@ import type { Check } from './watch.ts';
 export interface CheckFlags extends Pick<CheckOptions, 'only' | 'runs' | 'seed' | 'deep'> {
   readonly replay?: string | undefined;
   readonly watch?: boolean;
+  readonly open?: boolean;
   readonly verbose?: boolean;
   readonly debug?: boolean;
   readonly json?: boolean;
@@ -123,7 +124,7 @@ export function checkOf(lab: Lab, course: Course, folder: string, options: Check
       example: lab.manifest.example && commandLine(lab.manifest.id, '--example'),
       hasOtherRuns: options.deep === true || (options.seed ?? lab.manifest.seed) !== lab.manifest.seed,
       verbose: options.verbose || options.replay !== undefined,
-      hasPages: memory,
+      hasPages: memory && !options.open,
     };
     const result = await judgeSubmission(
       lab,

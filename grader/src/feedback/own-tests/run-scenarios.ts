@@ -75,10 +75,8 @@ export async function runScenarios(
     const run =
       options.verbose && failure.run ? failure.counterexample.map((line) => `  ${plainText(line)}`) : [];
     const explanation = explain(failure, undefined, { ...result, pathOf: view.pathOf });
-    return [
-      run.join('\n'),
-      ...failureText(explanation, { label, command: `See it: ${again(id)} --open` }, view),
-    ];
+    const next = options.open ? `Again: ${again(id)}` : `See it: ${again(id)} --open`;
+    return [run.join('\n'), ...failureText(explanation, { label, command: next }, view)];
   };
   const checks = result.checks.filter(({ id }) => ids.includes(id));
   const passed = checks.filter(({ verdict }) => verdict === 'pass');

@@ -46,7 +46,7 @@ interface ResultOptions extends Pick<TextOptions, 'terminal' | 'source'> {
   readonly passedBefore?: readonly string[] | undefined;
   /** Returns the command that repeats a check. `isSaved`: its failure was saved, by default with its id as `name`. */
   readonly again?: (check: string, isSaved: boolean, name?: string) => string;
-  /** The commands of `again` write a page, which `--open` shows. */
+  /** The commands of `again` write a page, which the reader has not asked to `--open` yet. */
   readonly hasPages?: boolean;
   /** The command that shows a correct run, for students who haven't started. */
   readonly example?: string | undefined;
@@ -240,7 +240,7 @@ function findingBlocks(finding: ReportItem, result: Result, options: ResultOptio
     : `${colouredMark(terminal, checks[0]?.verdict ?? 'fail')} ${bold(name)}`;
   const title = isWrongStep
     ? `A wrong step in ${check.id}`
-    : `Check: ${check.title}${checks[0]?.hidden ? dim(' (hidden)') : ''}`;
+    : `Expected: ${check.title}${checks[0]?.hidden ? dim(' (hidden)') : ''}`;
   const right = isWarning
     ? 'costs no points'
     : checks.length > 1

@@ -66,7 +66,7 @@ describe('the output of --check', () => {
         '',
         '  ✗ Part   0 of  7  ← fix this first',
         '',
-        'Check: Subscribers are notified once for each change                          −7',
+        'Expected: Subscribers are notified once for each change                       −7',
         '',
         '  const detector = new MonLeaderDetector([0, 1, 2])',
         '  detector.suspect(2)',
