@@ -50,6 +50,7 @@ export type { Claim, Guarantee } from './node/guarantee.ts';
 export type { NodeEvent } from './node/handlers.ts';
 export { facade, hardenClass } from './node/harden.ts';
 export type { Env, Message, NodeId, Value } from './node/node.ts';
+export { hideClass } from './node/state/hidden-classes.ts';
 export type { Answer, Clients, ClientsOptions } from './sim/clients.ts';
 export type { OwnMoves } from './sim/faults/adversary.ts';
 export type { AdversaryFault } from './sim/faults/adversary-plan.ts';

@@ -1,4 +1,4 @@
-import type { Env, Message, NodeId } from 'harness/author';
+import { type Env, hideClass, type Message, type NodeId } from 'harness/author';
 import { type LeaderObserver, type RestrictedElection, TrustedLeader } from './leader-election.ts';
 
 const REQUEST = 'heartbeat-request';
@@ -77,3 +77,4 @@ export class HeartbeatElection implements RestrictedElection {
     this.trusted.change(Math.max(NO_LEADER, ...this.eligible.filter((id) => !isSuspected.has(id))));
   }
 }
+hideClass(HeartbeatElection);

@@ -1,4 +1,4 @@
-import type { Env, NodeId } from 'harness/author';
+import { type Env, hideClass, type NodeId } from 'harness/author';
 import { type LeaderObserver, type RestrictedElection, TrustedLeader } from './leader-election.ts';
 
 // These elections send no heartbeats, which would make traces longer.
@@ -40,6 +40,7 @@ export class FixedElection implements RestrictedElection {
     this.trusted.change(isEligible ? leader : Math.max(-1, ...(this.eligible ?? [])));
   }
 }
+hideClass(FixedElection);
 
 /** Trusts the node that `next` returns. It calls `next` every `interval` ms. */
 export class ScriptedElection extends FixedElection {

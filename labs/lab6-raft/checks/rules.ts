@@ -26,8 +26,8 @@ export class RaftRules implements Monitor {
   readonly view: RunView = {
     statusOf: (id) => {
       const { isLeader, term, applied } = this.history.of(id);
-      const seen = term === 0 ? 'announced no term' : `sent or got term ${term}`;
-      return `${isLeader ? `announced that it leads term ${term}` : seen}, applied ${applied}`;
+      const seen = term === 0 ? 'no term yet' : `sent or got term ${term}`;
+      return `${isLeader ? `became leader of term ${term}` : seen}, applied ${applied}`;
     },
     ...RAFT_VIEW,
   };

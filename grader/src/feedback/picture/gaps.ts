@@ -7,7 +7,7 @@ import type { Lane, Picture, Row } from './row.ts';
 export function withGaps(picture: Picture, counts: ReadonlyMap<number, string> = new Map()): Picture {
   const gapBefore = (i: number, lanes: readonly Lane[], rank: number): Row[] => {
     const changes = lanes.flatMap((lane, k) => {
-      const text = changeText(picture.rows[i - 1]?.lanes[k], lane, picture.slot);
+      const text = changeText(picture.rows[i - 1]?.lanes[k], lane, picture.words);
       return text === '' ? [] : { node: picture.nodes[k] ?? k, text };
     });
     const does = groupBy(changes, ({ text }) => text)
@@ -34,11 +34,12 @@ const GAP = {
 /** Empty if the lane looks the same. A picture can begin with a node that is down: it may never have started. */
 export function changeText(
   before: Lane | undefined,
-  { value, isDown }: Lane,
-  slot: number | undefined,
+  { value, isFinal, isDown }: Lane,
+  words: Picture['words'],
 ): string {
   if (isDown) return before === undefined || before.isDown ? '' : 'down';
   if (value === before?.value) return before?.isDown ? 'up' : '';
-  if (value === undefined) return `${before?.value} is no longer confirmed`;
-  return `${before?.isDown ? 'up, ' : ''}${slot === undefined ? 'announced' : 'confirmed'} ${value}`;
+  if (value === undefined) return `${words ? 'may have lost' : 'no longer'} ${before?.value}`;
+  const verb = isFinal ? words?.final : words?.open;
+  return [before?.isDown && 'up,', verb, value].filter(Boolean).join(' ');
 }

@@ -12,6 +12,8 @@ export interface Lanes {
   readonly after: ReadonlyMap<number, readonly Lane[]>;
   /** The steps that change their node's lane, each with that lane before it. */
   readonly before: ReadonlyMap<TraceStep, Lane>;
+  /** Those of them that do more than make a value final. */
+  readonly turns: ReadonlySet<TraceStep>;
 }
 
 const MAX_VALUE = 40;
@@ -23,6 +25,7 @@ export function lanesOf(run: Run): Lanes {
   const values = new Set<string>();
   const after = new Map<number, readonly Lane[]>();
   const before = new Map<TraceStep, Lane>();
+  const turns = new Set<TraceStep>();
   let down: readonly number[] = [];
   const lanes = nodes.map((): Lane => ({}));
   const finals = new Map<number, string | undefined>();
@@ -52,11 +55,12 @@ export function lanesOf(run: Run): Lanes {
     if (event.type === 'crash') lanes[own] = {};
     down = step.down ?? downAfter(step, down);
     const now = lanes.map((lane, i): Lane => (down.includes(nodes[i] ?? -1) ? { isDown: true } : lane));
-    if (wasDown || event.type === 'crash' || old.value !== now[own]?.value) before.set(step, old);
+    if (wasDown || event.type === 'crash' || old.value !== now[own]?.value) turns.add(step);
+    if (turns.has(step) || old.isFinal !== now[own]?.isFinal) before.set(step, old);
     after.set(step.step, now);
   }
   const isLog = trace.hasClients || logChanges.some((one) => 'slot' in one && one.slot !== 1);
-  return { slot: isLog ? slot : undefined, values: [...values], after, before };
+  return { slot: isLog ? slot : undefined, values: [...values], after, before, turns };
 }
 
 function downAfter({ node, event }: TraceStep, down: readonly number[]): readonly number[] {

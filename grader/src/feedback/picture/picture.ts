@@ -36,18 +36,18 @@ export function keyPicture(run: Run): Picture {
     rowCount: (steps) => rowCountOf(groupsOf(steps, facts), facts),
     hasNote: (step) => Boolean(facts.keyOf(step)?.note),
     isLate: (arrival, among) => isLate(arrival, among, facts),
-    standsOut: (step) => facts.lanes.before.has(step) || isMadeUp(step, facts),
+    standsOut: (step) => facts.lanes.turns.has(step) || isMadeUp(step, facts),
   });
   const { rows } = pictureOf(shown, facts);
   const indexes = rowsByStep(rows);
   const drawn = [...shown].filter(({ step }) => indexes.has(step));
   const picture = withoutBystanders(pictureOf(new Set([...drawn, ...inputsToDraw(rows, facts)]), facts));
-  return withGaps(picture, countedInputs(picture.rows, facts));
+  return withGaps({ ...picture, background: run.background }, countedInputs(picture.rows, facts));
 }
 
 function rowCountOf(groups: readonly Group[], facts: Facts): number {
   const gaps = lanesAround(groups, facts).filter(({ before }, i, all) =>
-    before.some((lane, k) => changeText(all[i - 1]?.after[k], lane, facts.lanes.slot) !== ''),
+    before.some((lane, k) => changeText(all[i - 1]?.after[k], lane, facts.trace.logWords) !== ''),
   );
   return groups.length + gaps.length + groups.flatMap((group) => lostBy(group, facts)).length;
 }
@@ -133,6 +133,7 @@ function pictureOf(shown: ReadonlySet<TraceStep>, facts: Facts, groups = groupsO
     unit: trace.untimed ? 'step' : 'ms',
     needsTimes: rows.filter(({ kind }) => kind === 'timer').length > 1,
     slot: hasValues ? lanes.slot : undefined,
+    ...(hasValues && { words: trace.logWords }),
     values: lanes.values,
     rows: facts.detail === 'brief' ? rows.filter((row) => !isIdleCut(row, cuts, facts)) : rows,
   };

@@ -1,3 +1,5 @@
+import type { Trace } from 'harness/trace';
+
 /** A run as plain data. All texts are one line, and safe to print. */
 export interface Picture {
   readonly nodes: readonly number[];
@@ -7,6 +9,9 @@ export interface Picture {
   readonly needsTimes: boolean;
   /** The slot that the lanes show, if the nodes have logs. */
   readonly slot?: number | undefined;
+  readonly words?: Trace['logWords'];
+  /** The messages and timers of given code, which the key steps leave out. */
+  readonly background?: readonly string[] | undefined;
   /** What lanes can hold. The index of a value is its color. */
   readonly values: readonly string[];
   readonly rows: readonly Row[];
@@ -50,9 +55,15 @@ export interface Lane {
 }
 
 /** What the colors of the lanes mean, if they have any. They come from a node's outputs, and not from its memory. */
-export function captionOf({ rows, slot }: Picture): string {
+export function captionOf({ rows, slot, words }: Picture): string {
   if (rows.every(({ lanes }) => lanes.every(({ value }) => value === undefined))) return '';
-  return slot === undefined ? 'colors: last announced' : `colors: confirmed in slot ${slot}`;
+  const place = slot === undefined ? '' : slotName(slot, words);
+  if (words === undefined) return place && `colors: ${place}`;
+  return `colors: ${words.open} or ${words.final}${place && ` (${place})`}`;
+}
+
+export function slotName(slot: number, words: Picture['words']): string {
+  return `${words?.slot ?? 'slot'} ${slot}`;
 }
 
 /** The index of each step's row. */

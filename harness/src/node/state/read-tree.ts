@@ -2,6 +2,7 @@
 import { types } from 'node:util';
 import { behindFacade } from './behind-facade.ts';
 import { forEachElement, forEachEntry } from './collections.ts';
+import { hasHiddenClass } from './hidden-classes.ts';
 import { type Branch, formatTree, type Tree } from './tree.ts';
 
 export interface TreeLimits {
@@ -39,7 +40,7 @@ export function treeOf(root: unknown, constants: ReadonlySet<unknown> = new Set(
       return UNREAD;
     const path = [...outer, value];
     const isSkipped = (part: unknown): boolean =>
-      constants.has(part) || path.includes(part) || (!limits.isExact && isCode(part));
+      constants.has(part) || path.includes(part) || (!limits.isExact && isLeftOut(part));
     const given = limits.isExact ? undefined : behindFacade(value);
     const all = partsOf(given ?? value, isSkipped);
     const half = limits.maxEntries / 2;
@@ -66,10 +67,13 @@ export function partsOf(value: object, isSkipped: (part: unknown) => boolean): [
   return parts;
 }
 
-/** A function, or an object with nothing but functions, such as a given election. */
-function isCode(value: unknown): boolean {
+/** A function, an object with nothing but functions, or one that its lab hides. */
+function isLeftOut(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return typeof value === 'function';
   if (types.isProxy(value) || Array.isArray(value) || types.isTypedArray(value)) return false;
+  const given = behindFacade(value);
+  if (given !== undefined) return isLeftOut(given);
+  if (hasHiddenClass(value)) return true;
   const keys = Object.keys(value);
   const isFunction = (key: string): boolean =>
     typeof Object.getOwnPropertyDescriptor(value, key)?.value === 'function';

@@ -117,14 +117,15 @@ export class Host {
     return treeOf(this.node, new Set([env, env.storage]), limits);
   }
 
-  /** The node as a page shows it. */
-  shownState(): ShownState {
+  /** The node as a page shows it, without the timers of the `background`. */
+  shownState(background: readonly string[] = []): ShownState {
     const { id, node, timers, store, isPaused } = this;
+    const own = [...timers].filter(([name]) => !background.includes(name));
     return {
       name: `node ${id}`,
       status: node === undefined ? 'down' : isPaused ? 'paused' : undefined,
       fields: node && this.readFields(LIMITS),
-      timers: branchOf([...timers].map(([name, { firesAt }]) => [name, `due at ${firesAt} ms`])),
+      timers: branchOf(own.map(([name, { firesAt }]) => [name, `due at ${firesAt} ms`])),
       ...storageOf(store),
     };
   }

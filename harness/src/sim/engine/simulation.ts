@@ -428,7 +428,7 @@ export class Simulation {
     this.stateRecorder.add(
       this.#steps,
       this.ids,
-      (id) => this.host(id).shownState(),
+      (id) => this.host(id).shownState(this.monitors.view?.background),
       changed ? [changed.id] : [],
     );
   }

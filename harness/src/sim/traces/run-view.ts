@@ -1,5 +1,5 @@
 import type { NodeId } from '../../node/node.ts';
-import type { JsonValue, LogEntry, TraceStep } from './trace.ts';
+import type { JsonValue, LogEntry, LogWords, TraceStep } from './trace.ts';
 
 /** The log of one node, as pictures show it. A slot that isn't a whole number from 0 up is ignored. */
 export interface ShownLog {
@@ -16,6 +16,8 @@ export interface RunView {
   readonly clientOf?: (indication: JsonValue) => NodeId | undefined;
   /** Updates the log of the node that took a step. It gets every step, also those that a picture leaves out. */
   readonly updateLog?: (step: TraceStep, log: ShownLog) => void;
+  /** Without them, pictures state only the text of an entry, such as `trusts 2`. */
+  readonly logWords?: LogWords;
   /** The types of messages and the names of timers that explain no failure, such as those of a given failure detector. */
   readonly background?: readonly string[];
   /** Whether an indication is progress. By default, each one is. */

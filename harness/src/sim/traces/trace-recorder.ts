@@ -94,12 +94,13 @@ export class TraceRecorder {
 
   /** The trace so far. */
   trace(): Trace {
-    const { clientOf, updateLog } = this.#view;
+    const { clientOf, updateLog, logWords } = this.#view;
     const trace: Trace = {
       schema: 'trace/1',
       nodes: this.#nodes,
       length: this.#steps.length,
       ...(clientOf && { hasClients: true }),
+      ...(logWords && { logWords }),
       steps: this.#steps,
     };
     return updateLog === undefined ? trace : withLogs(trace, updateLog);

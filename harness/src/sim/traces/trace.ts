@@ -155,6 +155,17 @@ const LogEntry = z.strictObject({
 });
 export type LogEntry = z.infer<typeof LogEntry>;
 
+/** What the lab's handout calls the parts of a log. */
+const LogWords = z.strictObject({
+  /** What a node did to get an open entry, such as `voted for`. */
+  open: z.string(),
+  /** Likewise for a final entry, such as `executed`. */
+  final: z.string(),
+  /** A position in the log. The default is `slot`. */
+  slot: z.string().optional(),
+});
+export type LogWords = z.infer<typeof LogWords>;
+
 const LogChange = z.union([
   /** Without `entry`, the slot becomes empty. */
   z.strictObject({ node: NodeId, slot: z.int(), entry: LogEntry.optional() }),
@@ -197,6 +208,7 @@ export const Trace = z.strictObject({
   hasClients: z.literal(true).optional(),
   /** The changes of the nodes' logs in order, including those of steps that are left out. */
   logChanges: z.array(LogChange).readonly().optional(),
+  logWords: LogWords.optional(),
   steps: z.array(TraceStep).readonly(),
 });
 export type Trace = z.infer<typeof Trace>;

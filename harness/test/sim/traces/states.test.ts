@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { statesOfPath } from '../../../src/explore/path-states.ts';
 import { facade } from '../../../src/node/harden.ts';
+import { hideClass } from '../../../src/node/state/hidden-classes.ts';
 import { treeOf } from '../../../src/node/state/read-tree.ts';
 import { formatTree } from '../../../src/node/state/tree.ts';
 import { StateRecorder } from '../../../src/sim/traces/state-recorder.ts';
@@ -72,6 +73,20 @@ describe('the states of a simulation', () => {
         unsynced: '{count: 2}',
       },
       { name: 'node 1', status: 'down', timers: '{}', disk: '{count: 1}', unsynced: '{}' },
+    ]);
+  });
+
+  it('leave out hidden classes wherever a node keeps them, and the timers of the background', () => {
+    class Election {
+      leader = 1;
+    }
+    hideClass(Election);
+    const plain = new (class extends Election {})();
+    const given = { plain, parts: { wrapped: facade(plain, []), n: 1 }, code: facade({ f() {} }, ['f']) };
+    const monitors = [{ view: { background: ['tick'] }, step: () => undefined }];
+    const run = startAndRun(simulate(1, ticker(given), { tracing: 'places', monitors }), 10);
+    expect(textsAt(run.stateRecorder.states, run.steps)).toMatchObject([
+      { fields: '{count: 1, parts: {n: 1}}', timers: '{}' },
     ]);
   });
 

@@ -1,4 +1,4 @@
-import { type Env, hardenClass, type Message, type NodeId } from 'harness/author';
+import { type Env, hardenClass, hideClass, type Message, type NodeId } from 'harness/author';
 import {
   type LeaderElection,
   type LeaderObserver,
@@ -27,6 +27,7 @@ class ManualElection implements LeaderElection {
   }
 }
 hardenClass(ManualElection);
+hideClass(ManualElection);
 
 interface Handlers {
   onStart?(): void;

@@ -8,6 +8,7 @@ const SLOT = 1;
 
 /** A lane shows its node's latest vote or decision. Only messages and indications count, so it fits every design. */
 export const VOTE_VIEW: RunView = {
+  logWords: { open: 'voted for', final: 'decided' },
   updateLog({ node, event, effects }, log) {
     const known = log.entries.get(SLOT);
     if (event.type === 'crash' && known !== undefined) log.set(SLOT, { ...known, state: 'stale' });

@@ -293,7 +293,7 @@ function wrongReport(
     if (isLast && (isOwn || isSameValue(node.accepts.get(placeIn(slot, vrnd)), vval))) continue;
     const known = isLast
       ? 'it had received no such accept'
-      : `the last vote that it announced there was for ${formatRequest(vote.val)} in round ${vote.vrnd}`;
+      : `the last vote that it sent there was for ${formatRequest(vote.val)} in round ${vote.vrnd}`;
     const text = `reported ${formatRequest(vval)} of round ${vrnd} for slot ${slot}, but ${known}`;
     return { text, life: vote?.life ?? node.life, vote };
   }

@@ -8,6 +8,7 @@ const VOTED_AGAIN = 'executed; accepted';
 
 /** Clients and logs in pictures. A log shows what its replica has sent and emitted, so it fits every design. */
 export const BANK_VIEW: RunView = {
+  logWords: { open: 'voted for', final: 'executed' },
   clientOf,
   background: ELECTION_EVENTS,
   isProgress: (indication) => fieldsOf(indication).type === 'apply',

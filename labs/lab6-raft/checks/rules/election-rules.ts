@@ -42,7 +42,7 @@ export const ELECTION_RULES: readonly RaftRule[] = [
     hint: 'Put and sync each new term before you answer in it, and load it in onStart.',
     check: checkOf(({ node, message }) => {
       if (message === undefined || message.term >= node.termAtCrash) return undefined;
-      const text = `sent ${message.type} in term ${message.term}, but had announced term ${node.termAtCrash}`;
+      const text = `sent ${message.type} in term ${message.term}, but had already been in term ${node.termAtCrash}`;
       return forgotten(node, { text, field: 'term', named: [node.termAtCrashIn] });
     }),
   },
@@ -59,7 +59,7 @@ export const ELECTION_RULES: readonly RaftRule[] = [
           ? message?.type === 'vote' && message.voteGranted
           : message?.type === 'append-reply' && message.success;
       if (request === undefined || !isAccepted || request.term >= promisedTerm) return undefined;
-      const text = `accepted ${request.type} of term ${request.term}, but had announced term ${promisedTerm}`;
+      const text = `accepted ${request.type} of term ${request.term}, but had already been in term ${promisedTerm}`;
       return { text, field: message?.type === 'vote' ? 'voteGranted' : 'success', named: [node.promisedIn] };
     }),
   },

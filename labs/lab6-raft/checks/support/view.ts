@@ -5,10 +5,11 @@ import { fieldsOf } from '../../../bank-common/values.ts';
 import { type AppendEntries, isCount, type RaftMessage, toRaftMessage, toValue } from '../interface.ts';
 
 const APPLIED = ', applied';
-const REPLACED = 'applied, then confirmed';
+const REPLACED = 'applied, then appended';
 
 /** Clients and logs in pictures. A log shows what its replica has sent, confirmed and applied, so it fits every design. */
 export const RAFT_VIEW: RunView = {
+  logWords: { open: 'appended', final: 'applied', slot: 'index' },
   clientOf,
   isProgress: (indication) => fieldsOf(indication).type === 'apply',
 

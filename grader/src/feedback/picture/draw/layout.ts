@@ -35,9 +35,13 @@ export const LINE = 17;
 export const BADGE_LINE = 13;
 /** Between what a node did and its note. */
 export const NOTE_GAP = 12;
-/** A growing picture leaves room for rows to come, and for buttons below its lanes. A compact one shares the screen with code. */
+/**
+ * A growing picture leaves room for rows to come, and for buttons below its lanes. A dense one is for a narrow pane, and a compact one
+ * for an exam.
+ */
 const SPACINGS = {
   roomy: { row: 32, minPitch: 64, maxPitch: 150 },
+  dense: { row: 26, minPitch: 64, maxPitch: 84 },
   growing: { row: 32, minPitch: 124, maxPitch: 124 },
   compact: { row: 22, minPitch: 58, maxPitch: 58 },
 };
@@ -71,8 +75,10 @@ export function layOut(picture: Picture, maxWidth: number, spacing: keyof typeof
   const room = Math.max(2 * MIN_TEXT, maxWidth - timeEnd - pitch * nodes.length - 2 * PADDING);
   const textNeed = widest(rows.map(({ text }) => widthOf(text)));
   const doesNeed = Math.max(MIN_TEXT, widthOf(captionOf(picture)), widest(rows.map(named).map(remarkWidth)));
+  // Every row has an event, but few have a remark, so wider events save height.
+  const textRoom = spacing === 'dense' ? Math.min(0.55 * room, room - MIN_TEXT) : room / 2;
   const textWidth =
-    spacing === 'growing' ? room / 2 : Math.min(textNeed, Math.max(room / 2, room - doesNeed));
+    spacing === 'growing' ? room / 2 : Math.min(textNeed, Math.max(textRoom, room - doesNeed));
   const doesWidth = Math.min(doesNeed, room - textWidth);
   const textEnd = Math.round(timeEnd + PADDING + textWidth);
   const doesStart = textEnd + Math.max(PADDING, pitch * nodes.length);

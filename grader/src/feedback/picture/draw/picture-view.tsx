@@ -1,7 +1,8 @@
 /** Draws a picture as SVG. The page must include `THEME` and `PICTURE_STYLE`. */
 import type { ComponentChildren, JSX, SVGAttributes } from 'preact';
 import { captionOf, coloredPieces, type Row } from '../row.ts';
-import { HEADING, type Layout, LINE, NOTE_GAP } from './layout.ts';
+import { BADGE_LINE, HEADING, type Layout, LINE, NOTE_GAP } from './layout.ts';
+import { wrap } from './measure.ts';
 import { Arrows, Lanes, Marks, type RowProps } from './shapes.tsx';
 import { colorClass } from './style.ts';
 
@@ -58,7 +59,7 @@ export function PictureView({ layout, sight, selected, onSelect }: PictureProps)
 /** It stands above y = 0. */
 export function Heading({ layout }: { readonly layout: Layout }): JSX.Element {
   const { nodes, unit } = layout.picture;
-  const caption = captionOf(layout.picture);
+  const caption = wrap(captionOf(layout.picture), layout.width - layout.doesStart);
   return (
     <g transform="translate(0 -10)">
       <text class="time" x={layout.timeEnd}>
@@ -67,11 +68,11 @@ export function Heading({ layout }: { readonly layout: Layout }): JSX.Element {
       {nodes.map((node) => (
         <text key={node} class="name" x={layout.xOf(node)}>{`node ${node}`}</text>
       ))}
-      {caption && (
-        <text class="caption" x={layout.doesStart}>
-          {caption}
+      {caption.map((line, i) => (
+        <text key={line} class="caption" x={layout.doesStart} y={(i - (caption.length - 1) / 2) * BADGE_LINE}>
+          {line}
         </text>
-      )}
+      ))}
     </g>
   );
 }

@@ -2,6 +2,7 @@ import { logsAt, type NodeLog, type Trace, type TraceStep } from 'harness/trace'
 import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { label } from '../../../plain-text.ts';
+import { slotName } from '../../picture/row.ts';
 
 const MAX_COLUMNS = 100;
 
@@ -34,11 +35,11 @@ export function LogTable({ trace, step }: LogTableProps): JSX.Element | null {
       <table>
         <thead>
           <tr>
-            <th scope="col">{`Confirmed up to step ${step.step}`}</th>
+            <th scope="col">{`Sent or emitted by step ${step.step}`}</th>
             {slots.map((slot, i) => (
               <th key={slot} scope="col" class={conflicts.has(slot) ? 'bad' : ''}>
                 {slot > (slots[i - 1] ?? 0) + 1 ? '… ' : ''}
-                {`slot ${slot}${conflicts.has(slot) ? ' ✗ differs' : ''}`}
+                {`${slotName(slot, trace.logWords)}${conflicts.has(slot) ? ' ✗ differs' : ''}`}
               </th>
             ))}
           </tr>
@@ -48,7 +49,9 @@ export function LogTable({ trace, step }: LogTableProps): JSX.Element | null {
             <tr key={log.node}>
               <th scope="row">
                 {`node ${log.node}`}
-                {log.snapshot === 0 ? null : <small>{`snapshot to slot ${log.snapshot}`}</small>}
+                {log.snapshot === 0 ? null : (
+                  <small>{`snapshot to ${slotName(log.snapshot, trace.logWords)}`}</small>
+                )}
               </th>
               {slots.map((slot) => (
                 <Cell key={slot} log={log} slot={slot} isConflict={conflicts.has(slot)} />
