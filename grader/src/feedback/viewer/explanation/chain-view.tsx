@@ -5,7 +5,7 @@ import { captionOf, lineLabel } from '../../explanation/excerpt-labels.ts';
 import { Highlighted } from '../code/code-view.tsx';
 import { Prose } from '../code/prose.tsx';
 
-/** Makes the lines of a chain buttons that open their visits. */
+/** Lets the places of a chain open their visits in the debugger. */
 export interface ChainSelection {
   readonly visits: Recording['chain'];
   readonly selected: number | undefined;
@@ -23,35 +23,38 @@ type Line = Chain[number]['lines'][number];
 /** In characters. */
 const MAX_TEXT = 300;
 
-/** The excerpt of the code, with the values that decided. */
+/** The excerpt of the code, with the values that decided. A place that the debugger can show is only a link to it. */
 export function ChainView({ chain, selection }: ChainProps): JSX.Element {
   return (
     <ol class="chain" aria-label="Why the code did this">
-      {chain.map(({ text, lines }, i) => (
-        <li key={i}>
-          <span>
-            <Prose text={[placeOf(lines), captionOf({ text, lines })].filter(Boolean).join(', ')} />
-          </span>
-          {lines.map((line, k) => {
-            const visit = selection?.visits[i]?.[k] ?? -1;
-            return !selection?.canOpen(visit) ? (
+      {chain.map(({ text, lines }, i) => {
+        const main = deciding(lines);
+        const visit = selection?.visits[i]?.[main ? lines.indexOf(main) : -1] ?? -1;
+        return selection?.canOpen(visit) ? (
+          <li key={i} class="linked">
+            <button
+              type="button"
+              class="link"
+              aria-current={visit === selection.selected ? 'location' : undefined}
+              onClick={() => selection.onOpen(visit)}
+            >
+              {placeOf(lines)}
+            </button>
+            <Prose text={text && `, ${text}`} />
+          </li>
+        ) : (
+          <li key={i}>
+            <span>
+              <Prose text={[placeOf(lines), captionOf({ text, lines })].filter(Boolean).join(', ')} />
+            </span>
+            {lines.map((line, k) => (
               <div key={k} class="code">
-                <Cells line={line} path={deciding(lines)?.path} />
+                <Cells line={line} path={main?.path} />
               </div>
-            ) : (
-              <button
-                key={k}
-                type="button"
-                class="code"
-                aria-current={visit === selection.selected && isReached(line) ? 'location' : undefined}
-                onClick={() => selection.onOpen(visit)}
-              >
-                <Cells line={line} path={deciding(lines)?.path} />
-              </button>
-            );
-          })}
-        </li>
-      ))}
+            ))}
+          </li>
+        );
+      })}
     </ol>
   );
 }

@@ -82,7 +82,7 @@ export function ExplanationView(props: ExplanationProps): JSX.Element {
   );
 }
 
-function Fields({
+export function Fields({
   table: { head, rows, timers, equal, notes = [] },
 }: {
   readonly table: StateTable;

@@ -12,7 +12,7 @@ export const EXPLANATION_STYLE = `${PICTURE_STYLE}
 .chain .code{display:flex;gap:12px;width:100%;padding:2px 8px;border:0;border-radius:0;background:var(--panel);font:12.5px/1.5 var(--mono);text-align:left}
 .chain .text{display:flex;flex:1;flex-wrap:wrap;gap:0 12px;white-space:pre-wrap}.chain .unreached *{color:var(--soft);font-style:italic}
 .chain .place{flex:none;min-width:3ch;color:var(--soft);text-align:right}.chain .read{margin-left:auto;font-weight:600}
-.chain button .place{color:var(--link)}.chain button:hover .place{text-decoration:underline}.chain .code[aria-current]{background:var(--warn-bg)}
+.chain li.linked{margin-top:2px}.chain button.link{font-size:inherit}.chain button.link[aria-current]{background:var(--warn-bg);color:var(--ink)}
 pre.calls{padding:10px 12px;background:var(--panel);border:1px solid var(--line);border-radius:8px;white-space:pre-wrap}
 .calls span{display:block;padding:2px 0 2px 3ch;text-indent:-3ch}
 .wire{width:100%;table-layout:fixed;border-collapse:collapse}.wire th{padding:0 0 4px;border:0;text-align:left}.wire th span{float:right}

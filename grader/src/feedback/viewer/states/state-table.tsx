@@ -5,6 +5,7 @@ import { label, plainText } from '../../../plain-text.ts';
 import { type Cell, hidesChange, isChanged, omittedCount, type Row, rowsOf } from './rows.ts';
 
 const TITLES = { timers: 'Timers', fields: 'Fields', disk: 'Disk', unsynced: 'Not synced' };
+const DISK_FIRST = ['timers', 'disk', 'unsynced', 'fields'] as const;
 /** The characters of a folded value: one or two lines. */
 const ROOM = 30;
 
@@ -13,16 +14,20 @@ interface TableProps {
   readonly step: number;
   /** Such as `After step 12`. */
   readonly moment: string;
+  /** Puts the disk above the fields. */
+  readonly hasRestart?: boolean | undefined;
 }
 
 /** All nodes side by side after a step, with its changes marked. Sections that are empty throughout the run are left out. */
-export function StateTable({ states, step, moment }: TableProps): JSX.Element | null {
+export function StateTable({ states, step, moment, hasRestart }: TableProps): JSX.Element | null {
   const [choices, setChoices] = useState<ReadonlyMap<string, boolean>>(new Map());
   const byStep = useMemo(() => unpackStates(states), [states]);
   const sections = useMemo(() => {
     const all = [...byStep.values()].flat();
-    return SECTIONS.filter((section) => all.some((node) => hasParts(node[section])));
-  }, [byStep]);
+    return (hasRestart ? DISK_FIRST : SECTIONS).filter((section) =>
+      all.some((node) => hasParts(node[section])),
+    );
+  }, [byStep, hasRestart]);
   const [earlier, nodes] = [byStep.get(step - 1), byStep.get(step)];
   if (nodes === undefined)
     return <p class="states soft">{`The state ${moment.toLowerCase()} was not recorded.`}</p>;

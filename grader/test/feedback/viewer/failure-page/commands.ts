@@ -51,6 +51,7 @@ describe('the picture of a failed check', () => {
     );
     const changed = page.locator('.states tr:has(.changed) th');
     expect(await changed.allTextContents()).toContain('promises');
+    expect(await page.textContent('.states')).not.toMatch(/election|timeout/);
   });
 
   it('follows a field of a message to the line of its sender, and returns', async () => {

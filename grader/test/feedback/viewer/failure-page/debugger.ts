@@ -24,6 +24,7 @@ describe('the debugger', () => {
   it('opens on the first line of the chain, and folds what did not run', async () => {
     const page = await openPage(written('opens', recorded));
     expect(await place(page)).toEqual(['11', '68 node.ts']);
+    expect(await page.locator('.code').count()).toBe(1);
     expect(await page.getByRole('navigation').textContent()).toBe('Node.onMessage › onPong');
     expect(await page.locator('.listed:not(.ran) i').allTextContents()).toEqual(['69', '70']);
     expect(await violationsOf(page)).toEqual([]);

@@ -11,6 +11,7 @@ describe('the panes of a stall with five nodes', () => {
   for (const step of steps)
     recorder.add(step, [0, 1, 2, 3, 4], (id) => ({
       name: `node ${id}`,
+      disk: branchOf([['vote', '1']]),
       fields: branchOf([
         ['bank', { ...branchOf([['accounts', branchOf([['ada', '5']])]]), kind: 'given' }],
         ...Array.from({ length: 40 }, (_, i) => [`field${i}`, String(step)] as const),
@@ -40,6 +41,19 @@ describe('the panes of a stall with five nodes', () => {
     await page.getByRole('button', { name: 'Show the state at the end' }).click();
     expect(await value.textContent()).toBe(String(PINGED.length));
     expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(768);
+  });
+
+  it('show the whole picture and the disk after a restart, without scrolling or wrapping', async () => {
+    const head = ['On its disk', 'at the restart', 'stored by', 'read back'];
+    const rows = [['acc', '{rnd: 5, vrnd: -1, vval: ""}', 'paxos-node.ts:99 → 70, on accept', 'yes']];
+    const restart = { ...stall, explanation: { ...stall.explanation, tables: [{ head, rows, equal: [] }] } };
+    const page = await openPage(written('restart', restart), { width: 1366, height: 768 });
+    expect(await page.locator('.scroller').evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
+    for (const name of [/^acc /, /^vote /]) {
+      const { y, height } = await page.getByRole('row', { name }).boundingBox();
+      expect(height).toBeLessThan(30);
+      expect(y + height).toBeLessThan(768);
+    }
   });
 
   it('fit narrow windows, and unfold a given object', async () => {

@@ -6,7 +6,7 @@ import { counted, label, plainText } from '../../../../plain-text.ts';
 import { Prose } from '../../code/prose.tsx';
 import { DebuggerView, type Debugging } from '../../debugger/debugger-view.tsx';
 import { framesOf, openingVisit } from '../../debugger/frames.ts';
-import { ExplanationView, MAX_SENTENCE } from '../../explanation/explanation-view.tsx';
+import { ExplanationView, Fields, MAX_SENTENCE } from '../../explanation/explanation-view.tsx';
 import { HistoryView } from '../../history/history-view.tsx';
 import { LogTable } from '../../logs/log-table.tsx';
 import { StateTable } from '../../states/state-table.tsx';
@@ -73,6 +73,13 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
   const end = trace && states?.steps[trace.length] && trace.length;
   const endTable = end ? explanation?.tables?.find(({ timers }) => timers !== undefined) : undefined;
   const tables = explanation?.tables?.filter((table) => table !== endTable) ?? [];
+  // An example has no code, so its picture gets all the room that it needs.
+  const isDocked = explanation && !data.lesson && (frames || (page && states));
+  const hasColumns = Boolean(isDocked && (page || data.history));
+  const firstCall = frames?.byVisit.get(openingVisit(opening ?? -1, frames, data.place) ?? -1)?.call;
+  const isMarkInDebugger = explanation?.marks.some(
+    ({ path, line }) => path === firstCall?.path && line >= firstCall.line && line <= firstCall.endLine,
+  );
   const explained = explanation && (
     <section class="explained" aria-label="Explanation">
       {end && endTable && (
@@ -83,8 +90,15 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
         </p>
       )}
       <ExplanationView
-        {...{ files, editorUrl }}
-        explanation={{ ...explanation, tables, sentence: '', picture: page ? undefined : picture }}
+        files={isMarkInDebugger ? undefined : files}
+        editorUrl={editorUrl}
+        explanation={{
+          ...explanation,
+          sentence: '',
+          tables: hasColumns ? [] : tables,
+          picture: page ? undefined : picture,
+          callers: frames?.leads.length ? undefined : explanation.callers,
+        }}
         context={page || frames ? 1 : undefined}
         chainSelection={
           frames && {
@@ -119,8 +133,32 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
   const parts = partsOf(data);
   const show = (next: Part): void =>
     move({ part: next, step: next === 'excerpt' && !isInExcerpt(selected) ? undefined : position.step });
-  // An example has no code, so its picture gets all the room that it needs.
-  const isDocked = explanation && !data.lesson && (frames || (page && states));
+  const hasRestart = trace?.steps.some(({ event }) => event.type === 'start' && event.again);
+  const notes = (
+    <div class="notes" tabIndex={0}>
+      {explained}
+      {prints.length > 0 && <Prints lines={prints} isOpen={!hasColumns} />}
+    </div>
+  );
+  const nodes = (
+    <div class="nodes" tabIndex={0}>
+      {hasColumns && tables.map((one) => <Fields key={one.head[0]} table={one} />)}
+      {states && selected !== undefined && <StateTable {...{ states, moment, hasRestart }} step={selected} />}
+      {page && <LogTable trace={page.trace} step={chosen} />}
+    </div>
+  );
+  const code =
+    page === undefined ? (
+      debugging && <CallDetails debugging={debugging} step={selected ?? 0} onSelect={select} />
+    ) : (
+      <aside key={selected} class="side" aria-label="Selected step" tabIndex={0}>
+        {chosen === undefined ? (
+          debugging && <DebuggerView debugging={debugging} />
+        ) : (
+          <StepDetailsView {...{ page, debugging }} step={chosen} onSelect={select} />
+        )}
+      </aside>
+    );
   return (
     <main class={isDocked ? 'page docked' : 'page'}>
       <header>
@@ -141,27 +179,11 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
       {page && picture && part === 'excerpt' && <KeySteps {...{ page, picture, chosen }} onSelect={select} />}
       {page && part === 'whole' && <WholeRun {...{ page, chosen }} onSelect={select} />}
       <div class="below">
-        <div class="tables-and-notes">
-          <div class="notes" tabIndex={0}>
-            {explained}
-            {prints.length > 0 && <Prints lines={prints} />}
-          </div>
-          <div class="nodes" tabIndex={0}>
-            {states && selected !== undefined && <StateTable {...{ states, moment }} step={selected} />}
-            {page && <LogTable trace={page.trace} step={chosen} />}
-          </div>
+        <div class={hasColumns ? 'notes-and-code' : 'tables-and-notes'}>
+          {notes}
+          {hasColumns ? code : nodes}
         </div>
-        {page === undefined ? (
-          debugging && <CallDetails debugging={debugging} step={selected ?? 0} onSelect={select} />
-        ) : (
-          <aside key={selected} class="side" aria-label="Selected step" tabIndex={0}>
-            {chosen === undefined ? (
-              debugging && <DebuggerView debugging={debugging} />
-            ) : (
-              <StepDetailsView {...{ page, debugging }} step={chosen} onSelect={select} />
-            )}
-          </aside>
-        )}
+        {hasColumns ? nodes : code}
       </div>
       <p class="unseen" role="status">
         {chosen && `Step ${chosen.step}: ${label(formatStep(chosen), 200)}`}
@@ -170,11 +192,17 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
   );
 }
 
-function Prints({ lines }: { readonly lines: readonly string[] }): JSX.Element {
+function Prints({
+  lines,
+  isOpen,
+}: {
+  readonly lines: readonly string[];
+  readonly isOpen: boolean;
+}): JSX.Element {
   const text = useMemo(() => plainText(lines.join('\n')), [lines]);
   return (
-    <details class="prints" open>
-      <summary>Your code printed</summary>
+    <details class="prints" open={isOpen}>
+      <summary>{`Your code printed ${counted(lines.length, 'line')}`}</summary>
       <pre>{text}</pre>
     </details>
   );
@@ -204,7 +232,7 @@ function Heading({
       <p class="crumbs">
         {`${label(lab, 100)} · `}
         <code>{label(check, 100)}</code>
-        {explanation && !lesson && ` · ${label(title, 200)}`}
+        {explanation && !lesson && ` · Expected: ${label(title, 200)}`}
       </p>
       <h1>{label(explanation?.sentence ?? title, MAX_SENTENCE)}</h1>
       {description && (

@@ -12,6 +12,8 @@ const MARGIN = 600;
 const STRIDE = 300;
 /** Pictures with up to this many rows are printed in full. */
 const MAX_PRINTED = 2000;
+/** A narrower pane, in px, has its rows and lanes closer together. */
+const MIN_ROOMY = 1100;
 
 interface PaneProps {
   readonly picture: Picture;
@@ -27,7 +29,7 @@ export function PicturePane({ picture, selected, onSelect, below }: PaneProps): 
   const [top, setTop] = useState(0);
   const [width, setWidth] = useState(window.innerWidth);
   const [isPrinting, setPrinting] = useState(false);
-  const spacing = below ? 'growing' : 'roomy';
+  const spacing = below ? 'growing' : width < MIN_ROOMY ? 'dense' : 'roomy';
   const layout = useMemo(() => layOut(picture, width, spacing), [picture, width, spacing]);
   const onScroll = (): void => {
     const at = box.current?.scrollTop ?? 0;

@@ -110,10 +110,11 @@ function placeOf({ details, effects, undone = 0 }: TraceStep, index: number): Co
   return at?.path === undefined ? undefined : { path: at.path, line: at.line };
 }
 
-function effectsOf(effects: TraceStep['effects'], { labels }: RunPage): string[] {
+function effectsOf(effects: TraceStep['effects'], { labels, explanation }: RunPage): string[] {
   const sends = effects.filter((one) => one.type === 'send');
   const sent = groupBy(sends, ({ message }) => labelOf(message, labels));
   return effects.flatMap((effect) => {
+    if (effect.type === 'setTimer' && explanation?.picture?.background?.includes(effect.name)) return [];
     if (effect.type === 'emit')
       return `emits ${labelOf(effect.indication, labels)}${effect.isLost ? FATES.lost : ''}`;
     if (effect.type !== 'send') return formatEffect(effect);
