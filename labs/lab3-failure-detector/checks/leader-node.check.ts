@@ -38,6 +38,25 @@ check(
 );
 
 check(
+  'ln-crash',
+  {
+    title: 'A crashed leader is replaced at all nodes',
+    points: 2,
+    stage: 'leader-node',
+    isBasic: true,
+    requires: ['3.23'],
+  },
+  () => {
+    const run = runLeaders({ nodes: [0, 1, 2, 3] });
+    run.start();
+    expectAgreement(run, 'without faults');
+    expectReplacement(run, GENEROUS_MS);
+    expectReplacement(run);
+    expectReplacement(run);
+  },
+);
+
+check(
   'ln-stays',
   {
     title: 'The leader stays the same until it crashes, and is replaced within 3 × delta',
@@ -83,25 +102,6 @@ check(
     run.expectSent('requests in 10 timeouts of 5 nodes', { type: 'heartbeat-request', exactly: 250 });
     run.expectSent('replies in 10 timeouts of 5 nodes', { type: 'heartbeat-reply', exactly: 250 });
     run.expectSent('messages in 10 timeouts of 5 nodes', { exactly: 500 });
-  },
-);
-
-check(
-  'ln-crash',
-  {
-    title: 'A crashed leader is replaced at all nodes',
-    points: 2,
-    stage: 'leader-node',
-    isBasic: true,
-    requires: ['3.23'],
-  },
-  () => {
-    const run = runLeaders({ nodes: [0, 1, 2, 3] });
-    run.start();
-    expectAgreement(run, 'without faults');
-    expectReplacement(run, GENEROUS_MS);
-    expectReplacement(run);
-    expectReplacement(run);
   },
 );
 
