@@ -71,7 +71,7 @@ export async function judgeSubmission(
     const stage = progress.type === 'ended' ? failing.take(progress.check, progress.outcome) : undefined;
     if (stage === undefined) return;
     onProgress({ type: 'failing', stage });
-    // This process is idle while the judges work.
+    // This process has little to do while the judges work.
     if (wantsHints)
       findings ??= searching?.then(({ warnings }) => searchHints(submission.files, lab, warnings));
     // `withHints` reports a rejection.

@@ -63,6 +63,13 @@ export class LastChecks {
     );
   }
 
+  /** The files that were edited since a check last passed, if it ever has. */
+  editedSincePass(check: string): readonly string[] | undefined {
+    const { files } = this.#now;
+    const base = [this.#now, ...this.#earlier].find(({ passed }) => passed.includes(check));
+    return base && Object.keys(files).filter((path) => base.files[path] !== files[path]);
+  }
+
   /** The checks that fail now, and passed before the last edit. */
   brokenByEdit(checks: readonly CheckResult[]): readonly string[] {
     return checks

@@ -39,6 +39,8 @@ export interface JudgingOptions {
   readonly signal?: AbortSignal | undefined;
   /** By path: the lines that were edited since the student's last check. The search for the faulty line prefers them. */
   readonly changed?: Readonly<Record<string, readonly number[]>> | undefined;
+  /** The files that were edited since a check last passed, if it ever has. */
+  readonly editedSincePass?: ((check: string) => readonly string[] | undefined) | undefined;
   /** Multiplies all timeouts: 4 for checks that run again after a timeout. */
   readonly patience?: number | undefined;
   /**

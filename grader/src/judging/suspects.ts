@@ -45,6 +45,7 @@ export async function addSuspects(
   );
   const { trace, evidence, shownSteps = [] } = failure.run ?? {};
   const path = trace?.untimed && { steps: trace.steps, keys: evidence?.steps ?? [] };
+  const earlier = passedEarlier(check.stage, result, options).filter((id) => modeOf(lab, id) === mode);
   const diagnose: DiagnosisRequest = {
     target: {
       ...failedCheck(next),
@@ -57,7 +58,10 @@ export async function addSuspects(
     isDrawn: options.isDrawn === true,
     suggestEdits: options.suggestEdits,
     place: failure.run?.firstViolation?.places[0],
-    passedEarlier: passedEarlier(check.stage, result).filter((id) => modeOf(lab, id) === mode),
+    passedEarlier: earlier,
+    editedFiles: result.checks
+      .filter(({ id, verdict }) => verdict === 'not-run' && earlier.includes(id))
+      .flatMap(({ id }) => options.editedSincePass?.(id) ?? []),
     ...checksToCompare(next, result, lab),
   };
   const job = createJob({ ...lab, manifest: exporting(lab, options.own) }, mode, bundle.code, {
@@ -69,16 +73,22 @@ export async function addSuspects(
   return diagnosis;
 }
 
-/** The checks of each stage before `stage` in which all ran and found nothing. Hidden ones don't count, or the excerpt would reveal their verdicts. */
+/**
+ * The checks of each stage before `stage` in which none found anything. A check that didn't run now must have passed before. Hidden ones
+ * don't count, or the excerpt would reveal their verdicts.
+ */
 export function passedEarlier(
   stage: string | undefined,
   { checks, stages = [], deductions = [] }: Pick<Result, 'checks' | 'stages' | 'deductions'>,
+  { editedSincePass }: Pick<JudgingOptions, 'editedSincePass'> = {},
 ): readonly string[] {
   const position = stages.findIndex(({ id }) => id === stage);
   return stages.slice(0, Math.max(0, position)).flatMap((earlier) => {
     const own = checks.filter((check) => check.stage === earlier.id && !check.hidden);
-    const isRight = own.every(
-      ({ id, verdict }) => verdict === 'pass' && !deductions.some(({ check }) => check === id),
+    const isRight = own.every(({ id, verdict }) =>
+      verdict === 'not-run'
+        ? editedSincePass?.(id) !== undefined
+        : verdict === 'pass' && !deductions.some(({ check }) => check === id),
     );
     return isRight ? own.map(({ id }) => id) : [];
   });

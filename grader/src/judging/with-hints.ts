@@ -6,6 +6,7 @@ import type { Findings, Hint } from './hints/find-hints.ts';
 import type { JudgingOptions } from './options.ts';
 import { nextFailure } from './points/next-failure.ts';
 import { codeFrame } from './result/code-frame.ts';
+import { firstOfEachFile } from './result/first-of-each-file.ts';
 import { functionAt, type Outline } from './result/outline.ts';
 import type { Result, ResultProblem } from './result/schema.ts';
 
@@ -82,7 +83,11 @@ export async function withHints(
   } catch (error) {
     options.signal?.throwIfAborted();
     // Deeply nested code overflows the compiler's stack. The student still needs the verdicts.
-    return { ...result, flags: [...result.flags, `The search for hints failed: ${String(error)}`] };
+    return {
+      ...result,
+      ...(warnings.length > 0 && { warnings: firstOfEachFile(warnings) }),
+      flags: [...result.flags, `The search for hints failed: ${String(error)}`],
+    };
   }
 }
 

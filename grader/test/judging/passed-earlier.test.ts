@@ -17,3 +17,10 @@ it('trusts no stage with a wrong step, and none for a check without a stage', ()
   expect(passedEarlier('c', { stages, checks, deductions: [{ check: 'a' }] })).toEqual(['b']);
   expect(passedEarlier(undefined, { stages, checks })).toEqual([]);
 });
+
+it.each([
+  ['not-run', ['a', 'other']],
+  ['fail', []],
+])('asks an earlier command only about a check that did not run: %s', (verdict, expected) => {
+  expect(passedEarlier('b', withCheck({ verdict }), { editedSincePass: () => [] })).toEqual(expected);
+});

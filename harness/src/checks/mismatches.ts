@@ -38,6 +38,7 @@ export class Mismatches {
   sampled(value: unknown, name: string): unknown {
     this.contract.checkExport(name, value);
     if (typeof value !== 'function' || this.#samples.has(name)) return value;
+    if (this.contract.methodsOf(name).length === 0) return value;
     const proxy: object = new Proxy(value, {
       construct: (_target, args, subclass) => {
         const instance: object = Reflect.construct(value, args, subclass === proxy ? value : subclass);
@@ -72,8 +73,8 @@ export class Mismatches {
   find(message: string): Mismatch | undefined {
     const { missingMethod, methodsOf } = this.contract;
     const uncallable = /\.(\w+) is not a function/.exec(message)?.[1];
-    if (this.#latest !== undefined) return this.#latest;
     if (this.#lastField && this.#lastField[1] === uncallable) return missingMethod(...this.#lastField);
+    if (this.#latest !== undefined) return this.#latest;
     const events = EVENT_TYPES.filter((type) => dispatched[type] > this.#dispatchedBefore[type]);
     const called = [uncallable, ...events.map((type) => HANDLERS[type])];
     for (const [owner, instance] of this.#samples) {

@@ -50,6 +50,8 @@ export const DiagnosisRequest = z.object({
   place: CallPlace.optional(),
   /** The public checks of the earlier stages that passed. */
   passedEarlier: z.array(z.string()).readonly().optional(),
+  /** The files that were edited since one of them passed. */
+  editedFiles: z.array(z.string()).readonly().optional(),
 });
 export type DiagnosisRequest = z.infer<typeof DiagnosisRequest>;
 

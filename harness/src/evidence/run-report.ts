@@ -300,14 +300,14 @@ function evidenceOf(simulation: Simulation, shown: Trace, focus: Focus): Evidenc
 
 function statusOf(simulation: Simulation, node: number): NodeStatus {
   if (!simulation.isUp(node)) return { node, isUp: false, timers: [] };
-  const { statusOf } = simulation.monitors.view ?? {};
+  const { statusOf, background = [] } = simulation.monitors.view ?? {};
   const { timers, indications } = simulation.host(node);
   const last = indications.at(-1);
   return {
     node,
     isUp: true,
     ...(statusOf === undefined ? last && { last: toJson(last) } : { text: statusOf(node) }),
-    timers: [...timers.keys()],
+    timers: [...timers.keys()].filter((name) => !background.includes(name)),
   };
 }
 

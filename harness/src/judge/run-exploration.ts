@@ -46,7 +46,10 @@ export async function runExploration(
   if (isThrownInCheck(failure) && withMismatch(failure, mismatches).mismatch === undefined) {
     // Checking each result would slow down every search, so only this one is repeated with it.
     const output = subject.console.take();
-    await subject.explore(search, deep, (value, name) => mismatches.checking(value, name));
+    // If it breaks down, the first failure stands.
+    await Promise.allSettled([
+      subject.explore(search, deep, (value, name) => mismatches.checking(value, name)),
+    ]);
     subject.console.restore(output);
   }
   throw new RunFailed(withMismatch(failure, mismatches));

@@ -83,6 +83,7 @@ class Supervisor {
     const job = this.#job;
     const queue = new CheckQueue(job.ids);
     const workers = job.mode === 'processes' || job.others !== undefined ? 1 : (this.#options.workers ?? 1);
+    const unshared = job.ids.filter((id) => workers === 1 || this.#options.sharedIds?.includes(id) === false);
     const stoppedChecks: StoppedCheck[] = [];
     let problem = 'it wrote nothing';
     // Breakdowns outside of checks, for which no check is to blame.
@@ -93,13 +94,14 @@ class Supervisor {
       const allowed = worker === 0 ? undefined : this.#options.sharedIds;
       while (queue.has(allowed) && failedStarts < MAX_BREAKDOWNS) {
         const taken: string[] = [];
-        const take = () => {
-          const id = queue.take(from, allowed);
+        const take = (ids = allowed) => {
+          const id = queue.take(from, ids);
           if (id !== undefined) taken.push(id);
           return id;
         };
-        // A single process gets all checks at once.
-        for (let count = workers === 1 ? job.ids.length : 1; count > 0 && take() !== undefined; count--);
+        // The first process gets at once all checks that no other may take, so that it never waits for this one.
+        while (worker === 0 && queue.has(unshared)) take(unshared);
+        if (taken.length === 0) take();
         const result = await this.run({ ...job, ids: [...taken] }, this.#options, take);
         if (result.breakdown === undefined) continue;
         problem = result.breakdown.message;

@@ -18,10 +18,12 @@ export function withMismatch(failure: Failure, mismatches: Mismatches): Failure 
       const { expected: _, received: __, property: ___, ...rest } = failure;
       return { ...rest, mismatch, message: mismatch.text, quotes: null };
     }
+    // Other errors, such as a scenario that crashes an unknown node, don't come from a missing method or a wrong value.
+    const isExplained = failure.kind === 'thrown' || failure.stack?.startsWith(TypeError.name) === true;
     return {
       ...failure,
       mismatch,
-      ...(isThrownInCheck(failure) && { kind: 'thrown', message: mismatch.text }),
+      ...(isThrownInCheck(failure) && isExplained && { kind: 'thrown', message: mismatch.text }),
     };
   } catch {
     // The submission's object throws when it is read. The failure is complete without a mismatch.

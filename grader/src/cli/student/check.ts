@@ -95,9 +95,7 @@ export function checkOf(lab: Lab, course: Course, folder: string, options: Check
     const single = named?.check ?? named?.saved?.check ?? namedCheck(lab, options.only);
     const showsPrints = single !== undefined || options.verbose === true;
     const startsWithPrints = showsPrints || (options.only !== undefined && !options.watch);
-    // With other runs than last time, a new failure need not come from the edit.
-    const isPlain = memory && !options.deep && (named ?? own ?? options.seed) === undefined;
-    const last = isPlain
+    const history = memory
       ? new LastChecks(
           '.lab',
           { id: lab.manifest.id, hash: lab.hash },
@@ -105,8 +103,12 @@ export function checkOf(lab: Lab, course: Course, folder: string, options: Check
           readStudentFiles(folder, lab).files,
         )
       : undefined;
+    // With other runs than last time, a new failure need not come from the edit.
+    const isPlain = memory && !options.deep && (named ?? own ?? options.seed) === undefined;
+    const last = isPlain ? history : undefined;
     const judging = {
       ...options,
+      editedSincePass: (id: string) => history?.editedSincePass(id),
       last,
       showsPrints,
       draw,

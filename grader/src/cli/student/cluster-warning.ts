@@ -3,7 +3,7 @@ import type { Lab } from '../../course/catalogue.ts';
 import { warningBlock } from '../../feedback/terminal/problem-block.ts';
 import { shownProblems } from '../../judging/problems.ts';
 import { findWarnings } from '../../judging/warnings.ts';
-import { outlineOf } from '../../judging/with-hints.ts';
+import { searchHints } from '../../judging/with-hints.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { shownPath } from '../../submissions/shown-path.ts';
 import { terminalOf } from '../../terminal-text.ts';
@@ -20,11 +20,9 @@ export async function printTypeError(
   const { warnings, flags } = await findWarnings(files, lab, { warnings: [], problems: [], loaded });
   for (const flag of flags) console.error(`Note: ${plainText(flag)}`);
   if (warnings.length === 0) return;
-  // It takes a second to load, so code without type errors doesn't wait for it.
-  const { findHints } = await import('../../judging/hints/find-hints.ts');
   let causes = warnings;
   try {
-    const { errors } = findHints(files, outlineOf(lab), warnings);
+    const { errors } = await searchHints(files, lab, warnings);
     causes = shownProblems(
       errors.map((error) => ({ ...error, kind: 'types' })),
       files,

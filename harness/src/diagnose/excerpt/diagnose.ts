@@ -52,7 +52,7 @@ export async function diagnose(
     : undefined;
   const excerpt = focus === undefined ? [] : new Quoter(run, words).excerptOf(focus);
   const earlier = passedEarlier.flatMap((id) => bodies.get(id) ?? []);
-  const { quotes, isPlaceTested } = await withoutTestedMethods(excerpt, request.place, run, earlier, load);
+  const { quotes, isPlaceTested } = await withoutTestedMethods(excerpt, request, run, earlier, load);
   const chain = quotes.map(({ link }) => link);
   const evaluations = quotes.map((one) => one.evaluations);
   const steps = run.steps.filter(({ step }) => chain.some((link) => link.step === step));

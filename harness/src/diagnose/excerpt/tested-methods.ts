@@ -27,7 +27,7 @@ interface Shown {
 /** `passed` are the checks of those stages. The class that the failing check itself tests always stays, because each stage adds to it. */
 export async function withoutTestedMethods(
   quotes: readonly Quote[],
-  place: DiagnosisRequest['place'],
+  { place, editedFiles = [] }: DiagnosisRequest,
   run: RecordedRun,
   passed: readonly Body<unknown>[],
   load: Load,
@@ -36,11 +36,12 @@ export async function withoutTestedMethods(
   if (run.hasThrown || passed.length === 0) return unchanged;
   const { sites } = run.graph;
   const underTest = classesUnderTest(run);
-  const isOfOtherClass = ({ owner }: Site): boolean => owner !== undefined && !underTest.has(owner);
+  const mayBeTested = ({ owner, path }: Site): boolean =>
+    owner !== undefined && !underTest.has(owner) && !editedFiles.includes(path);
   const methodsOf = ({ evaluations }: Quote): readonly AnyNode[] =>
-    evaluations.flatMap((one) => (one && isOfOtherClass(one.site) ? functionsAround(one) : []));
+    evaluations.flatMap((one) => (one && mayBeTested(one.site) ? functionsAround(one) : []));
   const atPlace = sites.all.find((site) => {
-    if (!site.isEntry || site.path !== place?.path || !isOfOtherClass(site)) return false;
+    if (!site.isEntry || site.path !== place?.path || !mayBeTested(site)) return false;
     const { line, endLine } = sites.linesAround(site);
     return line <= place.line && place.line <= endLine;
   })?.fn;

@@ -15,16 +15,21 @@ function testsRole(student): void {
   role.size([]);
 }
 
-function excerptOf(value: string, passedEarlier = ['passing0', 'passing1']) {
+function excerptOf(value: string, passedEarlier = ['passing0', 'passing1'], editedFiles = []) {
   const members = `role = new Role();
     onRequest(client, { n }) { this.env.emit({ type: 'is', value: ${value} }); }`;
   const passing = [answers([0], 0), testsRole];
-  return chainOf(nodeWith(members, `${ROLE}\nA.Role = Role;`), answers([1], 7), { passing, passedEarlier });
+  return chainOf(nodeWith(members, `${ROLE}\nA.Role = Role;`), answers([1], 7), {
+    passing,
+    passedEarlier,
+    editedFiles,
+  });
 }
 
 it('leaves out a method that an earlier stage called and found right', async () => {
   expect(await excerptOf('this.role.double(n)', [])).toContain('in double');
   expect(await excerptOf('this.role.double(n)')).toBe('');
+  expect(await excerptOf('this.role.double(n)', undefined, ['a.ts'])).toContain('in double');
 });
 
 it.each([
