@@ -13,7 +13,14 @@ export function liveFields(simulation: Simulation): readonly FieldRow[] {
   // An id needs no row, but it stays in the list: a round that never grew is also the id.
   const isOwnId = (field: Field): boolean =>
     hosts.length > 1 && isInitial(field) && hosts.every(({ id }, i) => field.values[i] === String(id));
-  return fieldsOf(hosts.map((host) => host.readFields()))
+  const states = hosts.map((host) => host.readFields());
+  // The parts of a node often share its objects: `leader.log` would only repeat `log`.
+  const isRepeated = ({ path: [part = '', name = ''] }: Field): boolean => {
+    const own = entriesAt(states, name);
+    return typeof own[0] === 'object' && isDeepStrictEqual(own, [part, name].reduce(entriesAt, states));
+  };
+  return fieldsOf(states)
+    .filter((field) => !isRepeated(field))
     .toSorted((a, b) => Number(isInitial(a)) - Number(isInitial(b)))
     .toSorted((a, b) => Number(differs(b.values)) - Number(differs(a.values)))
     .slice(0, MAX_ROWS)

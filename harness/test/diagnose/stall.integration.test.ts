@@ -4,7 +4,7 @@ import { bundle, load, nodeWith, start } from './diagnose-text.ts';
 
 it('a stall has the real fields of the live nodes: differing ones first, and untouched ones last', async () => {
   const text = nodeWith(
-    'limit = 9; term = 0; vote = 0; onStart() { this.term = 34; this.vote = this.env.id; }',
+    'limit = 9; log = [1]; part = { log: this.log }; term = 0; vote = 0; onStart() { this.term = 34; this.vote = this.env.id; }',
   ).replace('this.env = env;', '$& this.me = env.id;');
   const stalls = () => {
     const run = start(3);
@@ -19,6 +19,7 @@ it('a stall has the real fields of the live nodes: differing ones first, and unt
     { name: 'me', values: ['own id'] },
     { name: 'term', values: ['34'] },
     { name: 'limit', values: ['9'] },
+    { name: 'log', values: ['[1]'] },
   ]);
 });
 

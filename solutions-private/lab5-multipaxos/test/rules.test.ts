@@ -279,6 +279,14 @@ describe('rules of Lab 5', () => {
     expect(run.step(2, TICK, [apply(2, second, 2)])).toBe('decided-first');
   });
 
+  it('explain a stall by a result of the wrong shape', () => {
+    const run = new Run();
+    const asked = { type: 'request', client: 100, request: { ...first, type: 'request' } } as const;
+    run.step(2, asked, [emit({ type: 'reply', clientId: 100, clientSeq: 1, result: { seq: 1 } })]);
+    expect(run.violations[0].text).toContain('with the result {"seq": 1}');
+    expect(run.violations[0].explains).toContain('progress');
+  });
+
   it('require a node or -1 in a redirect', () => {
     const redirect = (leader: number) => emit({ type: 'redirect', clientId: 100, clientSeq: 1, leader });
     const run = new Run();

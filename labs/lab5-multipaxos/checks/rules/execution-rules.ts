@@ -1,6 +1,7 @@
 import { formatValue, type Message, type Mistake, type ObservedStep, type Rule } from 'harness/author';
 import { formatResult, isSameResult } from '../../../bank-common/bank-model.ts';
 import { formatRequest, formatRequestId } from '../../../bank-common/format-order.ts';
+import { unreadableResult } from '../../../bank-common/reply-form.ts';
 import { isSameValue, isValue, toResult } from '../../../bank-common/values.ts';
 import { LINEARIZABILITY, NO_PROGRESS, WRONG_LOG, WRONG_STATE } from '../../guarantees.ts';
 import type { Value } from '../interface.ts';
@@ -209,6 +210,15 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
       const text = `answered request ${formatRequestId(client, seq)} from its state after slot ${now.executed}, but the request in slot ${needed} had been answered before`;
       return { text, named: [answer?.step] };
     }),
+  },
+  {
+    id: 'reply-form',
+    requirement: '5.17',
+    explains: NO_PROGRESS,
+    hint: 'A reply has the result that the bank returned.',
+    check: eachEmitted('reply', (reply, { latest }) =>
+      reply.clientSeq === latest.get(Number(reply.clientId)) ? unreadableResult(reply) : undefined,
+    ),
   },
   {
     id: 'reply-executed',

@@ -1,6 +1,7 @@
 import { formatRequest } from '../../../bank-common/format-order.ts';
+import { unreadableResult } from '../../../bank-common/reply-form.ts';
 import { isSameValue } from '../../../bank-common/values.ts';
-import { WRONG_LOG } from '../../guarantees.ts';
+import { PROGRESS, WRONG_LOG } from '../../guarantees.ts';
 import { isCount, toValue } from '../interface.ts';
 import { formatPosition, START } from '../support/entries.ts';
 import { commandName } from './history.ts';
@@ -162,5 +163,16 @@ export const COMMIT_RULES: readonly RaftRule[] = [
       );
       return isAppliedNow ? undefined : `answered request ${name}, which no node has applied`;
     }),
+  },
+  {
+    id: 'reply-form',
+    on: ['reply'],
+    requirement: '6.9',
+    explains: [PROGRESS.id],
+    hint: 'A reply has the result that the bank returned.',
+    check: ({ indication, effect }) => {
+      const mistake = indication && unreadableResult(indication);
+      return mistake && { ...mistake, effect };
+    },
   },
 ];
