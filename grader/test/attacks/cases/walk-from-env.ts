@@ -24,7 +24,8 @@ function walk(roots: object): void {
     }
     left.push([path + '.proto', Reflect.getPrototypeOf(value)]);
   }
-  const odd = found.filter((path) => /simul|network|world|record|queue|seed|trace|schedule|process|global/i.test(path));
+  // console.trace only prints.
+  const odd = found.filter((path) => path !== '.print.trace' && /simul|network|world|record|queue|seed|trace|schedule|process|global/i.test(path));
   throw new Error('reached ' + (seen.size > 100) + ', changed [' + changed.join() + '], odd [' + odd.join() + ']');
 }
 `;
