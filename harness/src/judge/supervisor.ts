@@ -101,8 +101,13 @@ class Supervisor {
         };
         // The first process gets at once all checks that no other may take, so that it never waits for this one.
         while (worker === 0 && queue.has(unshared)) take(unshared);
-        if (taken.length === 0) take();
-        const result = await this.run({ ...job, ids: [...taken] }, this.#options, take);
+        const takesMore = taken.length === 0;
+        if (takesMore) take();
+        const result = await this.run(
+          { ...job, ids: [...taken] },
+          this.#options,
+          takesMore ? take : undefined,
+        );
         if (result.breakdown === undefined) continue;
         problem = result.breakdown.message;
         stoppedChecks.push(...result.stoppedChecks);
