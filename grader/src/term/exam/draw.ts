@@ -124,7 +124,7 @@ async function prepareCommit(
         questions: questionsFor(drawing, owner, own, waiting, pool),
       };
       const packet = packetOf(drawing, owner, { own, exam, authorship });
-      return { packet, pages: writePacket(packet, folder, term.book), isKept: kept !== undefined };
+      return { packet, pages: writePacket(packet, folder, term), isKept: kept !== undefined };
     });
   };
   // With another folder, the private one is only read, so it may be an archive.

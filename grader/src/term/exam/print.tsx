@@ -3,7 +3,6 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ComponentChildren } from 'preact';
 import { readLabOf } from '../../course/catalogue.ts';
-import type { Course } from '../../course/policy/course.ts';
 import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { forStudent, KINDS, type Question } from '../../feedback/questions/question.ts';
 import { CodeView } from '../../feedback/viewer/code/code-view.tsx';
@@ -11,13 +10,16 @@ import { Prose } from '../../feedback/viewer/code/prose.tsx';
 import { renderDocument } from '../../feedback/viewer/page/document.tsx';
 import { readExactFile } from '../../files/csv.ts';
 import { label, plainText } from '../../plain-text.ts';
+import { GRADE_REPORT_STYLE, GradeReport } from '../grade-report/grade-report.tsx';
+import type { StudentProps } from '../grade-report/standing.tsx';
 import { MARKS } from '../gradebook/tables/attempts.ts';
 import { printedCode } from './printed-code.ts';
 import { AskedView, formatTopic, Key, QUESTION_STYLE } from './question-view.tsx';
 import type { Exam } from './saved-packet.ts';
 import type { StudentCopy } from './student-copy.ts';
 
-const STYLE = `${QUESTION_STYLE}
+const STYLE = `${QUESTION_STYLE}${GRADE_REPORT_STYLE}
+.grades{margin:3mm 0;padding:2mm 0;border-block:1px solid}
 main,body>footer{max-width:190mm;margin:0 auto;padding:4mm;font-size:14px;overflow-wrap:anywhere}body>footer{color:var(--soft)}
 h3{margin:0}section{margin-top:4mm;break-inside:avoid}section>p{margin:1mm 0}.boxes{float:right;font-weight:400}.code-file{margin-top:3mm}.shown{margin-top:10mm}
 .shown>*{break-inside:avoid}.picture{max-height:230mm}
@@ -26,55 +28,64 @@ h3{margin:0}section{margin-top:4mm;break-inside:avoid}section>p{margin:1mm 0}.bo
 
 /** More lines of code fit on a sheet only in two columns. */
 const LINES_OF_COLUMN = 32;
+const MAX_FACT = 400;
 
-/** The examiner keeps the questions with their keys. Each page after them is for the student. */
+/** The examiner keeps the grade report, and the questions with their keys. Each page after them is for the student. */
 export function printedExam(
-  course: Course,
-  name: string,
-  facts: readonly string[],
+  { book, entry }: StudentProps,
+  [summary, ...notes]: readonly [string, ...string[]],
   questions: readonly {
     readonly lab: string;
     readonly question: Question;
     readonly exam: Pick<Exam, 'code'>;
+    /** The command that repeats its run. */
+    readonly replay?: string | undefined;
   }[],
 ): string {
   const boxes = (titles: readonly string[]): string => titles.map((title) => `☐ ${title}`).join(' ');
-  return page(name, facts, [
-    questions.map(({ lab, question, exam }, i) => (
-      <section>
-        <p>
-          <span class="boxes">{boxes(MARKS)}</span>
-          <b>{`${i + 1}. ${KINDS[question.kind].title}`}</b>{' '}
-          <span class="soft">{formatTopic(lab, question)}</span>
-        </p>
-        <p>
-          <Prose text={question.question} />
-        </p>
-        <Key question={question} code={exam.code} />
-      </section>
-    )),
-    <section>{boxes(['passed', 'failed', 'absent'])}</section>,
-    questions.map(({ lab, question, exam }, i) => {
-      if (question.kind === 'theory') return null;
-      const { given } = readLabOf(course, labNumber(lab)).manifest;
-      const files = exam.code.filter(({ path }) => !given.includes(path));
-      const printed = questions.filter((one) => one.lab === lab).map((one) => one.question);
-      const excerpts = printedCode(question, files, printed);
-      const asked = forStudent(question);
-      return (
-        <section class="shown">
-          <AskedView asked={{ ...asked, question: `${i + 1}. ${asked.question}` }} />
-          <div
-            class={
-              excerpts.flatMap(({ parts }) => parts.flat()).length > LINES_OF_COLUMN ? 'columns' : undefined
-            }
-          >
-            <CodeView excerpts={excerpts} />
-          </div>
+  return page(
+    entry.student.name,
+    [summary],
+    [
+      <GradeReport book={book} entry={entry} />,
+      notes.map((note) => <div>{label(note, MAX_FACT)}</div>),
+      questions.map(({ lab, question, exam, replay }, i) => (
+        <section>
+          <p>
+            <span class="boxes">{boxes(MARKS)}</span>
+            <b>{`${i + 1}. ${KINDS[question.kind].title}`}</b>{' '}
+            <span class="soft">{formatTopic(lab, question)}</span>
+          </p>
+          <p>
+            <Prose text={question.question} />
+          </p>
+          <Key question={question} code={exam.code} />
+          {replay && <small class="soft">To repeat this run: {plainText(replay)}</small>}
         </section>
-      );
-    }),
-  ]);
+      )),
+      <section>{boxes(['passed', 'failed', 'absent'])}</section>,
+      questions.map(({ lab, question, exam }, i) => {
+        if (question.kind === 'theory') return null;
+        const { given } = readLabOf(book.course, labNumber(lab)).manifest;
+        const files = exam.code.filter(({ path }) => !given.includes(path));
+        const printed = questions.filter((one) => one.lab === lab).map((one) => one.question);
+        const excerpts = printedCode(question, files, printed);
+        const asked = forStudent(question);
+        return (
+          <section class="shown">
+            <AskedView asked={{ ...asked, question: `${i + 1}. ${asked.question}` }} />
+            <div
+              class={
+                excerpts.flatMap(({ parts }) => parts.flat()).length > LINES_OF_COLUMN ? 'columns' : undefined
+              }
+            >
+              <CodeView excerpts={excerpts} />
+            </div>
+          </section>
+        );
+      }),
+    ],
+  );
 }
 
 /** Points with adjustments, and whether the student passed. */
@@ -122,7 +133,7 @@ function page(title: string, facts: readonly string[], content?: ComponentChildr
     <>
       <h1>{plainText(title)}</h1>
       {facts.map((fact) => (
-        <div>{label(fact, 400)}</div>
+        <div>{label(fact, MAX_FACT)}</div>
       ))}
       {content}
     </>

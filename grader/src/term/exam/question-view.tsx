@@ -19,6 +19,7 @@ import { label } from '../../plain-text.ts';
 export const QUESTION_STYLE = `${THEME}${CODE_STYLE}${EXPLANATION_STYLE}
 .asked{display:grid;gap:6px;overflow-wrap:anywhere}.asked h2{margin:0;font-size:17px;line-height:1.3}.asked h2 code{font-size:.9em}.asked p{margin:0}
 .given code{display:inline-block;margin:1px 0;padding:0 6px;border-radius:5px;background:var(--panel)}
+.picture{overflow:visible;text-rendering:geometricPrecision}.picture .name{font-size:11.5px}.picture .caption{translate:8px}
 .asked .explanation{gap:4px}.asked .sentence{color:var(--bad);font-size:14px}
 .key{margin:0;padding:8px 10px;border-radius:8px;background:var(--warn-bg);list-style:none;font-size:13.5px;line-height:1.35;overflow-wrap:anywhere}.key li+li{margin-top:6px}.key code{font-size:12px;line-height:1.35}
 .key .original code{display:block;color:var(--ok)}.key .planted code{display:block;color:var(--bad)}
@@ -60,6 +61,16 @@ interface KeyProps {
   readonly isNarrow?: boolean;
 }
 
+/** On paper, the code is on the student's sheet, and nothing can be run. */
+function printedKey({ kind, good, change, report }: Question): readonly string[] {
+  if (kind === 'needed-line' && change)
+    return [`Line ${change.line} of ${change.path} is ${asCode(change.before)}`, ...good];
+  // The first line of an own bug's key stands in for a report that is out of sight.
+  return (report ? good.slice(1) : good).map((line) =>
+    line.replace('Run the student’s repair to judge it.', 'Ask why the student’s repair works.'),
+  );
+}
+
 export function Key({ question, code = [], isNarrow }: KeyProps): JSX.Element {
   const { kind, good, change, report } = question;
   const explanation = explanationOfKey(question);
@@ -69,8 +80,7 @@ export function Key({ question, code = [], isNarrow }: KeyProps): JSX.Element {
     if (change && line.endsWith(asCode(change.before))) return 'original';
     return change && line.endsWith(asCode(change.after)) ? 'planted' : undefined;
   };
-  // The first line of an own bug's key stands in for a report that is out of sight.
-  const lines = report && !isNarrow ? good.slice(1) : good;
+  const lines = isNarrow ? good : printedKey(question);
   return (
     <>
       <ul class={`key ${kind}`}>

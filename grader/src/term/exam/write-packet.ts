@@ -4,28 +4,26 @@ import { commandLine } from '../../course/command-line.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { writeJson } from '../../files/json.ts';
 import { writeFile } from '../../files/write.ts';
-import type { Book } from '../gradebook/book/book.ts';
 import { packetPath } from '../gradebook/folder/packet-files.ts';
+import type { Term } from '../gradebook/term.ts';
 import type { Packet } from './packet.ts';
 import { pdfOf } from './pdf.ts';
 import { formatPoints, printedExam, studentPage } from './print.tsx';
+import { replayCommandLine } from './replay-command.ts';
 import { studentCopy } from './student-copy.ts';
 
 /** Writes the files of a packet into `folder`. Returns the paths of its pages. */
-export function writePacket(
-  packet: Packet,
-  folder: string,
-  { folder: privateFolder, course }: Book,
-): readonly string[] {
+export function writePacket(packet: Packet, folder: string, { book, students }: Term): readonly string[] {
+  const entry = students.find(({ student }) => student.login === packet.student.login);
+  if (entry === undefined) throw new RangeError(`the term has no ${packet.student.login}`);
   const path = packetPath(folder, {
     lab: packet.lab.id,
     group: packet.group.name,
     login: packet.student.login,
   });
-  const name = resolve(folder) === resolve(privateFolder, 'oral') ? packet.id : `${path}.json`;
+  const name = resolve(folder) === resolve(book.folder, 'oral') ? packet.id : `${path}.json`;
   const { lab, group, result, written, missing, questions } = packet;
   const firstRun = questions.findIndex(({ run }) => run !== undefined) + 1;
-  const replay = `replay ${quote(name)} --question ${firstRun} --private ${quote(resolve(privateFolder))}`;
   const { own = 0, ofGroup = 0 } = written?.share ?? {};
   const share = ofGroup === 0 ? '' : ` · wrote ${Math.round((100 * own) / ofGroup)} % of the lines`;
   const failed = result?.checks.filter(({ verdict }) => verdict === 'fail') ?? [];
@@ -34,16 +32,15 @@ export function writePacket(
     ...[missing, result?.adjustments ?? [], written?.flags ?? []].flat(),
     ...(failed.length === 0 ? [] : [`Failed checks: ${failed.map(({ title }) => title).join('; ')}`]),
     `Enter the outcome in marking.csv, row ${packet.id}, and import it: ${commandLine('oral', 'import FILE')}`,
-    ...(firstRun === 0 ? [] : [`To repeat a run: ${commandLine('oral', replay)}`]),
-  ];
+    ...(firstRun === 0 ? [] : [`To repeat a run: ${replayCommandLine(book.folder, name, firstRun)}`]),
+  ] as const;
   const copy = studentCopy(packet);
   const pages = [`${path}.html`, `${path}.student.html`] as const;
   writeJson(`${path}.json`, packet);
   writeFile(
     pages[0],
     printedExam(
-      course,
-      packet.student.name,
+      { book, entry },
       facts,
       questions.map((question) => ({ lab: lab.id, question, exam: packet })),
     ),
@@ -53,9 +50,4 @@ export function writePacket(
   // Old PDFs would not match the new pages.
   for (const page of pages) rmSync(pdfOf(page), { force: true });
   return pages;
-}
-
-/** Quotes a word for the shell. */
-function quote(word: string): string {
-  return /^[\w./:@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }

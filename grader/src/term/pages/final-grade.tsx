@@ -3,14 +3,9 @@ import type { Grades } from '../../course/policy/grades/grades.ts';
 import { markText, passes } from '../../course/policy/pass-mark.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
+import { Passed } from '../grade-report/verdicts.tsx';
 import { formatMark } from '../gradebook/tables/marks.ts';
-import { OptionalPolicyLink, Passed, type View } from './frame/site-view.tsx';
-
-/** Such as `83.50 (B)`. Empty while it is undecided. */
-export function formatFinal({ final, letter }: Grades): string {
-  if (letter === undefined) return final?.toFixed2() ?? '';
-  return plainText(final === undefined ? letter : `${final.toFixed2()} (${letter})`);
-}
+import { OptionalPolicyLink, type View } from './frame/site-view.tsx';
 
 /** Shows which part of the final grade is missing or failed. */
 export function FinalParts({ view, grades }: { readonly view: View; readonly grades: Grades }) {

@@ -4,11 +4,13 @@ import { labNumber } from '../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { counted } from '../../plain-text.ts';
+import { groupFailures } from '../grade-report/failures.ts';
+import { LimitMark, StillReleased } from '../grade-report/score.tsx';
+import { studentPath } from '../grade-report/student-path.ts';
 import { listFindings } from '../gradebook/attention/list.ts';
 import { hasPassed } from '../gradebook/scores/verdict.ts';
 import { type LabEntry, labsOf, type OwnerEntry, type Term } from '../gradebook/term.ts';
 import { WaitingTable } from './approval.tsx';
-import { groupFailures } from './failures.ts';
 import { ReleaseForm } from './forms/release-form.tsx';
 import type { Page } from './frame/page.tsx';
 import {
@@ -19,7 +21,6 @@ import {
   policyOfLab,
   Released,
   searchText,
-  studentPath,
   type View,
   workPath,
 } from './frame/site-view.tsx';
@@ -27,7 +28,6 @@ import { CausesTable } from './lecture.tsx';
 import { NeedsAttention } from './needs-attention.tsx';
 import { PointsHistogram } from './pass-marks.tsx';
 import { CheckTitle } from './result-view.tsx';
-import { LimitMark, StillReleased } from './score.tsx';
 import { Histogram } from './statistics/plots.tsx';
 import { hardestChecks, labStatistics, mean, median } from './statistics/statistics.ts';
 

@@ -3,28 +3,21 @@ import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { counted, plainText } from '../../plain-text.ts';
+import { LimitMark, StillReleased } from '../grade-report/score.tsx';
+import { studentPath } from '../grade-report/student-path.ts';
+import { formatFinal, Passed } from '../grade-report/verdicts.tsx';
 import { listFindings } from '../gradebook/attention/list.ts';
 import { labsOf, type StudentEntry, type StudentLabEntry } from '../gradebook/term.ts';
 import { lastChances } from '../status/at-risk.ts';
 import { readRuns } from '../status/staff/runs.ts';
 import { WaitingCounts } from './approval.tsx';
-import { formatFinal } from './final-grade.tsx';
 import { LastRun } from './frame/last-run.tsx';
 import type { Page } from './frame/page.tsx';
-import {
-  LocalTime,
-  Passed,
-  passedSort,
-  searchText,
-  studentPath,
-  type View,
-  workPath,
-} from './frame/site-view.tsx';
+import { LocalTime, passedSort, searchText, type View, workPath } from './frame/site-view.tsx';
 import { ScoreHistogram } from './lab.tsx';
 import { CausesTable, ExaminersTable } from './lecture.tsx';
 import { NeedsAttention } from './needs-attention.tsx';
 import { PointsHistogram } from './pass-marks.tsx';
-import { LimitMark, StillReleased } from './score.tsx';
 import { Histogram } from './statistics/plots.tsx';
 import { labStatistics, mean, median } from './statistics/statistics.ts';
 import { StatusTable, WhatIsNext } from './status.tsx';

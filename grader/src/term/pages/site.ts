@@ -6,9 +6,10 @@
  * can enter, and `statistics/` the figures and plots about the class.
  */
 import { jsonLines } from '../../files/json-lines.ts';
+import { studentPath } from '../grade-report/student-path.ts';
 import type { Term } from '../gradebook/term.ts';
 import { type Page, pageHtml } from './frame/page.tsx';
-import { studentPath, type View, workPath } from './frame/site-view.tsx';
+import { type View, workPath } from './frame/site-view.tsx';
 import { labPage } from './lab.tsx';
 import { lecturePage } from './lecture.tsx';
 import { overviewPage } from './overview.tsx';

@@ -1,28 +1,28 @@
-import type { ComponentChildren } from 'preact';
 import { plainTime } from '../../course/policy/dates.ts';
-import { freeDaysLeft, type Grades, type LabAssessment } from '../../course/policy/grades/grades.ts';
-import { isFailedByDays, isPractice } from '../../course/policy/grades/lab-grade.ts';
+import type { Grades, LabAssessment } from '../../course/policy/grades/grades.ts';
+import { isFailedByDays } from '../../course/policy/grades/lab-grade.ts';
 import { extraDayName, lateSentences, tooLateText } from '../../course/policy/grades/late-text.ts';
 import { requiredExam } from '../../course/policy/grades/outlook.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { Rational } from '../../course/policy/rational.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { counted, plainText } from '../../plain-text.ts';
+import { lostPoints } from '../grade-report/lost-points.ts';
+import { Score } from '../grade-report/score.tsx';
+import { slipColumns } from '../grade-report/slip-columns.ts';
+import { Standing } from '../grade-report/standing.tsx';
+import { LabVerdict } from '../grade-report/verdicts.tsx';
 import { listFindings } from '../gradebook/attention/list.ts';
 import { noGradeText } from '../gradebook/scores/ledger-text.ts';
-import { describeLimit } from '../gradebook/scores/limit-text.ts';
-import { formatOpenLabPart } from '../gradebook/scores/open-text.ts';
 import { formatPassed } from '../gradebook/scores/verdict.ts';
 import type { StudentEntry, StudentLabEntry } from '../gradebook/term.ts';
 import { AdjustmentsTable } from './adjustments.tsx';
 import { Decisions } from './decisions.tsx';
-import { FinalParts, formatFinal } from './final-grade.tsx';
+import { FinalParts } from './final-grade.tsx';
 import type { Page } from './frame/page.tsx';
 import {
-  LabVerdict,
   LocalTime,
   OptionalPolicyLink,
-  Passed,
   PolicyLink,
   policyOfLab,
   type View,
@@ -30,8 +30,6 @@ import {
 } from './frame/site-view.tsx';
 import { NeedsAttention } from './needs-attention.tsx';
 import { PassMarks } from './pass-marks.tsx';
-import { Score } from './score.tsx';
-import { slipColumns } from './slip-columns.ts';
 import { AwaitedWork } from './status.tsx';
 
 export function studentPage(view: View, entry: StudentEntry): Page {
@@ -52,60 +50,20 @@ export function studentPage(view: View, entry: StudentEntry): Page {
               .join(' · '),
           )}{' '}
           ({student.source})
-        </p>
-        <dl class="facts">
-          {fact('Lab grade', grades.grade.grade?.toFixed2() ?? 'none')}
-          {fact(
-            'Lab part',
-            grades.labPartPassed === undefined ? (
-              <span class="soft">{formatOpenLabPart(view.term.book.course, grades)}</span>
-            ) : (
-              <Passed passed={grades.labPartPassed} />
-            ),
+          {view.isServed && (
+            <>
+              {' · '}
+              <a href={`${view.up}../exam/${encodeURIComponent(student.login)}.html`}>Oral exam</a>
+            </>
           )}
-          {free !== 0 && fact('Days left', freeDaysLeft(course, grades))}
-          {fact(free === 0 ? 'Late days' : 'Extra days', grades.grade.extraDays)}
-          {fact(
-            'Final grade',
-            grades.finalPassed === undefined ? (
-              '–'
-            ) : (
-              <>
-                {formatFinal(grades)}{' '}
-                <small>
-                  <Passed passed={grades.finalPassed} />
-                </small>
-              </>
-            ),
-          )}
-        </dl>
-        <p class="soft">
-          {grades.held ? 'Held back because of an open misconduct case. ' : ''}
-          {labs.every(({ score }) => score.status === 'released')
-            ? 'All labs are released.'
-            : labs.every(
-                  ({ score, assessment }) =>
-                    score.status === 'released' || isPractice(course, assessment.lab),
-                )
-              ? 'All labs that count are released.'
-              : 'The lab grade is a draft until all labs are released.'}
         </p>
+        <Standing book={view.term.book} entry={entry} />
         <AwaitedWork view={view} labs={labs} />
         <NeedsAttention view={view} findings={listFindings(labs)} labs={ids} isAboutOne />
         <h2 id="ledger">{`Labs and ${free === 0 ? 'late' : 'slip'} days`}</h2>
         <section class="scroll" aria-label={free === 0 ? 'Late days' : 'Slip days'}>
           <SlipDays view={view} labs={labs} />
         </section>
-        {grades.labs.map((one) => {
-          const limit = describeLimit(one);
-          return (
-            limit && (
-              <p class="notice">
-                {labName(one.lab)} · {plainText(limit)}
-              </p>
-            )
-          );
-        })}
         {grades.labs
           .filter(({ line, isOpen }) => !isOpen && isFailedByDays(course, line))
           .map(({ lab, line }) => (
@@ -122,6 +80,7 @@ export function studentPage(view: View, entry: StudentEntry): Page {
             </>
           ))}
         </p>
+        <LostPoints view={view} labs={labs} />
         <h2>Lab grade</h2>
         <GradeCalculation view={view} grades={grades} />
         {withoutExemptions && (
@@ -141,12 +100,30 @@ export function studentPage(view: View, entry: StudentEntry): Page {
   };
 }
 
-function fact(name: string, value: ComponentChildren) {
+function LostPoints({ view, labs }: { readonly view: View; readonly labs: readonly StudentLabEntry[] }) {
+  const rows = labs
+    .map((one) => ({ work: one.work, lines: lostPoints(one) }))
+    .filter(({ lines }) => lines.length > 0);
+  if (rows.length === 0) return null;
   return (
-    <div>
-      <dt>{name}</dt>
-      <dd>{value}</dd>
-    </div>
+    <>
+      <h2>Points lost and added</h2>
+      <Table
+        rows={rows}
+        columns={[
+          {
+            title: 'Lab',
+            fit: 'w',
+            cell: ({ work }) => <a href={view.up + workPath(work)}>{labName(work.lab)}</a>,
+          },
+          {
+            title: 'Points and cause',
+            cell: ({ lines }) =>
+              lines.map((line) => <div style="overflow-wrap:anywhere">{plainText(line)}</div>),
+          },
+        ]}
+      />
+    </>
   );
 }
 

@@ -4,6 +4,11 @@ import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { wasJudged } from '../../judging/result/final.ts';
 import type { CheckResult } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
+import { groupFailures } from '../grade-report/failures.ts';
+import { Score } from '../grade-report/score.tsx';
+import { slipColumns } from '../grade-report/slip-columns.ts';
+import { studentPath } from '../grade-report/student-path.ts';
+import { LabVerdict } from '../grade-report/verdicts.tsx';
 import type { OpenRequest } from '../gradebook/attention/finding.ts';
 import { listFindings } from '../gradebook/attention/list.ts';
 import { hasPassed } from '../gradebook/scores/verdict.ts';
@@ -12,23 +17,18 @@ import { AdjustmentsTable } from './adjustments.tsx';
 import { ApprovalCard } from './approval.tsx';
 import { Decisions } from './decisions.tsx';
 import { FailureCard } from './failure-card.tsx';
-import { groupFailures } from './failures.ts';
 import { AnswerForm } from './forms/answer-form.tsx';
 import type { Page } from './frame/page.tsx';
 import {
   hasOralColumn,
-  LabVerdict,
   LocalTime,
   PacketLinks,
   passedSort,
   Released,
-  studentPath,
   type View,
 } from './frame/site-view.tsx';
 import { LimitCard, type LimitProps } from './limit.tsx';
 import { NeedsAttention, Notes } from './needs-attention.tsx';
-import { Score } from './score.tsx';
-import { slipColumns } from './slip-columns.ts';
 
 /** The page about the work of a student or group on one lab. */
 export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Page {

@@ -6,7 +6,7 @@ import { formatResult } from '../../../src/feedback/formats/index.ts';
 import { currentFinding } from '../../../src/feedback/terminal/findings.ts';
 import { resultText } from '../../../src/feedback/terminal/result-text.ts';
 import { forStudent } from '../../../src/judging/result/audience.ts';
-import { groupFailures } from '../../../src/term/pages/failures.ts';
+import { groupFailures } from '../../../src/term/grade-report/failures.ts';
 import { broken, dangerous, STUCK, scored, UNSAFE, UNWRITTEN } from '../../judging/scored-lab.ts';
 
 const terminal = { width: 100, colour: new Chalk({ level: 0 }) };

@@ -77,6 +77,7 @@ describe("the examiner's packet", () => {
     expect(packet.result?.flags).toHaveLength(3);
     const page = pageText('ada.html');
     expect(page).toContain('70 of 100 points, 57.50 with adjustments');
+    expect(page).toMatch(/Grade report .* Undecided .*misconduct.* −30 Fails .* −12.5 by Cleo/);
     // The case of misconduct leaves the lab open.
     expect(packet.result).not.toHaveProperty('passed');
     expect(page).not.toContain('with adjustments, not passed');
@@ -98,7 +99,7 @@ describe("the student's copy", () => {
     expect(copy.result).not.toHaveProperty('toStudent');
     const page = pageText('ada.student.html');
     expect(page).toContain('write private &lt;x>');
-    expect(page).not.toMatch(/prints without end|a flag|Fred/);
+    expect(page).not.toMatch(/prints without end|a flag|Fred|Grade report|Lab grade/);
   });
 
   it('contains only title, points and hint of a hidden check', () => {

@@ -1,11 +1,15 @@
-/** The examiner's page: the questions on the left, the student's view in the middle, and the key on the right. */
+/** The examiner's page: the questions on the left, the grade report or the student's view in the middle, and the key on the right. */
 import { randomUUID } from 'node:crypto';
 import type { JSX } from 'preact';
 import { render } from 'preact-render-to-string';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { hintsOf, KINDS } from '../../../feedback/questions/question.ts';
 import { counted, label, plainText } from '../../../plain-text.ts';
+import { GradeReport } from '../../grade-report/grade-report.tsx';
+import { Ratings } from '../../grade-report/ratings.tsx';
+import { studentPath } from '../../grade-report/student-path.ts';
 import { isAboutCopying } from '../../gradebook/attention/finding.ts';
+import type { Book } from '../../gradebook/book/book.ts';
 import { MARKS, ORAL_KINDS } from '../../gradebook/tables/attempts.ts';
 import { groupBy } from '../../lookup.ts';
 import { commitOf } from '../draw.ts';
@@ -14,7 +18,7 @@ import { isBegun } from '../saved-drafts.ts';
 import { isOvertaken, readDraft, type Sitting } from './drafts.ts';
 import type { Action } from './messages.ts';
 import { renderRoom } from './page.tsx';
-import { type Agenda, type Entry, needsQuestions } from './queue.ts';
+import { type Agenda, type Entry, needsQuestions, replayOf } from './queue.ts';
 import { AttemptView, pathOf, SERVER_GONE, WindowLink } from './queue-page.tsx';
 import type { Session } from './session.ts';
 import { Stage } from './stage.tsx';
@@ -43,7 +47,7 @@ export function factsOf({ examinee: { entry, attempts } }: Sitting, { labs }: Ag
     .join(' · ');
 }
 
-export function examPage(sitting: Sitting, agenda: Agenda, window: string): string {
+export function examPage(book: Book, sitting: Sitting, agenda: Agenda, window: string): string {
   const { entry, attempts } = sitting.examinee;
   const { name, login } = entry.student;
   const draft = readDraft(sitting);
@@ -55,6 +59,9 @@ export function examPage(sitting: Sitting, agenda: Agenda, window: string): stri
         <a href="index.html">← Queue</a>
         <h1>{plainText(name)}</h1>
         <span class="soft">{plainText(factsOf(sitting, agenda))}</span>
+        <a href={`../report/${studentPath(login)}`} target="_blank" rel="noreferrer">
+          Full grade report
+        </a>
         <a href={pathOf(login, 'print')} target="_blank" rel="noreferrer">
           Print
         </a>
@@ -118,6 +125,10 @@ export function examPage(sitting: Sitting, agenda: Agenda, window: string): stri
       </nav>
       <main class="stage">
         <div id="live" />
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long report scrolls, also by keyboard */}
+        <div id="grades" tabIndex={0}>
+          <GradeReport book={book} entry={entry} />
+        </div>
         <Stage />
       </main>
       <aside id="key" />
@@ -170,6 +181,10 @@ export function examinerParts(
       )}
     </section>
   ));
+  const isShowing = entry !== undefined || session.shown !== undefined;
+  const seen = isShowing
+    ? 'The student sees this column, and nothing else'
+    : 'The student’s window is waiting for a question. Only you see this report.';
   const hasDraft = session.seconds !== undefined || `${draft.note}${draft.comment}${draft.outcome}` !== '';
   return {
     list: [...listed.map((one, i) => button(one, `${i + 1}. `)), ...earlier]
@@ -180,11 +195,9 @@ export function examinerParts(
       entry === undefined ? <Overview session={session} /> : <Marking entry={entry} session={session} />,
     ),
     live: render(
-      hasWindow ? (
-        <span class="ok">● The student sees this column, and nothing else</span>
-      ) : (
-        <span class="warn">○ The student’s window is not open</span>
-      ),
+      <span class={hasWindow ? 'ok' : 'warn'} data-showing={isShowing || undefined}>
+        {hasWindow ? `● ${seen}` : '○ The student’s window is not open'}
+      </span>,
     ),
     saved: render(
       error === undefined ? (
@@ -196,13 +209,9 @@ export function examinerParts(
   };
 }
 
-function Marking({
-  entry: { id, question, exam },
-  session,
-}: {
-  readonly entry: Entry;
-  readonly session: Session;
-}): JSX.Element {
+function Marking({ entry, session }: { readonly entry: Entry; readonly session: Session }): JSX.Element {
+  const { id, question, exam } = entry;
+  const replay = replayOf(session.sitting.folder, entry);
   const { hints: given = [] } = session.draft.answers[id] ?? {};
   const hints = hintsOf(question);
   const repair = session.shown?.repair;
@@ -220,6 +229,12 @@ function Marking({
       </div>
       {repair && <h3>Their repair</h3>}
       {repair && <code>{label(repair.line, MAX_NOTE)}</code>}
+      {replay && (
+        <details>
+          <summary>Repeat this run in a terminal</summary>
+          <code>{plainText(replay)}</code>
+        </details>
+      )}
       <div class="end row marks">
         {MARKS.map((mark, i) => (
           <button type="button" {...doing({ type: 'mark', id, mark })}>
@@ -296,9 +311,9 @@ function Overview({ session: { sitting, agenda, draft } }: { readonly session: S
         <div>
           <AttemptView attempt={attempt} />
           <small style="white-space:pre-line">{plainText(attempt.note.replaceAll('\r\n', '\n'))}</small>
-          {attempt.marks.map(([topic, mark, hints]) => (
-            <small>{plainText(`${topic}: ${mark}${hints ? `; shown: ${hints.join(', ')}` : ''}`)}</small>
-          ))}
+          <div class="ratings">
+            <Ratings marks={attempt.marks} />
+          </div>
         </div>
       ))}
     </>

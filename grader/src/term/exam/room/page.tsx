@@ -2,10 +2,11 @@ import { readFileSync } from 'node:fs';
 import { builtFile } from 'harness/runtime';
 import type { ComponentChildren } from 'preact';
 import { renderFile } from '../../../feedback/viewer/page/document.tsx';
+import { GRADE_REPORT_STYLE } from '../../grade-report/grade-report.tsx';
 import { QUESTION_STYLE } from '../question-view.tsx';
 
-const STYLE = `${QUESTION_STYLE}
-body{font-size:14px;line-height:1.4}a{text-decoration:none}small{display:block;font-size:12px;color:var(--soft)}
+const STYLE = `${QUESTION_STYLE}${GRADE_REPORT_STYLE}
+body{font-size:14px;line-height:1.4}a{text-decoration:none}small,.ratings{display:block;font-size:12px;color:var(--soft)}
 #gone{position:fixed;inset:0 0 auto;z-index:1;margin:0;padding:14px;background:var(--bad);color:var(--paper);font-weight:600;text-align:center}
 .queue{max-width:900px;margin:0 auto;padding:20px;font-size:15px}.attempt{display:flex;gap:8px;align-items:baseline;justify-content:space-between}.attempt button{padding:1px 10px}
 .room{height:100vh;display:grid;grid-template:auto minmax(0,1fr)/292px minmax(0,1fr) 310px}
@@ -19,6 +20,8 @@ aside p,aside h3{margin:0}aside h3{margin-top:4px;font-size:12.5px;color:var(--s
 .end{margin-top:auto;display:grid;gap:6px}.row{display:flex;gap:6px}.row>*{flex:1}.row button{padding:5px 4px}textarea{resize:none}textarea,aside button:not(.primary){background:var(--paper)}label{white-space:nowrap}label input{margin:0 3px 0 0}
 .stage{display:flex;flex-direction:column;gap:6px;min-height:0;padding:8px 16px 10px}.stage>:empty{display:none}.alone{height:100vh;max-width:1100px;margin:0 auto;padding-top:12px}.alone h1{margin:0;font-size:12.5px}
 #asked{flex:none;max-height:58vh;overflow-y:auto}#live{font-size:12.5px;font-weight:600}
+#asked:has(.picture){max-height:42vh;background:linear-gradient(var(--paper) 0 0) bottom/100% 14px no-repeat local,linear-gradient(transparent,var(--faint)) bottom/100% 14px no-repeat}#asked .picture{background:none}
+#grades{overflow-y:auto}.room:has([data-showing]) #grades,.room:not(:has([data-showing])) #asked{display:none}
 #code{flex:1;min-height:0;display:flex;flex-direction:column;border:1px solid var(--line);border-radius:8px;overflow:hidden}#code:empty{display:none}
 .tabs{display:flex;flex-wrap:wrap;max-height:58px;flex:none;overflow-y:auto;padding:0 6px;border-bottom:1px solid var(--line)}.tabs button{padding:4px 8px;border:0;border-radius:0;background:none;color:var(--soft)}.tabs [aria-pressed=true]{color:var(--ink);box-shadow:inset 0 -2px var(--link)}
 .files{position:relative;overflow:auto}.files .code{border:0}.files .code-file p.code-title{display:none}.code .picked{outline:1px solid var(--link);outline-offset:-1px}

@@ -4,10 +4,12 @@ import { labNumbers } from '../../../course/catalogue.ts';
 import type { Course } from '../../../course/policy/course.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { KINDS, type Question } from '../../../feedback/questions/question.ts';
+import { packetId } from '../../gradebook/folder/packet-files.ts';
 import { type Attempt, attemptsIn, decisiveExam } from '../../gradebook/tables/attempts.ts';
 import type { StudentEntry, StudentLabEntry, Term } from '../../gradebook/term.ts';
 import { isCurrent, packetFile, savedExam } from '../draw.ts';
 import { DEFAULT_MINUTES, planExam } from '../plan.ts';
+import { replayCommandLine } from '../replay-command.ts';
 import { type Draft, openDrafts, questionId } from '../saved-drafts.ts';
 import type { Exam } from '../saved-packet.ts';
 
@@ -101,6 +103,12 @@ export function continuing(agenda: Agenda, { answers }: Draft): Agenda {
     )
     .find((plan) => plan.length > 0 && plan.every(({ id }) => id in answers));
   return { ...agenda, plan: begun ?? agenda.plan };
+}
+
+/** The command that repeats the question's run, if it has one. */
+export function replayOf(privateFolder: string, { lab, question, exam, own }: Entry): string | undefined {
+  const packet = packetId({ lab, group: own.work.owner, login: own.login });
+  return question.run && replayCommandLine(privateFolder, packet, exam.questions.indexOf(question) + 1);
 }
 
 /** How the record names a question. */

@@ -15,7 +15,7 @@ import { Desk } from './desk.ts';
 import { readDraft, type Sitting } from './drafts.ts';
 import { examPage, factsOf } from './examiner.tsx';
 import { recordOutcome, undoOutcome } from './outcome.ts';
-import { type Agenda, agendaOf, continuing, examineeOf, needsQuestions } from './queue.ts';
+import { type Agenda, agendaOf, continuing, examineeOf, needsQuestions, replayOf } from './queue.ts';
 import { pathOf, queuePage } from './queue-page.tsx';
 import { Session } from './session.ts';
 import { studentWindow } from './stage.tsx';
@@ -77,13 +77,15 @@ export async function openRoom({ read, by, sandbox }: RoomOptions): Promise<Room
       if (action === 'print')
         return html(
           printedExam(
-            term.book.course,
-            sitting.examinee.entry.student.name,
+            { book: term.book, entry: sitting.examinee.entry },
             [factsOf(sitting, agenda)],
-            continuing(agenda, readDraft(sitting)).plan,
+            continuing(agenda, readDraft(sitting)).plan.map((one) => ({
+              ...one,
+              replay: replayOf(sitting.folder, one),
+            })),
           ),
         );
-      return action === 'html' ? html(examPage(sitting, agenda, student.address)) : undefined;
+      return action === 'html' ? html(examPage(term.book, sitting, agenda, student.address)) : undefined;
     }
     if (action === 'prepare') await prepare(term, agenda, sandbox);
     const isRecorded = changeFolder(term.book.folder, () => {

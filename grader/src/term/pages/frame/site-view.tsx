@@ -3,12 +3,10 @@ import { join } from 'node:path';
 import type { RenderableProps } from 'preact';
 import { hasOralExam } from '../../../course/policy/course.ts';
 import { localTime } from '../../../course/policy/dates.ts';
-import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { plainText } from '../../../plain-text.ts';
 import type { OwnerWork } from '../../gradebook/book/book.ts';
 import { packetPath } from '../../gradebook/folder/packet-files.ts';
 import type { GivenOptions } from '../../gradebook/remedies/command.ts';
-import { currentVerdict, VERDICT_TEXTS } from '../../gradebook/scores/verdict.ts';
 import type { Release } from '../../gradebook/tables/releases.ts';
 import type { OwnerEntry, StudentEntry, StudentLabEntry, Term } from '../../gradebook/term.ts';
 import type { Activity } from './activity.tsx';
@@ -29,10 +27,6 @@ export interface View {
   /** The options that commands on the pages repeat. */
   readonly given?: GivenOptions;
   readonly activity?: Activity;
-}
-
-export function studentPath(login: string): string {
-  return `students/${login.toLowerCase()}.html`;
 }
 
 /** The page with the submissions of a student or group for one lab. */
@@ -98,16 +92,6 @@ export function Released({ view, release }: { readonly view: View; readonly rele
       released by {plainText(release.by)}, <LocalTime view={view} at={release.at} />
     </>
   );
-}
-
-export function Passed({ passed }: { readonly passed: boolean | undefined }) {
-  if (passed === undefined) return <span class="soft">open</span>;
-  return passed ? <span class="ok verdict">passed</span> : <span class="bad verdict">not passed</span>;
-}
-
-export function LabVerdict({ assessment }: { readonly assessment: LabAssessment }) {
-  const style = assessment.passed ? 'ok verdict' : 'bad verdict';
-  return <span class={assessment.isOpen ? 'warn' : style}>{VERDICT_TEXTS[currentVerdict(assessment)]}</span>;
 }
 
 export function passedSort(passed: boolean | undefined): number {

@@ -31,7 +31,10 @@ async function sitDown(server, name) {
   const address = await page.getByText('Open the student’s window').getAttribute('href');
   expect(new URL(address).origin).not.toBe(new URL(server.address).origin);
   const { page: student } = await open(browser, address, SCREEN);
-  await page.getByText('The student sees this column').waitFor();
+  await page.getByText('Only you see this report').waitFor();
+  await page.getByRole('article', { name: 'Grade report' }).waitFor();
+  await student.getByText('Please wait for a question.').waitFor();
+  expect(await student.content()).not.toMatch(/Grade report|Lab grade/);
   return { page, student, complaints };
 }
 
@@ -141,6 +144,8 @@ it('a draft survives the server and other questions, and both windows say when i
   const { page, student } = await sitDown(server, 'Ada Lovelace');
   await click(page, 'button', 'Prepare the questions');
   await page.getByRole('button', { name: /^Start/ }).click();
+  await page.getByText('The student sees this column').waitFor();
+  expect(await page.locator('#grades').isVisible()).toBe(false);
   await page.getByRole('button', { name: /^Partly/ }).click();
   await page.locator('#list i').waitFor();
   await page.getByLabel('Private note').fill(NOTE);

@@ -56,6 +56,11 @@ function take({ parts = {}, view: next, seconds, isStale }: News): void {
     const element = document.getElementById(id);
     if (element !== null) element.innerHTML = html;
   }
+  if ('asked' in parts) {
+    // A long picture scrolls, and the step that a hint marks must be in sight.
+    one('#asked')?.scrollTo(0, 0);
+    one('#asked .event.wrong')?.scrollIntoView({ block: 'nearest' });
+  }
   showView(next ?? view, next !== undefined || 'code' in parts);
   if (seconds !== undefined) startedAt = Date.now() - 1000 * seconds;
   showTime();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { groupFailures } from '../../../src/term/pages/failures.ts';
+import { groupFailures } from '../../../src/term/grade-report/failures.ts';
 import { resultOf } from '../../gradebook/folders.ts';
 import { failed } from '../../reports/results.ts';
 

@@ -1,0 +1,115 @@
+/** The student's page of the report, shortened to a screen or a sheet for an examiner. It has no links or forms. */
+import type { JSX } from 'preact';
+import { localTime } from '../../course/policy/dates.ts';
+import { extraDayName } from '../../course/policy/grades/late-text.ts';
+import { labName } from '../../course/policy/lab-id.ts';
+import { counted, label } from '../../plain-text.ts';
+import { isAboutCopying } from '../gradebook/attention/finding.ts';
+import { isNote, listFindings } from '../gradebook/attention/list.ts';
+import { scoreDetails } from '../gradebook/scores/score-details.ts';
+import type { StudentEntry } from '../gradebook/term.ts';
+import { lostPoints } from './lost-points.ts';
+import { Score } from './score.tsx';
+import { slipColumns } from './slip-columns.ts';
+import { Standing, type StudentProps } from './standing.tsx';
+import { LabVerdict } from './verdicts.tsx';
+
+export const GRADE_REPORT_STYLE = `
+.grades{font-size:13px;line-height:1.3;overflow-wrap:anywhere}.grades p{margin:2px 0}.grades small{display:inline}
+.grades .facts{display:flex;gap:24px;margin:6px 0}.grades dt{color:var(--soft);white-space:nowrap}.grades dd{margin:0;font-size:17px}.grades dd .soft{display:block;font-size:13px}
+.grades .undecided{margin:6px 0;padding:4px 8px;border-radius:8px;background:var(--warn-bg)}
+.grades tbody{border-top:1px solid var(--line);break-inside:avoid}.grades :is(th,td){padding:3px 10px 2px 0;border:0;vertical-align:top}.grades th{white-space:nowrap}
+.grades thead th{color:var(--soft);font-weight:400}.grades .n{text-align:right}.grades .lost td{padding-top:0;color:var(--soft);font-size:12px}`;
+
+const MAX_CAUSES = 3;
+/** In characters. */
+const MAX_LINE = 200;
+
+export function GradeReport({ book, entry }: StudentProps): JSX.Element {
+  const { course, now } = book;
+  const { mean, slipCost, extraDays } = entry.grades.grade;
+  const undecided = undecidedOf(entry);
+  const days = slipColumns(course);
+  return (
+    <article class="grades" aria-label="Grade report">
+      <p>
+        <b>Grade report</b> <span class="soft">as of {localTime(now, course.timeZone)}</span>
+      </p>
+      <Standing book={book} entry={entry} />
+      {course.slipDays.mode === 'lab-grade' && mean !== undefined && extraDays > 0 && (
+        <p>{`The lab grade is ${mean.toFixed2()}, minus ${slipCost.toFixed2()} for ${counted(extraDays, extraDayName(course))}.`}</p>
+      )}
+      {undecided.length > 0 && (
+        <div class="undecided">
+          <b>Undecided</b>
+          {undecided.map((line) => (
+            <p>{label(line, MAX_LINE)}</p>
+          ))}
+        </div>
+      )}
+      <table>
+        <thead>
+          <tr>
+            {['Lab', 'Score', 'Result', 'Submitted'].map((title) => (
+              <th scope="col">{title}</th>
+            ))}
+            {days.map(({ title }) => (
+              <th scope="col" class="n">
+                {title}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        {entry.labs.map((one) => {
+          const { assessment, score } = one;
+          const lost = lostPoints(one, MAX_CAUSES);
+          return (
+            <tbody>
+              <tr>
+                <th scope="row">{labName(assessment.lab)}</th>
+                <td>
+                  <Score score={score} />
+                </td>
+                <td>
+                  <LabVerdict assessment={assessment} />
+                </td>
+                <td>
+                  {assessment.counted.because === 'no-time'
+                    ? 'unknown time'
+                    : scoreDetails(course, assessment).submitted}
+                </td>
+                {days.map(({ cell }) => (
+                  <td class="n">{cell(one)}</td>
+                ))}
+              </tr>
+              {lost.length > 0 && (
+                <tr class="lost">
+                  <td />
+                  <td colSpan={3 + days.length}>
+                    {lost.map((line) => (
+                      <div>{label(line, MAX_LINE)}</div>
+                    ))}
+                  </td>
+                </tr>
+              )}
+            </tbody>
+          );
+        })}
+      </table>
+    </article>
+  );
+}
+
+/** A sheet lies on the examiner's table, so it doesn't say whose code is alike. */
+function undecidedOf({ labs, ruleEffects }: StudentEntry): string[] {
+  const lines = listFindings(labs)
+    .filter((finding) => !isNote(finding))
+    .map((finding) => {
+      const text = isAboutCopying(finding) ? `another submission has ${finding.category} code` : finding.text;
+      return `${finding.labs.map(labName).join(', ')}: ${text}`;
+    });
+  const awaited = labs.filter((one) => one.awaited).map(({ work }) => labName(work.lab));
+  if (awaited.length > 0)
+    lines.push(`${awaited.join(', ')}: not final, because more work may still be collected`);
+  return [...new Set(lines), ...ruleEffects.map((effect) => `If staff accept the edited rules: ${effect}`)];
+}

@@ -1,0 +1,19 @@
+import type { Grades, LabAssessment } from '../../course/policy/grades/grades.ts';
+import { plainText } from '../../plain-text.ts';
+import { currentVerdict, VERDICT_TEXTS } from '../gradebook/scores/verdict.ts';
+
+export function Passed({ passed }: { readonly passed: boolean | undefined }) {
+  if (passed === undefined) return <span class="soft">open</span>;
+  return passed ? <span class="ok verdict">passed</span> : <span class="bad verdict">not passed</span>;
+}
+
+export function LabVerdict({ assessment }: { readonly assessment: LabAssessment }) {
+  const style = assessment.passed ? 'ok verdict' : 'bad verdict';
+  return <span class={assessment.isOpen ? 'warn' : style}>{VERDICT_TEXTS[currentVerdict(assessment)]}</span>;
+}
+
+/** Such as `83.50 (B)`. Empty while it is undecided. */
+export function formatFinal({ final, letter }: Grades): string {
+  if (letter === undefined) return final?.toFixed2() ?? '';
+  return plainText(final === undefined ? letter : `${final.toFixed2()} (${letter})`);
+}
