@@ -306,7 +306,7 @@ function Overview({ session: { sitting, agenda, draft } }: { readonly session: S
           </button>
         </details>
       )}
-      {attempts.length > 0 && <h3>Recorded</h3>}
+      {attempts.length > 0 && <h3 aria-level={2}>Recorded</h3>}
       {attempts.map((attempt) => (
         <div>
           <AttemptView attempt={attempt} />
