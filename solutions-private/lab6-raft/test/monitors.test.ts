@@ -54,6 +54,13 @@ describe('the rules', () => {
     ]);
   });
 
+  it('show a result of the wrong shape', () => {
+    const reply = emit({ type: 'reply', clientId: 100, clientSeq: 1, result: 7 });
+    expect(violations([0, TIMER, reply])).toMatchObject([
+      { rule: 'reply-form', effect: 0, text: expect.stringContaining('with the result 7') },
+    ]);
+  });
+
   it('name leaderCommit for an early commit, but no field of an early apply', () => {
     const elected = deliver(1, grant(1));
     const entry = append(1, 1, 100);

@@ -5,7 +5,7 @@ import { PROGRESS, WRONG_LOG } from '../../guarantees.ts';
 import { isCount, toValue } from '../interface.ts';
 import { formatPosition, START } from '../support/entries.ts';
 import { commandName } from './history.ts';
-import { type Act, figure2, handlerOf, type RaftRule, unstored } from './rule.ts';
+import { type Act, checkOf, figure2, handlerOf, type RaftRule, unstored } from './rule.ts';
 
 function appliedIndex({ indication }: Act): number | undefined {
   return indication?.type === 'apply' && isCount(indication.index) ? indication.index : undefined;
@@ -170,9 +170,6 @@ export const COMMIT_RULES: readonly RaftRule[] = [
     requirement: '6.9',
     explains: [PROGRESS.id],
     hint: 'A reply has the result that the bank returned.',
-    check: ({ indication, effect }) => {
-      const mistake = indication && unreadableResult(indication);
-      return mistake && { ...mistake, effect };
-    },
+    check: checkOf(({ indication }) => indication && unreadableResult(indication)),
   },
 ];
