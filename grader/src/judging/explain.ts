@@ -9,6 +9,9 @@ type Place = NonNullable<CheckFailure['place']>;
 type At = NonNullable<StepDetails['entered']>;
 type Frames = NonNullable<Outcome['failure']>['frames'];
 
+/** The functions with which esbuild runs the top-level code of a file. */
+const FILE_LOADERS: readonly string[] = ['__init', '__require'];
+
 /** Converts an outcome to a failure with places in the student's files. */
 export type Explain = (outcome: Outcome) => CheckFailure | undefined;
 
@@ -130,6 +133,7 @@ export function explainer(
       counterexample: [...failure.counterexample],
       ...(failure.property === undefined ? {} : { property: failure.property }),
       ...(failure.guarantee === undefined ? {} : { guarantee: failure.guarantee }),
+      ...(failure.frames.some(({ fn }) => FILE_LOADERS.includes(fn)) && { isWhileLoading: true }),
       ...(failure.isWithoutPart && { isWithoutPart: true }),
       ...(requirement === undefined ? {} : { requirement }),
       ...(quotes === undefined || quotes === requirement ? {} : { quotes }),

@@ -19,11 +19,11 @@ export class NewsTerm extends Uploads {
     this.on('07').collect();
   }
 
-  static ofGroup() {
+  static ofGroup(settings = {}) {
     const labs = COURSE.labs.map((lab) => ({ ...lab, work: 'group' }));
     return new NewsTerm(
       ['ada', 'bob'],
-      { labs },
+      { labs, ...settings },
       { 'groups.csv': 'lab,group,login\nlab3,north,ada\nlab3,north,bob\n' },
     );
   }
@@ -58,9 +58,12 @@ export class NewsTerm extends Uploads {
     return this;
   }
 
-  push(day: string, points: number, owner = 'ada') {
+  push(day: string, points: number, owner = 'ada', more = {}) {
     const at = oslo(`2020-02-${day}T07:00`);
-    writeInto(this.folder, resultFiles({ owner, points, at, commit: day.repeat(20), files: owner + day }));
+    writeInto(
+      this.folder,
+      resultFiles({ owner, points, at, commit: day.repeat(20), files: owner + day, more }),
+    );
     return this;
   }
 

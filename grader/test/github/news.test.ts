@@ -12,6 +12,7 @@ import { heardLine, newsFor, startRecords } from '../../src/term/status/heard.ts
 import { knownTo } from '../../src/term/status/personal/known.ts';
 import { lateWorkText } from '../../src/term/status/personal/late-work-text.ts';
 import { isUnpublished, recordPublished } from '../../src/term/status/published.ts';
+import { resultFiles, resultOf, writeInto } from '../gradebook/folders.ts';
 import { NewsTerm } from './news-term.ts';
 
 afterEach(() => vi.useRealTimers());
@@ -111,31 +112,28 @@ it("repeats the news that went to a repository that she couldn't read", () => {
   expect(mentions(one.access('lab3-ada', 'expired'))).toEqual({ 'lab4-ada': lost });
 });
 
-it.each([40, 90])(
-  "says that a branch doesn't count, and advises a merge only for failing work (%i)",
-  (points) => {
-    const one = new NewsTerm().push('05', points).collect(branch('a'));
-    expect(run(one)).toEqual({ ada: 'verdict,branch' });
-    expect(run(one.collect(branch('b')))).toEqual({});
-    const pagesNow = () =>
-      ['lab3.md', 'scores.md'].map((path) => feedbackPages(one.term, ['lab3'], 'ada', '').get(path));
-    const early = pagesNow();
-    one.release();
-    for (const page of [...early, ...pagesNow()]) {
-      expect(page).toContain(`“\\<b>work” doesn't count. ${BRANCH_RULE}`);
-      expect(page).toContain(TIME_RULE);
-      expect([page.includes('merge it'), page.includes(GOING_BACK)]).toEqual([points < 60, points < 60]);
-    }
-    run(one);
-    expect(run(one.collect())).toEqual({ ada: '' });
-  },
-);
+it.each([40, 90])("says that a branch doesn't count, and how to merge it (%i)", (points) => {
+  const one = new NewsTerm().push('05', points).collect(branch('a'));
+  expect(run(one)).toEqual({ ada: 'verdict,branch' });
+  expect(run(one.collect(branch('b')))).toEqual({});
+  const pagesNow = () =>
+    ['lab3.md', 'scores.md'].map((path) => feedbackPages(one.term, ['lab3'], 'ada', '').get(path));
+  const early = pagesNow();
+  one.release();
+  for (const page of [...early, ...pagesNow()]) {
+    expect(page).toContain(`“\\<b>work” doesn't count. ${BRANCH_RULE}`);
+    expect(page).toContain(TIME_RULE);
+    expect([page.includes('merge it'), page.includes(GOING_BACK)]).toEqual([true, true]);
+  }
+  run(one);
+  expect(run(one.collect())).toEqual({ ada: '' });
+});
 
 it('announces each verdict, score and deadline once', () => {
   const one = new NewsTerm().push('05', 40);
   expect([run(one), run(one)]).toEqual([{ ada: 'verdict' }, {}]);
-  expect(run(one.on('08').push('08', 40))).toEqual({ ada: 'verdict' });
-  expect(run(one.extend('09'))).toEqual({ ada: 'deadline' });
+  expect(run(one.on('08').push('08', 40))).toEqual({ ada: 'verdict,late' });
+  expect(run(one.extend('09'))).toEqual({ ada: 'deadline,late' });
   expect(run(one.on('10'))).toEqual({ ada: 'verdict' });
   expect([run(one.release()), run(one.release())]).toEqual([{ ada: 'score,grade' }, {}]);
   one.decide('points', 'lab3', '5');
@@ -188,7 +186,9 @@ it.each([false, true])(
     const { term } = isReleased ? one.release() : one;
     recordPublished(term, term.labs[0].owners);
     one.on('08').push('08', 90, 'bob');
-    expect(run(isReleased ? one.release() : one)).toEqual({ bob: isReleased ? 'score' : 'verdict' });
+    expect(run(isReleased ? one.release() : one)).toEqual({
+      bob: isReleased ? 'score,late' : 'verdict,late',
+    });
   },
 );
 
@@ -196,7 +196,7 @@ it('gives a group without personal repositories only the news of all members', (
   const one = NewsTerm.ofGroup().push('05', 40, 'north');
   expect(run(one)).toEqual({ north: 'verdict' });
   expect(run(one.release())).toEqual({ north: 'release,score' });
-  expect(run(one.on('08').push('08', 40, 'north').release())).toEqual({ north: 'verdict' });
+  expect(run(one.on('08').push('08', 40, 'north').release())).toEqual({ north: 'verdict,late' });
   one.decide('points', 'lab3', '5');
   expect(run(one.release()).north).toBeFalsy();
   expect(run(one.on('17')).north).toBeFalsy();
@@ -246,9 +246,110 @@ it('publishes her personal page whenever its text changes', () => {
   );
 });
 
-it.each([40, 90])("doesn't advise leaving a branch before she has a verdict (%i)", (points) => {
-  const { book, labs } = new NewsTerm().push('05', points).collect(branch('a')).extend('09').term;
-  expect(lateWorkText(book, labs[0].owners[0].labs)[0]).toContain('If that work is your solution');
+const POLICIES = [{}, { counts: 'best' }, { slipDays: { free: 0, pointsPerExtraDay: 1 } }];
+const HARD_DEADLINE = { slipDays: { free: 0, maxLateDays: 0 } };
+const pageOf = ({ term }: NewsTerm, path = 'scores.md', owner = 'ada') =>
+  feedbackPages(term, ['lab3'], owner, '').get(path);
+
+it.each([...POLICIES, HARD_DEADLINE])('gives every group the same facts about a branch: %j', (policy) => {
+  const [text, ...others] = [40, 95, 100].map((points) => {
+    const one = NewsTerm.ofGroup(policy).push('05', points, 'north').collect(branch('a'));
+    if (points === 100) one.extend('09');
+    const mention = mentions(one)['lab3-north'];
+    expect(mention).toContain('when merging a branch is free');
+    expect(mention).not.toContain('No repair');
+    return /The work for.*/s.exec(pageOf(one, 'lab3.md', 'north'))[0];
+  });
+  expect(others).toEqual([text, text]);
+  expect(text).toMatch(/both sides changed the same file.*--check/);
+  expect(text.includes('even if it is worse')).toBe(!('counts' in policy));
+  expect(text.includes('is ignored')).toBe(policy === HARD_DEADLINE);
+});
+
+it.each(POLICIES)('tells her once of late days, whatever the points of both versions: %j', (policy) => {
+  const points = fc.constantFrom(40, 90, 100);
+  const sentences =
+    'counts' in policy
+      ? ['If it counts as your best one, it uses 3 late days.']
+      : ['so it uses 3 late days.', GOING_BACK];
+  fc.assert(
+    fc.property(points, points, fc.boolean(), (before, after, isReleased) => {
+      const one = new NewsTerm(['ada'], policy).push('05', before);
+      expect(mentions(isReleased ? one.release() : one)['lab3-ada']).not.toContain('late day');
+      expect(mentions(one.on('09').push('09', after))['lab3-ada']).toContain(sentences.join(' '));
+      if (!isReleased) expect(pageOf(one)).toContain(sentences.join('\n\n'));
+      expect(mentions(one.on('10').release())['lab3-ada'] ?? '').not.toContain('late day');
+    }),
+    {
+      seed: 1,
+      numRuns: 8,
+      examples: [
+        [100, 100, false],
+        [100, 40, false],
+        [40, 100, false],
+      ],
+    },
+  );
+});
+
+it('names no late days for a push that is ignored or within an extension', () => {
+  for (const one of [new NewsTerm(['ada'], HARD_DEADLINE), new NewsTerm().extend('09')])
+    expect(mentions(one.push('05', 90).on('10').push('09', 90))['lab3-ada']).not.toContain('late day');
+});
+
+it('confirms that going back has returned her days', () => {
+  const one = new NewsTerm().push('05', 90).on('09').push('09', 90);
+  mentions(one);
+  writeInto(one.folder, resultFiles({ points: 90, at: '2020-02-10T06:00:00Z', files: 'ada05' }));
+  expect(mentions(one.on('10'))['lab3-ada']).toContain('no longer uses late days');
+});
+
+it("tells a group of late days in words that show no member's extension", () => {
+  for (const one of [NewsTerm.ofGroup(), NewsTerm.ofGroup().extend('08'), NewsTerm.ofGroup().extend('12')])
+    expect(mentions(one.push('05', 90, 'north').on('09').push('09', 90, 'north'))['lab3-north']).toContain(
+      `uses late days of each member for whom it is late. ${GOING_BACK}`,
+    );
+});
+
+it.each([
+  ['syntax', 3],
+  ['missing', 0],
+  ['submission', 0],
+])('names a problem of the kind %s once, as text, whatever the points and extensions', (kind, line) => {
+  const problems = [{ kind, line, path: 'a.ts', column: 0, message: '<b> @eve\n# x' }];
+  for (const points of [40, 90])
+    for (const [one, owner] of [
+      [new NewsTerm(), 'ada'],
+      [new NewsTerm(['ada'], { counts: 'best' }).push('04', 80), 'ada'],
+      [NewsTerm.ofGroup().extend('09'), 'north'],
+    ] as const) {
+      one.push('05', points, owner, { problems });
+      expect(pageOf(one, 'lab3.md', owner)).toContain('\\<b> `@eve` \\# x\n');
+      const mention = mentions(one)[`lab3-${owner}`];
+      expect(mention).toContain("can't be loaded");
+      expect(mention).not.toMatch(/@eve|No repair/);
+      expect(mentions(one.on('08'))).toEqual({});
+      expect(pageOf(one.push('08', 100, owner), 'lab3.md', owner)).not.toContain('@eve');
+    }
+});
+
+it.each([
+  [false, 3, true],
+  [true, 3, false],
+  [false, 17, false],
+])('names a missing export only from a public run (hidden: %s, seed %i)', (hidden, seed, isNamed) => {
+  const [right, wrong] = resultOf({}).checks;
+  const failure = { kind: 'missing-export', message: 'no Leader', counterexample: [], seed };
+  const one = new NewsTerm().push('05', 80, 'ada', { checks: [right, { ...wrong, hidden, failure }] });
+  expect(pageOf(one).includes('no Leader')).toBe(isNamed);
+});
+
+it("doesn't list a lab as passed while its new work has no result", () => {
+  const one = new NewsTerm().push('05', 90).release();
+  expect(pageOf(one)).toContain('Passed: Lab 3');
+  const page = pageOf(one.on('09').push('09', 40));
+  expect(page).toMatch(/no result yet.*Lab 3 is from its last release/s);
+  expect(page).not.toContain('Passed:');
 });
 
 it("doesn't show a group that one member can still submit", () => {

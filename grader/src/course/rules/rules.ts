@@ -7,7 +7,7 @@ import { hasGradedLabs } from '../policy/grades/lab-grade.ts';
 import { byLabNumber, labNumber } from '../policy/lab-id.ts';
 import { highestFailing, markText, passes, passMarkOf } from '../policy/pass-mark.ts';
 import { latenessRules } from './lateness.ts';
-import { BRANCH_RULE, GOING_BACK, TIME_RULE } from './time-rule.ts';
+import { BRANCH_RULE, GOING_BACK, MERGE_RULE, TIME_RULE } from './time-rule.ts';
 
 /** All of it is plain text, which each output escapes. */
 export interface RulesSection {
@@ -94,7 +94,8 @@ function countingRules(course: Course): string[] {
   const time = [
     BRANCH_RULE,
     `${TIME_RULE} ${GOING_BACK}`,
-    'So merging adds no late days, unless both sides changed the same file. Neither does changing only comments or formatting, if your points stay the same.',
+    MERGE_RULE,
+    'Changing only comments or formatting adds no late days, if your points stay the same.',
   ];
   if (course.counts !== 'best')
     return ['In each lab, your last accepted submission counts, even if an earlier one was better.', ...time];

@@ -6,4 +6,8 @@ export const TIME_RULE =
 export const BRANCH_RULE =
   "On GitHub, only what reaches the default branch by the course's last day, or by a later date that staff give you, is submitted.";
 
-export const GOING_BACK = "Going back to an earlier version restores that version's time.";
+export const GOING_BACK =
+  "Going back to an earlier version restores that version's time, but also its old points.";
+
+export const MERGE_RULE =
+  'Merging code that was pushed by your deadline is free, unless both sides changed the same file: the merged file is new code, and as late as the merge.';

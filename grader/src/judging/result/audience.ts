@@ -114,6 +114,7 @@ export const SECRET_FAILURE = {
   property: 'no',
   guarantee: 'no',
   isWithoutPart: 'no',
+  isWhileLoading: 'no',
   isDangerous: 'no',
   requirement: 'no',
   quotes: 'no',

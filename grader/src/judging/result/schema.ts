@@ -83,6 +83,8 @@ export const CheckFailure = z.object({
   guarantee: BrokenGuarantee.optional(),
   /** The check belongs to an optional part, but this run didn't use it. So the harm counts as in a required part. */
   isWithoutPart: z.literal(true).optional(),
+  /** The top-level code of a file threw or was stopped. */
+  isWhileLoading: z.literal(true).optional(),
   /** This run broke no safety guarantee, but its first wrong step can lead to that. */
   isDangerous: z.literal(true).optional(),
   /** The requirement that was broken, if the check or the first wrong step names one. */

@@ -21,6 +21,7 @@ import type { LabEntry, OwnerEntry, Term } from '../../term/gradebook/term.ts';
 import { homeOf } from '../../term/status/personal/home.ts';
 import { knownTo } from '../../term/status/personal/known.ts';
 import { lateWorkText } from '../../term/status/personal/late-work-text.ts';
+import { loadErrorText } from '../../term/status/personal/load-errors.ts';
 import { noticeOf } from '../../term/status/personal/notices.ts';
 import {
   changesOf,
@@ -77,6 +78,7 @@ export function verdictPage(
   return `${[
     `# ${titleOf(lab)}`,
     ...(verdict ? [verdict] : []),
+    ...loadErrorText(book, owner.labs),
     ...lateWorkText(book, owner.labs),
     ...lostToDays(book, lab, owner),
     `See ${personalPlace(book, owner, medium)} for your late days, and how long you can repair a lab.`,

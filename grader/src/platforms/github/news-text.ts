@@ -1,7 +1,7 @@
 /**
- * A mention has one line for each lab: what is new, and whether to act. It never has a score.
+ * A mention has one line for each lab: what is new, and whether to act. It never has a score, or text that a student wrote.
  *
- * Dates and late days are personal. So a group reads none, and gets advice only if it is the same for all members.
+ * Dates and numbers of late days are personal. So a group reads none, and gets advice only if it is the same for all members.
  */
 
 import { localTime } from '../../course/policy/dates.ts';
@@ -17,8 +17,11 @@ import type { Audience, Topic } from '../../term/status/news.ts';
 import { formatMoment } from '../../term/status/next-step.ts';
 import { knownTo } from '../../term/status/personal/known.ts';
 import { offerOf } from '../../term/status/personal/last-chance.ts';
+import { uncountedBranches } from '../../term/status/personal/late-work-text.ts';
+import { loadErrors } from '../../term/status/personal/load-errors.ts';
 import { isFailing, isRequired, noticeOf } from '../../term/status/personal/notices.ts';
 import { ownHolds } from '../../term/status/personal/own-holds.ts';
+import { usedDaysText } from '../../term/status/personal/used-days.ts';
 
 const NEWS: Readonly<Record<Topic['kind'], string>> = {
   verdict: 'you have a new verdict',
@@ -26,6 +29,8 @@ const NEWS: Readonly<Record<Topic['kind'], string>> = {
   release: 'you have a new score',
   deadline: 'your deadline has changed',
   hold: "your work isn't graded yet",
+  error: "some of your code can't be loaded",
+  late: 'a push came after the deadline',
   branch: "a branch has work that doesn't count",
   'last-chance': 'your last chance to push ends',
   grade: 'Your lab grade has changed',
@@ -33,6 +38,8 @@ const NEWS: Readonly<Record<Topic['kind'], string>> = {
 
 const ADVICE = {
   fix: '**Please act: fix the problem that your page names.**',
+  load: '**Please act: your page names an error in your submission.**',
+  branch: 'Your page says when merging a branch is free, and what to check first.',
   submit: '**Please act: no submission counts yet.**',
   repair: '**Please act: your work needs a repair.**',
   approve: '**Please act: it still needs an approval or an oral exam.**',
@@ -50,10 +57,13 @@ export function newsLines(book: Book, { members, isPersonal, topics }: Audience)
   );
   const lines = [...ofLabs].map(([lab, own]) => {
     const [action, ...others] = new Set(labsOf(members, [lab]).map((one) => actionIn(book, one)));
-    const news = `${labName(lab)}: ${whatIsNew(book, own)}.`;
-    if (action === undefined || others.length > 0) return news;
     const until = own.find(({ kind }) => kind === 'last-chance')?.until;
-    return `${news} ${student ? personalAdvice(book, student, lab, action, until) : ADVICE[action]}`;
+    const sentences = [`${labName(lab)}: ${whatIsNew(book, own)}.`];
+    if (action !== undefined && others.length === 0)
+      sentences.push(student ? personalAdvice(book, student, lab, action, until) : ADVICE[action]);
+    if (own.some(({ kind }) => kind === 'branch')) sentences.push(ADVICE.branch);
+    sentences.push(...own.flatMap(({ used }) => usedDaysText(book, used, isPersonal)));
+    return [...new Set(sentences)].join(' ');
   });
   if (topics.some(({ kind }) => kind === 'grade')) lines.push(`${NEWS.grade}.`);
   return lines.map((line) => `- ${line}`);
@@ -63,9 +73,10 @@ function whatIsNew({ course }: Book, topics: readonly Topic[]): string {
   const hasScore = topics.some(({ kind }) => kind === 'score');
   const texts = topics
     .filter(({ kind }) => !(hasScore && (kind === 'verdict' || kind === 'release')))
-    .map(
-      ({ kind, until }) =>
-        NEWS[kind] + (until === undefined ? '' : ` on ${formatMoment(until, course.timeZone)}`),
+    .map(({ kind, until, used }) =>
+      used?.days === 0
+        ? 'your work no longer uses late days'
+        : NEWS[kind] + (until === undefined ? '' : ` on ${formatMoment(until, course.timeZone)}`),
     );
   return new Intl.ListFormat('en-US').format(texts);
 }
@@ -76,10 +87,11 @@ function actionIn(book: Book, one: StudentLabEntry): Action | undefined {
   if (ownHolds(book, one).length > 0) return 'fix';
   const notice = noticeOf(book, one);
   if (isFailing(notice)) return notice?.submission ? 'repair' : 'submit';
+  if (loadErrors(book, one).length > 0) return 'load';
   switch (notice?.state ?? releasedVerdict(book.course, one.work.lab, one.score)) {
     case 'passes':
     case 'passed':
-      return 'nothing';
+      return uncountedBranches(book, one).length > 0 ? 'branch' : 'nothing';
     case 'enough':
     case 'waiting':
       return 'approve';
@@ -99,7 +111,7 @@ function personalAdvice(
   action: Action,
   namedEnd: number | undefined,
 ): string {
-  if (action === 'nothing' || action === 'approve' || action === 'talk')
+  if (action === 'nothing' || action === 'branch' || action === 'approve' || action === 'talk')
     return knownTo(book, student).lost === 'no' ? ADVICE[action] : ADVICE.talk;
   if (editedRules(book).waitingLabs.length > 0) return ADVICE[action];
   const { timeZone } = book.course;

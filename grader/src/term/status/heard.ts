@@ -36,10 +36,14 @@ export function newsFor(term: Term, entry: OwnerEntry): Audience | undefined {
   const audience = audienceOf(term.book, entry);
   if (audience === undefined) return undefined;
   const heard = heardBy(term, entry, audience);
-  const topics = audience.topics.filter(
-    (one) => !heard.includes(stampOf(one)) && !dependsOnEdit(term.book, one),
-  );
+  const topics = audience.topics.filter((one) => isNew(one, heard) && !dependsOnEdit(term.book, one));
   return topics.length === 0 || isArchive(term.book.folder) ? undefined : { ...audience, topics };
+}
+
+/** Work without late days is news only to those who have heard that it had some. */
+function isNew(one: Topic, heard: readonly string[]): boolean {
+  const last = heard.find((stamp) => stamp.startsWith(stampOf({ ...one, value: '' })));
+  return last === undefined ? one.used?.days !== 0 : last !== stampOf(one);
 }
 
 function dependsOnEdit(book: Book, { lab, kind }: Topic): boolean {
@@ -113,8 +117,9 @@ function wasPublished(term: Term, entry: OwnerEntry, one: StudentLabEntry, kind:
     login,
     work: { lab },
   } = one;
-  if (kind === 'hold' || kind === 'branch' || kind === 'last-chance') return false;
-  if (kind === 'verdict' && isVerdict(noticeOf(book, one))) return !untold(term, lab).includes(one);
+  if (kind === 'hold' || kind === 'error' || kind === 'branch' || kind === 'last-chance') return false;
+  if ((kind === 'verdict' || kind === 'late') && isVerdict(noticeOf(book, one)))
+    return !untold(term, lab).includes(one);
 
   const times = [entry, one].flatMap((own) => lastLine(book, own, ['pages', 'notices'])?.at ?? []);
   const isEarlier = (fact: { readonly at: string }): boolean =>

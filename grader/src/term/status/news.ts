@@ -15,18 +15,32 @@ import { hasJoined, homeOf } from './personal/home.ts';
 import { releasedGrade } from './personal/lab-grade-section.ts';
 import { hasOffer, offerOf, REMINDER_MS } from './personal/last-chance.ts';
 import { uncountedBranches } from './personal/late-work-text.ts';
-import { isFailing, isVerdict, noticeOf } from './personal/notices.ts';
+import { loadErrors } from './personal/load-errors.ts';
+import { isFailing, isVerdict, lastWork, noticeOf } from './personal/notices.ts';
 import { ownHolds } from './personal/own-holds.ts';
+import { type UsedDays, usedDays, usedDaysOfGroup } from './personal/used-days.ts';
 
 export interface Topic {
   /** `all` for the lab grade. */
   readonly lab: string;
   /** `release` is a group's first result, whatever the scores of its members. */
-  readonly kind: 'verdict' | 'score' | 'release' | 'deadline' | 'hold' | 'branch' | 'last-chance' | 'grade';
+  readonly kind:
+    | 'verdict'
+    | 'score'
+    | 'release'
+    | 'deadline'
+    | 'hold'
+    | 'error'
+    | 'late'
+    | 'branch'
+    | 'last-chance'
+    | 'grade';
   /** A hash of facts that the page shows. */
   readonly value: string;
   /** When the last chance ends, in milliseconds. */
   readonly until?: number;
+  /** Of the topic `late`. */
+  readonly used?: UsedDays;
 }
 
 export interface Audience {
@@ -63,6 +77,8 @@ function personalTopics(book: Book, student: StudentEntry): Topic[] {
       ...verdictOf(book, one, dueDates.deadline.local),
       ...scoreOf(book, one),
       ...holdOf(book, one),
+      ...errorOf(book, one),
+      ...lateOf(usedDays(book, one)),
       ...branchOf(book, one),
       ...reminderOf(book, student, one),
     ];
@@ -75,7 +91,12 @@ function groupTopics(book: Book, { work: { lab }, labs }: OwnerEntry): Topic[] {
   const isReleased = labs.every(({ release }) => release !== undefined);
   const [first = [], ...others] = labs.map((one) => {
     if (!isReleased)
-      return [...verdictOf(book, one, deadline.value), ...holdOf(book, one), ...branchOf(book, one)];
+      return [
+        ...verdictOf(book, one, deadline.value),
+        ...holdOf(book, one),
+        ...errorOf(book, one),
+        ...branchOf(book, one),
+      ];
     if (one.blockers.length > 0) return [];
     return [
       topic(lab, 'release'),
@@ -85,7 +106,7 @@ function groupTopics(book: Book, { work: { lab }, labs }: OwnerEntry): Topic[] {
     ];
   });
   const shared = first.filter(({ value }) => others.every((own) => own.some((one) => one.value === value)));
-  return [deadline, ...shared];
+  return [deadline, ...shared, ...lateOf(usedDaysOfGroup(book, labs))];
 }
 
 export function usualDeadline({ course }: Book, lab: string): Topic {
@@ -123,6 +144,17 @@ function branchOf(book: Book, one: StudentLabEntry): Topic[] {
 function holdOf(book: Book, one: StudentLabEntry): Topic[] {
   const kinds = [...new Set(ownHolds(book, one).map(({ kind }) => kind))];
   return kinds.length === 0 ? [] : [topic(one.work.lab, 'hold', kinds, one.work.pushes.length)];
+}
+
+/** It is news again if another submission can't be loaded either. */
+function errorOf(book: Book, one: StudentLabEntry): Topic[] {
+  if (loadErrors(book, one).length === 0) return [];
+  return [topic(one.work.lab, 'error', lastWork(book, one).at(-1)?.first.commit)];
+}
+
+/** Late days are news when their number changes. */
+function lateOf(used: UsedDays | undefined): Topic[] {
+  return used ? [{ ...topic(used.lab, 'late', used.days), used }] : [];
 }
 
 function reminderOf(book: Book, student: StudentEntry, one: StudentLabEntry): Topic[] {

@@ -21,6 +21,7 @@ import { byLogin } from '../lookup.ts';
 import { hasPlace, homeOf, isOnGitHub, repositoryName } from './personal/home.ts';
 import { knownTo } from './personal/known.ts';
 import { lateWorkText } from './personal/late-work-text.ts';
+import { loadErrorText } from './personal/load-errors.ts';
 import { isAsReleased, isRequired, isVerdict, noticeOf } from './personal/notices.ts';
 import { scoresPage } from './personal/scores-page.ts';
 import { verdictText } from './personal/verdict-text.ts';
@@ -80,7 +81,8 @@ function noticesHash(book: Book, entry: OwnerEntry): string {
       hasPersonalPage && scoresPage(book, member, { isPublished: true }),
     ];
   });
-  const hash = hashJson([rulesOf(book), repositoryName(book, work), lateWorkText(book, labs), texts]);
+  const shared = [...loadErrorText(book, labs), ...lateWorkText(book, labs)];
+  const hash = hashJson([rulesOf(book), repositoryName(book, work), shared, texts]);
   return verdictsHash(book, entry) + hash.slice(0, 8);
 }
 

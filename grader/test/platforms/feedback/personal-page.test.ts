@@ -64,7 +64,7 @@ it('tells a student that she fails, what a repair costs and until when, and when
 
     **Lab 3: your work doesn't pass.** You need more than 60 points. It has 20 of the 20 public points. To see the public checks, run \`npm run lab3 -- --check\`. Your score and the details follow from Wed 12 February.
 
-    Going back to an earlier version restores that version's time.
+    Going back to an earlier version restores that version's time, but also its old points.
 
     A repair by Tue 11 February 23:59 costs no points. You can repair it until Tue 18 February 23:59. The table shows the points with which you still pass the labs.
 

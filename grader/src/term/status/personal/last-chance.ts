@@ -14,6 +14,7 @@ import type { Book } from '../../gradebook/book/book.ts';
 import { oncePerLab } from '../../gradebook/book/once-per-lab.ts';
 import type { StudentEntry, StudentLabEntry } from '../../gradebook/term.ts';
 import { knownTo } from './known.ts';
+import { loadErrors } from './load-errors.ts';
 import { isFailing, isRequired, noticeOf } from './notices.ts';
 import { ownHolds } from './own-holds.ts';
 
@@ -43,6 +44,7 @@ export function offerOf(book: Book, student: StudentEntry, lab: string): Offer {
 /** Whether her page offers a repair. If late days fail the labs, more points in her last released lab may outweigh another day. */
 export function hasOffer(book: Book, student: StudentEntry, one: StudentLabEntry): boolean {
   const notice = noticeOf(book, one);
+  if (notice?.state === 'held' && loadErrors(book, one).length > 0) return true;
   if (notice) return notice.state === 'open' || isFailing(notice) || ownHolds(book, one).length > 0;
   const latest = student.labs.findLast(({ score }) => score.released?.points !== undefined);
   return one === latest && knownTo(book, student).lost === 'yes';

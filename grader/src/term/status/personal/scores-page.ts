@@ -54,13 +54,17 @@ function releasedSection(book: Book, student: StudentEntry, released: readonly R
   const changes = released.flatMap((one) =>
     changesOf(book, one, formatScore).map((line) => `- ${labName(one.release.lab)}, ${line}`),
   );
-  const failed = released.flatMap(({ lab: { score }, release: { lab } }) => {
+  const standing = released.filter(({ lab }) => (noticeOf(book, lab)?.state ?? 'failed') === 'failed');
+  const reopened = released
+    .filter((one) => !standing.includes(one))
+    .map(({ release }) => labName(release.lab));
+  const failed = standing.flatMap(({ lab: { score }, release: { lab } }) => {
     const verdict = releasedVerdict(book.course, lab, score) ?? 'passed';
     return verdict === 'passed' || verdict === 'waiting' || isPractice(book.course, lab)
       ? []
       : [labName(lab)];
   });
-  const passed = released.flatMap(({ lab: { score }, release: { lab } }) =>
+  const passed = standing.flatMap(({ lab: { score }, release: { lab } }) =>
     releasedVerdict(book.course, lab, score) === 'passed' ? labName(lab) : [],
   );
   const scores = new Map(released.map(({ release, score }) => [release.lab, score]));
@@ -73,6 +77,10 @@ function releasedSection(book: Book, student: StudentEntry, released: readonly R
     ...released.map((one) => rowOf(book.course, one, ledger)),
     ...(passed.length === 0 ? [] : ['', `Passed: ${passed.join(', ')}.`]),
     ...(failed.length === 0 ? [] : ['', `Not passed: ${failed.join(', ')}.`]),
+    ...reopened.flatMap((name) => [
+      '',
+      `The score of ${name} is from its last release, and may change. The top of this page says where it stands now.`,
+    ]),
     ...student.grades.labs.flatMap(({ lab, resits }) =>
       resits.flatMap(({ until, cap }) => [
         '',

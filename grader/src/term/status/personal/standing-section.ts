@@ -16,9 +16,11 @@ import type { StudentEntry, StudentLabEntry } from '../../gradebook/term.ts';
 import { hasPassedLabs, type Known, knownTo } from './known.ts';
 import { hasOffer } from './last-chance.ts';
 import { lateWorkText } from './late-work-text.ts';
+import { loadErrorText } from './load-errors.ts';
 import { isVerdict, noticeOf } from './notices.ts';
 import { repairSection } from './repair-section.ts';
 import { pointsText } from './repair-table.ts';
+import { usedDays, usedDaysText } from './used-days.ts';
 import { verdictText } from './verdict-text.ts';
 
 export const LOST_TO_DAYS: Readonly<Record<Known['lost'], readonly string[]>> = {
@@ -47,6 +49,7 @@ function verdictsOnly(book: Book, student: StudentEntry): string[] {
     const notice = noticeOf(book, one);
     return [
       ...(notice ? [verdictText(book, one, notice, knownTo(book, student))] : []),
+      ...loadErrorText(book, [one]),
       ...lateWorkText(book, [one]),
     ];
   });
@@ -63,10 +66,14 @@ function labBlocks(book: Book, student: StudentEntry, one: StudentLabEntry): str
   const blocks = notice ? [verdictText(book, one, notice, known)] : [];
   if (notice?.state === 'open')
     blocks.push(`Your deadline is ${plainTime(resits.at(-1)?.until ?? dueDates.deadline.local)}.`);
+  blocks.push(...loadErrorText(book, [one]));
+  const used = usedDays(book, one);
+  if (notice || used?.canGoBack) blocks.push(...usedDaysText(book, used, true));
   if (isVerdict(notice)) blocks.push(...latenessText(known.grade, lab));
   blocks.push(...lateWorkText(book, [one]));
   if (hasOffer(book, student, one)) blocks.push(...repairSection(book, student, one));
-  return blocks;
+  // Both late days and branches come with the rule for going back.
+  return [...new Set(blocks)];
 }
 
 function deadlineList({ course }: Book, { labs }: StudentEntry): string {

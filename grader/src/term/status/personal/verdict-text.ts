@@ -16,6 +16,7 @@ import { hasRepository } from '../../gradebook/age/sources.ts';
 import type { Book } from '../../gradebook/book/book.ts';
 import type { StudentLabEntry } from '../../gradebook/term.ts';
 import type { Known } from './known.ts';
+import { failedToLoad, requiredPublicChecks } from './load-errors.ts';
 import type { Notice } from './notices.ts';
 import { ownHolds } from './own-holds.ts';
 import { shortTime } from './repair-table.ts';
@@ -83,12 +84,13 @@ function dayOf(course: DatedCourse, at: string): string {
 
 /** Only what she sees on her own machine. Secret seeds change verdicts, and hidden checks can change deductions. */
 function publicText(result: Result): string {
-  const checks = result.checks.filter(
-    ({ hidden, part }) => !hidden && !result.parts.some(({ id, bonus }) => id === part && bonus),
-  );
+  const checks = requiredPublicChecks(result);
   const passed = checks.filter((check) => check.verdict === 'pass' || !endedPublicly(check, result));
   const sum = (some: readonly CheckResult[]): number => some.reduce((total, { points }) => total + points, 0);
   if (result.deductions === undefined) return `It has ${sum(passed)} of the ${sum(checks)} public points.`;
-  const limit = result.limit ? `, and the safety limit of ${result.limit.points} points applies` : '';
+  // Code that can't be loaded also sets the limit, but its error is the cause to name.
+  const isUnloaded = checks.some((check) => check.id === result.limit?.check && failedToLoad(check));
+  const limit =
+    result.limit && !isUnloaded ? `, and the safety limit of ${result.limit.points} points applies` : '';
   return `It fails ${checks.length - passed.length} of the ${counted(checks.length, 'public check')}${limit}.`;
 }

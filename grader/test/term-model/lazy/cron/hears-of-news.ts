@@ -15,6 +15,9 @@ function factsOf({ play, term }: Assistant, who: Login): string[] {
       verdict: verdictOf(play, who, lab),
       score: new RegExp(`^\\| Lab ${lab.slice(3)} \\| ([\\d.]+)`, 'm').exec(personalPage(play, who))?.[1],
       deadline: play.due[lab],
+      lateness: new RegExp(`submission for Lab ${lab.slice(3)} .* uses (\\d+) late`).exec(
+        personalPage(play, who),
+      )?.[1],
       hold: (Date.now() > play.due[lab] && play.hasUnmergedWork(who, lab)) || undefined,
     };
     return Object.entries(facts).flatMap(([kind, value]) =>
@@ -29,7 +32,13 @@ function headlinesOf(play: Play, who: Login): string {
   const resits = play.recorded.filter((one) => one.kind === 'resit' && one.who === who);
   return (
     resits.length +
-    String(pages.join('\n').match(/^(\*\*.*?\*\*|[|-] Lab \d.*|Due .*|## Lab grade.*|The work for .*)/gm))
+    String(
+      pages
+        .join('\n')
+        .match(
+          /^(\*\*.*?\*\*|[|-] Lab \d.*|Due .*|## Lab grade.*|The work for .*|.*submission for Lab .*)/gm,
+        ),
+    )
   );
 }
 
@@ -102,7 +111,7 @@ export function checkPosts({ play: { world } }: Assistant): void {
       expect(text, place).toMatch(/https:\/\/github\.example\/course\/\S+\.md/);
       expect(text, place).not.toMatch(/\d points|passes|passed|(n't|not) pass|fail/);
       if (repository.readers.size > 1)
-        expect(text, place).not.toMatch(/extension|slip|late day|last chance|costs/i);
+        expect(text, place).not.toMatch(/extension|slip|\d late day|last chance|costs/i);
     }
   }
 }
