@@ -246,7 +246,7 @@ it('publishes her personal page whenever its text changes', () => {
   );
 });
 
-const POLICIES = [{}, { counts: 'best' }, { slipDays: { free: 0, pointsPerExtraDay: 1 } }];
+const POLICIES = [{}, { counts: 'best' }, { slipDays: { free: 0, pointsPerExtraDay: 1, mode: 'lab-grade' } }];
 const HARD_DEADLINE = { slipDays: { free: 0, maxLateDays: 0 } };
 const pageOf = ({ term }: NewsTerm, path = 'scores.md', owner = 'ada') =>
   feedbackPages(term, ['lab3'], owner, '').get(path);
@@ -278,7 +278,8 @@ it.each(POLICIES)('tells her once of late days, whatever the points of both vers
       expect(mentions(isReleased ? one.release() : one)['lab3-ada']).not.toContain('late day');
       expect(mentions(one.on('09').push('09', after))['lab3-ada']).toContain(sentences.join(' '));
       if (!isReleased) expect(pageOf(one)).toContain(sentences.join('\n\n'));
-      expect(mentions(one.on('10').release())['lab3-ada'] ?? '').not.toContain('late day');
+      if (one.term.students[0].labs[0].blockers.length === 0) one.release();
+      expect(mentions(one.on('10'))['lab3-ada'] ?? '').not.toContain('late day');
     }),
     {
       seed: 1,

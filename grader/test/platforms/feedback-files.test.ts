@@ -24,6 +24,15 @@ it("writes each student's pages, without commits and without a time that Canvas 
   expect(term.files()).toEqual(before);
 });
 
+it("tells a student who is held back why her upload can't be loaded", async () => {
+  const term = new DownloadTerm().at('2020-02-07T08:00');
+  term.write('course.json', JSON.stringify({ ...JSON.parse(term.read('course.json')), earlyVerdict: true }));
+  await term.collect({ 'alderada_11_1_a.pdf': '', 'birchbo_22_2_a.ts': '70' });
+  await term.run('publish', '--lab', '3');
+  expect(term.files('feedback/lab3/students/ada')['lab3.html']).toMatch(/No code\..*that you uploaded/s);
+  expect(term.files('feedback')['lab3/canvas.zip']).toContain('feedback_11_');
+});
+
 it('embeds pictures, and shows HTML as text', () => {
   const pages = { 'lab3.md': '![run](pictures/lab3/a.svg) <img src="x">', 'pictures/lab3/a.svg': '<svg/>' };
   const html = htmlFile('lab3', new Map(Object.entries(pages)));

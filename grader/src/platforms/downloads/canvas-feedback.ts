@@ -11,6 +11,7 @@ import { strToU8, unzipSync, zipSync } from 'fflate';
 import type { UploadNote } from '../../term/gradebook/tables/uploads.ts';
 import type { LabEntry, Term } from '../../term/gradebook/term.ts';
 import { groupBy } from '../../term/lookup.ts';
+import { loadErrors } from '../../term/status/personal/load-errors.ts';
 import { htmlFile } from '../feedback/html-file.tsx';
 import { SCORES } from '../feedback/lab-pages.ts';
 
@@ -50,10 +51,11 @@ export function canvasFeedback(
     );
     const owner = lab.owners.find(({ work }) => logins.every((one) => work.members.includes(one)));
     if (canvas === undefined || owner === undefined || notes.some(isInDoubt)) continue;
-    // The page from before would read as the result of the new upload.
-    if (owner.labs.some(({ blockers }) => blockers.length > 0)) continue;
+    const isHeld = owner.labs.some(({ blockers }) => blockers.length > 0);
+    if (isHeld && owner.labs.every((one) => loadErrors(book, one).length === 0)) continue;
     const [login = ''] = logins;
-    const pages = new Map(students.get(login));
+    // During a hold, the lab's page from before would read as the result of the new upload.
+    const pages = new Map([...(students.get(login) ?? [])].filter(([path]) => !isHeld || path === SCORES));
     if (lab.work === 'individual') reached.add(login);
     else pages.delete(SCORES);
     if (pages.size === 0) continue;

@@ -15,9 +15,6 @@ function factsOf({ play, term }: Assistant, who: Login): string[] {
       verdict: verdictOf(play, who, lab),
       score: new RegExp(`^\\| Lab ${lab.slice(3)} \\| ([\\d.]+)`, 'm').exec(personalPage(play, who))?.[1],
       deadline: play.due[lab],
-      lateness: new RegExp(`submission for Lab ${lab.slice(3)} .* uses (\\d+) late`).exec(
-        personalPage(play, who),
-      )?.[1],
       hold: (Date.now() > play.due[lab] && play.hasUnmergedWork(who, lab)) || undefined,
     };
     return Object.entries(facts).flatMap(([kind, value]) =>
@@ -59,6 +56,13 @@ export function hearsOfNews(reach: Reach): (assistant: Assistant) => void {
       known.set(who, { at: Date.now(), facts, headlines, grade });
       if (old === undefined) continue;
       const mentions = mentionsOf(play, who, old.at).map(({ text }) => text);
+      for (const cost of personalPage(play, who).match(/submission for Lab .* uses \d+ late/g) ?? [])
+        expect(
+          mentionsOf(play, who, 0)
+            .map(({ text }) => text)
+            .join(),
+          `what ${who} has heard of late days`,
+        ).toContain(cost);
       const news = facts
         .filter((one) => !old.facts.includes(one))
         // These terms don't run `repositories create`, so the tool knows no repository before the first deadline.
