@@ -29,7 +29,13 @@ function headlinesOf(play: Play, who: Login): string {
   const resits = play.recorded.filter((one) => one.kind === 'resit' && one.who === who);
   return (
     resits.length +
-    String(pages.join('\n').match(/^(\*\*.*?\*\*|[|-] Lab \d.*|Due .*|## Lab grade.*|The work for .*)/gm))
+    String(
+      pages
+        .join('\n')
+        .match(
+          /^(\*\*.*?\*\*|[|-] Lab \d.*|Due .*|## Lab grade.*|The work for .*|.*submission for Lab .*)/gm,
+        ),
+    )
   );
 }
 
@@ -50,6 +56,13 @@ export function hearsOfNews(reach: Reach): (assistant: Assistant) => void {
       known.set(who, { at: Date.now(), facts, headlines, grade });
       if (old === undefined) continue;
       const mentions = mentionsOf(play, who, old.at).map(({ text }) => text);
+      for (const cost of personalPage(play, who).match(/submission for Lab .* uses \d+ late/g) ?? [])
+        expect(
+          mentionsOf(play, who, 0)
+            .map(({ text }) => text)
+            .join(),
+          `what ${who} has heard of late days`,
+        ).toContain(cost);
       const news = facts
         .filter((one) => !old.facts.includes(one))
         // These terms don't run `repositories create`, so the tool knows no repository before the first deadline.
@@ -102,7 +115,7 @@ export function checkPosts({ play: { world } }: Assistant): void {
       expect(text, place).toMatch(/https:\/\/github\.example\/course\/\S+\.md/);
       expect(text, place).not.toMatch(/\d points|passes|passed|(n't|not) pass|fail/);
       if (repository.readers.size > 1)
-        expect(text, place).not.toMatch(/extension|slip|late day|last chance|costs/i);
+        expect(text, place).not.toMatch(/extension|slip|\d late day|last chance|costs/i);
     }
   }
 }
