@@ -2,8 +2,9 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readLab } from '../../src/course/catalogue.ts';
-import { git, line } from '../../src/git.ts';
+import { GitError, git, line } from '../../src/git.ts';
 import type { GitHub, PushEvent } from '../../src/platforms/github/client.ts';
+import { Clone } from '../../src/platforms/github/clone.ts';
 import { collectOne } from '../../src/platforms/github/pushes.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { storeCollected } from '../../src/term/gradebook/tables/collected.ts';
@@ -49,9 +50,9 @@ function student() {
   const path = join(folder, 'submissions.csv');
   const edit = (from: string, to: string) =>
     writeFileSync(path, readFileSync(path, 'utf8').replace(from, to));
-  const collect = async () => {
+  const collect = async (course = course2020) => {
     const found = await collectOne(
-      { github, token: '', org: 'course', lab, book: readBook(folder, course2020) },
+      { github, token: '', org: 'course', lab, book: readBook(folder, course) },
       { owner: 'ada', members: ['ada'] },
       { name: 'lab1-ada', default_branch: 'main', clone_url: `file://${own}`, html_url: '' },
     );
@@ -63,7 +64,7 @@ function student() {
   run('init', '-b', 'main');
   run('config', 'uploadpack.allowAnySHA1InWant', 'true');
   push(STARTER, -9);
-  return { folder, run, listed, push, reset, edit, collect };
+  return { folder, own, run, listed, push, reset, edit, collect };
 }
 
 describe('collected pushes', () => {
@@ -145,6 +146,29 @@ describe('collected pushes', () => {
   });
 });
 
+it('takes a commit for gone only if the server says so', () => {
+  const { own } = student();
+  const fetch = (url: string) => new Clone(folderWith({}), url, '').fetchCommit(url, 'f'.repeat(40));
+  expect(fetch(`file://${own}`)).toBe(false);
+  expect(() => fetch(`file://${own}/not our ref`)).toThrow(GitError);
+});
+
+it('takes a branch for merged only if a newer commit repeats its change', async () => {
+  const { push, run, collect } = student();
+  const text = (words: string) => `${words.replaceAll(' ', '\n')}\n`;
+  push(text('old b c d e'), -3);
+  push(text('a b c d e bug'), -2);
+  run('checkout', '-qb', 'fix');
+  push(text('a b c d e'));
+  run('checkout', '-q', 'main');
+  push('\0');
+  push(text('x b c d e bug'), -1);
+  expect((await collect()).branches).toMatchObject([{ name: 'fix' }]);
+  push(text('x b c d e'));
+  push(text('x b c d e more'), 0);
+  expect((await collect()).branches).toEqual([]);
+});
+
 describe('the time of the files', () => {
   /** Each partner pushed one file on time, and only Bob's is on the default branch. */
   function pair() {
@@ -200,6 +224,46 @@ describe('the time of the files', () => {
     expect((await collect()).text).toBe(text);
     const show = (file) => line(git(clone, ['show', `${rows[1].commit}:${FOLDER}/${file}`]));
     expect(['classes.ts', 'other.ts'].map(show)).toEqual(['ann', 'bob']);
+  });
+
+  it.each([
+    ['../../upload.txt', 'ann'],
+    ['../../classes.ts', 'ann // Moved'],
+  ])('stays when %s is moved into place', async (path, text) => {
+    const { push, run, collect } = student();
+    push('bob', -2, 'other.ts');
+    push('ann', -1, path);
+    run('rm', join(FOLDER, path));
+    push(text, 7);
+    expect((await collect()).rows[1]).toMatchObject({ submittedAt: day(7), writtenAt: day(-1) });
+  });
+
+  it('follows a correction after the merge, but only offers a later time', async () => {
+    const { push, collect, edit } = pair();
+    push('fixed', 1, 'other.ts');
+    push('ann', 7);
+    await collect();
+    edit(`${day(1)},push`, `${day(0)},staff`);
+    expect(await collect()).toMatchObject({ rows: [{}, {}, { writtenAt: day(0) }], otherTimes: [] });
+    edit(`${day(0)},staff`, `${day(3)},staff`);
+    expect(await collect()).toMatchObject({
+      rows: [{}, {}, { writtenAt: day(0) }],
+      otherTimes: [{ writtenAt: day(3) }],
+    });
+  });
+
+  it('is only offered for a stored row that was too late, or whose score is released', async () => {
+    const { folder, push, collect, edit } = pair();
+    push('ann', 7);
+    await collect();
+    edit(day(-1), day(7));
+    const kept = { rows: [{}, { writtenAt: day(7) }], otherTimes: [{ writtenAt: day(-1) }] };
+    expect(
+      await collect({ ...course2020, slipDays: { ...course2020.slipDays, maxLateDays: 2 } }),
+    ).toMatchObject(kept);
+    const release = { lab: 'lab1', by: 'ta', at: day(8), reveal: false, scores: { ada: { points: '70' } } };
+    writeFileSync(join(folder, 'releases.jsonl'), `${JSON.stringify(release)}\n`);
+    expect(await collect()).toMatchObject(kept);
   });
 
   it('is added to a row of version 8 only if staff were still asked about it', async () => {

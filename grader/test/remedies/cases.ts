@@ -232,6 +232,11 @@ export const CASES: Record<(typeof FINDING_KINDS)[number] | keyof typeof VARIANT
     pushedAt: ON_TIME,
   }),
   'lost-push': seen({ kind: 'lost-push', name: B }),
+  'other-file-time': {
+    ...result({ at: LATE }),
+    'submissions.csv': `lab,owner,repository,commit,submittedAt,timeSource,sequence,writtenAt\nlab3,ada,clones/ada,${A},${LATE},push,0,${LATE}\n`,
+    ...seen({ kind: 'other-file-time', name: A, pushedAt: LATE, writtenAt: ON_TIME }),
+  },
   'wrong-folder': seen({ kind: 'wrong-folder', name: 'src/a.ts', expected: 'skeletons/lab3' }),
   invitation: seen({ kind: 'invitation', name: 'ada', isExpired: true }),
   'late-repository': {

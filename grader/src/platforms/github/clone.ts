@@ -21,6 +21,8 @@ function quoted(path: string): string {
 export class Clone {
   readonly #folder: string;
   readonly #env: Readonly<Record<string, string>>;
+  /** By their line in a listing. Commits share them, because a repository can have many files in many commits. */
+  readonly #entries = new Map<string, Entry | undefined>();
 
   constructor(folder: string, url: string, token: string) {
     this.#folder = folder;
@@ -62,28 +64,32 @@ export class Clone {
     return /^\^(\w+)$/m.exec(line(this.#git('rev-parse', `${first}...${second}`)))?.[1];
   }
 
-  /** Fetches a commit if necessary. Returns false if it no longer exists. */
+  /** Fetches a commit if necessary. Returns false if it no longer exists, and throws `GitError` if the fetch fails for another reason. */
   fetchCommit(url: string, commit: string): boolean {
-    const isDone = (run: () => void): boolean => {
+    if (!this.#has(commit)) {
+      // Staff may have typed a short id, which git can't ask for.
+      if (!/^[0-9a-f]{40}$/.test(commit)) return false;
       try {
-        run();
-        return true;
+        this.#fetch(url, commit);
       } catch (error) {
-        if (error instanceof GitError) return false;
+        // git has no exit code for this, and runs untranslated. An error can quote a student's text, but no commit contains its own id.
+        if (error instanceof GitError && error.message.includes(`not our ref ${commit}`)) return false;
         throw error;
       }
-    };
-    const exists = () => isDone(() => this.#git('cat-file', '-e', `${commit}^{commit}`));
-    if (!exists() && !(isDone(() => this.#fetch(url, commit)) && exists())) return false;
+    }
     // A reference protects the commit from garbage collection.
     this.#git('update-ref', `refs/heads/collected/${commit}`, commit);
     return true;
   }
 
-  /** The commits that a push of `head` brought, if `earlier` were pushed before. Of very many, only the newest. */
-  commitsOf(head: string, earlier: readonly string[]): string[] {
+  /**
+   * The commits that a push of `head` brought, if `earlier` were pushed before. Of very many, only the newest. With `fileName`, only
+   * those that change a file whose path ends with it.
+   */
+  commitsOf(head: string, earlier: readonly string[], fileName?: string): string[] {
     const input = [head, ...earlier.map((commit) => `^${commit}`), ''].join('\n');
     const args = ['rev-list', `--max-count=${MAX_COMMITS_OF_PUSH}`, '--stdin'];
+    if (fileName !== undefined) args.push('--full-history', '--', `*${fileName.replace(/[[*?\\]/g, '\\$&')}`);
     return line(git(this.#folder, args, { env: this.#env, input })).match(/\w+/g) ?? [];
   }
 
@@ -108,7 +114,10 @@ export class Clone {
     const listed = this.#git('ls-tree', '-r', '-z', '-l', '--full-tree', commit, '--', ...folders).toString(
       'utf8',
     );
-    return listed.split('\0').flatMap((line) => parseEntry(line) ?? []);
+    return listed.split('\0').flatMap((line) => {
+      if (!this.#entries.has(line)) this.#entries.set(line, parseEntry(line));
+      return this.#entries.get(line) ?? [];
+    });
   }
 
   text(blob: string): string {
@@ -118,6 +127,16 @@ export class Clone {
   /** The commit date. Students can set it to anything. */
   commitDate(commit: string): string {
     return toUtc(line(this.#git('show', '-s', '--format=%cI', commit)));
+  }
+
+  #has(commit: string): boolean {
+    try {
+      this.#git('cat-file', '-e', `${commit}^{commit}`);
+      return true;
+    } catch (error) {
+      if (error instanceof GitError) return false;
+      throw error;
+    }
   }
 
   #fetch(url: string, refspec: string, ...more: string[]): void {

@@ -1,5 +1,6 @@
 /**
- * A submission is as late as its newest file. A file's time is the first push of its code, to any branch. Starter code has no time.
+ * A submission is as late as its newest file. A file's time is the first push of its code, to any branch, in any folder and under
+ * any name. A push whose time staff corrected has that time. Starter code has no time.
  *
  * Changed comments are free only if the points stay the same, because code can read its comments. So `writtenAt` is the time of the
  * exact files. If their code is older, the same code with its first comments is submitted just before them. Both are graded, and
@@ -7,28 +8,34 @@
  */
 
 import { posix } from 'node:path';
+import { type Entry, isFile, MAX_BYTES, TOOL_FOLDER } from '../../submissions/selection.ts';
 import { compareRows, isFromPlatform } from '../../term/gradebook/tables/push-history.ts';
 import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
 import type { PushEvent } from './client.ts';
 import type { Clone } from './clone.ts';
 import type { Starter } from './starter.ts';
-import { hasSameCode, type Version, type VersionFile } from './versions.ts';
+import { hasSameCode, type Version, type VersionFile, versionFile } from './versions.ts';
+
+/** Of the files in one commit that are named like a submitted one, only so many are parsed. */
+const MAX_NAMESAKES = 8;
 
 interface History {
   readonly clone: Clone;
   readonly starter: Starter;
   /** The pushes to all branches that GitHub lists. */
   readonly events: readonly PushEvent[];
+  /** The rows to which staff gave a time. */
+  readonly byStaff: readonly SubmissionLine[];
   /** Undefined for a commit that no longer exists. */
   readonly read: (commit: string) => Version | undefined;
 }
 
-/** A file, and when exactly this text was first pushed. */
-interface PushedFile extends VersionFile {
+interface PushedCommit {
+  readonly version: Version;
   readonly at: string;
 }
 
-/** Gives `writtenAt` to the lines that need it. */
+/** Gives `writtenAt` to the lines that need it. `stored-times.ts` decides whether it replaces a stored one. */
 export function withFileTimes(
   lines: readonly SubmissionLine[],
   needsTime: (line: SubmissionLine) => boolean,
@@ -36,16 +43,31 @@ export function withFileTimes(
 ): readonly SubmissionLine[] {
   if (!lines.some(needsTime)) return lines;
   const { clone, starter, read } = history;
-  const pushed = pushedFiles(lines, history);
+  const pushed = pushedCommits(lines, history);
+  const times = new Map<string, string>();
+  for (const { version, at } of pushed)
+    for (const { id } of version.all) if (!times.has(id)) times.set(id, at);
+  const newestTime = (files: readonly VersionFile[]): string | undefined =>
+    files
+      .flatMap(({ id }) => times.get(id) ?? [])
+      .sort(byTime)
+      .at(-1);
+  const textsByPath = new Map<string, VersionFile[]>();
+  const originalOf = (file: VersionFile): VersionFile => {
+    const texts =
+      textsByPath.get(file.path) ??
+      textsOf(file.path, pushed, clone).sort((a, b) => byTime(times.get(a.id), times.get(b.id)));
+    textsByPath.set(file.path, texts);
+    return texts.find((other) => hasSameCode(file, other)) ?? file;
+  };
   return lines.flatMap((line) => {
     const files = needsTime(line)
       ? read(line.commit)?.taken?.filter((file) => !starter.has(file))
       : undefined;
     if (files === undefined) return line;
-    const exact = newestTime(pushed.filter(({ key }) => files.some((file) => file.key === key)));
-    // GitHub may no longer list the push that gave a stored line its time.
-    const timed = { ...line, writtenAt: [exact, line.writtenAt].sort()[0] };
-    const originals = files.flatMap((file) => pushed.find((other) => hasSameCode(file, other)) ?? []);
+    const exact = newestTime(files);
+    const timed = { ...line, writtenAt: exact };
+    const originals = files.map(originalOf);
     const isSubmitted = lines.some(
       (other) => other.codeHash === line.codeHash && compareRows(other, line) < 0 && read(other.commit),
     );
@@ -55,28 +77,49 @@ export function withFileTimes(
   });
 }
 
-/** Each text of each file in any commit of any push, oldest first. */
-function pushedFiles(lines: readonly SubmissionLine[], { clone, events, read }: History): PushedFile[] {
-  const stored = lines.filter(isFromPlatform).map(({ commit, submittedAt: at = '' }) => ({ commit, at }));
-  const pushes = [...events, ...stored].sort((a, b) => Date.parse(a.at) - Date.parse(b.at));
-  const files = new Map<string, PushedFile>();
+/** Each commit of each push, oldest first. */
+function pushedCommits(
+  lines: readonly SubmissionLine[],
+  { clone, events, byStaff, read }: History,
+): PushedCommit[] {
+  const uncorrected = events.filter(
+    ({ commit, otherBranch }) =>
+      otherBranch !== undefined || !byStaff.some((row) => commit.startsWith(row.commit)),
+  );
+  const stored = [...lines.filter(isFromPlatform), ...byStaff].map(({ commit, submittedAt: at = '' }) => ({
+    commit,
+    at,
+  }));
+  const commits: PushedCommit[] = [];
   const heads: string[] = [];
-  for (const { commit: head, at } of pushes) {
+  for (const { commit: head, at } of [...uncorrected, ...stored].sort((a, b) => byTime(a.at, b.at))) {
     if (heads.includes(head) || read(head) === undefined) continue;
-    for (const commit of [head, ...clone.commitsOf(head, heads)]) {
-      for (const file of read(commit)?.taken ?? [])
-        if (!files.has(file.key)) files.set(file.key, { ...file, at });
+    for (const commit of new Set([head, ...clone.commitsOf(head, heads)])) {
+      const version = read(commit);
+      if (version !== undefined) commits.push({ version, at });
     }
     heads.push(head);
   }
-  return [...files.values()];
+  return commits;
 }
 
-function newestTime(files: readonly PushedFile[]): string | undefined {
-  return files
-    .map(({ at }) => at)
-    .sort()
-    .at(-1);
+/** Each text that a file of the lab had, also while it was in another folder. */
+function textsOf(path: string, pushed: readonly PushedCommit[], clone: Clone): VersionFile[] {
+  const name = posix.basename(path);
+  const isNamesake = (entry: Entry): boolean =>
+    posix.basename(entry.path) === name &&
+    isFile(entry) &&
+    entry.size <= MAX_BYTES &&
+    !TOOL_FOLDER.test(entry.path);
+  const files = [
+    ...pushed.flatMap(({ version }) => version.taken?.find((file) => file.path === path) ?? []),
+    ...pushed.flatMap(({ version }) => version.all.filter(isNamesake).slice(0, MAX_NAMESAKES)),
+  ];
+  return [...new Set(files.map(({ id }) => id))].map((id) => versionFile(path, id, () => clone.text(id)));
+}
+
+function byTime(a = '', b = ''): number {
+  return Date.parse(a) - Date.parse(b);
 }
 
 /** A commit of the clone in which `originals` replace the `files` of `commit`. */

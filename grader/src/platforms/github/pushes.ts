@@ -7,9 +7,9 @@ import { GitError } from '../../git.ts';
 import { wantedOf } from '../../submissions/overlay.ts';
 import { starterHistory } from '../../submissions/starter-history.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
+import type { OtherFileTime } from '../../term/gradebook/tables/collected.ts';
 import type { Owner } from '../../term/gradebook/tables/owners.ts';
 import { compareRows, isFromPlatform, pushHistory } from '../../term/gradebook/tables/push-history.ts';
-import { releaseFor } from '../../term/gradebook/tables/releases.ts';
 import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
 import { printNeed } from '../../term/status/staff/need.ts';
 import { studentLogin } from './accounts.ts';
@@ -21,6 +21,7 @@ import { withFileTimes } from './file-times.ts';
 import { fetchedHeads, type Head } from './heads.ts';
 import type { Access } from './organization.ts';
 import { isTemplate, Starter } from './starter.ts';
+import { isReleasedSince, keepStoredTimes } from './stored-times.ts';
 import { type Version, type VersionFile, versionAt } from './versions.ts';
 
 /** A repository as it was collected. */
@@ -40,6 +41,7 @@ interface Collected {
   readonly branches: readonly Head[];
   /** Undefined if the repository changed while it was collected. */
   readonly snapshot?: Snapshot | undefined;
+  readonly otherTimes?: readonly OtherFileTime[];
   readonly fetchError?: string;
   /** Pushes whose commit was removed before it could be collected. */
   readonly lost: readonly Pick<PushEvent, 'commit' | 'at'>[];
@@ -106,11 +108,15 @@ export async function collectOne(
     const withWork = (all ?? []).filter(
       (one) => !FEEDBACK_BRANCHES.includes(one.otherBranch ?? '') || isByStudent(book, one),
     );
-    const lines = withFileTimes(
+    const byStaff = book
+      .rowsOf(id, owner)
+      .filter(({ timeSource, commit }) => timeSource === 'staff' && /^[0-9a-f]{7,64}$/.test(commit));
+    const timed = withFileTimes(
       [...pushes.filter((push) => !own.includes(push)), ...found.lines],
       (line) => needsFileTime(line, inspection, { owner, members }),
-      { clone, starter, events: withWork, read },
+      { clone, starter, events: withWork, byStaff, read },
     );
+    const { lines, otherTimes } = keepStoredTimes(book, { lab: id, owner, members }, timed);
     const branches = unmergedBranches(
       clone,
       url,
@@ -121,7 +127,13 @@ export async function collectOne(
     );
     const heads = fetchedHeads(join(book.folder, place.repository));
     const isSteady = heads && heads.find(({ name }) => name === repository.default_branch)?.commit === head;
-    return { ...found, lines, branches, snapshot: isSteady ? { heads, pushes: events } : undefined };
+    return {
+      ...found,
+      lines,
+      otherTimes,
+      branches,
+      snapshot: isSteady ? { heads, pushes: events } : undefined,
+    };
   } catch (error) {
     if (!(error instanceof GitError)) throw error;
     printNeed(`read ${repository.name}`, `${owner}: can't be fetched: ${error.message}`);
@@ -228,9 +240,7 @@ function needsFileTime(
   return (
     observed.some((one) => one.kind === 'merged-branch' && one.commit === commit) &&
     !book.confirmations.some(({ anomaly }) => anomaly === `merged-branch ${commit}`) &&
-    !members.some(
-      (login) => Date.parse(releaseFor(book.releases, lab, login)?.at ?? '') > Date.parse(submittedAt),
-    )
+    !isReleasedSince(book, { lab, owner, members }, submittedAt)
   );
 }
 

@@ -193,11 +193,19 @@ type Work = Pick<Found, 'lines' | 'needsReview' | 'snapshot'> & { readonly obser
 
 async function fetchWork(inspection: Inspection, located: Located, repository: Repository): Promise<Work> {
   const { owner, others } = located;
-  const { notes, lost, branches, fetchError, ...work } = await collectOne(inspection, located, repository);
+  const {
+    notes,
+    lost,
+    branches,
+    fetchError,
+    otherTimes = [],
+    ...work
+  } = await collectOne(inspection, located, repository);
   for (const note of notes) console.log(plainText(note));
   const observed = lost.map(
     ({ commit, at }): Observation => ({ kind: 'lost-push', name: commit, pushedAt: at }),
   );
+  observed.push(...otherTimes);
   const commits = work.lines.map(({ commit }) => commit);
   if (fetchError === undefined)
     observed.push(...(await findStrayWork(inspection, owner, repository, others, commits, branches)));
@@ -216,7 +224,7 @@ async function recallWork(
   );
   const commits = lines.map(({ commit }) => commit);
   const observed = [
-    ...before.filter(({ kind }) => ['other-branch', 'wrong-folder'].includes(kind)),
+    ...before.filter(({ kind }) => ['other-branch', 'wrong-folder', 'other-file-time'].includes(kind)),
     ...(await findStrayWork(inspection, owner, repository, others, commits)),
   ];
   return { lines, needsReview: false, observed };

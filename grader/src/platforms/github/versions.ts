@@ -12,6 +12,8 @@ export interface Version {
   readonly codeHash: () => string | undefined;
   /** Undefined if they can't be graded. */
   readonly taken?: readonly VersionFile[];
+  /** All files of the commit, in any folder. */
+  readonly all: readonly Entry[];
 }
 
 export interface VersionFile {
@@ -51,6 +53,7 @@ export function versionAt(clone: Clone, commit: string, lab: Lab): Version {
   try {
     const taken = select(entries, wantedOf(lab)).taken.map(fileOf);
     return {
+      all,
       taken,
       files: combineHashes(taken.map(({ key }) => key)),
       codeHash: () => combineHashes(taken.map(({ syntax }) => syntax())),
@@ -59,6 +62,7 @@ export function versionAt(clone: Clone, commit: string, lab: Lab): Version {
     if (!(error instanceof UnreadableSubmission)) throw error;
     // This is still a submission. Its author sees the error when it is graded.
     return {
+      all,
       files: entries.length === 0 ? undefined : combineHashes(entries.map((entry) => fileOf(entry).key)),
       codeHash: () => undefined,
     };

@@ -27,6 +27,7 @@ export const FINDING_KINDS = [
   'second-repository',
   'other-branch',
   'lost-push',
+  'other-file-time',
   'wrong-folder',
   'invitation',
   'late-repository',

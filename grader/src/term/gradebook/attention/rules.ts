@@ -11,6 +11,7 @@ import { unmergedWork } from './branches.ts';
 import { identicalCode, similarCode } from './copying.ts';
 import { doubleDecisions, mistypedExtensions, openMisconduct, outdatedPoints } from './decisions.ts';
 import { failedByClosing, failedByDays } from './failed-by-days.ts';
+import { otherFileTimes } from './file-times.ts';
 import { CATEGORIES, type Category, type Finding, type Found } from './finding.ts';
 import type { FindingKind } from './kinds.ts';
 import { weighMissingWork } from './missing-work.ts';
@@ -66,6 +67,7 @@ const RULES: readonly Rule[] = [
   { category: 'anomaly', find: changedLogins },
   { category: 'anomaly', find: changedGroups },
   { category: 'anomaly', find: missedWork },
+  { category: 'anomaly', find: otherFileTimes },
   { category: 'anomaly', find: missingAccess },
   { category: 'anomaly', find: lateRepository },
   { category: 'anomaly', find: vanishedScores },

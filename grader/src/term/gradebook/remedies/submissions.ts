@@ -4,6 +4,7 @@ import { existsSync, statSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { UsageError } from '../../../usage-error.ts';
 import { sameName } from '../../names.ts';
+import { offeredTimes } from '../attention/file-times.ts';
 import { formatVersion, idOfRow, rowName } from '../attention/version-text.ts';
 import { misdated } from '../attention/worksheet.ts';
 import { worksheetOf } from '../attention/worksheet-clock.ts';
@@ -81,7 +82,16 @@ export const TIME: Action = {
   command: ['enter', 'time'],
   apply: (book, step) => {
     const { work } = subjectsOf(book, step);
-    return setTime(book, work, pushOf(book, work, step), instantIn(book, step, 'at'));
+    const [push, at] = [pushOf(book, work, step), instantIn(book, step, 'at')];
+    const old = [...offeredTimes(book, work)].flatMap(([row, offered]) =>
+      row.commit === push.commit && offered === at ? row : [],
+    );
+    if (old.length === 0) return setTime(book, work, push, at);
+    // This is the time of its files. The push keeps its place, or an older one would count instead.
+    return replaceRows(book.folder, 'submissions.csv', COLUMNS, {
+      old,
+      rows: old.map(() => ({ writtenAt: at })),
+    });
   },
 };
 

@@ -28,10 +28,18 @@ const Observation = z.discriminatedUnion('kind', [
   }),
   /** The files of the submission `commit` were on this branch since `pushedAt`. */
   z.object({ kind: z.literal('merged-branch'), name: z.string(), commit: z.string(), pushedAt: z.string() }),
+  /** The files of this stored push have the time `writtenAt`, and its row has another. */
+  z.object({
+    kind: z.literal('other-file-time'),
+    name: z.string(),
+    pushedAt: z.string(),
+    writtenAt: z.iso.datetime(),
+  }),
   z.object({ kind: z.literal('wrong-folder'), name: z.string(), expected: z.string() }),
   z.object({ kind: z.literal('invitation'), name: z.string(), isExpired: z.boolean() }),
 ]);
 export type Observation = z.infer<typeof Observation>;
+export type OtherFileTime = Extract<Observation, { kind: 'other-file-time' }>;
 
 const Time = z.iso.datetime({ offset: true });
 
