@@ -25,6 +25,9 @@ export class GitError extends Error {
   override readonly name = 'GitError';
 }
 
+/** Thrown if the server says that it doesn't have the commit that was asked for. */
+export class MissingCommit extends GitError {}
+
 interface GitOptions {
   readonly input?: string | Buffer;
   readonly env?: Readonly<Record<string, string | undefined>>;
@@ -39,7 +42,11 @@ export function git(folder: string, args: readonly string[], options: GitOptions
       return runOnce(folder, args, { timeoutMs: MAX_NETWORK_MS, ...options });
     } catch (error) {
       if (!(error instanceof GitError)) throw error;
-      if (attempt === 2) throw new GitError(inOneLine(withoutCredentials(error.message, options)));
+      if (attempt < 2) continue;
+      const message = inOneLine(withoutCredentials(error.message, options));
+      // git has no exit code for this, and runs untranslated. An error can quote a student's text, but no commit contains its own id.
+      const missing = /not our ref ([0-9a-f]{40})/.exec(error.message)?.[1];
+      throw missing && args.includes(missing) ? new MissingCommit(message) : new GitError(message);
     }
   }
 }

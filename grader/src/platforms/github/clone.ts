@@ -2,7 +2,7 @@ import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { sha256 } from '../../files/hash.ts';
 import { toUtc } from '../../files/times.ts';
-import { GitError, git, line } from '../../git.ts';
+import { GitError, git, line, MissingCommit } from '../../git.ts';
 import { type Entry, parseEntry } from '../../submissions/selection.ts';
 import { gitAccess } from './git-access.ts';
 import { type Head, parseHeads, storeHeads } from './heads.ts';
@@ -72,8 +72,7 @@ export class Clone {
       try {
         this.#fetch(url, commit);
       } catch (error) {
-        // git has no exit code for this, and runs untranslated. An error can quote a student's text, but no commit contains its own id.
-        if (error instanceof GitError && error.message.includes(`not our ref ${commit}`)) return false;
+        if (error instanceof MissingCommit) return false;
         throw error;
       }
     }
