@@ -63,6 +63,20 @@ export function parseInstant(text: string, timeZone?: string): ParsedTime {
   };
 }
 
+/** When work arrived, in UTC. It is read like a deadline, but a time that the clocks skip or repeat needs its offset. */
+export function parseArrival(text: string, timeZone: string): ParsedTime {
+  const parts = parseParts(text);
+  if (typeof parts !== 'object' || parts.offset !== '') return parseInstant(text, timeZone);
+  if (parts.clock === '') return parseLocalTime(text, timeZone);
+  const local = Temporal.PlainDateTime.from(format(parts));
+  const first = local.toZonedDateTime(timeZone, { disambiguation: 'earlier' });
+  const second = local.toZonedDateTime(timeZone, { disambiguation: 'later' });
+  if (first.equals(second)) return { value: first.toInstant().toString() };
+  const what = first.toPlainDateTime().equals(local) ? 'occurs twice' : 'does not exist';
+  const forms = [first, second].map(({ offset }) => format({ ...parts, offset }));
+  return fail(text, `${what} in ${timeZone}, because the clocks change; write ${forms.join(' or ')}`);
+}
+
 function fail(text: string, problem: string): ParsedTime {
   return { problem: `"${text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text}" ${problem}` };
 }

@@ -117,6 +117,7 @@ it('platforms.md leads from a download to the files for Canvas and Moodle', asyn
 it('private-folder.md has valid samples', async () => {
   const term = new SampleTerm();
   term.on('03-03 09:00');
+  term.office.write('by-mail/eve/README.md', 'Sent by mail');
   await followPage('docs/for-teachers/private-folder.md', term.reader());
   expect(term.office.table('report/csv/grades.csv').map(({ exam }) => exam)).toEqual([
     '75.00',

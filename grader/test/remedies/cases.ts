@@ -169,6 +169,7 @@ export const CASES: Record<(typeof FINDING_KINDS)[number] | keyof typeof VARIANT
     'format.json': JSON.stringify(FORMAT),
     'seen.jsonl': '{"lab":"lab3","what":"pages"}\n',
   },
+  'unused-row': rows(`3,dad,copy,,${ON_TIME},staff,1`),
   'unread-file': {
     ...later(),
     "extensions (Ada's).csv": extensions('3,ada,2020-02-09T12:00,ill')['extensions.csv'],

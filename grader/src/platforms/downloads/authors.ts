@@ -53,7 +53,9 @@ export class Authors {
 
   constructor(book: Book, lab: string, sheet: readonly SheetRow[]) {
     this.#book = book;
-    this.#sheet = sheet;
+    this.#sheet = sheet.map((row) =>
+      book.isOwner(lab, row.owner) ? row : { ...row, owner: book.enrollment.ids.loginFor(row.owner) },
+    );
     this.#lab = lab;
     this.#work = book.work.filter((one) => one.lab === lab);
     const { students } = readRoster(requireTable(join(book.folder, 'roster.csv')), []);
@@ -144,7 +146,11 @@ export class Authors {
   unusedRows(): SheetRow[] {
     const { enrollment, isOwner } = this.#book;
     return this.#sheet.filter(
-      ({ owner }) => owner !== '' && !enrollment.byLogin.has(owner) && !isOwner(this.#lab, ownerName(owner)),
+      ({ owner }) =>
+        owner !== '' &&
+        !enrollment.byLogin.has(owner) &&
+        !enrollment.hasLeft(owner) &&
+        !isOwner(this.#lab, ownerName(owner)),
     );
   }
 

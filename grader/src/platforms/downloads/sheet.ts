@@ -1,6 +1,7 @@
 /** The table in `--times`: Moodle's grading worksheet, or one with `login` and `submittedAt`. */
 import { existsSync } from 'node:fs';
 import { columnKey, readExactFile, requireTable } from '../../files/csv.ts';
+import { ID_COLUMNS, studentIdIn } from '../../term/gradebook/tables/student-column.ts';
 import { UsageError } from '../../usage-error.ts';
 
 /** A cell is empty if the table lacks its column. */
@@ -12,7 +13,7 @@ export interface SheetRow {
   readonly email: string;
   /** Moodle's name of the group. */
   readonly group: string;
-  /** A login or group of ours. Empty in a worksheet. */
+  /** A login, student id or group of ours. Empty in a worksheet. */
   readonly owner: string;
   readonly time: string;
   /** Undefined unless the table is a worksheet with this column. */
@@ -29,7 +30,7 @@ export function readSheet(path: string | undefined): readonly SheetRow[] {
   const { columns, rows } = requireTable(path, readExactFile);
   const has = (name: string): boolean => columns.includes(columnKey(name));
   const isWorksheet = has(MODIFIED);
-  if (!isWorksheet && !(has('submittedAt') && ['login', 'group', 'owner'].some(has)))
+  if (!isWorksheet && !(has('submittedAt') && ['login', 'group', 'owner', ...ID_COLUMNS].some(has)))
     throw new UsageError(
       `--times: ${path} has neither the column "${MODIFIED}" nor the columns login and submittedAt. If it is Moodle's worksheet in another language, switch Moodle to English and download it again. Nothing was collected.`,
     );
@@ -39,7 +40,7 @@ export function readSheet(path: string | undefined): readonly SheetRow[] {
     name: cell('full name'),
     email: cell('email address'),
     group: isWorksheet ? cell('group') : '',
-    owner: cell('login') || cell('owner') || (isWorksheet ? '' : cell('group')),
+    owner: cell('login') || cell('owner') || (isWorksheet ? '' : cell('group') || studentIdIn({ cell })),
     time: cell(isWorksheet ? MODIFIED : 'submittedAt').replace(/^-$/, ''),
     status: isWorksheet && has('status') ? cell('status') : undefined,
     isDraft: /^(draft|reopened)/i.test(cell('status')),

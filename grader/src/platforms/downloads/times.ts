@@ -2,7 +2,7 @@
 import { dueDatesOf } from '../../course/policy/grades/grades.ts';
 import { lastInstant } from '../../course/policy/lateness.ts';
 import { isBy } from '../../course/policy/submissions.ts';
-import { parseInstant, parseLocalTime } from '../../files/times.ts';
+import { parseArrival, parseInstant, parseLocalTime } from '../../files/times.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import type { UploadNote } from '../../term/gradebook/tables/uploads.ts';
 import type { Author } from './authors.ts';
@@ -10,9 +10,10 @@ import type { Upload } from './layout.ts';
 
 /** The distinct times that `--times` has for an author, in UTC. */
 export function givenTimes({ course }: Book, { rows, work }: Author, errors: Set<string>): string[] {
-  const times = rows.flatMap(({ time, source }) => {
+  const times = rows.flatMap(({ id, time, source }) => {
     if (time === '') return [];
-    const { value, problem } = parseInstant(time, course.timeZone);
+    // Moodle's worksheet never has offsets, not even in an hour that the clocks repeat.
+    const { value, problem } = (id === '' ? parseArrival : parseInstant)(time, course.timeZone);
     const error = problem ?? parseLocalTime(time, course.timeZone).problem;
     if (error !== undefined && work !== undefined) errors.add(`${source}: ${error}`);
     return error === undefined && value !== undefined ? [value] : [];

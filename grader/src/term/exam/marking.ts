@@ -98,7 +98,7 @@ function readMark(row: Row, book: Book, sources: Map<string, string>, errors: st
     .replace(/[\s_]+/g, '-');
   const points = parseDecimal(row.cell('points')) ?? row.cell('points');
   if (outcome === '' && points === '') return [];
-  const packet = row.cell('packet');
+  const packet = withLogin(book, row.cell('packet'));
   const [reason, by] = [row.cell('reason'), row.cell('by')];
   const at = parseDateOrTime(row.cell('at')).value ?? row.cell('at');
   const [lab = '', owner = '', login = ''] = packet.split('/');
@@ -120,6 +120,13 @@ function readMark(row: Row, book: Book, sources: Map<string, string>, errors: st
   return own.length > 0
     ? []
     : [{ packet, lab, login, outcome, points, reason, comment: row.cell('comment'), by, at }];
+}
+
+/** The name of a packet, in which staff may have written a student id. */
+function withLogin({ enrollment: { ids }, isOwner }: Book, packet: string): string {
+  return packet.replace(/^([^/]+)\/([^/]+)\/([^/]+)$/, (_, lab: string, owner: string, student: string) =>
+    [lab, isOwner(lab, owner) ? owner : ids.loginFor(owner), ids.loginFor(student)].join('/'),
+  );
 }
 
 /** Compares a mark with earlier adjustments and returns the new ones. */

@@ -4,6 +4,7 @@ import { parseWholeNumber } from '../../files/numbers.ts';
 import { parseInstant } from '../../files/times.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
 import { parseLabId } from '../gradebook/tables/rows.ts';
+import { readTermTable } from '../gradebook/tables/student-column.ts';
 import { instantOf, type SubmissionRow } from '../gradebook/tables/submissions.ts';
 
 const COLUMNS = [
@@ -29,9 +30,11 @@ export type SubmissionLine = Omit<SubmissionRow, 'source'>;
 export function addLines(folder: string, lines: readonly SubmissionLine[]): void {
   changeFolder(folder, () => {
     const path = join(folder, 'submissions.csv');
-    const table = requireTable(path);
+    const table = requireTable(path, readTermTable);
     const header = [...table.header, ...COLUMNS.filter((name) => !table.columns.includes(columnKey(name)))];
-    const columns = header.map((title) => COLUMNS.find((name) => columnKey(name) === columnKey(title)));
+    const columns = header.map((title, index) =>
+      COLUMNS.find((name) => columnKey(name) === (table.columns[index] ?? columnKey(title))),
+    );
     const rows = table.rows.map((row) => ({
       key: keyOf((name) => row.cell(name)),
       cells: header.map((_, index) => row.cells[index] ?? ''),

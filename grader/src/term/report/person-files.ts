@@ -23,13 +23,13 @@ const Packet = z.object({
 });
 
 /** The data about the oral exams of one student: rows of the marking sheet, packets without data about others, and drafts. */
-export function oralOf({ folder }: Book, login: string): readonly object[] {
+export function oralOf({ folder, enrollment }: Book, login: string): readonly object[] {
   const marking = tableFiles(join(folder, 'oral', 'marking.csv')).flatMap(
     (path) => readExactFile(path, []).rows,
   );
   const rows = marking.flatMap((row) => {
     const packet = row.cell('packet');
-    if (!sameName(packet.split('/')[2] ?? '', login)) return [];
+    if (!sameName(enrollment.ids.loginFor(packet.split('/')[2] ?? ''), login)) return [];
     const entered = ['outcome', 'points', 'reason', 'by', 'at'].map((column) => [column, row.cell(column)]);
     return [{ packet, ...Object.fromEntries(entered), source: row.source }];
   });

@@ -12,10 +12,11 @@ import { canBeSettled } from '../../../term/gradebook/attention/finding.ts';
 import type { FindingKind } from '../../../term/gradebook/attention/kinds.ts';
 import { listFindings } from '../../../term/gradebook/attention/list.ts';
 import { BLOCKING, findingsOf } from '../../../term/gradebook/attention/rules.ts';
-import { openBook } from '../../../term/gradebook/book/book.ts';
+import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
 import { drawSeeds } from '../../../term/gradebook/tables/seeds.ts';
+import { unlessInvalid } from '../../../usage-error.ts';
 import { printAttention } from './attention.ts';
 
 /** These blockers are known before grading. */
@@ -52,16 +53,22 @@ export async function collectCommand(
   const ungraded = new Set(book.work.flatMap((work) => (work.ungraded.length > 0 ? work.lab : [])));
   if (ungraded.size > 0) drawSeeds(folder, [...ungraded], { withKey: false });
   // The other findings depend on results, and the new submissions aren't graded yet.
-  const anomalies = listFindings(
-    book.students
-      .flatMap(({ login }) => labs.map(({ manifest }) => studentLab(book, login, manifest.id)))
+  const casesOf = (source: Book, login: string): Parameters<typeof listFindings>[0] =>
+    labs
+      .map(({ manifest }) => studentLab(source, login, manifest.id))
       .map((one) => ({
         ...one,
-        findings: findingsOf(book, one, from === undefined ? ['anomaly', 'failure'] : BLOCKING).filter(
+        findings: findingsOf(source, one, from === undefined ? ['anomaly', 'failure'] : BLOCKING).filter(
           ({ kind, category }) =>
             category === 'blocker' ? BEFORE_GRADING.includes(kind) : !AFTER_GRADING.includes(kind),
         ),
-      })),
+      }));
+  // A choice settles cases, but can't be applied until its submission is graded.
+  const decided = openBook(folder, course);
+  const anomalies = listFindings(
+    book.students.flatMap(
+      ({ login }) => unlessInvalid(() => casesOf(decided, login)) ?? casesOf(book, login),
+    ),
   );
   printAttention(book, anomalies, options);
   const undated = labs

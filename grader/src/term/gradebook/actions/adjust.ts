@@ -17,6 +17,7 @@ import { withPoints } from '../scores/with-points.ts';
 import { ADJUSTMENT_COLUMNS, adjustmentErrors, isImported, timeErrors } from '../tables/adjustment-rows.ts';
 import { changeFolder } from '../tables/change.ts';
 import { forLogin } from '../tables/releases.ts';
+import { readTermTable } from '../tables/student-column.ts';
 
 /** An adjustment without an id. */
 export interface NewAdjustment extends Omit<Adjustment, 'id' | 'source'> {
@@ -50,7 +51,7 @@ export function adjust(
     const valid = given.map((one) => validate(book, one));
     const rows =
       origin === 'oral' ? withImportIds(valid, book.adjustments) : withNewIds(valid, book, request);
-    if (rows.length > 0) addRows(join(folder, 'adjustments.csv'), ADJUSTMENT_COLUMNS, rows);
+    if (rows.length > 0) addRows(join(folder, 'adjustments.csv'), ADJUSTMENT_COLUMNS, rows, readTermTable);
     return rows;
   });
 }

@@ -24,8 +24,8 @@ export function dateIn(row: Row, column: string): Temporal.PlainDate | undefined
   return dateOf(row.cell(column));
 }
 
-export function submissionDate(row: Row): Temporal.PlainDate | undefined {
-  return dateOf(instantOf(row.cell('submittedAt')) ?? '');
+export function submissionDate(row: Row, timeZone: string): Temporal.PlainDate | undefined {
+  return dateOf(instantOf(row.cell('submittedAt'), timeZone) ?? '');
 }
 
 export interface ResultDate {

@@ -5,11 +5,12 @@ import { LAB_ID } from '../../../course/policy/lab-id.ts';
 import type { Row } from '../../../files/csv.ts';
 import { formatJson } from '../../../files/json.ts';
 import { byOwner, groupBy } from '../../lookup.ts';
-import { ownerName } from '../../names.ts';
+import { ownerName, sameName } from '../../names.ts';
 import { readCollected } from '../tables/collected.ts';
 import { DECIDED_TABLES, decisionOf, readDecidedTable } from '../tables/decided.ts';
 import { formatLog, readLog } from '../tables/decision-log.ts';
 import { parseLabId } from '../tables/rows.ts';
+import { StudentIds } from '../tables/student-ids.ts';
 import { formatUploads, isNoteOf, readUploads } from '../tables/uploads.ts';
 import { childrenOf } from './archive.ts';
 import type { ResultDate } from './purge-dates.ts';
@@ -85,10 +86,16 @@ export function withoutUploads(
 
 /** Deletes what `collect` noted about owners who lose all their submissions of a lab. */
 export function withoutSearches(folder: string, deleted: readonly Row[], all: readonly Row[]): RewrittenFile {
-  const indexOf = (rows: readonly Row[]) =>
-    byOwner(rows.map((row) => ({ lab: parseLabId(row.cell('lab')), owner: ownerName(row.cell('owner')) })));
-  const [deletedOf, allOf] = [indexOf(deleted), indexOf(all)];
   const { accounts, searches, access } = readCollected(folder);
+  const ids = new StudentIds([], accounts, (name) => searches.some(({ owner }) => sameName(owner, name)));
+  const indexOf = (rows: readonly Row[]) =>
+    byOwner(
+      rows.map((row) => ({
+        lab: parseLabId(row.cell('lab')),
+        owner: ownerName(ids.loginFor(row.cell('owner'))),
+      })),
+    );
+  const [deletedOf, allOf] = [indexOf(deleted), indexOf(all)];
   const kept = searches.filter(
     ({ lab, owner }) => deletedOf(lab, owner).length < Math.max(1, allOf(lab, owner).length),
   );

@@ -6,7 +6,6 @@ import {
   formatTable,
   type Row,
   readExactFile,
-  readTableFile,
   type Table,
   type ValidationErrors,
 } from '../../../files/csv.ts';
@@ -23,6 +22,7 @@ import { COLLECTED_FILE } from '../tables/collected.ts';
 import { LOG_FILE } from '../tables/decision-log.ts';
 import { DECLINED_RULES, RELEASED_COURSE } from '../tables/policy.ts';
 import { formatSeen, readSeen, SEEN_FILE } from '../tables/seen.ts';
+import { readTermTable } from '../tables/student-column.ts';
 import { UPLOADS_FILE } from '../tables/uploads.ts';
 import { formatWritten, readWritten, WRITTEN_FILE } from '../tables/written-grades.ts';
 import { childrenOf, TERM_FILES, termFiles } from './archive.ts';
@@ -89,14 +89,16 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
 
   const ages = [
     ...results.map(({ date }) => isOld(date)),
-    ...submissions.rows.map((row) => isOld(submissionDate(row))),
+    ...submissions.rows.map((row) => isOld(submissionDate(row, course.timeZone))),
     ...extensions.rows.map((row) => isOld(dateIn(row, 'until'))),
     ...adjustments.rows.map((row) => isOld(dateIn(row, 'at'))),
     ...releases.map(({ date }) => isOld(date)),
   ].filter((age) => age !== undefined);
   const isTermOver = ages.length > 0 && ages.every((age) => age);
 
-  const oldSubmissions = submissions.rows.filter((row) => isTermOver || isOld(submissionDate(row)) === true);
+  const oldSubmissions = submissions.rows.filter(
+    (row) => isTermOver || isOld(submissionDate(row, course.timeZone)) === true,
+  );
   const paths = [
     ...unusedClones(folder, oldSubmissions, submissions.rows),
     ...childrenOf(join(folder, 'archive'))
@@ -236,7 +238,7 @@ function checkRemainingData(folder: string, { paths, rewritten }: PurgePlan, cou
   });
 }
 
-function readRows(folder: string, file: string, read = readTableFile): Table {
+function readRows(folder: string, file: string, read = readTermTable): Table {
   const errors: ValidationErrors = [];
   const table = read(join(folder, file), errors);
   if (errors.length > 0) throw new UsageError(`Nothing was deleted: ${errors.join('; ')}.`);

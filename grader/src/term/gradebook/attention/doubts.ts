@@ -17,6 +17,7 @@ import { pendingRows } from './versions.ts';
 /** These don't hold back a score that is released and unchanged, but may still change it. */
 const AFTER_RELEASE: readonly FindingKind[] = [
   'unread-file',
+  'unused-row',
   'outdated-points',
   'double-decision',
   'running-attempt',

@@ -13,6 +13,7 @@ export const FINDING_KINDS = [
   'failed-by-days',
   'failed-by-closing',
   'unread-file',
+  'unused-row',
   'not-graded',
   'no-time',
   'punctual-not-graded',

@@ -25,7 +25,7 @@ export function weighMissingWork(found: Found, assessment: LabAssessment): Found
   return category === undefined || canImprove(assessment) ? found : { ...found, category };
 }
 
-function canImprove({ line: { work }, adjustment }: LabAssessment): boolean {
+export function canImprove({ line: { work }, adjustment }: LabAssessment): boolean {
   const full = adjustedScore(Rational.of(FULL_POINTS), adjustment);
   return work.kind !== 'handed-in' || work.days > 0 || full.exceeds(work.score);
 }

@@ -1,27 +1,41 @@
 /** Rules about students whose login or group has changed. */
 
+import { lastInstant } from '../../../course/policy/lateness.ts';
+import { isBy } from '../../../course/policy/submissions.ts';
+import { parseLocalTime } from '../../../files/times.ts';
+import { counted } from '../../../plain-text.ts';
 import { byLogin, groupBy } from '../../lookup.ts';
 import type { Book } from '../book/book.ts';
 import { groupsLeft, joinedAfter } from '../book/membership.ts';
 import { oncePerLab } from '../book/once-per-lab.ts';
+import { releasedScore } from '../scores/score.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { loginsOf } from '../tables/enrollment.ts';
+import { pushHistory } from '../tables/push-history.ts';
 import { forLogin } from '../tables/releases.ts';
+import { type SubmissionRow, TRUST } from '../tables/submissions.ts';
 import type { Found } from './finding.ts';
 import type { Remedy } from './remedy.ts';
+import { idOfRow, rowName } from './version-text.ts';
 
-export function changedGroups(
-  { login, assessment, release, work: { lab, owner, pushes } }: StudentLab,
-  book: Book,
-): Found[] {
+export function changedGroups(one: StudentLab, book: Book): Found[] {
+  const { login, assessment, release } = one;
+  const { lab, owner, pushes } = one.work;
   const hasWork = pushes.length + assessment.submissions.length > 0;
   const found = groupsLeft(book, lab, owner, login).flatMap((other): Found | [] => {
     // These points would add to later work of the new group, which therefore needs another decision.
     const reason = `For the work in ${other}`;
     if (!hasWork && assessment.adjustment.rows.some((row) => row.kind === 'points' && row.reason === reason))
       return [];
-    const text = `the group of ${login} has changed, so the work of ${other} no longer counts`;
+    const shared = sharedWork(one, book, other);
+    const isEntered = pushes.some(
+      (row) => row.timeSource === 'staff' && shared && idOfRow(row) === idOfRow(shared),
+    );
+    if (isEntered || (assessment.daysLate === 0 && assessment.dueDates.extension?.reason === reason))
+      return [];
+    const text = `the group of ${login} has changed, so the work of ${other} no longer counts; ${standing(one)}`;
     const remedies: Remedy[] = book.isOwner(lab, other) ? [] : [{ type: 'rename', old: other, new: owner }];
+    remedies.push(...againstLateDays(one, book, other, reason));
     // Points that were released have their own finding, which offers to keep them.
     if (!hasWork && forLogin(release?.scores, login)?.points === undefined)
       remedies.push({
@@ -33,8 +47,39 @@ export function changedGroups(
     return { kind: 'group-changed', subject: `${other} ${owner}`, text, remedies };
   });
   if (!joinedAfter(book, lab, owner, login, assessment.counted.submission?.first.at)) return found;
-  const text = `the work of ${owner} that counts was pushed before ${login} was known as a member`;
+  const text = `the work of ${owner} that counts was pushed before ${login} was known as a member; ${standing(one)}`;
   return [...found, { kind: 'group-changed', subject: owner, text }];
+}
+
+/** What a confirmation would keep. */
+function standing({ login, assessment, work }: StudentLab): string {
+  const { points } = releasedScore(assessment);
+  if (points !== undefined)
+    return `${login} now has a score of ${points} and ${counted(assessment.daysLate, 'late day')}`;
+  return work.ungraded.length > 0 ? 'the new work is not graded yet' : `${login} now has no points`;
+}
+
+/** The last punctual push of the earlier group. */
+function sharedWork({ assessment }: StudentLab, book: Book, other: string): SubmissionRow | undefined {
+  const due = lastInstant(assessment.dueDates.deadline, book.course.slipDays.graceMinutes);
+  return pushHistory(book.rowsOf(assessment.lab, other)).findLast(
+    ({ submittedAt, timeSource }) => submittedAt && TRUST[timeSource] <= TRUST.push && isBy(submittedAt, due),
+  );
+}
+
+/** A submission counts for all members, so a student with new partners is offered an extension instead. */
+function againstLateDays(one: StudentLab, book: Book, other: string, reason: string): Remedy[] {
+  const { lab, owner, members } = one.work;
+  const late = one.assessment.counted.submission?.first.at;
+  if (one.assessment.daysLate === 0 || late === undefined) return [];
+  const shared = sharedWork(one, book, other);
+  if (shared && members.every((login) => groupsLeft(book, lab, owner, login).includes(other))) {
+    const { repository, commit, submittedAt: at } = shared;
+    const label = `Add the punctual work of ${other}, ${rowName(book, shared)}`;
+    return [{ type: 'submission', repository, commit, at, label }];
+  }
+  const until = parseLocalTime(late, book.course.timeZone).value;
+  return until === undefined ? [] : [{ type: 'extension', until, reason, label: 'Charge no late days' }];
 }
 
 const loginHistory = oncePerLab(({ collected, enrollment, releases, formerRows, searches }) => {

@@ -23,6 +23,7 @@ import { openRequests } from './requests.ts';
 import { overlookedWork, resultNotes, unreliableResult } from './results.ts';
 import { hiddenViolations, idleLifts, ignoredPoints, missingSearches, unsafePasses } from './safety.ts';
 import { unreadFiles } from './unread-files.ts';
+import { unusedFurtherWork, unusedOnlyWork } from './unused-rows.ts';
 import {
   changedTimes,
   competingUploads,
@@ -61,6 +62,7 @@ const RULES: readonly Rule[] = [
   { category: 'anomaly', find: doubleDecisions, evenIfExempt: true },
   { category: 'anomaly', find: runningAttempts },
   { category: 'anomaly', find: unreadFiles },
+  { category: 'anomaly', find: unusedOnlyWork },
   { category: 'anomaly', find: overlookedWork },
   { category: 'anomaly', find: undecidedDays },
   { category: 'anomaly', find: changedLogins },
@@ -92,6 +94,7 @@ const RULES: readonly Rule[] = [
   { category: 'blocker', find: unreliableRivals },
   { category: 'failure', find: failedByDays },
   { category: 'failure', find: failedByClosing },
+  { category: 'failure', find: unusedFurtherWork },
   { category: 'failure', find: unmergedWork },
   { category: 'failure', find: costlyMerges },
   { category: 'note', find: costlySubmissions },

@@ -5,6 +5,7 @@ import type { Book } from '../book/book.ts';
 import { oncePerLab } from '../book/once-per-lab.ts';
 import { misnamedFiles, usableAs } from '../folder/misnamed-files.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
+import { studentIdIn } from '../tables/student-column.ts';
 import type { Found } from './finding.ts';
 
 /** The files with the students and groups that they name. Without names, a file may be about anyone. */
@@ -12,7 +13,11 @@ const namesInFiles = oncePerLab(({ folder, enrollment, isOwner }, lab) =>
   misnamedFiles(folder).map(({ name: file, expected }) => {
     const errors: string[] = [];
     const { rows } = readExactFile(join(folder, file), errors);
-    const names = rows.flatMap(({ cell }) => [cell('login'), cell('owner'), cell('group')].filter(Boolean));
+    const names = rows.flatMap(({ cell }) =>
+      [enrollment.ids.loginFor(cell('login') || studentIdIn({ cell })), cell('owner'), cell('group')].filter(
+        Boolean,
+      ),
+    );
     const isKnown = (name: string): boolean => enrollment.byLogin.has(name) || isOwner(lab, name);
     return {
       file,

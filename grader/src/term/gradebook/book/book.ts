@@ -22,6 +22,9 @@ import { checkChoices, recordsOf } from './records.ts';
 import { matchResults, OwnerWork, type Submitted } from './work.ts';
 
 export { PrivateFolderError } from '../folder/folder-errors.ts';
+
+import { unusedRows } from './unused-rows.ts';
+
 export type { OwnerWork };
 
 /** The validated contents of the private folder. */
@@ -40,6 +43,8 @@ export interface Book extends Omit<Facts, 'readSubmissions' | 'listResults'> {
   readonly withoutChoicesIn: (lab: string) => Book;
   /** The rows of `submissions.csv`. */
   readonly rowsOf: (lab: string, owner: string) => readonly SubmissionRow[];
+  /** Those that staff typed, and that count for no one. */
+  readonly unusedRows: () => readonly SubmissionRow[];
   readonly extensionsOf: (login: string) => readonly Extension[];
   /** Open issues in the students' repositories. */
   readonly regradeRequests: readonly RegradeRequest[];
@@ -125,6 +130,7 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
     ...contradictionsOf(facts, rows()),
     ...leftoverNotes(facts.decidedRows()),
   ];
+  const unused = once(() => unusedRows(facts, rows()));
   const searchesOf = byOwner(searches);
   const assignedTo = byOwner(facts.assigned);
   const assignedRepository: Book['assignedRepository'] = (lab, owner) => assignedTo(lab, owner)[0]?.name;
@@ -142,6 +148,7 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
     withoutChoicesIn: (lab) =>
       bookOf({ ...facts, choices: facts.choices.filter((row) => row.lab !== lab) }, withChoices),
     rowsOf: (lab, owner) => index().rowsOf(lab, owner),
+    unusedRows: unused,
     extensionsOf: byLogin(facts.extensions),
     regradeRequests: readRegradeRequests(folder).map(withOwnerNow),
     searchesOf,
@@ -150,7 +157,7 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
       assignedRepository(lab, owner) ??
       searchesOf(lab, owner).find((one) => one.names === names && one.repository !== undefined)?.repository
         ?.name,
-    warnings: once(() => warningsOf(facts)),
+    warnings: once(() => warningsOf(facts, unused())),
     ignored,
     notes: once(() => [...ignored(), ...notesOf(facts, work, rows(), resultsIn(folders()))]),
   };
@@ -158,7 +165,10 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
 
 /** Finds a student by login, ignoring case, or by student id. Throws `UsageError` if there is none. */
 export function findStudent(book: Book, login: string): Student {
-  const student = book.students.find((one) => sameName(one.login, login) || one.studentId === login);
+  const name = book.enrollment.ids.loginFor(login);
+  const student =
+    book.students.find((one) => sameName(one.login, name)) ??
+    book.students.find((one) => one.studentId === login);
   if (student === undefined)
     throw new UsageError(`"${login}" is not in the roster ${join(book.folder, 'roster.csv')}.`);
   return student;

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { manualPage } from '../../../course/command-line.ts';
 import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
-import { type Table, tableFiles, type ValidationErrors } from '../../../files/csv.ts';
+import { type Row, type Table, tableFiles, type ValidationErrors } from '../../../files/csv.ts';
 import { byOwner, once } from '../../lookup.ts';
 import { ownerName, sameName } from '../../names.ts';
 import { PrivateFolderError, requireValid } from '../folder/folder-errors.ts';
@@ -30,10 +30,12 @@ import { overruledGroups, rosterGroups } from '../tables/roster-groups.ts';
 import {
   type ChoiceRow,
   type KnownNames,
+  parseLabId,
   readChoices,
   readExemptions,
   readExtensions,
 } from '../tables/rows.ts';
+import { studentIdIn, withCells } from '../tables/student-column.ts';
 import { readSubmissions, type SubmissionRow } from '../tables/submissions.ts';
 
 /** Columns that the exports of GitHub Classroom always have. */
@@ -65,6 +67,8 @@ export interface Facts {
     readonly source: string;
     readonly group?: string;
   }[];
+  /** A text for each row with the login of one student and the id of another. */
+  readonly mismatchedIds: readonly string[];
   /** As stored, with the names of that time. */
   readonly collected: Collected;
   /** With today's names. Those that were stored under today's name come first. */
@@ -78,7 +82,7 @@ export interface Facts {
   /** Why groups in the roster are not used. */
   readonly groupNotes: () => string[];
   readonly isOwner: (lab: string, name: string) => boolean;
-  /** Replaces an earlier name of a student or group. */
+  /** Replaces a student id, or an earlier name of a student or group. */
   readonly withOwnerNow: <T extends Pick<Owner, 'lab' | 'owner'>>(row: T) => T;
   readonly readSubmissions: (errors: ValidationErrors) => readonly SubmissionRow[];
   readonly listResults: (errors: ValidationErrors) => readonly ResultFolder[];
@@ -113,13 +117,20 @@ export function openFacts(
   const collected = readCollected(folder);
   const releases = readReleases(folder, course, errors);
   const enrollment = readEnrollment(folder, course, roster, collected, releases, errors);
-  const { students, renames, loginNow, isFormer } = enrollment;
+  const { students, renames, loginNow, isFormer, ids } = enrollment;
   const known = { course, students: enrollment.byLogin };
   type Parse<T> = (table: Table, names: KnownNames, errors: ValidationErrors) => T;
-  const readRows = <T>(file: string, parse: Parse<T>, found: ValidationErrors = errors): T =>
-    parse(tableOf(file, found), known, found);
   const formerRows: Facts['formerRows'][number][] = [];
-  const withoutFormer = (table: Table): Table => {
+  const mismatchedIds: string[] = [];
+  const ofCurrentStudents = (typed: Table, found: ValidationErrors): Table => {
+    const table = ids.withLogins(typed, found);
+    for (const row of table.rows) {
+      const holders = ids.holdersOf(studentIdIn(row));
+      if (holders.length > 0 && !holders.some((one) => loginNow(one) === loginNow(loginIn(row))))
+        mismatchedIds.push(
+          `${row.source} counts for ${row.cell('login')}, but has the student id of ${holders.join(' or ')}; correct one of the two`,
+        );
+    }
     for (const row of table.rows.filter((one) => isFormer(loginIn(one)))) {
       const group = ownerName(row.cell('group')).toLowerCase();
       formerRows.push({ login: loginIn(row), source: row.source, group });
@@ -127,7 +138,7 @@ export function openFacts(
     return { ...table, rows: table.rows.filter((row) => !isFormer(loginIn(row))) };
   };
   const readStudentRows = <T>(file: string, parse: Parse<T>, found: ValidationErrors = errors): T =>
-    parse(withoutFormer(tableOf(file, found)), known, found);
+    parse(ofCurrentStudents(tableOf(file, found), found), known, found);
 
   requireValid(folder, errors);
   const written = tableOf('groups.csv', errors);
@@ -135,7 +146,11 @@ export function openFacts(
     ? fromCanvas(written, { roster, enrollment, accounts: collected.accounts }, errors)
     : written;
   tables.set(written.workbook ?? 'groups.csv', groupTable);
-  const { groups: listed, titles: groupTitles } = readGroups(withoutFormer(groupTable), known, errors);
+  const { groups: listed, titles: groupTitles } = readGroups(
+    ofCurrentStudents(groupTable, errors),
+    known,
+    errors,
+  );
   const inRoster = rosterGroups(course, roster, listed, () => tableOf('submissions.csv', []));
   const groups = listed.concat(
     inRoster.groups.flatMap((group) => {
@@ -148,7 +163,22 @@ export function openFacts(
   const areGroupsValid = errors.length === 0;
   const ownersNamed = once(() => byOwner(ownersOf(course, students, groups)));
   const isOwner = (lab: string, name: string): boolean => ownersNamed()(lab, name).length > 0;
+  const ownerFor = (lab: string, name: string): string => {
+    const login = ids.loginFor(name);
+    if (login === name) return name;
+    // The number of a present or former group can also be a student id.
+    const isGroup = [...groups, ...collected.searches].some(
+      (one) => one.lab === lab && sameName(one.owner, name),
+    );
+    return isGroup || enrollment.wasTypedBefore(name, lab) ? name : login;
+  };
+  const readOwnerRows = <T>(file: string, parse: Parse<T>): T => {
+    const ownerIn = ({ cell }: Row): string => ownerFor(parseLabId(cell('lab')), cell('owner'));
+    return parse(withCells(tableOf(file, errors), 'owner', ownerIn), known, errors);
+  };
   const withOwnerNow: Facts['withOwnerNow'] = (row) => {
+    const login = ownerFor(row.lab, row.owner);
+    if (login !== row.owner) return withOwnerNow({ ...row, owner: login });
     if (!renames.has(row.owner) || isOwner(row.lab, row.owner)) return row;
     const name = currentName(renames, row.owner, (one) => isOwner(row.lab, one)) ?? loginNow(row.owner);
     return { ...row, owner: ownersNamed()(row.lab, name)[0]?.owner ?? name };
@@ -184,14 +214,15 @@ export function openFacts(
     extensions: readStudentRows('extensions.csv', readExtensions),
     exemptions: readStudentRows('exemptions.csv', readExemptions),
     adjustments: readStudentRows('adjustments.csv', readAdjustments),
-    choices: readRows('choices.csv', readChoices).map(withBasis).map(withOwnerNow).filter(hasOwner),
+    choices: readOwnerRows('choices.csv', readChoices).map(withBasis).map(withOwnerNow).filter(hasOwner),
     marks: readValidMarks(),
     marksErrors,
     confirmations: readStudentRows('confirmations.csv', readConfirmations),
-    assigned: readRows('repositories.csv', readAssignedRepositories).map(withOwnerNow).filter(hasOwner),
+    assigned: readOwnerRows('repositories.csv', readAssignedRepositories).map(withOwnerNow).filter(hasOwner),
     releases: renames.size === 0 ? releases : releases.map((one) => withCurrentLogins(one, loginNow)),
     enrollment,
     formerRows,
+    mismatchedIds,
     collected,
     searches: [...collected.searches].sort((a, b) => age(a) - age(b)).map(withOwnerNow),
     log,
@@ -201,7 +232,7 @@ export function openFacts(
         .flatMap(decidedIn),
     unreadColumns: () =>
       [...tables].flatMap(([file, table]) => {
-        const names = table.rows.every((row) => isFormer(loginIn(row)))
+        const names = table.rows.every((row) => isFormer(ids.loginFor(loginIn(row))))
           ? []
           : (table.unreadColumns?.() ?? []).filter((name) => !OF_CLASSROOM.test(name));
         return names.length === 0 ? [] : [`${file}: these columns are not used: ${names.join(', ')}`];
@@ -213,7 +244,8 @@ export function openFacts(
     },
     isOwner,
     withOwnerNow,
-    readSubmissions: (found) => readRows('submissions.csv', readSubmissions, found).map(withOwnerNow),
+    readSubmissions: (found) =>
+      readSubmissions(tableOf('submissions.csv', found), known, found).map(withOwnerNow),
     listResults: (found) => list(folder, labs, found).map(withOwnerNow),
   };
 }

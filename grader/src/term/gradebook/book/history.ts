@@ -22,7 +22,11 @@ export function historiesOf(facts: Facts): (work: Owner, logins: readonly string
   const owned = <T extends Pick<LogLine, 'row'>>(one: T): Owned<T> => {
     const { lab = '', login = '', owner } = one.row;
     // A group can have the login of a member as its name.
-    return withOwnerNow({ one, lab: parseLabId(lab), owner: owner ?? `@${enrollment.loginNow(login)}` });
+    return withOwnerNow({
+      one,
+      lab: parseLabId(lab),
+      owner: owner ?? `@${enrollment.loginNow(enrollment.ids.loginFor(login))}`,
+    });
   };
   const linesOf = once(() => byOwner(log.lines.map(owned)));
   const rowsOf = once(() => byOwner(facts.decidedRows().map(owned)));

@@ -1,11 +1,14 @@
 import { byOwner, groupBy } from '../../lookup.ts';
 import { misnamedFiles } from '../folder/misnamed-files.ts';
 import type { Graded } from '../results/results.ts';
+import { loginIn } from '../tables/enrollment.ts';
+import { placeholderGroups } from '../tables/groups.ts';
 import { ignoredMarksNotes } from '../tables/marks.ts';
 import { type Owner, unknownOwner, withoutGroup } from '../tables/owners.ts';
 import { currentName } from '../tables/renames.ts';
 import type { SubmissionRow } from '../tables/submissions.ts';
 import type { Facts } from './facts.ts';
+import { unusedRowText } from './unused-rows.ts';
 import { isOutdated } from './work.ts';
 
 /** Warnings about rows and results that are ignored, and about students without a group. */
@@ -50,7 +53,8 @@ export interface Warning {
 const MAX_MARKS_ERRORS = 5;
 
 /** Files and rows that staff probably meant to have an effect, each with its remedy. */
-export function warningsOf({ folder, course, enrollment, isOwner, marksErrors }: Facts): Warning[] {
+export function warningsOf(facts: Facts, unused: readonly SubmissionRow[]): Warning[] {
+  const { folder, course, enrollment, isOwner, marksErrors } = facts;
   const { renames, byLogin, isFormer } = enrollment;
   const isUsed = (name: string): boolean => course.labs.some(({ id }) => isOwner(id, name));
   const isKnown = (name: string): boolean => byLogin.has(name) || isUsed(name) || isFormer(name);
@@ -58,6 +62,13 @@ export function warningsOf({ folder, course, enrollment, isOwner, marksErrors }:
     ...marksErrors
       .slice(0, MAX_MARKS_ERRORS)
       .map((error) => ({ subject: 'marks.csv', text: `${error}; no marks count until this is fixed` })),
+    ...unused.map((row) => ({ subject: `${row.lab} ${row.owner}`, text: unusedRowText(facts, row) })),
+    ...enrollment.unusedLeavers.map(({ cell, source }) => ({
+      subject: cell('login'),
+      text: `${source} is not used: "${cell('login')}" fits the student id of ${enrollment.ids.holdersOf(cell('login')).join(' and ')}; write the login if the student has left, or delete the row`,
+    })),
+    ...facts.mismatchedIds.map((text) => ({ subject: text, text })),
+    ...placeholderGroups(facts.groups),
     ...misnamedFiles(folder).map(({ name, expected }) => ({
       subject: name,
       text: `${name} is not read; save its contents as ${expected} if they should count, and move it out of the private folder`,
@@ -79,6 +90,13 @@ export function warningsOf({ folder, course, enrollment, isOwner, marksErrors }:
 export function ignoredOf(facts: Facts): string[] {
   return [
     ...departuresOf(facts),
+    ...facts.enrollment
+      .unknownLeavers()
+      .filter((row) => facts.formerRows.every(({ login }) => login !== loginIn(row)))
+      .map(
+        ({ source, cell }) =>
+          `${source}: "${cell('login')}" is no known student; correct the name, or delete the row`,
+      ),
     ...facts.unreadColumns(),
     ...facts.groupNotes(),
     ...ignoredMarksNotes(facts.course, facts.marks),

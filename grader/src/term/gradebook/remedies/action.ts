@@ -1,4 +1,4 @@
-import { parseInstant, parseLocalTime } from '../../../files/times.ts';
+import { parseArrival, parseLocalTime } from '../../../files/times.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { membersOf } from '../actions/adjust.ts';
 import type { Remedy } from '../attention/remedy.ts';
@@ -82,7 +82,7 @@ export function localTimeIn({ course }: Book, step: Step, field: Field): string 
 /** A time without an offset is in the time zone of the course. */
 export function instantIn({ course, now }: Book, step: Step, field: Field): string {
   const text = required(step, field);
-  const { value, problem } = parseInstant(text, course.timeZone);
+  const { value, problem } = parseArrival(text, course.timeZone);
   if (value === undefined) throw new UsageError(`--${field} ${problem}.`);
   if (Date.parse(value) > Date.parse(now))
     throw new UsageError(`The time "${text}" is in the future. Enter when the work was submitted.`);

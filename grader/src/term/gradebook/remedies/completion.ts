@@ -30,7 +30,7 @@ export function recordCompletion(
       ({ lab, login, anomaly }) =>
         anomaly === cell('anomaly') &&
         lab === parseLabId(cell('lab')) &&
-        login === enrollment.byLogin.get(cell('login'))?.login,
+        login === enrollment.byLogin.get(enrollment.ids.loginFor(cell('login')))?.login,
     ),
   );
   const edits = replaceRows(folder, FILE, CONFIRMATION_COLUMNS, { old, rows: shouldRemove ? [] : rows });

@@ -104,7 +104,9 @@ export const CONFIRM: Action = {
       const old = readDecidedTable(book.folder, CONFIRMATIONS, []).rows.filter(
         ({ cell }) =>
           parseLabId(cell('lab')) === lab &&
-          logins.includes(book.enrollment.byLogin.get(cell('login'))?.login ?? '') &&
+          logins.includes(
+            book.enrollment.byLogin.get(book.enrollment.ids.loginFor(cell('login')))?.login ?? '',
+          ) &&
           isMeant(cell('anomaly')),
       );
       return replaceRows(book.folder, CONFIRMATIONS, CONFIRMATION_COLUMNS, { old });

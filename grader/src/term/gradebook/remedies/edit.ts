@@ -15,6 +15,7 @@ import { UsageError } from '../../../usage-error.ts';
 import type { Cells } from '../tables/decided.ts';
 import { cellsOf, excludes, loggedCells, readDecidedTable } from '../tables/decided.ts';
 import type { Details, LogLine, NewLine } from '../tables/decision-log.ts';
+import { readTermTable } from '../tables/student-column.ts';
 
 interface RowEdit {
   readonly kind: 'rows';
@@ -62,7 +63,7 @@ export function replaceRows(
   columns: readonly string[],
   { old = [], rows = [], details }: Replacement,
 ): Edit[] {
-  const table = requireTable(join(folder, file));
+  const table = requireTable(join(folder, file), readTermTable);
   const { decided, rows: counting } = readDecidedTable(folder, file, []);
   const found = old.flatMap(({ source }) => table.rows.find((row) => row.source === source) ?? []);
   const removed = found.map((row) => cellsOf(table, row));
@@ -164,7 +165,7 @@ function editRows(
   leftovers: readonly string[] = [],
 ): void {
   const path = join(folder, file);
-  const old = requireTable(path);
+  const old = requireTable(path, readTermTable);
   const missing = columns.filter(
     (name) =>
       !old.columns.includes(columnKey(name)) &&

@@ -48,7 +48,8 @@ function leaverKey({ enrollment, roster }: Book, name: string): string {
       `"${name}" is in ${rows.map(({ source }) => source).join(' and ')}. Use the student id or the email address.`,
     );
   if (key !== undefined) return key;
-  if (OWNER.test(name) && (enrollment.byLogin.has(name) || enrollment.isFormer(name))) return name;
+  const login = enrollment.ids.loginFor(name).toLowerCase();
+  if (OWNER.test(login) && (enrollment.byLogin.has(login) || enrollment.isFormer(login))) return login;
   throw new UsageError(`"${name}" was never in the course. Check the login.`);
 }
 

@@ -4,7 +4,7 @@ import type { AdjustmentKind } from '../../../course/policy/adjustments.ts';
 import { choiceAmong } from '../../../course/policy/grades/choice.ts';
 import { gradesOf, type LabSubmissions, type StudentRecord } from '../../../course/policy/grades/grades.ts';
 import { distinctSubmissions } from '../../../course/policy/submissions.ts';
-import { parseInstant } from '../../../files/times.ts';
+import { parseArrival } from '../../../files/times.ts';
 import { groupBy } from '../../lookup.ts';
 import type { Book } from '../book/book.ts';
 import { formatScore, releasedScore } from '../scores/score.ts';
@@ -73,7 +73,7 @@ function recordAfter(
         ? withWork({ choice: choiceAmong(work.submissions, commit) })
         : undefined;
     case 'time': {
-      const at = parseInstant(values.at ?? '', book.course.timeZone).value;
+      const at = parseArrival(values.at ?? '', book.course.timeZone).value;
       const pushes = work.submissions
         .flatMap((one) => one.pushes)
         .map((push) =>

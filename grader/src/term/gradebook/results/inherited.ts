@@ -6,12 +6,16 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
+import { type Row, readTableFile } from '../../../files/csv.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { parseValidJson } from '../../../files/json.ts';
 import { readInput } from '../../../files/limits.ts';
 import { listFiles } from '../../../files/list.ts';
 import { now } from '../../../files/times.ts';
+import { once } from '../../lookup.ts';
+import { ownerName } from '../../names.ts';
 import { isOlderThan } from '../folder/folder-format.ts';
+import { parseLabId } from '../tables/rows.ts';
 import { comparisonPath } from './saved-pairs.ts';
 
 const Collection = z.object({
@@ -23,6 +27,7 @@ const Collection = z.object({
 const Release = z.object({ lab: z.string(), at: z.string() });
 const Requests = z.array(z.object({ lab: z.string(), url: z.string() }));
 const Line = z.object({ what: z.string() });
+const Snapshot = Line.extend({ hash: z.string() });
 const Observations = z.object({
   searches: z.array(
     z.object({ lab: z.string(), findings: z.array(z.object({ commit: z.string().optional() })) }),
@@ -37,6 +42,8 @@ export const CONDITIONS = {
   lateDays: { version: 8, revision: 1, what: 'upgraded' },
   /** Staff have confirmed a failure despite work that came too late, or that is on an old branch. */
   ignoredWork: { version: 9, revision: 0, what: 'before-9' },
+  /** No typed row that could end a failure is unused. Only a term with such names as `typedBefore` finds has these snapshots. */
+  typedRows: { version: 10, revision: 0, what: 'typed-before-10' },
 } as const;
 export type Condition = keyof typeof CONDITIONS;
 
@@ -80,6 +87,7 @@ export function snapshotLines(folder: string): string[] {
   const collections = linesOf(folder, 'seen.jsonl', Collection);
   const requests = parseValidJson(textOf(folder, 'regrade-requests.json'), Requests) ?? [];
   const { searches = [] } = parseValidJson(textOf(folder, 'collected.json'), Observations) ?? {};
+  const typed = conditions.includes('typedRows') ? typedStamps(folder) : '';
   const graded = readdirSync(results).filter((name) => /^lab\d+$/.test(name));
   return [...new Set([...graded, ...collections.map(({ lab }) => lab)])].flatMap((lab) => {
     const isOwn = (one: { readonly lab: string }): boolean => one.lab === lab;
@@ -94,8 +102,51 @@ export function snapshotLines(folder: string): string[] {
     const hash = [...Object.values(stampsOf(folder, lab)), ...facts.map(stampOf)].join(' ');
     // Versions 1 to 5 recorded no times, and took their copy to be up to date.
     const at = hasTimes ? times.sort().at(-1) : now();
-    return conditions.map((name) => JSON.stringify({ lab, what: CONDITIONS[name].what, at, hash }));
+    return conditions.flatMap((name) => {
+      const line = { lab, what: CONDITIONS[name].what, at, hash };
+      if (name !== 'typedRows') return JSON.stringify(line);
+      return typed === '' ? [] : JSON.stringify({ ...line, hash: `${hash} ${typed}` });
+    });
   });
+}
+
+/**
+ * Returns whether a name was in the tables when version 9 or earlier had released grades: as an owner in `lab`, or else as a leaver
+ * or a new name. Those versions ignored a student id there, so reading it now would change a grade without asking.
+ */
+export function typedBefore(folder: string): (name: string, lab?: string) => boolean {
+  const stamps = once(() =>
+    missingConditions(folder).includes('typedRows')
+      ? typedStamps(folder)
+      : (linesOf(folder, 'seen.jsonl', Snapshot).find(({ what }) => what === CONDITIONS.typedRows.what)
+          ?.hash ?? ''),
+  );
+  return (name, lab) => stamps().includes(nameStamp(name, lab));
+}
+
+function typedStamps(folder: string): string {
+  const released = new Set(linesOf(folder, 'releases.jsonl', Release).map(({ lab }) => lab));
+  if (released.size === 0) return '';
+  const rowsOf = (file: string): readonly Row[] => readTableFile(join(folder, file), []).rows;
+  // `collect` names its copies after their owners.
+  const typed = rowsOf('submissions.csv').filter(
+    ({ cell }) =>
+      released.has(parseLabId(cell('lab'))) &&
+      !(
+        cell('repository').match(/^(repositories|uploads)\/lab\d+\/([^/]+?)(\.git$|\/)/)?.[2] ===
+        cell('owner')
+      ),
+  );
+  const stamps = new Set([
+    ...typed.map(({ cell }) => nameStamp(cell('owner'), parseLabId(cell('lab')))),
+    ...rowsOf('left.csv').map(({ cell }) => nameStamp(cell('login'))),
+    ...rowsOf('renames.csv').map(({ cell }) => nameStamp(cell('new'))),
+  ]);
+  return [...stamps].join(' ');
+}
+
+function nameStamp(name: string, lab = ''): string {
+  return stampOf(`typed ${lab} ${ownerName(name).toLowerCase()}`);
 }
 
 function linesOf<T>(folder: string, name: string, schema: z.ZodType<T>): T[] {

@@ -10,6 +10,8 @@ import { groupBy } from '../../lookup.ts';
 import type { Account } from './collected.ts';
 import type { Enrollment } from './enrollment.ts';
 import type { Roster, Student } from './roster.ts';
+import { withCells } from './student-column.ts';
+import { idKey } from './student-ids.ts';
 
 /** Each column with its field in the roster. */
 const IDS = [
@@ -48,7 +50,7 @@ export function fromCanvas(table: Table, people: People, errors: ValidationError
     );
     return undefined;
   };
-  const rows = table.rows.flatMap((row): Row[] => {
+  const rows = withNames(table).rows.flatMap((row): Row[] => {
     const group = groupIn(row, table);
     const login = group && (row.cell('login') || loginOf(row));
     if (!login) return [];
@@ -56,6 +58,14 @@ export function fromCanvas(table: Table, people: People, errors: ValidationError
     return [{ ...row, cell: (column) => added[column] ?? row.cell(column) }];
   });
   return { ...table, columns: [...table.columns, 'group', 'login'], rows, unreadColumns: () => [] };
+}
+
+/** Canvas translates the headings `name` and `sections`, and writes the names first. */
+function withNames(table: Table): Table {
+  const fixed = [...IDS.map(([column]) => column), ...GROUP_IDS, 'group_name', 'lab', 'login'].map(columnKey);
+  const heading = table.columns.find((key) => key !== '' && !fixed.includes(key));
+  if (heading === undefined || table.columns.includes('name')) return table;
+  return withCells(table, 'name', (row) => row.cell(heading));
 }
 
 /** Canvas's format lets a row give only the id of its group. */
@@ -109,13 +119,6 @@ function hasNoLogin(row: Row, { roster }: People): boolean {
 
 function idsIn(row: Row): string[] {
   return IDS.flatMap(([column]) => idKey(row.cell(column)) || []);
-}
-
-/** Spreadsheets drop the leading zeros of numbers. */
-function idKey(id: string): string {
-  return plainId(id)
-    .toLowerCase()
-    .replace(/^0+(?=\d+$)/, '');
 }
 
 /** The same for "Ada Lovelace" and "Lovelace, Ada". */

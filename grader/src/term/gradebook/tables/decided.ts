@@ -1,10 +1,11 @@
 /** The tables that buttons and commands write. Git keeps the rows of both sides, and the log tells which of them stand. */
 import { join } from 'node:path';
-import { type Row, readTableFile, type Table, type ValidationErrors } from '../../../files/csv.ts';
+import type { Row, Table, ValidationErrors } from '../../../files/csv.ts';
 import { parseDateOrTime } from '../../../files/times.ts';
 import { groupBy } from '../../lookup.ts';
 import { type DecisionLog, type LogLine, readLog } from './decision-log.ts';
 import { parseLabId } from './rows.ts';
+import { readTermTable } from './student-column.ts';
 
 /** The text of a row, by `columnKey`. */
 export type Cells = Readonly<Record<string, string>>;
@@ -128,7 +129,7 @@ export function readDecidedTable(
   file: string,
   errors: ValidationErrors,
 ): Table & { readonly decided: readonly DecidedRow[] } {
-  const stored = readTableFile(join(folder, file), errors);
+  const stored = readTermTable(join(folder, file), errors);
   const log = readLog(folder);
   // `collect` adds rows without the log.
   if (file !== 'submissions.csv' && log.lines.every((line) => line.table !== file))

@@ -2,12 +2,15 @@ import type { Course } from '../../../course/policy/course.ts';
 import type { Row, Table, ValidationErrors } from '../../../files/csv.ts';
 import { once } from '../../lookup.ts';
 import { NameMap } from '../../names.ts';
+import { typedBefore } from '../results/inherited.ts';
 import type { Collected } from './collected.ts';
 import { readDecidedTable } from './decided.ts';
 import type { Release } from './releases.ts';
 import { currentName, provenRenames, type Renames, readRenames } from './renames.ts';
 import type { Roster, Student, Unlinked } from './roster.ts';
 import { hasColumns, parseLabId } from './rows.ts';
+import { withCells } from './student-column.ts';
+import { StudentIds } from './student-ids.ts';
 
 /** Who is in the course now, and who was. Logins are in lowercase. */
 export interface Enrollment {
@@ -24,6 +27,14 @@ export interface Enrollment {
   readonly loginNow: (login: string) => string;
   /** False for a login that was never in the course, which is probably mistyped. */
   readonly isFormer: (login: string) => boolean;
+  /** Like `isFormer`, but a row of `submissions.csv` is no proof, since that may be mistyped too. */
+  readonly hasLeft: (login: string) => boolean;
+  readonly ids: StudentIds;
+  readonly wasTypedBefore: ReturnType<typeof typedBefore>;
+  /** The rows of `left.csv` that have the id of a student who is still graded. */
+  readonly unusedLeavers: readonly Row[];
+  /** The typed rows of `left.csv` with a name that was never in the roster, as far as is known. */
+  readonly unknownLeavers: () => readonly Row[];
 }
 
 export function readEnrollment(
@@ -36,14 +47,40 @@ export function readEnrollment(
 ): Enrollment {
   const table = (file: string, found: ValidationErrors = errors): Table =>
     readDecidedTable(folder, file, found);
-  const leavers = table('left.csv');
-  const left = new Set(hasColumns(leavers, ['login'], errors) ? leavers.rows.map(loginIn) : []);
+  const renamed = table('renames.csv');
+  const logins = once(
+    () =>
+      new Set([
+        ...[...roster.students, ...accounts].map(({ login }) => login.toLowerCase()),
+        ...releases.flatMap(loginsOf),
+        ...renamed.rows.map((row) => row.cell('old').toLowerCase()),
+      ]),
+  );
+  const ids = new StudentIds(roster.students, accounts, (name) => logins().has(name));
+  const wasTypedBefore = typedBefore(folder);
+  const loginFor = (name: string): string => {
+    const login = ids.loginFor(name);
+    return login !== name && wasTypedBefore(name) ? name : login;
+  };
+  const leavers = readDecidedTable(folder, 'left.csv', errors);
+  // A command writes an id only for a student without a login. If she gets one, she is back.
+  const entered = new Set(leavers.decided.flatMap(({ added, source }) => (added ? source : [])));
+  const leaverIn = (row: Row): string =>
+    entered.has(row.source) ? loginIn(row) : loginFor(loginIn(row)).toLowerCase();
+  const left = new Set(hasColumns(leavers, ['login'], errors) ? leavers.rows.map(leaverIn) : []);
   const students = roster.students.filter(({ login }) => !left.has(login.toLowerCase()));
   const current = new NameMap(students.map((student) => [student.login, student]));
   const isCurrent = (login: string): boolean => current.has(login);
+  const newNameIn = ({ cell }: Row): string => {
+    const [name, login] = [cell('new'), loginFor(cell('new'))];
+    // The number of a group can also be a student id.
+    return login === name || table('groups.csv', []).rows.some((row) => row.cell('group') === name)
+      ? name
+      : login;
+  };
   const renames = new NameMap([
     ...provenRenames(accounts, isCurrent),
-    ...readRenames(table('renames.csv'), errors),
+    ...readRenames(withCells(renamed, 'new', newNameIn), errors),
   ]);
   const loginNow = (login: string): string => currentName(renames, login, isCurrent) ?? login.toLowerCase();
   const byLogin = new NameMap(current);
@@ -52,29 +89,62 @@ export function readEnrollment(
     if (student !== undefined) byLogin.set(old, student);
   }
   // The readers of these tables report their errors.
-  const everEnrolled = once(() => {
+  const everEnrolled = once(
+    () =>
+      new Set([
+        ...left,
+        ...accounts.map(({ login }) => login),
+        ...releases.flatMap(loginsOf),
+        // Commands check the login, and give their rows a tag.
+        ...table('adjustments.csv', [])
+          .rows.filter((row) => /-[0-9a-f]{8,}$/.test(row.cell('id')))
+          .map(loginIn),
+        ...table('confirmations.csv', []).rows.map(loginIn),
+      ]),
+  );
+  const submitters = once(() => {
     const individual = course.labs.filter(({ work }) => work === 'individual').map(({ id }) => id);
-    return new Set([
-      ...left,
-      ...accounts.map(({ login }) => login),
-      ...releases.flatMap(loginsOf),
-      // Commands check the login, and give their rows a tag.
-      ...table('adjustments.csv', [])
-        .rows.filter((row) => /-[0-9a-f]{8,}$/.test(row.cell('id')))
-        .map(loginIn),
-      ...table('confirmations.csv', []).rows.map(loginIn),
-      ...table('submissions.csv', [])
+    return new Set(
+      table('submissions.csv', [])
         .rows.filter((row) => individual.includes(parseLabId(row.cell('lab'))))
         .map((row) => row.cell('owner').toLowerCase()),
-    ]);
+    );
   });
-  const isFormer = (login: string): boolean =>
+  const isGoneFrom = (names: () => ReadonlySet<string>, login: string): boolean =>
     login !== '' &&
     !byLogin.has(login) &&
-    currentName(renames, login, (name) => everEnrolled().has(name)) !== undefined;
+    currentName(renames, login, (name) => names().has(name)) !== undefined;
+  const hasLeft = (login: string): boolean => isGoneFrom(everEnrolled, login);
+  const isFormer = (login: string): boolean => hasLeft(login) || isGoneFrom(submitters, login);
+  const unusedLeavers = leavers.rows.filter(
+    (row) =>
+      !entered.has(row.source) && ids.holdersOf(loginIn(row)).some(isCurrent) && !logins().has(loginIn(row)),
+  );
+  const isKnown = (name: string): boolean =>
+    logins().has(name) ||
+    ids.holdersOf(name).length > 0 ||
+    roster.staff.includes(name) ||
+    roster.unlinked.some(({ keys }) => keys.includes(name)) ||
+    submitters().has(name);
+  const unknownLeavers = (): Row[] =>
+    leavers.rows.filter((row) => !entered.has(row.source) && !isKnown(loginIn(row)));
   const withoutLogin = roster.unlinked.filter(({ keys }) => !keys.some((key) => left.has(key)));
   const listedButLeft = roster.students.filter(({ login }) => !isCurrent(login));
-  return { students, withoutLogin, listedButLeft, byLogin, renames, left, loginNow, isFormer };
+  return {
+    students,
+    withoutLogin,
+    listedButLeft,
+    byLogin,
+    renames,
+    left,
+    loginNow,
+    isFormer,
+    hasLeft,
+    ids,
+    wasTypedBefore,
+    unusedLeavers,
+    unknownLeavers,
+  };
 }
 
 /** The roster at the time of a release. */

@@ -23,6 +23,19 @@ interface Member {
 /** A path, a spreadsheet's error, or a sign for "no group". Students who have the same one are not partners. */
 const NO_TITLE = /^(\.\.[/\\].*|#[A-Z/0]+[!?]|#?n\/a|\(?no group\)?|\(none\)|[\p{P}\s]*)$/iu;
 
+/** These probably mean "no group" too, but a group may have chosen such a name. */
+const PLACEHOLDER =
+  /^(none|no|na|nil|null|nan|undefined|unknown|tb[acd]|todo|tobe(decided|determined|assigned)|pending|undecided|(un|not)(assigned|grouped)|no(group|team|partner)s?|not|notinagroup|(works?)?alone|solo|single|individual|0)(yet)?$/;
+
+/** A text for each of these groups whose name seems to stand for no group. */
+export function placeholderGroups(groups: readonly Owner[]): { subject: string; text: string }[] {
+  const doubtful = groups.filter(({ owner }) => PLACEHOLDER.test(owner.toLowerCase().replace(/[\W_]/g, '')));
+  return [...groupBy(doubtful, ({ owner }) => owner)].map(([owner, all]) => ({
+    subject: owner,
+    text: `"${owner}" is read as a group, whose members share their work and its score: ${[...new Set(all.flatMap(({ members }) => members))].join(', ')}; take them out of it if they work alone, or else rename it`,
+  }));
+}
+
 export function readGroups(
   table: Table,
   known: KnownNames,

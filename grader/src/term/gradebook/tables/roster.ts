@@ -1,6 +1,7 @@
 import { columnKey, type Row, type Table, type ValidationErrors } from '../../../files/csv.ts';
 import { plainId } from '../../../files/numbers.ts';
 import { OWNER } from '../../names.ts';
+import { studentIdIn } from './student-column.ts';
 
 /** A student in the roster. Unknown fields are empty. */
 export interface Student {
@@ -143,7 +144,7 @@ export function readRoster(table: Table, errors: ValidationErrors): Roster {
       notes.push(`${row.source}: ignored: ${read.ignored}`);
       continue;
     }
-    const studentId = plainId(firstOf(row, 'studentId', 'ID number', 'SIS User ID')) || read.studentId;
+    const studentId = plainId(studentIdIn(row)) || read.studentId;
     const email = firstOf(row, 'email', 'email address') || read.email;
     if (read.login === '') {
       withoutLogin.push({ name: read.name, studentId, email, source: row.source });

@@ -5,7 +5,7 @@ import type { TimeSource, Times } from '../../../course/policy/submissions.ts';
 import type { Table, ValidationErrors } from '../../../files/csv.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { parseWholeNumber } from '../../../files/numbers.ts';
-import { parseInstant } from '../../../files/times.ts';
+import { type ParsedTime, parseArrival, parseInstant } from '../../../files/times.ts';
 import { SubmissionTime } from '../../../judging/result/schema.ts';
 import type { Graded } from '../results/results.ts';
 import { hasColumns, type KnownNames, parseLab, parseOwner } from './rows.ts';
@@ -55,14 +55,20 @@ export function readSubmissions(table: Table, known: KnownNames, errors: Validat
     const before = errors.length;
     const lab = parseLab(row, known, errors);
     const owner = parseOwner(row, errors);
+    const timeSource = TIME_SOURCES.find((one) => one === (row.cell('timeSource').toLowerCase() || 'none'));
+    // GitHub's times are in UTC, so one that has lost its offset is no local time.
+    const isFromGitHub = row.cell('commit') !== '' && (timeSource === 'push' || timeSource === 'workflow');
+    const timeZone = isFromGitHub ? undefined : known.course.timeZone;
+    const advice = isFromGitHub ? ', or set timeSource to staff for a local time' : '';
     const [submittedAt, writtenAt] = ['submittedAt', 'writtenAt'].map((column) => {
       const text = row.cell(column);
-      const instant = text === '' ? undefined : instantOf(text);
+      const instant = text === '' ? undefined : instantOf(text, timeZone);
       if (text !== '' && instant === undefined)
-        errors.push(`${row.source}: ${column} ${parseInstant(text).problem ?? 'is out of range'}`);
+        errors.push(
+          `${row.source}: ${column} ${parseTime(text, timeZone).problem ?? 'is out of range'}${advice}`,
+        );
       return instant;
     });
-    const timeSource = TIME_SOURCES.find((one) => one === (row.cell('timeSource').toLowerCase() || 'none'));
     const sequence = parseWholeNumber(row.cell('sequence') || '0') ?? Number.NaN;
     const repository = row.cell('repository');
     if (timeSource === undefined) {
@@ -108,11 +114,15 @@ export function readSubmissions(table: Table, known: KnownNames, errors: Validat
   });
 }
 
-/** Converts a time with an offset to UTC, in the format of results. Undefined if it is invalid. */
-export function instantOf(text: string): string | undefined {
+/** Converts a time to UTC, in the format of results. Without `timeZone`, it needs an offset. Undefined if it is invalid. */
+export function instantOf(text: string, timeZone?: string): string | undefined {
   // Almost all times have this format already, and Temporal is slow.
   if (WHOLE_SECOND_IN_UTC.test(text)) return text;
-  return SubmissionTime.safeParse(parseInstant(text).value).data;
+  return SubmissionTime.safeParse(parseTime(text, timeZone).value).data;
+}
+
+function parseTime(text: string, timeZone: string | undefined): ParsedTime {
+  return timeZone === undefined ? parseInstant(text) : parseArrival(text, timeZone);
 }
 
 /** Normalizes the path of a plain folder, so that results can be matched with rows. */
