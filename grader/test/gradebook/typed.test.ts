@@ -32,7 +32,12 @@ const warningsIn = (book) =>
     .warnings()
     .map(({ text }) => text)
     .join('\n');
-const take = (folder, step) => ACTIONS[step.type].apply(termIn(folder).book, step, AUTHOR);
+const take = (folder, step) =>
+  ACTIONS[step.type].apply(
+    termIn(folder).book,
+    { ...step, values: { reason: 'why', ...step.values } },
+    AUTHOR,
+  );
 const mailed = (owner: string, lab = 3) => rows(`${lab},${owner},copy,,2020-02-06 12:00,staff,1`);
 const tables = (heading: string, name: string) => ({
   ...CLASS,
@@ -121,13 +126,19 @@ it('reads a local time as the instant that it was, or offers that instant', () =
 
 it.each([1, 3])('names a misspelt owner in lab %i, but no leaver or collected row', (lab) => {
   const warnings = (files) => warningsIn(bookOf({ ...CLASS, 'left.csv': 'studentId\n72', ...files }));
-  expect(warnings(mailed('dad', lab))).toContain('submissions.csv, row 2 is not used: "dad"');
+  expect(warnings(mailed('Ada Alder', lab))).toContain('submissions.csv, row 2 is not used: "Ada Alder"');
   for (const files of [
     mailed('bob', lab),
     mailed('72', lab),
     rows(`${lab},gone,clone,${A},${ON_TIME},push,1`),
   ])
     expect(warnings(files)).toBe('');
+});
+
+it('notes a misspelt leaver', () => {
+  expect(bookOf({ ...CLASS, 'left.csv': 'login\nbobb\nmax' }).ignored()).toEqual([
+    expect.stringContaining('write bob'),
+  ]);
 });
 
 it('keeps only failing grades open for an unused row', () => {
@@ -170,7 +181,7 @@ it.each(['none', 'TBD', 'No group yet', 't.b.a.'])('warns of a group called %s',
 });
 
 it("matches Canvas's translated export by name", () => {
-  const text = 'navn,canvas_user_id,login_id,seksjoner,group_name\n"Alder, Ada",5,u5,A,north';
+  const text = 'seksjoner,canvas_user_id,login_id,navn,group_name\nA,5,u5,"Alder, Ada",north';
   expect(bookOf({ ...CLASS, 'groups.csv': text }).groups[0].members).toEqual(['ada']);
 });
 

@@ -1,7 +1,9 @@
+import { distance } from 'fastest-levenshtein';
 import { byOwner, groupBy } from '../../lookup.ts';
+import { sameName } from '../../names.ts';
 import { misnamedFiles } from '../folder/misnamed-files.ts';
 import type { Graded } from '../results/results.ts';
-import { loginIn } from '../tables/enrollment.ts';
+import { loginsOf } from '../tables/enrollment.ts';
 import { placeholderGroups } from '../tables/groups.ts';
 import { ignoredMarksNotes } from '../tables/marks.ts';
 import { type Owner, unknownOwner, withoutGroup } from '../tables/owners.ts';
@@ -90,17 +92,34 @@ export function warningsOf(facts: Facts, unused: readonly SubmissionRow[]): Warn
 export function ignoredOf(facts: Facts): string[] {
   return [
     ...departuresOf(facts),
-    ...facts.enrollment
-      .unknownLeavers()
-      .filter((row) => facts.formerRows.every(({ login }) => login !== loginIn(row)))
-      .map(
-        ({ source, cell }) =>
-          `${source}: "${cell('login')}" is no known student; correct the name, or delete the row`,
-      ),
+    ...mistypedLeavers(facts),
     ...facts.unreadColumns(),
     ...facts.groupNotes(),
     ...ignoredMarksNotes(facts.course, facts.marks),
   ];
+}
+
+/** A student who left early may have no other trace, so an unknown name is noted only if it resembles a present student. */
+function mistypedLeavers({ enrollment, roster, collected, releases, formerRows }: Facts): string[] {
+  const known = new Set([
+    ...[...enrollment.listedButLeft, ...collected.accounts, ...formerRows].map(({ login }) =>
+      login.toLowerCase(),
+    ),
+    ...roster.unlinked.flatMap(({ keys }) => keys),
+    ...releases.flatMap(loginsOf),
+  ]);
+  return [...enrollment.left]
+    .filter((typed) => typed !== '' && !known.has(typed))
+    .flatMap((typed) => {
+      const meant = enrollment.students.find(
+        ({ login, name, email }) =>
+          distance(typed, login.toLowerCase()) <= (typed.length > 3 ? 2 : 1) ||
+          [name, email].some((one) => sameName(one, typed)),
+      );
+      return meant
+        ? `left.csv: "${typed}" is no known login; write ${meant.login} if you mean that student`
+        : [];
+    });
 }
 
 /** One note for each student who left and still has rows. */

@@ -21,12 +21,15 @@ export function unusedRows(facts: Facts, rows: readonly SubmissionRow[]): Submis
   });
 }
 
-export function unusedRowText({ course, enrollment }: Facts, { lab, owner, source }: SubmissionRow): string {
+export function unusedRowText(
+  { course, enrollment }: Facts,
+  { lab, owner, typedOwner, source }: SubmissionRow,
+): string {
   const holders = enrollment.ids.holdersOf(owner);
   const wanted = isGroupLab(course, lab) ? 'group' : 'login';
   return holders.length > 0
     ? `${source} is not used: "${owner}" fits the student id of ${holders.join(' and ')}; write the ${wanted} if the row should count, or delete it`
-    : `${source} is not used: ${unknownOwner(course, lab, owner)}; correct its owner or lab, or delete the row`;
+    : `${source} is not used: ${unknownOwner(course, lab, typedOwner ?? owner)}; correct its owner or lab, or delete the row`;
 }
 
 function isCollected(row: SubmissionRow): boolean {

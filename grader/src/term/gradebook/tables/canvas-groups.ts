@@ -50,7 +50,7 @@ export function fromCanvas(table: Table, people: People, errors: ValidationError
     );
     return undefined;
   };
-  const rows = withNames(table).rows.flatMap((row): Row[] => {
+  const rows = withNames(table, people.roster).rows.flatMap((row): Row[] => {
     const group = groupIn(row, table);
     const login = group && (row.cell('login') || loginOf(row));
     if (!login) return [];
@@ -60,10 +60,13 @@ export function fromCanvas(table: Table, people: People, errors: ValidationError
   return { ...table, columns: [...table.columns, 'group', 'login'], rows, unreadColumns: () => [] };
 }
 
-/** Canvas translates the headings `name` and `sections`, and writes the names first. */
-function withNames(table: Table): Table {
+/** Canvas translates the headings `name` and `sections`, so the names are in the column that has one of the roster's, or else in the first. */
+function withNames(table: Table, { students }: Roster): Table {
   const fixed = [...IDS.map(([column]) => column), ...GROUP_IDS, 'group_name', 'lab', 'login'].map(columnKey);
-  const heading = table.columns.find((key) => key !== '' && !fixed.includes(key));
+  const others = table.columns.filter((key) => key !== '' && !fixed.includes(key));
+  const names = new Set(students.map(({ name }) => nameKey(name)));
+  const heading =
+    others.find((key) => table.rows.some((row) => names.has(nameKey(row.cell(key))))) ?? others[0];
   if (heading === undefined || table.columns.includes('name')) return table;
   return withCells(table, 'name', (row) => row.cell(heading));
 }

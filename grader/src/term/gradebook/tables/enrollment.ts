@@ -33,8 +33,6 @@ export interface Enrollment {
   readonly wasTypedBefore: ReturnType<typeof typedBefore>;
   /** The rows of `left.csv` that have the id of a student who is still graded. */
   readonly unusedLeavers: readonly Row[];
-  /** The typed rows of `left.csv` with a name that was never in the roster, as far as is known. */
-  readonly unknownLeavers: () => readonly Row[];
 }
 
 export function readEnrollment(
@@ -120,14 +118,6 @@ export function readEnrollment(
     (row) =>
       !entered.has(row.source) && ids.holdersOf(loginIn(row)).some(isCurrent) && !logins().has(loginIn(row)),
   );
-  const isKnown = (name: string): boolean =>
-    logins().has(name) ||
-    ids.holdersOf(name).length > 0 ||
-    roster.staff.includes(name) ||
-    roster.unlinked.some(({ keys }) => keys.includes(name)) ||
-    submitters().has(name);
-  const unknownLeavers = (): Row[] =>
-    leavers.rows.filter((row) => !entered.has(row.source) && !isKnown(loginIn(row)));
   const withoutLogin = roster.unlinked.filter(({ keys }) => !keys.some((key) => left.has(key)));
   const listedButLeft = roster.students.filter(({ login }) => !isCurrent(login));
   return {
@@ -143,7 +133,6 @@ export function readEnrollment(
     ids,
     wasTypedBefore,
     unusedLeavers,
-    unknownLeavers,
   };
 }
 

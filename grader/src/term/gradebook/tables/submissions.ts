@@ -14,6 +14,8 @@ import { hasColumns, type KnownNames, parseLab, parseOwner } from './rows.ts';
 export interface SubmissionRow {
   readonly lab: string;
   readonly owner: string;
+  /** What staff wrote, if that is no valid name, such as "Lab Group 1". */
+  readonly typedOwner?: string;
   /** A clone, a bundle or a plain folder, relative to the private folder. */
   readonly repository: string;
   /** Empty for a plain folder. */
@@ -97,6 +99,7 @@ export function readSubmissions(table: Table, known: KnownNames, errors: Validat
       {
         lab,
         owner,
+        ...(owner !== row.cell('owner') && { typedOwner: row.cell('owner') }),
         repository,
         commit,
         submittedAt,
