@@ -1,11 +1,16 @@
+import { distance } from 'fastest-levenshtein';
 import { byOwner, groupBy } from '../../lookup.ts';
+import { sameName } from '../../names.ts';
 import { misnamedFiles } from '../folder/misnamed-files.ts';
 import type { Graded } from '../results/results.ts';
+import { loginsOf } from '../tables/enrollment.ts';
+import { placeholderGroups } from '../tables/groups.ts';
 import { ignoredMarksNotes } from '../tables/marks.ts';
 import { type Owner, unknownOwner, withoutGroup } from '../tables/owners.ts';
 import { currentName } from '../tables/renames.ts';
 import type { SubmissionRow } from '../tables/submissions.ts';
 import type { Facts } from './facts.ts';
+import { unusedRowText } from './unused-rows.ts';
 import { isOutdated } from './work.ts';
 
 /** Warnings about rows and results that are ignored, and about students without a group. */
@@ -50,7 +55,8 @@ export interface Warning {
 const MAX_MARKS_ERRORS = 5;
 
 /** Files and rows that staff probably meant to have an effect, each with its remedy. */
-export function warningsOf({ folder, course, enrollment, isOwner, marksErrors }: Facts): Warning[] {
+export function warningsOf(facts: Facts, unused: readonly SubmissionRow[]): Warning[] {
+  const { folder, course, enrollment, isOwner, marksErrors } = facts;
   const { renames, byLogin, isFormer } = enrollment;
   const isUsed = (name: string): boolean => course.labs.some(({ id }) => isOwner(id, name));
   const isKnown = (name: string): boolean => byLogin.has(name) || isUsed(name) || isFormer(name);
@@ -58,6 +64,13 @@ export function warningsOf({ folder, course, enrollment, isOwner, marksErrors }:
     ...marksErrors
       .slice(0, MAX_MARKS_ERRORS)
       .map((error) => ({ subject: 'marks.csv', text: `${error}; no marks count until this is fixed` })),
+    ...unused.map((row) => ({ subject: `${row.lab} ${row.owner}`, text: unusedRowText(facts, row) })),
+    ...enrollment.unusedLeavers.map(({ cell, source }) => ({
+      subject: cell('login'),
+      text: `${source} is not used: "${cell('login')}" fits the student id of ${enrollment.ids.holdersOf(cell('login')).join(' and ')}; write the login if the student has left, or delete the row`,
+    })),
+    ...facts.mismatchedIds.map((text) => ({ subject: text, text })),
+    ...placeholderGroups(facts.groups),
     ...misnamedFiles(folder).map(({ name, expected }) => ({
       subject: name,
       text: `${name} is not read; save its contents as ${expected} if they should count, and move it out of the private folder`,
@@ -79,10 +92,34 @@ export function warningsOf({ folder, course, enrollment, isOwner, marksErrors }:
 export function ignoredOf(facts: Facts): string[] {
   return [
     ...departuresOf(facts),
+    ...mistypedLeavers(facts),
     ...facts.unreadColumns(),
     ...facts.groupNotes(),
     ...ignoredMarksNotes(facts.course, facts.marks),
   ];
+}
+
+/** A student who left early may have no other trace, so an unknown name is noted only if it resembles a present student. */
+function mistypedLeavers({ enrollment, roster, collected, releases, formerRows }: Facts): string[] {
+  const known = new Set([
+    ...[...enrollment.listedButLeft, ...collected.accounts, ...formerRows].map(({ login }) =>
+      login.toLowerCase(),
+    ),
+    ...roster.unlinked.flatMap(({ keys }) => keys),
+    ...releases.flatMap(loginsOf),
+  ]);
+  return [...enrollment.left]
+    .filter((typed) => typed !== '' && !known.has(typed))
+    .flatMap((typed) => {
+      const meant = enrollment.students.find(
+        ({ login, name, email }) =>
+          distance(typed, login.toLowerCase()) <= (typed.length > 3 ? 2 : 1) ||
+          [name, email].some((one) => sameName(one, typed)),
+      );
+      return meant
+        ? `left.csv: "${typed}" is no known login; write ${meant.login} if you mean that student`
+        : [];
+    });
 }
 
 /** One note for each student who left and still has rows. */
