@@ -63,11 +63,11 @@ export function parseInstant(text: string, timeZone?: string): ParsedTime {
   };
 }
 
-/** When work arrived, in UTC. It is read like a deadline, but a time that the clocks skip or repeat needs its offset. */
+/** When work arrived, in UTC. A time that the clocks skip or repeat needs its offset. */
 export function parseArrival(text: string, timeZone: string): ParsedTime {
   const parts = parseParts(text);
-  if (typeof parts !== 'object' || parts.offset !== '') return parseInstant(text, timeZone);
-  if (parts.clock === '') return parseLocalTime(text, timeZone);
+  if (typeof parts !== 'object' || parts.offset !== '' || parts.clock === '')
+    return parseInstant(text, timeZone);
   const local = Temporal.PlainDateTime.from(format(parts));
   const first = local.toZonedDateTime(timeZone, { disambiguation: 'earlier' });
   const second = local.toZonedDateTime(timeZone, { disambiguation: 'later' });

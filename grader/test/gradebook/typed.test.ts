@@ -121,23 +121,26 @@ it('reads a local time as the instant that it was, or offers that instant', () =
     { seed: 1, numRuns: 40 },
   );
   expect(parseArrival('2020-03-29 02:30', timeZone).problem).toContain('does not exist');
-  expect(parseArrival('2020-03-29', timeZone).problem).toContain('has no time of day');
+  expect(parseArrival('2020-03-29', timeZone).value).toBe('2020-03-28T23:00:00Z');
+  expect(errorsOf({ ...CLASS, ...rows('3,ada,copy,,2020-02-06,staff,1') })).toContain('has no time of day');
 });
 
 it.each([1, 3])('names a misspelt owner in lab %i, but no leaver or collected row', (lab) => {
   const warnings = (files) => warningsIn(bookOf({ ...CLASS, 'left.csv': 'studentId\n72', ...files }));
   expect(warnings(mailed('Ada Alder', lab))).toContain('submissions.csv, row 2 is not used: "Ada Alder"');
+  expect(warnings(rows(`${lab},dad,by-mail/ada.bundle,${A},${ON_TIME},push,1`))).toContain('is not used');
   for (const files of [
     mailed('bob', lab),
     mailed('72', lab),
-    rows(`${lab},gone,clone,${A},${ON_TIME},push,1`),
+    rows(`${lab},gone,repositories/lab${lab}/gone.git,${A},${ON_TIME},push,1`),
   ])
     expect(warnings(files)).toBe('');
 });
 
 it('notes a misspelt leaver', () => {
-  expect(bookOf({ ...CLASS, 'left.csv': 'login\nbobb\nmax' }).ignored()).toEqual([
+  expect(bookOf({ ...CLASS, 'left.csv': 'login\nbobb\nmax\n27' }).ignored()).toEqual([
     expect.stringContaining('write bob'),
+    expect.stringContaining('"27" is no known login or student id'),
   ]);
 });
 
@@ -204,4 +207,11 @@ it.each([
   );
   expect(findingsIn(folder, 'group-changed')).toEqual([]);
   expect(termIn(folder).students[0].labs[0].assessment.daysLate).toBe(0);
+});
+
+it('purges the grade report from the printable packets of other labs', () => {
+  const packet = { 'oral/lab4/north/ada.html': 'Lab 3: 80', 'oral/lab4/north/ada.json': '{}' };
+  const folder = termWith({ ...tables('login', 'ada'), ...packet });
+  const { paths } = planPurge(folder, '2020-02-08', termIn(folder).book.course);
+  expect(paths.filter((path) => path.startsWith('oral'))).toEqual([expect.stringMatching(/ada\.html$/)]);
 });

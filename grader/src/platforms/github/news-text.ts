@@ -30,7 +30,7 @@ const NEWS: Readonly<Record<Topic['kind'], string>> = {
   deadline: 'your deadline has changed',
   hold: "your work isn't graded yet",
   error: "some of your code can't be loaded",
-  late: 'a push came after the deadline',
+  late: 'there is news about late days',
   branch: "a branch has work that doesn't count",
   'last-chance': 'your last chance to push ends',
   grade: 'Your lab grade has changed',

@@ -40,13 +40,14 @@ function lossesOf(result: Result): Loss[] {
   const [problem] = result.problems;
   if (problem !== undefined && !wasJudged(result))
     return [{ points: result.of - result.points, text: `Not graded: ${problem.message}` }];
-  const failed = groupFailures(result).map(
-    ({ checks: [{ title, verdict }, ...others], lost, note }): Loss => {
+  const isBonus = (part: string): boolean => result.parts.some(({ id, bonus }) => id === part && bonus);
+  const failed = groupFailures(result)
+    .filter(({ checks: [{ part }] }) => !isBonus(part))
+    .map(({ checks: [{ title, verdict }, ...others], lost, note }): Loss => {
       const more = others.length === 0 ? '' : ` (and ${counted(others.length, 'more check')})`;
       if (verdict === 'pass') return { points: lost, text: `${title}: ${note}` };
       return { points: lost, text: `${verdict === 'fail' ? 'Fails' : 'No verdict on'} “${title}”${more}` };
-    },
-  );
+    });
   const skipped = result.checks.filter(({ verdict, failure }) => verdict === 'not-run' && !failure);
   return [
     ...failed,

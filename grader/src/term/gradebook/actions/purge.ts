@@ -9,6 +9,7 @@ import {
   type Table,
   type ValidationErrors,
 } from '../../../files/csv.ts';
+import { listFiles } from '../../../files/list.ts';
 import { withScratch } from '../../../files/scratch.ts';
 import { writeFile } from '../../../files/write.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -175,6 +176,11 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
   const outdated = [
     ...['report', 'feedback', CRON_LOG, join('oral', 'index.html')],
     ...labs.flatMap((lab) => [join('oral', lab), join('similarity', lab)]),
+    // The printable packets of other labs begin with a report of all grades.
+    ...printedPackets(
+      folder,
+      course.labs.map(({ id }) => id).filter((lab) => !labs.includes(lab)),
+    ),
     // They repeat the notes of recorded exams.
     ...(labs.length > 0 || [...paths, ...rewritten.keys()].includes('adjustments.csv')
       ? [join('oral', 'drafts')]
@@ -184,6 +190,14 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
   const plan = { paths: inOrder(paths), rewritten };
   checkRemainingData(folder, plan, course);
   return plan;
+}
+
+function printedPackets(folder: string, labs: readonly string[]): string[] {
+  return labs
+    .map((lab) => join('oral', lab))
+    .filter((path) => existsSync(join(folder, path)))
+    .flatMap((path) => listFiles(join(folder, path)).map((file) => join(path, file)))
+    .filter((path) => /\.(html|pdf)$/.test(path));
 }
 
 export function purge(folder: string, { paths, rewritten, isTermOver }: PurgePlan): void {

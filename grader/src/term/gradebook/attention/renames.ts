@@ -27,12 +27,9 @@ export function changedGroups(one: StudentLab, book: Book): Found[] {
     const reason = `For the work in ${other}`;
     if (!hasWork && assessment.adjustment.rows.some((row) => row.kind === 'points' && row.reason === reason))
       return [];
-    const shared = sharedWork(one, book, other);
-    const isEntered = pushes.some(
-      (row) => row.timeSource === 'staff' && shared && idOfRow(row) === idOfRow(shared),
-    );
-    if (isEntered || (assessment.daysLate === 0 && assessment.dueDates.extension?.reason === reason))
-      return [];
+    const isRemedied =
+      isEntered(one, sharedWork(one, book, other)) || assessment.dueDates.extension?.reason === reason;
+    if (isRemedied && assessment.daysLate === 0) return [];
     const text = `the group of ${login} has changed, so the work of ${other} no longer counts; ${standing(one)}`;
     const remedies: Remedy[] = book.isOwner(lab, other) ? [] : [{ type: 'rename', old: other, new: owner }];
     remedies.push(...againstLateDays(one, book, other, reason));
@@ -67,13 +64,21 @@ function sharedWork({ assessment }: StudentLab, book: Book, other: string): Subm
   );
 }
 
-/** A submission counts for all members, so a student with new partners is offered an extension instead. */
+function isEntered({ work }: StudentLab, shared: SubmissionRow | undefined): boolean {
+  return work.pushes.some((row) => row.timeSource === 'staff' && shared && idOfRow(row) === idOfRow(shared));
+}
+
+/** The earlier group's work, or else an extension: a submission would count for new partners too, and doesn't help if his code has changed. */
 function againstLateDays(one: StudentLab, book: Book, other: string, reason: string): Remedy[] {
   const { lab, owner, members } = one.work;
   const late = one.assessment.counted.submission?.first.at;
   if (one.assessment.daysLate === 0 || late === undefined) return [];
   const shared = sharedWork(one, book, other);
-  if (shared && members.every((login) => groupsLeft(book, lab, owner, login).includes(other))) {
+  if (
+    shared &&
+    !isEntered(one, shared) &&
+    members.every((login) => groupsLeft(book, lab, owner, login).includes(other))
+  ) {
     const { repository, commit, submittedAt: at } = shared;
     const label = `Add the punctual work of ${other}, ${rowName(book, shared)}`;
     return [{ type: 'submission', repository, commit, at, label }];

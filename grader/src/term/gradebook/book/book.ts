@@ -19,12 +19,10 @@ import { type Facts, openFacts, readAll } from './facts.ts';
 import { historiesOf } from './history.ts';
 import { ignoredOf, notesOf, type Warning, warningsOf } from './notes.ts';
 import { checkChoices, recordsOf } from './records.ts';
+import { unusedRows } from './unused-rows.ts';
 import { matchResults, OwnerWork, type Submitted } from './work.ts';
 
 export { PrivateFolderError } from '../folder/folder-errors.ts';
-
-import { unusedRows } from './unused-rows.ts';
-
 export type { OwnerWork };
 
 /** The validated contents of the private folder. */

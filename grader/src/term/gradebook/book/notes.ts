@@ -111,6 +111,8 @@ function mistypedLeavers({ enrollment, roster, collected, releases, formerRows }
   return [...enrollment.left]
     .filter((typed) => typed !== '' && !known.has(typed))
     .flatMap((typed) => {
+      if (/^\d+$/.test(typed) && enrollment.ids.holdersOf(typed).length === 0)
+        return `left.csv: "${typed}" is no known login or student id; correct it, or delete its row`;
       const meant = enrollment.students.find(
         ({ login, name, email }) =>
           distance(typed, login.toLowerCase()) <= (typed.length > 3 ? 2 : 1) ||

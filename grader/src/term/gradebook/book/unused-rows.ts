@@ -7,7 +7,7 @@ import type { Facts } from './facts.ts';
 export function unusedRows(facts: Facts, rows: readonly SubmissionRow[]): SubmissionRow[] {
   const isUsed = ({ lab, owner }: SubmissionRow): boolean => facts.isOwner(lab, owner);
   return rows.filter((row) => {
-    if (isUsed(row) || isCollected(row) || hasLeft(facts, row)) return false;
+    if (isUsed(row) || isCollected(facts, row) || hasLeft(facts, row)) return false;
     // A folder under the login of a member has its own finding.
     if (row.commit === '' && facts.enrollment.byLogin.has(row.owner)) return false;
     // Staff have entered it again for its owner, or it corrects collected work that no longer counts.
@@ -16,7 +16,7 @@ export function unusedRows(facts: Facts, rows: readonly SubmissionRow[]): Submis
         isSameWork(row, other) &&
         (isUsed(other)
           ? other.submittedAt === (row.submittedAt ?? other.submittedAt)
-          : isCollected(other) && sameName(other.owner, row.owner)),
+          : isCollected(facts, other) && sameName(other.owner, row.owner)),
     );
   });
 }
@@ -32,8 +32,11 @@ export function unusedRowText(
     : `${source} is not used: ${unknownOwner(course, lab, typedOwner ?? owner)}; correct its owner or lab, or delete the row`;
 }
 
-function isCollected(row: SubmissionRow): boolean {
+/** Staff may copy a collected row with its `timeSource`, so the owner must have been collected too. */
+function isCollected({ searches }: Facts, row: SubmissionRow): boolean {
   if (row.commit === '') return isUpload(row) && sameName(row.repository.split('/')[2] ?? '', row.owner);
+  const isNamed = row.repository.toLowerCase().split(/[/.]/).includes(row.owner.toLowerCase());
+  if (!isNamed && !searches.some(({ owner }) => sameName(owner, row.owner))) return false;
   return row.timeSource === 'none' ? row.repository.startsWith('repositories/') : row.timeSource !== 'staff';
 }
 

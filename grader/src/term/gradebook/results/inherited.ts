@@ -132,10 +132,9 @@ function typedStamps(folder: string): string {
   const typed = rowsOf('submissions.csv').filter(
     ({ cell }) =>
       released.has(parseLabId(cell('lab'))) &&
-      !(
-        cell('repository').match(/^(repositories|uploads)\/lab\d+\/([^/]+?)(\.git$|\/)/)?.[2] ===
-        cell('owner')
-      ),
+      (cell('timeSource') === 'staff' ||
+        cell('repository').match(/^(repositories|uploads)\/lab\d+\/([^/]+?)(\.git$|\/)/)?.[2] !==
+          cell('owner')),
   );
   const stamps = new Set([
     ...typed.map(({ cell }) => nameStamp(cell('owner'), parseLabId(cell('lab')))),

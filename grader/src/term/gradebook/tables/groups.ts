@@ -25,7 +25,7 @@ const NO_TITLE = /^(\.\.[/\\].*|#[A-Z/0]+[!?]|#?n\/a|\(?no group\)?|\(none\)|[\p
 
 /** These probably mean "no group" too, but a group may have chosen such a name. */
 const PLACEHOLDER =
-  /^(none|no|na|nil|null|nan|undefined|unknown|tb[acd]|todo|tobe(decided|determined|assigned)|pending|undecided|(un|not)(assigned|grouped)|no(group|team|partner)s?|not|notinagroup|(works?)?alone|solo|single|individual|0)(yet)?$/;
+  /^(none|no|na|null|unknown|tb[acd]|pending|(un|not)(assigned|grouped)|no(group|team|partner)|alone|solo|individual)(yet)?$/;
 
 /** A text for each of these groups whose name seems to stand for no group. */
 export function placeholderGroups(groups: readonly Owner[]): { subject: string; text: string }[] {

@@ -5,7 +5,13 @@ import type { TimeSource, Times } from '../../../course/policy/submissions.ts';
 import type { Table, ValidationErrors } from '../../../files/csv.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { parseWholeNumber } from '../../../files/numbers.ts';
-import { type ParsedTime, parseArrival, parseInstant } from '../../../files/times.ts';
+import {
+  type ParsedTime,
+  parseArrival,
+  parseDate,
+  parseInstant,
+  parseLocalTime,
+} from '../../../files/times.ts';
 import { SubmissionTime } from '../../../judging/result/schema.ts';
 import type { Graded } from '../results/results.ts';
 import { hasColumns, type KnownNames, parseLab, parseOwner } from './rows.ts';
@@ -125,7 +131,9 @@ export function instantOf(text: string, timeZone?: string): string | undefined {
 }
 
 function parseTime(text: string, timeZone: string | undefined): ParsedTime {
-  return timeZone === undefined ? parseInstant(text) : parseArrival(text, timeZone);
+  if (timeZone === undefined) return parseInstant(text);
+  // As in `course.json`, a date needs its time of day.
+  return (parseDate(text).value === undefined ? parseArrival : parseLocalTime)(text, timeZone);
 }
 
 /** Normalizes the path of a plain folder, so that results can be matched with rows. */

@@ -55,7 +55,9 @@ function branchText({ course }: Book, lab: string, branches: readonly string[]):
     `The work for ${labName(lab)} on the ${branches.length > 1 ? 'branches' : 'branch'} ${names} doesn't count.`,
     BRANCH_RULE,
     MERGE_RULE,
-    ...(maxLateDays === undefined ? [] : [`A submission that is ${tooLate} is ignored.`]),
+    ...(maxLateDays === undefined
+      ? []
+      : [`A submission that is ${tooLate} is ignored, unless staff give you more time.`]),
     course.counts === 'best'
       ? 'A merge is another submission, and your best one counts.'
       : 'An accepted merge replaces your submission, even if it is worse.',

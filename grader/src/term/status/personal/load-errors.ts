@@ -8,7 +8,7 @@ import { hasRepository } from '../../gradebook/age/sources.ts';
 import { pendingRows } from '../../gradebook/attention/versions.ts';
 import type { Book } from '../../gradebook/book/book.ts';
 import type { StudentLabEntry } from '../../gradebook/term.ts';
-import { lastWork, noticeOf } from './notices.ts';
+import { isRequired, lastWork, noticeOf } from './notices.ts';
 
 const MAX_ERRORS = 5;
 const MAX_LENGTH = 400;
@@ -49,7 +49,9 @@ export function failedToLoad({ failure }: CheckResult): boolean {
 
 /** Paragraphs of Markdown, with the errors that all readers of a page have. */
 export function loadErrorText(book: Book, readers: readonly StudentLabEntry[]): string[] {
-  const [own = [], ...others] = readers.map((one) => loadErrors(book, one));
+  const [own = [], ...others] = readers
+    .filter((one) => isRequired(book, one))
+    .map((one) => loadErrors(book, one));
   const errors = own.filter((error) => others.every((theirs) => theirs.includes(error)));
   const work = readers[0]?.work;
   if (work === undefined || errors.length === 0) return [];
