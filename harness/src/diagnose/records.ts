@@ -133,7 +133,7 @@ export const PlantRequest = z.object({
   changes: z.int(),
   removals: z.int(),
   predictions: z.int(),
-  /** Lines with these texts are tried last. */
+  /** Lines with these texts are tried last, after the mistakes that break rules with these ids. */
   avoid: z.array(z.string()).readonly(),
   /** By the text of a line, or by a topic: how often the class was asked about it. */
   asked: z.record(z.string(), z.int()).optional(),
@@ -159,6 +159,10 @@ export const Harm = z.object({
   violation: z.string().optional(),
   /** The requirement of that rule, if it is known to apply. */
   requirement: z.string().optional(),
+  /** The id of that rule, or else of the guarantee. */
+  rule: z.string().optional(),
+  /** The node restarted before that effect. `steps` may lack the restart. */
+  isAfterRestart: z.boolean().optional(),
   /** The mistake stalls a run without any fault. */
   isPlain: z.boolean().optional(),
   /** The step with the mistake's first effect, as the unchanged code takes it. */
@@ -175,7 +179,12 @@ export type Harm = z.infer<typeof Harm>;
 const Mistake = z.object({ change: LineChange, topic: z.string() });
 
 /** A mistake, with the function around it. */
-export const Planted = Mistake.extend({ fn: Lines, harm: Harm });
+export const Planted = Mistake.extend({
+  fn: Lines,
+  harm: Harm,
+  /** No check calls its class or function directly, so the student designed it. */
+  isOfNode: z.boolean().optional(),
+});
 export type Planted = z.infer<typeof Planted>;
 
 /** A step of the unchanged code in which a mistake would make the node send or emit something else. It reads `fields`, and runs `functions`. */

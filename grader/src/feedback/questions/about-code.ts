@@ -46,8 +46,8 @@ export function aboutPlants({ bugs, predictions }: Plants, code: Code): readonly
 
 /** A changed line is a bug to find. A removed one would leave a gap that gives it away, so the student is asked why it is needed. */
 function aboutBug(bug: PlantedBug, { lab, files }: Code): Offer | undefined {
-  const { change, topic, fn, failure } = bug;
-  const { check, replay, steps, requirement, isPlain } = bug.harm;
+  const { change, topic, fn, failure, isOfNode } = bug;
+  const { check, replay, steps, requirement, rule, isPlain } = bug.harm;
   const story = storyOfBug(bug, lab.manifest);
   const good = keyOf(bug, lab);
   const trace = failure.run?.trace;
@@ -62,7 +62,7 @@ function aboutBug(bug: PlantedBug, { lab, files }: Code): Offer | undefined {
     change: {},
     failing: { replay },
   };
-  const common = { subject: before, topic, change, story, run, good, requirement };
+  const common = { subject: before, topic, change, story, run, good, requirement, rule, isOfNode };
   // Without its run, a failure is about its outcome, and not about a rule.
   const harm = sentenceOf({ ...failure, run: undefined });
   if (after === '')

@@ -27,6 +27,7 @@ export function keyOf(
     ...formatChange(change),
     `At ${wrong.time} ms, node ${wrong.node} ${formatEvent(wrong, format)}.`,
     ...effect,
+    ...(harm.isAfterRestart ? [`Node ${wrong.node} had crashed and restarted before this step.`] : []),
     `The run ends like this: ${sentenceOf({ ...failure, run: undefined }, failure.property)}`,
     ...lab.requirements.filter(({ id }) => id === harm.requirement).map(({ id, text }) => `${id}: ${text}`),
   ];

@@ -66,6 +66,12 @@ export const Question = z.object({
   good: z.array(z.string()).readonly(),
   /** The id of the requirement that the key names. */
   requirement: z.string().optional(),
+  /** The id of the rule, or else of the guarantee, that calls the key's step wrong. */
+  rule: z.string().optional(),
+  /** Its line is in the node that the student designed, and not in a role that the handout prescribes. */
+  isOfNode: z.boolean().optional(),
+  /** A partner may be asked for the same answer, so an exam avoids it. */
+  isSpare: z.literal(true).optional(),
   /** Of an own bug: what its report is made from. The failure's trace is in `run`. */
   report: z
     .object({ lab: z.object({ id: z.string() }), failure: CheckFailure, hints: Result.shape.hints })

@@ -10,6 +10,7 @@ import { join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { Offer, Question } from '../../feedback/questions/question.ts';
 import { sha256 } from '../../files/hash.ts';
+import { unlessInvalid } from '../../usage-error.ts';
 import { type Book, openBook } from '../gradebook/book/book.ts';
 import { packetPath } from '../gradebook/folder/packet-files.ts';
 import { type Attempt, attemptsIn } from '../gradebook/tables/attempts.ts';
@@ -105,18 +106,28 @@ async function prepareCommit(
     fresh.map((one) => [one.login, attemptOf(term.book, one)]),
   ];
   const seed = drawing.seed ?? Number.parseInt(sha256(JSON.stringify(secret)).slice(0, 7), 16);
-  const search = { seed, count: fresh.length, avoid: held(), asked: askedOfClass(drawing, fresh) };
+  const subjects = held();
+  const rules = fresh
+    .flatMap((own) => questionsOfPartners(drawing, own, fresh))
+    .flatMap(({ rule, isSpare }) => (isSpare ? [] : (rule ?? [])));
+  const search = {
+    seed,
+    count: fresh.length,
+    avoid: [...subjects, ...rules],
+    asked: askedOfClass(drawing, fresh),
+  };
   const pool = fresh.length === 0 ? [] : await poolOf(drawing, members[0], read, search, missing);
 
   const write = (): Prepared[] | undefined => {
     // If a partner has drawn meanwhile, too little of this pool may be left.
-    if (!isDeepStrictEqual([lacking(), held()], [fresh, search.avoid])) return undefined;
+    if (!isDeepStrictEqual([lacking(), held()], [fresh, subjects])) return undefined;
     return members.map((own, i) => {
       const waiting = members.slice(i).filter((one) => fresh.includes(one));
       const kept = keptExam(drawing, own);
       const exam = kept ?? {
         attempt: attemptOf(term.book, own),
         earlier: earlierOf(drawing, own),
+        turn: turnOf(drawing, own),
         commit,
         seed,
         code,
@@ -177,6 +188,28 @@ function askedOfClass(drawing: Drawing, waiting: readonly StudentLabEntry[]): Ta
   return tallyOf(others.flatMap((own) => packetFiles(drawing, own)));
 }
 
+/** Partners have consecutive turns, and so have the attempts of a student. */
+function turnOf({ term }: Drawing, own: StudentLabEntry): number {
+  const members = term.labs.find(({ id }) => id === own.work.lab)?.owners.flatMap(({ labs }) => labs) ?? [];
+  return members.findIndex(({ login }) => login === own.login) + attemptOf(term.book, own) - 1;
+}
+
+/** Of all labs, since a lab may repeat the rules of an earlier one. The queue reports an unreadable packet. */
+function questionsOfPartners(
+  drawing: Drawing,
+  { login, work }: StudentLabEntry,
+  waiting: readonly StudentLabEntry[],
+): readonly Question[] {
+  const groups = drawing.term.labs.flatMap(({ owners }) => owners.map(({ labs }) => labs));
+  const partners = groups.filter((group) => group.some((one) => one.login === login)).flat();
+  return groups
+    .flat()
+    .filter((one) => one.login !== login && isAmong(one, partners))
+    .filter((one) => one.work.lab !== work.lab || !isAmong(one, waiting))
+    .flatMap((one) => packetFiles(drawing, one))
+    .flatMap((file) => unlessInvalid(() => readExam(file))?.questions ?? []);
+}
+
 function questionsFor(
   drawing: Drawing,
   owner: OwnerEntry,
@@ -189,6 +222,7 @@ function questionsFor(
   return drawQuestions(pool, {
     taken: new Set(partners.flatMap((one) => heldBy(drawing, one, waiting))),
     earlier: earlierOf(drawing, own),
+    ofPartners: questionsOfPartners(drawing, own, waiting),
     waitingCount: partners.filter(
       (one) => isAmong(one, waiting) || !isCurrent(savedExam(folder, one), term.book, one),
     ).length,

@@ -10,23 +10,54 @@ type Kind = Question['kind'];
 /** As they are asked. */
 const ORDER: readonly Kind[] = ['predict', 'failed-check', 'planted-bug', 'needed-line', 'theory'];
 /** An exam has one of each. A short one gives up the last first. */
-const CORE: readonly Kind[] = ['planted-bug', 'failed-check', 'needed-line', 'predict'];
+const CORE: readonly Kind[] = ['planted-bug', 'needed-line', 'predict'];
+/** An own bug is the last resort, because its key only repeats the failure. */
+const ABOUT_CODE: readonly Kind[] = [...CORE, 'failed-check'];
 /** The rest of the time goes to these. Each stands in when those before it run out or don't fit. */
-const REST: readonly Kind[] = ['needed-line', 'theory', 'failed-check'];
+const REST: readonly Kind[] = ['needed-line', 'theory'];
 
 interface InLab {
   readonly lab: string;
-  readonly question: Pick<Question, 'kind' | 'topic'>;
+  readonly question: Pick<Question, 'kind' | 'isOfNode' | 'isSpare'>;
+  readonly exam?: { readonly turn?: number | undefined };
 }
 
 /**
- * `all` has the labs in order, and the best questions of each first. The time decides the kinds, which then cover as many labs as they
- * can. So do the questions of each kind.
+ * `offered` has the labs in order, and the best questions of each first. The time decides the kinds, which then cover as many labs as they
+ * can. So do the questions of each kind. The student's turn decides which lab gets which kind.
  */
-export function planExam<T extends InLab>(all: readonly T[], minutes: number): readonly T[] {
+export function planExam<T extends InLab>(offered: readonly T[], minutes: number): readonly T[] {
+  const all = withoutSpares(offered);
   const kinds = kindsFor(all, minutes);
   const labs = [...new Set(all.map(({ lab }) => lab))];
-  const plan = onePerLab(all, labs, kinds);
+  const turn = (all[0]?.exam?.turn ?? 0) % labs.length;
+  const rotated = [...labs.slice(turn), ...labs.slice(0, turn)];
+  const inOrder = (plan: readonly T[]): readonly T[] =>
+    ORDER.flatMap((kind) => ofKind(all, kind).filter((one) => plan.includes(one)));
+  const usual = filled(onePerLab(all, rotated, kinds), all, kinds);
+  // The node of an early lab may be as short as a role.
+  const ofNodes = all.filter(({ question }) => question.isOfNode && kinds.includes(question.kind));
+  const ofLastNode = ofNodes.filter(({ lab }) => lab === ofNodes.at(-1)?.lab);
+  const node =
+    ofLastNode.find(({ lab, question }) => ofKind(usual, question.kind).some((one) => one.lab === lab)) ??
+    ofLastNode[0];
+  if (node === undefined || ofLastNode.some((one) => usual.includes(one))) return inOrder(usual);
+  const others = onePerLab(
+    all,
+    rotated.filter((lab) => lab !== node.lab),
+    withoutOne(kinds, node.question.kind),
+  );
+  return inOrder(filled([node, ...others], all, kinds));
+}
+
+/** Adds a question for each of the `kinds` that `chosen` lacks. */
+function filled<T extends InLab>(
+  chosen: readonly T[],
+  all: readonly T[],
+  kinds: readonly Kind[],
+): readonly T[] {
+  const plan = [...chosen];
+  const labs = all.map(({ lab }) => lab);
   const inLab = ({ lab }: T): number => plan.filter((one) => one.lab === lab).length;
   for (const kind of plan.reduce((rest, { question }) => withoutOne(rest, question.kind), kinds)) {
     const alikeInLab = ({ lab }: T): number => ofKind(plan, kind).filter((one) => one.lab === lab).length;
@@ -38,13 +69,33 @@ export function planExam<T extends InLab>(all: readonly T[], minutes: number): r
       );
     if (best !== undefined) plan.push(best);
   }
-  return ORDER.flatMap((kind) => ofKind(all, kind).filter((one) => plan.includes(one)));
+  return plan;
+}
+
+/** A spare question stays only if the exam would otherwise lack its kind, the node, or questions about code. */
+function withoutSpares<T extends InLab>(all: readonly T[]): readonly T[] {
+  const kept = all.filter(({ question }) => !question.isSpare && question.kind !== 'failed-check');
+  const ensure = (count: number, among: readonly T[]): void => {
+    for (const one of among)
+      if (!kept.includes(one) && kept.filter((other) => among.includes(other)).length < count) kept.push(one);
+  };
+  ensure(
+    1,
+    all.filter(({ question }) => question.isOfNode),
+  );
+  for (const kind of CORE) ensure(1, ofKind(all, kind));
+  ensure(
+    MIN_ABOUT_CODE,
+    CORE.flatMap((kind) => ofKind(all, kind)),
+  );
+  if (kept.length - ofKind(kept, 'theory').length < MIN_ABOUT_CODE) kept.push(...ofKind(all, 'failed-check'));
+  return all.filter((one) => kept.includes(one));
 }
 
 /** Whether an exam of the usual length with only these questions has time left for a theory question. */
 export function hasTimeForTheory(questions: readonly Question[]): boolean {
   const kinds = kindsFor(
-    questions.map((question) => ({ lab: '', question })),
+    withoutSpares(questions.map((question) => ({ lab: '', question }))),
     DEFAULT_MINUTES,
   );
   return minutesOf([...kinds, 'theory']) <= DEFAULT_MINUTES;
@@ -60,7 +111,7 @@ function kindsFor(all: readonly InLab[], minutes: number): readonly Kind[] {
     kinds.filter((one) => one === kind).length < ofKind(all, kind).length &&
     minutesOf([...kinds, kind]) <= minutes;
   for (const kind of CORE) if (fits(kind)) kinds.push(kind);
-  for (const kind of CORE) if (kinds.length < MIN_ABOUT_CODE && fits(kind)) kinds.push(kind);
+  for (const kind of ABOUT_CODE) while (kinds.length < MIN_ABOUT_CODE && fits(kind)) kinds.push(kind);
   for (const kind of REST) while (fits(kind)) kinds.push(kind);
   return kinds;
 }

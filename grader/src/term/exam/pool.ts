@@ -3,6 +3,7 @@ import { aboutFailures, aboutPlants } from '../../feedback/questions/about-code.
 import type { Offer } from '../../feedback/questions/question.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { scopeOf } from '../../judging/planted-bugs.ts';
+import { isPremature, isUnwritten } from '../../judging/points/limit.ts';
 import { endedPublicly } from '../../judging/result/audience.ts';
 import { type GradedFiles, readGradedFiles } from '../../submissions/graded-files.ts';
 import { UnreadableSubmission } from '../../submissions/selection.ts';
@@ -31,7 +32,7 @@ interface Search {
   readonly seed: number;
   /** The number of students. */
   readonly count: number;
-  /** The subjects that the group has had. */
+  /** The subjects that the group has had, and the rules that partners are asked about. */
   readonly avoid: readonly string[];
   readonly asked: Tally;
 }
@@ -84,8 +85,9 @@ export async function poolOf(
       (!one.hidden && (one.verdict === 'pass' || (result && endedPublicly(one, result)))),
   );
   const code = { lab, files: read?.judged ?? [] };
-  const failedPublicly = checks.filter(({ hidden, verdict }) => !hidden && verdict === 'fail');
-  const failures = aboutFailures(failedPublicly.length > 0 ? failedPublicly : checks, result?.hints, code);
+  const begun = checks.filter((one) => !isUnwritten(one) && !(result && isPremature(one, result)));
+  const failedPublicly = begun.filter(({ hidden, verdict }) => !hidden && verdict === 'fail');
+  const failures = aboutFailures(failedPublicly.length > 0 ? failedPublicly : begun, result?.hints, code);
   if (read === undefined) return [...failures, ...theory];
   const scope = scopeOf(lab, (id) => checks.some((one) => one.id === id && one.verdict === 'pass'));
   // A bug that breaks the same requirement as a slip of their own would be hard to tell from it.

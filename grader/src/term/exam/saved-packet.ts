@@ -25,6 +25,8 @@ const Exam = z.object({
   /** Why questions or data are missing. */
   missing: z.array(z.string()).readonly(),
   questions: z.array(Question).readonly(),
+  /** Decides which lab gets which kind of question. Packets of earlier releases have none. */
+  turn: z.int().nonnegative().optional(),
   /** The seed of the questions. */
   seed: z.int(),
   /** The code that they are about. */

@@ -13,16 +13,19 @@ export type Tally = ReadonlyMap<string, number>;
 function traitsOf(question: Question): readonly string[] {
   const { kind, subject, topic, given = [] } = question;
   if (kind === 'failed-check') return [];
-  return [subject, topic, ...given.slice(-1).map(withoutNumbers), answerOf(question)];
+  return [...new Set([subject, topic, ...given.slice(-1).map(withoutNumbers), ...answersOf(question)])];
 }
 
-/** Equal for questions that the same knowledge answers. */
-export function answerOf({ requirement, good }: Question): string {
-  return requirement ?? withoutNumbers(good[0] ?? '');
+/** The same knowledge answers two questions that have one of these in common. */
+export function answersOf({ kind, subject, topic, requirement, rule, good }: Question): readonly string[] {
+  // The last line of a prediction's key is a further question.
+  if (kind === 'predict') return [withoutNumbers([topic, ...good.slice(0, -1)].join(' '))];
+  const broken = [requirement, rule].filter((id) => id !== undefined);
+  return broken.length > 0 ? broken : [subject];
 }
 
 function withoutNumbers(text: string): string {
-  return text.replace(/\d+/g, '#');
+  return text.replace(/\d+(, \d+)*/g, '#');
 }
 
 export function timesAsked(question: Question, tally: Tally): number {

@@ -92,7 +92,7 @@ it('takes no spare question that a partner still needs', () => {
   ).toEqual([2, 1]);
 });
 
-it('plans one planted bug and prediction (two if alone), a failed check, and as many labs as its kinds allow', () => {
+it('plans one planted bug and prediction (two if alone), an own bug only as a last resort, and as many labs as its kinds allow', () => {
   const entries = fc.array(
     fc.record({ lab: fc.constantFrom(...'abcde'), question: fc.record({ kind: kinds }) }),
     { maxLength: 9 },
@@ -110,12 +110,73 @@ it('plans one planted bug and prediction (two if alone), a failed check, and as 
       expect(count(plan, 'predict')).toBeLessThanOrEqual(isAlone('predict') ? 2 : 1);
       const bugCount = isAlone('planted-bug') && minutes >= 2 * KINDS['planted-bug'].minutes ? 2 : 1;
       expect(count(plan, 'planted-bug')).toBe(Math.min(bugCount, count(all, 'planted-bug')));
-      if (minutes >= KINDS['planted-bug'].minutes + KINDS['failed-check'].minutes)
-        expect(count(plan, 'failed-check') > 0).toBe(count(all, 'failed-check') > 0);
+      const otherCount = all.length - count(all, 'failed-check') - count(all, 'theory');
+      expect(count(plan, 'failed-check')).toBeLessThanOrEqual(Math.max(0, 2 - otherCount));
       const isAlike = (some) => kindsOf(some).join() === kindsOf(plan).join();
       expect(labCount(plan)).toBe(Math.max(...exams.filter(isAlike).map(labCount)));
     }),
     { seed: 1, numRuns: 300 },
+  );
+});
+
+const answering = (kind, rule, i, isOfNode = false) => ({
+  ...{ kind, rule, isOfNode, subject: `line ${i}`, question: `question ${i}` },
+  ...{ topic: 'all', good: [rule, 'further'] },
+});
+
+it('plans different answers for partners, if each kind has two', () => {
+  const rules = fc.array(fc.constantFrom(...'abc'), { minLength: 2 }).filter((all) => new Set(all).size > 1);
+  fc.assert(
+    fc.property(rules, rules, rules, (...ofKinds) => {
+      const pool = ['planted-bug', 'needed-line', 'predict'].flatMap((kind, k) =>
+        ofKinds[k].map((rule, i) => answering(kind, kind + rule, `${k} ${i}`)),
+      );
+      const first = drawQuestions(pool, { taken: new Set(), waitingCount: 1 });
+      const second = drawQuestions(pool, { taken: new Set(first.map(subjectOf)), ofPartners: first });
+      const [a, b] = [first, second].map((drawn) =>
+        planExam(
+          drawn.map((question) => ({ lab: 'a', question })),
+          15,
+        ).map(({ question }) => question.rule),
+      );
+      expect(Math.min(a.length, b.length)).toBeGreaterThanOrEqual(3);
+      expect(a.filter((rule) => b.includes(rule))).toEqual([]);
+    }),
+    { seed: 1 },
+  );
+});
+
+it('draws a question about the node, and leaves one to the partner', () => {
+  const pool = [...'abcde'].map((rule, i) => answering('needed-line', rule, i, i > 2));
+  expect(drawQuestions(pool, { taken: new Set(), waitingCount: 1 })).toEqual([pool[3], pool[0]]);
+});
+
+const offeredIn = (turn) =>
+  [...'abc'].flatMap((lab) =>
+    ['predict', 'planted-bug', 'needed-line', 'needed-line'].map((kind) => ({
+      lab,
+      exam: { turn },
+      question: { kind },
+    })),
+  );
+
+it.each(['predict', 'planted-bug'])('takes the kind %s from each lab in turn', (kind) => {
+  const labs = [4, 5, 6].map(
+    (turn) => planExam(offeredIn(turn), 15).find(({ question }) => question.kind === kind).lab,
+  );
+  expect(labs.sort()).toEqual([...'abc']);
+});
+
+it('plans a question about the node in each turn, and still covers all labs', () => {
+  fc.assert(
+    fc.property(fc.nat(2), fc.nat(11), (turn, i) => {
+      const all = offeredIn(turn);
+      all[i].question.isOfNode = true;
+      const plan = planExam(all, 15);
+      expect(plan).toContain(all[i]);
+      expect([plan.length, new Set(plan.map(({ lab }) => lab)).size]).toEqual([4, 3]);
+    }),
+    { seed: 1 },
   );
 });
 

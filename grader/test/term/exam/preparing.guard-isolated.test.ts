@@ -89,6 +89,18 @@ it('gives whole and different exams to partners who are prepared at the same tim
   expect(await roomOf(folder, 'eve').prepare()).toHaveLength(3);
 });
 
+it('gives partners other turns, and marks a shared answer as spare for the one who is prepared later', async () => {
+  poolOf.mockImplementation(async (...search) =>
+    (await searchFor(1)(...search)).map((one) => ({ ...one, rule: one.kind })),
+  );
+  const folder = makeTerm();
+  const rooms = ['bob', 'ada'].map((login) => roomOf(folder, login));
+  const [[first], [second]] = [await rooms[0].prepare(), await rooms[1].prepare()];
+  expect([first.isSpare, second.isSpare]).toEqual([undefined, true]);
+  const [a, b] = rooms.map((room) => room.sit().agenda.plan[0].exam.turn);
+  expect(Math.abs(a - b)).toBe(1);
+});
+
 it('spreads the topics over groups with different code, also if they are prepared at the same time', async () => {
   poolOf.mockImplementation(searchFor(4));
   const folder = makeTerm();

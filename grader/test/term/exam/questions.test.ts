@@ -228,11 +228,11 @@ it('draws every key step, and draws or counts all that the node received in betw
   );
 });
 
-it('shows a restart in the picture of a line, and does not give it as the reason', () => {
+it('shows a restart in the picture of a line, and tells it in the key', () => {
   const steps = harm.steps.with(1, { ...stepOf(2), event: { type: 'start', again: true } });
-  const [{ good, story }] = about({ ...bugAt(40, ''), harm: { ...harm, steps } });
+  const [{ good, story }] = about({ ...bugAt(40, ''), harm: { ...harm, steps, isAfterRestart: true } });
   expect(story.steps[1].gets).toBe('restart');
-  expect(good.join()).not.toContain('restart');
+  expect(good).toContain('Node 0 had crashed and restarted before this step.');
 });
 
 it('plants no removed line, and shows its run only as a hint', () => {
@@ -416,7 +416,7 @@ it('plans a warm-up and a planted bug, and spends the rest on why', () => {
     'lab4 theory',
     'lab5 theory',
   ]);
-  expect(planned(15)).toEqual(['lab3 predict', 'lab4 failed-check', 'lab5 planted-bug', 'lab5 needed-line']);
+  expect(planned(15)).toEqual(planned(15, 'failed-check'));
   expect(planned(10, 'failed-check')).toEqual(['lab3 planted-bug', 'lab4 needed-line']);
 });
 

@@ -17,7 +17,7 @@ export function wrongFirstEffect(
   changed: Traced,
   differentStep: number,
   ofHarm: readonly KeyStep[],
-): Pick<Harm, 'right' | 'violation' | 'requirement'> | undefined {
+): Pick<Harm, 'right' | 'violation' | 'requirement' | 'rule'> | undefined {
   const violations = newViolations(original, changed);
   const first = Math.min(differentStep, ...violations.map(({ step }) => step));
   const right = original.trace?.steps[first - 1];
@@ -27,11 +27,13 @@ export function wrongFirstEffect(
     .filter(({ step, causeStep }) => step === first || causeStep === first)
     .find((one) => guarantee === undefined || canBreak(one, guarantee.id));
   if (broken === undefined)
-    return ofHarm.some(({ step, role }) => step === first && role === 'harm') ? { right } : undefined;
-  const { text, requirement } = broken.violation;
+    return ofHarm.some(({ step, role }) => step === first && role === 'harm')
+      ? { right, rule: guarantee?.id }
+      : undefined;
+  const { text, requirement, rule } = broken.violation;
   // A key cites the rule's own requirement or none. No rule can tell whether a node has forgotten something in a crash, or ignores it.
   const isCited = claimsAbout(broken).quotes === requirement && !hasCrashed(changed, broken);
-  return { right, violation: text, requirement: isCited ? requirement : undefined };
+  return { right, rule, violation: text, requirement: isCited ? requirement : undefined };
 }
 
 /** The steps of `changed` that break a rule which the unchanged code breaks too. */

@@ -178,6 +178,9 @@ async function tell(
   if (inputs.some(isOwnSlip)) return undefined;
   return {
     ...effect,
+    isAfterRestart: trace.steps
+      .slice(0, effect.right.step - 1)
+      .some((one) => one.node === node && one.event.type === 'start' && one.event.again),
     message: failure.message,
     keys,
     inbox,

@@ -5,6 +5,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Body } from '../../checks/lab-test.ts';
+import { kindOf } from '../../evidence/steps.ts';
 import { SourceMap } from '../../load/source-map.ts';
 import { markIdle } from '../../node/progress.ts';
 import { type Observed, Observer } from '../observe.ts';
@@ -24,10 +25,11 @@ const MAX_RUNS_OF_MISTAKE = 7;
 /** The most work for each wanted question: to find mistakes that show, to follow them to their harm, and to find a step to predict. */
 const MAX_COST = { showing: 7000, harm: 15_000, prediction: 4000 };
 /** An exam chooses its bug from so many changes. */
-const CHANGES_PER_EXAM = 3;
+const CHANGES_PER_EXAM = 1.5;
 const LAST = -3;
 const DECISION = / ([<>]=?|[!=]==?) |\.(has|min|max)\(|\bif \(/;
-const RUNS_PER_PREDICTION = 2;
+/** Recording a run is slow, so it stops at whichever of these comes first. */
+const PER_PREDICTION = { runs: 2, moments: 3 };
 /** Only every sixth prediction may have the answer "nothing". */
 const TURNS_OF_NOTHING = 6;
 
@@ -37,6 +39,7 @@ interface Shown {
   /** The first run in which it does, and those that weren't tried. */
   readonly runs: readonly Observed[];
   readonly topic: string;
+  readonly rule?: string | undefined;
   /** One point if it doesn't show in the simplest run, so that it takes thought, and one if it does more than stall. A comment costs both. */
   readonly worth: number;
 }
@@ -77,33 +80,43 @@ export async function plant(
   const shown: Shown[] = [];
   const bugCount = request.changes + request.removals;
   const wantedLike = (mistake: Mistake): number => (isRemoval(mistake) ? request.removals : request.changes);
-  let end = trials.spent + (2 + bugCount + request.predictions) * MAX_COST.showing;
+  let end = trials.spent + (2 + Math.max(bugCount, request.predictions)) * MAX_COST.showing;
   for (const mistake of mistakes) {
     if (trials.spent > end) break;
     if (wantedLike(mistake) + request.predictions === 0) continue;
     const one = await show(mistake, runsFor(mistake.site, usable), ownRules, request, twins);
-    if (one !== undefined)
-      shown.push(avoid.includes(mistake.inSource.before) ? { ...one, worth: LAST } : one);
+    if (one === undefined) continue;
+    if (avoid.includes(mistake.inSource.before)) shown.push({ ...one, worth: LAST });
+    else shown.push(one.rule !== undefined && avoid.includes(one.rule) ? { ...one, worth: LAST + 1 } : one);
   }
 
   const bugs: Planted[] = [];
   const ownSlips = runs.map(({ failure }) => failure?.run?.firstViolation?.requirement);
   const askable = Object.keys(topics).filter((id) => !ownSlips.includes(id));
   const setting = { bodies, pursuit, twins, askable, faultFree: await faultFreeRuns(usable, twins) };
+  const roles = rolesIn(sites, runs);
+  const isOfNode = ({ site }: Mistake): boolean => !roles.has(site.owner ?? site.fn);
+  /** Partners need different answers, and each needs a question about the node. */
+  const lackOf = ({ mistake, rule }: Shown): number => {
+    if (rule !== undefined && bugs.some(({ harm }) => harm.rule === rule)) return 0;
+    const nodeCount = bugs.filter((one) => one.isOfNode && one.change.after === '').length;
+    return isRemoval(mistake) && isOfNode(mistake) && 2 * nodeCount < request.removals ? 2 : 1;
+  };
   const addBugs = async (count: number, candidates: readonly Shown[]): Promise<void> => {
     const total = bugs.length + count;
     const spare: Planted[] = [];
     end = trials.spent + (2 + count) * MAX_COST.harm;
-    for (const { mistake, runs: showing, topic } of inTurns(candidates, bugs, request.asked)) {
+    for (const { mistake, runs: showing, topic } of inTurns(candidates, bugs, request.asked, lackOf)) {
       if (bugs.length >= total || trials.spent > end) break;
       const harm = await harmOf(mistake, showing, setting);
       if (harm === undefined) continue;
-      const isSecondChoice = harm.isPlain || harm.requirement === undefined;
+      const isSecondChoice = harm.isPlain || harm.violation === undefined;
       (isSecondChoice ? spare : bugs).push({
         change: mistake.inSource,
         topic: topics[harm.requirement ?? ''] ?? topic,
         fn: sites.linesAround(mistake.site),
         harm,
+        isOfNode: isOfNode(mistake),
       });
     }
     for (const bug of spare)
@@ -128,6 +141,13 @@ export async function plant(
   return { bugs, predictions };
 }
 
+/** The classes and functions that a check calls directly. The handout prescribes these, and leaves the rest to the student. */
+function rolesIn(sites: Sites, runs: readonly Observed[]): ReadonlySet<Site['fn']> {
+  const direct = runs.filter(({ isSimulated }) => !isSimulated);
+  const called = sites.all.filter(({ id, fn }) => fn && direct.some(({ hits }) => hits[id]));
+  return new Set(called.map(({ owner, fn }) => owner ?? fn));
+}
+
 function showsLine({ functions }: Prediction, { path, line }: LineChange): boolean {
   return functions.some((fn) => fn.path === path && fn.line <= line && line <= fn.endLine);
 }
@@ -145,19 +165,25 @@ async function predict(
   for (const { site } of sample(
     runs.map((site, i) => ({ site, name: `${i}`, odds: site.cost })),
     seed,
-    (2 + count) * RUNS_PER_PREDICTION,
-  ))
+    (2 + count) * PER_PREDICTION.runs,
+  )) {
     moments.push(...(await momentsOf(runOf(site), twins, seed, isInHandout)));
+    if (moments.filter(({ isNothing }) => !isNothing).length >= (2 + count) * PER_PREDICTION.moments) break;
+  }
   moments.sort((a, b) => b.step.step - a.step.step);
   const predictions: Prediction[] = [];
   const end = twins.trials.spent + (2 + count) * MAX_COST.prediction;
   const others = mistakes
     .filter((one) => !shown.some(({ mistake }) => mistake === one))
     .map((mistake) => ({ mistake, runs: [], topic: '', worth: LAST }));
+  const alikeCount = ({ step }: Moment): number =>
+    predictions.filter((one) => kindOf(one.step) === kindOf(step)).length;
   const decisions = [...shown, ...others].filter(({ mistake }) => DECISION.test(mistake.inSource.before));
   for (const { mistake, topic } of inTurns(decisions, predictions)) {
     if (predictions.length >= count || twins.trials.spent > end) break;
-    for (const { isNothing, turnsOn, ...moment } of moments) {
+    for (const { isNothing, turnsOn, ...moment } of moments.toSorted(
+      (a, b) => alikeCount(a) - alikeCount(b),
+    )) {
       if (isNothing && (seed + predictions.length) % TURNS_OF_NOTHING !== 0) continue;
       if (
         predictions.some(({ fields }) => isDeepStrictEqual(fields, moment.fields)) ||
@@ -192,6 +218,7 @@ async function show(
           mistake,
           runs: runs.slice(i),
           topic,
+          rule,
           worth:
             Number(i > 0) - 2 * Number(mistake.isCommented) + Number(rule !== undefined && !isStall(trial)),
         };
@@ -216,13 +243,14 @@ function isUnrelated({ id }: Site, runs: readonly Observed[], { unrelated }: Pla
 }
 
 /**
- * Of the mistakes that are worth a question, those come first that the class was asked least about. Then the best ones, and those with a
- * topic and a file that are rare in `chosen`, which grows meanwhile. No line is chosen twice.
+ * Of the mistakes that are worth a question, those come first that `chosen` lacks, and that the class was asked least about. Then the
+ * best ones, and those with a topic and a file that are rare in `chosen`, which grows meanwhile. No line is chosen twice.
  */
 function* inTurns(
   all: readonly Shown[],
   chosen: readonly (Planted | Prediction)[],
   asked: PlantRequest['asked'] = {},
+  lackOf: (one: Shown) => number = () => 0,
 ): Generator<Shown> {
   const tier = ({ worth }: Shown): number => Math.min(worth, 1);
   const askedCount = ({ topic, mistake }: Shown): number =>
@@ -234,7 +262,11 @@ function* inTurns(
     const next = rest
       .sort(
         (a, b) =>
-          tier(b) - tier(a) || askedCount(a) - askedCount(b) || b.worth - a.worth || count(a) - count(b),
+          tier(b) - tier(a) ||
+          lackOf(b) - lackOf(a) ||
+          askedCount(a) - askedCount(b) ||
+          b.worth - a.worth ||
+          count(a) - count(b),
       )
       .shift();
     if (next === undefined) return;

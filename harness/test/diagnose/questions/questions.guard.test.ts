@@ -249,6 +249,8 @@ it.each([
   };
   const { bugs } = await planted(VOTER, body, { changes: 1, topics: { a: 'all', 9.1: 'votes' } });
   expect(bugs.map(({ harm }) => [harm.right.step, harm.violation, harm.requirement])).toEqual(expected);
+  for (const { harm } of bugs)
+    expect([harm.rule, harm.isAfterRestart]).toEqual(['answer', isRestarted === true]);
 });
 
 it.each([2, 20])('keeps or counts the %d requests between the steps of a mistake', async (count) => {
