@@ -64,7 +64,11 @@ export function drawQuestions(
         own.isSpare ? subjectOf(own) !== subjectOf(one) : !hasSameAnswer(own, one),
       ),
     );
-    return NEEDS.reduce((sum, need) => sum + Math.min(waitingCount, left.filter(need).length), 0);
+    const bugs = left.filter(({ kind }) => kind === 'planted-bug');
+    const usable = left.filter(
+      (one) => bugs.length === 0 || bugs.some((bug) => bug === one || fitTogether(bug, one)),
+    );
+    return NEEDS.reduce((sum, need) => sum + Math.min(waitingCount, usable.filter(need).length), 0);
   };
   /** A needed line is preferred for this, so that the planted bug can be in any lab. */
   const addsNode = ({ kind, isOfNode }: Offer): boolean =>

@@ -22,10 +22,13 @@ import { firstOfEachCheck, runOf, Twins } from './twins.ts';
 
 const MAX_COST_OF_RUN = 300;
 const MAX_RUNS_OF_MISTAKE = 7;
-/** The most work for each wanted question: to find mistakes that show, to follow them to their harm, and to find a step to predict. */
-const MAX_COST = { showing: 7000, harm: 15_000, prediction: 4000 };
-/** An exam chooses its bug from so many changes. */
-const CHANGES_PER_EXAM = 1.5;
+/**
+ * The most work for each wanted question: to find mistakes that show, to follow them to their harm, and to find a step to predict.
+ * `choice` replaces `harm` once the exams have enough.
+ */
+const MAX_COST = { showing: 7000, harm: 15_000, choice: 5000, prediction: 4000 };
+/** So many bugs are requested for each that an exam needs. */
+const CHOICE = 1.5;
 const LAST = -3;
 const DECISION = / ([<>]=?|[!=]==?) |\.(has|min|max)\(|\bif \(/;
 /** Recording a run is slow, so it stops at whichever of these comes first. */
@@ -106,11 +109,16 @@ export async function plant(
     const total = bugs.length + count;
     const spare: Planted[] = [];
     end = trials.spent + (2 + count) * MAX_COST.harm;
+    const earlyEnd = trials.spent + count * MAX_COST.choice;
     for (const { mistake, runs: showing, topic } of inTurns(candidates, bugs, request.asked, lackOf)) {
       if (bugs.length >= total || trials.spent > end) break;
+      const foundCount = count - (total - bugs.length) + spare.length;
+      if (foundCount >= count / CHOICE && trials.spent > earlyEnd) break;
       const harm = await harmOf(mistake, showing, setting);
       if (harm === undefined) continue;
-      const isSecondChoice = harm.isPlain || harm.violation === undefined;
+      // A restart explains why the node needs a line, but only distracts from a mistake in a role.
+      const isAboutRestart = harm.isAfterRestart && isRemoval(mistake) && isOfNode(mistake);
+      const isSecondChoice = harm.isPlain || (harm.requirement === undefined && !isAboutRestart);
       (isSecondChoice ? spare : bugs).push({
         change: mistake.inSource,
         topic: topics[harm.requirement ?? ''] ?? topic,
@@ -134,7 +142,7 @@ export async function plant(
   const fits = (change: LineChange): boolean =>
     !avoid.includes(change.before) && predictions.some((one) => !showsLine(one, change));
   await addBugs(
-    Math.ceil(request.changes / CHANGES_PER_EXAM) - bugs.filter(({ change }) => fits(change)).length,
+    Math.ceil(request.changes / CHOICE) - bugs.filter(({ change }) => fits(change)).length,
     changes.filter(({ mistake }) => fits(mistake.inSource)),
   );
   await addBugs(request.removals, removals);
