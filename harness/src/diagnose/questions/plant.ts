@@ -24,7 +24,7 @@ const MAX_COST_OF_RUN = 300;
 const MAX_RUNS_OF_MISTAKE = 7;
 /**
  * The most work for each wanted question: to find mistakes that show, to follow them to their harm, and to find a step to predict.
- * `choice` replaces `harm` once the exams have enough.
+ * `choice` replaces `harm` once the exams have enough different answers.
  */
 const MAX_COST = { showing: 7000, harm: 15_000, choice: 5000, prediction: 4000 };
 /** So many bugs are requested for each that an exam needs. */
@@ -112,8 +112,8 @@ export async function plant(
     const earlyEnd = trials.spent + count * MAX_COST.choice;
     for (const { mistake, runs: showing, topic } of inTurns(candidates, bugs, request.asked, lackOf)) {
       if (bugs.length >= total || trials.spent > end) break;
-      const foundCount = count - (total - bugs.length) + spare.length;
-      if (foundCount >= count / CHOICE && trials.spent > earlyEnd) break;
+      const answers = new Set([...bugs.slice(total - count), ...spare].map((one) => one.harm.rule));
+      if (answers.size >= count / CHOICE && trials.spent > earlyEnd) break;
       const harm = await harmOf(mistake, showing, setting);
       if (harm === undefined) continue;
       // A restart explains why the node needs a line, but only distracts from a mistake in a role.
