@@ -195,7 +195,6 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
 function printedPackets(folder: string, labs: readonly string[]): string[] {
   return labs
     .map((lab) => join('oral', lab))
-    .filter((path) => existsSync(join(folder, path)))
     .flatMap((path) => listFiles(join(folder, path)).map((file) => join(path, file)))
     .filter((path) => /\.(html|pdf)$/.test(path));
 }
