@@ -163,6 +163,8 @@ export const Harm = z.object({
   rule: z.string().optional(),
   /** The node restarted before that effect. `steps` may lack the restart. */
   isAfterRestart: z.boolean().optional(),
+  /** If no node acts differently until a later restart: the first step that differs, as the unchanged code takes it. */
+  rightAfterCrash: TraceStep.optional(),
   /** The mistake stalls a run without any fault. */
   isPlain: z.boolean().optional(),
   /** The step with the mistake's first effect, as the unchanged code takes it. */

@@ -20,7 +20,10 @@ function startNode0({ delta = DELTA } = {}): Run {
 function runTimeouts(run: Run, count = 1): void {
   for (let i = 0; i < count; i++) {
     const { timerAt = -1 } = run.outputs.of(0);
-    run.expectNow('There is a next timeout', () => timerAt > run.time || 'node 0 set no timer for it');
+    run.expectNow(
+      'There is a next timeout',
+      () => timerAt > run.time || 'node 0 set no timer for its next timeout',
+    );
     run.runFor(timerAt - run.time);
   }
 }

@@ -1,8 +1,11 @@
 /**
  * The key of a changed or missing line. It tells the step that the picture marks: the event, what the node does with the line and
- * without it, and what a rule says about that. Then come the harm, and the whole requirement of that rule.
+ * without it, and what a rule says about that. A mistake in storing does nothing until a crash, so the first different step
+ * after it follows. Then come the harm, and the whole requirement of that rule.
  */
+
 import type { LineChange } from 'harness/runtime';
+import type { TraceStep } from 'harness/trace';
 import type { Lab } from '../../course/catalogue.ts';
 import type { PlantedBug } from '../../judging/planted-bugs.ts';
 import { sentenceOf } from '../explanation/explanation.ts';
@@ -18,16 +21,30 @@ export function keyOf(
   const format = formatIn(lab.manifest);
   const wrong = harm.steps.find(({ step }) => step === harm.right.step);
   if (wrong === undefined) return undefined;
-  const does = compareSteps(harm.right, wrong, failure.run?.trace?.nodes ?? [], format);
   const [before, after] = change.after === '' ? ['With the line', 'Without the line'] : ['Originally', 'Now'];
-  const effect = does ? [`${before}: it ${does[0]}.`, `${after}: it ${does[1]}.`] : [];
-  if (harm.violation !== undefined) effect.push(`${does ? 'What goes wrong' : after}: it ${harm.violation}.`);
+  const formatStep = (step: TraceStep): string =>
+    `At ${step.time} ms, node ${step.node} ${formatEvent(step, format)}.`;
+  const formatDifference = (right: TraceStep, changed: TraceStep): string[] => {
+    const does = compareSteps(right, changed, failure.run?.trace?.nodes ?? [], format);
+    return does ? [`${before}: it ${does[0]}.`, `${after}: it ${does[1]}.`] : [];
+  };
+  const effect = formatDifference(harm.right, wrong);
+  if (harm.violation !== undefined)
+    effect.push(`${effect.length > 0 ? 'What goes wrong' : after}: it ${harm.violation}.`);
   if (effect.length === 0) return undefined;
+  const later = harm.steps.find(({ step }) => step === harm.rightAfterCrash?.step);
+  const afterCrash = harm.rightAfterCrash &&
+    later && [
+      `That step only shows the mistake. The harm begins later, when node ${later.node} crashes and loses what it has not synced.`,
+      formatStep(later),
+      ...formatDifference(harm.rightAfterCrash, later),
+    ];
   return [
     ...formatChange(change),
-    `At ${wrong.time} ms, node ${wrong.node} ${formatEvent(wrong, format)}.`,
+    formatStep(wrong),
     ...effect,
     ...(harm.isAfterRestart ? [`Node ${wrong.node} had crashed and restarted before this step.`] : []),
+    ...(afterCrash ?? []),
     `The run ends like this: ${sentenceOf({ ...failure, run: undefined }, failure.property)}`,
     ...lab.requirements.filter(({ id }) => id === harm.requirement).map(({ id, text }) => `${id}: ${text}`),
   ];

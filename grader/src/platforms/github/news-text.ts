@@ -73,6 +73,8 @@ function whatIsNew({ course }: Book, topics: readonly Topic[]): string {
   const hasScore = topics.some(({ kind }) => kind === 'score');
   const texts = topics
     .filter(({ kind }) => !(hasScore && (kind === 'verdict' || kind === 'release')))
+    // Late days get sentences of their own.
+    .filter(({ used }) => topics.length === 1 || !used?.days)
     .map(({ kind, until, used }) =>
       used?.days === 0
         ? 'your work no longer uses late days'

@@ -20,7 +20,9 @@ function traitsOf(question: Question): readonly string[] {
 export function answersOf({ kind, subject, topic, requirement, rule, good }: Question): readonly string[] {
   // The last line of a prediction's key is a further question.
   if (kind === 'predict') return [withoutNumbers([topic, ...good.slice(0, -1)].join(' '))];
-  const broken = [requirement, rule].filter((id) => id !== undefined);
+  // Each lab has its own rules, but a call such as `sync()` is needed for the same reason in all.
+  const call = kind === 'needed-line' ? /\w+\(\)(?=;?$)/.exec(subject)?.[0] : undefined;
+  const broken = [requirement, rule, call && `${topic}: ${call}`].filter((id) => id !== undefined);
   return broken.length > 0 ? broken : [subject];
 }
 

@@ -1,3 +1,4 @@
+import { isNotBegun } from '../../judging/points/limit.ts';
 import { wasJudged } from '../../judging/result/final.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { counted } from '../../plain-text.ts';
@@ -41,16 +42,19 @@ function lossesOf(result: Result): Loss[] {
   if (problem !== undefined && !wasJudged(result))
     return [{ points: result.of - result.points, text: `Not graded: ${problem.message}` }];
   const isBonus = (part: string): boolean => result.parts.some(({ id, bonus }) => id === part && bonus);
-  const failed = groupFailures(result)
-    .filter(({ checks: [{ part }] }) => !isBonus(part))
-    .map(({ checks: [{ title, verdict }, ...others], lost, note }): Loss => {
+  const unbegun = result.parts.filter(({ id }) => !isBonus(id) && isNotBegun(id, result));
+  const checks = result.checks.filter(({ part }) => !isBonus(part) && !unbegun.some(({ id }) => id === part));
+  const failed = groupFailures({ ...result, checks }).map(
+    ({ checks: [{ title, verdict }, ...others], lost, note }): Loss => {
       const more = others.length === 0 ? '' : ` (and ${counted(others.length, 'more check')})`;
       if (verdict === 'pass') return { points: lost, text: `${title}: ${note}` };
       return { points: lost, text: `${verdict === 'fail' ? 'Fails' : 'No verdict on'} “${title}”${more}` };
-    });
-  const skipped = result.checks.filter(({ verdict, failure }) => verdict === 'not-run' && !failure);
+    },
+  );
+  const skipped = checks.filter(({ verdict, failure }) => verdict === 'not-run' && !failure);
   return [
     ...failed,
+    ...unbegun.map(({ title, points, of }) => ({ points: of - points, text: `Not begun: ${title}` })),
     { points: sumOf(skipped), text: `for ${counted(skipped.length, 'check')} that did not run` },
   ]
     .filter(({ points }) => points > 0)

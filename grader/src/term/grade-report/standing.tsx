@@ -27,7 +27,7 @@ export function Standing({ book, entry: { grades, labs } }: StudentProps): JSX.E
             <Passed passed={grades.labPartPassed} />
           ),
         )}
-        {free !== 0 && fact('Days left', freeDaysLeft(course, grades))}
+        {free !== 0 && fact('Slip days left', freeDaysLeft(course, grades))}
         {fact(free === 0 ? 'Late days' : 'Extra days', grades.grade.extraDays)}
         {fact(
           'Final grade',

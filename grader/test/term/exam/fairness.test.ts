@@ -234,3 +234,10 @@ it('fills 15 minutes with at least two questions about the code, whichever kinds
     { seed: 1 },
   );
 });
+
+it('takes the same call in two labs for the same answer', () => {
+  const sync = (subject, rule) => ({ ...questionOf('needed-line', 5), subject, rule });
+  const others = { taken: new Set(), ofPartners: [sync('s.sync();', 'of-lab4')] };
+  expect(drawQuestions([sync('this.env.storage.sync()', 'of-lab5')], others)[0].isSpare).toBe(true);
+  expect(drawQuestions([sync('this.load()', 'of-lab5')], others)[0].isSpare).toBeUndefined();
+});

@@ -437,3 +437,10 @@ it('plans no exam that is too long or repeats a question, whichever questions ar
     { seed: 1 },
   );
 });
+
+it('tells the step after the crash, if a mistake does nothing before it', () => {
+  const early = { ...harm, right: harm.steps[0], violation: 'did not sync', rightAfterCrash: harm.right };
+  expect(about({ ...bugAt(40, ''), harm: early })[0].good.join(' ')).toMatch(
+    /did not sync.*node 0 crashes.*At 3 ms.*emits “no”.*emits “yes”.*Two values/,
+  );
+});

@@ -176,11 +176,14 @@ async function tell(
   const { background } = simulation?.monitors.view ?? {};
   const { steps: inputs, ...inbox } = inboxOf(trace.steps, { node, shownSteps, background });
   if (inputs.some(isOwnSlip)) return undefined;
+  const hasRestarted = (id: number | undefined, from: number, to: number): boolean =>
+    trace.steps
+      .slice(from, to)
+      .some((one) => one.node === id && one.event.type === 'start' && one.event.again);
   return {
     ...effect,
-    isAfterRestart: trace.steps
-      .slice(0, effect.right.step - 1)
-      .some((one) => one.node === node && one.event.type === 'start' && one.event.again),
+    isAfterRestart: hasRestarted(node, 0, effect.right.step - 1),
+    ...(hasRestarted(wrong.node, effect.right.step, wrong.step) && { rightAfterCrash: right }),
     message: failure.message,
     keys,
     inbox,

@@ -59,9 +59,7 @@ export function examPage(book: Book, sitting: Sitting, agenda: Agenda, window: s
         <a href="index.html">← Queue</a>
         <h1>{plainText(name)}</h1>
         <span class="soft">{plainText(factsOf(sitting, agenda))}</span>
-        <a href={`../report/${studentPath(login)}`} target="_blank" rel="noreferrer">
-          Full grade report
-        </a>
+        <a href={`../report/${studentPath(login)}`}>Full grade report</a>
         <a href={pathOf(login, 'print')} target="_blank" rel="noreferrer">
           Print
         </a>
