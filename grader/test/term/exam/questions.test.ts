@@ -156,7 +156,9 @@ it.each([
 ])('tells what the rule saw, and then shows the picture: %s', (text, right) => {
   const [question] = about({ ...bugAt(40, ''), harm: { ...harm, right, violation: 'has not synced' } });
   expect(question.good).toContain(text);
-  expect(render(h(Key, { question }))).toMatch(/^(<[^>]*>)+At 3 ms.*Answer once.*<svg.*wrong step/s);
+  expect(render(h(Key, { question }))).toMatch(
+    /^(<[^>]*>)+Line 40 .*right\(40\).*At 3 ms.*Answer once.*<svg.*wrong step/s,
+  );
 });
 
 it('tells the harm without the name of its property', () => {
