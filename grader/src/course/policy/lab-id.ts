@@ -1,3 +1,5 @@
+import { parseWholeNumber } from '../../files/numbers.ts';
+
 /** `lab1` to `lab999`. */
 export const LAB_ID: RegExp = /^lab[1-9]\d{0,2}$/;
 
@@ -15,4 +17,12 @@ export function labName(lab: string): string {
 /** Sorts `lab2` before `lab12`. */
 export function byLabNumber(a: string, b: string): number {
   return labNumber(a) - labNumber(b);
+}
+
+/** The id of a lab, from `Lab 1`, `lab1` or `1`. */
+export function parseLabId(text: string): string {
+  if (/^lab\d$/.test(text)) return text;
+  const lab = text.toLowerCase().replace(/\s+/g, '');
+  const number = parseWholeNumber(lab.replace(/^lab[_-]?/, ''));
+  return number === undefined ? lab : `lab${number}`;
 }

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
+import { parseLabId } from '../../course/policy/lab-id.ts';
 import { columnKey, escapeFormula, requireTable, writeTable } from '../../files/csv.ts';
 import { parseWholeNumber } from '../../files/numbers.ts';
 import { parseInstant } from '../../files/times.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
-import { parseLabId } from '../gradebook/tables/rows.ts';
 import { readTermTable } from '../gradebook/tables/student-column.ts';
 import { instantOf, type SubmissionRow } from '../gradebook/tables/submissions.ts';
 

@@ -98,6 +98,7 @@ export class Office {
   /** Returns the path. */
   write(file: string, content: string | Uint8Array | readonly string[]): string {
     const path = join(this.folder, file);
+    mkdirSync(join(path, '..'), { recursive: true });
     writeFileSync(path, Array.isArray(content) ? `${content.join('\n')}\n` : (content as string));
     utimesSync(path, new Date(), new Date());
     return path;

@@ -65,6 +65,15 @@ function checkSuspicions({ play, term, taken }: Assistant, reach: Reach): void {
     );
     if (!first || !second || ['revision', 'code', 'otherFile'].some((key) => first[key] !== second[key]))
       continue;
+    // The last comments are graded. A copy with other comments isn't identical, and only `similarity` finds it.
+    const commentOf = (work: typeof first) =>
+      play.works.findLast(
+        (one) =>
+          !one.isOnBranch &&
+          play.ownerOf(one.who, lab) === play.ownerOf(work.who, lab) &&
+          ['lab', 'revision', 'code', 'otherFile'].every((key) => one[key] === work[key]),
+      )?.comment;
+    if (commentOf(first) !== commentOf(second)) continue;
     expect(
       taken.flatMap(({ args }) => args),
       'decisions on identical code',

@@ -1,7 +1,8 @@
 /** What a purge deletes together with a row or a result: clones, uploads, notes and decisions. */
+
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
-import { LAB_ID } from '../../../course/policy/lab-id.ts';
+import { LAB_ID, parseLabId } from '../../../course/policy/lab-id.ts';
 import type { Row } from '../../../files/csv.ts';
 import { formatJson } from '../../../files/json.ts';
 import { byOwner, groupBy } from '../../lookup.ts';
@@ -9,7 +10,6 @@ import { ownerName, sameName } from '../../names.ts';
 import { readCollected } from '../tables/collected.ts';
 import { DECIDED_TABLES, decisionOf, readDecidedTable } from '../tables/decided.ts';
 import { formatLog, readLog } from '../tables/decision-log.ts';
-import { parseLabId } from '../tables/rows.ts';
 import { StudentIds } from '../tables/student-ids.ts';
 import { formatUploads, isNoteOf, readUploads } from '../tables/uploads.ts';
 import { childrenOf } from './archive.ts';

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { manualPage } from '../../../course/command-line.ts';
 import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
+import { parseLabId } from '../../../course/policy/lab-id.ts';
 import { type Row, type Table, tableFiles, type ValidationErrors } from '../../../files/csv.ts';
 import { byOwner, once } from '../../lookup.ts';
 import { ownerName, sameName } from '../../names.ts';
@@ -30,7 +31,6 @@ import { overruledGroups, rosterGroups } from '../tables/roster-groups.ts';
 import {
   type ChoiceRow,
   type KnownNames,
-  parseLabId,
   readChoices,
   readExemptions,
   readExtensions,

@@ -1,9 +1,9 @@
 import type { Adjustment } from '../../../course/policy/adjustments.ts';
+import { parseLabId } from '../../../course/policy/lab-id.ts';
 import { byLogin, byOwner, once } from '../../lookup.ts';
 import type { DecidedRow } from '../tables/decided.ts';
 import type { DecisionLog, LogLine } from '../tables/decision-log.ts';
 import type { Owner } from '../tables/owners.ts';
-import { parseLabId } from '../tables/rows.ts';
 import type { Facts } from './facts.ts';
 
 /** With today's name of the student or group that it is about. */

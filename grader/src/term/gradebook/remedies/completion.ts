@@ -1,10 +1,10 @@
+import { parseLabId } from '../../../course/policy/lab-id.ts';
 import { completionKey } from '../age/sources.ts';
 import type { Book } from '../book/book.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { readDecidedTable } from '../tables/decided.ts';
 import { appendToLog } from '../tables/decision-log.ts';
 import { CONFIRMATION_COLUMNS } from '../tables/decisions.ts';
-import { parseLabId } from '../tables/rows.ts';
 import type { Author } from './action.ts';
 import { linesOf, replaceRows } from './edit.ts';
 

@@ -1,6 +1,7 @@
 /** Actions that record a decision with its author: adjustments, confirmations and releases. */
 
 import type { AdjustmentKind } from '../../../course/policy/adjustments.ts';
+import { parseLabId } from '../../../course/policy/lab-id.ts';
 import { formatResit } from '../../../course/policy/resits.ts';
 import { confirmationsFor, dismissalsFor, openAnomalies } from '../actions/confirm.ts';
 import { decide, parseRequestName } from '../actions/decide.ts';
@@ -11,7 +12,6 @@ import type { Book } from '../book/book.ts';
 import { studentLab } from '../scores/student-lab.ts';
 import { readDecidedTable } from '../tables/decided.ts';
 import { CONFIRMATION_COLUMNS } from '../tables/decisions.ts';
-import { parseLabId } from '../tables/rows.ts';
 import { termOf } from '../term.ts';
 import { type Action, type Author, localTimeIn, required, type Step, subjectsOf } from './action.ts';
 import { type Edit, replaceRows } from './edit.ts';

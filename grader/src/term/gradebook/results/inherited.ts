@@ -6,6 +6,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
+import { parseLabId } from '../../../course/policy/lab-id.ts';
 import { type Row, readTableFile } from '../../../files/csv.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { parseValidJson } from '../../../files/json.ts';
@@ -15,7 +16,6 @@ import { now } from '../../../files/times.ts';
 import { once } from '../../lookup.ts';
 import { ownerName } from '../../names.ts';
 import { isOlderThan } from '../folder/folder-format.ts';
-import { parseLabId } from '../tables/rows.ts';
 import { comparisonPath } from './saved-pairs.ts';
 
 const Collection = z.object({

@@ -1,10 +1,11 @@
 /** The tables that buttons and commands write. Git keeps the rows of both sides, and the log tells which of them stand. */
+
 import { join } from 'node:path';
+import { parseLabId } from '../../../course/policy/lab-id.ts';
 import type { Row, Table, ValidationErrors } from '../../../files/csv.ts';
 import { parseDateOrTime } from '../../../files/times.ts';
 import { groupBy } from '../../lookup.ts';
 import { type DecisionLog, type LogLine, readLog } from './decision-log.ts';
-import { parseLabId } from './rows.ts';
 import { readTermTable } from './student-column.ts';
 
 /** The text of a row, by `columnKey`. */

@@ -1,4 +1,5 @@
 import type { Course } from '../../../course/policy/course.ts';
+import { parseLabId } from '../../../course/policy/lab-id.ts';
 import type { Row, Table, ValidationErrors } from '../../../files/csv.ts';
 import { once } from '../../lookup.ts';
 import { NameMap } from '../../names.ts';
@@ -8,7 +9,7 @@ import { readDecidedTable } from './decided.ts';
 import type { Release } from './releases.ts';
 import { currentName, provenRenames, type Renames, readRenames } from './renames.ts';
 import type { Roster, Student, Unlinked } from './roster.ts';
-import { hasColumns, parseLabId } from './rows.ts';
+import { hasColumns } from './rows.ts';
 import { withCells } from './student-column.ts';
 import { StudentIds } from './student-ids.ts';
 

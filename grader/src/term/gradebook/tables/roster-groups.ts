@@ -1,11 +1,12 @@
 /** The column "Groups" of Moodle's list of participants. */
+
 import type { Course } from '../../../course/policy/course.ts';
+import { parseLabId } from '../../../course/policy/lab-id.ts';
 import type { Table } from '../../../files/csv.ts';
 import { groupBy } from '../../lookup.ts';
 import { groupName, ownerName, sameName } from '../../names.ts';
 import type { Owner } from './owners.ts';
 import type { Roster } from './roster.ts';
-import { parseLabId } from './rows.ts';
 
 /** The groups of each group lab that has none in `listed`. The notes say where the column can't be used. */
 export function rosterGroups(

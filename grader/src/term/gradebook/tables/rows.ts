@@ -1,7 +1,7 @@
 import type { Course } from '../../../course/policy/course.ts';
 import type { Choice, Exemption, Extension } from '../../../course/policy/grades/grades.ts';
+import { parseLabId } from '../../../course/policy/lab-id.ts';
 import { columnKey, type Row, type Table, type ValidationErrors } from '../../../files/csv.ts';
-import { parseWholeNumber } from '../../../files/numbers.ts';
 import { parseLocalTime } from '../../../files/times.ts';
 import { NameMap, ownerName } from '../../names.ts';
 import type { Student } from './roster.ts';
@@ -44,14 +44,6 @@ export function parseOwner(row: Row, errors: ValidationErrors, column = 'owner')
   if (/^[\p{L}\p{N}][^/\\]*$/u.test(owner)) return ownerName(owner);
   errors.push(`${row.source}: "${owner}" is not a valid login or group name`);
   return undefined;
-}
-
-/** The id of a lab, from `Lab 1`, `lab1` or `1`. */
-export function parseLabId(text: string): string {
-  if (/^lab\d$/.test(text)) return text;
-  const lab = text.toLowerCase().replace(/\s+/g, '');
-  const number = parseWholeNumber(lab.replace(/^lab[_-]?/, ''));
-  return number === undefined ? lab : `lab${number}`;
 }
 
 export function parseLab(row: Row, { course }: KnownNames, errors: ValidationErrors): string | undefined {

@@ -68,7 +68,9 @@ function labBlocks(book: Book, student: StudentEntry, one: StudentLabEntry): str
     blocks.push(`Your deadline is ${plainTime(resits.at(-1)?.until ?? dueDates.deadline.local)}.`);
   blocks.push(...loadErrorText(book, [one]));
   const used = usedDays(book, one);
-  if (notice || used?.canGoBack) blocks.push(...usedDaysText(book, used, true));
+  // After a release, the table of scores has only the late days of the work that counts.
+  if (notice || used?.canGoBack || book.course.counts === 'best')
+    blocks.push(...usedDaysText(book, used, true));
   if (isVerdict(notice)) blocks.push(...latenessText(known.grade, lab));
   blocks.push(...lateWorkText(book, [one]));
   if (hasOffer(book, student, one)) blocks.push(...repairSection(book, student, one));
