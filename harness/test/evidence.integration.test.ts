@@ -171,10 +171,11 @@ it('shows the last progress of a stall, one turn of what repeats, and the nodes 
   expect(stepsOf('stall', 'repeated')).toEqual([expect.stringMatching(/^150 node 1's timer "retry" fires/)]);
   expect(steps.find(({ role }) => role === 'repeated').count).toBe(20);
   expect(stepsOf('stall').join()).toContain('node 1 gets no from');
+  // The timer `beat` is in the background.
   expect(nodes.map(({ timers, last }) => [timers.toSorted(), last])).toEqual([
-    [['beat'], { type: 'decide', value: 'a' }],
-    [['beat', 'retry'], undefined],
-    [['beat'], undefined],
+    [[], { type: 'decide', value: 'a' }],
+    [['retry'], undefined],
+    [[], undefined],
   ]);
 });
 
