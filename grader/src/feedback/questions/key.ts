@@ -1,7 +1,7 @@
 /**
  * The key of a changed or missing line. It tells the step that the picture marks: the event, what the node does with the line and
- * without it, and what a rule says about that. A mistake in storing does nothing until a crash, so the first different step
- * after it follows. Then come the harm, and the whole requirement of that rule.
+ * without it, and what a rule says about that. A storage bug has no effect until a crash, so its key also describes the first step
+ * that differs after the crash. Every key ends with the harm, and the whole requirement of that rule.
  */
 
 import type { LineChange } from 'harness/runtime';

@@ -1,7 +1,7 @@
 /**
  * What the pages say about branches and earlier versions. A whole group may read it.
  *
- * Once a lab is due, the owners of a branch are told that it doesn't count. All read the same facts, whatever their points.
+ * Once a lab is due, the page says that unmerged branches don't count. The text doesn't depend on the group's points.
  */
 
 import { commandLine } from '../../../course/command-line.ts';
