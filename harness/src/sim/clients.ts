@@ -2,6 +2,7 @@ import type { History, Operation } from '../linearizability/operation.ts';
 import type { Message, NodeId } from '../node/node.ts';
 import type { Simulation } from './engine/simulation.ts';
 import type { Waiting } from './engine/topic.ts';
+import type { Delay } from './network/network.ts';
 import { type Stream, stream } from './random/random.ts';
 
 /** A node's answer to a client. */
@@ -25,8 +26,8 @@ export interface ClientsOptions<Input, Output> {
   readonly format?: (input: Input, clientId: number, clientSeq: number) => string;
   /** Parses the answer to a client in an indication, which may be anything; `undefined` if there is none. */
   readonly answer: (indication: Message) => Answer<Output> | undefined;
-  /** Retries at the next node after so many ms without an answer. */
-  readonly retryAfter: number;
+  /** Retries at the next node after so many ms without an answer. With a range, clients that collided once don't retry in step. */
+  readonly retryAfter: number | Delay;
   /** Gives up after so many ms: the operation stays open, and the next one starts. Default: never. */
   readonly giveUpAfter?: number;
   /** The longest pause between an answer and the next operation, in ms. Default 10. */
@@ -175,7 +176,9 @@ export class Clients<Input, Output> {
     if (input === undefined || node === undefined) return;
     const message = this.#options.request(input, client.id, client.seq);
     this.#transmit(client, () => this.#simulation.request(client.id, node, message));
-    this.#simulation.at(this.#simulation.time + this.#options.retryAfter, () => {
+    const { retryAfter } = this.#options;
+    const wait = typeof retryAfter === 'number' ? retryAfter : this.#drawDelay(client, retryAfter);
+    this.#simulation.at(this.#simulation.time + wait, () => {
       if (client.tries !== tries || !client.isOpen) return;
       client.first = (client.first + 1) % this.#simulation.ids.length;
       client.at = client.first;
@@ -234,10 +237,14 @@ export class Clients<Input, Output> {
     const isLost = this.#random(client, 1000) < loss;
     const copies = this.#random(client, 1000) < duplication ? 2 : 1;
     for (let copy = 0; copy < copies; copy++) {
-      const after = delay.min + this.#random(client, delay.max - delay.min + 1);
+      const after = this.#drawDelay(client, delay);
       if (!isLost) this.#simulation.at(this.#simulation.time + after, arrive);
     }
     return !isLost;
+  }
+
+  #drawDelay(client: Client<Input, Output>, { min, max }: Delay): number {
+    return min + this.#random(client, max - min + 1);
   }
 
   /** A random number from 0 to `below` - 1. */
