@@ -27,7 +27,7 @@ export interface ClientsOptions<Input, Output> {
   /** Parses the answer to a client in an indication, which may be anything; `undefined` if there is none. */
   readonly answer: (indication: Message) => Answer<Output> | undefined;
   /** Retries at the next node after so many ms without an answer. With a range, clients that collided once don't retry in step. */
-  readonly retryAfter: number | Delay;
+  readonly retryAfter: number | Pick<Delay, 'min' | 'max'>;
   /** Gives up after so many ms: the operation stays open, and the next one starts. Default: never. */
   readonly giveUpAfter?: number;
   /** The longest pause between an answer and the next operation, in ms. Default 10. */
@@ -243,7 +243,7 @@ export class Clients<Input, Output> {
     return !isLost;
   }
 
-  #drawDelay(client: Client<Input, Output>, { min, max }: Delay): number {
+  #drawDelay(client: Client<Input, Output>, { min, max }: Pick<Delay, 'min' | 'max'>): number {
     return min + this.#random(client, max - min + 1);
   }
 
