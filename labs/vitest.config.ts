@@ -8,12 +8,14 @@ const tool = existsSync(join(root, 'harness/src'))
   ? root
   : dirname(createRequire(import.meta.url).resolve('distributed-systems-labs/package.json'));
 const harness = join(tool, 'harness/src');
+const { givenFiles } = createRequire(import.meta.url)(join(tool, 'dist/for-vitest.cjs'));
 
 /**
  * The labs' checks as Vitest tests, for the editor: each check is a test of the same id, run against the skeleton
  * folder of its lab or the folder that LAB_IMPL names. Points come from `npm run labN -- --check` alone.
  */
 export default defineConfig({
+  plugins: [givenFiles],
   resolve: {
     alias: {
       'harness/author': join(harness, 'programs/author.ts'),

@@ -6,6 +6,7 @@ const PROGRAMS: readonly (readonly [name: string, entry: string, options: BuildO
   ['bench.cjs', 'grader/bench/main.ts', COMMON_JS],
   ['gradescope.cjs', 'grader/src/platforms/gradescope/autograder.ts', COMMON_JS],
   ['lab-builder.cjs', 'grader/src/course/builder/main.ts', COMMON_JS],
+  ['for-vitest.cjs', 'grader/src/course/for-vitest.ts', COMMON_JS],
   ['describe-checks.cjs', 'harness/src/programs/describe-checks.ts', COMMON_JS],
   ['judge.cjs', 'harness/src/programs/judge.ts', COMMON_JS],
   ['code-cache.cjs', 'harness/src/programs/code-cache.ts', COMMON_JS],

@@ -11,6 +11,7 @@ import { studentStarters } from './student-starters.ts';
 /** The files of dist/ that students get unchanged. */
 const SHARED = [
   'code-cache.cjs',
+  'for-vitest.cjs',
   'page-server.cjs',
   'picture.html',
   'runner.cjs',

@@ -56,7 +56,7 @@ const RULES: readonly ImportRule[] = [
   {
     files: /^labs\/([^/]+)\/.*\.ts$/,
     names: ['harness/author'],
-    relative: (match) => new RegExp(`^labs/(${match[1]}|${SHARED})/`),
+    relative: (match) => new RegExp(`^(labs/(${match[1]}|${SHARED})|skeletons/${match[1]})/`),
   },
   {
     files: /^solutions-private\/([^/]+)\/(?:hidden|oral|example)\/.*\.ts$/,

@@ -1,9 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { hasScenarios, listTests } from './grader/vitest/list-tests.ts';
 
 const root = import.meta.dirname;
+const { givenFiles } = createRequire(import.meta.url)(join(root, 'dist/for-vitest.cjs'));
 
 /** In Windows PowerShell, `>` writes UTF-16, which Vite can't read. */
 const utf16 = {
@@ -32,7 +34,7 @@ export default defineConfig({
     projects: [
       join(root, 'labs', 'vitest.config.ts'),
       {
-        plugins: [utf16, scenarios, listTests],
+        plugins: [givenFiles, utf16, scenarios, listTests],
         resolve: {
           alias: {
             'harness/student': join(root, 'harness', 'src', 'student.ts'),

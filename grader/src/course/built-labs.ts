@@ -31,7 +31,7 @@ export function labFolders(): string[] {
 }
 
 /** A part of a lab: CommonJS for `labels`, otherwise JSON. Undefined if the lab has no such part. Throws `BrokenLab`. */
-export function builtPart(folder: string, part: 'lab' | 'public' | 'check-hashes'): string;
+export function builtPart(folder: string, part: 'lab' | 'public' | 'manifest' | 'check-hashes'): string;
 export function builtPart(folder: string, part: Part): string | undefined;
 export function builtPart(folder: string, part: Part): string | undefined {
   if (!canBuild()) return readPrebuilt(folder, part);
@@ -67,7 +67,7 @@ function prebuiltPath(folder: string, part: 'lab' | 'public' | 'labels'): string
 }
 
 function readPrebuilt(folder: string, part: Part): string | undefined {
-  if (part === 'oral' || part === 'example' || part === 'check-hashes') return undefined;
+  if (part !== 'lab' && part !== 'public' && part !== 'labels') return undefined;
   const path = prebuiltPath(folder, part);
   if (part === 'labels' && !existsSync(join(toolRoot(), 'dist', path))) return undefined;
   return readFileSync(builtFile(path), 'utf8');

@@ -74,15 +74,7 @@ export function readLab(number: number): Lab {
 
 /** Like `readLab`, with the `stages` of another course. Without one, the lab is as its authors wrote it. */
 export function readLabOf(course: Pick<Course, 'labs'> | undefined, number: number): Lab {
-  const [folder, other] = labFolders().filter((name) => numberOfFolder(name) === number);
-  if (folder === undefined) {
-    throw new UsageError(`Lab ${number} doesn't exist. Available labs: ${labNumbers().join(', ')}`);
-  }
-  if (other !== undefined)
-    throw new BrokenLab(
-      folder,
-      `labs/${folder} and labs/${other} have the same number. Renumber one, or move it out of labs/.`,
-    );
+  const folder = folderOf(number);
   const stages = course?.labs.find(({ id }) => id === `lab${number}`)?.stages;
   const text = builtPart(folder, 'lab');
   const whole: Pick<Lab, 'manifest' | 'requirements' | 'expected' | 'checks' | 'cluster'> = JSON.parse(text);
@@ -101,6 +93,24 @@ export function readLabOf(course: Pick<Course, 'labs'> | undefined, number: numb
     hiddenPoints: FULL_POINTS - publicPoints,
     hash: sha256(stages === undefined ? text : text + JSON.stringify(expected)),
   };
+}
+
+/** Only the manifest, for a lab whose checks may import given files that aren't generated yet. */
+export function readManifest(number: number): LabManifest {
+  return JSON.parse(builtPart(folderOf(number), 'manifest'));
+}
+
+function folderOf(number: number): string {
+  const [folder, other] = labFolders().filter((name) => numberOfFolder(name) === number);
+  if (folder === undefined) {
+    throw new UsageError(`Lab ${number} doesn't exist. Available labs: ${labNumbers().join(', ')}`);
+  }
+  if (other !== undefined)
+    throw new BrokenLab(
+      folder,
+      `labs/${folder} and labs/${other} have the same number. Renumber one, or move it out of labs/.`,
+    );
+  return folder;
 }
 
 /** The mode of a check, which is that of its part. */

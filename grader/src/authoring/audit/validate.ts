@@ -11,7 +11,7 @@ import { bundled } from './runs/judge-many.ts';
 const MAX_HIDDEN_POINTS = 30;
 
 /** Throws `UsageError` unless the solution compiles, and has the files that the manifest names. */
-export async function requireValidSolution(lab: Lab): Promise<void> {
+export async function requireValidSolution(lab: Pick<Lab, 'manifest'>): Promise<void> {
   const { folder, exports, given } = lab.manifest;
   const files = readReference(lab);
   const solution = join(privateFolder(lab), 'solution');

@@ -61,7 +61,7 @@ export function mutated(
   return reference.map((file) => (file === changed ? { ...file, text } : file));
 }
 
-export function readReference(lab: Lab): readonly SourceFile[] {
+export function readReference(lab: Pick<Lab, 'manifest'>): readonly SourceFile[] {
   return readPrivateCode(lab, 'solution');
 }
 

@@ -16,7 +16,10 @@ export interface Outdated {
 }
 
 /** Compares `skeletons/` and the originals of given files in the repository `root` with the solutions. */
-export function outdatedSkeletons(root: string, labs: readonly Lab[] = solvedLabs()): Outdated[] {
+export function outdatedSkeletons(
+  root: string,
+  labs: readonly Pick<Lab, 'manifest'>[] = solvedLabs(),
+): Outdated[] {
   const found: Outdated[] = [];
   const { given, generated } = starterFiles(labs);
   for (const lab of labs.map(({ manifest }) => manifest.folder)) {
@@ -48,7 +51,7 @@ export function outdatedSkeletons(root: string, labs: readonly Lab[] = solvedLab
  * generated from those that the manifest's exports name. How a solution divides its work into other files is up to the student.
  */
 function starterFiles(
-  labs: readonly Lab[] = solvedLabs(),
+  labs: readonly Pick<Lab, 'manifest'>[] = solvedLabs(),
 ): Readonly<Record<'given' | 'generated', ReadonlySet<string>>> {
   const inFolders = (pathsOf: (lab: LabManifest) => readonly string[]) =>
     new Set(labs.flatMap(({ manifest: lab }) => pathsOf(lab).map((path) => `${lab.folder}/${path}`)));

@@ -4,7 +4,10 @@ import { type Lab, privateFolder, skeletonFolder } from '../../course/catalogue.
 import { UsageError } from '../../usage-error.ts';
 
 /** The code in a folder of the lab's private part, such as `solution`. */
-export function readPrivateCode(lab: Lab, ...path: readonly string[]): readonly SourceFile[] {
+export function readPrivateCode(
+  lab: Pick<Lab, 'manifest'>,
+  ...path: readonly string[]
+): readonly SourceFile[] {
   const { exports, folder } = lab.manifest;
   const names = [...new Set(Object.values(exports))].join(', ');
   return read(
@@ -35,7 +38,7 @@ export function readUntouched(lab: Lab, paths: readonly string[], place: string)
   });
 }
 
-function read(lab: Lab, folder: string, advice: string): readonly SourceFile[] {
+function read(lab: Pick<Lab, 'manifest'>, folder: string, advice: string): readonly SourceFile[] {
   try {
     return readSubmission(folder, lab.manifest.files).files;
   } catch (error) {

@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { type BuildOptions, build } from 'esbuild';
+import { type BuildOptions, build, type Plugin } from 'esbuild';
 import { labImports } from './imports.ts';
 import { Inputs } from './inputs.ts';
 
@@ -13,6 +13,11 @@ export interface Bundle {
 export class LabBundler {
   readonly inputs: Inputs = new Inputs();
   readonly sourceMaps: Map<string, string> = new Map();
+  readonly #givenFiles: Plugin;
+
+  constructor(givenFiles: (inputs: Inputs) => Plugin) {
+    this.#givenFiles = givenFiles(this.inputs);
+  }
 
   file(path: string): Promise<Bundle> {
     return this.#bundle(path, {
@@ -55,7 +60,7 @@ export class LabBundler {
       preserveSymlinks: true,
       // Instead of any tsconfig.json in the course or above it.
       tsconfigRaw: { compilerOptions: { target: 'es2023', verbatimModuleSyntax: true } },
-      plugins: [labImports(this.inputs)],
+      plugins: [this.#givenFiles, labImports(this.inputs)],
     });
     const textOf = (ending: string) => outputFiles.find(({ path }) => path.endsWith(ending))?.text ?? '';
     this.sourceMaps.set(name, textOf('.map'));

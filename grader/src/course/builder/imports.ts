@@ -23,7 +23,9 @@ export function labImports(inputs: Inputs): Plugin {
         const isRelative = path.startsWith('.');
         let found = await from(resolveDir);
         if (found.errors.length > 0 && !isRelative) found = await from(toolRoot());
-        if (found.errors.length > 0) return { errors: found.errors.map(({ text }) => ({ text })) };
+        const advice = path.includes('/skeletons/') ? '. For a given file, run `npm run skeletons`.' : '';
+        if (found.errors.length > 0)
+          return { errors: found.errors.map(({ text }) => ({ text: text + advice })) };
         inputs.add(found.path);
         // An import without an extension may mean another file once that is created.
         if (isRelative && join(resolveDir, path) !== found.path) inputs.add(dirname(join(resolveDir, path)));

@@ -1,12 +1,13 @@
 /** `dist/lab-builder.cjs FOLDER PART`: builds one part of a lab of the course in the working directory. */
 import { writeFileSync } from 'node:fs';
 import { LabBundler } from './bundler.ts';
+import { givenFromOriginals, givenFromSolution } from './given-imports.ts';
 import { buildPart } from './parts.ts';
 import { formatProblem } from './problem.ts';
 import { ANSWER_FD, type Answer, type Part } from './protocol.ts';
 
 async function answer(folder: string, part: Part): Promise<Answer> {
-  const bundler = new LabBundler();
+  const bundler = new LabBundler(part === 'manifest' ? givenFromSolution : givenFromOriginals);
   try {
     return { text: await buildPart(bundler, folder, part), inputs: bundler.inputs.fingerprints };
   } catch (error) {

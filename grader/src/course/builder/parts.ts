@@ -22,6 +22,8 @@ export async function buildPart(bundler: LabBundler, folder: string, part: Part)
     case 'lab':
     case 'public':
       return JSON.stringify(await buildLab(bundler, folder, part === 'lab'));
+    case 'manifest':
+      return JSON.stringify(await readManifest(bundler, folder));
     case 'check-hashes':
       return JSON.stringify(await buildCheckHashes(bundler, folder));
     case 'labels': {

@@ -2,9 +2,10 @@ import type { Fingerprints } from './inputs.ts';
 
 /**
  * What is built separately. `lab` is the manifest with all checks, and `public` the same without hidden checks. The others don't affect
- * scores, so they neither change the hash of a lab nor stop its grading when they are broken.
+ * scores, so they neither change the hash of a lab nor stop its grading when they are broken. `manifest` can be built before the starter code
+ * is generated.
  */
-export type Part = 'lab' | 'public' | 'labels' | 'oral' | 'example' | 'check-hashes';
+export type Part = 'lab' | 'public' | 'manifest' | 'labels' | 'oral' | 'example' | 'check-hashes';
 
 /** The part `check-hashes`, for the audit's store of outcomes. */
 export interface CheckHashes {

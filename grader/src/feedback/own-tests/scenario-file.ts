@@ -3,6 +3,7 @@ import { createRequire, SourceMap } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
 import { type BuildFailure, build, type Plugin } from 'esbuild';
 import { builtFile, courseRoot } from 'harness/runtime';
+import { givenFromOriginals } from '../../course/builder/given-imports.ts';
 import type { ExpectedCheck } from '../../course/catalogue.ts';
 import { utf16Of } from '../../files/text.ts';
 import { plainText } from '../../plain-text.ts';
@@ -70,7 +71,7 @@ export async function readScenarioFile(path: string): Promise<ScenarioFile> {
 async function bundle(path: string): Promise<{ readonly code: string; readonly map: SourceMap }> {
   const { outputFiles } = await build({
     ...{ entryPoints: [path], outfile: `${path}.cjs`, bundle: true, write: false },
-    ...{ external: ['harness/author'], plugins: [imports], banner: { js: CONSOLE } },
+    ...{ external: ['harness/author'], plugins: [givenFromOriginals(), imports], banner: { js: CONSOLE } },
     absWorkingDir: process.cwd(),
     preserveSymlinks: true,
     format: 'cjs',

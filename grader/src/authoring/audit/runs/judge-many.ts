@@ -35,7 +35,11 @@ const HEAP_MIB = 1024;
 export const WORKERS = 2;
 
 /** Bundles an implementation for each mode. Throws `UsageError` if that fails. */
-export async function bundled(lab: Lab, name: string, files: readonly SourceFile[]): Promise<Bundles> {
+export async function bundled(
+  lab: Pick<Lab, 'manifest'>,
+  name: string,
+  files: readonly SourceFile[],
+): Promise<Bundles> {
   const bundles = await bundleForModes(files, lab.manifest);
   const [problem] = problemsIn(bundles);
   if (problem === undefined) return bundles;

@@ -1,11 +1,12 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { originalsPath } from 'harness/runtime';
 import { requireValidSolution } from '../../../authoring/audit/validate.ts';
 import { outdatedRuleExamples } from '../../../authoring/examples/record.ts';
 import { outdatedExample } from '../../../authoring/lab/examples.ts';
 import { labsWithPrivatePart } from '../../../authoring/lab/private-part.ts';
 import { type Outdated, outdatedSkeletons } from '../../../authoring/lab/skeletons.ts';
-import { readLabOf } from '../../../course/catalogue.ts';
+import { readLabOf, readManifest } from '../../../course/catalogue.ts';
 import { UsageError } from '../../../usage-error.ts';
 
 interface Options {
@@ -33,12 +34,16 @@ export async function skeletons(root: string, { check, labs, examples }: Options
   const errors: string[] = [];
   for (const number of numbers) {
     try {
-      const lab = readLabOf(undefined, number);
       if (examples === undefined) {
-        await requireValidSolution(lab);
-        update([...outdatedSkeletons(root, [lab]), ...(await outdatedExample(root, lab))]);
+        const manifest = readManifest(number);
+        await requireValidSolution({ manifest });
+        const files = outdatedSkeletons(root, [{ manifest }]);
+        update(files);
+        if (check && files.some(({ path }) => path === originalsPath(manifest.folder))) continue;
       }
-      // These can use the starter code, so it is written first.
+      // Checks and examples can use the given files and the starter code, so those are written first.
+      const lab = readLabOf(undefined, number);
+      if (examples === undefined) update(await outdatedExample(root, lab));
       update(await outdatedRuleExamples(root, lab, examples));
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
