@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import * as z from 'zod';
 import { PropertyViolation } from '../sim/engine/errors.ts';
-import { ADVERSARY_FAULTS } from '../sim/faults/adversary-plan.ts';
+import { type AdversaryFault, DEFAULT_FAULTS } from '../sim/faults/adversary-plan.ts';
 import { type AdversaryOptions, adversaries } from '../sim/faults/random-adversaries.ts';
 import type { Schedule } from '../sim/faults/schedule.ts';
 import { currentRun } from './current-run.ts';
@@ -76,21 +76,26 @@ const Attack = z.strictObject({
   nodes: z.int().min(1).default(3),
   runs: z.int().min(1).default(25),
   duration: z.int().min(1).optional(),
-  faults: z.array(z.enum(ADVERSARY_FAULTS)).default([...ADVERSARY_FAULTS]),
 });
 const DURATION_IN_TIMEOUTS = 8;
 
-/** Returns a lab's `withAdversary`, which runs a scenario with many schedules. Its nodes retry after about `timeout` ms. */
+/**
+ * Returns a lab's `withAdversary`, which runs a scenario with many schedules. Its nodes retry after about `timeout` ms. With
+ * `extraFaults`, such as `['late-requests']`, tests have these besides the default ones.
+ */
 export function adversaryOf(
   timeout: number,
+  extraFaults: readonly AdversaryFault[] = [],
 ): (options: AttackOptions, play: (schedule: Schedule) => void) => Property<unknown> {
+  const possible = [...new Set([...DEFAULT_FAULTS, ...extraFaults])];
+  const schema = Attack.extend({ faults: z.array(z.enum(possible)).default(possible) });
   return (options, play) => {
     const {
       nodes,
       runs,
       faults,
       duration = DURATION_IN_TIMEOUTS * timeout,
-    } = parse('withAdversary', Attack, options);
+    } = parse('withAdversary', schema, options);
     const schedules = adversaries({ nodes: [nodes, nodes], duration, timeout, faults });
     return property([schedules], (_student, schedule) => play(schedule), { runs });
   };

@@ -133,8 +133,9 @@ export function reportRun(simulation: Simulation, focus: Focus): RunReport {
   const { firstViolation, isUnsafe } = focus;
   const shown = relevantTrace(simulation, focus);
   const isShort = shown !== undefined && shown.steps.length <= MAX_REPORTED_STEPS;
+  const waiting = focus.topic?.type === 'stall' ? focus.topic.waiting : undefined;
   const waitingClients =
-    firstViolation === undefined && !isUnsafe ? simulation.clients?.waitingIds : undefined;
+    firstViolation === undefined && !isUnsafe ? simulation.groupOf(waiting?.client)?.waitingIds : undefined;
   // Shrinking records no details, and needs neither of these.
   const whole = details && focus.topic && simulation.trace?.trace();
   const evidence = whole && isShort ? evidenceOf(simulation, shown, focus) : undefined;

@@ -138,7 +138,7 @@ function arrivalsOf(turns: readonly Turn[], waiting: Waiting | undefined): reado
   for (const { step, effects } of turns.flat().sort((a, b) => a.step - b.step))
     for (const effect of effects) if (effect.type === 'emit') lastAnswers.set(effect.client, step);
   const requests = turns.filter(([{ step, event, time }]) => {
-    if (event.type !== 'request') return false;
+    if (event.type !== 'request' || event.isLateCopy) return false;
     if (waiting === undefined) return step > (lastAnswers.get(event.client) ?? 0);
     return event.client === waiting.client && time >= waiting.since;
   });

@@ -67,7 +67,7 @@ export class TimedSession {
     const { simulation, index, stops } = await session.#reach(END, [], { tracing: 'steps' });
     const { steps } = traceOf(simulation);
     session.#saved = { index, length: simulation.steps };
-    session.#requests = steps.filter(({ event }) => event.type === 'request');
+    session.#requests = steps.filter(({ event }) => event.type === 'request' && !event.isLateCopy);
     const ends = [...new Set([...stops, simulation.steps])];
     for (const [i, step] of ends.entries())
       session.#positions.push({

@@ -16,7 +16,12 @@ export type NodeEvent =
   | { readonly type: 'start'; readonly again: boolean }
   | { readonly type: 'deliver'; readonly from: NodeId; readonly message: Message }
   | { readonly type: 'timer'; readonly name: string }
-  | { readonly type: 'request'; readonly client: NodeId; readonly request: Message }
+  | {
+      readonly type: 'request';
+      readonly client: NodeId;
+      readonly request: Message;
+      readonly isLateCopy?: true;
+    }
   /** An event that a check defines, such as `trust(2)`: the check calls the node itself. */
   | { readonly type: 'scenario'; readonly name: string }
   | { readonly type: 'crash' };

@@ -12,7 +12,8 @@ import { EnvError, TooManyEffects } from '../node/env-error.ts';
 import { broken } from '../node/guarantee.ts';
 import { MessageError } from '../node/message.ts';
 import { HandlerError, PropertyViolation, TooManySteps, WrongCount } from '../sim/engine/errors.ts';
-import type { Topic } from '../sim/engine/topic.ts';
+import type { Simulation } from '../sim/engine/simulation.ts';
+import type { Topic, Waiting } from '../sim/engine/topic.ts';
 import {
   ConnectionClosed,
   InvalidPort,
@@ -83,8 +84,16 @@ function topicOf(error: unknown, { history, liveness, kind, isLoop }: Descriptio
   if (typeof claim === 'object' && claim.kind === 'safety')
     return { type: 'conflict', events: simulation?.trace ? simulation.monitors.witnesses(claim.id) : [] };
   return liveness || typeof claim === 'object'
-    ? { type: 'stall', waiting: simulation?.clients?.firstWaiting }
+    ? { type: 'stall', waiting: simulation && waitingIn(simulation, error) }
     : { type: 'other' };
+}
+
+/** The client that the failed expectation names, as `finished` does. Others may rightly have no answer. */
+function waitingIn(simulation: Simulation, error: unknown): Waiting | undefined {
+  const name = error instanceof PropertyViolation ? /\bclient (\d+)/i.exec(error.mistake) : null;
+  const id = name === null ? undefined : Number(name[1]);
+  const group = simulation.groupOf(id);
+  return group?.openRequests.find(({ client }) => client === id) ?? group?.firstWaiting;
 }
 
 function describeSafely(error: unknown, log: CallLog): Description {

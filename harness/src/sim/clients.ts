@@ -27,7 +27,7 @@ export interface ClientsOptions<Input, Output> {
   /** Parses the answer to a client in an indication, which may be anything; `undefined` if there is none. */
   readonly answer: (indication: Message) => Answer<Output> | undefined;
   /** Retries at the next node after so many ms without an answer. With a range, clients that collided once don't retry in step. */
-  readonly retryAfter: number | Delay;
+  readonly retryAfter: number | Pick<Delay, 'min' | 'max'>;
   /** Gives up after so many ms: the operation stays open, and the next one starts. Default: never. */
   readonly giveUpAfter?: number;
   /** The longest pause between an answer and the next operation, in ms. Default 10. */
@@ -91,7 +91,7 @@ export class Clients<Input, Output> {
       tries: 0,
     }));
     simulation.onEmit((indication) => this.#receive(indication));
-    simulation.clients = this;
+    simulation.clientGroups.push(this);
     for (const client of this.#clients) this.#next(client);
   }
 
@@ -127,9 +127,12 @@ export class Clients<Input, Output> {
     return this.#waiting.map(({ id }) => id);
   }
 
+  get openRequests(): readonly Waiting[] {
+    return this.#clients.filter(({ isOpen }) => isOpen).map(({ id, call }) => ({ client: id, since: call }));
+  }
+
   get firstWaiting(): Waiting | undefined {
-    const client = this.#clients.find(({ isOpen }) => isOpen);
-    return client && { client: client.id, since: client.call };
+    return this.openRequests[0];
   }
 
   /** Until `release`, clients only repeat their open requests, and don't give up. `finished` is then about these requests. */
@@ -243,7 +246,7 @@ export class Clients<Input, Output> {
     return !isLost;
   }
 
-  #drawDelay(client: Client<Input, Output>, { min, max }: Delay): number {
+  #drawDelay(client: Client<Input, Output>, { min, max }: Pick<Delay, 'min' | 'max'>): number {
     return min + this.#random(client, max - min + 1);
   }
 

@@ -66,6 +66,15 @@ const completed = (
 });
 
 describe('clients', () => {
+  it('retry after each time of a range, and not in step', () => {
+    const times: number[][] = [[], []];
+    const script: Script = (env) => ({ onRequest: (client) => void times[client - 100]?.push(env.now()) });
+    runClients([['x'], ['y']], 2000, { script, retryAfter: { min: 50, max: 52 } });
+    for (const own of times)
+      expect(new Set(own.slice(1).map((time, i) => time - (own[i] ?? 0)))).toEqual(new Set([50, 51, 52]));
+    expect(times[0]).not.toEqual(times[1]);
+  });
+
   it('record each request with its reply and both times', () => {
     const clients = runClients([['x', 'y'], ['z']], 200);
     expect(clients.history).toEqual([

@@ -13,7 +13,7 @@ export function formatEvent({ node, event }: TraceStep, format: Format): string 
     case 'deliver':
       return `gets ${format(event.message)} from ${event.from === node ? 'itself' : `node ${event.from}`}`;
     case 'request':
-      return `gets ${format(event.request)} from client ${event.client}`;
+      return `gets ${event.isLateCopy ? 'a late copy of ' : ''}${format(event.request)} from client ${event.client}`;
     case 'timer':
       return `handles its timer \`${event.name}\``;
     case 'start':

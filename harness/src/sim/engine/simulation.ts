@@ -35,6 +35,13 @@ export interface Flight {
   readonly arrive: () => void;
 }
 
+/** The clients of one call of `run.clients`. */
+interface ClientGroup {
+  readonly waitingIds: readonly number[];
+  readonly openRequests: readonly Waiting[];
+  readonly firstWaiting: Waiting | undefined;
+}
+
 interface QueuedEvent {
   readonly time: number;
   readonly sequence: number;
@@ -60,7 +67,7 @@ export class Simulation {
   inFlight = 0;
   /** These messages, if it is set before the first step. */
   flights: Flight[] | undefined;
-  clients: { readonly waitingIds: readonly number[]; readonly firstWaiting: Waiting | undefined } | undefined;
+  readonly clientGroups: ClientGroup[] = [];
   router: Router | undefined;
   interceptor: Interceptor | undefined;
   chooseCrash: CrashChooser | undefined;
@@ -124,6 +131,12 @@ export class Simulation {
   /** How many messages of a type, or in total, were sent so far. */
   sent(type?: string): number {
     return type === undefined ? this.#sentCount : (this.#sentByType.get(type) ?? 0);
+  }
+
+  /** The group in which this client waits, or else the last one. */
+  groupOf(client: number | undefined): ClientGroup | undefined {
+    const groups = this.clientGroups;
+    return groups.findLast(({ waitingIds }) => waitingIds.some((id) => id === client)) ?? groups.at(-1);
   }
 
   isUp(id: NodeId): boolean {
@@ -257,10 +270,15 @@ export class Simulation {
   }
 
   /** Delivers a client's request now. A node that is down or paused misses it. */
-  request(client: NodeId, to: NodeId, request: Message): void {
+  request(client: NodeId, to: NodeId, request: Message, isLateCopy?: true): void {
     const host = this.host(to);
     if (host.node === undefined || host.isPaused) return;
-    this.#run(host, { type: 'request', client, request: toMessage(request) });
+    this.#run(host, {
+      type: 'request',
+      client,
+      request: toMessage(request),
+      ...(isLateCopy && { isLateCopy }),
+    });
   }
 
   /** Fires a timer now, if it is set and its node isn't paused. */

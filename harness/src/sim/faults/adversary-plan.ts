@@ -1,6 +1,8 @@
 import * as z from 'zod';
 
-export const ADVERSARY_FAULTS = ['isolate', 'restart', 'loss', 'delay', 'duplication'] as const;
+export const DEFAULT_FAULTS = ['isolate', 'restart', 'loss', 'delay', 'duplication'] as const;
+export const ADVERSARY_FAULTS = [...DEFAULT_FAULTS, 'late-requests'] as const;
+/** With `late-requests`, a request that a node got during `play` can arrive again at any node, until `play` ends. */
 export type AdversaryFault = (typeof ADVERSARY_FAULTS)[number];
 
 /** Bit `i` selects message number `i` of a handler. */
@@ -16,6 +18,8 @@ const Action = z.discriminatedUnion('type', [
   z.object({ type: z.literal('duplication'), messages, ms: z.int() }),
   /** A copy of an earlier message arrives now. */
   z.object({ type: z.literal('late'), node: z.int(), message: z.string() }),
+  /** A copy of a client's request arrives after `ms`. `index` counts its different requests, from 0. */
+  z.object({ type: z.literal('late-request'), node: z.int(), client: z.int(), index: z.int(), ms: z.int() }),
   /** One of the check's own moves. */
   z.object({ type: z.literal('own'), name: z.string(), node: z.int(), choice: z.int() }),
 ]);

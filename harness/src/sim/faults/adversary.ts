@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Effect } from '../../node/effect.ts';
 import type { HandledEvent } from '../../node/handlers.ts';
 import type { Message, NodeId } from '../../node/node.ts';
@@ -33,12 +34,15 @@ export class Adversary implements Interceptor {
   readonly #own: OwnMoves;
   readonly #counts = new Map<string, Counts>();
   readonly #backlogs: ReadonlyMap<NodeId, Backlog>;
+  /** The different requests of each client so far. */
+  readonly #requests = new Map<NodeId, readonly Message[]>();
   /** The actions of the plan's moves, by the name of their step. */
   readonly #planned = new Map<string, readonly Action[]>();
   /** Oldest first. */
   readonly #isolations = new Set<Isolation>();
   #tactic: Tactic | undefined;
   #usedSeedCount = 0;
+  #endTime = 0;
   /** The name of the current step, its actions, and how many of its messages were routed. */
   #stepName = '';
   #actions: readonly Action[] = [];
@@ -58,13 +62,16 @@ export class Adversary implements Interceptor {
   /** Runs the simulation for `ms` with this adversary. Afterwards, the caller heals the network. */
   play(ms: number): void {
     this.#run.interceptor = this;
-    this.#run.runUntil(this.startTime + ms);
+    this.#endTime = this.startTime + ms;
+    this.#run.runUntil(this.#endTime);
     this.#run.interceptor = undefined;
     this.#isolations.clear();
   }
 
   afterHandler(node: NodeId, event: HandledEvent, effects: readonly Effect[]): void {
     this.lastStep = this.#run.steps;
+    if (event.type === 'request' && this.#plan.faults.includes('late-requests'))
+      this.#noteRequest(event.client, event.request);
     const kind = kindOf(event, effects);
     const counts = this.#counts.get(kind) ?? { all: 0, byNode: new Map<NodeId, number>() };
     if (counts.all++ === 0) this.#counts.set(kind, counts);
@@ -110,6 +117,7 @@ export class Adversary implements Interceptor {
     this.#tactic = new Tactic(next.seed, this.#plan, {
       nodes: this.#run.ids,
       backlogs: this.#backlogs,
+      requests: this.#requests,
       own: Object.keys(this.#own),
     });
     // A run branches at a step of interest, so all steps count as rare again.
@@ -122,6 +130,7 @@ export class Adversary implements Interceptor {
     if (action.type === 'isolate') this.#isolate(action.node, action.ms);
     if (action.type === 'own') this.#afterStep(() => this.#own[action.name]?.(action.node, action.choice));
     if (action.type === 'late') this.#afterStep(() => this.#deliver(action.node, action.message));
+    if (action.type === 'late-request') this.#repeatRequest(action);
     if (action.type !== 'restart') return;
     const up = action.nodes.filter((id) => run.isUp(id));
     if (up.includes(node)) run.crash(node, action.afterEffects);
@@ -136,6 +145,20 @@ export class Adversary implements Interceptor {
     if (envelope === undefined) return;
     envelope.isMissing = false;
     this.#run.redeliver(envelope.from, to, envelope.message);
+  }
+
+  #noteRequest(client: NodeId, request: Message): void {
+    const known = this.#requests.get(client) ?? [];
+    if (!known.some((one) => isDeepStrictEqual(one, request)))
+      this.#requests.set(client, [...known, request]);
+  }
+
+  /** No copy arrives after the faults have stopped, where it could rescue a system that is stuck. */
+  #repeatRequest({ node, client, index, ms }: Extract<Action, { type: 'late-request' }>): void {
+    this.#run.at(Math.min(this.#run.time + ms, this.#endTime), () => {
+      const request = this.#requests.get(client)?.[index];
+      if (request !== undefined) this.#run.request(client, node, request, true);
+    });
   }
 
   #isIsolated(...nodes: readonly NodeId[]): boolean {

@@ -1,5 +1,5 @@
 import fc, { type Arbitrary } from 'fast-check';
-import { ADVERSARY_FAULTS, type AdversaryFault } from './adversary-plan.ts';
+import { type AdversaryFault, DEFAULT_FAULTS } from './adversary-plan.ts';
 import { type FaultKind, schedules } from './random-schedules.ts';
 import { type Schedule, STABLE } from './schedule.ts';
 
@@ -10,15 +10,15 @@ export interface AdversaryOptions {
   readonly duration: number;
   /** About how long nodes wait before they retry, in ms. Faults last up to a few times as long. */
   readonly timeout: number;
-  /** The possible faults. By default: all. */
+  /** The possible faults. By default: all but `late-requests`. */
   readonly faults?: readonly AdversaryFault[];
 }
 
 /** Random schedules whose faults an adversary chooses during the run. The judge shrinks them by removing moves. */
 export function adversaries(options: AdversaryOptions): Arbitrary<Schedule> {
-  const { duration, timeout, faults = ADVERSARY_FAULTS } = options;
+  const { duration, timeout, faults = DEFAULT_FAULTS } = options;
   const [min, max] = options.nodes;
-  // The conditions of the network also apply to clients, which the adversary doesn't reach.
+  // The conditions of the network also apply to clients, whose requests and answers the adversary can't lose or delay.
   const sometimes = (fault: AdversaryFault, usual: number, faulty: number): Arbitrary<number> =>
     faults.includes(fault) ? fc.constantFrom(usual, usual, usual, faulty) : fc.constant(usual);
   const drawn = fc.record({
@@ -44,9 +44,9 @@ export function adversaries(options: AdversaryOptions): Arbitrary<Schedule> {
 export function withoutAdversary(schedule: Schedule): Schedule {
   const { adversary, nodes, stableAt, seed } = schedule;
   if (adversary === undefined) return schedule;
-  const faults = adversary.faults.flatMap((fault): FaultKind[] =>
-    fault === 'isolate' ? ['isolate', 'partition', 'one-way'] : [fault],
-  );
+  const faults = adversary.faults
+    .filter((fault) => fault !== 'late-requests')
+    .flatMap((fault): FaultKind[] => (fault === 'isolate' ? ['isolate', 'partition', 'one-way'] : [fault]));
   const plain = fc.noBias(schedules({ nodes: [nodes, nodes], faults, stableWithin: stableAt }));
   return fc.sample(plain, { seed, numRuns: 1 })[0] as Schedule;
 }

@@ -1,5 +1,5 @@
 import type { Effect } from '../../node/effect.ts';
-import type { NodeId } from '../../node/node.ts';
+import type { Message, NodeId } from '../../node/node.ts';
 import { type Stream, stream } from '../random/random.ts';
 import type { Action, AdversaryFault, AdversaryPlan } from './adversary-plan.ts';
 import type { Backlog } from './backlog.ts';
@@ -11,6 +11,7 @@ const WEIGHTS: Readonly<Record<AdversaryFault, readonly number[]>> = {
   loss: [0, 0.3, 1],
   delay: [0, 0.3, 1],
   duplication: [0, 0, 0.5],
+  'late-requests': [0, 0.5, 1],
 };
 const OWN_WEIGHTS = [0.5, 1.5];
 /** The weights of delivering earlier messages now. */
@@ -29,6 +30,8 @@ const HABIT = { share: 0.4, chance: 0.8, steps: 5 };
 const SHALLOW_WEIGHT = 0.2;
 /** Moves cause steps, which attract more moves. After so many, the chances have halved, so this can't grow into a storm. */
 const TIRING_MOVES = 25;
+/** The longest fault, in timeouts. */
+const MAX_TIMEOUTS = 8;
 const ALL_MESSAGES = -1;
 
 /** A handler that has just run. The run has had `count` steps of its `kind`, including this one. */
@@ -45,6 +48,8 @@ export interface Occasion {
 export interface Field {
   readonly nodes: readonly NodeId[];
   readonly backlogs: ReadonlyMap<NodeId, Backlog>;
+  /** The different requests of each client so far. */
+  readonly requests: ReadonlyMap<NodeId, readonly Message[]>;
   /** The names of the check's own moves. */
   readonly own: readonly string[];
 }
@@ -107,6 +112,7 @@ export class Tactic {
 
   #actions(type: AdversaryFault, node: NodeId, effects: readonly Effect[]): readonly Action[] {
     if (type === 'isolate') return [{ type, node: this.#victim(node), ms: this.#duration() }];
+    if (type === 'late-requests') return this.#lateRequest();
     if (type === 'restart') {
       const nodes = this.#chance(0.15) ? [...this.#field.nodes] : [this.#victim(node)];
       const afterEffects = this.#crashPoint(effects);
@@ -135,6 +141,16 @@ export class Tactic {
       .map((group) => ({ type: 'late', node, message: this.#pick(group).id }));
   }
 
+  /** The copy may go to any node, as a client's retry does. */
+  #lateRequest(): readonly Action[] {
+    const { requests, nodes } = this.#field;
+    if (requests.size === 0) return [];
+    const [client, { length }] = this.#pick([...requests]);
+    // Most moves come early in a run, before the client's next requests.
+    const ms = this.#pick([0, this.#duration(), this.#below(MAX_TIMEOUTS * this.#plan.timeout)]);
+    return [{ type: 'late-request', node: this.#pick(nodes), client, index: this.#below(length), ms }];
+  }
+
   /** Loses the messages of a step to one or two of their receivers. */
   #thinning(effects: readonly Effect[]): readonly Action[] {
     const receivers = effects.filter((effect) => effect.type === 'send').map(({ to }) => to);
@@ -154,7 +170,7 @@ export class Tactic {
 
   /** From about one message delay to several timeouts. */
   #duration(): number {
-    return 1 + this.#below(Math.ceil(this.#plan.timeout * this.#pick([0.1, 0.5, 2, 8])));
+    return 1 + this.#below(Math.ceil(this.#plan.timeout * this.#pick([0.1, 0.5, 2, MAX_TIMEOUTS])));
   }
 
   #chance(probability: number): boolean {

@@ -43,7 +43,7 @@ export function formatStep({ node, event }: TraceStep, format: MessageFormat = f
     case 'timer':
       return `${name}'s timer "${event.name}" fires`;
     case 'request':
-      return `${name} gets the request ${format(event.request)} of client ${event.client}`;
+      return `${name} gets ${event.isLateCopy ? 'a late copy of ' : ''}the request ${format(event.request)} of client ${event.client}`;
     case 'scenario':
       return `${name}: ${event.name}`;
     case 'lose':

@@ -134,7 +134,12 @@ export class TraceRecorder {
         return { type: 'deliver', from, message: this.#toJson(message), ...send };
       }
       case 'request':
-        return { type: 'request', client: event.client, request: this.#toJson(event.request) };
+        return {
+          type: 'request',
+          client: event.client,
+          request: this.#toJson(event.request),
+          ...(event.isLateCopy && { isLateCopy: true }),
+        };
       case 'crash':
         return { type: 'crash', lost: [] };
       default:

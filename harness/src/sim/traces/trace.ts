@@ -79,7 +79,12 @@ const TraceEvent = z.discriminatedUnion('type', [
   /** `send` is the step that sent the message; none if the check did. */
   z.strictObject({ type: z.literal('deliver'), from: NodeId, message: JsonValue, send: z.int().optional() }),
   z.strictObject({ type: z.literal('timer'), name: z.string() }),
-  z.strictObject({ type: z.literal('request'), client: NodeId, request: JsonValue }),
+  z.strictObject({
+    type: z.literal('request'),
+    client: NodeId,
+    request: JsonValue,
+    isLateCopy: z.literal(true).optional(),
+  }),
   /** `lost` are the keys with unsynced puts. */
   z.strictObject({ type: z.literal('crash'), lost: z.array(z.string()).readonly() }),
   z.strictObject({ type: z.literal('pause') }),

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Adversary } from '../../../src/sim/faults/adversary.ts';
-import { ADVERSARY_FAULTS, branchAt } from '../../../src/sim/faults/adversary-plan.ts';
+import { branchAt, DEFAULT_FAULTS } from '../../../src/sim/faults/adversary-plan.ts';
 import { formattedTrace, simulate, startAll, traceOf } from '../scripted-node.ts';
 
 /** Pings all the time, and sends one `rare` message at 500 ms. */
@@ -15,7 +15,7 @@ const pinger = (prints) => (env, print) => ({
   onMessage: () => {},
 });
 
-const planOf = (seed, faults = ADVERSARY_FAULTS) => ({ faults, timeout: 50, seeds: [{ step: 0, seed }] });
+const planOf = (seed, faults = DEFAULT_FAULTS) => ({ faults, timeout: 50, seeds: [{ step: 0, seed }] });
 
 function play(plan, { nodes = 3, prints = false, own = {}, ms = 200 } = {}) {
   const run = startAll(simulate(nodes, pinger(prints)));

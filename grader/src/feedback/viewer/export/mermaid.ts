@@ -34,7 +34,9 @@ export function mermaidDiagram({ trace, wrong, labels }: LabeledRun, violated?: 
     } else if (event.type === 'lose' && node !== undefined) {
       lines.push(`  n${event.from}-xn${node}: ${escapeText(labelOf(event.message, labels))}${FATES.lost}`);
     } else if (event.type === 'request' && trace.hasClients) {
-      lines.push(`  c${event.client}->>n${node}: ${escapeText(labelOf(event.request, labels))}`);
+      lines.push(
+        `  c${event.client}->>n${node}: ${event.isLateCopy ? 'late copy of ' : ''}${escapeText(labelOf(event.request, labels))}`,
+      );
     } else {
       lines.push(`  Note over ${node === undefined ? all : `n${node}`}: ${escapeText(formatStep(step))}`);
     }
