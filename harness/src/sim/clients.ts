@@ -91,7 +91,7 @@ export class Clients<Input, Output> {
       tries: 0,
     }));
     simulation.onEmit((indication) => this.#receive(indication));
-    simulation.clients = this;
+    simulation.clientGroups.push(this);
     for (const client of this.#clients) this.#next(client);
   }
 
@@ -127,9 +127,12 @@ export class Clients<Input, Output> {
     return this.#waiting.map(({ id }) => id);
   }
 
+  get openRequests(): readonly Waiting[] {
+    return this.#clients.filter(({ isOpen }) => isOpen).map(({ id, call }) => ({ client: id, since: call }));
+  }
+
   get firstWaiting(): Waiting | undefined {
-    const client = this.#clients.find(({ isOpen }) => isOpen);
-    return client && { client: client.id, since: client.call };
+    return this.openRequests[0];
   }
 
   /** Until `release`, clients only repeat their open requests, and don't give up. `finished` is then about these requests. */
