@@ -64,7 +64,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        lab: ['', lab1, lab2, lab3, lab4, lab5, lab6]
+        lab: ['', lab1, lab2, lab3, lab4, lab5, lab6, lab7]
     steps:
       - uses: actions/checkout@v7
         with:

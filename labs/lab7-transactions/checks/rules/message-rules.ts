@@ -1,0 +1,174 @@
+/** Each of these rules judges one message by those before it. */
+import type { Mistake, ObservedStep } from 'harness/author';
+import { formatId } from '../../labels.ts';
+import { accountsOf, MS } from '../interface.ts';
+import type { History, Sent, Transaction } from './history.ts';
+
+type Finding = Omit<Mistake, 'handlers'>;
+
+export interface MessageRule {
+  readonly rule: string;
+  readonly requirement: string;
+  readonly hint: string;
+  readonly check: (sent: Sent, transaction: Transaction, history: History) => Finding | undefined;
+}
+
+/** A shard contradicts an earlier step. If it has moved or crashed since, that is the likely cause. */
+function forgot(text: string, earlier: ObservedStep, { step, message }: Sent, history: History): Finding {
+  const move = history.moves.get(message.shard)?.step;
+  const crash = history.crashes.get(step.node);
+  if (crash && crash.time >= Math.max(earlier.time, move?.time ?? 0))
+    return { text: `restarted, and ${text}`, named: [earlier, crash], quotes: '7.12' };
+  if (move && move.time >= earlier.time)
+    return { text: `took over shard ${message.shard}, and ${text}`, named: [earlier, move], quotes: '7.15' };
+  return { text, named: [earlier] };
+}
+
+const COORDINATOR_RULES: readonly MessageRule[] = [
+  {
+    rule: 'new-name',
+    requirement: '7.14',
+    hint: 'Can two servers, or one before and after a restart, choose the same name?',
+    check({ message, step }, { prepare }) {
+      if (message.type !== 'prepare') return undefined;
+      const isSameNode = step.node === prepare.step.node;
+      if (isSameNode && formatId(message.request) === formatId(prepare.message.request)) return undefined;
+      const text = `gave the name ${message.tx} to a second transaction`;
+      return { text, field: 'tx', named: [prepare.step], quotes: isSameNode ? '7.14' : '7.1' };
+    },
+  },
+  {
+    rule: 'one-decision',
+    requirement: '7.6',
+    hint: 'Where does the coordinator look up a decision, and when is it there?',
+    check({ message, step }, { decision }, { crashes }) {
+      if (message.type !== 'commit' && message.type !== 'abort') return undefined;
+      if (decision === undefined || decision.message.type === message.type) return undefined;
+      const text = `sent ${message.type} for ${message.tx} after its ${decision.message.type}`;
+      const crash = crashes.get(step.node);
+      return crash && crash.time >= decision.step.time
+        ? { text: `restarted, and ${text}`, named: [decision.step, crash], quotes: '7.13' }
+        : { text, named: [decision.step] };
+    },
+  },
+  {
+    rule: 'all-votes',
+    requirement: '7.3',
+    hint: 'A vote can arrive twice, and one server can vote for two shards.',
+    check({ message }, { asked, agreed, prepare }) {
+      if (message.type !== 'commit') return undefined;
+      const missing = [...asked].find((one) => !agreed.has(one));
+      if (missing === undefined) return undefined;
+      return { text: `committed ${message.tx} without a yes of shard ${missing}`, named: [prepare.step] };
+    },
+  },
+  {
+    rule: 'commits-once',
+    requirement: '7.11',
+    hint: 'Compare the receipts in the votes with this request.',
+    check({ message }, { prepare }, { commits }) {
+      if (message.type !== 'commit' || Object.keys(message.writes).length === 0) return undefined;
+      const id = formatId(prepare.message.request);
+      const first = commits.get(id);
+      if (first === undefined || first.message.tx === message.tx) return undefined;
+      const text = `committed request ${id} as ${message.tx}, although it has committed as ${first.message.tx}`;
+      return { text, named: [first.step] };
+    },
+  },
+];
+
+const SHARD_RULES: readonly MessageRule[] = [
+  {
+    rule: 'only-owner',
+    requirement: '7.18',
+    hint: 'Did the shard never leave, or is it back after a restart or a late install?',
+    check({ message, step }, _transaction, { moves }) {
+      const move = message.type === 'yes' ? moves.get(message.shard) : undefined;
+      if (move === undefined || move.to === step.node) return undefined;
+      return {
+        text: `voted for shard ${message.shard}, which has moved to node ${move.to}`,
+        named: [move.step],
+      };
+    },
+  },
+  {
+    rule: 'respects-locks',
+    requirement: '7.2',
+    hint: 'A lock lasts until the decision of its own transaction arrives.',
+    check(sent, { prepare, decision }, history) {
+      const { message } = sent;
+      if (message.type !== 'yes' || decision !== undefined) return undefined;
+      for (const account of Object.keys(message.balances)) {
+        const { vote, released } = history.locks.get(account) ?? {};
+        if (vote === undefined || released || vote.message.tx === message.tx) continue;
+        const holder = history.transactions.get(vote.message.tx);
+        const areReads = [prepare, holder?.prepare].every((one) => one?.message.request.type === 'read');
+        if (areReads || holder?.decision?.message.type === 'abort') continue;
+        const text = `voted yes for ${message.tx} while ${vote.message.tx} has locked ${account}`;
+        return forgot(text, vote.step, sent, history);
+      }
+      return undefined;
+    },
+  },
+  {
+    rule: 'votes-once',
+    requirement: '7.9',
+    hint: 'A prepare can arrive after its commit.',
+    check(sent, { decision }, history) {
+      const { message } = sent;
+      if (message.type !== 'yes' || decision?.message.type !== 'commit') return undefined;
+      const { writes } = decision.message;
+      const isOutdated = (account: string): boolean =>
+        account in writes && history.writes.get(account)?.message.tx !== message.tx;
+      if (!Object.keys(message.balances).some(isOutdated)) return undefined;
+      return forgot(`voted again for ${message.tx}, which has committed`, decision.step, sent, history);
+    },
+  },
+  {
+    rule: 'latest-balance',
+    requirement: '7.5',
+    hint: 'Was that commit applied, and has anything overwritten it since?',
+    check(sent, { decision }, history) {
+      if (sent.message.type !== 'yes' || decision !== undefined) return undefined;
+      for (const [account, balance] of Object.entries(sent.message.balances)) {
+        const last = history.writes.get(account);
+        if (last === undefined || last.message.writes[account] === balance) continue;
+        const text = `voted with ${account} ${balance}, but ${last.message.tx} has committed ${last.message.writes[account]}`;
+        return { field: 'balances', ...forgot(text, last.step, sent, history) };
+      }
+      return undefined;
+    },
+  },
+  {
+    rule: 'latest-receipt',
+    requirement: '7.10',
+    hint: 'Was the receipt kept, and has an older one replaced it?',
+    check(sent, { prepare, decision }, history) {
+      const { message } = sent;
+      const { request } = prepare.message;
+      if (message.type !== 'yes' || decision !== undefined || request.type !== 'transfer') return undefined;
+      const commit = history.commits.get(formatId(request));
+      if (commit === undefined || (message.receipt?.clientSeq ?? 0) >= request.clientSeq) return undefined;
+      const shown = message.receipt ? `with receipt ${formatId(message.receipt)}` : 'without a receipt';
+      const text = `voted ${shown}, although request ${formatId(request)} has committed`;
+      return { field: 'receipt', ...forgot(text, commit.step, sent, history) };
+    },
+  },
+  {
+    rule: 'releases-locks',
+    requirement: '7.5',
+    hint: 'Which lock is still there, and which decision should have released it?',
+    check({ message, step }, { prepare, votes, decision }, { locks, crashes }) {
+      if (message.type !== 'no' || decision !== undefined || votes.has(message.shard)) return undefined;
+      const accounts = accountsOf(prepare.message.request, message.shard);
+      const known = accounts.flatMap((account) => locks.get(account) ?? []);
+      // A crash can come between a lock and its yes, so wait for the repeated vote.
+      const times = known.map(({ released = step }) => released.time);
+      if (step.time < Math.max(crashes.get(step.node)?.time ?? 0, ...times) + 10 * MS) return undefined;
+      const text = `voted no for ${message.tx}, although no yes locks ${accounts.join(' or ')}`;
+      return { text, named: known.map(({ released }) => released), quotes: known.length > 0 ? '7.5' : '7.2' };
+    },
+  },
+];
+
+export const MESSAGE_RULES: readonly MessageRule[] = [...COORDINATOR_RULES, ...SHARD_RULES];

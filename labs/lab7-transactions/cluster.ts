@@ -1,0 +1,89 @@
+import { type ConsoleWord, defineCluster, type NodeId } from 'harness/author';
+import {
+  ACCOUNTS,
+  accountsOf,
+  firstOwner,
+  type Lab7,
+  type Request,
+  SHARDS,
+  shardOf,
+} from './checks/interface.ts';
+import { History } from './checks/rules/history.ts';
+import { answerOf, move, read, transfer } from './checks/support/requests.ts';
+import { formatOutput } from './labels.ts';
+
+/** Real processes get more time than simulated ones before they repeat a message. */
+const MS = 200;
+
+const WORDS: Readonly<Record<string, ConsoleWord>> = {
+  transfer: {
+    parameters: { account: 'name', recipient: 'name', amount: 'number' },
+    example: 'ann bob 30',
+    help: 'move money from ann to bob',
+    request: ([from = '', to = '', amount], clientId, clientSeq) => ({
+      clientId,
+      clientSeq,
+      ...transfer(from, to, Number(amount)),
+    }),
+  },
+  read: {
+    parameters: { accounts: 'text' },
+    example: 'ann bob',
+    help: 'ask how much these accounts have',
+    isRead: true,
+    request: ([accounts = ''], clientId, clientSeq) => ({
+      clientId,
+      clientSeq,
+      ...read(...new Set(accounts.match(/[^\s,]+/g) ?? [accounts])),
+    }),
+  },
+  move: {
+    parameters: { shard: 'name', node: 'name' },
+    example: '0 2',
+    help: 'move shard 0 to node 2',
+    // The console numbers its requests in order, so that number can serve as the epoch.
+    request: ([shard, to], clientId, clientSeq) => ({
+      clientId,
+      clientSeq,
+      ...move(Number(shard), Number(to), clientSeq),
+    }),
+  },
+};
+
+function refusalOf(request: Request, nodes: readonly NodeId[]): string | undefined {
+  if (request.type === 'move') {
+    if (!SHARDS.includes(request.shard))
+      return `There is no such shard. The shards are ${SHARDS.join(', ')}.`;
+    return nodes.includes(request.to)
+      ? undefined
+      : `There is no such node. The nodes are ${nodes.join(', ')}.`;
+  }
+  const unknown = accountsOf(request).find((account) => shardOf(account) < 0);
+  return unknown && `There is no account "${unknown}". The accounts are ${ACCOUNTS.flat().join(', ')}.`;
+}
+
+export default defineCluster<Lab7>({
+  nodes: 3,
+  node: (student, env) => new student.Server(env, MS),
+  console: ({ nodes }) => {
+    const history = new History();
+    return {
+      words: WORDS,
+      refusal: (request) => refusalOf(request as Request, nodes),
+      answer(indication, { clientId, clientSeq }) {
+        const answer = answerOf(indication);
+        const isForRequest = answer && answer.clientId === clientId && answer.clientSeq === clientSeq;
+        return isForRequest ? { text: formatOutput(answer.output) } : undefined;
+      },
+      indications: { reply: ['clientId', 'clientSeq', 'result'] },
+      observe: (step) => history.add(step),
+      statusOf(node) {
+        const owned = SHARDS.filter(
+          (shard) => (history.moves.get(shard)?.to ?? firstOwner(shard, nodes)) === node,
+        );
+        return `${owned.map((shard) => `shard ${shard}`).join(', ') || 'no shard'}  ${history.formatLocks(node)}`;
+      },
+    };
+  },
+  example: 'transfer ann bob 30',
+});
