@@ -6,7 +6,9 @@ import {
   type Lab7,
   type Request,
   SHARDS,
+  type Shard,
   shardOf,
+  shardsOf,
 } from './checks/interface.ts';
 import { History } from './checks/rules/history.ts';
 import { answerOf, move, read, transfer } from './checks/support/requests.ts';
@@ -67,9 +69,25 @@ export default defineCluster<Lab7>({
   node: (student, env) => new student.Server(env, MS),
   console: ({ nodes }) => {
     const history = new History();
+    const ownerOf = (shard: Shard): NodeId => history.moves.get(shard)?.to ?? firstOwner(shard, nodes);
     return {
       words: WORDS,
       refusal: (request) => refusalOf(request as Request, nodes),
+      obstacle(json, stopped) {
+        const request = json as Request;
+        for (const shard of request.type === 'move' ? [request.shard] : shardsOf(request))
+          if (stopped.includes(ownerOf(shard)))
+            return `shard ${shard} needs node ${ownerOf(shard)}, which isn't running.`;
+        for (const account of request.type === 'move' ? [] : accountsOf(request)) {
+          const { vote, released } = history.locks.get(account) ?? {};
+          if (vote === undefined || released) continue;
+          const { asked = [] } = history.transactions.get(vote.message.tx) ?? {};
+          const missing = [vote.to, ...[...asked].map(ownerOf)].find((node) => stopped.includes(node));
+          if (missing !== undefined)
+            return `${vote.message.tx} has locked ${account}, and waits for node ${missing}.`;
+        }
+        return undefined;
+      },
       answer(indication, { clientId, clientSeq }) {
         const answer = answerOf(indication);
         const isForRequest = answer && answer.clientId === clientId && answer.clientSeq === clientSeq;
@@ -78,9 +96,7 @@ export default defineCluster<Lab7>({
       indications: { reply: ['clientId', 'clientSeq', 'result'] },
       observe: (step) => history.add(step),
       statusOf(node) {
-        const owned = SHARDS.filter(
-          (shard) => (history.moves.get(shard)?.to ?? firstOwner(shard, nodes)) === node,
-        );
+        const owned = SHARDS.filter((shard) => ownerOf(shard) === node);
         return `${owned.map((shard) => `shard ${shard}`).join(', ') || 'no shard'}  ${history.formatLocks(node)}`;
       },
     };

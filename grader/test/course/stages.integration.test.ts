@@ -22,7 +22,7 @@ function adapted(handout, whole, lab) {
 }
 const stagedText = (...args) => adapted(...args).text;
 
-it.each([1, 2, 3, 4, 5, 6].map(readLab))(
+it.each([1, 2, 3, 4, 5, 6, 7].map(readLab))(
   'the handout of $manifest.id has the points of its checks',
   (lab) => {
     expect(adapted(handoutOf(lab), lab, lab)).toEqual({ text: handoutOf(lab), warnings: [] });
@@ -42,7 +42,7 @@ it("a dropped stage is in neither the checks, the handout nor the students' copy
   );
 });
 
-it.each([3, 4, 5, 6].map(readLab))(
+it.each([3, 4, 5, 6, 7].map(readLab))(
   '$manifest.id loses just the rows, sections and pictures of dropped stages',
   (whole) => {
     const { stages, folder } = whole.manifest;

@@ -26,15 +26,24 @@ function requiredStages(home: string, lab: number): string {
     );
   }
   if (lab === 6) replaceIn(folder, 'replica.ts', '>= this.snapshotEvery', '>= Infinity');
+  if (lab === 7) replaceIn(folder, 'server.ts', 'this.movers[request.shard]?.onMove(request)', 'return');
   return folder;
 }
 
-it.each([3, 4, 5, 6])(
+const MAIN_FAULTS = {
+  3: 'partition leader',
+  4: 'kill leader',
+  5: 'partition leader',
+  6: 'partition leader',
+  7: 'kill 2',
+};
+
+it.each([3, 4, 5, 6, 7])(
   'the demonstration of Lab %i prints what its handout shows',
   { tags: ['linux'] },
   async (lab) => {
     const steps = demonstrationOf(lab);
-    expect(steps.map(({ command }) => command)).toContain(lab === 4 ? 'kill leader' : 'partition leader');
+    expect(steps.map(({ command }) => command)).toContain(MAIN_FAULTS[lab]);
     const home = scratchFolder();
     await followDialog(steps, lab, requiredStages(home, lab), home);
   },

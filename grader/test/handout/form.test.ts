@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { readPlan } from '../../src/authoring/examples/plan.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 
-describe.each([3, 4, 5, 6].map(readLab))('the handout of $manifest.id', (lab) => {
+describe.each([3, 4, 5, 6, 7].map(readLab))('the handout of $manifest.id', (lab) => {
   const { id, folder, stages } = lab.manifest;
   const place = join(courseRoot(), 'labs', folder);
   const handout = readFileSync(join(place, 'README.md'), 'utf8');

@@ -21,7 +21,7 @@ export function auditLab(number: number, mutantNames: readonly string[]): void {
       expect(reachFaults(await audited())).toEqual([]);
     });
 
-    if (number >= 4)
+    if ([4, 5, 6].includes(number))
       it('play reigns', async () => {
         expect(reachSummary(await audited())).not.toEqual([]);
       });

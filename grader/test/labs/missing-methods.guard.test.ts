@@ -96,7 +96,7 @@ function changed(lab: Lab, files: readonly SourceFile[], name: string, result?: 
   });
 }
 
-it.each([1, 2, 3, 4, 5, 6])('Lab %i names what is missing or of the wrong kind', async (number) => {
+it.each([1, 2, 3, 4, 5, 6, 7])('Lab %i names what is missing or of the wrong kind', async (number) => {
   const lab = readLab(number);
   const [{ files }] = correctSolutions(lab);
   const { exports, returns } = lab.manifest;

@@ -34,11 +34,12 @@ export class Client {
     if (up === undefined) return `Not sent: ${state.outage}`;
 
     const route = { first: this.#server ?? state.leader ?? up, isOnly: false };
-    const pending = await this.#sendAndWait(request, route, () => state.outage, maxMs, signal);
+    const outage = (): string | undefined => state.outage ?? this.#obstacleOf(request);
+    const pending = await this.#sendAndWait(request, route, outage, maxMs, signal);
     this.#server = pending.answer?.node;
-    const text = pending.formatAnswer() ?? noAnswer(word, state.outage ?? pending.formatReactions());
+    const text = pending.formatAnswer() ?? noAnswer(word, outage() ?? pending.formatReactions());
     // A quorum may not be enough: new members can need their state from a node that is paused or cut off.
-    const isDue = state.outage === undefined && !state.faults.isAny && !signal.aborted;
+    const isDue = outage() === undefined && !state.faults.isAny && !signal.aborted;
     if (pending.answer !== undefined || !isDue) return text;
     throw new CommandError(text);
   }
@@ -60,9 +61,16 @@ export class Client {
     if (!this.#state.isUp(node)) return `Not sent: ${outage()}`;
 
     const request = this.#requestOf(word, args);
-    const pending = await this.#sendAndWait(request, { first: node, isOnly: true }, outage, maxMs, signal);
-    const reason = pending.isOver ? undefined : outage();
+    const cause = (): string | undefined => outage() ?? this.#obstacleOf(request);
+    const pending = await this.#sendAndWait(request, { first: node, isOnly: true }, cause, maxMs, signal);
+    const reason = pending.isOver ? undefined : cause();
     return pending.formatAnswer() ?? noAnswer(word, reason ?? pending.formatReactions());
+  }
+
+  #obstacleOf(request: TypedJson): string | undefined {
+    const { lab, nodes, isRunning } = this.#state;
+    const stopped = nodes.filter((id) => !isRunning(id));
+    return lab.obstacle?.(request, stopped);
   }
 
   #requestOf(word: ConsoleWord, args: readonly string[]): TypedJson {

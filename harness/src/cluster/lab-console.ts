@@ -39,6 +39,8 @@ export interface LabConsole {
   readonly answer?: (indication: Message, request: TypedJson) => ConsoleAnswer | undefined;
   /** Why the nodes must not get this request, if so. */
   readonly refusal?: (request: TypedJson) => string | undefined;
+  /** Why correct nodes may leave this request unanswered while the `stopped` ones are down or paused, if so. */
+  readonly obstacle?: (request: TypedJson, stopped: readonly NodeId[]) => string | undefined;
   /** The fields of each type of indication, to find typing mistakes in `until`. */
   readonly indications?: Readonly<Record<string, readonly string[]>>;
   /** The leader, as far as this node knows. Anything but a node's id means none. */

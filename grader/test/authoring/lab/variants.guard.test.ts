@@ -6,7 +6,7 @@ import { readPrivateCode, readVariant } from '../../../src/authoring/lab/sources
 import { labNumbers, privateFolder, readLab } from '../../../src/course/catalogue.ts';
 import { findTypeErrors } from '../../../src/judging/type-errors.ts';
 
-it.each([2, 4, 5, 6])('the variants of Lab %i have the original given files, each once', (number) => {
+it.each([2, 4, 5, 6, 7])('the variants of Lab %i have the original given files, each once', (number) => {
   const lab = readLab(number);
   const originals = readOriginals(lab.manifest).sort((a, b) => (a.path < b.path ? -1 : 1));
   expect(variantNames(lab)).not.toEqual([]);

@@ -9,7 +9,7 @@ import { keyPicture } from '../../../src/feedback/picture/picture.ts';
 import { labelOf } from '../../../src/feedback/picture/run.ts';
 import { downNodesDrawnAsUp, namedNodesNotDrawn } from './truth.ts';
 
-const examples = [4, 5, 6]
+const examples = [4, 5, 6, 7]
   .flatMap((number) => readRuleExamples(readLab(number)))
   .map((example) => ({ ...example, ...exampleRun(example) }));
 

@@ -61,7 +61,7 @@ it('gives the calls down to the effect, and each file once', () => {
   expect(textOf({ callers })).toBe('  Calls: onTimer:9 → prepare (a.ts:20) → post (net.ts:3)');
 });
 
-it.each([3, 4, 5, 6])('links each stage of Lab %i to its own hints', (number) => {
+it.each([3, 4, 5, 6, 7])('links each stage of Lab %i to its own hints', (number) => {
   const { id, stages } = readLab(number).manifest;
   for (const [i, { title }] of stages.entries()) {
     const { path, line } = hintsOfStage(id, title);

@@ -7,7 +7,7 @@ import { privateFolder, readLab } from '../../../src/course/catalogue.ts';
 import { findHints } from '../../../src/judging/hints/find-hints.ts';
 import { outlineOf } from '../../../src/judging/with-hints.ts';
 
-it.each([1, 2, 3, 4, 5, 6])(
+it.each([1, 2, 3, 4, 5, 6, 7])(
   'finds no hint in the starter code and the correct solutions of Lab %i',
   (number) => {
     const lab = readLab(number);

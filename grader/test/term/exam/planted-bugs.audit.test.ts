@@ -9,7 +9,7 @@ import { readOral } from '../../../src/term/exam/lab-questions.ts';
 import { planExam } from '../../../src/term/exam/plan.ts';
 import { aboutTheory, drawQuestions, WANTED } from '../../../src/term/exam/questions.ts';
 
-describe.each([3, 4, 5, 6])('in Lab %d', (number) => {
+describe.each([3, 4, 5, 6, 7])('in Lab %d', (number) => {
   const lab = readLab(number);
 
   /** The changes that lose no points in the check that should show their harm. */

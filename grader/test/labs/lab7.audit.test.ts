@@ -1,0 +1,3 @@
+import { auditLab } from './audit-lab.ts';
+
+auditLab(7, ['reads-pass-locks']);
