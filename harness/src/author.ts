@@ -20,7 +20,13 @@ export { type ScenarioOptions, simulate } from './checks/simulate.ts';
 export type { Students } from './checks/students.ts';
 export { type ClusterDefinition, defineCluster } from './cluster/definition.ts';
 export * from './deprecated/author.ts';
-export type { CheckedGuarantee, ProgressGuarantee, SafetyGuarantee } from './explore/checked-guarantee.ts';
+export type {
+  CheckedGuarantee,
+  Explained,
+  ProgressGuarantee,
+  SafetyGuarantee,
+  ShownFact,
+} from './explore/checked-guarantee.ts';
 export type { Result } from './explore/result.ts';
 export { invariantOf } from './explore/stage.ts';
 export {
@@ -110,6 +116,7 @@ export type { StateMachine } from './explore/worlds/observer.ts';
 export type { InspectableNode, MakeNode, ScenarioEvent } from './explore/worlds/setup.ts';
 export type { EffectDetails, Event as SearchEvent, Step } from './explore/worlds/step.ts';
 export type { AgreementOptions } from './guarantees/agreement.ts';
+export type { ClientEvent } from './guarantees/client-log.ts';
 export type { ExactlyOnceOptions } from './guarantees/exactly-once.ts';
 export type { LinearizabilityOptions } from './guarantees/linearizability.ts';
 export type { TerminationOptions } from './guarantees/termination.ts';
@@ -129,7 +136,7 @@ export type { Snapshot } from './node/state/snapshot.ts';
 export type { Branch, Tree } from './node/state/tree.ts';
 export type { PropertyViolation } from './sim/engine/errors.ts';
 export type { CrashChooser, Router } from './sim/engine/simulation-options.ts';
-export type { Waiting } from './sim/engine/topic.ts';
+export type { ClientMark, Waiting } from './sim/engine/topic.ts';
 export type { AdversaryPlan, Move } from './sim/faults/adversary-plan.ts';
 export type { Conditions, Delay } from './sim/network/network.ts';
 export type { LinkFault } from './sim/network/network-change.ts';

@@ -1,4 +1,9 @@
-import type { CheckedGuarantee, FactObserver, SafetyGuarantee } from '../explore/checked-guarantee.ts';
+import type {
+  CheckedGuarantee,
+  Explained,
+  FactObserver,
+  SafetyGuarantee,
+} from '../explore/checked-guarantee.ts';
 import { keyOf } from '../explore/tables/interner.ts';
 import type { Step } from '../explore/worlds/step.ts';
 import type { Guarantee } from '../node/guarantee.ts';
@@ -11,6 +16,9 @@ class Facts {
   readonly #keys = new Set<string>();
   /** The step that added each fact. */
   readonly #origins = new Map<unknown, ObservedStep>();
+  #explained:
+    | { guarantee: SafetyGuarantee; all: readonly unknown[]; result: Explained<unknown> | undefined }
+    | undefined;
 
   constructor(readonly observer: FactObserver<unknown>) {
     this.all = 'start' in observer ? observer.start : [];
@@ -33,10 +41,21 @@ class Facts {
     }
   }
 
-  /** The steps that added the fewest facts with which a guarantee is still broken in the same way. */
+  explained(guarantee: SafetyGuarantee): Explained<unknown> | undefined {
+    if (this.#explained?.guarantee !== guarantee || this.#explained.all !== this.all)
+      this.#explained = { guarantee, all: this.all, result: guarantee.explain?.(this.all) };
+    return this.#explained.result;
+  }
+
+  /** The steps that added the facts that a guarantee names, or else the fewest with which it is still broken in the same way. */
   witnesses(guarantee: SafetyGuarantee): readonly Witness[] {
     const verdict = guarantee.holds(this.all);
     if (verdict === true) return [];
+    const named = this.explained(guarantee)?.facts.flatMap(({ fact, isEffect, mark }) => {
+      const step = this.#origins.get(fact);
+      return step === undefined ? [] : { step, effect: step.effects.find(isEffect), mark };
+    });
+    if (named !== undefined) return named;
     let needed = this.all;
     for (let size = needed.length >> 1 || 1; size > 0; size >>= 1) {
       for (let start = 0; start < needed.length; ) {
@@ -80,9 +99,18 @@ export class GuaranteeMonitor implements Monitor {
   }
 
   witnesses(id: string): readonly Witness[] {
+    return this.#safety(id).flatMap(({ guarantee, facts }) => facts.witnesses(guarantee));
+  }
+
+  explanation(id: string): string | undefined {
+    const broken = this.#safety(id).find(({ guarantee, facts }) => guarantee.holds(facts.all) !== true);
+    return broken?.facts.explained(broken.guarantee)?.text;
+  }
+
+  #safety(id: string): readonly { guarantee: SafetyGuarantee; facts: Facts }[] {
     return this.#guarantees.flatMap((guarantee) => {
       const facts = this.#facts.find(({ observer }) => observer.name === guarantee.observer.name);
-      return guarantee.id === id && guarantee.kind === 'safety' ? (facts?.witnesses(guarantee) ?? []) : [];
+      return facts && guarantee.id === id && guarantee.kind === 'safety' ? { guarantee, facts } : [];
     });
   }
 

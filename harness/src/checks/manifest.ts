@@ -32,7 +32,8 @@ const PartEntry = z.strictObject({
 const DeclaredGuarantee = Guarantee.extend({
   observer: z.unknown().optional(),
   holds: z.unknown().optional(),
-}).transform(({ observer: _, holds: __, ...guarantee }): Guarantee => guarantee);
+  explain: z.unknown().optional(),
+}).transform(({ observer: _, holds: __, explain: ___, ...guarantee }): Guarantee => guarantee);
 
 /** A lab's manifest, without its checks. */
 export const LabManifest = z.strictObject({

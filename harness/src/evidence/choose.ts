@@ -1,6 +1,6 @@
 /** Chooses the evidence of a failure by what the failed expectation is about. */
 import { withoutPrints } from '../node/effect.ts';
-import type { ClientOperation, Link, Topic } from '../sim/engine/topic.ts';
+import type { ClientOperation, ConflictEvent, Link, Topic } from '../sim/engine/topic.ts';
 import type { FirstViolation } from '../sim/monitors/monitor-set.ts';
 import { isFault } from '../sim/traces/causal-past.ts';
 import type { RunView } from '../sim/traces/run-view.ts';
@@ -9,7 +9,7 @@ import { countedSteps } from './counted.ts';
 import type { KeyStep } from './evidence.ts';
 import { withCauses } from './shown.ts';
 import { expiredTimer, lostTimer, missedRetry, type Stall, stallSteps } from './stall.ts';
-import { asContext, distinct, foreground, outputsOf } from './steps.ts';
+import { asContext, distinct, foreground, groupBy, outputsOf } from './steps.ts';
 
 /** The steps of `trace` that show a failure, the most important first. */
 export function chooseSteps(
@@ -59,21 +59,38 @@ function keysOf(steps: readonly TraceStep[], topic: Topic, wrong: FirstViolation
   if (wrong !== undefined && !isOverdue)
     keys.push({ step: wrong.step, role: 'wrong', ...(cause === undefined && about) });
   if (topic.type === 'thrown') keys.push({ step: lastAnswerOn(topic.loop, steps) ?? last, role: 'threw' });
-  if (topic.type === 'conflict') {
-    const crashes = new Set(steps.filter(isFault).map(({ step }) => step));
-    // A crash within the harmful handler is a later step.
-    const step = steps.findLast((one) => !isFault(one))?.step ?? last;
-    keys.push({ step, ...topic.events.find((event) => event.step === step), role: 'harm' });
-    keys.push(
-      ...topic.events.map(
-        (event): KeyStep => ({ ...event, role: crashes.has(event.step) ? 'context' : 'conflict' }),
-      ),
-    );
-  }
-  if (topic.type === 'history') keys.push(...answersTo(topic.operations, steps));
+  const events = eventsOf(topic, steps);
+  // A crash within the harmful handler is a later step.
+  const harm =
+    topic.type === 'conflict'
+      ? (steps.findLast((one) => !isFault(one))?.step ?? last)
+      : events.find(({ mark }) => mark?.isAnswer)?.step;
+  if (harm !== undefined) keys.push({ step: harm, ...effectAt(harm, events), role: 'harm' });
+  const crashes = new Set(steps.filter(isFault).map(({ step }) => step));
+  for (const { step } of events)
+    keys.push({ step, ...effectAt(step, events), role: crashes.has(step) ? 'context' : 'conflict' });
   if (cause !== undefined && wrong?.causeStep !== undefined)
     keys.push({ step: wrong.causeStep, role: 'cause', ...about });
-  return [...keys, ...(wrong?.namedSteps ?? []).map((step): KeyStep => ({ step, role: 'context' }))];
+  const named = (wrong?.namedSteps ?? []).map((step): KeyStep => ({ step, role: 'context' }));
+  return [...keys, ...named].map((key) => withMarks(key, events));
+}
+
+function eventsOf(topic: Topic, steps: readonly TraceStep[]): readonly ConflictEvent[] {
+  if (topic.type === 'history') return topic.operations.flatMap((one) => answerAndRequest(one, steps));
+  return topic.type === 'conflict' ? topic.events : [];
+}
+
+/** A step with several named answers must show them all, so none is singled out. */
+function effectAt(step: number, events: readonly ConflictEvent[]): Pick<KeyStep, 'effect'> {
+  const own = events.filter((one) => one.step === step);
+  const [answer = own[0], other] = own.filter(({ mark }) => mark?.isAnswer);
+  return answer?.effect === undefined || other !== undefined ? {} : { effect: answer.effect };
+}
+
+function withMarks(key: KeyStep, events: readonly ConflictEvent[]): KeyStep {
+  const all = events.flatMap(({ step, mark }) => (step === key.step && mark ? mark : []));
+  const marks = groupBy(all, ({ name, isAnswer }) => `${name} ${isAnswer}`).map(([first]) => first);
+  return marks.length === 0 ? key : { ...key, marks };
 }
 
 /** Several pairs of nodes can be in a loop at once, and the failure names one of them. */
@@ -86,20 +103,20 @@ function lastAnswerOn(link: Link | undefined, steps: readonly TraceStep[]): numb
   )?.step;
 }
 
-/** The steps that answered operations, and the arrival of the first one's request. */
-function answersTo(operations: readonly ClientOperation[], steps: readonly TraceStep[]): KeyStep[] {
-  return operations.flatMap(({ client, call, return: end = -1 }, i): KeyStep[] => {
-    const effectOf = ({ effects }: TraceStep): number =>
-      withoutPrints(effects).findLastIndex((one) => one.type === 'emit' && String(one.client) === client);
-    const answer = steps.findLast((step) => step.time <= end && effectOf(step) >= 0);
-    const request = steps.find(
-      ({ time, event }) => time >= call && event.type === 'request' && String(event.client) === client,
-    );
-    return [
-      ...(answer
-        ? [{ step: answer.step, role: i === 0 ? 'harm' : 'conflict', effect: effectOf(answer) } as const]
-        : []),
-      ...(request && (i === 0 || answer === undefined) ? [asContext(request)] : []),
-    ];
-  });
+/** The step that answered an operation, and the first arrival of its request. */
+function answerAndRequest(operation: ClientOperation, steps: readonly TraceStep[]): ConflictEvent[] {
+  const { name, call, return: end = -1 } = operation;
+  const client = String(operation.client);
+  const marked = (isAnswer: boolean): Pick<ConflictEvent, 'mark'> =>
+    name === undefined ? {} : { mark: { client, name, isAnswer } };
+  const effectOf = ({ effects }: TraceStep): number =>
+    withoutPrints(effects).findLastIndex((one) => one.type === 'emit' && String(one.client) === client);
+  const answer = steps.findLast((step) => call <= step.time && step.time <= end && effectOf(step) >= 0);
+  const request = steps.find(
+    ({ time, event }) => time >= call && event.type === 'request' && String(event.client) === client,
+  );
+  return [
+    ...(answer ? [{ step: answer.step, effect: effectOf(answer), ...marked(true) }] : []),
+    ...(request ? [{ step: request.step, ...marked(false) }] : []),
+  ];
 }

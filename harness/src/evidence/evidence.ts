@@ -33,6 +33,11 @@ export const KeyStep = z.object({
   effect: z.int().optional(),
   /** How many turns or messages it stands for. */
   count: z.int().optional(),
+  /** The requests and answers in it that the failure names. */
+  marks: z
+    .array(z.object({ client: z.string(), name: z.string(), isAnswer: z.boolean() }))
+    .readonly()
+    .optional(),
   changes: z.array(z.string()).readonly().optional(),
 });
 export type KeyStep = z.infer<typeof KeyStep>;

@@ -36,6 +36,9 @@ export function withCauses(keys: readonly KeyStep[], trace: Trace): readonly Key
   const numbered = new Map<number | undefined, TraceStep>(steps.map((one) => [one.step, one]));
   let reached = keys.flatMap(({ step }) => numbered.get(step) ?? []);
   const causes = reached.flatMap((one) => [...lastRestart(one, steps), ...obstacles(one, trace)]);
+  // Of an earlier operation, the request and the answer are enough.
+  const followed = keys.filter(({ role, marks }) => role !== 'conflict' || marks === undefined);
+  reached = followed.flatMap(({ step }) => numbered.get(step) ?? []);
   for (let hop = 0; hop < MAX_HOPS; hop++) {
     reached = reached.flatMap((one) => numbered.get(sendOf(one)) ?? []);
     causes.push(...reached.flatMap((one) => [one, ...siblingsOf(one, steps), ...obstacles(one, trace)]));

@@ -1,5 +1,7 @@
+import type { Effect } from '../node/effect.ts';
 import type { Guarantee } from '../node/guarantee.ts';
 import type { NodeId } from '../node/node.ts';
+import type { ClientMark } from '../sim/engine/topic.ts';
 import type { Collection, StateMachine } from './worlds/observer.ts';
 
 /** Collects the facts of a run from its steps. Observers with the same name count as one. */
@@ -10,6 +12,21 @@ export interface SafetyGuarantee<F = unknown> extends Guarantee {
   readonly observer: FactObserver<F>;
   /** Returns `true`, or what is wrong. */
   holds(facts: readonly F[]): true | string;
+  /** Called only for a failure that is shown, so it may be slow. By default, reports show the fewest facts for which `holds` says the same. */
+  explain?(facts: readonly F[]): Explained<F> | undefined;
+}
+
+/** What is wrong, and the facts whose steps show it. */
+export interface Explained<F> {
+  readonly text: string;
+  readonly facts: readonly ShownFact<F>[];
+}
+
+export interface ShownFact<F> {
+  readonly fact: F;
+  /** Finds the fact among the effects of its step. */
+  readonly isEffect: (effect: Effect) => boolean;
+  readonly mark?: ClientMark | undefined;
 }
 
 export interface ProgressGuarantee<F = unknown> extends Guarantee {

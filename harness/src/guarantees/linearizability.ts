@@ -1,12 +1,27 @@
-import type { SafetyGuarantee } from '../explore/checked-guarantee.ts';
+import type { Explained, SafetyGuarantee, ShownFact } from '../explore/checked-guarantee.ts';
 import type { Step } from '../explore/worlds/step.ts';
-import { checkLinearizability } from '../linearizability/check.ts';
-import { DEFAULT_FORMAT, formatIllegal, type HistoryFormat } from '../linearizability/format-violation.ts';
+import { lastWriteBefore, neededAnswers, withOnlyAnswers } from '../linearizability/conflict.ts';
+import {
+  DEFAULT_FORMAT,
+  formatConflict,
+  type HistoryFormat,
+  nameAmong,
+} from '../linearizability/format-violation.ts';
 import { LinearizabilityUnknown } from '../linearizability/history-report.ts';
 import type { Model } from '../linearizability/model.ts';
-import type { History, Operation } from '../linearizability/operation.ts';
+import { type Answered, checkAnswers, oppositeAnswers } from '../linearizability/repeated-answers.ts';
+import type { Effect } from '../node/effect.ts';
 import type { Message } from '../node/node.ts';
 import type { Answer } from '../sim/clients.ts';
+import {
+  type ClientEvent,
+  isEventOf,
+  operationsOf,
+  unaskedAnswer,
+  withAnswer,
+  withCall,
+  withOtherRequest,
+} from './client-log.ts';
 import type { GuaranteeName } from './values.ts';
 
 export interface LinearizabilityOptions<Input, Output, State> extends GuaranteeName {
@@ -19,8 +34,8 @@ export interface LinearizabilityOptions<Input, Output, State> extends GuaranteeN
 }
 
 /**
- * One order of all operations explains all answers. An operation lasts from the first arrival of its request to its first answer. Its
- * times only count these events, because the model checker has no clock.
+ * One order of all operations explains all answers, also lost and late ones. An operation begins when its request first arrives. If it
+ * changes the state, it does so once, and all its answers must fit that moment. A repeated read may have a newer value.
  */
 export function linearizability<Input, Output, State>({
   id = 'linearizability',
@@ -30,24 +45,90 @@ export function linearizability<Input, Output, State>({
   call,
   answer,
   format = DEFAULT_FORMAT,
-}: LinearizabilityOptions<Input, Output, State>): SafetyGuarantee<Operation<Input, Output>> {
-  const next = (before: History<Input, Output>, { event, effects }: Step): History<Input, Output> => {
-    const called = event.type === 'request' ? call(event.request) : undefined;
-    let history = before;
-    if (event.type === 'request' && called !== undefined)
-      history = withCall(history, event.client, called.clientSeq, called.input);
-    for (const effect of effects) {
-      const given = effect.type === 'emit' ? answer(effect.indication) : undefined;
-      if (given !== undefined) history = withAnswer(history, given);
+}: LinearizabilityOptions<Input, Output, State>): SafetyGuarantee<ClientEvent<Input, Output>> {
+  type Log = readonly ClientEvent<Input, Output>[];
+  type Answers = readonly Answered<Input, Output>[];
+  const answerIn = (effect: Effect): Answer<Output> | undefined =>
+    effect.type === 'emit' ? answer(effect.indication) : undefined;
+
+  const next = (before: Log, { event, effects }: Step): Log => {
+    let log = before;
+    if (event.type === 'request') {
+      const called = call(event.request);
+      log = called
+        ? withCall(log, event.client, called.clientSeq, called.input)
+        : withOtherRequest(log, event.client, event.request);
     }
-    return history;
+    for (const effect of effects) {
+      const given = answerIn(effect);
+      if (given !== undefined) log = withAnswer(log, given);
+    }
+    return log;
   };
-  const holds = (history: History<Input, Output>): true | string => {
-    const verdict = checkLinearizability(model, history);
-    if (verdict.verdict === 'unknown')
-      throw new LinearizabilityUnknown(`${title}: not decided within ${verdict.steps} search steps`);
-    return verdict.verdict === 'ok' || formatIllegal(verdict, format, false);
+
+  /** The answers that break the guarantee. Without `isMinimal`, the one at which the search got stuck is enough. */
+  const conflictIn = (log: Log, isMinimal: boolean): { named: Answers; text: string } | undefined => {
+    const { calls, answers } = operationsOf(log);
+    const opposite = oppositeAnswers(model, answers);
+    if (opposite !== undefined) return { named: opposite, text: formatConflict(opposite, format) };
+    const { verdict, steps, stuck } = checkAnswers(model, withOnlyAnswers(model, calls, answers));
+    if (verdict === 'unknown')
+      throw new LinearizabilityUnknown(`${title}: not decided within ${steps} search steps`);
+    const blocked = stuck && answers.find((one) => one.return === stuck.at);
+    if (stuck === undefined || blocked === undefined) return undefined;
+    const named = isMinimal
+      ? neededAnswers(model, answers, blocked, (kept, budget) =>
+          checkAnswers(model, withOnlyAnswers(model, calls, kept), { budget }),
+        )
+      : [blocked];
+    const isRepeat = answers.some((one) => one !== blocked && one.id === blocked.id);
+    return {
+      named,
+      text: formatConflict(named, format, isRepeat ? undefined : { blocked, state: stuck.state }),
+    };
   };
+
+  let passed: Log = [];
+  const holds = (log: Log): true | string => {
+    const unasked = unaskedAnswer(log);
+    if (unasked !== undefined)
+      return `request ${unasked.seq} of client ${unasked.client} was answered before any node got it`;
+    // A new call can't break the guarantee.
+    const isKnown =
+      log.length >= passed.length &&
+      log.every((one, i) => (i < passed.length ? one === passed[i] : one.type === 'call'));
+    const conflict = isKnown ? undefined : conflictIn(log, false);
+    if (conflict === undefined) passed = log;
+    return conflict?.text ?? true;
+  };
+
+  const explain = (log: Log): Explained<ClientEvent<Input, Output>> | undefined => {
+    const shown = (time: number | undefined, name?: string): ShownFact<ClientEvent<Input, Output>>[] => {
+      const fact = log[time ?? -1];
+      if (fact === undefined) return [];
+      const isEffect = (effect: Effect): boolean => {
+        const given = answerIn(effect);
+        return given !== undefined && isEventOf(given, fact);
+      };
+      const mark =
+        name === undefined
+          ? undefined
+          : { client: String(fact.client), name, isAnswer: fact.type !== 'call' };
+      return [{ fact, isEffect, mark }];
+    };
+    const unasked = unaskedAnswer(log);
+    if (unasked !== undefined) return { text: String(holds(log)), facts: shown(log.indexOf(unasked), '') };
+    const conflict = conflictIn(log, true);
+    if (conflict === undefined) return undefined;
+    const { named, text } = conflict;
+    const facts = named
+      .filter((one) => nameAmong(named, one) !== undefined)
+      .flatMap((one) => [one.call, one.return].flatMap((time) => shown(time, nameAmong(named, one))));
+    const [first, second] = named;
+    const write = first && !second ? lastWriteBefore(model, operationsOf(log).answers, first) : undefined;
+    return { text, facts: facts.concat(shown(write?.call), shown(write?.return)) };
+  };
+
   return {
     id,
     title,
@@ -55,27 +136,6 @@ export function linearizability<Input, Output, State>({
     kind: 'safety',
     observer: { name: `history of ${id}`, start: [], next },
     holds,
+    explain,
   };
-}
-
-function withCall<I, O>(history: History<I, O>, client: number, seq: number, input: I): History<I, O> {
-  const id = `${client}/${seq}`;
-  return history.some((one) => one.id === id)
-    ? history
-    : [...history, { id, client, input, call: nextTime(history) }];
-}
-
-function withAnswer<I, O>(history: History<I, O>, answer: Answer<O>): History<I, O> {
-  const open = history.find(
-    (one) => one.id === `${answer.clientId}/${answer.clientSeq}` && one.return === undefined,
-  );
-  if (open === undefined || answer.kind === 'elsewhere') return history;
-  if (answer.kind === 'failed') return history.filter((one) => one !== open);
-  return history.map((one) =>
-    one === open ? { ...one, return: nextTime(history), output: answer.output } : one,
-  );
-}
-
-function nextTime(history: History<unknown, unknown>): number {
-  return history.reduce((last, one) => Math.max(last, one.return ?? one.call), 0) + 1;
 }

@@ -15,7 +15,7 @@ import { describeFailure } from '../run/describe-error.ts';
 import { claimsAbout, type Failure } from '../run/failure.ts';
 import { RunFailed, type Subject } from '../run/subject.ts';
 import { isThrownInCheck, withMismatch } from '../run/with-mismatch.ts';
-import type { Topic } from '../sim/engine/topic.ts';
+import type { ConflictEvent, Topic } from '../sim/engine/topic.ts';
 import { formatMessage, formatTrace } from '../sim/traces/format-trace.ts';
 import { viewOf } from '../sim/traces/run-view.ts';
 import { toJson } from '../sim/traces/trace.ts';
@@ -66,7 +66,8 @@ function describeResult(
   const trace = traceOf(steps, nodeCount, body.monitors());
   const guarantee = failure.type === 'invariant' ? failure.guarantee : undefined;
   const wrong = firstViolationOf(failure.steps, body.monitors(), guarantee?.id);
-  const evidence = { steps: chooseSteps(trace, topicOf(failure), wrong, viewOf(body.monitors())) };
+  const { events, text } = conflictOf(failure.steps, guarantee);
+  const evidence = { steps: chooseSteps(trace, topicOf(failure, events), wrong, viewOf(body.monitors())) };
   const states = statesOfPath(failure.steps, trace.nodes);
   const run: RunReport = { steps: trace.steps.length, trace, evidence, states };
   if (wrong !== undefined) {
@@ -81,7 +82,7 @@ function describeResult(
         kind: 'property',
         message: `${invariant}: ${message} (${searched})`,
         property: invariant,
-        ...broken(guarantee, message),
+        ...broken(guarantee, text ?? message),
         ...common,
       };
     }
@@ -116,15 +117,18 @@ function thrownStepOf(failure: NonNullable<Result['failure']>): Step | undefined
   return { node: failure.node, event: failure.event, effects: [] };
 }
 
-function topicOf(failure: NonNullable<Result['failure']>): Topic {
+function topicOf(failure: NonNullable<Result['failure']>, events: readonly ConflictEvent[]): Topic {
   if (thrownStepOf(failure)) return { type: 'thrown' };
-  if (failure.type !== 'invariant') return { type: 'other' };
-  const { guarantee, steps } = failure;
-  if (guarantee === undefined || !isChecked(guarantee)) return { type: 'conflict', events: [] };
-  return {
-    type: 'conflict',
-    events: watchPath(steps, [new GuaranteeMonitor([guarantee])]).witnesses(guarantee.id),
-  };
+  return failure.type === 'invariant' ? { type: 'conflict', events } : { type: 'other' };
+}
+
+function conflictOf(
+  steps: readonly Step[],
+  guarantee: Guarantee | undefined,
+): { readonly events: readonly ConflictEvent[]; readonly text?: string | undefined } {
+  if (guarantee === undefined || !isChecked(guarantee)) return { events: [] };
+  const monitors = watchPath(steps, [new GuaranteeMonitor([guarantee])]);
+  return { events: monitors.witnesses(guarantee.id), text: monitors.explanation(guarantee.id) };
 }
 
 function isChecked(guarantee: Guarantee): guarantee is CheckedGuarantee {

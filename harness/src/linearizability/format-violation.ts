@@ -1,6 +1,5 @@
 import { inOneLine } from '../node/state/snapshot.ts';
-import type { Verdict } from './check.ts';
-import type { Operation } from './operation.ts';
+import type { Answered } from './repeated-answers.ts';
 
 /** Formats the operations and states of a model for people. */
 export interface HistoryFormat<Input, Output, State> {
@@ -16,22 +15,43 @@ export const DEFAULT_FORMAT: HistoryFormat<unknown, unknown, unknown> = {
   state: (state) => `the state is ${inOneLine(state)}`,
 };
 
-/** Only the last operations before the blocked one are listed. */
-const MAX_OPERATIONS = 6;
+/** Of more answers than these, only the last ones are listed and marked. */
+const NAMES = 'ABCDEFGH';
 
-/** Explains why a history is not linearizable. Without `hasClock`, its times mean nothing to a reader. */
-export function formatIllegal<Input, Output, State>(
-  { prefix, blocked, state }: Extract<Verdict<Input, Output, State>, { readonly verdict: 'illegal' }>,
+/** The letter of an answer in the sentence and the picture. It is empty if all answer one request, and absent if it isn't listed. */
+export function nameAmong<One extends { readonly id: string | number }>(
+  named: readonly One[],
+  one: One,
+): string | undefined {
+  const ids = [...new Set(named.map(({ id }) => id))];
+  return ids.length === 1 ? '' : NAMES[ids.slice(-NAMES.length).indexOf(one.id)];
+}
+
+/** Says that no order explains these answers, which are sorted by return. `stuck` is where the longest legal order ends. */
+export function formatConflict<Input, Output, State>(
+  named: readonly Answered<Input, Output>[],
   format: HistoryFormat<Input, Output, State>,
-  hasClock = true,
+  stuck?: { readonly blocked: Answered<Input, Output>; readonly state: State },
 ): string {
-  const formatOperation = ({ client, input, output }: Operation<Input, Output>) =>
-    `client ${client}: ${format.operation(input, output)}`;
-  const listed = prefix.slice(-MAX_OPERATIONS).map(({ operation }) => formatOperation(operation));
-  const omittedCount = prefix.length - listed.length;
-  if (omittedCount > 0) listed.unshift(`… ${omittedCount} more …`);
-  const { call, return: end } = blocked;
-  const when = end === undefined ? `called at ${call} ms` : `called at ${call} ms, returned at ${end} ms`;
-  const position = listed.length === 0 ? 'can’t come first' : `can’t come after ${listed.join('; ')}`;
-  return `${formatOperation(blocked)}${hasClock ? ` (${when})` : ''} ${position}, because then ${format.state(state, blocked.input)}`;
+  const textOf = ({ input, output, hasFailed }: Answered<Input, Output>): string =>
+    format.operation(input, output) + (hasFailed ? ' (reported as failed)' : '');
+  const name = stuck && named.includes(stuck.blocked) ? nameAmong(named, stuck.blocked) : undefined;
+  const state =
+    stuck && name !== undefined
+      ? `. In one possible order before ${name || 'it'}, ${format.state(stuck.state, stuck.blocked.input)}`
+      : '';
+  const [first] = named;
+  if (first !== undefined && named.every(({ id }) => id === first.id)) {
+    return named.length === 1
+      ? `no order of all operations explains the answer to client ${first.client}: ${textOf(first)}${state}`
+      : `one request of client ${first.client} has answers that contradict each other: first ${named.map(textOf).join(', and then ')}`;
+  }
+  const listed = named.filter((one) => nameAmong(named, one) !== undefined);
+  const items = listed.map((one, i) => {
+    const end = listed[i - 1]?.return;
+    const when = end === undefined ? '' : end < one.call ? 'then ' : 'meanwhile ';
+    return `${when}(${nameAmong(named, one)}) client ${one.client}: ${textOf(one)}`;
+  });
+  const more = named.length > listed.length ? ` with ${named.length - listed.length} more before them` : '';
+  return `no order of all operations explains these answers together${more}: ${items.join('; ')}${state}`;
 }

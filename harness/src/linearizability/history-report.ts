@@ -1,9 +1,10 @@
 import * as z from 'zod';
 import { type Claim, titleOf } from '../node/guarantee.ts';
 import { type CheckOptions, checkLinearizability, type Verdict } from './check.ts';
-import { DEFAULT_FORMAT, formatIllegal, type HistoryFormat } from './format-violation.ts';
+import { lastWriteBefore, neededAnswers, withOnlyAnswers } from './conflict.ts';
+import { DEFAULT_FORMAT, formatConflict, type HistoryFormat, nameAmong } from './format-violation.ts';
 import type { Model } from './model.ts';
-import type { History } from './operation.ts';
+import type { History, Operation } from './operation.ts';
 
 /** Longer histories are shortened to the last operations that were called before the blocked one returned. */
 const MAX_OPERATIONS = 500;
@@ -34,8 +35,16 @@ export const HistoryReport = z.object({
   state: z.string(),
   /** The object whose history is illegal, if the model has several. */
   object: z.string().optional(),
+  /** The answers of which none can be left out, as a sentence. Only a failure that is shown has it. */
+  conflict: z.string().optional(),
 });
 export type HistoryReport = z.infer<typeof HistoryReport>;
+
+export interface Conflict {
+  readonly text: string;
+  /** The operations to draw, the last answer first. Those that `text` lists have a `name`. */
+  readonly operations: readonly (Operation<unknown, unknown> & { readonly name?: string | undefined })[];
+}
 
 export class NotLinearizable extends Error {
   override readonly name = 'NotLinearizable';
@@ -44,6 +53,8 @@ export class NotLinearizable extends Error {
     readonly claim: Claim,
     explanation: string,
     readonly report: HistoryReport,
+    /** The first call takes many searches. */
+    readonly conflict: () => Conflict,
   ) {
     super(`${titleOf(claim)}: ${explanation}`);
   }
@@ -75,11 +86,34 @@ export function expectLinearizable<Input, Output, State>(
       `${titleOf(property)}: not decided within ${verdict.steps} search steps`,
     );
   }
+  let conflict: Conflict | undefined;
   throw new NotLinearizable(
     property,
-    formatIllegal(verdict, format),
+    formatConflict([verdict.blocked], format, verdict),
     reportOf(model, history, verdict, format),
+    () => (conflict ??= conflictOf(model, verdict, format, options)),
   );
+}
+
+function conflictOf<Input, Output, State>(
+  model: Model<Input, Output, State>,
+  verdict: Verdict<Input, Output, State> & { readonly verdict: 'illegal' },
+  format: HistoryFormat<Input, Output, State>,
+  options: CheckOptions,
+): Conflict {
+  const history = verdict.part.operations;
+  const named = neededAnswers(model, history, verdict.blocked, (kept, budget) =>
+    checkLinearizability(model, withOnlyAnswers(model, history, kept), { ...options, budget }),
+  );
+  const listed = named
+    .map((one) => ({ ...one, name: nameAmong(named, one) }))
+    .filter(({ name }) => name !== undefined);
+  const [first, second] = named;
+  const write = first && !second ? lastWriteBefore(model, history, first) : undefined;
+  return {
+    text: formatConflict(named, format, verdict),
+    operations: [...listed.reverse(), ...(write ? [write] : [])],
+  };
 }
 
 function reportOf<Input, Output, State>(

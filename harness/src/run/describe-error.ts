@@ -36,7 +36,7 @@ const UNREADABLE = 'threw an error that throws when it is read';
  * Describes an error that a run threw. It may call getters of the submission. Never throws.
  */
 export function describeFailure(error: unknown, log: CallLog): Failure {
-  const { guarantee: claimed, ...description } = describeSafely(error, log);
+  const { guarantee: claimed, ...description } = withConflict(describeSafely(error, log), error, log);
   const guarantee = log.isForged ? undefined : claimed;
   // A rule or a guarantee can end a run at any time, whatever the check was looking at.
   const isInterrupted =
@@ -66,22 +66,40 @@ export function describeFailure(error: unknown, log: CallLog): Failure {
 
 type Description = Omit<Failure, 'counterexample' | 'call' | 'run'>;
 
-/** What a failure is about, so that its report can choose the steps that show it. */
+/** Finding the answers that contradict each other is slow, so only a run that is shown does it. The message is the same in all runs. */
+function withConflict(description: Description, error: unknown, log: CallLog): Description {
+  const { guarantee, history } = description;
+  const simulation = log.reported?.simulation;
+  if (simulation !== undefined && simulation.details === undefined) return description;
+  if (history !== undefined && error instanceof NotLinearizable)
+    return { ...description, history: { ...history, conflict: error.conflict().text } };
+  const text = guarantee && simulation?.monitors.explanation(guarantee.id);
+  return guarantee && text ? { ...description, guarantee: { ...guarantee, text } } : description;
+}
+
+/** What a failure is about, so that its report can choose the steps that show it. Shrinking seldom needs what the getters find. */
 function topicOf(error: unknown, { history, liveness, kind, isLoop }: Description, log: CallLog): Topic {
   const simulation = log.reported?.simulation;
-  if (history !== undefined) {
-    const ids = [history.blocked, history.order.at(-1)?.id];
+  if (history !== undefined && error instanceof NotLinearizable) {
     return {
       type: 'history',
-      operations: ids.flatMap((id) => history.operations.filter((one) => one.id === id)),
+      get operations() {
+        return error.conflict().operations;
+      },
     };
   }
   if (isLoop && error instanceof TooManySteps) return { type: 'thrown', loop: error.link };
   if (kind === 'thrown' || kind === 'not-implemented') return { type: 'thrown' };
   if (error instanceof WrongCount) return { type: 'count', counted: error.counted };
   const claim = error instanceof PropertyViolation ? error.claim : '';
-  if (typeof claim === 'object' && claim.kind === 'safety')
-    return { type: 'conflict', events: simulation?.trace ? simulation.monitors.witnesses(claim.id) : [] };
+  if (typeof claim === 'object' && claim.kind === 'safety') {
+    return {
+      type: 'conflict',
+      get events() {
+        return simulation?.trace ? simulation.monitors.witnesses(claim.id) : [];
+      },
+    };
+  }
   return liveness || typeof claim === 'object'
     ? { type: 'stall', waiting: simulation?.clients?.firstWaiting }
     : { type: 'other' };

@@ -99,7 +99,7 @@ describe('linearizability', () => {
     expect(verdictOf(guarantee, [request(100, write), ...read(null), answer('done', 100)])).toBe(true);
     const retried = [request(100, write), answer('done', 100), request(100, write)];
     expect(verdictOf(guarantee, [...retried, ...read(null), answer('done', 100)])).toMatch(
-      /^client 101: [^(]* can’t come after client 100/,
+      /^no order of all operations explains the answer to client 101/,
     );
   });
 

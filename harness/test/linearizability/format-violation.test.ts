@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type BankInput, type BankState, bank } from '../../src/linearizability/bank.ts';
 import type { HistoryFormat } from '../../src/linearizability/format-violation.ts';
-import { expectLinearizable } from '../../src/linearizability/history-report.ts';
+import { expectLinearizable, type NotLinearizable } from '../../src/linearizability/history-report.ts';
 import type { History } from '../../src/linearizability/operation.ts';
 
 const format: HistoryFormat<BankInput, number | boolean, BankState> = {
@@ -27,13 +27,13 @@ const balance = (call: number, end: number, output: number): BankHistory[number]
   output,
 });
 
-/** Returns the message of the failure. */
+/** Returns the sentence of the failure. */
 function explain(history: BankHistory): string | undefined {
   try {
     expectLinearizable('One bank', bank, history, format);
     return undefined;
   } catch (error) {
-    return (error as Error).message;
+    return (error as NotLinearizable).conflict().text;
   }
 }
 
@@ -42,22 +42,22 @@ describe('the explanation of an illegal history', () => {
     expect(explain([deposit(1), balance(20, 30, 1)])).toBeUndefined();
   });
 
-  it('has the blocked operation, its times, the operations before it, and the state', () => {
-    expect(explain([deposit(1), deposit(2), balance(30, 41, 1)])).toBe(
-      'One bank: client 2: balance a → 1 (called at 30 ms, returned at 41 ms) can’t come after client 1: deposit a 1; client 1: deposit a 2, because then balances are [["a",3]]',
+  it('has the answers that contradict each other, and the state', () => {
+    expect(explain([deposit(1), deposit(2), balance(26, 28, 3), balance(30, 41, 1)])).toBe(
+      'no order of all operations explains these answers together: (A) client 1: deposit a 2; then (B) client 2: balance a → 1. In one possible order before B, balances are [["a",3]]',
     );
   });
 
-  it('is shorter if no operation can come first', () => {
+  it('has one answer if that is wrong whatever the others did', () => {
     expect(explain([balance(0, 3, 5)])).toBe(
-      'One bank: client 2: balance a → 5 (called at 0 ms, returned at 3 ms) can’t come first, because then balances are []',
+      'no order of all operations explains the answer to client 2: balance a → 5. In one possible order before it, balances are []',
     );
   });
 
-  it('lists only the last operations of a long order', () => {
-    const history = [...[1, 2, 3, 4, 5, 6, 7, 8].map(deposit), balance(100, 110, 1)];
-    expect(explain(history)).toMatch(
-      /can’t come after … 2 more …; client 1: deposit a 3; .*; client 1: deposit a 8, because then balances are \[\["a",36\]\]$/,
+  it('lists only the last of many answers', () => {
+    const ones = Array.from({ length: 9 }, (_, i) => ({ ...deposit(i), input: deposit(1).input }));
+    expect(explain([...ones, balance(100, 110, 8)])).toMatch(
+      /with 2 more before them: \(A\) .* then \(H\) client 2/,
     );
   });
 });

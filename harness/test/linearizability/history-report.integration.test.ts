@@ -27,7 +27,7 @@ describe('an illegal history', () => {
     expect(thrown).toBeInstanceOf(NotLinearizable);
     const { message, report } = thrown as NotLinearizable;
     expect(message).toMatch(
-      /^Linearizability: client a: get x → {2}\(called at 21 ms, returned at 30 ms\) can’t come after .*, because then the value is "1"$/,
+      /^Linearizability: no order .* client a: get x → .* before it, the value is "1"$/,
     );
     expect(report).toMatchObject({ blocked: '4', object: 'x', omittedCount: 1 });
     expect(report.order.map(({ id }) => id)).toEqual(['1', '3']);
@@ -54,7 +54,12 @@ describe('an illegal history', () => {
       verdict: 'fail',
       failure: {
         kind: 'property',
-        history: { blocked: '2', order: [{ id: '1', state: 'the state is 1' }], state: 'the state is 1' },
+        history: {
+          conflict: expect.stringContaining('the answer to client 1'),
+          blocked: '2',
+          order: [{ id: '1', state: 'the state is 1' }],
+          state: 'the state is 1',
+        },
       },
     });
     const { outcomes: undecided } = await judgeTexts(submission, checks('{ budget: 0 }'));

@@ -134,6 +134,7 @@ function problemOf(failure: CheckFailure, title?: string): string {
   const { run, guarantee, history, message } = failure;
   const wrong = run?.firstViolation;
   if (wrong !== undefined && isAboutWrongStep(failure)) return sentence(`node ${wrong.node} ${wrong.text}`);
+  if (history?.conflict !== undefined) return sentence(history.conflict);
   const blocked = history?.operations.find(({ id }) => id === history.blocked);
   if (blocked !== undefined) {
     const text = `no order of all operations explains what client ${blocked.client} got: ${blocked.text}`;

@@ -41,11 +41,13 @@ export function keysOf(failure: CheckFailure): readonly Key[] {
     // A missed duty has only a cause, which can be a correct step.
     const isOmission = role === 'cause' && i === 0 && effect === undefined;
     const shownRole = role === 'cause' && i === 0 ? 'wrong' : role;
+    const note = isOmission ? 'progress was due here' : noteOf({ ...key, role: shownRole }, failure);
     return [
       {
         step: key.step,
         effect,
-        note: isOmission ? 'progress was due here' : noteOf({ ...key, role: shownRole }, failure),
+        note: [...marksOf(key), note].filter(Boolean).join(', '),
+        ...(key.marks && { isOfClient: true }),
         isBlamed,
         isWrong: ['wrong', 'threw', 'harm', 'excess'].includes(shownRole),
         isUnfinished: role === 'threw',
@@ -74,6 +76,18 @@ function lastSteps(failure: CheckFailure, steps: readonly TraceStep[]): readonly
   return harm === undefined || keys[0]?.step === harm
     ? keys
     : keys.toSpliced(1, 0, { step: harm, role: 'harm' });
+}
+
+/** The row of a request already says which client sent it. */
+function marksOf({ marks = [] }: KeyStep): readonly string[] {
+  return groupBy(marks, ({ name }) => name).map(([{ client, name, isAnswer }, other]) => {
+    const words = other
+      ? ['request and answer', name]
+      : isAnswer
+        ? ['answer', name, `to client ${client}`]
+        : ['request', name];
+    return words.filter(Boolean).join(' ');
+  });
 }
 
 function noteOf({ role, count = 1 }: KeyStep, { guarantee }: CheckFailure): string {

@@ -17,6 +17,8 @@ export interface Key {
   readonly isBlamed?: boolean | undefined;
   /** It broke a rule or a guarantee. */
   readonly isWrong?: boolean | undefined;
+  /** It has a request or an answer that the failure names. Then all requests say which client sent them. */
+  readonly isOfClient?: boolean | undefined;
   /** Its handler threw. */
   readonly isUnfinished?: boolean | undefined;
 }

@@ -31,7 +31,7 @@ export function eventText(step: TraceStep, facts: Facts): string {
     case 'lose':
       return format(event.message) + (isMadeUp(step, facts) ? ` from the check, as node ${event.from}` : '');
     case 'request':
-      return `client: ${format(event.request)}`;
+      return `client${facts.keys.some((key) => key.isOfClient) ? ` ${event.client}` : ''}: ${format(event.request)}`;
     case 'timer':
       return `timer "${event.name}"`;
     case 'scenario':

@@ -3,9 +3,9 @@ export type Topic =
   /** A safety guarantee is broken by these events, or else by the last step. */
   | {
       readonly type: 'conflict';
-      readonly events: readonly { readonly step: number; readonly effect?: number }[];
+      readonly events: readonly ConflictEvent[];
     }
-  /** No order of a history explains the first of these operations. */
+  /** No order of a history explains these operations. The last answer is first. */
   | { readonly type: 'history'; readonly operations: readonly ClientOperation[] }
   | { readonly type: 'stall'; readonly waiting?: Waiting | undefined }
   | { readonly type: 'count'; readonly counted: Counted }
@@ -13,6 +13,20 @@ export type Topic =
   | { readonly type: 'thrown'; readonly loop?: Link | undefined }
   /** The check didn't say. */
   | { readonly type: 'other' };
+
+export interface ConflictEvent {
+  readonly step: number;
+  readonly effect?: number;
+  readonly mark?: ClientMark;
+}
+
+/** The request or the answer of an operation that a failure names. */
+export interface ClientMark {
+  readonly client: string;
+  /** Such as `A`. Empty if the failure names no other operation. */
+  readonly name: string;
+  readonly isAnswer: boolean;
+}
 
 export interface Link {
   readonly from: number;
@@ -26,7 +40,9 @@ export interface Waiting {
 }
 
 export interface ClientOperation {
-  readonly client: string;
+  readonly client: string | number;
+  /** That of its marks, if it has any. */
+  readonly name?: string | undefined;
   readonly call: number;
   readonly return?: number | undefined;
 }

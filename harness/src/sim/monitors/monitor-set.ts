@@ -1,4 +1,5 @@
 import type { NodeId } from '../../node/node.ts';
+import type { ConflictEvent } from '../engine/topic.ts';
 import { type RunView, viewOf } from '../traces/run-view.ts';
 import type { Monitor, ObservedStep, Violation } from './monitor.ts';
 
@@ -60,14 +61,22 @@ export class MonitorSet {
   }
 
   /** The events that broke a guarantee, by the numbers of their steps. Empty unless a trace is recorded. */
-  witnesses(guarantee: string): readonly { readonly step: number; readonly effect?: number }[] {
+  witnesses(guarantee: string): readonly ConflictEvent[] {
     return this.#monitors
       .flatMap((monitor) => monitor.witnesses?.(guarantee) ?? [])
-      .flatMap(({ step, effect }) => {
+      .flatMap(({ step, effect, mark }) => {
         const number = this.#recorded.get(step)?.number;
         if (number === undefined) return [];
-        return { step: number, ...(effect && { effect: step.effects.indexOf(effect) }) };
+        return {
+          step: number,
+          ...(effect && { effect: step.effects.indexOf(effect) }),
+          ...(mark && { mark }),
+        };
       });
+  }
+
+  explanation(guarantee: string): string | undefined {
+    return this.#monitors.map((monitor) => monitor.explanation?.(guarantee)).find(Boolean);
   }
 }
 

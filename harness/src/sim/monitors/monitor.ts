@@ -1,6 +1,7 @@
 import type { Effect } from '../../node/effect.ts';
 import type { NodeEvent } from '../../node/handlers.ts';
 import type { NodeId, Value } from '../../node/node.ts';
+import type { ClientMark } from '../engine/topic.ts';
 import type { RunView } from '../traces/run-view.ts';
 
 /** One step of a node, as a monitor sees it. */
@@ -70,6 +71,7 @@ export interface Witness {
   readonly step: ObservedStep;
   /** One of the step's effects, if the others don't matter. */
   readonly effect?: Effect | undefined;
+  readonly mark?: ClientMark | undefined;
 }
 
 /**
@@ -81,6 +83,8 @@ export interface Monitor {
   step(observed: ObservedStep): Violation | undefined;
   /** The events that broke the guarantee with this id, if this monitor judges it. Reports show their steps. */
   witnesses?(guarantee: string): readonly Witness[];
+  /** What these events show, if that says more than the verdict. */
+  explanation?(guarantee: string): string | undefined;
   /** Adds clients and logs to the pictures of the runs that it watches. */
   readonly view?: RunView;
 }

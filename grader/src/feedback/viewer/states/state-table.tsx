@@ -2,6 +2,7 @@ import { formatTree, SECTIONS, type States, type Tree, unpackStates } from 'harn
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { label, plainText } from '../../../plain-text.ts';
+import { withBreaks } from '../page/word-breaks.tsx';
 import { type Cell, hidesChange, isChanged, omittedCount, type Row, rowsOf } from './rows.ts';
 
 const TITLES = { timers: 'Timers', fields: 'Fields', disk: 'Disk', unsynced: 'Not synced' };
@@ -34,7 +35,7 @@ export function StateTable({ states, step, moment, hasRestart }: TableProps): JS
   if (nodes.length === 0 || sections.length === 0) return null;
   const rowView = ({ path, cells, isOpen }: Row, title: string): JSX.Element => {
     const key = JSON.stringify(path);
-    const name = label(path.slice(1).at(-1) ?? title, 130);
+    const name = withBreaks(label(path.slice(1).at(-1) ?? title, 130));
     const toggle = (): void => setChoices(new Map(choices).set(key, !isOpen));
     return (
       <tr key={key}>
