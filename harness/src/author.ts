@@ -64,7 +64,7 @@ export { type AdversaryOptions, adversaries } from './sim/faults/random-adversar
 export type { FaultKind } from './sim/faults/random-schedules.ts';
 export { nodeCountOf, type Reign, type ReignDice, type ReignsOptions, reigns } from './sim/faults/reigns.ts';
 export type { Fault, Schedule } from './sim/faults/schedule.ts';
-export type { Monitor, ObservedStep, Violation, Witness } from './sim/monitors/monitor.ts';
+export type { ClientMark, Monitor, ObservedStep, Violation, Witness } from './sim/monitors/monitor.ts';
 export { type Mistake, type Rule, ruleChecker, ruleMonitor } from './sim/monitors/rules.ts';
 export { pickMessage, recordSent, type SentMessage } from './sim/monitors/sent-messages.ts';
 export type { Situation } from './sim/monitors/situations.ts';
@@ -136,7 +136,7 @@ export type { Snapshot } from './node/state/snapshot.ts';
 export type { Branch, Tree } from './node/state/tree.ts';
 export type { PropertyViolation } from './sim/engine/errors.ts';
 export type { CrashChooser, Router } from './sim/engine/simulation-options.ts';
-export type { ClientMark, Waiting } from './sim/engine/topic.ts';
+export type { Waiting } from './sim/engine/topic.ts';
 export type { AdversaryPlan, Move } from './sim/faults/adversary-plan.ts';
 export type { Conditions, Delay } from './sim/network/network.ts';
 export type { LinkFault } from './sim/network/network-change.ts';

@@ -1,6 +1,7 @@
 /** Chooses the evidence of a failure by what the failed expectation is about. */
 import { withoutPrints } from '../node/effect.ts';
-import type { ClientOperation, ConflictEvent, Link, Topic } from '../sim/engine/topic.ts';
+import type { ClientOperation, Link, Topic } from '../sim/engine/topic.ts';
+import type { ConflictEvent } from '../sim/monitors/monitor.ts';
 import type { FirstViolation } from '../sim/monitors/monitor-set.ts';
 import { isFault } from '../sim/traces/causal-past.ts';
 import type { RunView } from '../sim/traces/run-view.ts';

@@ -1,7 +1,7 @@
 import type { Effect } from '../node/effect.ts';
 import type { Guarantee } from '../node/guarantee.ts';
 import type { NodeId } from '../node/node.ts';
-import type { ClientMark } from '../sim/engine/topic.ts';
+import type { ClientMark } from '../sim/monitors/monitor.ts';
 import type { Collection, StateMachine } from './worlds/observer.ts';
 
 /** Collects the facts of a run from its steps. Observers with the same name count as one. */

@@ -30,7 +30,8 @@ export function inboxIn({ run }: CheckFailure): Run['inbox'] {
   return node === undefined ? undefined : { node, counts: [] };
 }
 
-export function keysOf(failure: CheckFailure): readonly Key[] {
+/** A question has no marks: its wrong step has no note, and a missing mark would give it away. */
+export function keysOf(failure: CheckFailure, { hasMarks = true } = {}): readonly Key[] {
   const { trace, evidence } = failure.run ?? {};
   const all = evidence?.steps ?? lastSteps(failure, trace?.steps ?? []);
   return all.flatMap((key, i): Key[] => {
@@ -46,7 +47,7 @@ export function keysOf(failure: CheckFailure): readonly Key[] {
       {
         step: key.step,
         effect,
-        note: [...marksOf(key), note].filter(Boolean).join(', '),
+        note: [...(hasMarks ? marksOf(key) : []), note].filter(Boolean).join(', '),
         ...(key.marks && { isOfClient: true }),
         isBlamed,
         isWrong: ['wrong', 'threw', 'harm', 'excess'].includes(shownRole),

@@ -30,7 +30,7 @@ type Lab = { readonly id: string };
 /** The run of a student's own failure, if it has one. */
 export function storyOfFailure(failure: CheckFailure, lab: Lab): Story | undefined {
   const { trace, evidence } = failure.run ?? {};
-  const keys = keysOf(failure);
+  const keys = keysOf(failure, { hasMarks: false });
   if (trace === undefined || evidence === undefined || keys.length === 0) return undefined;
   const blamed = evidence.steps
     .filter(({ role }) => role === 'wrong' || role === 'cause')
@@ -59,7 +59,7 @@ export function storyOfBug({ harm, failure }: PlantedBug, lab: Lab): Story | und
   const wrong: KeyStep = { step, role: isAboutTimers ? 'cause' : 'conflict' };
   const evidence = { steps: harm.keys.map((key) => (key.step === step ? wrong : key)) };
   const trace = { ...failure.run.trace, steps: isAboutTimers ? harm.steps : harm.steps.map(withoutTimers) };
-  const keys = keysOf({ ...failure, run: { ...failure.run, trace, evidence } });
+  const keys = keysOf({ ...failure, run: { ...failure.run, trace, evidence } }, { hasMarks: false });
   return {
     sentence: `At ${time} ms, your own code would do something else in node ${node}.`,
     steps: rowsOf({ trace, keys, format: formatIn(lab), inbox: harm.inbox }, [step]),

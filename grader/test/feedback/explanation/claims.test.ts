@@ -32,6 +32,33 @@ it("doesn't call a wrong step the first one, because an earlier step may break a
   expect(explained(failure).picture.rows).toMatchObject([{ note: 'wrong step' }]);
 });
 
+it('marks the request and the answer of a named operation, and says which client', () => {
+  const events = [
+    { type: 'request', client: 7, request: { type: 'read' } },
+    { type: 'timer', name: 't' },
+  ];
+  const steps = events.map((event, i) => ({
+    step: i + 1,
+    time: 0,
+    node: 0,
+    event,
+    effects: [],
+    clock: [i + 1],
+  }));
+  const key = (step, role) => ({ step, role, marks: [{ client: '7', name: 'A', isAnswer: step === 2 }] });
+  const run = {
+    steps: 2,
+    trace: { schema: 'trace/1', nodes: [0], length: 2, steps },
+    evidence: { steps: [key(2, 'harm'), key(1, 'conflict')] },
+  };
+  expect(explained({ guarantee: { id: 'g', kind: 'safety', text: 'harm' }, run }).picture.rows).toMatchObject(
+    [
+      { text: expect.stringMatching(/^client 7: read/), note: 'request A' },
+      { note: 'answer A to client 7, breaks the guarantee' },
+    ],
+  );
+});
+
 it("names no variable of the student in an exam's story", () => {
   const step = { step: 1, time: 0, node: 0, event: { type: 'timer', name: 't' }, effects: [], clock: [1] };
   const run = {

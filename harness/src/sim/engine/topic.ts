@@ -1,3 +1,5 @@
+import type { ConflictEvent } from '../monitors/monitor.ts';
+
 /** What a failure is about. */
 export type Topic =
   /** A safety guarantee is broken by these events, or else by the last step. */
@@ -13,20 +15,6 @@ export type Topic =
   | { readonly type: 'thrown'; readonly loop?: Link | undefined }
   /** The check didn't say. */
   | { readonly type: 'other' };
-
-export interface ConflictEvent {
-  readonly step: number;
-  readonly effect?: number;
-  readonly mark?: ClientMark;
-}
-
-/** The request or the answer of an operation that a failure names. */
-export interface ClientMark {
-  readonly client: string;
-  /** Such as `A`. Empty if the failure names no other operation. */
-  readonly name: string;
-  readonly isAnswer: boolean;
-}
 
 export interface Link {
   readonly from: number;

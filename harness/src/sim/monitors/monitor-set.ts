@@ -1,7 +1,6 @@
 import type { NodeId } from '../../node/node.ts';
-import type { ConflictEvent } from '../engine/topic.ts';
 import { type RunView, viewOf } from '../traces/run-view.ts';
-import type { Monitor, ObservedStep, Violation } from './monitor.ts';
+import type { ConflictEvent, Monitor, ObservedStep, Violation } from './monitor.ts';
 
 /** The first step of a run that broke a rule. */
 export interface FirstViolation {

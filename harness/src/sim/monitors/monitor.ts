@@ -1,7 +1,6 @@
 import type { Effect } from '../../node/effect.ts';
 import type { NodeEvent } from '../../node/handlers.ts';
 import type { NodeId, Value } from '../../node/node.ts';
-import type { ClientMark } from '../engine/topic.ts';
 import type { RunView } from '../traces/run-view.ts';
 
 /** One step of a node, as a monitor sees it. */
@@ -72,6 +71,21 @@ export interface Witness {
   /** One of the step's effects, if the others don't matter. */
   readonly effect?: Effect | undefined;
   readonly mark?: ClientMark | undefined;
+}
+
+/** A witness, by the numbers of its step and effect. */
+export interface ConflictEvent {
+  readonly step: number;
+  readonly effect?: number;
+  readonly mark?: ClientMark;
+}
+
+/** The request or the answer of an operation that a failure names. */
+export interface ClientMark {
+  readonly client: string;
+  /** Such as `A`. Empty if the failure names no other operation. */
+  readonly name: string;
+  readonly isAnswer: boolean;
 }
 
 /**

@@ -8,6 +8,7 @@ import { PictureView } from '../../picture/draw/picture-view.tsx';
 import { CodeView, type StudentFiles } from '../code/code-view.tsx';
 import { excerptsOf } from '../code/excerpts.ts';
 import { Prose } from '../code/prose.tsx';
+import { withBreaks } from '../code/word-breaks.tsx';
 import { type ChainSelection, ChainView } from './chain-view.tsx';
 import { WarningView } from './warning-view.tsx';
 import { WireView } from './wire-view.tsx';
@@ -99,7 +100,9 @@ export function Fields({
       <tbody>
         {[head, ...rows, ...(timers ? [timers] : [])].map((row, i) => (
           <tr key={i}>
-            {row.map((cell, k) => (i === 0 || k === 0 ? <th key={k}>{cell}</th> : <td key={k}>{cell}</td>))}
+            {row.map((cell, k) =>
+              i === 0 || k === 0 ? <th key={k}>{withBreaks(cell)}</th> : <td key={k}>{cell}</td>,
+            )}
           </tr>
         ))}
         {notes.map((note) => (

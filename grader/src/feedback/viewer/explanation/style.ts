@@ -7,7 +7,7 @@ export const EXPLANATION_STYLE = `${PICTURE_STYLE}
 .explanation .sentence{font-size:15px}
 .explanation .warning{padding:6px 10px;border-radius:8px;background:var(--warn-bg)}.explanation .warned{display:block;margin:2px 0;padding:0;background:none}
 .values{display:grid;grid-template-columns:auto 1fr;gap:4px 14px;align-items:baseline}.values dt{color:var(--soft);white-space:nowrap}.values dd{margin:0;font:13px/1.5 var(--mono);white-space:pre-wrap}
-.field-table{border-collapse:collapse;font:12.5px/1.5 var(--mono)}.field-table th{color:var(--soft);font-weight:400}
+.field-table{border-collapse:collapse;font:12.5px/1.5 var(--mono)}.field-table th{overflow-wrap:normal;color:var(--soft);font-weight:400}
 .field-table :is(th,td,caption){padding:0 12px 0 0;border:0;text-align:left;vertical-align:top;caption-side:bottom}
 .chain{padding:0;list-style:none}.chain li+li{margin-top:10px}.chain li>span{display:block;margin-bottom:4px;color:var(--soft)}
 .chain .code{display:flex;gap:12px;width:100%;padding:2px 8px;border:0;border-radius:0;background:var(--panel);font:12.5px/1.5 var(--mono);text-align:left}

@@ -2,7 +2,7 @@ import { formatTree, SECTIONS, type States, type Tree, unpackStates } from 'harn
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { label, plainText } from '../../../plain-text.ts';
-import { withBreaks } from '../page/word-breaks.tsx';
+import { withBreaks } from '../code/word-breaks.tsx';
 import { type Cell, hidesChange, isChanged, omittedCount, type Row, rowsOf } from './rows.ts';
 
 const TITLES = { timers: 'Timers', fields: 'Fields', disk: 'Disk', unsynced: 'Not synced' };
