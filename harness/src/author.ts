@@ -20,7 +20,13 @@ export { type ScenarioOptions, simulate } from './checks/simulate.ts';
 export type { Students } from './checks/students.ts';
 export { type ClusterDefinition, defineCluster } from './cluster/definition.ts';
 export * from './deprecated/author.ts';
-export type { CheckedGuarantee, ProgressGuarantee, SafetyGuarantee } from './explore/checked-guarantee.ts';
+export type {
+  CheckedGuarantee,
+  Explained,
+  ProgressGuarantee,
+  SafetyGuarantee,
+  ShownFact,
+} from './explore/checked-guarantee.ts';
 export type { Result } from './explore/result.ts';
 export { invariantOf } from './explore/stage.ts';
 export {
@@ -58,7 +64,7 @@ export { type AdversaryOptions, adversaries } from './sim/faults/random-adversar
 export type { FaultKind } from './sim/faults/random-schedules.ts';
 export { nodeCountOf, type Reign, type ReignDice, type ReignsOptions, reigns } from './sim/faults/reigns.ts';
 export type { Fault, Schedule } from './sim/faults/schedule.ts';
-export type { Monitor, ObservedStep, Violation, Witness } from './sim/monitors/monitor.ts';
+export type { ClientMark, Monitor, ObservedStep, Violation, Witness } from './sim/monitors/monitor.ts';
 export { type Mistake, type Rule, ruleChecker, ruleMonitor } from './sim/monitors/rules.ts';
 export { pickMessage, recordSent, type SentMessage } from './sim/monitors/sent-messages.ts';
 export type { Situation } from './sim/monitors/situations.ts';
@@ -110,6 +116,7 @@ export type { StateMachine } from './explore/worlds/observer.ts';
 export type { InspectableNode, MakeNode, ScenarioEvent } from './explore/worlds/setup.ts';
 export type { EffectDetails, Event as SearchEvent, Step } from './explore/worlds/step.ts';
 export type { AgreementOptions } from './guarantees/agreement.ts';
+export type { ClientEvent } from './guarantees/client-log.ts';
 export type { ExactlyOnceOptions } from './guarantees/exactly-once.ts';
 export type { LinearizabilityOptions } from './guarantees/linearizability.ts';
 export type { TerminationOptions } from './guarantees/termination.ts';

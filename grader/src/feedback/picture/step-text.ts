@@ -30,8 +30,10 @@ export function eventText(step: TraceStep, facts: Facts): string {
     case 'deliver':
     case 'lose':
       return format(event.message) + (isMadeUp(step, facts) ? ` from the check, as node ${event.from}` : '');
-    case 'request':
-      return `client: ${event.isLateCopy ? 'late copy of ' : ''}${format(event.request)}`;
+    case 'request': {
+      const client = facts.keys.some((key) => key.isOfClient) ? `client ${event.client}` : 'client';
+      return `${client}: ${event.isLateCopy ? 'late copy of ' : ''}${format(event.request)}`;
+    }
     case 'timer':
       return `timer "${event.name}"`;
     case 'scenario':

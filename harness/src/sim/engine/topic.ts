@@ -1,11 +1,13 @@
+import type { ConflictEvent } from '../monitors/monitor.ts';
+
 /** What a failure is about. */
 export type Topic =
   /** A safety guarantee is broken by these events, or else by the last step. */
   | {
       readonly type: 'conflict';
-      readonly events: readonly { readonly step: number; readonly effect?: number }[];
+      readonly events: readonly ConflictEvent[];
     }
-  /** No order of a history explains the first of these operations. */
+  /** No order of a history explains these operations. The last answer is first. */
   | { readonly type: 'history'; readonly operations: readonly ClientOperation[] }
   | { readonly type: 'stall'; readonly waiting?: Waiting | undefined }
   | { readonly type: 'count'; readonly counted: Counted }
@@ -26,7 +28,9 @@ export interface Waiting {
 }
 
 export interface ClientOperation {
-  readonly client: string;
+  readonly client: string | number;
+  /** That of its marks, if it has any. */
+  readonly name?: string | undefined;
   readonly call: number;
   readonly return?: number | undefined;
 }

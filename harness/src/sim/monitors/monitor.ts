@@ -70,6 +70,22 @@ export interface Witness {
   readonly step: ObservedStep;
   /** One of the step's effects, if the others don't matter. */
   readonly effect?: Effect | undefined;
+  readonly mark?: ClientMark | undefined;
+}
+
+/** A witness, by the numbers of its step and effect. */
+export interface ConflictEvent {
+  readonly step: number;
+  readonly effect?: number;
+  readonly mark?: ClientMark;
+}
+
+/** The request or the answer of an operation that a failure names. */
+export interface ClientMark {
+  readonly client: string;
+  /** Such as `A`. Empty if the failure names no other operation. */
+  readonly name: string;
+  readonly isAnswer: boolean;
 }
 
 /**
@@ -81,6 +97,8 @@ export interface Monitor {
   step(observed: ObservedStep): Violation | undefined;
   /** The events that broke the guarantee with this id, if this monitor judges it. Reports show their steps. */
   witnesses?(guarantee: string): readonly Witness[];
+  /** What these events show, if that says more than the verdict. */
+  explanation?(guarantee: string): string | undefined;
   /** Adds clients and logs to the pictures of the runs that it watches. */
   readonly view?: RunView;
 }
