@@ -1,6 +1,6 @@
 /** Short names for requests and messages. A message of an unexpected shape gets none, and is shown whole. */
 import type { Message } from 'harness/author';
-import type { Receipt, Request } from './checks/interface.ts';
+import { pick, type Receipt, type Request, shardOf } from './checks/interface.ts';
 import { answerOf, type Input, isBalances, type Output } from './checks/support/requests.ts';
 
 export function formatInput(input: Input): string {
@@ -40,7 +40,13 @@ export default function labelOf(message: Message, complete = false): string | un
     return label(tx, `shard ${shard}`, complete && labelOf(request));
   if (type === 'yes' && isBalances(balances))
     return label(tx, formatOutput(balances), receipt && `receipt ${formatId(receipt)}`);
-  if (type === 'commit' && isBalances(writes))
-    return label(tx, `shard ${shard}`, formatOutput(writes), complete && `receipt ${formatId(receipt)}`);
+  if (type === 'commit' && isBalances(writes)) {
+    const own = Object.keys(writes).filter((account) => shardOf(account) === shard);
+    return label(
+      tx,
+      formatOutput(pick(writes, own)) || `shard ${shard}`,
+      complete && `receipt ${formatId(receipt)}`,
+    );
+  }
   return type === 'no' || type === 'abort' ? label(tx, `shard ${shard}`) : undefined;
 }
