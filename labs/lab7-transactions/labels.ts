@@ -1,6 +1,6 @@
 /** Short names for requests and messages. A message of an unexpected shape gets none, and is shown whole. */
 import type { Message } from 'harness/author';
-import { pick, type Receipt, type Request, shardOf } from './checks/interface.ts';
+import { ACCOUNTS, pick, type Receipt, type Request } from './checks/interface.ts';
 import { answerOf, type Input, isBalances, type Output } from './checks/support/requests.ts';
 
 export function formatInput(input: Input): string {
@@ -41,7 +41,7 @@ export default function labelOf(message: Message, complete = false): string | un
   if (type === 'yes' && isBalances(balances))
     return label(tx, formatOutput(balances), receipt && `receipt ${formatId(receipt)}`);
   if (type === 'commit' && isBalances(writes)) {
-    const own = Object.keys(writes).filter((account) => shardOf(account) === shard);
+    const own = ACCOUNTS[shard]?.filter((name) => name in writes) ?? [];
     return label(
       tx,
       formatOutput(pick(writes, own)) || `shard ${shard}`,

@@ -31,13 +31,13 @@ export class Bank {
   readonly #askedOnce: Request[] = [];
   #nextId = 100;
 
-  constructor(nodes: number | Schedule = 3, shownSteps = 40) {
+  constructor(nodes: number | Schedule = 3) {
     this.run = simulate<Lab7>({
       ...(typeof nodes === 'number' ? { nodes } : { schedule: nodes }),
       node: (student, env) => new student.Server(env, MS),
       guarantees: SAFETY,
       monitors: [bankRules(), recordSent(this.sent)],
-      shownSteps,
+      shownSteps: 40,
       maxSteps: 200_000,
     });
     this.run.start();
