@@ -7,7 +7,8 @@
  * - A message that is news, unless an arrow shows it. For a step that only leads to others, one arrow stands for all that no cut
  *   lost. A blamed step and a question also tell what arrows show.
  * - Any other effect that is chosen.
- * - An indication, unless another output is chosen. A blamed step still tells the later ones of that type.
+ * - An indication, unless another output is chosen. A blamed step still tells the later ones of that type, or all if it has a
+ *   request or an answer that the failure names.
  * - Puts and syncs, if a crash can lose them.
  * - Timers, if the step's note can be about them: nothing is chosen, and a timer fired or the step is silent.
  */
@@ -21,7 +22,7 @@ export function effectsToTell(
   isDrawn: (message: Sent) => boolean,
   facts: Facts,
 ): readonly TraceEffect[] {
-  const { note, isBlamed = false } = facts.keyOf(step) ?? {};
+  const { note, isBlamed = false, isOfClient = false } = facts.keyOf(step) ?? {};
   const chosen = chosenEffect(step, facts);
   const all = step.effects.filter(({ type }) => type !== 'log');
   const front = all.filter((one) => (chosen && nameOf(one) === nameOf(chosen)) || !isBackground(one, facts));
@@ -33,6 +34,7 @@ export function effectsToTell(
   const isToldIndication = (one: TraceEffect): boolean =>
     !chosen ||
     !isOutput(chosen) ||
+    (isBlamed && isOfClient) ||
     (isBlamed && nameOf(one) === nameOf(chosen) && all.indexOf(one) > all.indexOf(chosen));
   const isFollowed = facts.detail === 'brief' && !note && !chosen && facts.sentBy(step).some(isDrawn);
   const isShown = (one: Sent): boolean => isDrawn(one) || (isFollowed && !isCutOff(one));
