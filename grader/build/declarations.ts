@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { listFiles } from '../src/files/list.ts';
 import { withScratch } from '../src/files/scratch.ts';
 import { ROOT } from './bundle.ts';
+import { withFieldComments } from './field-comments.ts';
 
 /** The `.d.ts` files for some source files and their imports, by their path in the repository. */
 export function declarationsOf(...entries: readonly string[]): Record<string, string> {
@@ -28,7 +29,13 @@ export function declarationsOf(...entries: readonly string[]): Record<string, st
       stdio: ['ignore', 2, 2],
     });
     return Object.fromEntries(
-      listFiles(outDir).map((path) => [path, readFileSync(join(outDir, path), 'utf8')]),
+      listFiles(outDir).map((path) => [
+        path,
+        withFieldComments(
+          readFileSync(join(outDir, path), 'utf8'),
+          join(ROOT, path.replace(/\.d\.ts$/, '.ts')),
+        ),
+      ]),
     );
   });
 }

@@ -36,7 +36,7 @@ const DeclaredGuarantee = Guarantee.extend({
 
 /** A lab's manifest, without its checks. */
 export const LabManifest = z.strictObject({
-  /** `lab1` … `lab5` */
+  /** `lab1` … `lab999` */
   id: z.string().regex(/^lab[1-9]\d{0,2}$/),
   title: z.string().min(1),
   /** Folder name under `labs/`, `skeletons/` and `solutions-private/`. */
