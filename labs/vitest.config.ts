@@ -8,7 +8,7 @@ const tool = existsSync(join(root, 'harness/src'))
   ? root
   : dirname(createRequire(import.meta.url).resolve('distributed-systems-labs/package.json'));
 const harness = join(tool, 'harness/src');
-const { givenFiles } = createRequire(import.meta.url)(join(tool, 'dist/for-vitest.cjs'));
+const { displacedLabs, givenFiles } = createRequire(import.meta.url)(join(tool, 'dist/for-vitest.cjs'));
 
 /**
  * The labs' checks as Vitest tests, for the editor: each check is a test of the same id, run against the skeleton
@@ -25,6 +25,7 @@ export default defineConfig({
   test: {
     root,
     include: ['labs/*/checks/*.check.ts'],
+    exclude: displacedLabs(root).map((folder: string) => `labs/${folder}/**`),
     setupFiles: [join(harness, 'programs/vitest-setup.ts')],
     env: { DS_LABS_COURSE: root },
     testTimeout: 60_000,

@@ -1,6 +1,7 @@
 /** The kinds of generated files, and the words of `npm run generate` that choose them. */
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { displacedLabs } from '../../src/course/lab-folders.ts';
 
 export interface Step {
   readonly word: string;
@@ -25,7 +26,9 @@ const byTests = (...filters: string[]): string[] => [
 
 /** In order: a step reads nothing that a later one writes. */
 export function stepsOf(root: string): Step[] {
-  const labs = readdirSync(join(root, 'solutions-private')).filter((name) => /^lab\d+-/.test(name));
+  const labs = readdirSync(join(root, 'solutions-private')).filter(
+    (name) => /^lab\d+-/.test(name) && !displacedLabs(root).includes(name),
+  );
   return [
     {
       word: 'schema',

@@ -3,6 +3,8 @@ import { dirname, isAbsolute, resolve } from 'node:path';
 import type { Plugin } from 'vitest/config';
 import { importedOriginal } from './builder/given-imports.ts';
 
+export { displacedLabs } from './lab-folders.ts';
+
 export const givenFiles: Plugin = {
   name: 'given-files',
   enforce: 'pre',

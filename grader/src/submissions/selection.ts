@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import picomatch from 'picomatch';
+import { OPTIONAL_LABS } from '../course/optional-labs.ts';
 
 /** A file in the listing of a submission. */
 export interface Entry {
@@ -91,7 +92,10 @@ export function isFile({ mode }: Entry): boolean {
 }
 
 /** Whether the last lab that a path names is another one. Labs have files with the same names. */
-export function isOfOtherLab(path: string, { id }: Pick<Wanted, 'id'>): boolean {
+export function isOfOtherLab(path: string, { id, folder }: Pick<Wanted, 'id' | 'folder'>): boolean {
+  // A copy of the whole course also has the optional lab that this one has displaced.
+  const named = /(?:^|\/)skeletons\/([^/]+)\//.exec(path)?.[1] ?? '';
+  if (named !== folder && named.startsWith(`${id}-`) && OPTIONAL_LABS.includes(named)) return true;
   const number = [...path.matchAll(/lab[-_ ]?0*(\d+)/gi)].at(-1)?.[1];
   return number !== undefined && `lab${number}` !== id;
 }

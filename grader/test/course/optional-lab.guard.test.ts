@@ -173,11 +173,11 @@ describe('a course that staff have edited', () => {
     edit(root, ({ labs }) => {
       Object.assign(labs[0], { grading: 'practice', passAt: 10 });
       labs[1].passAt = 60;
-      labs[4].id = 'lab7';
+      labs[4].id = 'lab12';
     });
     expect(await run(root, 'rules')).toMatchObject({
       exitCode: 0,
-      stderr: expect.stringMatching(/lab7 has no folder.*may pass Lab 2\..*"passAt": 61/s),
+      stderr: expect.stringMatching(/lab12 has no folder.*may pass Lab 2\..*"passAt": 61/s),
     });
     for (const name of POLICIES) {
       cpSync(

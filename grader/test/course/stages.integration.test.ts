@@ -5,7 +5,7 @@ import { courseRoot } from 'harness/runtime';
 import { expect, it } from 'vitest';
 import { stagedText as adapt, droppedPictures } from '../../src/authoring/handout/staged-text.ts';
 import { prebuiltFiles } from '../../src/course/built-labs.ts';
-import { readLab, readLabOf } from '../../src/course/catalogue.ts';
+import { labNumbers, readLab, readLabOf } from '../../src/course/catalogue.ts';
 import { checksHash } from '../../src/course/checks-hash.ts';
 import { requireValidPoints } from '../../src/course/points.ts';
 import { checksIn, sum, withStages } from '../../src/course/stages.ts';
@@ -22,13 +22,10 @@ function adapted(handout, whole, lab) {
 }
 const stagedText = (...args) => adapted(...args).text;
 
-it.each([1, 2, 3, 4, 5, 6].map(readLab))(
-  'the handout of $manifest.id has the points of its checks',
-  (lab) => {
-    expect(adapted(handoutOf(lab), lab, lab)).toEqual({ text: handoutOf(lab), warnings: [] });
-    if (lab.manifest.stages) expect(handoutOf(lab)).not.toMatch(/^#.*\d points/m);
-  },
-);
+it.each(labNumbers().map(readLab))('the handout of $manifest.id has the points of its checks', (lab) => {
+  expect(adapted(handoutOf(lab), lab, lab)).toEqual({ text: handoutOf(lab), warnings: [] });
+  if (lab.manifest.stages) expect(handoutOf(lab)).not.toMatch(/^#.*\d points/m);
+});
 
 it("a dropped stage is in neither the checks, the handout nor the students' copy", () => {
   const lab = lab5With({ reconfiguration: 0, disk: 34 });

@@ -6,7 +6,7 @@ import { unzipSync } from 'fflate';
 import { toolRoot } from 'harness/runtime';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { extendLists } from '../../build/generate/release-lists.ts';
-import { TARBALL } from '../../src/authoring/course/course-files.ts';
+import { readAll, TARBALL } from '../../src/authoring/course/course-files.ts';
 import { createCourse } from '../../src/authoring/course/create-course.ts';
 import { requireNamedTool } from '../../src/authoring/course/installed-tool.ts';
 import { releasedIds } from '../../src/authoring/course/released.ts';
@@ -141,6 +141,57 @@ it('keeps the edits of the checkout that a course came from, also in a file that
   expect(existsSync(join(course, SOLUTION))).toBe(false);
   expect(read(course, HANDOUT)).toContain('# Not committed');
   expect(read(course, 'labs/lab7-own/lab.ts')).toBe('own');
+});
+
+const OURS = 'lab7-transactions';
+const PARENTS = ['labs', 'skeletons', 'solutions-private'];
+const labFiles = (folder, text, names = ['lab.ts', 'b.ts']) =>
+  Object.fromEntries(
+    PARENTS.flatMap((top) =>
+      names.map((name) => [`${top}/${folder}/${name}`, `// ${text} ${top} ${name}\n`]),
+    ),
+  );
+const lab7In = (course) =>
+  Object.fromEntries(
+    PARENTS.flatMap((top) => readAll(course, top))
+      .filter(([path]) => path.includes('/lab7-'))
+      .map(([path, content]) => [path, String(content)]),
+  );
+
+it.each(['lab7-own', OURS])('skips our new lab for as long as the course has its own %s', async (folder) => {
+  const [staff] = checkouts();
+  const course = await courseOf(staff);
+  const own = labFiles(folder, 'own');
+  writeInto(course, own);
+  for (const version of ['first', 'second']) {
+    writeInto(staff, labFiles(OURS, version, ['lab.ts', 'b.ts', `${version}.ts`]));
+    commit(staff);
+    release(staff);
+    expect(await update(course, staff)).toBe(0);
+    expect(lab7In(course)).toEqual(own);
+  }
+  expect(printed().split(`skipped: our ${OURS}, because the course has its own lab7`)).toHaveLength(3);
+
+  for (const top of PARENTS) rmSync(join(course, top, folder), { recursive: true });
+  // As an interrupted update leaves it.
+  writeInto(course, labFiles(OURS, 'second', ['lab.ts']));
+  expect(await update(course, staff)).toBe(0);
+  expect(lab7In(course)).toEqual(lab7In(staff));
+  expect(JSON.parse(read(course, 'package.json')).scripts.lab7).toBe('ds-labs lab7');
+});
+
+it('gives a course only the own lab of a clone that also has ours', async () => {
+  const [staff] = checkouts();
+  writeInto(staff, labFiles(OURS, 'first'));
+  commit(staff);
+  release(staff);
+  const own = labFiles('lab7-own', 'own');
+  writeInto(staff, own);
+  const course = await courseOf(staff);
+  git(staff, ['clean', '-qfd']);
+  writeInto(staff, labFiles(OURS, 'second', ['new.ts']));
+  expect(await update(course, staff)).toBe(0);
+  expect(lab7In(course)).toEqual(own);
 });
 
 it("brings a rewritten handout with its pictures, and shows the course's edit of the old one as a conflict", async () => {

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { toolRoot } from 'harness/runtime';
 import { STAFF_SCRIPTS } from '../../course/command-list.ts';
+import { displacedLabs, isInLabs } from '../../course/lab-folders.ts';
 import { readCourse } from '../../course/policy/course.ts';
 import { byLabNumber } from '../../course/policy/lab-id.ts';
 import { TOOL } from '../../course/tool.ts';
@@ -36,14 +37,16 @@ const TOOL_TESTS = /^solutions-private\/[^/]+\/test\//;
 /** The files of a new course, except the tarball. Throws `UsageError` if `staff` has no private part. */
 export function courseFiles(staff: string | undefined, policy?: PolicyName, tool = toolRoot()): CourseFiles {
   const textOf = (path: string): string => readFileSync(join(tool, path), 'utf8');
-  // Hidden checks import public ones and share 100 points with them, so both must have the same version.
-  const source = staff !== undefined && existsSync(join(staff, 'labs', 'course.json')) ? staff : tool;
-  const labs = readdirSync(join(source, 'labs')).filter((name) =>
-    existsSync(join(source, 'labs', name, 'lab.ts')),
+  const source = sourceOfLabs(staff, tool);
+  const displaced = displacedLabs(source);
+  const labs = readdirSync(join(source, 'labs')).filter(
+    (name) => existsSync(join(source, 'labs', name, 'lab.ts')) && !displaced.includes(name),
   );
   const files: CourseFiles = new Map([
     ...(staff === undefined ? [] : privateFiles(staff, labs)),
-    ...['labs', 'skeletons'].flatMap((path) => readAll(source, path)),
+    ...['labs', 'skeletons']
+      .flatMap((path) => readAll(source, path))
+      .filter(([path]) => !isInLabs(path, displaced)),
     ...COPIED.flatMap((path) => readAll(tool, path)),
   ]);
   // The suffix keeps npm, git and the compiler from acting on the templates.
@@ -55,6 +58,11 @@ export function courseFiles(staff: string | undefined, policy?: PolicyName, tool
   files.set('tsconfig.json', tsconfigJson(textOf('tsconfig.json')));
   if (policy !== undefined) files.set('labs/course.json', policyText(policy, labs));
   return files;
+}
+
+/** Hidden checks import public ones and share 100 points with them, so both must have the same version. */
+export function sourceOfLabs(staff: string | undefined, tool: string = toolRoot()): string {
+  return staff !== undefined && existsSync(join(staff, 'labs', 'course.json')) ? staff : tool;
 }
 
 /** Throws `UsageError` if the policy lists a lab that is not in `folders`. */

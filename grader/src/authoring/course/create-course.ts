@@ -10,11 +10,13 @@ import {
 } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { toolRoot } from 'harness/runtime';
+import { displacedLabs } from '../../course/lab-folders.ts';
 import { writeTree } from '../../files/write.ts';
 import { UsageError } from '../../usage-error.ts';
-import { type CourseFiles, courseFiles, TARBALL } from './course-files.ts';
+import { type CourseFiles, courseFiles, sourceOfLabs, TARBALL } from './course-files.ts';
 import { packTool } from './pack-tool.ts';
 import type { PolicyName } from './policies.ts';
+import { formatSkipped, SKIPPED } from './skipped-labs.ts';
 import { ORIGIN, originText } from './update-base.ts';
 
 /** Creates a course in a new or empty folder. If that fails, nothing remains of it. */
@@ -26,6 +28,8 @@ export async function createCourse(
 ): Promise<void> {
   checkTarget(folder);
   const files = courseFiles(staff, policy);
+  const skipped = displacedLabs(sourceOfLabs(staff));
+  if (skipped.length > 0) files.set(SKIPPED, formatSkipped(skipped));
   files.set(ORIGIN, originText(staff)).set(TARBALL, await pack());
   // Packing takes seconds.
   checkTarget(folder);

@@ -8,6 +8,8 @@ import { existsSync, readdirSync, readFileSync, rmdirSync, rmSync } from 'node:f
 import { dirname, join } from 'node:path';
 import { zipSync } from 'fflate';
 import * as z from 'zod';
+import { discoverLabs, isInLabs, numberOfFolder } from '../../course/lab-folders.ts';
+import { OPTIONAL_LABS } from '../../course/optional-labs.ts';
 import { byLabNumber } from '../../course/policy/lab-id.ts';
 import { TOOL } from '../../course/tool.ts';
 import { formatJson, parseJson } from '../../files/json.ts';
@@ -18,6 +20,7 @@ import { placeContainerFiles } from './container-files.ts';
 import { type CourseFiles, readTree, TARBALL, treeOf } from './course-files.ts';
 import { hasConflict, mergeTrees, type Tree } from './merge-trees.ts';
 import { withMovedImports } from './moved-imports.ts';
+import { formatSkipped, readSkipped, SKIPPED } from './skipped-labs.ts';
 import { ifInGit, OLD_BASE, ORIGIN } from './update-base.ts';
 
 export interface FileUpdate {
@@ -36,7 +39,9 @@ const Package = z.looseObject({ scripts: Names, dependencies: Names });
 
 /** What must change in the course `root`. Throws `UsageError` if an earlier update has left conflicts. */
 export function planUpdate(root: string, released: CourseFiles, current: CourseFiles): FileUpdate[] {
-  const [base, next] = [placeContainerFiles(root, released), placeContainerFiles(root, current)];
+  const skipped = labsToSkip(root, released, current);
+  const base = placeContainerFiles(root, withoutLabs(released, [...skipped, ...readSkipped(root)]));
+  const next = placeContainerFiles(root, withoutLabs(current, skipped));
   const own = readTree(root, [...base.keys(), ...next.keys()]);
   const open = [...own].filter(([, content]) => hasConflict(content)).map(([path]) => path);
   if (open.length > 0) throw refusal('these files still have conflict markers', open, 'Settle them');
@@ -62,6 +67,30 @@ export function planUpdate(root: string, released: CourseFiles, current: CourseF
   return [...written, ...deleted.map((path) => ({ path, how: 'deleted' as const }))].sort((a, b) =>
     a.path < b.path ? -1 : 1,
   );
+}
+
+/** Our optional labs whose number the course uses for a lab that it didn't get from us. */
+export function labsToSkip(root: string, released: CourseFiles, current: CourseFiles): string[] {
+  const base = withoutLabs(released, readSkipped(root));
+  const own = readTree(root, ['labs']);
+  return OPTIONAL_LABS.filter((ours) => {
+    const number = numberOfFolder(ours);
+    const used = discoverLabs(root).find((folder) => numberOfFolder(folder) === number);
+    if (used === undefined) return false;
+    const isReceived = ['lab.ts', 'README.md'].some((name) => base.has(`labs/${ours}/${name}`));
+    if (used !== ours) {
+      const isRenamed =
+        isReceived && !own.has(`labs/${ours}/lab.ts`) && !deletedParts(base, own).has(`labs/lab${number}`);
+      return !isRenamed;
+    }
+    // An interrupted update has left only files that are equal to ours.
+    const given = treeOf([...current].filter(([path]) => isInLabs(path, [ours])));
+    return !isReceived && [...own].some(([path, content]) => given.get(path)?.equals(content) === false);
+  });
+}
+
+export function withoutLabs(files: CourseFiles, folders: readonly string[]): CourseFiles {
+  return new Map([...files].filter(([path]) => !isInLabs(path, folders)));
 }
 
 /** The parts of our labs that the course lacks. A folder with the same number is ours if it has the same name, or most of our files. */
@@ -147,13 +176,14 @@ interface Given {
   readonly files: CourseFiles;
   readonly tarball: Buffer;
   readonly origin: string;
+  readonly skipped: readonly string[];
 }
 
 /** Deletes files only when all others are written, and advances the base last. So an update that is interrupted can be repeated. */
 export function applyUpdate(
   root: string,
   updates: readonly FileUpdate[],
-  { files, tarball, origin }: Given,
+  { files, tarball, origin, skipped }: Given,
 ): void {
   const file = join(root, 'package.json');
   const own = parseJson(readFileSync(file, 'utf8'), file, Package);
@@ -172,6 +202,8 @@ export function applyUpdate(
       dependencies: { ...own.dependencies, ...given.dependencies },
     }),
   );
+  if (skipped.length > 0) writeFile(join(root, SKIPPED), formatSkipped(skipped));
+  else rmSync(join(root, SKIPPED), { force: true });
   writeFile(join(root, ORIGIN), origin);
   for (const path of [OLD_BASE, ...tarballsIn(root)])
     if (path !== TARBALL) rmSync(join(root, path), { force: true });

@@ -4,7 +4,7 @@ import { originalsPath } from 'harness/runtime';
 import * as z from 'zod';
 import { labFolders } from '../../course/built-labs.ts';
 import { type Lab, readLabOf } from '../../course/catalogue.ts';
-import { numberOfFolder } from '../../course/lab-folders.ts';
+import { displacedLabs, numberOfFolder } from '../../course/lab-folders.ts';
 import { parseValidJson } from '../../files/json.ts';
 import { listFiles } from '../../files/list.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -27,6 +27,8 @@ export function scannedLabs(root: string): ScannedLabs {
     for (const path of starters) generated.add(`${folder}/${path}`);
     for (const path of lab?.manifest.given ?? lastGiven(root, folder)) given.add(`${folder}/${path}`);
   }
+  for (const folder of displacedLabs(root))
+    for (const path of lastGiven(root, folder)) given.add(`${folder}/${path}`);
   return { labs, given, generated };
 }
 

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { type Lab, privateFolder } from '../../course/catalogue.ts';
+import { displacedLabs } from '../../course/lab-folders.ts';
 import { readExactFile, requireTable } from '../../files/csv.ts';
 import { sha256 } from '../../files/hash.ts';
 import { parseJson } from '../../files/json.ts';
@@ -49,12 +50,18 @@ export function readSecrets(root: string, people: string | undefined): Secrets {
   };
   const base = join(root, 'solutions-private');
   const { labs, given, generated } = scannedLabs(root);
+  const displaced = displacedLabs(root);
   for (const path of listFiles(base)) {
     const content = readFileSync(join(base, path));
     const text = content.toString('utf8');
     const [lab = '', kind, ...rest] = path.split('/');
     const name = `solutions-private/${path}`;
     const source = [lab, ...rest].join('/');
+    // The own lab may publish code like that of ours by chance, so only whole files count.
+    if (displaced.includes(lab)) {
+      if (!given.has(source)) files.set(sha256(content), name);
+      continue;
+    }
     if (kind === 'solution' && given.has(source)) {
       starterCodeHashes.add(sha256(text));
       publish(text, SEQUENCE_LENGTH, COMMON_CODE_LENGTH, VARIANT_LENGTH);

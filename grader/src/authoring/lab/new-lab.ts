@@ -3,12 +3,14 @@ import { dirname, join } from 'node:path';
 import { ts } from 'ts-morph';
 import * as z from 'zod';
 import { FILE } from '../../course/course-here.ts';
+import { OPTIONAL_LABS } from '../../course/optional-labs.ts';
 import { readCourse } from '../../course/policy/course.ts';
 import { byLabNumber, LAB_ID, labNumber } from '../../course/policy/lab-id.ts';
 import { formatJson, parseJson } from '../../files/json.ts';
 import { readText } from '../../files/text.ts';
 import { writeFile } from '../../files/write.ts';
 import { UsageError } from '../../usage-error.ts';
+import { readSkipped } from '../course/skipped-labs.ts';
 import { type LabName, templateFiles } from './lab-template.ts';
 
 const MAX_NAME_LENGTH = 60;
@@ -64,9 +66,14 @@ function parseName(folder: string): LabName {
   return { id, number: labNumber(id), folder, title };
 }
 
-function requireFreeNumber(root: string, { id }: LabName): void {
+/** An optional lab of ours gives way. If the course lists it, `withPracticeLab` refuses. */
+function requireFreeNumber(root: string, { id, folder }: LabName): void {
+  const ours = OPTIONAL_LABS.filter((name) => !readSkipped(root).includes(name));
   for (const parent of PARENTS.filter((one) => existsSync(join(root, one)))) {
-    const taken = readdirSync(join(root, parent)).find((name) => name.toLowerCase().startsWith(`${id}-`));
+    const names = readdirSync(join(root, parent));
+    if (OPTIONAL_LABS.includes(folder) && names.includes(folder))
+      throw new UsageError(`${parent}/${folder} already exists. Choose another name.`);
+    const taken = names.find((name) => name.toLowerCase().startsWith(`${id}-`) && !ours.includes(name));
     if (taken !== undefined)
       throw new UsageError(`${id} is taken by ${parent}/${taken}. Choose another number.`);
   }

@@ -6,12 +6,16 @@ import { courseRoot } from 'harness/runtime';
 import * as z from 'zod';
 import { type Lab, labNumbers, privateFolder } from '../../course/catalogue.ts';
 import { manualPage } from '../../course/command-line.ts';
+import { displacedLabs } from '../../course/lab-folders.ts';
 import { readJson } from '../../files/json.ts';
 import { UsageError } from '../../usage-error.ts';
 
 /** The numbers of the labs that have a private part. No lab is built for this. */
 export function labsWithPrivatePart(): number[] {
-  const folders = foldersIn(join(courseRoot(), 'solutions-private'));
+  const displaced = displacedLabs(courseRoot());
+  const folders = foldersIn(join(courseRoot(), 'solutions-private')).filter(
+    (name) => !displaced.includes(name),
+  );
   return labNumbers().filter((number) => folders.some((name) => name.startsWith(`lab${number}-`)));
 }
 

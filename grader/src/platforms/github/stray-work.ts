@@ -104,7 +104,7 @@ function workAt(clone: Clone, commit: string, lab: Lab): readonly string[] {
 
 /** An archive, or a changed copy of one of the lab's files in a place that is not graded. */
 function misplacedFile(entries: readonly Entry[], lab: Lab): string | undefined {
-  const { id, starterCode } = wantedOf(lab);
+  const { starterCode } = wantedOf(lab);
   const names = new Set(
     Object.keys(starterCode)
       .map((path) => posix.basename(path))
@@ -112,7 +112,7 @@ function misplacedFile(entries: readonly Entry[], lab: Lab): string | undefined 
   );
   const unchanged = new Set(Object.values(starterCode).flat());
   return entries.find(({ path, id: blob }) => {
-    if (isOfOtherLab(path, { id }) || TOOL_FOLDER.test(path)) return false;
+    if (isOfOtherLab(path, lab.manifest) || TOOL_FOLDER.test(path)) return false;
     if (/\.(zip|tar|tgz|tar\.gz|rar|7z)$/i.test(path)) return true;
     return (
       names.has(posix.basename(path).toLowerCase()) &&

@@ -1,5 +1,6 @@
 import { createLab } from '../../../authoring/lab/new-lab.ts';
 import { commandLine } from '../../../course/command-line.ts';
+import { displacedLabs } from '../../../course/lab-folders.ts';
 import { table } from '../../../terminal-text.ts';
 
 /** `ds-labs new-lab`: creates a lab in the course `root`. Returns the exit code. */
@@ -23,5 +24,7 @@ ${table([
   [`  ${commandLine('audit', id)}`, 'test the checks'],
   [`  ${commandLine('skeletons')}`, 'update the starter code and the example'],
 ])}`);
+  for (const ours of displacedLabs(root).filter((one) => one.startsWith(`${id}-`)))
+    console.log(`\nAll commands now ignore our optional lab ${ours}, which has the same number.`);
   return 0;
 }

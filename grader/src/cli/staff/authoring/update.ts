@@ -10,12 +10,16 @@ import {
   applyUpdate,
   backUp,
   type FileUpdate,
+  labsToSkip,
   planUpdate,
   requireCommitted,
   tarballsIn,
   uncommitted,
+  withoutLabs,
 } from '../../../authoring/course/update.ts';
 import { baseOf, ifInGit, originText } from '../../../authoring/course/update-base.ts';
+import { numberOfFolder } from '../../../course/lab-folders.ts';
+import { OPTIONAL_LABS } from '../../../course/optional-labs.ts';
 import { TOOL } from '../../../course/tool.ts';
 import { COMPOSE_FILE, SECOND_COMPOSE_FILE } from '../../../course-container.ts';
 import { counted, plainText } from '../../../plain-text.ts';
@@ -43,11 +47,7 @@ export async function updateCommand(
     throw new UsageError('This course is a checkout of the tool. Update it with `git pull`.');
   // An update never goes back.
   if (isNewerThanRunning(namedTool(root)?.version ?? '')) requireNamedTool(root);
-  const hasSolutions = [...courseFiles(undefined).keys()].some(
-    (path) =>
-      /^labs\/[^/]+\/lab\.ts$/.test(path) &&
-      existsSync(join(root, 'solutions-private', path.split('/')[1] ?? '')),
-  );
+  const hasSolutions = hasOurSolutions(root);
   const staff =
     named ?? (hasSolutions && existsSync(join(toolRoot(), 'solutions-private')) ? toolRoot() : undefined);
   if (hasSolutions && staff === undefined)
@@ -69,9 +69,13 @@ export async function updateCommand(
   const updates = planUpdate(root, base.files, next);
   const isInGit = requireCommitted(root, updates);
   for (const line of describe(updates)) console.log(plainText(line));
+  const skipped = labsToSkip(root, base.files, next);
+  for (const folder of skipped)
+    console.log(`skipped: our ${folder}, because the course has its own lab${numberOfFolder(folder)}`);
   if (base.unreleased.length > 0) {
     console.log("These files and edits aren't from our release, so they are kept:");
-    for (const line of describeKept(base.unreleased, [...next.keys()])) console.log(`  ${plainText(line)}`);
+    for (const line of describeKept(base.unreleased, [...withoutLabs(next, skipped).keys()]))
+      console.log(`  ${plainText(line)}`);
   }
   if (updates.some(({ how, path, from }) => how === 'conflict' && base.unavailable.includes(from ?? path)))
     console.log(WITHOUT_BASE);
@@ -98,13 +102,26 @@ export async function updateCommand(
     );
   else if (uncommitted(root, replaced)?.length)
     console.log(`The earlier tarball isn't committed, so it is saved in ${backUp(root, replaced)}.`);
-  applyUpdate(root, updates, { files: next, tarball, origin: originText(staff) });
+  applyUpdate(root, updates, { files: next, tarball, origin: originText(staff), skipped });
   const open = updates.filter(({ how }) => how === 'conflict').length;
   const todo = ` Settle the ${counted(open, 'conflict')} above: choose between <<<<<<< and >>>>>>>, or move the file out of the course. A picture has no markers: keep the one that you want.`;
   console.log(
     `Updated.${open === 0 ? '' : todo} Then run this, and commit the result:\n  npm install ./${TARBALL}`,
   );
   return open === 0 ? 0 : 1;
+}
+
+function hasOurSolutions(root: string): boolean {
+  const files = courseFiles(undefined);
+  const solved = [...files.keys()]
+    .flatMap((path) => /^labs\/([^/]+)\/lab\.ts$/.exec(path)?.[1] ?? [])
+    .filter((folder) => existsSync(join(root, 'solutions-private', folder)));
+  // An own lab can have the name of an optional one.
+  return solved.some(
+    (folder) =>
+      !OPTIONAL_LABS.includes(folder) ||
+      !labsToSkip(root, baseOf(root, undefined, files).files, files).includes(folder),
+  );
 }
 
 /** Counts the files that are only ours, and lists the others. */
