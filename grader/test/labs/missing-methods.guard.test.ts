@@ -71,6 +71,7 @@ const CHECKS: Readonly<Record<number, Readonly<Record<string, RegExp>>>> = {
     'rp-lost': /^Replica/,
   },
   6: { 'rp-requests': /^Replica/ },
+  7: { 'net-one-loss': /^Server/ },
 };
 
 /** Renames an export or a method. With `result`, a function that returns it takes its place. */
