@@ -10,7 +10,7 @@ interface Delivery {
 
 /**
  * The last `count` deliveries before a step, the latest first. The messages were sent before `until` (ms): afterwards, a stable network
- * delivers everything. No network loses the messages of a node to itself.
+ * delivers everything. Messages of a node to itself stay, because only an adversary or a check can lose them.
  */
 export function lastDeliveries(
   { nodes, steps }: Trace,

@@ -39,8 +39,9 @@ function delayAt({ min, max, shape }: Delay, i: number): number {
 
 /**
  * The links between `count` nodes, by index. Each message takes one random number of its link's own stream, whatever the
- * conditions are, so a run keeps its delays when fewer messages are lost. Messages of a node to itself always arrive, after the
- * shortest delay. A cut link loses all messages that are sent while it is cut; those in flight arrive.
+ * conditions are, so a run keeps its delays when fewer messages are lost. Conditions and cuts spare the messages of a node to
+ * itself, which take the shortest delay, but an adversary or a check can lose, delay and duplicate them like any other.
+ * A cut link loses all messages that are sent while it is cut; those in flight arrive.
  */
 export class Network {
   readonly #count: number;
