@@ -21,7 +21,7 @@ export interface RunOptions {
   readonly isTrial?: boolean;
   /** End a simulation after this step. A longer run is of no interest. */
   readonly lastStep?: number | undefined;
-  /** Only harm matters, so a calm ending gives up early if it gets no closer to its goals. */
+  /** Only harm matters, so a wait ends early if it gets no closer to its goal. */
   readonly isHurried?: boolean;
   /** Called with each simulation before its first step. */
   readonly onSimulation?: (simulation: Simulation) => void;

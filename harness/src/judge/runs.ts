@@ -86,7 +86,7 @@ export class Runs {
       this.#hasJustFailed = true;
       if (error.failure.guarantee?.part === undefined) {
         this.usage.failsWithoutPart = true;
-        this.#hasStalled ||= isStall(error.failure);
+        this.#hasStalled ||= isStall(error);
       }
       this.#count(error.summary);
       return { ...error.summary, failure: error.failure };
@@ -120,7 +120,7 @@ export class Runs {
       summary = await this.#run(values, { ...PLAIN, isTrial: true, isHurried: true });
     } catch (error) {
       if (!(error instanceof RunFailed)) throw error;
-      if (!isStall(error.failure)) return this.logged(values);
+      if (!isStall(error)) return this.logged(values);
       summary = error.summary;
     }
     this.usage.runs++;
@@ -187,6 +187,8 @@ export class Runs {
   }
 }
 
-function isStall(failure: Failure): boolean {
-  return failure.liveness === true && !isUnsafe(failure);
+/** A long wait can use up the steps of a run before its time. */
+function isStall({ failure, summary: { stuckSteps = 0 } }: RunFailed): boolean {
+  const isOutOfSteps = failure.kind === 'thrown' && failure.frames.length === 0 && stuckSteps > 0;
+  return isOutOfSteps || (failure.liveness === true && !isUnsafe(failure));
 }

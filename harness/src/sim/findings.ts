@@ -48,14 +48,16 @@ export class Findings {
     return this.#simulation.violations.filter(isWatched);
   }
 
+  /** Whether a wrong step can lead to break a safety guarantee that the check watches. */
+  get isEndangered(): boolean {
+    return this.#simulation.violations.some((one) => this.#isDangerous(one));
+  }
+
   get leads(): readonly Lead[] {
-    const { adversary, reignStarts, guarded } = this;
+    const { adversary, reignStarts } = this;
     if (adversary === undefined && reignStarts.length === 0) return [];
     return this.#simulation.violations
-      .filter(
-        (one) =>
-          one.step <= (adversary?.lastStep ?? one.step) && [...guarded].some((id) => canBreak(one, id)),
-      )
+      .filter((one) => one.step <= (adversary?.lastStep ?? one.step) && this.#isDangerous(one))
       .map(({ violation, step, time }) => ({
         rule: violation.rule,
         step,
@@ -71,6 +73,10 @@ export class Findings {
       if (this.fatal !== undefined) return one === this.fatal;
       return guarantee === undefined ? !hasThrown : canBreak(one, guarantee.id);
     });
+  }
+
+  #isDangerous(step: FirstViolation): boolean {
+    return [...this.guarded].some((id) => canBreak(step, id));
   }
 }
 

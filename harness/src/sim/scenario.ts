@@ -2,7 +2,7 @@ import type { Claim, Guarantee } from '../node/guarantee.ts';
 import type { Message, NodeId, Value } from '../node/node.ts';
 import { encodeState } from '../node/state/encode.ts';
 import { Clients, type ClientsOptions } from './clients.ts';
-import { PropertyViolation, WrongCount } from './engine/errors.ts';
+import { PropertyViolation, TooManySteps, WrongCount } from './engine/errors.ts';
 import type { Simulation } from './engine/simulation.ts';
 import type { CrashChooser, Router } from './engine/simulation-options.ts';
 import { Adversary, type OwnMoves } from './faults/adversary.ts';
@@ -56,6 +56,8 @@ interface ScenarioEnd {
 
 /** A hurried calm ending fails when it has lacked the same thing for this share of its time. */
 const HURRIED_SHARE = 0.1;
+/** Any hurried wait ends when it has lacked the same thing for as many steps as the run had before it, and at least for so many. */
+const MIN_HURRIED_STEPS = 300;
 
 /** Without an adversary, each of a check's own moves is made so often, at random times. */
 const BLIND_MOVE_COUNT = 10;
@@ -338,8 +340,11 @@ export class Scenario {
     const startSteps = this.#simulation.steps;
     let deadline = startTime + within;
     let since: number | undefined;
+    const patience = Math.max(startSteps, MIN_HURRIED_STEPS);
+    let last: { readonly mistake: true | string; readonly step: number } | undefined;
     for (;;) {
       const mistake = holds();
+      if (mistake === true || mistake !== last?.mistake) last = { mistake, step: this.#simulation.steps };
       since = mistake === true ? (since ?? this.time) : undefined;
       if (since !== undefined && this.time - since >= stays) return;
       if (mistake !== true && this.time >= deadline) deadline = Math.max(deadline, extendedTo?.() ?? 0);
@@ -348,7 +353,19 @@ export class Scenario {
         this.#findings.stuckSteps = this.#simulation.steps - startSteps;
         throw new PropertyViolation(property, `${this.time - startTime} ms later: ${mistake}`, true, mistake);
       }
-      this.runFor(Math.max(1, Math.min(every, left)));
+      try {
+        if (
+          this.#end.isHurried &&
+          this.#simulation.steps - last.step > patience &&
+          !this.#findings.isEndangered
+        )
+          this.#skip(left);
+        else this.runFor(Math.max(1, Math.min(every, left)));
+      } catch (error) {
+        if (error instanceof TooManySteps && !error.isLoop && mistake !== true)
+          this.#findings.stuckSteps = this.#simulation.steps - startSteps;
+        throw error;
+      }
     }
   }
 
@@ -408,6 +425,14 @@ export class Scenario {
         max,
         isLimit: 'atMost' in count,
       });
+  }
+
+  /** Lets time pass without steps of the nodes. A check may look for a worse failure when its time is up. */
+  #skip(ms: number): void {
+    const running = this.up.filter((id) => !this.#simulation.host(id).isPaused);
+    for (const id of running) this.pause(id);
+    this.runFor(ms);
+    for (const id of running) this.resume(id);
   }
 
   #route(router: Router | undefined, change: NetworkChange): void {
