@@ -20,7 +20,7 @@ export type NodeEvent =
       readonly type: 'request';
       readonly client: NodeId;
       readonly request: Message;
-      readonly isLateCopy?: true;
+      readonly isLateCopy?: true | undefined;
     }
   /** An event that a check defines, such as `trust(2)`: the check calls the node itself. */
   | { readonly type: 'scenario'; readonly name: string }
