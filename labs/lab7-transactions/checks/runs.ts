@@ -75,7 +75,6 @@ export class Bank {
   repeatMessages(sent: readonly SentMessage[] = this.sent): void {
     const different = new Map(sent.map((one) => [JSON.stringify(one), one]));
     for (const { from, to, message } of [...different.values()].slice(0, MAX_COPIES).reverse()) {
-      if (from === to) continue;
       this.run.redeliver(from, to, message);
       this.run.runFor(MS / 4);
     }
