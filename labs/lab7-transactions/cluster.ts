@@ -2,7 +2,6 @@ import { type ConsoleWord, defineCluster, type NodeId } from 'harness/author';
 import {
   ACCOUNTS,
   accountsOf,
-  firstOwner,
   type Lab7,
   type Request,
   SHARDS,
@@ -52,10 +51,14 @@ const WORDS: Readonly<Record<string, ConsoleWord>> = {
   },
 };
 
-function refusalOf(request: Request, nodes: readonly NodeId[]): string | undefined {
+function refusalOf(request: Request, nodes: readonly NodeId[], history: History): string | undefined {
   if (request.type === 'move') {
     if (!SHARDS.includes(request.shard))
       return `There is no such shard. The shards are ${SHARDS.join(', ')}.`;
+    const last = history.moves.get(request.shard);
+    const isRetry = last?.message.epoch === request.epoch;
+    if (!isRetry && request.to === history.ownerOf(request.shard, nodes))
+      return `Node ${request.to} already has that shard.`;
     return nodes.includes(request.to)
       ? undefined
       : `There is no such node. The nodes are ${nodes.join(', ')}.`;
@@ -69,10 +72,10 @@ export default defineCluster<Lab7>({
   node: (student, env) => new student.Server(env, MS),
   console: ({ nodes }) => {
     const history = new History();
-    const ownerOf = (shard: Shard): NodeId => history.moves.get(shard)?.to ?? firstOwner(shard, nodes);
+    const ownerOf = (shard: Shard): NodeId => history.ownerOf(shard, nodes);
     return {
       words: WORDS,
-      refusal: (request) => refusalOf(request as Request, nodes),
+      refusal: (request) => refusalOf(request as Request, nodes, history),
       obstacle(json, stopped) {
         const request = json as Request;
         for (const shard of request.type === 'move' ? [request.shard] : shardsOf(request))

@@ -104,7 +104,7 @@ const SERIALIZABILITY = linearizability<Operation, Output, Balances>({
   answer: answerOf,
   format: {
     operation: (operation, output) => `${formatInput(operation)} → ${output ? formatOutput(output) : '?'}`,
-    state: formatOutput,
+    state: (balances) => `the bank has ${formatOutput(balances)}`,
   },
 });
 

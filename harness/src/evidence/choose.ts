@@ -72,7 +72,7 @@ function keysOf(steps: readonly TraceStep[], topic: Topic, wrong: FirstViolation
     keys.push({ step, ...effectAt(step, events), role: crashes.has(step) ? 'context' : 'conflict' });
   if (cause !== undefined && wrong?.causeStep !== undefined)
     keys.push({ step: wrong.causeStep, role: 'cause', ...about });
-  const named = (wrong?.namedSteps ?? []).map((step): KeyStep => ({ step, role: 'context' }));
+  const named = (wrong?.namedSteps ?? []).map((one): KeyStep => ({ ...one, role: 'context' }));
   return [...keys, ...named].map((key) => withMarks(key, events));
 }
 

@@ -253,7 +253,7 @@ function relevantTrace(simulation: Simulation, focus: Focus): Trace | undefined 
   const withNamed = (trace: Trace): Trace => {
     if (!simulation.details) return trace;
     const { causeStep, namedSteps = [] } = firstViolation;
-    const kept = new Set([causeStep, ...namedSteps, ...trace.steps.map(({ step }) => step)]);
+    const kept = new Set([causeStep, ...[...namedSteps, ...trace.steps].map(({ step }) => step)]);
     return { ...whole, steps: whole.steps.filter(({ step }) => kept.has(step)) };
   };
   const past = causalPast(whole, firstViolation.step);

@@ -69,17 +69,22 @@ export class Findings {
   /** The first wrong step that can explain a failure. */
   causeOf({ guarantee, hasThrown = false }: Ending): FirstViolation | undefined {
     return this.#simulation.violations.find((one) => {
-      if (!isWatched(one)) return true;
+      if (!isWatched(one)) return !isOnlyLate(one) || guarantee?.kind !== 'safety';
       if (this.fatal !== undefined) return one === this.fatal;
       return guarantee === undefined ? !hasThrown : canBreak(one, guarantee.id);
     });
   }
 
   #isDangerous(step: FirstViolation): boolean {
-    return [...this.guarded].some((id) => canBreak(step, id));
+    return !isOnlyLate(step) && [...this.guarded].some((id) => canBreak(step, id));
   }
 }
 
 function isWatched({ violation }: FirstViolation): boolean {
   return violation.explains !== undefined;
+}
+
+/** A rule about progress endangers no safety guarantee, unless it says so. */
+function isOnlyLate(step: FirstViolation): boolean {
+  return !isWatched(step) && step.violation.liveness === true;
 }

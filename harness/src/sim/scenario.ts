@@ -56,7 +56,7 @@ interface ScenarioEnd {
 
 /** A hurried calm ending fails when it has lacked the same thing for this share of its time. */
 const HURRIED_SHARE = 0.1;
-/** Any hurried wait ends when it has lacked the same thing for as many steps as the run had before it, and at least for so many. */
+/** Any hurried wait ends when it has lacked the same thing, and no client got an answer, for as many steps as the run had before it, and at least for so many. */
 const MIN_HURRIED_STEPS = 300;
 
 /** Without an adversary, each of a check's own moves is made so often, at random times. */
@@ -70,7 +70,7 @@ export class Scenario {
   readonly #seed: number;
   readonly #findings: Findings;
   readonly #always: { readonly property: Claim; readonly holds: Holds }[] = [];
-  readonly #clients: Pick<Clients<unknown, unknown>, 'hold' | 'release' | 'finished'>[] = [];
+  readonly #clients: Pick<Clients<unknown, unknown>, 'hold' | 'release' | 'finished' | 'answered'>[] = [];
   #strict: { readonly property: string; readonly rules: readonly string[] } | undefined;
 
   constructor(
@@ -341,10 +341,11 @@ export class Scenario {
     let deadline = startTime + within;
     let since: number | undefined;
     const patience = Math.max(startSteps, MIN_HURRIED_STEPS);
-    let last: { readonly mistake: true | string; readonly step: number } | undefined;
+    let last: { readonly state: string; readonly step: number } | undefined;
     for (;;) {
       const mistake = holds();
-      if (mistake === true || mistake !== last?.mistake) last = { mistake, step: this.#simulation.steps };
+      const state = this.#end.isHurried ? `${mistake} ${this.#clients.map(({ answered }) => answered)}` : '';
+      if (mistake === true || state !== last?.state) last = { state, step: this.#simulation.steps };
       since = mistake === true ? (since ?? this.time) : undefined;
       if (since !== undefined && this.time - since >= stays) return;
       if (mistake !== true && this.time >= deadline) deadline = Math.max(deadline, extendedTo?.() ?? 0);

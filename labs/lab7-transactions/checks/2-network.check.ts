@@ -3,12 +3,10 @@ import { type Lab7, MS } from './interface.ts';
 import { Bank } from './runs.ts';
 import { attacked, drawn, randomRuns } from './support/random-runs.ts';
 import { read, transfer } from './support/requests.ts';
-import { type Story, sweepLosses, tempt } from './support/stories.ts';
+import { annPaysBob, sweepLosses, tempt } from './support/stories.ts';
 
 const check = checksOf<Lab7>('bank');
 const stage = 'network';
-
-const annPaysBob: Story = (bank) => bank.ask(2, transfer('ann', 'bob', 30));
 
 check(
   'net-one-loss',

@@ -3,7 +3,14 @@ import type { Lab7 } from './interface.ts';
 import { Bank } from './runs.ts';
 import { attacked, drawn, randomRuns } from './support/random-runs.ts';
 import { read, transfer } from './support/requests.ts';
-import { finishWithCopies, restartAll, sweepLosses, sweepRestarts, tempt } from './support/stories.ts';
+import {
+  annPaysBob,
+  finishWithCopies,
+  restartAll,
+  sweepLosses,
+  sweepRestarts,
+  tempt,
+} from './support/stories.ts';
 
 const check = checksOf<Lab7>('bank');
 const stage = 'crashes';
@@ -27,24 +34,37 @@ check(
 
 check(
   'cr-power-cut',
-  { title: 'A transfer stays whole, whenever the power fails', points: 4, requires: ['7.12', '7.13'], stage },
+  { title: 'A transfer stays whole, whenever the power fails', points: 3, requires: ['7.12', '7.13'], stage },
   () =>
-    sweepLosses(
-      'network',
-      (bank) => bank.ask(2, transfer('ann', 'bob', 30)),
-      (bank) => {
-        restartAll(bank);
-        for (const server of [0, 1]) tempt(bank, server);
-        restartAll(bank);
-        bank.run.dropNothing();
-        finishWithCopies(bank);
-      },
-    ),
+    sweepLosses('network', annPaysBob, (bank) => {
+      restartAll(bank);
+      for (const server of [0, 1]) tempt(bank, server);
+      restartAll(bank);
+      bank.run.dropNothing();
+      finishWithCopies(bank);
+    }),
+);
+
+check(
+  'cr-blocked',
+  {
+    title: 'Restarted servers serve other accounts while a coordinator stays down',
+    points: 2,
+    requires: ['7.12'],
+    stage,
+  },
+  () =>
+    sweepLosses('network', annPaysBob, (bank) => {
+      restartAll(bank);
+      bank.run.crash(2);
+      bank.run.dropNothing();
+      bank.serve(transfer('amy', 'ben', 5), read('amy', 'ben'));
+    }),
 );
 
 check(
   'cr-transfer',
-  { title: 'A server can crash at any point of a transfer', points: 4, requires: ['7.12', '7.13'], stage },
+  { title: 'A server can crash at any point of a transfer', points: 3, requires: ['7.12', '7.13'], stage },
   () => {
     for (const coordinator of [2, 0])
       sweepRestarts([(bank) => bank.ask(coordinator, transfer('ann', 'bob', 30))], tempt);
@@ -74,7 +94,7 @@ check(
   'cr-next-transaction',
   { title: 'A restarted coordinator keeps its transactions apart', points: 3, requires: ['7.14'], stage },
   () =>
-    sweepRestarts([(bank) => bank.ask(2, transfer('ann', 'bob', 30))], (bank, victim) => {
+    sweepRestarts([annPaysBob], (bank, victim) => {
       bank.run.heal();
       bank.ask(victim, transfer('amy', 'ben', 5), 0);
       bank.run.crash(victim);

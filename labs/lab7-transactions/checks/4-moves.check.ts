@@ -3,7 +3,14 @@ import { type Lab7, MS } from './interface.ts';
 import { Bank } from './runs.ts';
 import { attacked, randomRunsWithMoves } from './support/random-runs.ts';
 import { move, read, transfer } from './support/requests.ts';
-import { finishWithCopies, restartAll, sweepLosses, sweepRestarts, tempt } from './support/stories.ts';
+import {
+  annPaysBob,
+  finishWithCopies,
+  restartAll,
+  sweepLosses,
+  sweepRestarts,
+  tempt,
+} from './support/stories.ts';
 
 const check = checksOf<Lab7>('moves');
 const stage = 'moves';
@@ -21,7 +28,8 @@ check(
     const bank = new Bank();
     bank.ask(1, transfer('ann', 'bob', 30));
     const sentCount = bank.run.sent();
-    bank.ask(0, move(0, 2, 1));
+    bank.clients([move(0, 2, 1)]);
+    bank.run.runFor(10 * MS);
     // With an error of this name, the result lists the stage as something to do.
     if (bank.run.sent() === sentCount)
       throw Object.assign(new Error('moving a shard (7.15)'), { name: 'NotImplemented' });
@@ -32,38 +40,70 @@ check(
 );
 
 check(
-  'mv-one-loss',
+  'mv-lost',
   {
-    title: 'A move finishes, whichever message is lost',
+    title: 'A move is answered when the new owner has the shard, whatever is lost',
     points: 1,
     requires: ['7.15', '7.16', '7.17'],
     stage,
   },
   () =>
     sweepLosses(
-      'message',
+      'link',
       (bank) => bank.ask(0, move(0, 2, 1)),
       (bank) => {
-        tempt(bank, 0);
-        bank.expectProgress();
+        bank.repeatRequests(0);
+        bank.run.dropNothing();
+        bank.expectAnswers();
+        bank.run.crash(0);
+        bank.serve(read('ann'));
       },
     ),
 );
 
 check(
+  'mv-other-shards',
+  { title: 'A blocked move holds up only its own shard', points: 1, requires: ['7.15'], stage },
+  () => {
+    const bank = new Bank(2);
+    bank.run.crash(1);
+    bank.ask(0, move(0, 1, 1));
+    bank.serve(transfer('cat', 'cid', 5));
+    bank.run.runFor(100 * MS);
+    bank.run.restart(1);
+    bank.serve(read('ann'));
+    bank.expectProgress();
+  },
+);
+
+check(
   'mv-locked',
-  { title: 'A shard can move at any point of a transfer', points: 2, requires: ['7.15', '7.18'], stage },
+  { title: 'A shard can move at any point of a transfer', points: 1, requires: ['7.15', '7.18'], stage },
   () =>
-    sweepLosses(
-      'link',
-      (bank) => bank.ask(2, transfer('ann', 'bob', 30)),
-      (bank) => {
-        bank.ask(0, move(0, 1, 1));
-        tempt(bank, 1, 0);
-        bank.run.dropNothing();
-        finishWithCopies(bank);
-      },
-    ),
+    sweepLosses('link', annPaysBob, (bank) => {
+      bank.ask(0, move(0, 1, 1));
+      tempt(bank, 1, 0);
+      bank.run.dropNothing();
+      finishWithCopies(bank);
+    }),
+);
+
+check(
+  'mv-receipts',
+  {
+    title: 'Requests arrive again after their shard has moved',
+    points: 1,
+    requires: ['7.15', '7.16'],
+    stage,
+  },
+  () => {
+    const inputs = [transfer('ann', 'amy', 30), move(0, 1, 1), transfer('ann', 'amy', 5), move(0, 0, 2)];
+    for (const count of [2, 4]) {
+      const bank = new Bank();
+      bank.serve(...inputs.slice(0, count));
+      finishWithCopies(bank);
+    }
+  },
 );
 
 check(
@@ -116,7 +156,7 @@ check(
   'mv-adversary',
   {
     title: 'Shards move while clients and an adversary work',
-    points: 3,
+    points: 2,
     requires: ['7.15', '7.16', '7.17', '7.18', '7.19'],
     stage,
   },

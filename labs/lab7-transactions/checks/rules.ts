@@ -5,6 +5,7 @@
 import { formatValue, type Message, type Monitor, type ObservedStep, type Violation } from 'harness/author';
 import { History } from './rules/history.ts';
 import { MESSAGE_RULES } from './rules/message-rules.ts';
+import { Silence } from './rules/silence.ts';
 import { answerOf } from './support/requests.ts';
 
 const handlers = ['Server.onMessage'];
@@ -46,6 +47,7 @@ function findUnreadableReply({ effects }: ObservedStep): Violation | undefined {
 /** Each run needs a new monitor. */
 export function bankRules(): Monitor {
   const history = new History();
+  const silence = new Silence();
   const clientOf = (indication: unknown): number | undefined => answerOf(indication as Message)?.clientId;
   return {
     step(step) {
@@ -58,7 +60,8 @@ export function bankRules(): Monitor {
           if (finding !== undefined) violation ??= { rule, requirement, hint, handlers, effect, ...finding };
         }
       });
-      return violation;
+      const silent = silence.check(step, history);
+      return violation ?? silent;
     },
     view: {
       clientOf,

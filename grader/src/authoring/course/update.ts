@@ -78,11 +78,8 @@ export function labsToSkip(root: string, released: CourseFiles, current: CourseF
     const used = discoverLabs(root).find((folder) => numberOfFolder(folder) === number);
     if (used === undefined) return false;
     const isReceived = ['lab.ts', 'README.md'].some((name) => base.has(`labs/${ours}/${name}`));
-    if (used !== ours) {
-      const isRenamed =
-        isReceived && !own.has(`labs/${ours}/lab.ts`) && !deletedParts(base, own).has(`labs/lab${number}`);
-      return !isRenamed;
-    }
+    // A course that still has our lab, renamed or beside its own, gets its updates.
+    if (used !== ours) return !isReceived || deletedParts(base, own).has(`labs/lab${number}`);
     // An interrupted update has left only files that are equal to ours.
     const given = treeOf([...current].filter(([path]) => isInLabs(path, [ours])));
     return !isReceived && [...own].some(([path, content]) => given.get(path)?.equals(content) === false);

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../node/node.ts';
 import { type RunView, viewOf } from '../traces/run-view.ts';
-import type { ConflictEvent, Monitor, ObservedStep, Violation } from './monitor.ts';
+import type { ConflictEvent, Monitor, ObservedStep, Violation, Witness } from './monitor.ts';
 
 /** The first step of a run that broke a rule. */
 export interface FirstViolation {
@@ -16,7 +16,7 @@ export interface FirstViolation {
   /** The number of the violation's `cause`, if a trace is recorded. */
   readonly causeStep?: number | undefined;
   /** Likewise, those of its `named` steps. */
-  readonly namedSteps?: readonly number[] | undefined;
+  readonly namedSteps?: readonly ConflictEvent[] | undefined;
 }
 
 /** The monitors of one run, and the violations that they found. */
@@ -54,7 +54,9 @@ export class MonitorSet {
     const cause = this.#recorded.get(violation.cause ?? observed);
     const stack = cause?.stacks[violation.effect ?? -1];
     const causeStep = cause?.number;
-    const namedSteps = violation.named?.flatMap((one) => (one && this.#recorded.get(one)?.number) ?? []);
+    const namedSteps = violation.named?.flatMap((one) =>
+      one ? this.#eventsOf('step' in one ? one : { step: one }) : [],
+    );
     const isLater = this.first !== undefined && this.first.step < number;
     this.violations.push({ step: number, time, node, violation, isLater, stack, causeStep, namedSteps });
   }
@@ -63,15 +65,13 @@ export class MonitorSet {
   witnesses(guarantee: string): readonly ConflictEvent[] {
     return this.#monitors
       .flatMap((monitor) => monitor.witnesses?.(guarantee) ?? [])
-      .flatMap(({ step, effect, mark }) => {
-        const number = this.#recorded.get(step)?.number;
-        if (number === undefined) return [];
-        return {
-          step: number,
-          ...(effect && { effect: step.effects.indexOf(effect) }),
-          ...(mark && { mark }),
-        };
-      });
+      .flatMap((witness) => this.#eventsOf(witness));
+  }
+
+  #eventsOf({ step, effect, mark }: Witness): ConflictEvent[] {
+    const number = this.#recorded.get(step)?.number;
+    if (number === undefined) return [];
+    return [{ step: number, ...(effect && { effect: step.effects.indexOf(effect) }), ...(mark && { mark }) }];
   }
 
   explanation(guarantee: string): string | undefined {

@@ -45,8 +45,8 @@ export interface Violation {
   readonly due?: string | undefined;
   /** `effect` relies on state that the node has not put or synced. Reports then quote no condition. */
   readonly isUnstored?: boolean;
-  /** Further steps that `text` names, such as the earlier vote. Reports show them, and skip `undefined`. */
-  readonly named?: readonly (ObservedStep | undefined)[] | undefined;
+  /** Further steps that `text` names, such as the earlier vote. Reports show them, with a witness's effect, and skip `undefined`. */
+  readonly named?: readonly (ObservedStep | Witness | undefined)[] | undefined;
   /** The earlier step with the mistake. `effect` is about it. */
   readonly cause?: ObservedStep;
   /** @deprecated Ignored: reports follow the values themselves. */

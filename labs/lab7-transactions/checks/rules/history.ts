@@ -1,12 +1,19 @@
 /** What the messages of a run say about its transactions and shards. The rules and the console read it. */
-import type { Message, NodeId, ObservedStep } from 'harness/author';
+import type { Message, NodeId, ObservedStep, Witness } from 'harness/author';
 import { formatId, isRequest } from '../../labels.ts';
-import type { BankMessage, Commit, Install, Prepare, Shard, Yes } from '../interface.ts';
+import {
+  type BankMessage,
+  type Commit,
+  firstOwner,
+  type Install,
+  type Prepare,
+  type Shard,
+  type Yes,
+} from '../interface.ts';
 import { isBalances } from '../support/requests.ts';
 
 /** A message, and the step that sent it. */
-export interface Sent<M = BankMessage> {
-  readonly step: ObservedStep;
+export interface Sent<M = BankMessage> extends Witness {
   readonly message: M;
   readonly to: NodeId;
 }
@@ -16,8 +23,8 @@ export interface Transaction {
   /** The shards that were sent a prepare, and those whose yes has arrived. */
   readonly asked: Set<Shard>;
   readonly agreed: Set<Shard>;
-  /** The first vote of each shard. */
-  readonly votes: Map<Shard, Sent>;
+  /** The step in which the coordinator got its first no. */
+  refused?: ObservedStep;
   /** The first commit or abort. */
   decision?: Sent;
 }
@@ -25,6 +32,7 @@ export interface Transaction {
 /** The last yes for an account, and the step in which its shard got the decision. */
 export interface Lock {
   readonly vote: Sent<Yes>;
+  readonly repeatedAt: number;
   released?: ObservedStep;
 }
 
@@ -53,23 +61,38 @@ export class History {
   readonly commits = new Map<string, Sent<Commit>>();
   /** The install with the highest epoch of each shard. */
   readonly moves = new Map<Shard, Sent<Install>>();
+  /** The last arrival of any install, by node and shard. */
+  readonly #installs = new Map<string, ObservedStep>();
   /** The last crash of each node. */
   readonly crashes = new Map<NodeId, ObservedStep>();
+  /** When a node last started, or a shard arrived. Until then, it could repeat nothing. */
+  lastReturn = 0;
 
   /** Adds the step's event, and then each message that leaves the node. `inspect` sees a message before it is added. */
   add(step: ObservedStep, inspect?: (sent: Sent, effect: number) => void): void {
     const { node, event, effects, done } = step;
     if (event.type === 'crash') this.crashes.set(node, step);
     const received = event.type === 'deliver' ? parse(event.message) : undefined;
+    if (event.type === 'start' || received?.type === 'install') this.lastReturn = step.time;
     if (received !== undefined) this.#receive(received, step);
     for (let index = 0; index < done; index++) {
       const effect = effects[index];
       const message = effect?.type === 'send' && parse(effect.message);
       if (!message) continue;
-      const sent = { step, message, to: effect.to };
+      const sent = { step, effect, message, to: effect.to };
       inspect?.(sent, index);
       this.#send(sent);
     }
+  }
+
+  /** When the sender of a message last got an install of its shard. */
+  lastInstall({ step, message }: Sent): ObservedStep | undefined {
+    return this.#installs.get(`${step.node} ${message.shard}`);
+  }
+
+  /** A traveling shard counts for the server that it goes to. */
+  ownerOf(shard: Shard, nodes: readonly NodeId[]): NodeId {
+    return this.moves.get(shard)?.to ?? firstOwner(shard, nodes);
   }
 
   /** Such as `T2.1 locks ann`. */
@@ -79,7 +102,10 @@ export class History {
   }
 
   #receive(message: BankMessage, step: ObservedStep): void {
-    if (message.type === 'yes') this.transactions.get(message.tx)?.agreed.add(message.shard);
+    if (message.type === 'install') this.#installs.set(`${step.node} ${message.shard}`, step);
+    const transaction = 'tx' in message ? this.transactions.get(message.tx) : undefined;
+    if (message.type === 'yes') transaction?.agreed.add(message.shard);
+    if (message.type === 'no' && transaction) transaction.refused ??= step;
     if (message.type !== 'commit' && message.type !== 'abort') return;
     for (const lock of this.locks.values()) {
       const { tx, shard } = lock.vote.message;
@@ -99,13 +125,11 @@ export class History {
     }
     if (type === 'prepare' && !this.transactions.has(message.tx)) {
       const prepare = { ...sent, message };
-      this.transactions.set(message.tx, { prepare, asked: new Set(), agreed: new Set(), votes: new Map() });
+      this.transactions.set(message.tx, { prepare, asked: new Set(), agreed: new Set() });
     }
     const transaction = this.transactions.get(message.tx);
     if (transaction === undefined) return;
     if (type === 'prepare') transaction.asked.add(shard);
-    if ((type === 'yes' || type === 'no') && !transaction.votes.has(shard))
-      transaction.votes.set(shard, sent);
     if (type === 'yes') this.#lock({ ...sent, message });
     if (type === 'commit' && transaction.decision === undefined)
       this.#commit({ ...sent, message }, transaction);
@@ -116,7 +140,10 @@ export class History {
     for (const account of Object.keys(vote.message.balances)) {
       const old = this.locks.get(account);
       const isRepeated = old?.vote.message.tx === vote.message.tx && old.vote.step.node === vote.step.node;
-      if (!isRepeated || old.released) this.locks.set(account, { vote });
+      this.locks.set(account, {
+        vote: isRepeated && !old.released ? old.vote : vote,
+        repeatedAt: vote.step.time,
+      });
     }
   }
 

@@ -1,10 +1,13 @@
 /** Each of these rules judges one message by those before it. */
-import type { Mistake, ObservedStep } from 'harness/author';
+import type { Mistake } from 'harness/author';
 import { formatId } from '../../labels.ts';
 import { accountsOf, MS } from '../interface.ts';
 import type { History, Sent, Transaction } from './history.ts';
 
 type Finding = Omit<Mistake, 'handlers'>;
+
+/** In this time, even a shard that was paused has repeated the vote of each lock. */
+const LONG = 20 * MS;
 
 export interface MessageRule {
   readonly rule: string;
@@ -13,15 +16,14 @@ export interface MessageRule {
   readonly check: (sent: Sent, transaction: Transaction, history: History) => Finding | undefined;
 }
 
-/** A shard contradicts an earlier step. If it has moved or crashed since, that is the likely cause. */
-function forgot(text: string, earlier: ObservedStep, { step, message }: Sent, history: History): Finding {
-  const move = history.moves.get(message.shard)?.step;
-  const crash = history.crashes.get(step.node);
-  if (crash && crash.time >= Math.max(earlier.time, move?.time ?? 0))
-    return { text: `restarted, and ${text}`, named: [earlier, crash], quotes: '7.12' };
-  if (move && move.time >= earlier.time)
-    return { text: `took over shard ${message.shard}, and ${text}`, named: [earlier, move], quotes: '7.15' };
-  return { text, named: [earlier] };
+/** A shard contradicts an earlier message. If it has crashed or got an install since, that is the likely cause. */
+function forgot(text: string, earlier: Sent, sent: Sent, history: History): Finding {
+  const [install, crash] = [history.lastInstall(sent), history.crashes.get(sent.step.node)].map((one) =>
+    one && one.time >= earlier.step.time ? one : undefined,
+  );
+  const named = [earlier, install, crash];
+  if (install) return { text: `got an install, and then ${text}`, named, quotes: null };
+  return crash ? { text: `restarted, and then ${text}`, named, quotes: '7.12' } : { text, named };
 }
 
 const COORDINATOR_RULES: readonly MessageRule[] = [
@@ -34,7 +36,7 @@ const COORDINATOR_RULES: readonly MessageRule[] = [
       const isSameNode = step.node === prepare.step.node;
       if (isSameNode && formatId(message.request) === formatId(prepare.message.request)) return undefined;
       const text = `gave the name ${message.tx} to a second transaction`;
-      return { text, field: 'tx', named: [prepare.step], quotes: isSameNode ? '7.14' : '7.1' };
+      return { text, field: 'tx', named: [prepare], quotes: isSameNode ? '7.14' : '7.1' };
     },
   },
   {
@@ -47,8 +49,8 @@ const COORDINATOR_RULES: readonly MessageRule[] = [
       const text = `sent ${message.type} for ${message.tx} after its ${decision.message.type}`;
       const crash = crashes.get(step.node);
       return crash && crash.time >= decision.step.time
-        ? { text: `restarted, and ${text}`, named: [decision.step, crash], quotes: '7.13' }
-        : { text, named: [decision.step] };
+        ? { text: `restarted, and then ${text}`, named: [decision, crash], quotes: '7.13' }
+        : { text, named: [decision] };
     },
   },
   {
@@ -59,7 +61,7 @@ const COORDINATOR_RULES: readonly MessageRule[] = [
       if (message.type !== 'commit') return undefined;
       const missing = [...asked].find((one) => !agreed.has(one));
       if (missing === undefined) return undefined;
-      return { text: `committed ${message.tx} without a yes of shard ${missing}`, named: [prepare.step] };
+      return { text: `committed ${message.tx} without a yes of shard ${missing}`, named: [prepare] };
     },
   },
   {
@@ -72,7 +74,7 @@ const COORDINATOR_RULES: readonly MessageRule[] = [
       const first = commits.get(id);
       if (first === undefined || first.message.tx === message.tx) return undefined;
       const text = `committed request ${id} as ${message.tx}, although it has committed as ${first.message.tx}`;
-      return { text, named: [first.step] };
+      return { text, named: [first] };
     },
   },
 ];
@@ -82,12 +84,13 @@ const SHARD_RULES: readonly MessageRule[] = [
     rule: 'only-owner',
     requirement: '7.18',
     hint: 'Did the shard never leave, or is it back after a restart or a late install?',
-    check({ message, step }, _transaction, { moves }) {
-      const move = message.type === 'yes' ? moves.get(message.shard) : undefined;
+    check(sent, _transaction, history) {
+      const { message, step } = sent;
+      const move = message.type === 'yes' ? history.moves.get(message.shard) : undefined;
       if (move === undefined || move.to === step.node) return undefined;
       return {
         text: `voted for shard ${message.shard}, which has moved to node ${move.to}`,
-        named: [move.step],
+        named: [move, history.lastInstall(sent)],
       };
     },
   },
@@ -105,7 +108,7 @@ const SHARD_RULES: readonly MessageRule[] = [
         const areReads = [prepare, holder?.prepare].every((one) => one?.message.request.type === 'read');
         if (areReads || holder?.decision?.message.type === 'abort') continue;
         const text = `voted yes for ${message.tx} while ${vote.message.tx} has locked ${account}`;
-        return forgot(text, vote.step, sent, history);
+        return forgot(text, vote, sent, history);
       }
       return undefined;
     },
@@ -121,7 +124,7 @@ const SHARD_RULES: readonly MessageRule[] = [
       const isOutdated = (account: string): boolean =>
         account in writes && history.writes.get(account)?.message.tx !== message.tx;
       if (!Object.keys(message.balances).some(isOutdated)) return undefined;
-      return forgot(`voted again for ${message.tx}, which has committed`, decision.step, sent, history);
+      return forgot(`voted again for ${message.tx}, which has committed`, decision, sent, history);
     },
   },
   {
@@ -134,7 +137,7 @@ const SHARD_RULES: readonly MessageRule[] = [
         const last = history.writes.get(account);
         if (last === undefined || last.message.writes[account] === balance) continue;
         const text = `voted with ${account} ${balance}, but ${last.message.tx} has committed ${last.message.writes[account]}`;
-        return { field: 'balances', ...forgot(text, last.step, sent, history) };
+        return { field: 'balances', ...forgot(text, last, sent, history) };
       }
       return undefined;
     },
@@ -151,22 +154,42 @@ const SHARD_RULES: readonly MessageRule[] = [
       if (commit === undefined || (message.receipt?.clientSeq ?? 0) >= request.clientSeq) return undefined;
       const shown = message.receipt ? `with receipt ${formatId(message.receipt)}` : 'without a receipt';
       const text = `voted ${shown}, although request ${formatId(request)} has committed`;
-      return { field: 'receipt', ...forgot(text, commit.step, sent, history) };
+      return { field: 'receipt', ...forgot(text, commit, sent, history) };
+    },
+  },
+  {
+    rule: 'repeats-votes',
+    requirement: '7.8',
+    hint: 'Is the timer still running, also after a restart or a move?',
+    check({ message, step }, { prepare }, { locks, lastReturn }) {
+      if (message.type !== 'no') return undefined;
+      for (const account of accountsOf(prepare.message.request, message.shard)) {
+        const { vote, released, repeatedAt = 0 } = locks.get(account) ?? {};
+        if (!vote || released || step.time < Math.max(repeatedAt, lastReturn) + LONG) continue;
+        const text = `keeps ${account} locked for ${vote.message.tx}, but no longer asks for the decision`;
+        return { text, named: [vote], liveness: true };
+      }
+      return undefined;
     },
   },
   {
     rule: 'releases-locks',
     requirement: '7.5',
     hint: 'Which lock is still there, and which decision should have released it?',
-    check({ message, step }, { prepare, votes, decision }, { locks, crashes }) {
-      if (message.type !== 'no' || decision !== undefined || votes.has(message.shard)) return undefined;
+    check({ message, step }, { prepare, decision }, { locks, lastReturn }) {
+      if (message.type !== 'no' || decision !== undefined) return undefined;
       const accounts = accountsOf(prepare.message.request, message.shard);
       const known = accounts.flatMap((account) => locks.get(account) ?? []);
-      // A crash can come between a lock and its yes, so wait for the repeated vote.
       const times = known.map(({ released = step }) => released.time);
-      if (step.time < Math.max(crashes.get(step.node)?.time ?? 0, ...times) + 10 * MS) return undefined;
+      if (step.time < Math.max(lastReturn, ...times) + LONG) return undefined;
       const text = `voted no for ${message.tx}, although no yes locks ${accounts.join(' or ')}`;
-      return { text, named: known.map(({ released }) => released), quotes: known.length > 0 ? '7.5' : '7.2' };
+      return {
+        text,
+        named: known.map(({ released }) => released),
+        quotes: known.length > 0 ? '7.5' : '7.2',
+        liveness: true,
+        cause: step,
+      };
     },
   },
 ];

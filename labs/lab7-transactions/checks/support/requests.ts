@@ -10,10 +10,12 @@ export function transfer(from: string, to: string, amount: number): Transfer {
 }
 
 export function read(...accounts: readonly string[]): Read {
+  if (accounts.length === 0) throw new Error('read() requires an account');
   return { type: 'read', accounts };
 }
 
 export function move(shard: Shard, to: NodeId, epoch: number): Move {
+  if (!(epoch >= 1)) throw new Error('move(shard, to, epoch) requires an epoch from 1');
   return { type: 'move', shard, to, epoch };
 }
 

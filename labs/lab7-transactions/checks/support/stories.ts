@@ -4,7 +4,10 @@ import { ACCOUNTS } from '../interface.ts';
 import { Bank } from '../runs.ts';
 import { transfer } from './requests.ts';
 
-export type Story = (bank: Bank) => void;
+type Story = (bank: Bank) => void;
+
+/** The coordinator owns neither shard, so each message crosses the network. */
+export const annPaysBob: Story = (bank) => bank.ask(2, transfer('ann', 'bob', 30));
 
 /** What is lost: one message, all on its link from then on, or all between servers. */
 type Loss = 'message' | 'link' | 'network';
