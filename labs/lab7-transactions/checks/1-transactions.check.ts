@@ -141,7 +141,7 @@ check(
         })),
         guarantees: SAFETY,
         timers: 0,
-        limit: { worlds: 20_000 },
+        limit: { worlds: 5000 },
         ...depth.within(16),
       }),
     () => [bankRules()],

@@ -60,7 +60,10 @@ export class Participant {
   }
 
   onMove(move: MoveRequest): void {
-    if (move.epoch <= this.state.epoch) return this.replyMoved(move);
+    if (move.epoch <= this.state.epoch) {
+      this.replyMoved(move);
+      return;
+    }
     if (!this.state.ledger) return;
     this.draining = move;
     this.advance();
@@ -89,7 +92,10 @@ export class Participant {
   private advance(): void {
     const { ledger, holders } = this.state;
     if (!ledger) return;
-    if (!this.draining) return this.grant(ledger);
+    if (!this.draining) {
+      this.grant(ledger);
+      return;
+    }
     if (holders.length > 0) return;
     this.save({ ledger: null, leaving: { move: this.draining, data: ledger } });
     this.draining = null;

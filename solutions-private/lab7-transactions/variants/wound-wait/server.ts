@@ -31,21 +31,28 @@ export class Server extends Node {
     const participant = this.participants[message.shard];
     switch (message.type) {
       case 'yes':
-        return this.coordinator.onYes(from, message);
+        this.coordinator.onYes(from, message);
+        break;
       case 'wound':
-        return this.coordinator.onWound(message);
+        this.coordinator.onWound(message);
+        break;
       case 'ack':
-        return this.coordinator.onAck(message);
+        this.coordinator.onAck(message);
+        break;
       case 'prepare':
         this.coordinator.observe(message.age);
-        return participant?.onClaim(message);
+        participant?.onClaim(message);
+        break;
       case 'commit':
       case 'abort':
-        return participant?.onDecision(from, message);
+        participant?.onDecision(from, message);
+        break;
       case 'install':
-        return participant?.onInstall(from, message);
+        participant?.onInstall(from, message);
+        break;
       case 'installed':
-        return participant?.onInstalled(message);
+        participant?.onInstalled(message);
+        break;
     }
   }
 
