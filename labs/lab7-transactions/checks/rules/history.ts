@@ -20,9 +20,10 @@ export interface Sent<M = BankMessage> extends Witness {
 
 export interface Transaction {
   readonly prepare: Sent<Prepare>;
-  /** The shards that were sent a prepare, and those whose yes has arrived. */
+  /** The shards that were sent a prepare, those whose yes has arrived, and those that got a commit. */
   readonly asked: Set<Shard>;
   readonly agreed: Set<Shard>;
+  readonly committed: Set<Shard>;
   /** The step in which the coordinator got its first no. */
   refused?: ObservedStep;
   /** The first commit or abort. */
@@ -105,6 +106,7 @@ export class History {
     if (message.type === 'install') this.#installs.set(`${step.node} ${message.shard}`, step);
     const transaction = 'tx' in message ? this.transactions.get(message.tx) : undefined;
     if (message.type === 'yes') transaction?.agreed.add(message.shard);
+    if (message.type === 'commit') transaction?.committed.add(message.shard);
     if (message.type === 'no' && transaction) transaction.refused ??= step;
     if (message.type !== 'commit' && message.type !== 'abort') return;
     for (const lock of this.locks.values()) {
@@ -125,7 +127,12 @@ export class History {
     }
     if (type === 'prepare' && !this.transactions.has(message.tx)) {
       const prepare = { ...sent, message };
-      this.transactions.set(message.tx, { prepare, asked: new Set(), agreed: new Set() });
+      this.transactions.set(message.tx, {
+        prepare,
+        asked: new Set(),
+        agreed: new Set(),
+        committed: new Set(),
+      });
     }
     const transaction = this.transactions.get(message.tx);
     if (transaction === undefined) return;

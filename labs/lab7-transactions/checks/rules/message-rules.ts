@@ -43,9 +43,11 @@ const COORDINATOR_RULES: readonly MessageRule[] = [
     rule: 'one-decision',
     requirement: '7.6',
     hint: 'Where does the coordinator look up a decision, and when is it there?',
-    check({ message, step }, { decision }, { crashes }) {
+    check({ message, step }, { decision, committed }, { crashes }) {
       if (message.type !== 'commit' && message.type !== 'abort') return undefined;
       if (decision === undefined || decision.message.type === message.type) return undefined;
+      // Some coordinators forget a decision once the shards have confirmed it.
+      if (committed.has(message.shard)) return undefined;
       const text = `sent ${message.type} for ${message.tx} after its ${decision.message.type}`;
       const crash = crashes.get(step.node);
       return crash && crash.time >= decision.step.time
