@@ -1,3 +1,4 @@
+// https://github.com/dotnet/orleans/pull/10743
 import { scenario, simulate, transfer } from '../../../labs/lab7-transactions/testing.ts';
 
 scenario('a prepare arrives after its transaction has aborted', () => {

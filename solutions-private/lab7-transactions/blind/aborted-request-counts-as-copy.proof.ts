@@ -1,3 +1,4 @@
+// https://github.com/ColorsWind/6.824-LABS-2022/commit/945f540dd454f922de4248e7e39167b339267b56
 import { scenario, simulate, transfer } from '../../../labs/lab7-transactions/testing.ts';
 
 scenario('a request aborts once at each server', () => {

@@ -1,3 +1,4 @@
+// https://github.com/MartinKalema/horizontal-scaling-convex/issues/151
 import { scenario, simulate, transfer } from '../../../labs/lab7-transactions/testing.ts';
 
 scenario('a shard misses a commit, and is cut off for a long time', () => {

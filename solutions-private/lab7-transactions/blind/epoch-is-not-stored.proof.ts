@@ -1,3 +1,4 @@
+// https://github.com/FFFFFaraway/6.824/commit/2059f058de1e5b0efd221602ab7eee5f76093f6c
 import { move, scenario, simulate, transfer } from '../../../labs/lab7-transactions/testing.ts';
 
 scenario('an install is repeated after the new owner has restarted', () => {

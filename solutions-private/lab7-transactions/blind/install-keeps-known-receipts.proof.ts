@@ -1,3 +1,4 @@
+// https://github.com/Fedomn/6.824/commit/d406a8700760a5cac5dee8a06c300d4cfa291f1c
 import { move, scenario, simulate, transfer } from '../../../labs/lab7-transactions/testing.ts';
 
 scenario('a transfer is repeated after its shard has come back', () => {

@@ -1,3 +1,4 @@
+// https://github.com/yitianhao/UWCSE452_DistributedSystemsLab/commit/cb22ebdafad17c37e7ba50e8add00fe907efb995
 import { move, read, scenario, simulate } from '../../../labs/lab7-transactions/testing.ts';
 
 scenario('a shard comes back before its install is confirmed', () => {

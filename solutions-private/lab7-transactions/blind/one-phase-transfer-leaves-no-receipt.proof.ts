@@ -1,3 +1,4 @@
+// https://github.com/cockroachdb/cockroach/issues/10023
 import { scenario, simulate, transfer } from '../../../labs/lab7-transactions/testing.ts';
 
 scenario('a transfer inside one shard is repeated at another server', () => {

@@ -1,3 +1,4 @@
+// https://github.com/citusdata/citus/issues/1030
 import { scenario, simulate, transfer } from '../../../labs/lab7-transactions/testing.ts';
 
 scenario('a shard restarts after its yes, while the other vote is missing', () => {

@@ -1,3 +1,4 @@
+// https://github.com/MartinKalema/horizontal-scaling-convex/issues/158
 import { scenario, simulate, transfer } from '../../../labs/lab7-transactions/testing.ts';
 
 scenario('a coordinator restarts between two votes', () => {

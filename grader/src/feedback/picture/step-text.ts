@@ -18,6 +18,8 @@ import { isOutput, type Send } from './run.ts';
 
 /** Of more messages or indications of one type, a step shows only the first. */
 const MAX_OF_TYPE = { minor: 2, noted: 3 };
+/** The sentence about a blamed step can name each of its indications. */
+const MAX_BLAMED_INDICATIONS = 5;
 /** A question leaves out longer stored values. */
 const MAX_STORED = 30;
 /** A message can have thousands. */
@@ -55,10 +57,12 @@ export function effectsText(step: TraceStep, effects: readonly TraceEffect[], fa
   const parts = partsOf(effects, facts);
   const maxCount =
     facts.detail === 'brief' && !facts.keyOf(step)?.note ? MAX_OF_TYPE.minor : MAX_OF_TYPE.noted;
+  const maxOf = (part: Part | undefined): number =>
+    part?.[0].type === 'emit' && facts.keyOf(step)?.isBlamed ? MAX_BLAMED_INDICATIONS : maxCount;
   const omitted = groupBy(
     parts.filter(([first]) => isOutput(first) && facts.detail !== 'question'),
     ([first]) => `${first.type} ${nameOf(first)}`,
-  ).flatMap((ofType) => (ofType.length > maxCount ? ofType.slice(1) : []));
+  ).flatMap((ofType) => (ofType.length > maxOf(ofType[0]) ? ofType.slice(1) : []));
   return [
     ...parts.filter((part) => !omitted.includes(part)).map((part) => partText(part, step, facts)),
     ...(omitted.length > 0 ? [`and ${omitted.length} more`] : []),
