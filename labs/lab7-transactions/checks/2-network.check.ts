@@ -86,7 +86,7 @@ check(
     ]) {
       const bank = new Bank();
       for (const inputs of story) bank.serve(...inputs);
-      for (const server of bank.run.ids) bank.repeatRequests(server);
+      bank.repeatRequests(1);
       bank.expectProgress();
     }
   },

@@ -29,6 +29,8 @@ const MAX_RUNS_OF_MISTAKE = 7;
 const MAX_COST = { showing: 7000, harm: 15_000, choice: 5000, prediction: 4000 };
 /** So many bugs are requested for each that an exam needs. */
 const CHOICE = 1.5;
+/** In a lab with few rules, few changed lines break one. The search for these then gets so many times its work again. */
+const OVERTIME = 2;
 const LAST = -3;
 const DECISION = / ([<>]=?|[!=]==?) |\.(has|min|max)\(|\bif \(/;
 /** Recording a run is slow, so it stops at whichever of these comes first. */
@@ -84,8 +86,12 @@ export async function plant(
   const bugCount = request.changes + request.removals;
   const wantedLike = (mistake: Mistake): number => (isRemoval(mistake) ? request.removals : request.changes);
   let end = trials.spent + (2 + Math.max(bugCount, request.predictions)) * MAX_COST.showing;
+  const lateEnd = end + OVERTIME * (end - trials.spent);
+  const lacksChanges = (): boolean =>
+    shown.filter(({ mistake, rule }) => !isRemoval(mistake) && rule !== undefined).length <
+    3 * request.changes;
   for (const mistake of mistakes) {
-    if (trials.spent > end) break;
+    if (trials.spent > (lacksChanges() && !isRemoval(mistake) ? lateEnd : end)) continue;
     if (wantedLike(mistake) + request.predictions === 0) continue;
     const one = await show(mistake, runsFor(mistake.site, usable), ownRules, request, twins);
     if (one === undefined) continue;
