@@ -1,6 +1,6 @@
 /** Questions for oral exams on Lab 7. */
 const PAPER = 'Gray and Lamport, Consensus on Transaction Commit, 2006';
-const HANDOUT = 'The handout of Lab 7';
+const HANDOUT = 'the handout of Lab 7';
 
 export default {
   theory: [
