@@ -67,11 +67,13 @@ it('shows a cut only above a message that was lost on its link', () => {
         .map(({ event }) => ({ title, ...event.change, below: rows.slice(i + 1) })),
     ),
   );
-  const hasLoss = ({ from, to, below }) =>
+  const hasLoss = ({ from, to, node: isolated, below }) =>
     below.some(
       ({ arrows, steps, does }) =>
         arrows.some((one) => one.isLost && one.from === from && one.to === to) ||
-        (steps.some(({ node }) => node === from) && does.includes('(lost')),
+        arrows.some((one) => one.isLost && [one.from, one.to].includes(isolated)) ||
+        (steps.some(({ node }) => node === (from ?? isolated)) && does.includes('(lost')) ||
+        does.includes(`to ${isolated} (lost`),
     );
   expect(cuts.length).toBeGreaterThan(10);
   expect(cuts.filter((cut) => !hasLoss(cut)).map(({ title }) => title)).toEqual([]);
