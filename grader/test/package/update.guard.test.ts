@@ -121,7 +121,7 @@ it("merges the tool's changes with those of the course, and refuses to run over 
   expect(await update(course, staff)).toBe(0);
   expect(read(course, MANIFEST)).toMatch(/Later.*seed: 100/s);
 
-  edit(course, 'package.json', TARBALL, 'vendor/distributed-systems-labs-10.0.0.tgz');
+  edit(course, 'package.json', TARBALL, 'vendor/distributed-systems-labs-99.0.0.tgz');
   await expect(update(course, staff)).rejects.toThrow(/10\.0\.0\.tgz$/);
 });
 
@@ -360,7 +360,7 @@ it.each(['our clone', 'a copy without history', 'the fork, reset to our files'])
 );
 
 it('knows the files of each release with `init`, and the private ones only with a staff checkout', () => {
-  for (const version of ['0.1.0', '4.0.0', '5.0.0', '6.0.0', '7.0.0', '8.0.0', TOOL.version]) {
+  for (const version of ['0.1.0', '4.0.0', '5.0.0', '6.0.0', '7.0.0', '8.0.0', '9.0.0', TOOL.version]) {
     const has = (staff) =>
       [HANDOUT, SOLUTION].map((path) => releasedIds(version, staff, new Map(), new Map()).has(path));
     expect([has(undefined), has(toolRoot())], version).toEqual([
