@@ -122,7 +122,7 @@ it("merges the tool's changes with those of the course, and refuses to run over 
   expect(read(course, MANIFEST)).toMatch(/Later.*seed: 100/s);
 
   edit(course, 'package.json', TARBALL, 'vendor/distributed-systems-labs-99.0.0.tgz');
-  await expect(update(course, staff)).rejects.toThrow(/10\.0\.0\.tgz$/);
+  await expect(update(course, staff)).rejects.toThrow(/99\.0\.0\.tgz$/);
 });
 
 it('keeps the edits of the checkout that a course came from, also in a file that we moved', async () => {
