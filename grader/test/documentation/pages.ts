@@ -61,7 +61,7 @@ const REPLACEMENTS: readonly (readonly [string | RegExp, string])[] = [
   ['@FIRST@', 'lab1'],
   ['ORG', 'course'],
   ['http 8080', 'http 0'],
-  [' >> ~/teaching/distributed-systems-labs-private/deadline.log', ''],
+  [' >> ~/distributed-systems-labs-private/deadline.log', ''],
   [/ deadline -- .*/, '$& --yes'],
   [/ deadline$/, '$& -- --yes'],
   [/ audit -- lab3( --quick)?$/, '$& --only restore'],
@@ -72,7 +72,7 @@ const REPLACEMENTS: readonly (readonly [string | RegExp, string])[] = [
   ['--vary 5', '--vary 1 --only ignores-reported-values'],
   [/--mutate 300( --effort 1)?/, '--mutate 2 --effort 0 --only reference'],
   ['--soak 1000', '--soak 1 --only restore'],
-  ['4,5,6 --soak 100', 'lab4 --soak 1 --only reference'],
+  ['4,5,6,7 --soak 100', 'lab4 --soak 1 --only reference'],
   [/ --blind$/, '$& --only accept-counts'],
   [/ demo -- term.*/, ' demo -- term --students 2 --groups 1'],
 ];
