@@ -77,7 +77,7 @@ check(
   () => {
     const payment = transfer('ann', 'bob', 30);
     const refused = transfer('bob', 'ann', 120);
-    // Each story lists the requests of its clients, who take turns.
+    // Each story lists the requests of its clients, one client after the other.
     for (const story of [
       [[payment]],
       [[payment, read('ann', 'bob')]],

@@ -9,7 +9,7 @@ type Story = (bank: Bank) => void;
 /** The coordinator owns neither shard, so each message crosses the network. */
 export const annPaysBob: Story = (bank) => bank.ask(2, transfer('ann', 'bob', 30));
 
-/** What is lost: one message, all on its link from then on, or all between servers. */
+/** A run loses one message, all on its link from then on, or all between servers. */
 type Loss = 'message' | 'link' | 'network';
 
 const LOSS_TEXTS: Readonly<Record<Loss, string>> = {
