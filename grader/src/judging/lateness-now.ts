@@ -1,7 +1,7 @@
 import { Temporal } from 'temporal-polyfill';
 import type { Course } from '../course/policy/course.ts';
 import { lateRuleOf } from '../course/policy/late-rule.ts';
-import { daysLate, lastInstant } from '../course/policy/lateness.ts';
+import { daysLate, deadlineAt, lastInstant } from '../course/policy/lateness.ts';
 import type { Result } from './result/schema.ts';
 
 /** How late a submission would be at `now`, without extensions. Empty if the deadline is not known. */
@@ -13,9 +13,8 @@ export function latenessNow(
   const deadline = course.labs.find(({ id }) => id === lab)?.deadline;
   if (deadline === undefined) return {};
   const { timeZone, lastDay } = course;
-  const { graceMinutes } = course.slipDays;
   const rule = lateRuleOf(course, lab);
-  const days = daysLate({ local: deadline, timeZone }, now, graceMinutes);
+  const days = daysLate(deadlineAt(course, deadline), now);
   const lastLateDay =
     rule?.maxLateDays === undefined
       ? undefined
@@ -25,8 +24,7 @@ export function latenessNow(
   // Not `dueDatesOf`, because a student's course need not have all dates.
   const [end] = [lastDay, lastLateDay].filter((local) => local !== undefined).sort();
   const isClosed =
-    end !== undefined &&
-    Temporal.Instant.compare(now, lastInstant({ local: end, timeZone }, graceMinutes)) > 0;
+    end !== undefined && Temporal.Instant.compare(now, lastInstant(deadlineAt(course, end))) > 0;
   return {
     lateness: {
       deadline,

@@ -2,7 +2,7 @@ import { Temporal } from 'temporal-polyfill';
 import { parseLocalTime } from '../../files/times.ts';
 import type { Adjustment } from './adjustments.ts';
 import type { DatedCourse } from './course.ts';
-import { lastInstant } from './lateness.ts';
+import { deadlineAt, lastInstant } from './lateness.ts';
 import { idNumber, isInSequence, recordedAt } from './recorded-order.ts';
 
 /** A further attempt at a lab, for code that was first submitted after `from` and by `end`. */
@@ -46,10 +46,11 @@ export function formatResit({ until, cap, from }: ResitTerms): string {
  * is recorded, or when the attempts before it ended if that is earlier. `cutoff` is the end of the first attempt.
  */
 export function resitsOf(
-  { timeZone, slipDays, resits }: DatedCourse,
+  course: DatedCourse,
   rows: readonly Adjustment[],
   cutoff: Temporal.Instant,
 ): Resit[] {
+  const { timeZone, resits } = course;
   const found: Resit[] = [];
   for (const row of rows) {
     const terms = row.kind === 'resit' ? parseResit(row.value) : undefined;
@@ -60,7 +61,7 @@ export function resitsOf(
       start === undefined
         ? Math.min(recordedAt(row, timeZone), endBefore(row, found, cutoff))
         : recordedAt({ at: start }, timeZone) - 1;
-    const end = lastInstant({ local: until, timeZone }, slipDays.graceMinutes);
+    const end = lastInstant(deadlineAt(course, until));
     found.push({ row, from: Temporal.Instant.fromEpochMilliseconds(from), until, end, cap });
   }
   return found.sort((a, b) => Temporal.Instant.compare(a.from, b.from));

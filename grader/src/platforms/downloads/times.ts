@@ -33,7 +33,7 @@ export function decideTime(
   const logins = work?.members ?? unassigned?.candidates ?? [];
   const usual = dueDatesOf(course, lab, []).deadline;
   if (given.length > 0) {
-    const late = isLate ? given.filter((at) => !isBy(at, lastInstant(usual, 0))) : given;
+    const late = isLate ? given.filter((at) => !isBy(at, lastInstant({ ...usual, graceMinutes: 0 }))) : given;
     const times = late.length > 0 ? late : given;
     return { times: [...times], at: late.length === 1 ? late[0] : undefined, isTimeAssumed: false };
   }

@@ -296,7 +296,7 @@ function submissionsAmong(
 }
 
 function isLate(at: string, { lab, book: { course } }: Inspection): boolean {
-  return daysLate(dueDatesOf(course, lab.manifest.id, []).deadline, at, course.slipDays.graceMinutes) > 0;
+  return daysLate(dueDatesOf(course, lab.manifest.id, []).deadline, at) > 0;
 }
 
 function isByStudent(book: Book, { actor }: Pick<PushEvent, 'actor'>): boolean {

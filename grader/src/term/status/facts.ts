@@ -188,7 +188,7 @@ function labFacts(term: Term, { id, deadline, release, owners }: LabEntry): LabF
   return {
     lab: id,
     dueAt: dueAt(course, id),
-    deadline: lastInstant({ local: deadline, timeZone: course.timeZone }, 0).epochMilliseconds,
+    deadline: lastInstant({ local: deadline, timeZone: course.timeZone, graceMinutes: 0 }).epochMilliseconds,
     freeUntil: freeUntil(course, id),
     isPractice: isPractice(course, id),
     isReleased: release !== undefined,
@@ -221,7 +221,7 @@ function entryFacts(book: Book, one: StudentLabEntry, undelivered: Undelivered):
   const { login, work, assessment, findings, awaited, isDisputed, isFinal } = one;
   const [search] = book.searchesOf(work.lab, work.owner);
   const forStaff = findings.filter(({ kind }) => !UNGRADED.includes(kind));
-  const due = lastInstant(assessment.dueDates.deadline, course.slipDays.graceMinutes).epochMilliseconds;
+  const due = lastInstant(assessment.dueDates.deadline).epochMilliseconds;
   return {
     login,
     owner: work.owner,

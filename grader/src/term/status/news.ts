@@ -118,7 +118,7 @@ function verdictOf(book: Book, one: StudentLabEntry, deadline: string): Topic[] 
   const { lab, dueDates } = one.assessment;
   const notice = noticeOf(book, one);
   const commit = notice?.submission?.first.commit;
-  if (isBy(book.now, lastInstant(dueDates.deadline, book.course.slipDays.graceMinutes))) return [];
+  if (isBy(book.now, lastInstant(dueDates.deadline))) return [];
   if (isFailing(notice)) return [topic(lab, 'verdict', 'fails', commit, deadline)];
   return isVerdict(notice) ? [topic(lab, 'verdict', notice.state, commit)] : [];
 }

@@ -20,7 +20,7 @@ describe('days late', () => {
     ['1 after a day of 25 hours', '2026-10-24T23:59', '2026-10-25T23:30', 1],
     ['4 after a weekend', '2020-02-20T23:59', '2020-02-24T12:00', 4],
   ])('are %s', (_, deadline, time, days) => {
-    expect(daysLate({ local: deadline, timeZone }, instant(time), 0)).toBe(days);
+    expect(daysLate({ local: deadline, timeZone, graceMinutes: 0 }, instant(time))).toBe(days);
   });
 
   it('start after the grace period', () => {
@@ -30,11 +30,13 @@ describe('days late', () => {
       '2020-03-21T00:14:59.999',
       '2020-03-21T00:15',
     ];
-    expect(times.map((time) => daysLate({ local: lab4, timeZone }, instant(time), 15))).toEqual([0, 1, 1, 2]);
+    expect(times.map((time) => daysLate({ local: lab4, timeZone, graceMinutes: 15 }, instant(time)))).toEqual(
+      [0, 1, 1, 2],
+    );
   });
 
   it('can be computed from an ISO string', () => {
-    expect(daysLate({ local: lab4, timeZone }, '2020-03-19T23:00:00Z', 0)).toBe(1);
+    expect(daysLate({ local: lab4, timeZone, graceMinutes: 0 }, '2020-03-19T23:00:00Z')).toBe(1);
   });
 
   const zone = fc.constantFrom(
@@ -55,10 +57,10 @@ describe('days late', () => {
   it('never decrease over time', () => {
     fc.assert(
       fc.property(zone, deadline, offset, fc.nat(3 * 86_400_000), grace, (zone, time, offset, ms, grace) => {
-        const deadline = { local: local(time), timeZone: zone };
+        const deadline = { local: local(time), timeZone: zone, graceMinutes: grace };
         const first = instant(local(time), zone).add({ milliseconds: offset });
         const second = first.add({ milliseconds: ms });
-        expect(daysLate(deadline, first, grace)).toBeLessThanOrEqual(daysLate(deadline, second, grace));
+        expect(daysLate(deadline, first)).toBeLessThanOrEqual(daysLate(deadline, second));
       }),
     );
   });
@@ -68,9 +70,8 @@ describe('days late', () => {
       fc.property(zone, deadline, offset, grace, (zone, time, offset, grace) => {
         const end = instant(local(time), zone).add({ milliseconds: 59_999, minutes: grace });
         const days = daysLate(
-          { local: local(time), timeZone: zone },
+          { local: local(time), timeZone: zone, graceMinutes: grace },
           end.add({ milliseconds: offset }),
-          grace,
         );
         expect(days === 0).toBe(offset <= 0);
       }),
@@ -81,7 +82,7 @@ describe('days late', () => {
     fc.assert(
       fc.property(zone, deadline, fc.integer({ min: 1, max: 60 }), (zone, time, days) => {
         const late = instant(local(time.add({ days })), zone);
-        expect(daysLate({ local: local(time), timeZone: zone }, late, 0)).toBe(days);
+        expect(daysLate({ local: local(time), timeZone: zone, graceMinutes: 0 }, late)).toBe(days);
       }),
     );
   });

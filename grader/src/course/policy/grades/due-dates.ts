@@ -1,6 +1,6 @@
 import { Temporal } from 'temporal-polyfill';
 import type { DatedCourse } from '../course.ts';
-import { daysLate, lastInstant } from '../lateness.ts';
+import { daysLate, deadlineAt, lastInstant } from '../lateness.ts';
 import type { Submission } from '../submissions.ts';
 import type { DueDates, Extension } from './assessment.ts';
 
@@ -13,8 +13,7 @@ export function dueDatesOf(
 ): DueDates {
   const entry = course.labs.find(({ id }) => id === lab);
   if (entry === undefined) throw new RangeError(`${lab} is not in the course`);
-  const { timeZone } = course;
-  const { graceMinutes, maxLateDays } = course.slipDays;
+  const { maxLateDays } = course.slipDays;
   // Local times in ISO 8601 can be compared as strings.
   const extension = extensions
     .filter((one) => one.lab === lab && one.until > entry.deadline)
@@ -22,13 +21,13 @@ export function dueDatesOf(
       (latest, one) => (latest === undefined || one.until > latest.until ? one : latest),
       undefined,
     );
-  const deadline = { local: extension?.until ?? entry.deadline, timeZone };
-  const lastDay = lastInstant({ local: course.lastDay, timeZone }, graceMinutes);
-  const due = lastInstant(deadline, graceMinutes);
+  const deadline = deadlineAt(course, extension?.until ?? entry.deadline);
+  const lastDay = lastInstant(deadlineAt(course, course.lastDay));
+  const due = lastInstant(deadline);
   const closes = Temporal.Instant.compare(due, lastDay) > 0 ? due : lastDay;
   if (maxLateDays === undefined || entry.grading === 'practice')
     return { deadline, extension, cutoff: closes, closes };
-  const latest = lastInstant(deadline, graceMinutes, maxLateDays + forgivenDays);
+  const latest = lastInstant(deadline, maxLateDays + forgivenDays);
   return {
     deadline,
     extension,
@@ -38,10 +37,6 @@ export function dueDatesOf(
 }
 
 /** How many days late a submission is. 0 if its time is unknown. */
-export function daysLateOf(
-  course: DatedCourse,
-  { deadline }: DueDates,
-  { first: { at } }: Submission,
-): number {
-  return at === undefined ? 0 : daysLate(deadline, at, course.slipDays.graceMinutes);
+export function daysLateOf({ deadline }: DueDates, { first: { at } }: Submission): number {
+  return at === undefined ? 0 : daysLate(deadline, at);
 }

@@ -1,7 +1,7 @@
 import type { Course, DatedCourse } from '../course.ts';
 import { dayCount } from '../dates.ts';
 import { type LateRule, lateRuleOf } from '../late-rule.ts';
-import { daysLate, lastInstant } from '../lateness.ts';
+import { daysLate, deadlineAt, lastInstant } from '../lateness.ts';
 import type { LabAssessment } from './grades.ts';
 
 /** The name of a day that isn't free. */
@@ -11,11 +11,11 @@ export function extraDayName({ slipDays }: Course): string {
 
 /** Why a push after a student's cutoff is ignored, such as `more than 3 days late`. */
 export function tooLateText(
-  { lastDay, timeZone, slipDays: { graceMinutes } }: DatedCourse,
+  course: DatedCourse,
   { deadline, cutoff, extension }: LabAssessment['dueDates'],
 ): string {
-  if (cutoff.equals(lastInstant({ local: lastDay, timeZone }, graceMinutes))) return 'after the last day';
-  const days = daysLate(deadline, cutoff, graceMinutes);
+  if (cutoff.equals(lastInstant(deadlineAt(course, course.lastDay)))) return 'after the last day';
+  const days = daysLate(deadline, cutoff);
   return days === 0 && extension !== undefined ? 'after the extension' : laterThan(days);
 }
 

@@ -148,7 +148,7 @@ function outcomeOf(
   { course, lab, dueDates, exemption, adjustment }: LabFacts,
   submission: Submission | undefined,
 ): Pick<WindowResult, 'daysLate' | 'work'> {
-  const daysLate = submission === undefined ? 0 : daysLateOf(course, dueDates, submission);
+  const daysLate = submission === undefined ? 0 : daysLateOf(dueDates, submission);
   return {
     daysLate,
     work: workOf(exemption, adjustment, submission, isPractice(course, lab) ? 0 : daysLate),

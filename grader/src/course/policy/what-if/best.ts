@@ -124,7 +124,7 @@ function optionsOf(
       exemption,
       adjustment,
       submission,
-      submission === undefined ? 0 : daysLateOf(course, dueDates, submission),
+      submission === undefined ? 0 : daysLateOf(dueDates, submission),
     ),
   }));
   const scoreOf = (work: Work) => (work.kind === 'exempt' ? Rational.ZERO : work.score);

@@ -36,8 +36,7 @@ export function candidatesAmong<T extends Version>(
     for (const one of some)
       if (role === 'decisive' || (roles.get(one) ?? 'unknown') === 'unknown') roles.set(one, role);
   };
-  const dayOf = (at: string | undefined): number =>
-    at === undefined ? 0 : daysLate(dueDates.deadline, at, course.slipDays.graceMinutes);
+  const dayOf = (at: string | undefined): number => (at === undefined ? 0 : daysLate(dueDates.deadline, at));
   const chosen = versions.filter((one) => choice !== undefined && isNamed(choice, one));
   const unseen = choice === undefined ? versions : unseenBy(choice, versions);
   // A basis tells whether the points or terms of older work have changed since. Without one, that work is settled.

@@ -83,7 +83,7 @@ export function rivalsOf(
   lab: string,
   failed: readonly string[],
 ): string[] {
-  const due = lastInstant(attemptsOf(course, record, lab).dueDates.deadline, course.slipDays.graceMinutes);
+  const due = lastInstant(attemptsOf(course, record, lab).dueDates.deadline);
   return failed.filter((other) => {
     const { dueDates, resits } = attemptsOf(course, record, other);
     return other !== lab && resits.length === 0 && !isBy(dueDates.cutoff.toString(), due);
@@ -102,7 +102,7 @@ function delayed(
     if (!labs.includes(lab) || work.kind !== 'handed-in') return work;
     const { dueDates, adjustment } = attemptsOf(course, record, lab);
     const at = isBy(by, dueDates.cutoff) ? by : dueDates.cutoff.toString();
-    const days = daysLate(dueDates.deadline, at, course.slipDays.graceMinutes) - adjustment.forgivenDays;
+    const days = daysLate(dueDates.deadline, at) - adjustment.forgivenDays;
     return { ...work, days: Math.max(work.days, days) };
   };
   return gradeLabs(course, new Map(grade.labs.map((line) => [line.lab, later(line)])));
@@ -183,15 +183,14 @@ export function repairsOf(
 ): Repair[] {
   const { dueDates, windows } = attemptsOf(course, record, lab);
   const { deadline, cutoff } = dueDates;
-  const { graceMinutes } = course.slipDays;
   const tryAt = repairAt(course, record, lab, rivals);
   const last = lastPushed(record.work.get(lab)?.submissions ?? [], firstAttempt(dueDates))?.push.at;
   // An extension can be granted after a failure, and then a repair is on time.
   const firstDay = dueDates.extension ? 0 : 1;
   const repairs = new Map<number, Repair>();
   const latest = tryAt(cutoff);
-  for (let day = Math.max(firstDay, last ? daysLate(deadline, last, graceMinutes) : 0); ; day++) {
-    const end = lastInstant(deadline, graceMinutes, day);
+  for (let day = Math.max(firstDay, last ? daysLate(deadline, last) : 0); ; day++) {
+    const end = lastInstant(deadline, day);
     const repair = end.epochMilliseconds < cutoff.epochMilliseconds && tryAt(end);
     if (!repair) break;
     repairs.set(end.epochMilliseconds, repair);
@@ -199,8 +198,7 @@ export function repairsOf(
     if (latest && hasSameCost(repair, latest)) break;
   }
   for (const { end, resit } of windows) {
-    const isAhead =
-      resit !== undefined || firstDay === 0 || !isBy(end.toString(), lastInstant(deadline, graceMinutes));
+    const isAhead = resit !== undefined || firstDay === 0 || !isBy(end.toString(), lastInstant(deadline));
     const repair = isAhead && tryAt(end);
     if (repair) repairs.set(end.epochMilliseconds, repair);
   }

@@ -125,7 +125,7 @@ function resitErrors(book: Book, login: string, { lab = '', value, at }: NewAdju
     return [`the resit would end at ${until}, before it begins; give its start with --from`];
   const { dueDates, adjustment } = studentLab(book, login, lab).assessment;
   const errors: string[] = [];
-  if (isBy(book.now, lastInstant(dueDates.deadline, 0)))
+  if (isBy(book.now, lastInstant({ ...dueDates.deadline, graceMinutes: 0 })))
     errors.push(`the first attempt runs until ${dueDates.deadline.local}; open the resit after that`);
   if (adjustment.setTo !== undefined)
     errors.push(

@@ -10,30 +10,28 @@ import type { Book } from '../book/book.ts';
 
 /** The end of the usual deadline of a lab. */
 export function dueAt(course: DatedCourse, lab: string): number {
-  return lastInstant(dueDatesOf(course, lab, []).deadline, course.slipDays.graceMinutes).epochMilliseconds;
+  return lastInstant(dueDatesOf(course, lab, []).deadline).epochMilliseconds;
 }
 
 /** The end of the free slip days. Feedback names hidden checks, so a lab's first release waits for it. */
 export function freeUntil(course: DatedCourse, lab: string): number {
   const { deadline, cutoff } = dueDatesOf(course, lab, []);
-  const { free, graceMinutes } = course.slipDays;
-  const end = lastInstant(deadline, graceMinutes, isPractice(course, lab) ? 0 : free);
+  const end = lastInstant(deadline, isPractice(course, lab) ? 0 : course.slipDays.free);
   return Math.min(end.epochMilliseconds, cutoff.epochMilliseconds);
 }
 
 /** After each of these, a student's source is worth another look. */
 export function checkpointsOf(course: DatedCourse, { lab, dueDates, windows }: LabAssessment): number[] {
-  const extended = dueDates.extension ? [lastInstant(dueDates.deadline, course.slipDays.graceMinutes)] : [];
+  const extended = dueDates.extension ? [lastInstant(dueDates.deadline)] : [];
   const attempts = new Map(windows.map(({ resit, end }) => [resit, end]));
   return [freeUntil(course, lab), ...[...extended, ...attempts.values()].map((end) => end.epochMilliseconds)];
 }
 
 /** The local time until which an extension or resit still runs, if any. */
 export function runningUntil(
-  { course, now }: Book,
+  { now }: Book,
   { dueDates: { extension, deadline }, resits }: LabAssessment,
 ): string | undefined {
-  const isExtended =
-    extension !== undefined && isBy(now, lastInstant(deadline, course.slipDays.graceMinutes));
+  const isExtended = extension !== undefined && isBy(now, lastInstant(deadline));
   return resits.findLast(({ end }) => isBy(now, end))?.until ?? (isExtended ? deadline.local : undefined);
 }

@@ -46,7 +46,7 @@ export function unmergedWork(one: StudentLab, book: Book): Found[] {
 function hasFailed({ course, now }: Book, { assessment, work }: StudentLab): boolean {
   const { lab, line, dueDates } = assessment;
   if (line.passed || isPractice(course, lab)) return false;
-  const isDue = !isBy(now, lastInstant(dueDates.deadline, course.slipDays.graceMinutes));
+  const isDue = !isBy(now, lastInstant(dueDates.deadline));
   return isDue && pendingRows(course, assessment, work).length === 0;
 }
 

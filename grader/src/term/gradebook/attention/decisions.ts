@@ -92,8 +92,7 @@ export function mistypedExtensions({ login, assessment, work }: StudentLab, book
     // It is normal that a later row extends an extension.
     if (until > usual && (index <= usedIndex || until === used?.until)) return [];
     // A later push may count with the extension that was meant.
-    const end =
-      course.counts === 'best' ? lastInstant(deadline, course.slipDays.graceMinutes) : dueDates.cutoff;
+    const end = course.counts === 'best' ? lastInstant(deadline) : dueDates.cutoff;
     const hasLaterPush = work.pushes.some(({ submittedAt: at }) => at !== undefined && !isBy(at, end));
     const isLate = daysLate > 0 || counted.tooLate.length > 0 || hasLaterPush;
     const cause = used === undefined ? 'the deadline is' : `${used.source} lasts until`;

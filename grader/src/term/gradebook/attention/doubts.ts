@@ -48,7 +48,7 @@ export function doubtOf(book: Book, one: StudentLab, findings: readonly Finding[
 function canSubmit(book: Book, one: StudentLab, open: readonly Finding[]): boolean {
   const { assessment, release } = one;
   const { dueDates, line } = assessment;
-  const isBeforeDeadline = isBy(book.now, lastInstant(dueDates.deadline, book.course.slipDays.graceMinutes));
+  const isBeforeDeadline = isBy(book.now, lastInstant(dueDates.deadline));
   if (isBeforeDeadline && open.some(({ kind }) => kind === 'running-attempt')) return true;
   if (release !== undefined) return false;
   if (isBy(book.now, dueDates.cutoff)) return isBeforeDeadline || line.work.kind === 'nothing';
@@ -99,9 +99,7 @@ function anyResitResult({ course }: Book, assessment: LabAssessment): Doubt {
 function anyResult(book: Book, one: StudentLab, open: readonly Finding[], times: readonly string[]): Doubt {
   const { course } = book;
   const { lab, line, dueDates } = one.assessment;
-  const late = isPractice(course, lab)
-    ? []
-    : times.map((at) => daysLate(dueDates.deadline, at, course.slipDays.graceMinutes));
+  const late = isPractice(course, lab) ? [] : times.map((at) => daysLate(dueDates.deadline, at));
   const days = Math.max(chargedDays(line.work), ...late);
   // Where the best submission counts, another one takes nothing away.
   const isKept =

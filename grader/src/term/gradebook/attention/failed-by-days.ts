@@ -126,8 +126,8 @@ function isSavedBy(book: Book, grades: Grades, forgive: Change): boolean {
   );
 }
 
-function hopedWork({ course, now }: Book, { line, dueDates }: LabAssessment): Work {
-  const isAhead = isBy(now, lastInstant(dueDates.deadline, course.slipDays.graceMinutes));
+function hopedWork({ now }: Book, { line, dueDates }: LabAssessment): Work {
+  const isAhead = isBy(now, lastInstant(dueDates.deadline));
   return isAhead && !line.passed
     ? { kind: 'handed-in', score: Rational.of(FULL_POINTS), days: 0 }
     : line.work;

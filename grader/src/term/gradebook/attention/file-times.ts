@@ -27,8 +27,7 @@ export function offeredTimes(book: Book, work: OwnerWork): Map<SubmissionRow, st
 /** Only for work that may count, and whose late days would change. */
 export function otherFileTimes({ work, assessment }: StudentLab, book: Book): Found[] {
   const { course } = book;
-  const dayOf = (at: string): number =>
-    daysLate(assessment.dueDates.deadline, at, course.slipDays.graceMinutes);
+  const dayOf = (at: string): number => daysLate(assessment.dueDates.deadline, at);
   return [...offeredTimes(book, work)].flatMap(([row, writtenAt]): Found[] => {
     const versions = versionsOf(work);
     const own = versions.find(({ commit, at }) => commit === row.commit && at === row.submittedAt);

@@ -58,7 +58,7 @@ function standing({ login, assessment, work }: StudentLab): string {
 
 /** The last punctual push of the earlier group. */
 function sharedWork({ assessment }: StudentLab, book: Book, other: string): SubmissionRow | undefined {
-  const due = lastInstant(assessment.dueDates.deadline, book.course.slipDays.graceMinutes);
+  const due = lastInstant(assessment.dueDates.deadline);
   return pushHistory(book.rowsOf(assessment.lab, other)).findLast(
     ({ submittedAt, timeSource }) => submittedAt && TRUST[timeSource] <= TRUST.push && isBy(submittedAt, due),
   );

@@ -172,7 +172,7 @@ function possiblyLast(uploads: readonly Upload[]): Upload[] {
 
 /** Uploads that have no time, although `--times` has one, or although a later copy has one. */
 export function undecidedTimes({ work, assessment }: StudentLab, book: Book): Found[] {
-  const due = lastInstant(assessment.dueDates.deadline, book.course.slipDays.graceMinutes);
+  const due = lastInstant(assessment.dueDates.deadline);
   return uploadsOf(book, work).flatMap((upload): Found[] => {
     const { id, row, note } = upload;
     const copyAt = work.submissions.find(({ commits }) => commits.includes(id))?.at?.toString();
@@ -200,7 +200,7 @@ export function changedTimes({ work, assessment }: StudentLab, book: Book): Foun
     const times = upload.note.times.filter((time) => !isCorrectedTo(book, work.lab, time, at));
     if (at === undefined || at !== upload.row.submittedAt || times.length === 0 || times.includes(at))
       return [];
-    const due = lastInstant(assessment.dueDates.deadline, book.course.slipDays.graceMinutes);
+    const due = lastInstant(assessment.dueDates.deadline);
     if ([at, ...times].every((time) => isBy(time, due))) return [];
     const text = `${nameOf(upload)} has the time ${formatTimes(book, [at])}, but the last table of times says ${formatTimes(book, times)}`;
     const remedies = times.map((time) => timeOf(book, upload.id, time));

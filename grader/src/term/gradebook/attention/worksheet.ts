@@ -89,8 +89,8 @@ function otherLateness(status: Status, { work, assessment }: StudentLab, book: B
   const { lab, at, corrected } = status;
   if (at === undefined || corrected === undefined || misdated(status, work.pushes).length === 0)
     return undefined;
-  const { slipDays, timeZone } = book.course;
-  const days = (time: string): number => daysLate(assessment.dueDates.deadline, time, slipDays.graceMinutes);
+  const { timeZone } = book.course;
+  const days = (time: string): number => daysLate(assessment.dueDates.deadline, time);
   if (
     days(at) === days(corrected) &&
     assessment.windows.every(({ end }) => isBy(at, end) === isBy(corrected, end))

@@ -121,7 +121,7 @@ export function lateStart(book: Book, lab: string, login: string): { at: string;
     .sort();
   if (!at || isPractice(course, lab)) return undefined;
   const { deadline } = dueDatesOf(course, lab, book.extensionsOf(login));
-  const days = daysLate(deadline, at, course.slipDays.graceMinutes);
+  const days = daysLate(deadline, at);
   return days === 0 || hasAdjustment(book, lab, login, 'late-registration') ? undefined : { at, days };
 }
 

@@ -1,4 +1,3 @@
-import type { DatedCourse } from '../../../course/policy/course.ts';
 import { daysLateOf, type Grades, type LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { isPractice } from '../../../course/policy/grades/lab-grade.ts';
 import { bestChoice } from '../../../course/policy/what-if/best.ts';
@@ -21,7 +20,7 @@ export function bestGrade(
   const isOpen = grades.labs.some(
     (own) =>
       !isPractice(book.course, own.lab) &&
-      book.workOf(login).some((work) => work.lab === own.lab && canImprove(book.course, own, work)),
+      book.workOf(login).some((work) => work.lab === own.lab && canImprove(own, work)),
   );
   if (!isOpen) return { ...grades, isOpen };
   const grade = { ...grades.grade, grade: undefined, mean: undefined, passed: undefined };
@@ -37,14 +36,14 @@ export function bestGrade(
 }
 
 /** Nothing is better than full points on time. */
-function canImprove(course: DatedCourse, { dueDates, exemption }: LabAssessment, work: OwnerWork): boolean {
+function canImprove({ dueDates, exemption }: LabAssessment, work: OwnerWork): boolean {
   return (
     exemption === undefined &&
     work.ungraded.some((row) => isInWindow(firstAttempt(dueDates), timesOf(row))) &&
     !work.submissions.some(
       (one) =>
         one.at !== undefined &&
-        daysLateOf(course, dueDates, one) === 0 &&
+        daysLateOf(dueDates, one) === 0 &&
         work.graded.every(({ result }) => one.points >= result.of + result.hiddenNotRun),
     )
   );

@@ -49,7 +49,6 @@ export function whatIf(
   now: Temporal.Instant,
 ): readonly LateDay[] {
   const adjustment = labAdjustment(inForce(record.adjustments), lab);
-  const { graceMinutes } = course.slipDays;
   const { deadline, cutoff } = dueDatesOf(course, lab, record.extensions, adjustment.forgivenDays);
   if (record.exemptions.some((one) => one.lab === lab) || Temporal.Instant.compare(now, cutoff) > 0)
     return [];
@@ -63,7 +62,7 @@ export function whatIf(
   const submit = (points: number, days: number): LabGrade => {
     if (course.counts !== 'best') return gradeLabs(course, new Map(current).set(lab, workWith(points, days)));
     // With fewer free days, another submission can be the best in a later lab.
-    const at = lastInstant(deadline, graceMinutes, days).toString();
+    const at = lastInstant(deadline, days).toString();
     const submissions = distinctSubmissions([
       { commit: 'new', files: 'new', at, timeSource: 'push', sequence: 0, points },
     ]);
@@ -84,8 +83,8 @@ export function whatIf(
   // Where the best submission counts, a worse one replaces nothing.
   const isSafe = course.counts === 'best' && current.get(lab)?.kind === 'handed-in';
   const rows: LateDay[] = [];
-  for (let days = daysLate(deadline, now, graceMinutes); ; days++) {
-    const end = lastInstant(deadline, graceMinutes, days);
+  for (let days = daysLate(deadline, now); ; days++) {
+    const end = lastInstant(deadline, days);
     const isLast = Temporal.Instant.compare(end, cutoff) >= 0;
     const late = submit(FULL_POINTS, days);
     const line = lineIn(late);

@@ -95,7 +95,7 @@ function asReleased(one: StudentLabEntry): readonly Submission[] {
   const late = days === 0 ? 0 : days + adjustment.forgivenDays;
   const asNumber = (text: string | undefined): number => Number(pointsOf({ points: text })?.toFixed2() ?? 0);
   return supposedPush(
-    lastInstant(dueDates.deadline, 0, late).toString(),
+    lastInstant({ ...dueDates.deadline, graceMinutes: 0 }, late).toString(),
     asNumber(points) + asNumber(deducted),
   );
 }

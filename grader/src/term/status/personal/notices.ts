@@ -51,7 +51,7 @@ function earlyState(book: Book, one: StudentLabEntry): Notice['state'] | undefin
   const { course, now } = book;
   const { lab, dueDates, passed, line } = one.assessment;
   if (!isUnderway(book, lab) || Date.parse(now) <= dueAt(course, lab)) return undefined;
-  const due = lastInstant(dueDates.deadline, course.slipDays.graceMinutes);
+  const due = lastInstant(dueDates.deadline);
   if (isBy(now, due)) return 'open';
   if (isOpenlyHeld(book, one)) return 'held';
   const isUnseen = one.awaited !== undefined && one.awaited.seenAt <= due.epochMilliseconds;

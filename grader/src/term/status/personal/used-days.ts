@@ -24,11 +24,11 @@ export function usedDays(book: Book, one: StudentLabEntry): UsedDays | undefined
   if (!isRequired(book, one) || !canSubmit(book, one) || !one.awaited || resits.length > 0) return undefined;
   const [last] = lastWork(book, one);
   if (!last?.trusted || pendingRows(course, one.assessment, one.work).length > 0) return undefined;
-  const late = daysLateOf(course, dueDates, last);
+  const late = daysLateOf(dueDates, last);
   const days = Math.max(0, late - adjustment.forgivenDays);
   // A late version may still be her best one after she has gone back.
   if (course.counts === 'best') return days > 0 ? { lab, days, canGoBack: false } : undefined;
-  const hasEarlier = submissions.some((other) => other.trusted && daysLateOf(course, dueDates, other) < late);
+  const hasEarlier = submissions.some((other) => other.trusted && daysLateOf(dueDates, other) < late);
   return { lab, days, canGoBack: days > 0 && hasEarlier && choice === undefined };
 }
 
@@ -39,7 +39,7 @@ export function usedDaysOfGroup(book: Book, members: readonly StudentLabEntry[])
     const used = usedDays(book, one);
     const [last] = lastWork(book, one);
     if (used === undefined || last === undefined) return [];
-    const days = daysLateOf(course, dueDatesOf(course, used.lab, []), last);
+    const days = daysLateOf(dueDatesOf(course, used.lab, []), last);
     return used.days > 0 || days === 0 ? { ...used, days } : [];
   });
   return all.find(({ days }) => days > 0) ?? all[0];
