@@ -5,8 +5,8 @@ import { plainTime } from '../policy/dates.ts';
 import { finalParts, lettersOf } from '../policy/grades/final-grade.ts';
 import { hasGradedLabs } from '../policy/grades/lab-grade.ts';
 import { byLabNumber, labNumber } from '../policy/lab-id.ts';
+import { lateSentences } from '../policy/late-wording.ts';
 import { highestFailing, markText, passes, passMarkOf } from '../policy/pass-mark.ts';
-import { latenessRules } from './lateness.ts';
 import { BRANCH_RULE, GOING_BACK, MERGE_RULE, TIME_RULE } from './time-rule.ts';
 
 /** All of it is plain text, which each output escapes. */
@@ -88,6 +88,22 @@ function limitRules(course: Course): string[] {
     'In a lab whose handout lists guarantees, your score is limited while a public check shows an unsafe run, or a basic scenario fails. You see this when you check your code.',
     `The limit is ${limits.join('; ')}. That is not enough to pass.`,
   ];
+}
+
+function latenessRules(course: Course): string[] {
+  const { graceMinutes, maxLateDays } = course.slipDays;
+  const labs = course.labs.filter(({ grading }) => grading !== 'practice');
+  if (labs.length === 0) return [];
+  const rules: string[] = [];
+  if (graceMinutes > 0)
+    rules.push(`A submission up to ${counted(graceMinutes, 'minute')} after the deadline is still on time.`);
+  if (maxLateDays !== 0) {
+    rules.push('Each started day after the deadline is a late day, weekends included.');
+    if (labs.some(({ work }) => work === 'group')) rules.push("A group's late days count for each member.");
+  }
+  // The next section says which submission counts.
+  const costs = lateSentences(course).flatMap(({ path, text }) => (path === 'counts' ? [] : text));
+  return [...rules, ...costs, 'If staff give you an extension, it replaces your deadline.'];
 }
 
 function countingRules(course: Course): string[] {

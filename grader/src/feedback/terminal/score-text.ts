@@ -1,6 +1,6 @@
 import { Temporal } from 'temporal-polyfill';
 import { FULL_POINTS } from '../../course/catalogue.ts';
-import { lateNotice } from '../../course/policy/grades/late-text.ts';
+import { lateNotice } from '../../course/policy/late-wording.ts';
 import { markText } from '../../course/policy/pass-mark.ts';
 import { isWarning } from '../../judging/points/deductions.ts';
 import { isUnwritten, unlimitedHarm } from '../../judging/points/limit.ts';

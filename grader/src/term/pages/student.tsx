@@ -1,9 +1,10 @@
 import { plainTime } from '../../course/policy/dates.ts';
 import type { Grades, LabAssessment } from '../../course/policy/grades/grades.ts';
 import { isFailedByDays } from '../../course/policy/grades/lab-grade.ts';
-import { extraDayName, lateSentences, tooLateText } from '../../course/policy/grades/late-text.ts';
+import { extraDayName, tooLateText } from '../../course/policy/grades/late-text.ts';
 import { requiredExam } from '../../course/policy/grades/outlook.ts';
 import { labName } from '../../course/policy/lab-id.ts';
+import { lateSentences } from '../../course/policy/late-wording.ts';
 import { Rational } from '../../course/policy/rational.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { counted, plainText } from '../../plain-text.ts';
@@ -180,10 +181,10 @@ function GradeCalculation({ view, grades }: { readonly view: View; readonly grad
         <>
           , minus{' '}
           <PolicyLink view={view} path="slipDays.pointsPerExtraDay">
-            {view.term.book.course.slipDays.pointsPerExtraDay}
+            {grade.slipCost.toFixed2()}
           </PolicyLink>{' '}
-          × <a href="#ledger">{counted(grade.extraDays, extraDayName(view.term.book.course))}</a> ={' '}
-          {grade.slipCost.toFixed2()}: <strong>{grade.grade.toFixed2()}</strong>
+          for <a href="#ledger">{counted(grade.extraDays, extraDayName(view.term.book.course))}</a>:{' '}
+          <strong>{grade.grade.toFixed2()}</strong>
         </>
       ) : (
         <> (after deductions for {extraDayName(view.term.book.course)}s)</>

@@ -216,7 +216,7 @@ describe('the cost of late days', () => {
     const page = readFileSync(join(folder, 'students/ada.html'), 'utf8');
     expect(page).toContain('Lab 3 is not passed because of 3 late days.');
     expect(page).toContain('only more than 3 days late');
-    expect(page).toContain('Each late day takes 10%');
+    expect(page).toContain('each late day costs 10%');
     expect(page).not.toMatch(/free|slip day|days left|line undefined/i);
   });
 
@@ -227,11 +227,11 @@ describe('the cost of late days', () => {
   });
 
   it.each([
-    [3, 3, /Each late day takes 10% off.*reduced score must pass.*best submission/, best],
+    [3, 3, /each late day costs 10% .*score after this deduction decides.*best submission/, best],
     [3, 4, /closed on 2020-02-23 23:59/, best],
-    [1, 1, /don't lower this lab's score\./, best],
-    [1, 1, /beyond the term's 2 free slip days fails this lab/, strict],
-    [3, 1, /days takes 5 points off the lab grade\.$/, strict],
+    [1, 1, /In this lab, late days cost nothing\./, best],
+    [1, 1, /the term's 2 slip days.*even one extra day, you don't pass this lab/, strict],
+    [3, 1, /Each extra day costs 5 points of your lab grade\.$/, strict],
   ])('is in the notice of lab %i on day %i: %s', (lab, day, text, course) => {
     expect(formatDeadline(latenessNow(course, `lab${lab}`, instant(lab, day)))).toMatch(text);
   });

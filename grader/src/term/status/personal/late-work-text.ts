@@ -5,8 +5,8 @@
  */
 
 import { commandLine } from '../../../course/command-line.ts';
-import { dayCount } from '../../../course/policy/dates.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
+import { ignoredText } from '../../../course/policy/late-wording.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import { BRANCH_RULE, GOING_BACK, MERGE_RULE, TIME_RULE } from '../../../course/rules/time-rule.ts';
 import { escapeInline } from '../../../feedback/formats/markdown-text.ts';
@@ -50,14 +50,11 @@ export function canSubmit({ now }: Book, { assessment }: StudentLabEntry): boole
 function branchText({ course }: Book, lab: string, branches: readonly string[]): string {
   const names = branches.map((name) => `“${escapeInline(name)}”`).join(', ');
   const { maxLateDays } = course.slipDays;
-  const tooLate = maxLateDays ? `more than ${dayCount(maxLateDays)} late` : 'late';
   return [
     `The work for ${labName(lab)} on the ${branches.length > 1 ? 'branches' : 'branch'} ${names} doesn't count.`,
     BRANCH_RULE,
     MERGE_RULE,
-    ...(maxLateDays === undefined
-      ? []
-      : [`A submission that is ${tooLate} is ignored, unless staff give you more time.`]),
+    ...(maxLateDays === undefined ? [] : [`${ignoredText(maxLateDays)}, unless staff give you more time.`]),
     course.counts === 'best'
       ? 'A merge is another submission, and your best one counts.'
       : 'An accepted merge replaces your submission, even if it is worse.',
