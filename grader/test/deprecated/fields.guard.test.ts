@@ -25,7 +25,7 @@ function lostFields(before, after) {
   return [...pathsIn(before)].filter((path) => !kept.has(path));
 }
 
-describe.each([1, 2, 4, 5, 6, 7, 8])('the JSON of release %i', (release) => {
+describe.each([1, 2, 4, 5, 6, 7, 8, 9])('the JSON of release %i', (release) => {
   function unpack() {
     const home = scratchFolder();
     execFileSync('tar', [

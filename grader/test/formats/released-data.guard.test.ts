@@ -91,6 +91,7 @@ describe.each([
   { version: 6, resultCount: 13, failures: [[4, 'pn-races']], newPassCount: 0 },
   { version: 7, resultCount: 14, failures: [[4, 'pn-races']], newPassCount: 0 },
   { version: 8, resultCount: 14, failures: [[4, 'pn-races']], newPassCount: 0 },
+  { version: 9, resultCount: 14, failures: [[4, 'pn-races']], newPassCount: 0 },
 ])('the data of version $version', ({ version, resultCount, failures, newPassCount }) => {
   it('gives the grades that its release computed, but leaves open what was never collected', async () => {
     const { home, term } = unpack(version);
@@ -219,6 +220,7 @@ it.each([
   [5, 'cyd'],
   [7, 'jon'],
   [8, 'hal'],
+  [9, 'fin'],
 ])('continues an exam from a draft of version %i', async (version, login) => {
   const { term: folder } = unpack(version);
   const { schema: _, ...saved } = json(folder, `oral/drafts/${login}/034fc48ba584.json`);
