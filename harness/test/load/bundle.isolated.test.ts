@@ -276,6 +276,19 @@ it('returns text files unchanged', async () => {
   expect([get('A'), get('SHEET')]).toEqual([1, text]);
 });
 
+// Explanations recognize top-level code by these names.
+it.each([
+  ['__esm', '__init', 'export const A = 1;'],
+  ['__commonJS', '__require', 'module.exports = {};'],
+])('esbuild wraps a file in %s, and runs it from %s', async (wrapper, loader, exported) => {
+  const files = { 'a.ts': `${exported}\nthrow new Error();` };
+  expect((await bundle(files)).code).toMatch(new RegExp(`= ${wrapper}\\(\\{\\s*"submission:a\\.ts"\\(`));
+  const error = await load(files)
+    .then((get) => get('A'))
+    .catch((thrown) => thrown);
+  expect(submissionFrames(error.stack).slice(0, 2)).toMatchObject([{ fn: '' }, { fn: loader }]);
+});
+
 it('submissionFrames returns only frames of the submission', () => {
   const stack = [
     'Error: at fake (submission.js:9:9)',

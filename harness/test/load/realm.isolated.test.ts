@@ -33,6 +33,11 @@ describe('a locked realm', () => {
     expect(reached).toContain(compartment.evaluate('Math.random'));
   });
 
+  it('freezes the methods that only a getter leads to', () => {
+    for (const name of Object.getOwnPropertyNames(Object.prototype))
+      expect(Object.isFrozen(Reflect.get({}, name)), name).toBe(true);
+  });
+
   it('restores the original Object.freeze', () => {
     expect(compartment.evaluate('String(Object.freeze)')).toBe('function freeze() { [native code] }');
   });

@@ -20,6 +20,11 @@ it.each([
     },
   ],
   ['a status without a body', (response) => response.writeHead(204).end('a')],
+  [
+    'a length that is too short',
+    // Node's client rejects other bytes after the body.
+    (response) => response.writeHead(200, { 'Content-Length': 1 }).end('a\r\n'),
+  ],
   ['a second end', (response) => response.end('a').end()],
 ])('draws what arrived of a response with %s', async (_what, respond) => {
   const server = createServer((_request, response) => respond(response)).listen(0, '127.0.0.1');
