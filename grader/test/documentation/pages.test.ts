@@ -5,8 +5,9 @@ import { execute } from '../../src/cli/cli.ts';
 import type { Command } from '../../src/cli/parsing/command.ts';
 import { commandsIn, type Page, readPages, root } from './pages.ts';
 
-const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
+const { scripts, overrides } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
   scripts: Record<string, string>;
+  overrides: Record<string, string>;
 };
 const documentation = readPages('README.md', 'CHANGELOG.md', 'docs');
 const handouts = readPages('labs', 'grader/handout/tree');
@@ -32,6 +33,23 @@ it.each([...documentation, ...handouts])('$path contains only valid commands', a
     const [, name] = /^node grader\/bin\/run\.mjs (\S+)$/.exec(scripts[script] ?? '') ?? [];
     if (name !== undefined) await expect(execute([name, ...args], withoutEffect), command).resolves.toBe(0);
   }
+});
+
+describe('the page for contributors', () => {
+  const [{ text }] = readPages('docs/contributing.md');
+
+  it('gives a reason for each override', () => {
+    const [table] = /^\| override .*?\n\n/ms.exec(text);
+    expect(table.match(/(?<=^\| `)[^`]+/gm)).toEqual(Object.keys(overrides));
+  });
+
+  it('names existing places and tests for the internals of libraries', () => {
+    const [table] = /^\| place .*?\n\n/ms.exec(text);
+    for (const path of table.match(/[\w/.-]+\.ts\b/g))
+      expect(existsSync(join(root, 'harness', path.endsWith('.test.ts') ? 'test' : 'src', path)), path).toBe(
+        true,
+      );
+  });
 });
 
 /** The files and headings of this repository that a page links to, such as `docs/x.md#heading`. */
