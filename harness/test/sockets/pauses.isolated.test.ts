@@ -32,3 +32,13 @@ it('holds the timers while a process is paused, and only then', async () => {
   expect(restart).not.toHaveBeenCalled();
   expect(revive).not.toHaveBeenCalled();
 });
+
+it('Node marks a timer as `_destroyed` once it is cleared or has fired', async () => {
+  const cleared = setTimeout(() => {}, 2 ** 30).unref();
+  expect(cleared._destroyed).toBe(false);
+  clearTimeout(cleared);
+  const fired = await new Promise((resolve) => {
+    const timer = setTimeout(() => setImmediate(resolve, timer));
+  });
+  expect([cleared._destroyed, fired._destroyed]).toEqual([true, true]);
+});
