@@ -6,9 +6,9 @@ import type { Lab } from '../src/course/catalogue.ts';
 
 const Habit = Mutant.pick({ name: true, title: true, file: true, edits: true });
 
-/** One copy of the reference for each habit in the lab's private folder `habits/`. */
+/** One copy of the reference for each habit in the lab's private folder `test/habits/`. */
 export function withHabits(lab: Lab): readonly { name: string; files: readonly SourceFile[] }[] {
-  return readEntries(lab, 'habits', Habit).map((habit) => ({
+  return readEntries(lab, 'test/habits', Habit).map((habit) => ({
     name: habit.name,
     files: mutated(readReference(lab), habit),
   }));

@@ -20,13 +20,13 @@ const Mistake = Mutant.pick({ name: true, file: true, edits: true }).extend({
 export type Mistake = z.infer<typeof Mistake>;
 
 export function readMistakes(lab: Lab): readonly Mistake[] {
-  const path = join(privateFolder(lab), 'mistakes.json');
+  const path = join(privateFolder(lab), 'test/mistakes.json');
   return existsSync(path) ? readJson(path, z.array(Mistake)) : [];
 }
 
 /** Their bases are untidy on purpose, so they are kept as `.txt`, which the formatter and the linter skip. */
 export function readHeldOutMistakes(lab: Lab): readonly Fault[] {
-  const folder = join(privateFolder(lab), 'held-out');
+  const folder = join(privateFolder(lab), 'test/held-out');
   if (!existsSync(folder)) return [];
   return readJson(join(folder, 'mistakes.json'), z.array(Mistake)).map((mistake) => {
     const base = join(folder, mistake.base);

@@ -71,11 +71,11 @@ function stepsOfLab(root: string, folder: string): Step[] {
         `${own}/example/runs.json`,
       ],
     },
-    ...ifItHas('demo-lines.txt', {
+    ...ifItHas('test/demo-lines.txt', {
       word,
       title: 'Lines that the demo shows',
       args: byTests('cli/demo.'),
-      outputs: [`${own}/demo-lines.txt`],
+      outputs: [`${own}/test/demo-lines.txt`],
       review: 'The demo publishes these lines. Check that the handout states each of them.',
     }),
     ...ifItHas('test/pushes.txt', {
@@ -84,11 +84,11 @@ function stepsOfLab(root: string, folder: string): Step[] {
       args: byTests('workflows/pushes'),
       outputs: [`${own}/test/pushes.txt`],
     }),
-    ...ifItHas('transcripts', {
+    ...ifItHas('test/transcripts', {
       word,
       title: `Screens of ${name}'s mistakes`,
       args: byTests(`${word}-screens`),
-      outputs: [`${own}/transcripts/*.txt`, `${own}/shown-lines.txt`],
+      outputs: [`${own}/test/transcripts/*.txt`, `${own}/test/shown-lines.txt`],
       duration: 'a few minutes',
       review: 'Check that each statement is true, and that no report has lost its faulty line.',
     }),

@@ -27,6 +27,6 @@ it('limits an unsafe submission, shows only known lines of it, and gives the ref
   expect(stdout.match(/\d+ │/g)).toHaveLength(lines.length);
   // Before you update this file, check that the handout states each of its lines.
   await expect(lines.map(({ code }) => `${code}\n`).join(''), OUTDATED).toMatchFileSnapshot(
-    '../../../solutions-private/lab4-paxos/demo-lines.txt',
+    '../../../solutions-private/lab4-paxos/test/demo-lines.txt',
   );
 });

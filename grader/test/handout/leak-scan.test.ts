@@ -53,6 +53,11 @@ describe('finds', () => {
     expect(scan('dist/x.mjs', plain)).toEqual([expect.stringContaining('paxos-node.ts')]);
   });
 
+  it('the private README, but not the name README.md', () => {
+    expect(scan('notes.md', staff('README.md'))).toContain('the file solutions-private/README.md');
+    expect(scan('notes.md', 'See README.md.')).toEqual([]);
+  });
+
   it('a private file under another name', () => {
     expect(scan('docs/for-students/notes.md', solution)).toContain(
       'the file solutions-private/lab3-failure-detector/solution/evt-failure-detector.ts',

@@ -2,8 +2,9 @@ import { mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileS
 import { join } from 'node:path';
 import { toolRoot } from 'harness/runtime';
 import { expect, it } from 'vitest';
-import { courseFiles, TARBALL } from '../../src/authoring/course/course-files.ts';
+import { courseFiles, PRIVATE_README, TARBALL } from '../../src/authoring/course/course-files.ts';
 import { createCourse, writeAll } from '../../src/authoring/course/create-course.ts';
+import { planUpdate } from '../../src/authoring/course/update.ts';
 import { TOOL } from '../../src/course/tool.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
@@ -31,7 +32,8 @@ it('fills an empty folder without replacing it', async () => {
 it("--staff adds the private part of the labs, without the tool's tests", () => {
   const paths = [...courseFiles(toolRoot()).keys()];
   expect(paths).toContain('solutions-private/lab4-paxos/solution/proposer.ts');
-  expect(paths.filter((path) => /^solutions-private\/(releases|[^/]+\/test)\//.test(path))).toEqual([]);
+  expect(paths).toContain(PRIVATE_README);
+  expect(paths.filter((path) => /^solutions-private\/(releases|test|[^/]+\/test)\//.test(path))).toEqual([]);
 });
 
 it('the workflows use only scripts and programs that the course has', () => {
@@ -93,4 +95,19 @@ it('refuses --policy for a staff checkout with other labs', () => {
   const paths = ['labs/course.json', 'labs/lab9-x/lab.ts', 'skeletons/a', 'solutions-private/lab9-x/a'];
   writeAll(staff, new Map(paths.map((path) => [path, ''])));
   expect(() => courseFiles(staff, 'autumn')).toThrow(/but the checkout has lab9/);
+});
+
+const [LAB, SOLUTION] = ['labs/lab1-x/lab.ts', 'solutions-private/lab1-x/solution/a.ts'];
+const ALL = [LAB, SOLUTION, PRIVATE_README];
+
+it.each([
+  ['is older than it', [LAB, SOLUTION], [LAB, SOLUTION], [PRIVATE_README]],
+  ['was created without --staff', [LAB], ALL, [PRIVATE_README, SOLUTION]],
+])('an update adds the private README to a course that %s', (_, own, released, added) => {
+  const filesOf = (paths) => new Map(paths.map((path) => [path, path]));
+  const course = scratchFolder();
+  writeAll(course, filesOf(own));
+  expect(planUpdate(course, filesOf(released), filesOf(ALL))).toMatchObject(
+    added.map((path) => ({ path, how: 'added' })),
+  );
 });

@@ -19,6 +19,7 @@ export function tarballOf(version: string): string {
 
 export const TARBALL: string = tarballOf(TOOL.version);
 const PRIVATE = 'solutions-private';
+export const PRIVATE_README = 'solutions-private/README.md';
 export const TEMPLATE = 'grader/course-template';
 const WORKFLOWS = ['.github/workflows/grade-all.yml', '.github/workflows/official.yml'];
 const COPIED = [
@@ -84,7 +85,11 @@ function privateFiles(staff: string, labs: readonly string[]): [string, Buffer][
     throw new UsageError(
       `--staff: ${staff} has no labs in ${PRIVATE}/. Name the top folder of a staff checkout.`,
     );
-  return folders.flatMap((path) => readAll(staff, path)).filter(([path]) => !TOOL_TESTS.test(path));
+  // Checkouts of earlier versions have none.
+  const readme = existsSync(join(staff, PRIVATE_README)) ? [PRIVATE_README] : [];
+  return [...readme, ...folders]
+    .flatMap((path) => readAll(staff, path))
+    .filter(([path]) => !TOOL_TESTS.test(path));
 }
 
 /** Reads a file, or all files of a folder. Follows links, whose targets the course would lack, and skips broken ones. */

@@ -17,7 +17,7 @@ import { writeFile } from '../../files/write.ts';
 import { plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { placeContainerFiles } from './container-files.ts';
-import { type CourseFiles, readTree, TARBALL, treeOf } from './course-files.ts';
+import { type CourseFiles, PRIVATE_README, readTree, TARBALL, treeOf } from './course-files.ts';
 import { hasConflict, mergeTrees, type Tree } from './merge-trees.ts';
 import { withMovedImports } from './moved-imports.ts';
 import { formatSkipped, readSkipped, SKIPPED } from './skipped-labs.ts';
@@ -48,12 +48,17 @@ export function planUpdate(root: string, released: CourseFiles, current: CourseF
   const deletedLabs = deletedParts(base, own);
   const isMissing = (path: string): boolean => deletedLabs.has(partOfLab(path));
   // A course without our solutions gets them. Otherwise, a lab that it has deleted stays deleted.
-  const isSolution = (path: string): boolean => path.startsWith('solutions-private/');
+  const isSolution = (path: string): boolean => path.startsWith('solutions-private/lab');
   const hasSolutions = [...base.keys()].some((path) => isSolution(path) && !isMissing(path));
   const isWanted = (path: string): boolean =>
     !isMissing(path) || (isSolution(path) && !hasSolutions && !isMissing(path.replace(/^[^/]+/, 'labs')));
   const given = treeOf([...next].filter(([path]) => isWanted(path)));
-  const merged = mergeTrees(treeOf([...base].filter(([path]) => !isMissing(path))), own, given);
+  const isNew = (path: string): boolean => path === PRIVATE_README && !hasSolutions && !own.has(path);
+  const merged = mergeTrees(
+    treeOf([...base].filter(([path]) => !isMissing(path) && !isNew(path))),
+    own,
+    given,
+  );
   const files = withMovedImports(merged);
   const origins = new Map([...merged.moves].map(([from, to]) => [to, from]));
   const written = [...files].flatMap(([path, content]): FileUpdate[] => {

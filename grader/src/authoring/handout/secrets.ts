@@ -87,7 +87,8 @@ export function readSecrets(root: string, people: string | undefined): Secrets {
       for (const { words: code } of parseJson(text, name, PublishedCode))
         publish(code, SEQUENCE_LENGTH, COMMON_CODE_LENGTH);
     }
-    if (kind !== 'solution') addPhrase(phrases, path, `the path of ${name}`);
+    // A bare name such as README.md is no secret.
+    if (kind !== undefined && kind !== 'solution') addPhrase(phrases, path, `the path of ${name}`);
     files.set(sha256(content), name);
     for (const hash of [sha256(content), blobIds(content)[0]]) phrases.set(hash, `a hash of ${name}`);
   }

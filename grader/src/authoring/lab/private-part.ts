@@ -26,7 +26,7 @@ export function variantNames(lab: Lab): string[] {
 /** The entries of all lists in `<kind>/*.json`, each with its file as `source`. */
 export function readEntries<T extends { readonly name: string }>(
   lab: Lab,
-  kind: 'mutants' | 'designs' | 'blind' | 'habits',
+  kind: 'mutants' | 'designs' | 'blind' | 'test/habits',
   schema: z.ZodType<T>,
 ): (T & { readonly source: string })[] {
   const folder = join(privateFolder(lab), kind);

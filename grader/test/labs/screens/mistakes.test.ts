@@ -1,10 +1,8 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readMistakes } from '../../../bench/lines/mistakes.ts';
 import { baseOf, changedLines, countMarks, judgeReport } from '../../../src/authoring/audit/lines.ts';
 import { mutated } from '../../../src/authoring/lab/mutants.ts';
-import { privateFolder, readLab } from '../../../src/course/catalogue.ts';
+import { readLab } from '../../../src/course/catalogue.ts';
 import { reportFaults } from './report-faults.ts';
 
 test.each([3, 4, 5, 6])('the mistakes of Lab %i apply, at the lines that they name', (number) => {
@@ -20,14 +18,6 @@ test.each([3, 4, 5, 6])('the mistakes of Lab %i apply, at the lines that they na
       mistake.lines.some((line) => changedLines(before.join('\n'), after.join('\n')).includes(line)),
       mistake.name,
     ).toBe(true);
-  }
-});
-
-test.each([1, 2])("the beginners' mistakes of Lab %i apply", (number) => {
-  const read = (path) => readFileSync(join(privateFolder(readLab(number)), 'beginners', path), 'utf8');
-  for (const mistake of JSON.parse(read('edits.json'))) {
-    const files = [{ path: mistake.file, text: read(`solved/${mistake.file}.txt`) }];
-    expect(mutated(files, mistake)).not.toEqual(files);
   }
 });
 

@@ -1,5 +1,5 @@
 /**
- * Runs `--check` once on each of a lab's mistakes. The private `shown-lines.txt` says which reports show the faulty line, and `transcripts/`
+ * Runs `--check` once on each of a lab's mistakes. The private `test/shown-lines.txt` says which reports show the faulty line, and `test/transcripts/`
  * has some whole screens, so that a review sees what has changed.
  */
 import { readdirSync } from 'node:fs';
@@ -15,7 +15,7 @@ import { reportFaults } from './report-faults.ts';
 
 export function testScreens(number: number): void {
   const lab = readLab(number);
-  const folder = join(privateFolder(lab), 'transcripts');
+  const folder = join(privateFolder(lab), 'test/transcripts');
   const reports: MarkedReport[] = [];
   const pictures = new Map<string, string[][]>();
 
@@ -39,7 +39,9 @@ export function testScreens(number: number): void {
 
   it('the reports show the faulty lines of the same mistakes as before', async () => {
     const rows = reports.map(({ name, isShown }) => `${name}: ${isShown ? 'shown' : 'not shown'}\n`);
-    await expect(rows.join(''), OUTDATED).toMatchFileSnapshot(join(privateFolder(lab), 'shown-lines.txt'));
+    await expect(rows.join(''), OUTDATED).toMatchFileSnapshot(
+      join(privateFolder(lab), 'test/shown-lines.txt'),
+    );
   });
 
   it.each(readdirSync(folder))('a report matches the transcript %s', async (file) => {

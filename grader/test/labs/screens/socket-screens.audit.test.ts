@@ -1,4 +1,4 @@
-/** Each file in Lab 2's private `beginners/` replaces one file of the solution. */
+/** Each file in Lab 2's private `test/beginners/` replaces one file of the solution. */
 
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -25,7 +25,7 @@ it.each([
 ])('explains %s', async (name, file, only, explanation) => {
   const home = scratchFolder();
   const folder = copySolution(home, 2);
-  copyFileSync(join(privateFolder(readLab(2)), 'beginners', `${name}.txt`), join(folder, file));
+  copyFileSync(join(privateFolder(readLab(2)), 'test/beginners', `${name}.txt`), join(folder, file));
   const { stdout } = await runCommand(home, 'lab2', '--check', '--only', only, '--impl', folder);
   expect(stdout).toMatch(explanation);
   expect(stdout).not.toMatch(/node:internal|submission\.js|runner\.cjs|Provisional/);

@@ -8,7 +8,7 @@ import { labNumbers, privateFolder, readLab } from '../../../src/course/catalogu
 import { expectTranscript } from './screen-tests.ts';
 
 for (const lab of labNumbers().map((number) => readLab(number))) {
-  const folder = join(privateFolder(lab), 'transcripts');
+  const folder = join(privateFolder(lab), 'test/transcripts');
   if (!existsSync(folder)) continue;
   it.each(readdirSync(folder))(`a screen of ${lab.manifest.id} matches the transcript %s`, async (file) => {
     const mistake = readMistakes(lab).find(({ name }) => name === basename(file, '.txt'));
