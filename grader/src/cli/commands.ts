@@ -7,7 +7,7 @@ import { parseLabs } from '../course/parse-labs.ts';
 import { UsageError } from '../usage-error.ts';
 import { commitDate, movedToReport, OLD_GRADE_COMMANDS, OLD_OPTIONS } from './deprecated/command-line.ts';
 import { type Command, command, flag, integer, text } from './parsing/command.ts';
-import { BY, COLUMN, DOWNLOAD, LAB, ORGANIZATION, PRIVATE, SANDBOX } from './parsing/options.ts';
+import { BY, COLUMN, DOWNLOAD, LABS, ORGANIZATION, PRIVATE, SANDBOX } from './parsing/options.ts';
 
 async function policyAt(folder: string | undefined) {
   const { privateFolderAt } = await import('../term/gradebook/folder/location.ts');
@@ -117,7 +117,7 @@ export const generalCommands = (
         demandOption: true,
         describe: 'What to do',
       },
-      lab: { ...LAB, demandOption: true },
+      lab: { ...LABS, demandOption: true },
       message: text('update: tell the students what has changed, in the message of the commit'),
       'dry-run': flag('Only print what would change'),
       ...ORGANIZATION,
@@ -164,7 +164,7 @@ export const generalCommands = (
     purpose:
       'Staff: fetches the student repositories of a lab from GitHub, or reads a download of Canvas or Moodle, and adds each submission and its time to submissions.csv in the private folder. GitHub requires a token in $GITHUB_TOKEN.',
     example: '--org my-course --lab 3',
-    options: () => ({ lab: { ...LAB, demandOption: true }, ...ORGANIZATION, ...DOWNLOAD, private: PRIVATE }),
+    options: () => ({ lab: { ...LABS, demandOption: true }, ...ORGANIZATION, ...DOWNLOAD, private: PRIVATE }),
     run: async ({ org, lab, names, from, times, private: folder }) => {
       const { collectCommand } = await import('./staff/term/collect.ts');
       const { course } = await policyAt(folder);

@@ -42,3 +42,10 @@ it('begins with the commands of an ordinary term, and lists each command once', 
   expect(names.slice(0, 7).join(' ')).toBe('init setup repositories deadline report oral archive');
   expect(names.toSorted()).toEqual(COMMAND_NAMES.toSorted());
 });
+
+it('offers several labs only in commands that take several', () => {
+  const oneLab = REPORT_COMMANDS.filter(({ run }) => /\blabId\b/.test(String(run)));
+  expect(oneLab.map(({ name }) => name)).toEqual(expect.arrayContaining(['similarity', 'confirm']));
+  for (const { name, options, example } of oneLab)
+    expect(`${options().lab.describe} ${example}`, name).not.toMatch(/\d,\d|labs/);
+});

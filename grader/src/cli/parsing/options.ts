@@ -5,7 +5,10 @@ import { UsageError } from '../../usage-error.ts';
 import { text } from './command.ts';
 
 export const PRIVATE = text('The private folder');
-export const LAB = text('The labs, such as 3 or 1,2');
+/** Read it with `labId`. */
+export const LAB = text('The lab, such as 3');
+/** Read it with `labIds`. */
+export const LABS = text('The labs, such as 3 or 1,2');
 export const SANDBOX = {
   choices: ['bubblewrap', 'none'] as const,
   default: 'bubblewrap' as const,

@@ -18,7 +18,7 @@ import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
 import { UsageError } from '../../../usage-error.ts';
 import type { Command } from '../../parsing/command.ts';
 import { command, flag, text } from '../../parsing/command.ts';
-import { BY, LAB, labIds, nameOf, PRIVATE } from '../../parsing/options.ts';
+import { BY, LABS, labIds, nameOf, PRIVATE } from '../../parsing/options.ts';
 
 export const COMPLETE_COMMAND: Command = command({
   name: 'complete',
@@ -26,7 +26,7 @@ export const COMPLETE_COMMAND: Command = command({
     'Says that no more work will come, or that the last download has all of it, so that grades become final. A later extension, resit or submission opens them again.',
   example: '--lab 3',
   options: () => ({
-    lab: { ...LAB, demandOption: true },
+    lab: { ...LABS, demandOption: true },
     student: text('Only this student or group (default: all without a running extension or resit)'),
     remove: flag('Instead, take it back'),
     by: BY,

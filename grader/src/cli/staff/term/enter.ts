@@ -13,7 +13,7 @@ import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
 import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, flag, text } from '../../parsing/command.ts';
-import { BY, labId, nameOf, PRIVATE } from '../../parsing/options.ts';
+import { BY, LAB, labId, nameOf, PRIVATE } from '../../parsing/options.ts';
 import { printAttention } from './attention.ts';
 
 /** For each word of the command: its action, and the options that it takes. */
@@ -47,7 +47,7 @@ export const ENTER_COMMAND: Command = command({
       describe: 'What to enter',
     },
     student: text('Login, student id, or name of a group'),
-    lab: text('The lab, such as 3'),
+    lab: LAB,
     until: text('extension: the new deadline, in the time zone of the course'),
     replaces: text('extension: correct the one that lasts until this time'),
     commit: text('choice, time, submission: the id of a commit or upload'),

@@ -6,7 +6,7 @@ import { decideOnce } from '../../../term/gradebook/remedies/repeats.ts';
 import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, integer, text } from '../../parsing/command.ts';
-import { BY, labId, nameOf, PRIVATE } from '../../parsing/options.ts';
+import { BY, LAB, labId, nameOf, PRIVATE } from '../../parsing/options.ts';
 import { BASIS } from './enter.ts';
 
 export const RESIT_COMMAND: Command = command({
@@ -16,7 +16,7 @@ export const RESIT_COMMAND: Command = command({
   example: '--student ada --lab 3 --until "2027-05-20 23:59" --cap 70 --reason "second attempt"',
   options: () => ({
     student: { ...text('Login, student id, or name of a group'), demandOption: true },
-    lab: { ...text('The lab, such as 3'), demandOption: true },
+    lab: { ...LAB, demandOption: true },
     from: text(
       'When the resit begins, which can be in the past (default: now, or when the previous attempt ended if that is earlier). Required if --until is in the past.',
     ),
