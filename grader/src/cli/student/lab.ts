@@ -5,6 +5,7 @@ import * as z from 'zod';
 import { builtPart } from '../../course/built-labs.ts';
 import { type Lab, labNumbers, privateFolder, readLab, skeletonFolder } from '../../course/catalogue.ts';
 import { readCourseHere } from '../../course/course-here.ts';
+import { pointsProblem } from '../../course/points.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { quote } from '../../course/shell-text.ts';
 import { FORMATS as RESULT_FORMATS } from '../../feedback/formats/index.ts';
@@ -162,6 +163,8 @@ async function labCommand(named: Lab, course: Course, options: LabOptions): Prom
     console.log(describeLab(lab, course, terminalOf(process.stdout)));
     return 0;
   }
+  const problem = mode === 'check' ? pointsProblem(lab) : undefined;
+  if (problem !== undefined) console.error(`Warning: this lab can't be handed out or graded. ${problem}`);
   if (options.replay !== undefined) await prepareReplay(lab, course, folder, options, options.replay);
   const check = checkOf(lab, course, folder, options);
   if (!options.watch) {
