@@ -52,7 +52,7 @@ export async function judgeSubmission(
   onProgress: (progress: Progress) => void = () => {},
 ): Promise<Result> {
   const chosen = options.replay === undefined ? chooseChecks(lab, options) : replayed(lab, options.replay);
-  const memory = options.memory === true ? new SavedFailures(lab.manifest.id) : undefined;
+  const memory = options.memory === true ? new SavedFailures(lab.manifest.id, options.folder) : undefined;
   const saved = options.replay === undefined ? (memory?.read(lab.expected.map(({ id }) => id)) ?? []) : [];
   const submission = readStudentFiles(options.folder, lab);
   const seed = options.seed ?? lab.manifest.seed;

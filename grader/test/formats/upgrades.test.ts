@@ -137,7 +137,7 @@ it("skips each saved failure that can't be used with a notice", () => {
   const home = scratchFolder();
   const cwd = vi.spyOn(process, 'cwd').mockReturnValue(home);
   const error = vi.spyOn(console, 'error').mockReturnValue();
-  const saved = new SavedFailures('lab4');
+  const saved = new SavedFailures('lab4', home);
   cwd.mockRestore();
   onTestFinished(() => error.mockRestore());
   const path = (check: string) => join(home, '.lab', `lab4-${check}.json`);

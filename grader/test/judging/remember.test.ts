@@ -1,17 +1,18 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Outcome } from 'harness/runtime';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { remember } from '../../src/judging/remember.ts';
 import { isViolation, SavedFailures } from '../../src/judging/result/saved-failures.ts';
+import { scratchFolder } from '../scratch-folder.ts';
 import { broken, type Row, scored, UNSAFE } from './scored-lab.ts';
 
 let memory: SavedFailures;
 beforeEach(() => {
   const folder = mkdtempSync(join(tmpdir(), 'remember-'));
   const cwd = vi.spyOn(process, 'cwd').mockReturnValue(folder);
-  memory = new SavedFailures('lab3');
+  memory = new SavedFailures('lab3', folder);
   cwd.mockRestore();
   return () => rmSync(folder, { recursive: true });
 });
@@ -48,4 +49,18 @@ it('remembers a violation that another failure hides', () => {
 it('saves each wrong step of a check until it is fixed', () => {
   expect(check({ wrongSteps: [broken('3.1'), broken('3.2')] })).toHaveLength(2);
   expect(check({ wrongSteps: [broken('3.2')] })).toEqual([memory.find('requirement-3-2')]);
+});
+
+it('gives failures and wrong steps only to their own folder, however it is named', () => {
+  const home = scratchFolder();
+  mkdirSync(join(home, 'a'));
+  symlinkSync(join(home, 'a'), join(home, 'link'), 'junction');
+  const cwd = vi.spyOn(process, 'cwd').mockReturnValue(home);
+  const [own, linked, other] = ['a', 'link/', 'b'].map((name) => new SavedFailures('lab3', join(home, name)));
+  cwd.mockRestore();
+  own.save('c0', false, UNSAFE);
+  own.saveWrongStep('3.1', 'c0', UNSAFE);
+  other.forget('c0');
+  expect([other.has('c0'), other.read(['c0'])]).toEqual([false, []]);
+  expect(linked.read(['c0'])).toMatchObject([{ folder: 'a' }, { folder: 'a' }]);
 });

@@ -85,8 +85,12 @@ export function checkOf(lab: Lab, course: Course, folder: string, options: Check
         : `${commandFor(lab, options, '--check')} --only ${check}${seed}`;
     const draw: CheckOptions['draw'] = (result, judged, memory, recording) =>
       drawFailures(lab, result, judged, memory, again, folder, recording);
-    const named = options.replay === undefined ? undefined : findNamed(lab, options.replay);
-    if (named !== undefined && named.saved === undefined)
+    const named = options.replay === undefined ? undefined : findNamed(lab, folder, options.replay);
+    if (named?.otherFile !== undefined)
+      console.error(
+        `Note: ${named.otherFile} is a failure of another folder, so the whole check runs. To repeat such a failure, name its file.`,
+      );
+    else if (named !== undefined && named.saved === undefined)
       console.error(
         `Note: no failure is saved for ${options.replay}. Running ${named.check ? 'the check' : 'all checks'}.`,
       );
@@ -204,8 +208,11 @@ export function commandFor(lab: Lab, options: CheckFlags, mode: string): string 
 
 /** The page of the failure that the report explains. */
 export function failurePage(lab: Lab, result: Result): string | undefined {
-  const name = currentFinding(result)?.name;
-  const page = name && new SavedFailures(lab.manifest.id).pictureOf(name);
+  const { name, failure } = currentFinding(result) ?? {};
+  // These aren't drawn, so a page with their name is of other code.
+  if (failure === undefined || failure.kind === 'not-implemented' || failure.kind === 'blocked')
+    return undefined;
+  const page = name && new SavedFailures(lab.manifest.id, result.submission.folder).pictureOf(name);
   return page && existsSync(page) ? page : undefined;
 }
 

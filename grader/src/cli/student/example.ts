@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { Trace } from 'harness/runtime';
-import { exampleFile, type Lab } from '../../course/catalogue.ts';
+import { exampleFile, type Lab, skeletonFolder } from '../../course/catalogue.ts';
 import { commandLine } from '../../course/command-line.ts';
 import { exampleStates } from '../../course/example-states.ts';
 import { labName } from '../../course/policy/lab-id.ts';
@@ -64,7 +64,9 @@ export function writeCorrectRun(lab: Lab): string | undefined {
 function writeExamples(lab: Lab, pages: readonly PageData[], first = pages[0], requirement = ''): string {
   const { id } = lab.manifest;
   if (first === undefined) throw new UsageError(`${id} has no example run.`);
-  const path = new SavedFailures(id).pictureOf(requirement ? `example-${requirement}` : 'example');
+  const path = new SavedFailures(id, skeletonFolder(lab)).pictureOf(
+    requirement ? `example-${requirement}` : 'example',
+  );
   writePicturePage(path, pages.length > 1 ? { ...first, examples: pages } : first);
   return path;
 }

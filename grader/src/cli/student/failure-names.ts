@@ -8,14 +8,21 @@ export interface NamedFailure {
   readonly saved: SavedFailure | undefined;
   /** The check that can find it, if none is saved. Any check can find a wrong step. */
   readonly check?: string;
+  /** The file with that check's failure, if it is of code in another folder. */
+  readonly otherFile?: string | undefined;
 }
 
 /** Looks up the id of a check, a requirement (`5.4` or `requirement-5-4`), or a file. Throws `UsageError` for any other name. */
-export function findNamed(lab: Lab, name: string): NamedFailure {
-  const memory = new SavedFailures(lab.manifest.id);
+export function findNamed(lab: Lab, folder: string, name: string): NamedFailure {
+  const memory = new SavedFailures(lab.manifest.id, folder);
   const ids = lab.expected.map(({ id }) => id);
   if (/[\\/]|\.json$/.test(name) || memory.has(name)) return { saved: memory.find(name) };
-  if (ids.includes(name)) return { saved: undefined, check: name };
+  if (ids.includes(name))
+    return {
+      saved: undefined,
+      check: name,
+      otherFile: memory.isOfOtherFolder(name) ? memory.fileOf(name) : undefined,
+    };
   const requirement = lab.requirements.find(({ id }) => name === id || name === nameOfWrongStep(id))?.id;
   const saved = memory.read(ids);
   if (requirement !== undefined)

@@ -214,9 +214,9 @@ async function findShrunk(
   name: string,
 ): Promise<SavedFailure | undefined> {
   const check = checkOf(lab, course, folder, { ...options, replay: name, only: undefined, debug: false });
-  if (findNamed(lab, name).saved === undefined) await check({}, () => {});
-  if (findNamed(lab, name).saved?.failure.run?.isUnshrunk) await check({}, () => {});
-  return findNamed(lab, name).saved;
+  if (findNamed(lab, folder, name).saved === undefined) await check({}, () => {});
+  if (findNamed(lab, folder, name).saved?.failure.run?.isUnshrunk) await check({}, () => {});
+  return findNamed(lab, folder, name).saved;
 }
 
 async function requireShrunk(...args: Parameters<typeof findShrunk>): Promise<SavedFailure> {
@@ -230,8 +230,8 @@ async function requireShrunk(...args: Parameters<typeof findShrunk>): Promise<Sa
 
 /** A check without a saved failure simply runs. A wrong step and a debugger need a run to repeat. */
 async function prepareReplay(...args: Parameters<typeof findShrunk>): Promise<void> {
-  const [lab, , , options, name] = args;
-  const { saved, check } = findNamed(lab, name);
+  const [lab, , folder, options, name] = args;
+  const { saved, check } = findNamed(lab, folder, name);
   if (saved === undefined && check === undefined) await requireShrunk(...args);
   else if (options.debug) await findShrunk(...args);
 }

@@ -59,7 +59,7 @@ export function watchChecks(
   check: Check,
 ): Promise<never> {
   const screen = new WatchScreen(process.stdout);
-  let last = lastFailure(lab);
+  let last = lastFailure(lab, options.folder);
   return atEachChange(options.folder, async (signal) => {
     const first = last;
     const count = new ProgressCount();
@@ -73,7 +73,7 @@ export function watchChecks(
         );
       screen.showProgress(count.take(progress));
     });
-    last = lastFailure(lab, nextFailure(result)?.name ?? (first && nameOf(first)));
+    last = lastFailure(lab, options.folder, nextFailure(result)?.name ?? (first && nameOf(first)));
     screen.show(view, WAITING_FOR_CHANGE);
     // One process loads while the student edits. The next round uses or stops it.
     prepareJudges(lab, lab.expected.slice(0, 1), options);
@@ -85,8 +85,8 @@ function nameOf({ check, wrongStep }: SavedFailure): string {
 }
 
 /** The saved failure with this name, otherwise the simplest one of the first stage. */
-function lastFailure({ manifest, expected }: Lab, name?: string): SavedFailure | undefined {
-  const saved = new SavedFailures(manifest.id).read(expected.map(({ id }) => id));
+function lastFailure({ manifest, expected }: Lab, folder: string, name?: string): SavedFailure | undefined {
+  const saved = new SavedFailures(manifest.id, folder).read(expected.map(({ id }) => id));
   const positions = new Map(expected.map((check) => [check.id, positionOf(check, manifest)]));
   const position = ({ check }: SavedFailure): number => positions.get(check) ?? 0;
   return (

@@ -51,7 +51,7 @@ export async function runScenarios(
       if (progress.type === 'ended') outcomes.push(progress.outcome);
     },
   );
-  const memory = new SavedFailures(lab.manifest.id);
+  const memory = new SavedFailures(lab.manifest.id, folder);
   const again = (id: string): string =>
     `${command} --only ${id}${seed === undefined ? '' : ` --seed ${seed}`}`;
   for (const id of ids) memory.forget(id);

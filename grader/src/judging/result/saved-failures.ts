@@ -1,5 +1,5 @@
-import { existsSync, readdirSync, rmSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { existsSync, readdirSync, realpathSync, rmSync } from 'node:fs';
+import { join, relative, sep } from 'node:path';
 import { Requirement } from 'harness/runtime';
 import * as z from 'zod';
 import { upgradeSavedFailure } from '../../files/formats/check-values.ts';
@@ -16,6 +16,8 @@ const SavedFailure = z.strictObject({
   schema: z.literal(SCHEMA),
   lab: z.string(),
   check: z.string(),
+  /** The folder whose code failed, relative to the one with `.lab/`. Earlier versions saved none, so their failures count for all. */
+  folder: z.string().optional(),
   /** Whether it was found in an unscored run. */
   fresh: z.boolean(),
   failure: CheckFailure,
@@ -51,15 +53,22 @@ export function readFailure(path: string): SavedFailure {
   });
 }
 
-/** The latest failure of each check of a lab, saved in `.lab/` in the current folder. */
+function isUnreadable(error: unknown): error is Error {
+  return error instanceof UsageError || (error instanceof Error && 'syscall' in error);
+}
+
+/** The latest failure of each check of a lab, saved in `.lab/` in the current folder. Ignores those of code in other folders. */
 export class SavedFailures {
   readonly #folder = join(process.cwd(), '.lab');
   readonly #lab: string;
+  readonly #codeFolder: string;
   /** These are never deleted: another release may be able to read them. */
   readonly #unreadable = new Set<string>();
 
-  constructor(lab: string) {
+  constructor(lab: string, codeFolder: string) {
     this.#lab = lab;
+    const real = (path: string): string => (existsSync(path) ? realpathSync.native(path) : path);
+    this.#codeFolder = relative(real(process.cwd()), real(codeFolder)).replaceAll(sep, '/');
   }
 
   /** The file of a check's failure, relative to the current folder. */
@@ -68,7 +77,21 @@ export class SavedFailures {
   }
 
   has(check: string): boolean {
-    return existsSync(this.#path(check));
+    return existsSync(this.#path(check)) && !this.isOfOtherFolder(check);
+  }
+
+  isOfOtherFolder(check: string): boolean {
+    try {
+      return !this.#isOwn(readFailure(this.#path(check)));
+    } catch (error) {
+      // `read` and `find` report such a file.
+      if (isUnreadable(error)) return false;
+      throw error;
+    }
+  }
+
+  #isOwn({ folder }: SavedFailure): boolean {
+    return folder === undefined || folder === this.#codeFolder;
   }
 
   /** Reads the failure of a check, by its id or by its file. Throws `UsageError` if there is none. */
@@ -90,10 +113,11 @@ export class SavedFailures {
     let reason: string;
     try {
       const saved = readFailure(file);
+      if (!this.#isOwn(saved)) return undefined;
       if (saved.lab === this.#lab && checks.includes(saved.check) && !saved.isOutdated) return saved;
       reason = `${file}: its check ${saved.check} was changed or removed. You can delete the file.`;
     } catch (error) {
-      if (!(error instanceof UsageError || (error instanceof Error && 'syscall' in error))) throw error;
+      if (!isUnreadable(error)) throw error;
       this.#unreadable.add(path);
       reason = error.message.replaceAll('\n', '. ');
     }
@@ -107,7 +131,14 @@ export class SavedFailures {
   }
 
   save(check: string, fresh: boolean, failure: CheckFailure, wasViolation = false): void {
-    const saved: SavedFailure = { schema: SCHEMA, lab: this.#lab, check, fresh, failure };
+    const saved: SavedFailure = {
+      schema: SCHEMA,
+      lab: this.#lab,
+      check,
+      folder: this.#codeFolder,
+      fresh,
+      failure,
+    };
     writeJson(
       this.#path(check),
       wasViolation && !isViolation(saved) ? { ...saved, hidesViolation: true } : saved,
@@ -119,6 +150,7 @@ export class SavedFailures {
       schema: SCHEMA,
       lab: this.#lab,
       check,
+      folder: this.#codeFolder,
       fresh: false,
       failure,
       wrongStep: requirement,
@@ -127,7 +159,7 @@ export class SavedFailures {
   }
 
   forget(check: string): void {
-    if (this.#unreadable.has(this.#path(check))) return;
+    if (this.#unreadable.has(this.#path(check)) || this.isOfOtherFolder(check)) return;
     rmSync(this.#path(check), { force: true });
     rmSync(this.#picture(check), { force: true });
   }

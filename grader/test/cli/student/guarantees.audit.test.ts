@@ -1,8 +1,8 @@
-import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { scratchFolder } from '../../scratch-folder.ts';
-import { copySolution, replaceIn, runForResult } from '../submissions.ts';
+import { copySolution, replaceIn, runForResult, solutionOf } from '../submissions.ts';
 
 const scratch = scratchFolder();
 
@@ -24,7 +24,8 @@ it('searches again for a violation whose saved run passes', async () => {
   });
   expect(exitCode).toBe(1);
 
-  const fixed = await lab4('--check', '--solution', '--only', 'pn-agreement');
+  cpSync(solutionOf(4), unsafe, { recursive: true });
+  const fixed = await lab4('--check', '--impl', unsafe, '--only', 'pn-agreement');
   expect(fixed.result.extra).toMatchObject({ searched: ['pn-agreement'], failures: [] });
   expect(readdirSync(join(home, '.lab'))).toEqual(['last-checks']);
 });

@@ -1,4 +1,5 @@
 import {
+  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -12,7 +13,7 @@ import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { readFailure, type SavedFailure } from '../../../src/judging/result/saved-failures.ts';
 import { runCommand } from '../../run-command.ts';
 import { scratchFolder } from '../../scratch-folder.ts';
-import { copySolution, replaceIn, runForResult } from '../submissions.ts';
+import { copySolution, replaceIn, runForResult, solutionOf } from '../submissions.ts';
 
 const scratch = scratchFolder();
 let home = '';
@@ -28,6 +29,7 @@ const check = (...args: string[]) => runForResult(home, 'lab3', '--check', ...ar
 
 describe('a failed check', () => {
   const file = '.lab/lab3-ln-agreement.json';
+  let first = '';
   let broken = '';
   let text = '';
   let saved: SavedFailure;
@@ -35,14 +37,15 @@ describe('a failed check', () => {
   beforeAll(async () => {
     broken = copySolution(scratch, 3);
     replaceIn(broken, 'evt-failure-detector.ts', 'this.delay += this.delta', 'this.delay += 0');
-    await runForResult(scratch, 'lab3', '--check', '--impl', broken, '--only', 'ln-agreement');
-    text = readFileSync(join(scratch, file), 'utf8');
-    saved = readFailure(join(scratch, file));
+    first = mkdtempSync(join(scratch, 'home-'));
+    await runForResult(first, 'lab3', '--check', '--impl', broken, '--only', 'ln-agreement');
+    text = readFileSync(join(first, file), 'utf8');
+    saved = readFailure(join(first, file));
   });
   beforeEach(() => writeFileSync(join(home, file), text));
 
   it('is saved with its trace and picture', () => {
-    expect(savedIn(scratch).sort()).toEqual(['lab3-ln-agreement.html', 'lab3-ln-agreement.json']);
+    expect(savedIn(first).sort()).toEqual(['lab3-ln-agreement.html', 'lab3-ln-agreement.json']);
     expect(saved).toMatchObject({ lab: 'lab3', check: 'ln-agreement', fresh: false });
     expect(saved.failure.run?.trace?.steps).toHaveLength(saved.failure.run?.firstViolation?.step ?? 0);
   });
@@ -54,7 +57,17 @@ describe('a failed check', () => {
     ]);
   });
 
-  it('is deleted when the check passes', async () => {
+  it('is neither repeated nor deleted for another folder', async () => {
+    const { result } = await check('--solution', '--only', 'ln-agreement');
+    expect(result.extra?.replayed ?? 0).toBe(0);
+    writeFileSync(join(home, file.replace('json', 'html')), '');
+    const { stderr } = await lab3('--replay', 'ln-agreement', '--open');
+    expect(stderr).toMatch(/failure of another folder.*no failing run to open/s);
+    expect(readFileSync(join(home, file), 'utf8')).toBe(text);
+  });
+
+  it('counts for any folder if an earlier version saved it, and is deleted when the check passes', async () => {
+    writeFileSync(join(home, file), JSON.stringify({ ...saved, schema: 'lab-failure/9', folder: undefined }));
     const { result } = await check('--solution', '--only', 'ln-agreement');
     expect(result.extra).toMatchObject({ replayed: 1, failures: [] });
     expect(savedIn(home)).toEqual([]);
@@ -115,7 +128,8 @@ it('saves a failure that only a new seed finds, until the check passes', async (
   const { result } = await check('--impl', broken, ...only, '--runs', '2');
   expect(result.extra?.failures).not.toEqual([]);
   expect(savedIn(home)).toContain('lab3-leader-always-right.json');
-  const fixed = await check('--solution', ...only);
+  cpSync(solutionOf(3), broken, { recursive: true });
+  const fixed = await check('--impl', broken, ...only);
   expect(fixed.result.extra).toMatchObject({ seeds: 0, replayed: 1, failures: [] });
   expect(savedIn(home)).toEqual([]);
 });
