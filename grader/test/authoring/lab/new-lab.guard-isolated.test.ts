@@ -187,6 +187,11 @@ describe('a new lab, next to one without a private part', { timeout: 180_000 }, 
     expect(error.message).toContain(place);
   });
 
+  it('warns in --check of a point too many', async () => {
+    edit(`labs/${NAME}/checks/broadcast.check.ts`, 'points: 20', 'points: 21');
+    expect(await run('lab12 --check --solution')).toMatch(/Warning: .* add up to 101/);
+  });
+
   it('audits a lab without hidden checks', async () => {
     put(`${STAFF}/hidden`);
     edit(`labs/${NAME}/checks/broadcast.check.ts`, 'points: 20', 'points: 40');
