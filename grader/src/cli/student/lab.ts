@@ -5,6 +5,7 @@ import * as z from 'zod';
 import { builtPart } from '../../course/built-labs.ts';
 import { type Lab, labNumbers, privateFolder, readLab, skeletonFolder } from '../../course/catalogue.ts';
 import { readCourseHere } from '../../course/course-here.ts';
+import { pointsProblem } from '../../course/points.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { quote } from '../../course/shell-text.ts';
 import { FORMATS as RESULT_FORMATS } from '../../feedback/formats/index.ts';
@@ -162,6 +163,8 @@ async function labCommand(named: Lab, course: Course, options: LabOptions): Prom
     console.log(describeLab(lab, course, terminalOf(process.stdout)));
     return 0;
   }
+  const problem = mode === 'check' ? pointsProblem(lab) : undefined;
+  if (problem !== undefined) console.error(`Warning: this lab can't be handed out or graded. ${problem}`);
   if (options.replay !== undefined) await prepareReplay(lab, course, folder, options, options.replay);
   const check = checkOf(lab, course, folder, options);
   if (!options.watch) {
@@ -211,9 +214,9 @@ async function findShrunk(
   name: string,
 ): Promise<SavedFailure | undefined> {
   const check = checkOf(lab, course, folder, { ...options, replay: name, only: undefined, debug: false });
-  if (findNamed(lab, name).saved === undefined) await check({}, () => {});
-  if (findNamed(lab, name).saved?.failure.run?.isUnshrunk) await check({}, () => {});
-  return findNamed(lab, name).saved;
+  if (findNamed(lab, folder, name).saved === undefined) await check({}, () => {});
+  if (findNamed(lab, folder, name).saved?.failure.run?.isUnshrunk) await check({}, () => {});
+  return findNamed(lab, folder, name).saved;
 }
 
 async function requireShrunk(...args: Parameters<typeof findShrunk>): Promise<SavedFailure> {
@@ -227,8 +230,8 @@ async function requireShrunk(...args: Parameters<typeof findShrunk>): Promise<Sa
 
 /** A check without a saved failure simply runs. A wrong step and a debugger need a run to repeat. */
 async function prepareReplay(...args: Parameters<typeof findShrunk>): Promise<void> {
-  const [lab, , , options, name] = args;
-  const { saved, check } = findNamed(lab, name);
+  const [lab, , folder, options, name] = args;
+  const { saved, check } = findNamed(lab, folder, name);
   if (saved === undefined && check === undefined) await requireShrunk(...args);
   else if (options.debug) await findShrunk(...args);
 }
