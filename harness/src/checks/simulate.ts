@@ -40,6 +40,8 @@ export interface ScenarioOptions<S> {
   readonly shownSteps?: number;
   /** Don't remove messages to shrink a failure, even if the check loses some. For example, in a preparatory run. */
   readonly isLossless?: boolean;
+  /** `expectEventually` waits its whole time even if the check has already stalled. Slower, but it finds harm that comes late. */
+  readonly waitsInFull?: boolean;
   /** Always record a trace, for benchmarks. */
   readonly traced?: boolean;
   /** @deprecated Use `maxSteps`. */
@@ -109,8 +111,14 @@ export function simulate<S>(options: ScenarioOptions<S>): Scenario {
       };
     },
   });
-  const scenario: Scenario = new Scenario(simulation, schedule, run, seed, findings, (guarantee) =>
-    watcher.holds(guarantee, scenario.up, scenario.ids),
+  const scenario: Scenario = new Scenario(
+    simulation,
+    schedule,
+    run,
+    seed,
+    findings,
+    (guarantee) => watcher.holds(guarantee, scenario.up, scenario.ids),
+    options.waitsInFull,
   );
   for (const guarantee of guarantees)
     if (guarantee.kind === 'safety') scenario.expectAlways(guarantee, () => watcher.holds(guarantee));

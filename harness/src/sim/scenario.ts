@@ -68,6 +68,7 @@ export class Scenario {
   readonly #schedule: Schedule | undefined;
   readonly #end: ScenarioEnd;
   readonly #seed: number;
+  readonly #waitsInFull: boolean;
   readonly #findings: Findings;
   readonly #always: { readonly property: Claim; readonly holds: Holds }[] = [];
   readonly #clients: Pick<Clients<unknown, unknown>, 'hold' | 'release' | 'finished' | 'answered'>[] = [];
@@ -81,7 +82,9 @@ export class Scenario {
     findings: Findings,
     /** Whether one of the run's `guarantees` holds now: `true`, or what is wrong. */
     readonly holds: (guarantee: Guarantee) => true | string,
+    waitsInFull = false,
   ) {
+    this.#waitsInFull = waitsInFull;
     this.#findings = findings;
     this.#simulation = simulation;
     this.#schedule = schedule;
@@ -340,11 +343,12 @@ export class Scenario {
     const startSteps = this.#simulation.steps;
     let deadline = startTime + within;
     let since: number | undefined;
+    const isHurried = this.#end.isHurried && !this.#waitsInFull;
     const patience = Math.max(startSteps, MIN_HURRIED_STEPS);
     let last: { readonly state: string; readonly step: number } | undefined;
     for (;;) {
       const mistake = holds();
-      const state = this.#end.isHurried ? `${mistake} ${this.#clients.map(({ answered }) => answered)}` : '';
+      const state = isHurried ? `${mistake} ${this.#clients.map(({ answered }) => answered)}` : '';
       if (mistake === true || state !== last?.state) last = { state, step: this.#simulation.steps };
       since = mistake === true ? (since ?? this.time) : undefined;
       if (since !== undefined && this.time - since >= stays) return;
@@ -355,15 +359,11 @@ export class Scenario {
         throw new PropertyViolation(property, `${this.time - startTime} ms later: ${mistake}`, true, mistake);
       }
       try {
-        if (
-          this.#end.isHurried &&
-          this.#simulation.steps - last.step > patience &&
-          !this.#findings.isEndangered
-        )
+        if (isHurried && this.#simulation.steps - last.step > patience && !this.#findings.isEndangered)
           this.#skip(left);
         else this.runFor(Math.max(1, Math.min(every, left)));
       } catch (error) {
-        if (error instanceof TooManySteps && !error.isLoop && mistake !== true)
+        if (error instanceof TooManySteps && !error.isLoop && mistake !== true && !this.#waitsInFull)
           this.#findings.stuckSteps = this.#simulation.steps - startSteps;
         throw error;
       }

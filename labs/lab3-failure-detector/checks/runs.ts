@@ -33,6 +33,7 @@ export function runDetectors({ delta = DELTA, ...setting }: Setting): Run {
   const statusOf = (id: NodeId): string =>
     `suspects ${[...outputs.of(id).suspected].map(formatValue).join(', ') || 'no node'}`;
   const run = simulate<Lab3>({
+    waitsInFull: true,
     shownSteps: SHOWN_STEPS,
     ...setting,
     node: (student, env) => new student.EvtFailureDetector(env, delta, emitCalls(env)),
@@ -51,6 +52,7 @@ export function runLeaders({ delta = DELTA, ...setting }: Setting): Run {
     return last === undefined ? 'no leader announced' : formatTrust(last.leader);
   };
   const run = simulate<Lab3>({
+    waitsInFull: true,
     shownSteps: SHOWN_STEPS,
     ...setting,
     node: (student, env) => {

@@ -111,6 +111,7 @@ export function runPaxos(
   const nodeCount = 'schedule' in setting ? setting.schedule.nodes : setting.nodes;
   const rules = onlyRules ?? RULES_OF[stage].filter((rule) => !isUntimed || SAFETY.includes(rule));
   const run = simulate<Lab4>({
+    waitsInFull: true,
     seed: draw.seed,
     ...setting,
     node: (student, env) => {

@@ -121,6 +121,7 @@ export function runBank(setting: Setting, elections: Elections = heartbeats): Ba
     },
   };
   const run = simulate<Lab5>({
+    waitsInFull: true,
     node: (student, env) => {
       const election = elections(env);
       leaders.set(env.id, new Leaders(election, outcomes));

@@ -97,6 +97,7 @@ export class Raft implements BankRun {
       this.hasReadBalances = true;
     };
     this.run = simulate<Lab6>({
+      waitsInFull: true,
       node: (student, env) =>
         new student.Replica(env, facade(new WatchedBank(onRead), BANK_METHODS), MS, distanceOf(env.id)),
       monitors: [this.outcomes, rules, recordSent(this.sent)],
