@@ -23,11 +23,11 @@ const checks = `
   const AGREEMENT = { id: 'agreement', title: 'Agreement', kind: 'safety' };
   const RISKY = { id: 'risky', requirement: '1.1', explains: ['agreement'], hint: '', check: () => ({ text: 'wrong', handlers: [] }) };
   const isLate = (run) => run.read(0, 'ticks') > 2000;
-  function waiting({ goal = () => 'never', isHarmed = () => false, rules = [], maxSteps }) {
+  function waiting({ goal = () => 'never', isHarmed = () => false, rules = [], maxSteps, waitsInFull }) {
     let first;
     return property([fc.uuid()], (_, value) => {
       first ??= value;
-      const run = simulate({ maxSteps, node: (student, env) => new student.Subject(env), monitors: [ruleMonitor({}, () => {}, rules)] });
+      const run = simulate({ maxSteps, waitsInFull, node: (student, env) => new student.Subject(env), monitors: [ruleMonitor({}, () => {}, rules)] });
       run.start();
       run.expectAlways(AGREEMENT, () => true);
       run.expectEventually('Progress', () => {
@@ -41,6 +41,7 @@ const checks = `
   labTest('slow', waiting({ goal: (run) => isLate(run) || 'not yet' }));
   labTest('at-the-deadline', waiting({ isHarmed: (run) => run.time >= 3000 }));
   labTest('after-a-dangerous-step', waiting({ isHarmed: isLate, rules: [RISKY] }));
+  labTest('in-full', waiting({ isHarmed: isLate, waitsInFull: true }));
   labTest('after-progress', waiting({ isHarmed: isLate, goal: (run) => 'only ' + (run.read(0, 'ticks') >> 7) }));
 `;
 
@@ -56,6 +57,9 @@ it('passes slow code', () => {
   expect(judged.outcome('slow')?.verdict).toBe('pass');
 });
 
-it.each(['at-the-deadline', 'after-a-dangerous-step', 'after-progress'])('finds late harm: %s', (id) => {
-  expect(judged.outcome(id)?.failure?.guarantee?.id).toBe('agreement');
-});
+it.each(['at-the-deadline', 'after-a-dangerous-step', 'after-progress', 'in-full'])(
+  'finds late harm: %s',
+  (id) => {
+    expect(judged.outcome(id)?.failure?.guarantee?.id).toBe('agreement');
+  },
+);
