@@ -11,11 +11,13 @@ interface Sentence {
 
 const SCOPES = { points: 'In a lab with a weight', 'pass-fail': 'In a pass/fail lab', own: 'In this lab' };
 type Scope = keyof typeof SCOPES;
+type Row = [path: string, text: string | false];
 
 /** Words a rule for all texts. A course's text has a sentence once if it is the same for both kinds of lab. */
-function wording(rule: LateRule, scope: Scope): [path: string, text: string | false][] {
+function wording(rule: LateRule, scope: Scope): Row[] {
   const { freeDays, cost, fails, maxLateDays, counts } = rule;
-  if (maxLateDays === 0) return [['slipDays.maxLateDays', 'Late submissions are ignored.']];
+  const best: Row = ['counts', counts === 'best' && 'Your best submission counts.'];
+  if (maxLateDays === 0) return [['slipDays.maxLateDays', 'Late submissions are ignored.'], best];
   const day = freeDays > 0 ? 'extra day' : 'late day';
   const slipDays = counted(freeDays, 'slip day');
   const inLab = SCOPES[scope];
@@ -52,7 +54,7 @@ function wording(rule: LateRule, scope: Scope): [path: string, text: string | fa
       maxLateDays !== undefined &&
         `${ignoredText(maxLateDays)}${freeDays > 0 ? ', even if you have slip days left' : ''}.`,
     ],
-    ['counts', counts === 'best' && 'Your best submission counts.'],
+    best,
     ['counts', counts === 'last' && fails !== 'never' && 'A late push replaces an earlier one that passed.'],
   ];
 }

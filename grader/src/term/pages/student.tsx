@@ -73,6 +73,7 @@ export function studentPage(view: View, entry: StudentEntry): Page {
             </p>
           ))}
         <p>
+          The rules say:{' '}
           {lateSentences(course).map(({ path, text }) => (
             <>
               <OptionalPolicyLink view={view} path={path}>

@@ -20,9 +20,7 @@ export function ledgerText(course: DatedCourse, grades: Grades, releases: readon
   const scoreIn = (one: LabAssessment) =>
     shownScore(releaseFor(releases, one.lab, grades.login), grades.login, one);
   const lines = [
-    lateSentences(course)
-      .map(({ text }) => text)
-      .join(' '),
+    ['The rules say:', ...lateSentences(course).map(({ text }) => text)].join(' '),
     '',
     ...grades.labs.flatMap((one) => {
       const release = releaseFor(releases, one.lab, grades.login);
