@@ -76,7 +76,7 @@ export async function followDialog(
   };
 
   for (const step of steps.filter(({ command }) => command !== 'stop')) {
-    const command = step.command.replace(/^at \d/, `at ${cutOff}`);
+    const command = cutOff === '' ? step.command : step.command.replace(/^at \d/, `at ${cutOff}`);
     const expected = withoutTiming(step.output, lab);
     let printed = await type(command, expected.length);
     // Nodes hear of a leader or a decision later than the console.
