@@ -29,7 +29,7 @@ const MAX_RUNS_OF_MISTAKE = 7;
 const MAX_COST = { showing: 7000, harm: 15_000, choice: 5000, prediction: 4000 };
 /** So many bugs are requested for each that an exam needs. */
 const CHOICE = 1.5;
-/** In a lab with few rules, few changed lines break one. The search for these then gets so many times its work again. */
+/** In a lab with few rules, few changed lines break one. The searches for these and for a first harm then get so many times their work again. */
 const OVERTIME = 2;
 const LAST = -3;
 const DECISION = / ([<>]=?|[!=]==?) |\.(has|min|max)\(|\bif \(/;
@@ -117,7 +117,8 @@ export async function plant(
     end = trials.spent + (2 + count) * MAX_COST.harm;
     const earlyEnd = trials.spent + count * MAX_COST.choice;
     for (const { mistake, runs: showing, topic } of inTurns(candidates, bugs, request.asked, lackOf)) {
-      if (bugs.length >= total || trials.spent > end) break;
+      const overtime = bugs.length + spare.length === 0 ? OVERTIME * (2 + count) * MAX_COST.harm : 0;
+      if (bugs.length >= total || trials.spent > end + overtime) break;
       const answers = new Set([...bugs.slice(total - count), ...spare].map((one) => one.harm.rule));
       if (answers.size >= count / CHOICE && trials.spent > earlyEnd) break;
       const harm = await harmOf(mistake, showing, setting);
