@@ -69,9 +69,10 @@ export { type Mistake, type Rule, ruleChecker, ruleMonitor } from './sim/monitor
 export { pickMessage, recordSent, type SentMessage } from './sim/monitors/sent-messages.ts';
 export type { Situation } from './sim/monitors/situations.ts';
 export { type Dice, diceOf } from './sim/random/dice.ts';
-export type { CalmEnding, Holds, MovingLimit, Scenario, SentCount, TimeLimit } from './sim/scenario.ts';
+export type { Scenario, SentCount } from './sim/scenario.ts';
 export type { SizeByPart } from './sim/size-by-part.ts';
 export type { RunView, ShownLog } from './sim/traces/run-view.ts';
+export type { CalmEnding, Holds, MovingLimit, TimeLimit } from './sim/waiting.ts';
 export {
   type DatagramConditions,
   RELIABLE,

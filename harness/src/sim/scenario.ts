@@ -2,7 +2,7 @@ import type { Claim, Guarantee } from '../node/guarantee.ts';
 import type { Message, NodeId, Value } from '../node/node.ts';
 import { encodeState } from '../node/state/encode.ts';
 import { Clients, type ClientsOptions } from './clients.ts';
-import { PropertyViolation, TooManySteps, WrongCount } from './engine/errors.ts';
+import { PropertyViolation, WrongCount } from './engine/errors.ts';
 import type { Simulation } from './engine/simulation.ts';
 import type { CrashChooser, Router } from './engine/simulation-options.ts';
 import { Adversary, type OwnMoves } from './faults/adversary.ts';
@@ -13,30 +13,7 @@ import type { NetworkChange } from './network/network-change.ts';
 import { stream } from './random/random.ts';
 import { memoryByField, type SizeByPart, storageByKey } from './size-by-part.ts';
 import { toJson } from './traces/trace.ts';
-
-/** Returns `true` or describes the mistake, with values. */
-export type Holds = () => true | string;
-
-/** Within `within` ms, a property starts to hold and then holds for `stays` ms. It is checked `every` so many ms, by default a hundred times. */
-export interface TimeLimit {
-  readonly within: number;
-  readonly stays?: number;
-  readonly every?: number;
-}
-
-/** A time limit that progress can extend. */
-export interface MovingLimit extends TimeLimit {
-  /** Asked when the time is up: the time until which the run may go on. */
-  readonly extendedTo?: () => number;
-}
-
-/** What nodes must reach on their own, besides answering the waiting clients. */
-export interface CalmEnding extends TimeLimit {
-  /** They must all hold at once. A failure names the first one that doesn't. */
-  readonly goals: readonly Holds[];
-  /** Called before the ending fails, to look for a worse failure. */
-  readonly onStuck?: () => void;
-}
+import { type CalmEnding, type Holds, type MovingLimit, type TimeLimit, Waiting } from './waiting.ts';
 
 /** How many messages a check expects. */
 export type SentCount = ({ readonly atMost: number } | { readonly exactly: number }) & {
@@ -54,11 +31,6 @@ interface ScenarioEnd {
   readonly isHurried?: boolean;
 }
 
-/** A hurried calm ending fails when it has lacked the same thing for this share of its time. */
-const HURRIED_SHARE = 0.1;
-/** Any hurried wait ends when it has lacked the same thing, and no client got an answer, for as many steps as the run had before it, and at least for so many. */
-const MIN_HURRIED_STEPS = 300;
-
 /** Without an adversary, each of a check's own moves is made so often, at random times. */
 const BLIND_MOVE_COUNT = 10;
 
@@ -68,10 +40,9 @@ export class Scenario {
   readonly #schedule: Schedule | undefined;
   readonly #end: ScenarioEnd;
   readonly #seed: number;
-  readonly #waitsInFull: boolean;
+  readonly #waiting: Waiting;
   readonly #findings: Findings;
   readonly #always: { readonly property: Claim; readonly holds: Holds }[] = [];
-  readonly #clients: Pick<Clients<unknown, unknown>, 'hold' | 'release' | 'finished' | 'answered'>[] = [];
   #strict: { readonly property: string; readonly rules: readonly string[] } | undefined;
 
   constructor(
@@ -84,7 +55,7 @@ export class Scenario {
     readonly holds: (guarantee: Guarantee) => true | string,
     waitsInFull = false,
   ) {
-    this.#waitsInFull = waitsInFull;
+    this.#waiting = new Waiting(simulation, findings, { isHurried: end.isHurried === true, waitsInFull });
     this.#findings = findings;
     this.#simulation = simulation;
     this.#schedule = schedule;
@@ -272,7 +243,7 @@ export class Scenario {
   /** Starts clients that send requests from now on, and record their history. */
   clients<Input, Output>(options: ClientsOptions<Input, Output>): Clients<Input, Output> {
     const clients = new Clients(this.#simulation, this.#seed, options);
-    this.#clients.push(clients);
+    this.#waiting.watch(clients);
     return clients;
   }
 
@@ -334,40 +305,8 @@ export class Scenario {
   }
 
   /** Checks a liveness property with a time limit, which the textbook's property doesn't have. */
-  expectEventually(
-    property: Claim,
-    holds: Holds,
-    { within, stays = 0, every = Math.floor(within / 100), extendedTo }: MovingLimit,
-  ): void {
-    const startTime = this.time;
-    const startSteps = this.#simulation.steps;
-    let deadline = startTime + within;
-    let since: number | undefined;
-    const isHurried = this.#end.isHurried && !this.#waitsInFull;
-    const patience = Math.max(startSteps, MIN_HURRIED_STEPS);
-    let last: { readonly state: string; readonly step: number } | undefined;
-    for (;;) {
-      const mistake = holds();
-      const state = isHurried ? `${mistake} ${this.#clients.map(({ answered }) => answered)}` : '';
-      if (mistake === true || state !== last?.state) last = { state, step: this.#simulation.steps };
-      since = mistake === true ? (since ?? this.time) : undefined;
-      if (since !== undefined && this.time - since >= stays) return;
-      if (mistake !== true && this.time >= deadline) deadline = Math.max(deadline, extendedTo?.() ?? 0);
-      const left = deadline + (since === undefined ? 0 : stays) - this.time;
-      if (mistake !== true && left <= 0) {
-        this.#findings.stuckSteps = this.#simulation.steps - startSteps;
-        throw new PropertyViolation(property, `${this.time - startTime} ms later: ${mistake}`, true, mistake);
-      }
-      try {
-        if (isHurried && this.#simulation.steps - last.step > patience && !this.#findings.isEndangered)
-          this.#skip(left);
-        else this.runFor(Math.max(1, Math.min(every, left)));
-      } catch (error) {
-        if (error instanceof TooManySteps && !error.isLoop && mistake !== true && !this.#waitsInFull)
-          this.#findings.stuckSteps = this.#simulation.steps - startSteps;
-        throw error;
-      }
-    }
+  expectEventually(property: Claim, holds: Holds, limit: MovingLimit): void {
+    this.#waiting.until(property, holds, limit);
   }
 
   /** Like `expectEventually`, for one of the run's `guarantees`. */
@@ -380,32 +319,7 @@ export class Scenario {
    * until these are answered and the goals hold. Afterwards, they go on.
    */
   expectCalm(property: Claim, ending: CalmEnding): void {
-    const deadline = this.time + ending.within;
-    const goals = this.#clients
-      .map(
-        (clients): Holds =>
-          () =>
-            clients.finished,
-      )
-      .concat(ending.goals);
-    const startSteps = this.#simulation.steps;
-    let lack = { mistake: '', since: this.time };
-    const isCalm: Holds = () => {
-      for (const goal of goals) {
-        const mistake = goal();
-        if (mistake === true) continue;
-        if (mistake !== lack.mistake) lack = { mistake, since: this.time };
-        const givesUp = this.#end.isHurried && this.time - lack.since > ending.within * HURRIED_SHARE;
-        if (givesUp || this.time >= deadline) ending.onStuck?.();
-        if (!givesUp) return mistake;
-        this.#findings.stuckSteps = this.#simulation.steps - startSteps;
-        throw new PropertyViolation(property, mistake, true);
-      }
-      return true;
-    };
-    for (const clients of this.#clients) clients.hold();
-    this.expectEventually(property, isCalm, ending);
-    for (const clients of this.#clients) clients.release();
+    this.#waiting.untilCalm(property, ending);
   }
 
   /** Checks a property now. */
@@ -426,14 +340,6 @@ export class Scenario {
         max,
         isLimit: 'atMost' in count,
       });
-  }
-
-  /** Lets time pass without steps of the nodes. A check may look for a worse failure when its time is up. */
-  #skip(ms: number): void {
-    const running = this.up.filter((id) => !this.#simulation.host(id).isPaused);
-    for (const id of running) this.pause(id);
-    this.runFor(ms);
-    for (const id of running) this.resume(id);
   }
 
   #route(router: Router | undefined, change: NetworkChange): void {

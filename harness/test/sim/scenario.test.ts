@@ -4,7 +4,8 @@ import { PropertyViolation } from '../../src/sim/engine/errors.ts';
 import type { SimulationOptions } from '../../src/sim/engine/simulation-options.ts';
 import { Findings } from '../../src/sim/findings.ts';
 import type { Monitor } from '../../src/sim/monitors/monitor.ts';
-import { type Holds, Scenario } from '../../src/sim/scenario.ts';
+import { Scenario } from '../../src/sim/scenario.ts';
+import type { Holds } from '../../src/sim/waiting.ts';
 import { type Script, simulate } from './scripted-node.ts';
 
 /** Node 0 sends a numbered ping to node 1 every 20 ms. Each ping takes 10 ms. */
