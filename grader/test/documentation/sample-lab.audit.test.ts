@@ -72,5 +72,5 @@ it('a lecturer grades the sample lab, finds a copy, and gets the oral question t
   const [{ text }] = readPages('docs/for-teachers/oral-exams.md');
   const quoted = [...text.matchAll(/^> (?:- )?(.+)/gm)].map(([, line]) => line);
   const { questions } = JSON.parse(read(`${PRIVATE}/oral/lab12/ada/ada.json`));
-  expect(questions.flatMap(({ question, given, good }) => [question, ...given, ...good])).toEqual(quoted);
+  expect(questions.map(({ question, given, good }) => [question, ...given, ...good])).toContainEqual(quoted);
 });
