@@ -24,7 +24,7 @@ export function readPages(...paths: readonly string[]): Page[] {
 
 /** Commands are in blocks without a language, or follow `$ ` in a `console` block. */
 const BLOCK = /^```(\w*)[^\n]*\n(.*?)^```$/gms;
-const COMMAND = /^(npm|npx|git|sudo|node \S+\.m?js)( |$)/;
+const COMMAND = /^(npm|npx|git|node \S+\.m?js)( |$)/;
 
 /** The code in a page that may be a command: lines of code blocks, and inline code. */
 export function codeIn({ text }: Page): string[] {
