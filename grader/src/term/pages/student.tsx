@@ -72,7 +72,7 @@ export function studentPage(view: View, entry: StudentEntry): Page {
               {labName(lab)} is not passed because of {counted(line.ledger.extra, extraDayName(course))}.
             </p>
           ))}
-        <p>
+        <p class="quoted-rules">
           The rules say:{' '}
           {lateSentences(course).map(({ path, text }) => (
             <>

@@ -31,6 +31,7 @@ th{text-align:left;color:var(--soft);font-weight:500;font-size:13px;vertical-ali
 th button{all:unset;cursor:pointer}th button:focus-visible{outline:2px solid var(--link);outline-offset:2px}th[aria-sort] button{color:var(--ink)}
 th[aria-sort=ascending] button::after{content:" ↑"}th[aria-sort=descending] button::after{content:" ↓"}
 td a,th a,.who a{text-decoration:none}td a:hover,th a:hover,.who a:hover{text-decoration:underline}a.quiet:not(.bad){color:inherit}
+.quoted-rules a:not(:hover,:focus){color:inherit;text-decoration:none}
 tbody tr:hover{background:var(--panel)}
 .meter{display:inline-block;width:110px;height:8px;margin-right:10px;border-radius:4px;background:linear-gradient(90deg,var(--bar) calc(var(--part)*1%),var(--line) 0)}
 .plots{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(19rem,100%),1fr));gap:20px 32px;align-items:start}
