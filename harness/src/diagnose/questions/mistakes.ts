@@ -48,7 +48,11 @@ const MIN_LIKENESS = 0.4;
 const DISPATCH = /\b(name|type) [!=]==? /;
 
 export function isRemoval({ inSource }: Mistake): boolean {
-  return inSource.after === '';
+  return removesLine(inSource);
+}
+
+export function removesLine({ after }: LineChange): boolean {
+  return after === '';
 }
 
 /** `sources` has the student's files, by path. */

@@ -16,7 +16,7 @@ import { hasThrown, isStall, type Load, Trials } from '../trials.ts';
 import { Vocabulary } from '../vocabulary.ts';
 import { faultFreeRuns } from './fault-free.ts';
 import { harmOf, type Pursuit } from './harm.ts';
-import { isRemoval, type Mistake, mistakesAt } from './mistakes.ts';
+import { isRemoval, type Mistake, mistakesAt, removesLine } from './mistakes.ts';
 import { type MessageTest, type Moment, momentsOf } from './prediction.ts';
 import { firstOfEachCheck, runOf, Twins } from './twins.ts';
 
@@ -29,8 +29,8 @@ const MAX_RUNS_OF_MISTAKE = 7;
 const MAX_COST = { showing: 7000, harm: 15_000, choice: 5000, prediction: 4000 };
 /** So many bugs are requested for each that an exam needs. */
 const CHOICE = 1.5;
-/** In a lab with few rules, few changed lines break one. The searches for these and for a first harm then get so many times their work again. */
-const OVERTIME = 2;
+/** A search that has found less than half of the requested bugs goes on with further mistakes, at most so many times. */
+const EXTRA_ROUNDS = 3;
 const LAST = -3;
 const DECISION = / ([<>]=?|[!=]==?) |\.(has|min|max)\(|\bif \(/;
 /** Recording a run is slow, so it stops at whichever of these comes first. */
@@ -48,6 +48,8 @@ interface Shown {
   /** One point if it doesn't show in the simplest run, so that it takes thought, and one if it does more than stall. A comment costs both. */
   readonly worth: number;
 }
+
+type ChangeTest = (change: LineChange) => boolean;
 
 /** Each bug is on another line. The changed source has yet to be compiled and run. */
 export async function plant(
@@ -82,22 +84,24 @@ export async function plant(
   const mistakes = sample(mistakesAt(related, new Vocabulary(sites, values), request.sources), seed);
   const twins = new Twins(sites, mistakes, trials, load);
 
-  const shown: Shown[] = [];
-  const bugCount = request.changes + request.removals;
-  const wantedLike = (mistake: Mistake): number => (isRemoval(mistake) ? request.removals : request.changes);
-  let end = trials.spent + (2 + Math.max(bugCount, request.predictions)) * MAX_COST.showing;
-  const lateEnd = end + OVERTIME * (end - trials.spent);
-  const lacksChanges = (): boolean =>
-    shown.filter(({ mistake, rule }) => !isRemoval(mistake) && rule !== undefined).length <
-    3 * request.changes;
-  for (const mistake of mistakes) {
-    if (trials.spent > (lacksChanges() && !isRemoval(mistake) ? lateEnd : end)) continue;
-    if (wantedLike(mistake) + request.predictions === 0) continue;
-    const one = await show(mistake, runsFor(mistake.site, usable), ownRules, request, twins);
-    if (one === undefined) continue;
-    if (avoid.includes(mistake.inSource.before)) shown.push({ ...one, worth: LAST });
-    else shown.push(one.rule !== undefined && avoid.includes(one.rule) ? { ...one, worth: LAST + 1 } : one);
-  }
+  const untried = new Set(mistakes);
+  const shown = new Set<Shown>();
+  const showMore = async (count: number, isWanted: ChangeTest): Promise<void> => {
+    const end = trials.spent + (2 + count) * MAX_COST.showing;
+    for (const mistake of untried) {
+      if (trials.spent > end) break;
+      if (!isWanted(mistake.inSource)) continue;
+      untried.delete(mistake);
+      const one = await show(mistake, runsFor(mistake.site, usable), ownRules, request, twins);
+      if (one === undefined) continue;
+      if (avoid.includes(mistake.inSource.before)) shown.add({ ...one, worth: LAST });
+      else shown.add(one.rule !== undefined && avoid.includes(one.rule) ? { ...one, worth: LAST + 1 } : one);
+    }
+  };
+  await showMore(
+    Math.max(request.changes + request.removals, request.predictions),
+    (change) => (removesLine(change) ? request.removals : request.changes) + request.predictions > 0,
+  );
 
   const bugs: Planted[] = [];
   const ownSlips = runs.map(({ failure }) => failure?.run?.firstViolation?.requirement);
@@ -108,21 +112,25 @@ export async function plant(
   /** Partners need different answers, and each needs a question about the node. */
   const lackOf = ({ mistake, rule }: Shown): number => {
     if (rule !== undefined && bugs.some(({ harm }) => harm.rule === rule)) return 0;
-    const nodeCount = bugs.filter((one) => one.isOfNode && one.change.after === '').length;
+    const nodeCount = bugs.filter((one) => one.isOfNode && removesLine(one.change)).length;
     return isRemoval(mistake) && isOfNode(mistake) && 2 * nodeCount < request.removals ? 2 : 1;
   };
-  const addBugs = async (count: number, candidates: readonly Shown[]): Promise<void> => {
+  const addBugs = async (count: number, isWanted: ChangeTest): Promise<void> => {
+    const candidates = [...shown].filter(({ mistake }) => isWanted(mistake.inSource));
     const total = bugs.length + count;
     const spare: Planted[] = [];
-    end = trials.spent + (2 + count) * MAX_COST.harm;
+    const end = trials.spent + (2 + count) * MAX_COST.harm;
     const earlyEnd = trials.spent + count * MAX_COST.choice;
-    for (const { mistake, runs: showing, topic } of inTurns(candidates, bugs, request.asked, lackOf)) {
-      const overtime = bugs.length + spare.length === 0 ? OVERTIME * (2 + count) * MAX_COST.harm : 0;
-      if (bugs.length >= total || trials.spent > end + overtime) break;
+    for (const candidate of inTurns(candidates, bugs, request.asked, lackOf)) {
+      const { mistake, runs: showing, topic } = candidate;
+      if (bugs.length >= total || trials.spent > end) break;
       const answers = new Set([...bugs.slice(total - count), ...spare].map((one) => one.harm.rule));
       if (answers.size >= count / CHOICE && trials.spent > earlyEnd) break;
       const harm = await harmOf(mistake, showing, setting);
-      if (harm === undefined) continue;
+      if (harm === undefined) {
+        shown.delete(candidate);
+        continue;
+      }
       // A restart explains why the node needs a line, but only distracts from a mistake in a role.
       const isAboutRestart = harm.isAfterRestart && isRemoval(mistake) && isOfNode(mistake);
       const isSecondChoice = harm.isPlain || (harm.requirement === undefined && !isAboutRestart);
@@ -138,21 +146,27 @@ export async function plant(
       if (bugs.length < total && bugs.every(({ change }) => change.before !== bug.change.before))
         bugs.push(bug);
   };
+  const findBugs = async (count: number, isWanted: ChangeTest): Promise<void> => {
+    const foundCount = (): number => bugs.filter(({ change }) => isWanted(change)).length;
+    await addBugs(count - foundCount(), isWanted);
+    const half = Math.ceil(count / 2);
+    for (let round = 0; round < EXTRA_ROUNDS && foundCount() < half; round++) {
+      await showMore(count, isWanted);
+      await addBugs(half - foundCount(), isWanted);
+    }
+  };
 
   const predictions =
-    request.predictions === 0 ? [] : await predict(shown, mistakes, usable, request, twins, isInHandout);
-  const changes = shown.filter(({ mistake }) => !isRemoval(mistake));
-  const removals = shown.filter(({ mistake }) => isRemoval(mistake));
+    request.predictions === 0 ? [] : await predict([...shown], mistakes, usable, request, twins, isInHandout);
   // Fewer lines can be changed than removed, so changes choose first.
-  await addBugs(request.changes, changes);
+  await findBugs(request.changes, (change) => !removesLine(change));
   // An exam needs a bug whose original line its prediction doesn't show.
-  const fits = (change: LineChange): boolean =>
-    !avoid.includes(change.before) && predictions.some((one) => !showsLine(one, change));
-  await addBugs(
-    Math.ceil(request.changes / CHOICE) - bugs.filter(({ change }) => fits(change)).length,
-    changes.filter(({ mistake }) => fits(mistake.inSource)),
-  );
-  await addBugs(request.removals, removals);
+  const fits: ChangeTest = (change) =>
+    !removesLine(change) &&
+    !avoid.includes(change.before) &&
+    predictions.some((one) => !showsLine(one, change));
+  await findBugs(Math.ceil(request.changes / CHOICE), fits);
+  await findBugs(request.removals, removesLine);
   return { bugs, predictions };
 }
 
