@@ -45,3 +45,14 @@ describe.each([3, 4, 5, 6, 7])('in Lab %d', (number) => {
     },
   );
 });
+
+it('finds a new bug for a quiz that has asked about the first ones', async () => {
+  const lab = readLab(6);
+  const { files } = implementations(lab).find(({ name }) => name === 'ticks-and-deadlines');
+  const wanted = { ...scopeOf(lab, () => true), changes: 1, removals: 0, predictions: 0, seed: 1 };
+  const linesOf = async (avoid) =>
+    (await plantBugs(lab, files, { ...wanted, avoid })).bugs.map(({ change }) => change.before);
+  const asked = await linesOf([]);
+  expect(asked).not.toEqual([]);
+  expect((await linesOf(asked)).filter((line) => !asked.includes(line))).not.toEqual([]);
+});

@@ -147,12 +147,13 @@ export async function plant(
         bugs.push(bug);
   };
   const findBugs = async (count: number, isWanted: ChangeTest): Promise<void> => {
-    const foundCount = (): number => bugs.filter(({ change }) => isWanted(change)).length;
-    await addBugs(count - foundCount(), isWanted);
+    const countOf = (test: ChangeTest): number => bugs.filter(({ change }) => test(change)).length;
+    await addBugs(count - countOf(isWanted), isWanted);
+    const isNew: ChangeTest = (change) => isWanted(change) && !avoid.includes(change.before);
     const half = Math.ceil(count / 2);
-    for (let round = 0; round < EXTRA_ROUNDS && foundCount() < half; round++) {
-      await showMore(count, isWanted);
-      await addBugs(half - foundCount(), isWanted);
+    for (let round = 0; round < EXTRA_ROUNDS && countOf(isNew) < half; round++) {
+      await showMore(count, isNew);
+      await addBugs(half - countOf(isNew), isNew);
     }
   };
 
