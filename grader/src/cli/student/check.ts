@@ -23,7 +23,7 @@ import { SavedFailures } from '../../judging/result/saved-failures.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { readStudentFiles } from '../../submissions/student-files.ts';
 import { terminalOf } from '../../terminal-text.ts';
-import { findNamed } from './failure-names.ts';
+import { findNamed, replayArgument } from './failure-names.ts';
 import { namedCheck, printingChecks } from './shown-prints.ts';
 import { formatContextOf } from './surroundings.ts';
 import type { Check } from './watch.ts';
@@ -79,13 +79,13 @@ export function checkOf(lab: Lab, course: Course, folder: string, options: Check
         : await readOwnLab(lab, folder, options.own === '' ? undefined : resolve(options.own));
     const memory = !options.debug;
     const seed = options.seed === undefined ? '' : ` --seed ${options.seed}`;
+    const named = options.replay === undefined ? undefined : findNamed(lab, folder, options.replay);
     const again = (check: string, isSaved = true, name = check) =>
       isSaved && memory
-        ? commandFor(lab, options, `--replay ${name}`)
+        ? commandFor(lab, options, `--replay ${replayArgument(name, named)}`)
         : `${commandFor(lab, options, '--check')} --only ${check}${seed}`;
     const draw: CheckOptions['draw'] = (result, judged, memory, recording) =>
       drawFailures(lab, result, judged, memory, again, folder, recording);
-    const named = options.replay === undefined ? undefined : findNamed(lab, folder, options.replay);
     if (named?.otherFile !== undefined)
       console.error(
         `Note: ${named.otherFile} is a failure of another folder, so the whole check runs. To repeat such a failure, name its file.`,

@@ -1,4 +1,5 @@
 import type { Lab } from '../../course/catalogue.ts';
+import { quote } from '../../course/shell-text.ts';
 import { nameOfWrongStep, type SavedFailure, SavedFailures } from '../../judging/result/saved-failures.ts';
 import { plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -6,6 +7,8 @@ import { UsageError } from '../../usage-error.ts';
 /** What a name after `--replay` or `--from` stands for. */
 export interface NamedFailure {
   readonly saved: SavedFailure | undefined;
+  /** The name, if it is a file. */
+  readonly file?: string;
   /** The check that can find it, if none is saved. Any check can find a wrong step. */
   readonly check?: string;
   /** The file with that check's failure, if it is of code in another folder. */
@@ -16,7 +19,8 @@ export interface NamedFailure {
 export function findNamed(lab: Lab, folder: string, name: string): NamedFailure {
   const memory = new SavedFailures(lab.manifest.id, folder);
   const ids = lab.expected.map(({ id }) => id);
-  if (/[\\/]|\.json$/.test(name) || memory.has(name)) return { saved: memory.find(name) };
+  if (/[\\/]|\.json$/.test(name)) return { saved: memory.find(name), file: name };
+  if (memory.has(name)) return { saved: memory.find(name) };
   if (ids.includes(name))
     return {
       saved: undefined,
@@ -41,4 +45,13 @@ export function findNamed(lab: Lab, folder: string, name: string): NamedFailure 
       ...(range.length === 0 ? [] : [`Requirements: ${range.join(' to ')}`]),
     ].join('\n'),
   );
+}
+
+/** What to type after `--replay` for the failure `name`. One that came from a file keeps its path, because it may not be saved for this folder. */
+export function replayArgument(name: string, replayed: NamedFailure | undefined): string {
+  if (replayed?.saved === undefined || replayed.file === undefined) return name;
+  const { check, wrongStep } = replayed.saved;
+  return name === (wrongStep === undefined ? check : nameOfWrongStep(wrongStep))
+    ? quote(replayed.file)
+    : name;
 }

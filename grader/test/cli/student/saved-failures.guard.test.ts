@@ -66,6 +66,15 @@ describe('a failed check', () => {
     expect(readFileSync(join(home, file), 'utf8')).toBe(text);
   });
 
+  it('is repeated for another folder by its file, which the next command names too', async () => {
+    const copy = mkdtempSync(join(scratch, 'copy-'));
+    cpSync(broken, copy, { recursive: true });
+    const { stdout, exitCode } = await lab3('--impl', copy, '--replay', file);
+    expect(stdout).toContain(`--replay ${file} --impl`);
+    expect(stdout).not.toContain('--replay ln-agreement');
+    expect(exitCode).toBe(1);
+  });
+
   it('counts for any folder if an earlier version saved it, and is deleted when the check passes', async () => {
     writeFileSync(join(home, file), JSON.stringify({ ...saved, schema: 'lab-failure/9', folder: undefined }));
     const { result } = await check('--solution', '--only', 'ln-agreement');
