@@ -213,3 +213,16 @@ it('rejects the release of a lab without results, or if every student would be h
   expect(() => releaseLab3(folderOf({}))).toThrow(/ada: .*a{12}/);
   expect(existsSync(join(folder, 'releases.jsonl'))).toBe(false);
 });
+
+it('quotes the rules about late work, unless the course has none', () => {
+  const folder = folderOf({ at });
+  const quotes = (course) => {
+    const term = termOf(readBook(folder, course));
+    const page = siteOf(term, POLICY_2020).get('students/ada.html')?.();
+    const ledger = ledgerText(course, term.students[0].grades, []).join();
+    return [page, ledger].map((text) => text.includes('The rules say'));
+  };
+  const practice = course2020.labs.map((lab) => ({ ...lab, grading: 'practice' }));
+  expect(quotes(course2020)).toEqual([true, true]);
+  expect(quotes({ ...course2020, labs: practice })).toEqual([false, false]);
+});

@@ -39,6 +39,7 @@ export function studentPage(view: View, entry: StudentEntry): Page {
   const { free } = course.slipDays;
   const { adjustments } = view.term.book.recordOf(student.login);
   const ids = labs.map(({ assessment: { lab } }) => lab);
+  const rules = lateSentences(course);
   return {
     title: student.name,
     body: (
@@ -72,16 +73,18 @@ export function studentPage(view: View, entry: StudentEntry): Page {
               {labName(lab)} is not passed because of {counted(line.ledger.extra, extraDayName(course))}.
             </p>
           ))}
-        <p class="quoted-rules">
-          The rules say:{' '}
-          {lateSentences(course).map(({ path, text }) => (
-            <>
-              <OptionalPolicyLink view={view} path={path}>
-                {text}
-              </OptionalPolicyLink>{' '}
-            </>
-          ))}
-        </p>
+        {rules.length > 0 && (
+          <p class="quoted-rules">
+            The rules say:{' '}
+            {rules.map(({ path, text }) => (
+              <>
+                <OptionalPolicyLink view={view} path={path}>
+                  {text}
+                </OptionalPolicyLink>{' '}
+              </>
+            ))}
+          </p>
+        )}
         <LostPoints view={view} labs={labs} />
         <h2>Lab grade</h2>
         <GradeCalculation view={view} grades={grades} />

@@ -19,9 +19,9 @@ export function ledgerText(course: DatedCourse, grades: Grades, releases: readon
     extraDays === 0 ? `${dayCount(left)} left.` : `All free days used, plus ${extraDays} extra.`;
   const scoreIn = (one: LabAssessment) =>
     shownScore(releaseFor(releases, one.lab, grades.login), grades.login, one);
+  const rules = lateSentences(course).map(({ text }) => text);
   const lines = [
-    ['The rules say:', ...lateSentences(course).map(({ text }) => text)].join(' '),
-    '',
+    ...(rules.length === 0 ? [] : [`The rules say: ${rules.join(' ')}`, '']),
     ...grades.labs.flatMap((one) => {
       const release = releaseFor(releases, one.lab, grades.login);
       const released =
