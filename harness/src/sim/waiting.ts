@@ -97,6 +97,7 @@ export class Waiting {
           this.#skip(left);
         else this.#runFor(Math.max(1, Math.min(every, left)));
       } catch (error) {
+        // Running out of steps counts as a stall, which hurries the later runs. With `waitsInFull`, it doesn't.
         if (error instanceof TooManySteps && !error.isLoop && mistake !== true && !this.#pace.waitsInFull)
           this.#findings.stuckSteps = this.#simulation.steps - startSteps;
         throw error;
