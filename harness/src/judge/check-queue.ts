@@ -28,6 +28,14 @@ export class CheckQueue {
     return id;
   }
 
+  /** All of `ids` that are waiting, in order. An audit has thousands, too many to take one by one. */
+  takeAll(ids: readonly string[]): string[] {
+    const wanted = new Set(ids);
+    const taken = this.#waiting.filter((id) => wanted.has(id));
+    this.#waiting = this.#waiting.filter((id) => !wanted.has(id));
+    return taken;
+  }
+
   putBack(ids: readonly string[]): void {
     this.#waiting = this.inOrder([...ids, ...this.#waiting], (id) => id);
   }

@@ -93,14 +93,13 @@ class Supervisor {
       const from = worker % 2 === 0 ? 'start' : 'end';
       const allowed = worker === 0 ? undefined : this.#options.sharedIds;
       while (queue.has(allowed) && failedStarts < MAX_BREAKDOWNS) {
-        const taken: string[] = [];
-        const take = (ids = allowed) => {
-          const id = queue.take(from, ids);
+        // The first process gets at once all checks that no other may take, so that it never waits for this one.
+        const taken = worker === 0 ? queue.takeAll(unshared) : [];
+        const take = () => {
+          const id = queue.take(from, allowed);
           if (id !== undefined) taken.push(id);
           return id;
         };
-        // The first process gets at once all checks that no other may take, so that it never waits for this one.
-        while (worker === 0 && queue.has(unshared)) take(unshared);
         const takesMore = taken.length === 0;
         if (takesMore) take();
         const result = await this.run(

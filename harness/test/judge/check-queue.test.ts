@@ -46,6 +46,17 @@ describe('a queue of checks', () => {
     expect([queue.has(), queue.take('end')]).toEqual([true, ids[11]]);
   });
 
+  it('hands over many checks at once, as if they were taken one by one', () => {
+    fc.assert(
+      fc.property(fc.subarray(ids), fc.shuffledSubarray(ids), (gone, wanted) => {
+        const [atOnce, oneByOne] = [new CheckQueue(ids), new CheckQueue(ids)];
+        const drain = (queue, some) => ids.flatMap(() => queue.take('start', some) ?? []);
+        for (const some of [gone, wanted, ids]) expect(atOnce.takeAll(some)).toEqual(drain(oneByOne, some));
+        expect(atOnce.has()).toBe(false);
+      }),
+    );
+  });
+
   it('returns checks that did not start in their old order', () => {
     const queue = new CheckQueue(ids);
     const takeThree = () => [queue.take('start'), queue.take('end'), queue.take('start')];
