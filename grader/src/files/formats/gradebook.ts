@@ -28,3 +28,8 @@ function upgradeScore(score: unknown): unknown {
 export function isOldOralImport(reason: string): boolean {
   return /(^| )\[oral lab\d\/[^/\]]+\/[^/\]]+\]$/.test(reason);
 }
+
+/** Up to version 10, only this reason marked points or an extension as the decision about the work in an earlier group. */
+export function isOldReasonForGroup(reason: string | undefined, group: string): boolean {
+  return reason === `For the work in ${group}`;
+}

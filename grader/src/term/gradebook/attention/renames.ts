@@ -1,9 +1,13 @@
 /** Rules about students whose group has changed. */
 
+import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import { lastInstant } from '../../../course/policy/lateness.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
+import { isOldReasonForGroup } from '../../../files/formats/gradebook.ts';
 import { parseLocalTime } from '../../../files/times.ts';
 import { counted } from '../../../plain-text.ts';
+import { NO_REQUEST, subjectOf } from '../book/answers.ts';
+import { basisOf } from '../book/basis.ts';
 import type { Book } from '../book/book.ts';
 import { groupsLeft, joinedAfter } from '../book/membership.ts';
 import { releasedScore } from '../scores/score.ts';
@@ -21,12 +25,10 @@ export function changedGroups(one: StudentLab, book: Book): Found[] {
   const hasWork = pushes.length + assessment.submissions.length > 0;
   const found = groupsLeft(book, lab, owner, login).flatMap((other): Found | [] => {
     // These points would add to later work of the new group, which therefore needs another decision.
-    const reason = `For the work in ${other}`;
-    if (!hasWork && assessment.adjustment.rows.some((row) => row.kind === 'points' && row.reason === reason))
-      return [];
-    const isRemedied =
-      isEntered(one, sharedWork(one, book, other)) || assessment.dueDates.extension?.reason === reason;
+    if (!hasWork && assessment.adjustment.rows.some((row) => standsForWork(row, other))) return [];
+    const isRemedied = isEntered(one, sharedWork(one, book, other)) || hasFittedExtension(one, book, other);
     if (isRemedied && assessment.daysLate === 0) return [];
+    const reason = `For the work in ${other}`;
     const text = `the group of ${login} has changed, so the work of ${other} no longer counts; ${standing(one)}`;
     const remedies: Remedy[] = book.isOwner(lab, other) ? [] : [{ type: 'rename', old: other, new: owner }];
     remedies.push(...againstLateDays(one, book, other, reason));
@@ -43,6 +45,25 @@ export function changedGroups(one: StudentLab, book: Book): Found[] {
   if (!joinedAfter(book, lab, owner, login, assessment.counted.submission?.first.at)) return found;
   const text = `the work of ${owner} that counts was pushed before ${login} was known as a member; ${standing(one)}`;
   return [...found, { kind: 'group-changed', subject: owner, text }];
+}
+
+/** Whether a row gives points in place of work: no result counted when it was recorded, and it answers no regrade request. */
+function standsForWork(row: Adjustment, group: string): boolean {
+  if (row.kind !== 'points') return false;
+  const isInPlace = subjectOf(row) === NO_REQUEST && basisOf(row)?.result === undefined;
+  return (isInPlace && Number(row.value) >= 0) || isOldReasonForGroup(row.reason, group);
+}
+
+/** Whether the student's extension ends exactly at one of the submissions, as the one that `againstLateDays` offers does. */
+function hasFittedExtension({ assessment }: StudentLab, { course }: Book, group: string): boolean {
+  const { extension } = assessment.dueDates;
+  if (extension === undefined) return false;
+  return (
+    assessment.submissions.some(
+      ({ first: { at } }) =>
+        at !== undefined && parseLocalTime(at, course.timeZone).value === extension.until,
+    ) || isOldReasonForGroup(extension.reason, group)
+  );
 }
 
 /** What a confirmation would keep. */
