@@ -92,7 +92,7 @@ function* inApproval({ approval, labs }: Settings): Generator<Contradiction> {
     if (grading === undefined)
       yield at(
         `approval.labs.${index}`,
-        `${lab} is not in the course; choose from ${labs.map(({ id }) => id).join(', ')}`,
+        `${lab} is not in the course; remove it here, or choose from ${labs.map(({ id }) => id).join(', ')}`,
       );
     if (grading === 'practice')
       yield at(

@@ -1,9 +1,11 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { LAB_ID } from '../../../course/policy/lab-id.ts';
 import type { ValidationErrors } from '../../../files/csv.ts';
 import type { Result } from '../../../judging/result/schema.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { OWNER } from '../../names.ts';
+import { reportMissingLab } from '../folder/folder-errors.ts';
 import { loadResult, type ResultFile, readResultFile } from './result-file.ts';
 
 /** An official result. */
@@ -74,7 +76,8 @@ function listWith(read: ReadFile, other?: string): ListResults {
     return namesIn(root).flatMap((lab) => {
       if (!statSync(join(root, lab)).isDirectory()) return [];
       if (!labs.includes(lab)) {
-        errors.push(`results/${lab}: the course has no ${lab}`);
+        if (LAB_ID.test(lab)) reportMissingLab(errors, lab, `results/${lab}`);
+        else errors.push(`results/${lab}: the course has no ${lab}`);
         return [];
       }
       let first: Result | undefined;

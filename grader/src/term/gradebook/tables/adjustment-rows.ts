@@ -29,7 +29,8 @@ export function readAdjustments(table: Table, known: KnownNames, errors: Validat
     const login = parseStudent(row, known, errors);
     const kind = ADJUSTMENT_KINDS.find((one) => one === cell('kind').toLowerCase());
     const value = plainValue(kind, cell('value'), known.course.timeZone);
-    const lab = row.cell('lab') === '' ? undefined : parseLab(row, known, errors);
+    // An unknown lab has its own error, and must not look like a missing one.
+    const lab = cell('lab') === '' ? undefined : (parseLab(row, known, errors) ?? cell('lab'));
     const problems = [
       ...(kind === undefined
         ? [`unknown kind "${cell('kind')}" (known: ${ADJUSTMENT_KINDS.join(', ')})`]

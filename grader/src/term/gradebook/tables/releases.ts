@@ -6,6 +6,7 @@ import type { ValidationErrors } from '../../../files/csv.ts';
 import { upgradeRelease } from '../../../files/formats/gradebook.ts';
 import { parseValidJson } from '../../../files/json.ts';
 import { readInput } from '../../../files/limits.ts';
+import { reportMissingLab } from '../folder/folder-errors.ts';
 
 /** Whether a lab is passed, or the first reason why not. `waiting`: only the approval is missing. */
 const Verdict = z.enum([
@@ -97,7 +98,7 @@ export function readReleases(folder: string, course: Course, errors: ValidationE
       if (release === undefined)
         errors.push(`${where}: invalid release; it must have the fields lab, by, at and reveal`);
       else if (course.labs.some(({ id }) => id === release.lab)) return [release];
-      else errors.push(`${where}: the course has no ${release.lab}`);
+      else reportMissingLab(errors, release.lab, where);
       return [];
     })
     .sort(inOrder);

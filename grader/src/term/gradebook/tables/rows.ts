@@ -1,9 +1,10 @@
 import type { Course } from '../../../course/policy/course.ts';
 import type { Choice, Exemption, Extension } from '../../../course/policy/grades/grades.ts';
-import { parseLabId } from '../../../course/policy/lab-id.ts';
+import { LAB_ID, parseLabId } from '../../../course/policy/lab-id.ts';
 import { columnKey, type Row, type Table, type ValidationErrors } from '../../../files/csv.ts';
 import { parseLocalTime } from '../../../files/times.ts';
 import { NameMap, ownerName } from '../../names.ts';
+import { reportMissingLab } from '../folder/folder-errors.ts';
 import type { Student } from './roster.ts';
 
 /** The labs and students that rows can refer to. */
@@ -49,7 +50,8 @@ export function parseOwner(row: Row, errors: ValidationErrors, column = 'owner')
 export function parseLab(row: Row, { course }: KnownNames, errors: ValidationErrors): string | undefined {
   const lab = parseLabId(row.cell('lab'));
   if (course.labs.some(({ id }) => id === lab)) return lab;
-  errors.push(`${row.source}: "${row.cell('lab')}" is not a lab of this course`);
+  if (LAB_ID.test(lab)) reportMissingLab(errors, lab, row.source);
+  else errors.push(`${row.source}: "${row.cell('lab')}" is not a lab of this course`);
   return undefined;
 }
 
