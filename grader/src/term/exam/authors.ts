@@ -41,7 +41,7 @@ function matchAuthor({ author, email }: CommitAuthor, members: readonly Member[]
   if (others.length > 0)
     return {
       login: undefined,
-      flag: `${author} <${email}> could be ${matches.map(formatMember).join(' or ')}. These commits count for no student.`,
+      flag: `${author} <${email}> could be ${matches.map(formatMember).join(' or ')}, so the author of these commits is unknown.`,
     };
   const [namesake] = byName;
   if (matches === byEmail && namesake !== undefined)
@@ -56,13 +56,16 @@ function formatMember({ name, login }: Member): string {
   return `${name} (${login})`;
 }
 
-/** Lists commit authors who are unknown or ambiguous, and members without commits. */
+/** Lists commit authors who are unknown or ambiguous. Only if there are none does it list members without commits. */
 export function authorFlags(authors: readonly CommitAuthor[], members: readonly Member[]): string[] {
   const distinct = [...new Map(authors.map((one) => [`${one.author} <${one.email}>`, one]))];
   const matches = distinct.map(([text, author]) => ({ text, ...matchAuthor(author, members) }));
   const unknown = matches.filter(({ login, flag }) => login === undefined && flag === undefined);
   const listed = unknown.slice(0, MAX_LISTED).map(({ text }) => text);
-  const withoutCommits = members.filter((member) => !matches.some(({ login }) => login === member.login));
+  const areAllKnown = matches.every(({ login, flag }) => login !== undefined && flag === undefined);
+  const withoutCommits = areAllKnown
+    ? members.filter((member) => !matches.some(({ login }) => login === member.login))
+    : [];
   return [
     ...(unknown.length === 0
       ? []

@@ -9,7 +9,7 @@ import { CodeView } from '../../feedback/viewer/code/code-view.tsx';
 import { Prose } from '../../feedback/viewer/code/prose.tsx';
 import { renderDocument } from '../../feedback/viewer/page/document.tsx';
 import { readExactFile } from '../../files/csv.ts';
-import { label, plainText } from '../../plain-text.ts';
+import { counted, label, plainText } from '../../plain-text.ts';
 import { GRADE_REPORT_STYLE, GradeReport } from '../grade-report/grade-report.tsx';
 import type { StudentProps } from '../grade-report/standing.tsx';
 import { MARKS } from '../gradebook/tables/attempts.ts';
@@ -103,8 +103,11 @@ export function studentPage({ student, lab, result, written }: StudentCopy): str
       ? [...result.problems, ...result.flags, ...result.adjustments.map((line) => `Adjustment: ${line}`)]
       : []),
     ...failed.map(({ title, hint }) => `Failed: ${title}. ${hint}`),
-    ...(written
-      ? [`Git has ${written.lines} lines by you. If you committed under another name, tell the examiner.`]
+    // A count of 0 often means only that git has another name for the student.
+    ...(written !== undefined && written.lines > 0
+      ? [
+          `Git names you as the author of ${counted(written.lines, 'line')}. Lines that you committed under another name are not counted.`,
+        ]
       : []),
   ]);
 }

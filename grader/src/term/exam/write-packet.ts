@@ -24,11 +24,9 @@ export function writePacket(packet: Packet, folder: string, { book, students }: 
   const name = resolve(folder) === resolve(book.folder, 'oral') ? packet.id : `${path}.json`;
   const { lab, group, result, written, missing, questions } = packet;
   const firstRun = questions.findIndex(({ run }) => run !== undefined) + 1;
-  const { own = 0, ofGroup = 0 } = written?.share ?? {};
-  const share = ofGroup === 0 ? '' : ` · wrote ${Math.round((100 * own) / ofGroup)} % of the lines`;
   const failed = result?.checks.filter(({ verdict }) => verdict === 'fail') ?? [];
   const facts = [
-    `${group.name} · ${labName(lab.id)}: ${formatPoints(result)}${share}`,
+    `${group.name} · ${labName(lab.id)}: ${formatPoints(result)}`,
     ...[missing, result?.adjustments ?? [], written?.flags ?? []].flat(),
     ...(failed.length === 0 ? [] : [`Failed checks: ${failed.map(({ title }) => title).join('; ')}`]),
     `Enter the outcome in marking.csv, row ${packet.id}, and import it: ${commandLine('oral', 'import FILE')}`,

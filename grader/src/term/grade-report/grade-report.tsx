@@ -1,9 +1,8 @@
 /** The student's page of the report, shortened to a screen or a sheet for an examiner. It has no links or forms. */
 import type { JSX } from 'preact';
-import { localTime } from '../../course/policy/dates.ts';
-import { extraDayName } from '../../course/policy/grades/late-text.ts';
+import { localTime, plainTime } from '../../course/policy/dates.ts';
 import { labName } from '../../course/policy/lab-id.ts';
-import { counted, label } from '../../plain-text.ts';
+import { label } from '../../plain-text.ts';
 import { isAboutCopying } from '../gradebook/attention/finding.ts';
 import { isNote, listFindings } from '../gradebook/attention/list.ts';
 import { scoreDetails } from '../gradebook/scores/score-details.ts';
@@ -12,6 +11,7 @@ import { lostPoints } from './lost-points.ts';
 import { Score } from './score.tsx';
 import { slipColumns } from './slip-columns.ts';
 import { Standing, type StudentProps } from './standing.tsx';
+import { formatSum } from './sum.ts';
 import { LabVerdict } from './verdicts.tsx';
 
 export const GRADE_REPORT_STYLE = `
@@ -27,7 +27,7 @@ const MAX_LINE = 200;
 
 export function GradeReport({ book, entry }: StudentProps): JSX.Element {
   const { course, now } = book;
-  const { mean, slipCost, extraDays } = entry.grades.grade;
+  const sum = formatSum(course, entry.grades.grade);
   const undecided = undecidedOf(entry);
   const days = slipColumns(course);
   return (
@@ -36,9 +36,7 @@ export function GradeReport({ book, entry }: StudentProps): JSX.Element {
         <b>Grade report</b> <span class="soft">as of {localTime(now, course.timeZone)}</span>
       </p>
       <Standing book={book} entry={entry} />
-      {course.slipDays.mode === 'lab-grade' && mean !== undefined && extraDays > 0 && (
-        <p>{`The lab grade is ${mean.toFixed2()}, minus ${slipCost.toFixed2()} for ${counted(extraDays, extraDayName(course))}.`}</p>
-      )}
+      {sum !== undefined && <p>Lab grade: {sum}</p>}
       {undecided.length > 0 && (
         <div class="undecided">
           <b>Undecided</b>
@@ -62,6 +60,7 @@ export function GradeReport({ book, entry }: StudentProps): JSX.Element {
         </thead>
         {entry.labs.map((one) => {
           const { assessment, score } = one;
+          const { extension } = assessment.dueDates;
           const lost = lostPoints(one, MAX_CAUSES);
           return (
             <tbody>
@@ -77,6 +76,7 @@ export function GradeReport({ book, entry }: StudentProps): JSX.Element {
                   {assessment.counted.because === 'no-time'
                     ? 'unknown time'
                     : scoreDetails(course, assessment).submitted}
+                  {extension !== undefined && <div>extension until {plainTime(extension.until)}</div>}
                 </td>
                 {days.map(({ cell }) => (
                   <td class="n">{cell(one)}</td>

@@ -160,8 +160,6 @@ describe('the authorship of a submission', () => {
     expect(authorship.flags).toEqual([
       expect.stringMatching(/^One commit added (\d+) of \1 lines: [0-9a-f]{7} \(2020-03-15\)/),
       expect.stringContaining('x <x@y>'),
-      expect.stringContaining('(ada)'),
-      expect.stringContaining('(bob)'),
     ]);
     const { unknown, ...others } = lineCounts(authorship, 'acceptor.ts');
     expect(unknown).toBeGreaterThan(10);
@@ -262,8 +260,6 @@ describe('the authorship of a submission', () => {
       expect.stringMatching(/Ada Lovelace <kim1@example\.org> .*\(kim1\).*\(ada\)/),
       expect.stringMatching(/<laptop@local> .*\(kim1\).*\(kim2\)/),
       expect.stringMatching(/<kim\.private@example\.com> .*\(kim1\).*\(kim2\)/),
-      expect.stringContaining('(kim2)'),
-      expect.stringContaining('(ada)'),
     ]);
     expect(shareOf(authorship, 'kim2').own).toBe(0);
   });

@@ -7,7 +7,7 @@ import { Key } from '../../../src/term/exam/question-view.tsx';
 import { SCHEMA } from '../../../src/term/exam/saved-packet.ts';
 import { adjust } from '../../../src/term/gradebook/actions/adjust.ts';
 import { serveReport } from '../../../src/term/report/serve.ts';
-import { folderWith, ROSTER, resultFiles } from '../../gradebook/folders.ts';
+import { folderWith, ROSTER, resultFiles, writeInto } from '../../gradebook/folders.ts';
 import { course2020, POLICY_2020 } from '../../gradebook/records.ts';
 import { failed } from '../../reports/results.ts';
 
@@ -39,7 +39,7 @@ async function serve() {
     schema: SCHEMA,
     attempt: 1,
     earlier: [],
-    code: [],
+    code: [{ path: 'a.ts', text: 'store();', authors: [''] }],
     missing: [],
     seed: 1,
     commit: 'a'.repeat(40),
@@ -66,6 +66,18 @@ it.each(['exam/ada.html', 'exam/ada.print'])('%s has the current grade report', 
   ]);
   expect(textOf(await get(path))).toMatch(/Undecided .*misconduct.* Lab 3 76.00 .* −4 by Tia: &lt;b>untidy/);
 });
+
+it.each(['exam/ada.html', 'exam/ada.print'])(
+  '%s has extensions and the sum, but no share of the lines',
+  async (path) => {
+    const { folder, get } = await serve();
+    writeInto(folder, { 'extensions.csv': 'lab,login,until,reason\nlab4,ada,2020-03-30 12:00,illness\n' });
+    const text = textOf(await get(path));
+    expect(text).toMatch(/Lab grade: mean [\d.]+, minus 10 for 2 extra days: [\d.]+ /);
+    expect(text).toMatch(/Lab 4 .* extension until Mon 30 March 2020 12:00 .* Lab 5/);
+    expect(text).not.toMatch(/illness|of the lines/);
+  },
+);
 
 it("links the exam and the student's page, which has all causes and the ratings in words", async () => {
   const { folder, get } = await serve();

@@ -53,7 +53,6 @@ describe('a packet', () => {
     expect(packet('south/eve').written?.flags).toEqual([
       expect.stringMatching(/^One commit added /),
       expect.stringContaining('nobody@nowhere.example'),
-      expect.stringContaining('(eve)'),
     ]);
   });
 

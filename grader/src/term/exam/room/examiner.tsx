@@ -29,19 +29,13 @@ const MAX_NOTE = 200;
 const doing = (action: Action): { 'data-action': string } => ({ 'data-action': JSON.stringify(action) });
 const capitalized = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
 
-/** Such as `north · Lab 3: 100, Lab 4: 96 · attempt 1 · wrote 61 % of the lines`. */
-export function factsOf({ examinee: { entry, attempts } }: Sitting, { labs }: Agenda): string {
-  const authors = labs
-    .flatMap(({ exam }) => exam?.code ?? [])
-    .flatMap((file) => file.authors)
-    .filter((author) => author !== 'starter');
-  const share = authors.filter((author) => author === entry.student.login).length / authors.length;
+/** Such as `north · Lab 3: 100, Lab 4: 96 · attempt 1`. */
+export function factsOf({ examinee: { attempts } }: Sitting, { labs }: Agenda): string {
   const scores = labs.map(({ own }) => `${labName(own.work.lab)}: ${own.score.current.points ?? 'no score'}`);
   return [
     labs.at(-1)?.own.work.owner,
     scores.join(', '),
     `attempt ${1 + attempts.filter(({ outcome }) => outcome === 'failed').length}`,
-    authors.length > 0 && `wrote ${Math.round(100 * share)} % of the lines`,
   ]
     .filter(Boolean)
     .join(' · ');
@@ -59,7 +53,13 @@ export function examPage(book: Book, sitting: Sitting, agenda: Agenda, window: s
         <a href="index.html">← Queue</a>
         <h1>{plainText(name)}</h1>
         <span class="soft">{plainText(factsOf(sitting, agenda))}</span>
-        <a href={`../report/${studentPath(login)}`}>Full grade report</a>
+        <button type="button" popovertarget="grades">
+          Grade report
+        </button>
+        {/* Leaving this page would stop the clock and clear the student's window. */}
+        <a href={`../report/${studentPath(login)}`} target="_blank" rel="noreferrer">
+          Full grade report
+        </a>
         <a href={pathOf(login, 'print')} target="_blank" rel="noreferrer">
           Print
         </a>
@@ -124,7 +124,8 @@ export function examPage(book: Book, sitting: Sitting, agenda: Agenda, window: s
       <main class="stage">
         <div id="live" />
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long report scrolls, also by keyboard */}
-        <div id="grades" tabIndex={0}>
+        <div id="grades" popover="auto" tabIndex={0}>
+          <p class="private ok">Only you see the report. The student’s window stays as it is.</p>
           <GradeReport book={book} entry={entry} />
         </div>
         <Stage />

@@ -21,7 +21,9 @@ aside p,aside h3{margin:0}aside h3{margin-top:4px;font-size:12.5px;color:var(--s
 .stage{display:flex;flex-direction:column;gap:6px;min-height:0;padding:8px 16px 10px}.stage>:empty{display:none}.alone{height:100vh;max-width:1100px;margin:0 auto;padding-top:12px}.alone h1{margin:0;font-size:12.5px}
 #asked{flex:none;max-height:58vh;overflow-y:auto}#live{font-size:12.5px;font-weight:600}
 #asked:has(.picture){max-height:42vh;background:linear-gradient(var(--paper) 0 0) bottom/100% 14px no-repeat local,linear-gradient(transparent,var(--faint)) bottom/100% 14px no-repeat}#asked .picture{background:none}
-#grades{overflow-y:auto}.room:has([data-showing]) #grades,.room:not(:has([data-showing])) #asked{display:none}
+#grades{width:auto;height:auto;margin:0;padding:0;border:0;overflow-y:auto;background:var(--paper);color:inherit}header button{padding:0;border:0;background:none;color:var(--link)}
+#grades:popover-open{inset:50px 318px 8px 300px;padding:10px 14px;border:1px solid var(--faint);border-radius:10px;box-shadow:0 6px 30px #0004}.private{margin:0 0 6px;font-size:12.5px;font-weight:600}
+.room:not(:has([data-showing])) #grades:not(:popover-open){display:block;position:static}.room:not(:has([data-showing])) :is(#asked,header button),#grades:not(:popover-open) .private{display:none}
 #code{flex:1;min-height:0;display:flex;flex-direction:column;border:1px solid var(--line);border-radius:8px;overflow:hidden}#code:empty{display:none}
 .tabs{display:flex;flex-wrap:wrap;max-height:58px;flex:none;overflow-y:auto;padding:0 6px;border-bottom:1px solid var(--line)}.tabs button{padding:4px 8px;border:0;border-radius:0;background:none;color:var(--soft)}.tabs [aria-pressed=true]{color:var(--ink);box-shadow:inset 0 -2px var(--link)}
 .files{position:relative;overflow:auto}.files .code{border:0}.files .code-file p.code-title{display:none}.code .picked{outline:1px solid var(--link);outline-offset:-1px}

@@ -114,6 +114,6 @@ function linesIn({ path, text, authors = [] }: File, marked: Asked['marked']): C
     ...(path === marked?.path &&
       marked.line <= line.number &&
       line.number <= marked.endLine && { style: 'chosen' }),
-    ...(authors.length > 0 && { author: authors[i] === authors[i - 1] ? '' : authors[i] || '?' }),
+    ...(authors.length > 0 && { author: authors[i] === authors[i - 1] ? '' : authors[i] || 'unknown' }),
   }));
 }

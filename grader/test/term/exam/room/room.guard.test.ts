@@ -152,6 +152,20 @@ it('a draft survives the server and other questions, and both windows say when i
   // The server answers in order.
   await page.locator('#list button').first().click();
   await page.getByRole('button', { name: /^Partly/ }).waitFor();
+  await student.getByText(await page.locator('h2').textContent()).waitFor();
+  const shown = await student.locator('main').innerHTML();
+  await click(page, 'button', 'Grade report');
+  await page.getByRole('article', { name: 'Grade report' }).waitFor();
+  expect(await violationsOf(page)).toEqual([]);
+  const [tab] = await Promise.all([
+    page.context().waitForEvent('page'),
+    click(page, 'link', 'Full grade report'),
+  ]);
+  await tab.getByText('Lab grade =').waitFor();
+  await page.getByText('The student sees this column').waitFor();
+  expect(await page.locator('#grades').isVisible()).toBe(false);
+  expect(await page.getByLabel('Private note').inputValue()).toBe(NOTE);
+  expect(await student.locator('main').innerHTML()).toBe(shown);
   await server.close();
   for (const one of [page, student]) await one.getByText(/connection .* is lost/).waitFor();
   expect(await page.getByRole('button', { name: 'Record' }).isDisabled()).toBe(true);
