@@ -3,6 +3,8 @@ import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { stringify } from 'csv-stringify/sync';
 import { UsageError } from '../usage-error.ts';
+import { damageFinder } from './damaged-rows.ts';
+import { columnKey } from './headings.ts';
 import { MAX_TABLE_COLUMNS, readInput, requireSize, requireTableLines } from './limits.ts';
 import { parseDecimal } from './numbers.ts';
 import { type Csv, type CsvStyle, PLAIN, parseCsv } from './records.ts';
@@ -10,7 +12,7 @@ import { parseDateOrTime } from './times.ts';
 import { isWorkbook } from './workbook.ts';
 import { writeFile } from './write.ts';
 
-export { parseCsv };
+export { columnKey, parseCsv };
 
 /** Excel needs the byte order mark to recognize UTF-8. */
 export const FOR_EXCEL: CsvStyle = { start: '\uFEFF', delimiter: ',', lineEnd: '\r\n' };
@@ -171,14 +173,14 @@ export function readTable(bytes: Uint8Array, file: string, errors: ValidationErr
     if (!indexes.has(column)) indexes.set(column, columns.indexOf(columnKey(column)));
     return indexes.get(column) ?? -1;
   };
+  const damageIn = damageFinder(csv);
   const rows = body.flatMap(({ cells, line }): Row[] => {
     const source = `${file}, row ${line}`;
     // Joined and merged files repeat their header.
     if (columns.length > 1 && header.cells.every((name, index) => name === cells[index])) return [];
-    if (cells.slice(columns.length).some((cell) => cell !== '')) {
-      errors.push(
-        `${source}: has ${cells.length} cells, but the header has ${columns.length}; put quotes around text that contains ${JSON.stringify(csv.style.delimiter)}`,
-      );
+    const damage = damageIn({ cells, line });
+    if (damage !== undefined) {
+      errors.push(`${source}: ${damage}`);
       return [];
     }
     const cell = (column: string) => textOf(cells[indexOf(column)] ?? '');
@@ -204,10 +206,6 @@ export function readTable(bytes: Uint8Array, file: string, errors: ValidationErr
   };
 }
 
-export function columnKey(name: string): string {
-  return name.toLowerCase().replace(/[\s\u200b_-]+/g, '');
-}
-
 /** The text of a table with only these rows, in the style of its file. Throws `UsageError` for a workbook. */
 export function formatTable(
   { titles = [], header, style, workbook }: Table,
@@ -217,7 +215,8 @@ export function formatTable(
     throw new UsageError(
       `This command must change ${workbook}, which would lose its formulas and formatting. Save it as ${workbook.replace(/\.xlsx$/, '.csv')} ("CSV UTF-8"), move the workbook to another folder, and try again.`,
     );
-  return formatCsv([...titles, header, ...rows.map(({ cells }) => cells)], style);
+  // Empty cells beyond the header would look like the effect of an unquoted delimiter beside rows that have none.
+  return formatCsv([...titles, header, ...rows.map(({ cells }) => cells.slice(0, header.length))], style);
 }
 
 /**

@@ -1,5 +1,6 @@
 import { CsvError, type Options, parse } from 'csv-parse/sync';
 import { UsageError } from '../usage-error.ts';
+import { type CsvRecord, findHeader, type Headed, isFilled, isKnownHeader } from './header.ts';
 import { requireSize, requireTableLines } from './limits.ts';
 import { decodeText } from './text.ts';
 import { isWorkbook, readWorkbook } from './workbook.ts';
@@ -14,41 +15,19 @@ export interface CsvStyle {
 
 export const PLAIN: CsvStyle = { start: '', delimiter: ',', lineEnd: '\n' };
 
-interface CsvRecord {
-  readonly cells: readonly string[];
-  readonly line: number;
-}
-
-export interface Csv {
+export interface Csv extends Headed {
   readonly style: CsvStyle;
-  /** Titles and comments above the header. */
-  readonly titles: readonly (readonly string[])[];
-  /** The header and the rows, without empty ones. */
-  readonly records: readonly CsvRecord[];
+  /** A line as it is written, counted from 1. A workbook has no lines. */
+  readonly lineAt?: (line: number) => string;
 }
 
 /** Splits CSV from any common program, or an `.xlsx` workbook, into cells. Throws `UsageError`. */
 export function parseCsv(bytes: Uint8Array, file: string, options: Pick<Options, 'trim'> = {}): Csv {
   requireSize(bytes.length, 'table', file);
-  const { style, records: all } = isWorkbook(bytes)
+  const { records, ...form } = isWorkbook(bytes)
     ? { style: PLAIN, records: numbered(readWorkbook(bytes, file)) }
     : parseText(decodeText(bytes, file, 'CSV UTF-8'), file, options);
-  const records = all.filter(({ cells }) => cells.some(isFilled));
-  const start = records.findIndex(({ cells }) => !isTitle(cells));
-  const nameCount = records[start]?.cells.filter((cell) => /^\s*\p{L}/u.test(cell)).length ?? 0;
-  const titles = records.splice(0, nameCount > 1 ? start : 0).map(({ cells }) => cells);
-  return { style, titles, records };
-}
-
-function isFilled(cell: string): boolean {
-  return cell.trim() !== '';
-}
-
-/** Strict, so that rows that were sorted above the header are never dropped. A single lowercase word is a column or a login. */
-function isTitle(cells: readonly string[]): boolean {
-  const [first = '', ...others] = cells.filter(isFilled);
-  if (others.length === 0) return !/^[a-z\d_-]+$/.test(first);
-  return /^# \S/.test(first) || (others.length === 1 && first.endsWith(':'));
+  return { ...form, ...findHeader(records, file) };
 }
 
 function parseText(whole: string, file: string, options: Options): Omit<Csv, 'titles'> {
@@ -74,7 +53,12 @@ function parseText(whole: string, file: string, options: Options): Omit<Csv, 'ti
   const conflict = records.find(({ cells }) => cells.length === 1 && cells[0]?.startsWith('<<<<<<< '));
   if (conflict !== undefined)
     throw new UsageError(`${file}, row ${conflict.line}: has a merge conflict from git; resolve it`);
-  return { style: { start, delimiter, lineEnd: /\r\n|\n|\r/.exec(text)?.[0] ?? '\n' }, records };
+  const lines = text.split(/\r\n|\n|\r/);
+  return {
+    style: { start, delimiter, lineEnd: /\r\n|\n|\r/.exec(text)?.[0] ?? '\n' },
+    records,
+    lineAt: (line) => lines[line - 1] ?? '',
+  };
 }
 
 /** People type `Ann "Annie" Alder` without escaping it. That is safe to accept unless a quote may have swallowed other rows. */
@@ -104,14 +88,17 @@ function numbered(rows: readonly string[][]): CsvRecord[] {
   return rows.map((cells, index) => ({ cells, line: index + 1 }));
 }
 
-/** The most frequent delimiter outside quotes, in the first line that has any. */
+/** The most frequent delimiter outside quotes in the header. Without known headings, that is the first line that has any. */
 function delimiterOf(text: string): string {
+  let first: string | undefined;
   for (const [line] of text.matchAll(/[^\r\n]+/g)) {
     if (line.startsWith('# ') || !isFilled(line)) continue;
     const bare = line.replace(/"[^"]*"/g, '');
     const count = (delimiter: string) => bare.split(delimiter).length;
     const delimiter = [',', ';', '\t', '|'].reduce((best, one) => (count(one) > count(best) ? one : best));
-    if (count(delimiter) > 1) return delimiter;
+    if (count(delimiter) === 1) continue;
+    if (isKnownHeader(line.replaceAll('"', '').split(delimiter))) return delimiter;
+    first ??= delimiter;
   }
-  return ',';
+  return first ?? ',';
 }

@@ -135,6 +135,8 @@ function formatCell({ SSF }: typeof SheetJs, cell: SheetJs.CellObject, epoch: nu
     return time.replace(Number.isInteger(value) && !/h/i.test(format) ? /T.*/ : /\.000Z/, '');
   }
   if (format.includes('%')) return `${Number((value * 100).toPrecision(PRECISION))}%`;
+  // A spreadsheet has replaced the last digits of such a long id with zeros.
+  if (value >= 10 ** PRECISION) return value.toExponential();
   // Student ids can have leading zeros.
   if (Number.isInteger(value)) return /^0[0 -]+$/.test(format) && shown ? shown : String(value);
   return String(Number(value.toPrecision(PRECISION)));

@@ -73,7 +73,14 @@ describe('an unreadable table', () => {
   bomb.writeUInt32LE(2 ** 30, bomb.indexOf('PK\x01\x02') + 24);
   it.each([
     [/not UTF-8.*line 2/, 'roster.csv', Buffer.from('login,name\nada,Åda', 'latin1')],
-    [/"login" is missing/, 'roster.csv', 'ada,Ada L\nlogin,name\nbob,Bob'],
+    [/row 1: is above the header in row 2/, 'roster.csv', 'ada,Ada L\nlogin,name\nbob,Bob'],
+    [/"login" is missing/, 'roster.csv', 'ada,Ada L\nbob,Bob'],
+    [/row 2: a spreadsheet has rounded/, 'roster.csv', 'studentId,login\n2.02611E+11,ada'],
+    [
+      /row 2: a spreadsheet has rounded/,
+      'marks.xlsx',
+      workbook({ a: sheet(['studentId', 'project', 'exam'], [2026110000000010, 5, 5]) }),
+    ],
     [/in one cell/, 'roster.csv', '"login,name"\n"ada,Ada"'],
     [/merge conflict/, 'groups.csv', 'lab,group,login\n<<<<<<< HEAD\n=======\n>>>>>>> main'],
     [/both exist/, 'roster.xlsx', workbook({ a: sheet(['login'], ['ada']) })],

@@ -63,7 +63,13 @@ it('identifies students by their addresses if the roster has no ids', async () =
   expect(files).toEqual({ 'm.csv': 'email,Lab 3\nada@example.org,80\ncleo@example.org,67\n' });
 });
 
-it.each(['', '=1+1', '1.2E+11'])('reports the identifier %j and leaves it out', async (id) => {
+it('writes nothing if a spreadsheet has rounded an id', async () => {
+  const run = await moodle(['--only', 'lab3'], { 'roster.csv': ROSTER.replace('1001', '1.2E+11') });
+  expect(run).toMatchObject({ exitCode: 2, stderr: expect.stringContaining('has rounded the id') });
+  expect(run.files).toEqual({});
+});
+
+it.each(['', '=1+1'])('reports the identifier %j and leaves it out', async (id) => {
   expect(await moodle(['--only', 'lab3'], { 'roster.csv': ROSTER.replace('1001', id) })).toMatchObject({
     exitCode: 1,
     stdout: expect.stringContaining('ada: studentId'),

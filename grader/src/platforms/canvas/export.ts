@@ -1,5 +1,6 @@
 import type { Rational } from '../../course/policy/rational.ts';
 import { columnKey, formatCsv, parseCsv } from '../../files/csv.ts';
+import { roundedIdIn } from '../../files/damaged-rows.ts';
 import { sha256 } from '../../files/hash.ts';
 import { plainId } from '../../files/numbers.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -46,6 +47,10 @@ export function readExport(bytes: Uint8Array, file: string): CanvasExport {
     throw new UsageError(
       `${file} has no columns "Student" and "ID", or "LastName", "FirstName" and "ID". Set the language of Canvas to English, and export the gradebook as CSV.`,
     );
+  }
+  for (const { cells, line } of records) {
+    const problem = roundedIdIn(cells, header);
+    if (problem !== undefined) throw new UsageError(`${file}, row ${line}: ${problem}`);
   }
   const sheet = [
     header,

@@ -134,7 +134,6 @@ function scoreFor(term: Term, entry: StudentEntry, item: string, skipped: string
 /** One unknown user cancels the whole import, so an identifier can't be escaped. */
 function problemWith(identifier: string): string | undefined {
   if (identifier === '') return 'is missing';
-  if (/^\d([.,]\d+)?E\+\d+$/i.test(identifier)) return 'was rounded by a spreadsheet';
   if (escapeFormula(identifier) !== identifier) return 'looks like a formula';
   return /\p{C}/u.test(identifier) ? 'contains a control character' : undefined;
 }

@@ -14,6 +14,7 @@ import { readFolder } from '../../submissions/read-folder.ts';
 import { type ReadSubmission, readRepository } from '../../submissions/read-repository.ts';
 import { UnavailableSubmission, type UnreadableSubmission, unreadable } from '../../submissions/selection.ts';
 import { UsageError } from '../../usage-error.ts';
+import { misnamedAdvice } from '../gradebook/folder/misnamed-files.ts';
 import { readDecidedTable } from '../gradebook/tables/decided.ts';
 import {
   folderKey,
@@ -29,9 +30,10 @@ import { resultPath } from './result-path.ts';
 export function readRows(folder: string, course: Course): readonly SubmissionRow[] {
   const path = join(folder, 'submissions.csv');
   if (tableFiles(path).length === 0) {
-    throw new UsageError(
-      `${path} does not exist. Create it with \`npm run collect\`, or as described in ${manualPage('for-teachers/private-folder.md')}.`,
-    );
+    const advice =
+      misnamedAdvice(folder, 'submissions.csv') ??
+      `Create it with \`npm run collect\`, or as described in ${manualPage('for-teachers/private-folder.md')}.`;
+    throw new UsageError(`${path} does not exist. ${advice}`);
   }
   const errors: ValidationErrors = [];
   const table = readDecidedTable(folder, 'submissions.csv', errors);

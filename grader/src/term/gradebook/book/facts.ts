@@ -7,6 +7,7 @@ import { type Row, type Table, tableFiles, type ValidationErrors } from '../../.
 import { byOwner, once } from '../../lookup.ts';
 import { ownerName, sameName } from '../../names.ts';
 import { PrivateFolderError, requireValid } from '../folder/folder-errors.ts';
+import { misnamedAdvice } from '../folder/misnamed-files.ts';
 import type { ListResults, ResultFolder } from '../results/results.ts';
 import { readAdjustments } from '../tables/adjustment-rows.ts';
 import { fromCanvas, isCanvasExport } from '../tables/canvas-groups.ts';
@@ -95,9 +96,10 @@ export function openFacts(
   errors: ValidationErrors,
 ): Facts {
   if (tableFiles(join(folder, 'roster.csv')).length === 0) {
-    throw new PrivateFolderError(
-      `${folder} has no roster.csv. Create it as described in ${manualPage('for-teachers/private-folder.md')}.`,
-    );
+    const advice =
+      misnamedAdvice(folder, 'roster.csv') ??
+      `Create it as described in ${manualPage('for-teachers/private-folder.md')}.`;
+    throw new PrivateFolderError(`${folder} has no roster.csv. ${advice}`);
   }
   const tables = new Map<string, Table>();
   const decided = new Map<string, readonly DecidedRow[]>();

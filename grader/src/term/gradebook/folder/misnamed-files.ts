@@ -34,6 +34,17 @@ export function misnamedFiles(folder: string): { readonly name: string; readonly
     });
 }
 
+/** Says which file in `folder` was probably meant to be the missing table `file`, and what to do. Undefined if there is none. */
+export function misnamedAdvice(folder: string, file: string): string | undefined {
+  const names = misnamedFiles(folder).flatMap(({ name, expected }) => (expected === file ? name : []));
+  const [name] = names;
+  if (name === undefined) return undefined;
+  if (names.length > 1)
+    return `These files are not read: ${names.join(', ')}. Save the right one as ${file}.`;
+  const usable = usableAs(folder, name);
+  return `${name} is not read: ${usable === undefined ? `save it as ${file} ("CSV UTF-8")` : `rename it to ${usable}`}.`;
+}
+
 /** The name under which a misnamed table would be read. Undefined if that table exists, or the format can't be read. */
 export function usableAs(folder: string, file: string): string | undefined {
   const expected = misnamedFiles(folder).find(({ name }) => name === file)?.expected;

@@ -36,7 +36,7 @@ export interface Roster {
   readonly staff: readonly string[];
   /** Classroom's column `github_id`, by lowercase login. */
   readonly gitHubIds: ReadonlyMap<string, number>;
-  /** About ignored rows and damaged ids. */
+  /** About ignored rows. */
   readonly notes: readonly string[];
 }
 
@@ -160,10 +160,6 @@ export function readRoster(table: Table, errors: ValidationErrors): Roster {
     const login = read.login.toLowerCase();
     if (hasRowPerAssignment && seen.has(`login ${login}`)) continue;
     const section = row.cell('section') || read.section;
-    if (/^\d([.,]\d+)?E\+\d+$/i.test(studentId))
-      notes.push(
-        `${row.source}: a spreadsheet has rounded the student id to ${studentId}; format the column as text and enter it again`,
-      );
     const canvasId = plainId(row.cell('canvasId'));
     const sisLogin = row.cell('sisLogin') || row.cell('sisLoginId');
     for (const [what, value] of [
