@@ -11,13 +11,17 @@ export interface Terminal {
 export const WIDEST = 100;
 const NARROWEST = 40;
 
+/** Whether the stream is a terminal that understands escape sequences. All others get plain lines, like a log. */
+export function canRedraw(stream: { readonly isTTY?: boolean }): boolean {
+  return stream.isTTY === true && process.env.TERM !== 'dumb';
+}
+
 /** As wide as the terminal of the stream, and in color if it is a terminal and `NO_COLOR` is not set. */
 export function terminalOf(stream: { readonly isTTY?: boolean; readonly columns?: number }): Terminal {
   const columns = stream.isTTY === true ? (stream.columns ?? WIDEST) : WIDEST;
   const forced = process.env.FORCE_COLOR !== undefined && process.env.FORCE_COLOR !== '0';
   const plain = process.env.NO_COLOR !== undefined && process.env.NO_COLOR !== '';
-  const dumb = process.env.TERM === 'dumb';
-  const coloured = !plain && (forced || (stream.isTTY === true && !dumb));
+  const coloured = !plain && (forced || canRedraw(stream));
   return {
     width: Math.max(NARROWEST, Math.min(WIDEST, columns)),
     colour: new Chalk({ level: coloured ? 1 : 0 }),

@@ -339,7 +339,7 @@ export async function runCluster(job: ClusterJob, author: object): Promise<numbe
   const terminal = new Terminal(
     process.stdin,
     process.stdout,
-    isInteractive && process.stdout.isTTY === true,
+    isInteractive && process.stdout.isTTY === true && process.env.TERM !== 'dumb',
   );
   if (isInteractive) terminal.print('Type help for the commands, and stop to exit. Tab completes a word.');
   const cluster = new Coordinator(job, author, (line) => terminal.print(line), isInteractive);

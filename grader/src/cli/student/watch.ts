@@ -13,7 +13,7 @@ import type { Progress } from '../../judging/progress-gate.ts';
 import { nameOfWrongStep, type SavedFailure, SavedFailures } from '../../judging/result/saved-failures.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
-import { firstLines, paragraph, type Terminal } from '../../terminal-text.ts';
+import { canRedraw, firstLines, paragraph, type Terminal } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 
 export type Check = (
@@ -65,7 +65,7 @@ export function watchChecks(
     const count = new ProgressCount();
     screen.show(() => '');
     const { result, view } = await check({ first, signal }, (progress, head) => {
-      if (head !== undefined && process.stdout.isTTY)
+      if (head !== undefined && canRedraw(process.stdout))
         screen.show((terminal, height) => firstLines(head(terminal), height));
       if (progress.type === 'repeated' && first !== undefined)
         screen.show((terminal, height) =>

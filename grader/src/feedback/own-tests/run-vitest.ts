@@ -1,9 +1,11 @@
 /** Runs a student's tests that don't use the simulator. */
+
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
 import { toolRoot } from 'harness/runtime';
+import { canRedraw } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 
 /** Returns whether all tests in `folder` passed, apart from the files in `except`. */
@@ -13,7 +15,11 @@ export async function runVitest(folder: string, except: readonly string[]): Prom
   requireVite(vitest);
   const config = join(root, 'grader', 'vitest', 'own-tests.config.mjs');
   const args = vitestArguments(join(vitest, 'vitest.mjs'), config, resolve(folder), except);
-  const [code] = await once(spawn(process.execPath, args, { stdio: 'inherit' }), 'exit');
+  // Vitest redraws on any terminal, so one that can't gets its output through a pipe.
+  const output = process.stdout.isTTY && !canRedraw(process.stdout) ? 'pipe' : 'inherit';
+  const child = spawn(process.execPath, args, { stdio: ['inherit', output, 'inherit'] });
+  child.stdout?.pipe(process.stdout);
+  const [code] = await once(child, 'close');
   return code === 0;
 }
 

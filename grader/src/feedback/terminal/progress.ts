@@ -2,6 +2,7 @@ import type { ExpectedCheck } from '../../course/catalogue.ts';
 import { nextFailure } from '../../judging/points/next-failure.ts';
 import type { Progress as CheckProgress } from '../../judging/progress-gate.ts';
 import type { Terminal } from '../../terminal-text.ts';
+import { canRedraw } from '../../terminal-text.ts';
 import { CHECK_MARKS } from '../check-marks.ts';
 
 type Progress = CheckProgress | { readonly type: 'ended'; readonly check: ExpectedCheck };
@@ -58,7 +59,7 @@ export class ProgressLine {
     const before = this.#count.ended;
     const text = this.#count.take(progress);
     const { ended } = this.#count;
-    if (this.#stream.isTTY === true) this.#show(text);
+    if (canRedraw(this.#stream)) this.#show(text);
     else if (progress.type === 'scored' && text !== '') this.#log.write(`${text}\n`);
     else if (progress.type === 'failing' || (ended > before && ended % CHECKS_PER_LINE === 0))
       this.#log.write(`${text}\n`);

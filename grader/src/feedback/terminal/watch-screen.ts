@@ -1,4 +1,4 @@
-import { heightOf, type Terminal, terminalOf, truncated } from '../../terminal-text.ts';
+import { canRedraw, heightOf, type Terminal, terminalOf, truncated } from '../../terminal-text.ts';
 import { dimmed } from './progress.ts';
 import type { Links } from './result-text.ts';
 
@@ -18,13 +18,13 @@ export class WatchScreen {
 
   constructor(stream: Stream) {
     this.#stream = stream;
-    stream.on('resize', () => this.#draw());
+    if (canRedraw(stream)) stream.on('resize', () => this.#draw());
   }
 
   show(view: View, status = ''): void {
     this.#view = view;
     this.#status = status;
-    if (this.#stream.isTTY) this.#draw();
+    if (canRedraw(this.#stream)) this.#draw();
     else this.#append(view, status);
   }
 
@@ -36,7 +36,7 @@ export class WatchScreen {
   /** Replaces the status line. */
   showProgress(status: string): void {
     this.#status = status;
-    if (this.#stream.isTTY) this.#stream.write(CLEAR_LINE + this.#statusLine());
+    if (canRedraw(this.#stream)) this.#stream.write(CLEAR_LINE + this.#statusLine());
   }
 
   #draw(): void {

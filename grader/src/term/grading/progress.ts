@@ -1,6 +1,7 @@
 import { isFinal, wasJudged } from '../../judging/result/final.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
+import { canRedraw } from '../../terminal-text.ts';
 import { findIdentical, formatIdentical } from '../gradebook/results/identical.ts';
 import type { SubmissionRow } from '../gradebook/tables/submissions.ts';
 
@@ -62,7 +63,7 @@ export class BatchProgress {
     this.#done++;
     this.#left--;
     this.#say(this.#lineOf(ended));
-    if (process.stdout.isTTY === true && this.#left > 0) {
+    if (canRedraw(process.stdout) && this.#left > 0) {
       process.stdout.write(`${this.#ended.length}/${this.#total}${this.#remaining()}`);
       this.#shown = true;
     }
@@ -125,7 +126,7 @@ export class BatchProgress {
           : !wasJudged(result)
             ? `not judged: ${this.#told(result.problems[0]?.message ?? '')}`
             : `${result.points} of ${result.of}${(result.pointsBeforeLimit ?? 0) > result.points ? ' (limited)' : ''}${result.provisional ? ' provisional' : ''}${how === 'reused' ? ' (same files)' : ''}`;
-    const remaining = process.stdout.isTTY === true ? '' : this.#remaining();
+    const remaining = canRedraw(process.stdout) ? '' : this.#remaining();
     return `${of}  ${this.#named(row, '  ')}  ${what}  ${(ms / 1000).toFixed(1)} s${remaining}`;
   }
 

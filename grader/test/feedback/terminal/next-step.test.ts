@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events';
 import { stripVTControlCharacters } from 'node:util';
 import { Chalk } from 'chalk';
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { resultHead, resultText } from '../../../src/feedback/terminal/result-text.ts';
 import { WatchScreen } from '../../../src/feedback/terminal/watch-screen.ts';
 import { nextFailure } from '../../../src/judging/points/next-failure.ts';
@@ -233,6 +233,7 @@ describe('the sheet', () => {
 });
 
 it('fits the screen of --watch to the terminal after each resize', () => {
+  vi.stubEnv('TERM', 'xterm');
   let text = '';
   const write = (written) => {
     text = stripVTControlCharacters(written);

@@ -37,7 +37,7 @@ import type { Course } from '../../../course/policy/course.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../../course/policy/pass-mark.ts';
 import { counted } from '../../../plain-text.ts';
-import { table, terminalOf } from '../../../terminal-text.ts';
+import { canRedraw, table, terminalOf } from '../../../terminal-text.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { formatMatrix } from '../../deprecated/audit-matrix.ts';
 import { blindCommand } from './audit-blind.ts';
@@ -213,7 +213,7 @@ function hasSelection(selection: Selection): boolean {
 async function soakCommand(lab: Lab, last: number, options: AuditCommand): Promise<number> {
   const { from } = options;
   if (from > last) throw new UsageError(`--from ${from} is after the last seed, ${last}.`);
-  const shown = process.stderr.isTTY === true;
+  const shown = canRedraw(process.stderr);
   const seeds = Array.from({ length: last - from + 1 }, (_, i) => from + i);
   const how = { includes: parseSelection(options), workers: options.jobs };
   const drawn = await soak(lab, seeds, {
