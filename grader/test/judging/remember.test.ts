@@ -63,4 +63,12 @@ it('gives failures and wrong steps only to their own folder, however it is named
   other.forget('c0');
   expect([other.has('c0'), other.read(['c0'])]).toEqual([false, []]);
   expect(linked.read(['c0'])).toMatchObject([{ folder: 'a' }, { folder: 'a' }]);
+
+  other.save('c0', true, UNSAFE);
+  expect([own.find('c0'), other.find('c0')]).toMatchObject([{ folder: 'a' }, { folder: 'b' }]);
+  expect(other.pictureOf('c0')).not.toBe(own.pictureOf('c0'));
+  own.forget('c0');
+  expect([own.has('c0'), other.has('c0'), other.read(['c0']).length]).toEqual([false, true, 1]);
+  other.forget('c0');
+  expect(other.has('c0')).toBe(false);
 });

@@ -25,7 +25,7 @@ export function findNamed(lab: Lab, folder: string, name: string): NamedFailure 
     return {
       saved: undefined,
       check: name,
-      otherFile: memory.isOfOtherFolder(name) ? memory.fileOf(name) : undefined,
+      otherFile: memory.otherFileOf(name),
     };
   const requirement = lab.requirements.find(({ id }) => name === id || name === nameOfWrongStep(id))?.id;
   const saved = memory.read(ids);

@@ -4,6 +4,7 @@ import { Requirement } from 'harness/runtime';
 import * as z from 'zod';
 import { upgradeSavedFailure } from '../../files/formats/check-values.ts';
 import { anyVersion } from '../../files/formats/versions.ts';
+import { sha256 } from '../../files/hash.ts';
 import { readJson, writeJson } from '../../files/json.ts';
 import { plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -57,7 +58,7 @@ function isUnreadable(error: unknown): error is Error {
   return error instanceof UsageError || (error instanceof Error && 'syscall' in error);
 }
 
-/** The latest failure of each check of a lab, saved in `.lab/` in the current folder. Ignores those of code in other folders. */
+/** The latest failure of each check of a lab, saved in `.lab/` in the current folder. Each folder of code has its own. */
 export class SavedFailures {
   readonly #folder = join(process.cwd(), '.lab');
   readonly #lab: string;
@@ -77,12 +78,18 @@ export class SavedFailures {
   }
 
   has(check: string): boolean {
-    return existsSync(this.#path(check)) && !this.isOfOtherFolder(check);
+    return existsSync(this.#path(check));
   }
 
-  isOfOtherFolder(check: string): boolean {
+  /** The file with this check's failure of another folder, if it has the usual name. */
+  otherFileOf(check: string): string | undefined {
+    const path = this.#usualPath(check);
+    return this.#isOfOtherFolder(path) ? relative(process.cwd(), path) : undefined;
+  }
+
+  #isOfOtherFolder(path: string): boolean {
     try {
-      return !this.#isOwn(readFailure(this.#path(check)));
+      return !this.#isOwn(readFailure(path));
     } catch (error) {
       // `read` and `find` report such a file.
       if (isUnreadable(error)) return false;
@@ -159,16 +166,22 @@ export class SavedFailures {
   }
 
   forget(check: string): void {
-    if (this.#unreadable.has(this.#path(check)) || this.isOfOtherFolder(check)) return;
-    rmSync(this.#path(check), { force: true });
-    rmSync(this.#picture(check), { force: true });
+    if (this.#unreadable.has(this.#path(check))) return;
+    for (const path of [this.#path(check), this.#picture(check)]) rmSync(path, { force: true });
   }
 
   #picture(check: string): string {
     return this.#path(check).replace(/\.json$/, '.html');
   }
 
+  /** The first folder that fails a check gets the usual name. Others get a name with the hash of their path. */
   #path(check: string): string {
+    const usual = this.#usualPath(check);
+    const own = usual.replace(/json$/, `${sha256(this.#codeFolder).slice(0, 8)}.json`);
+    return existsSync(own) || this.#isOfOtherFolder(usual) ? own : usual;
+  }
+
+  #usualPath(check: string): string {
     return join(this.#folder, `${this.#lab}-${check}.json`);
   }
 }
