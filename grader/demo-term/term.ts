@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { join, resolve } from 'node:path';
 import type { Course, DatedCourse } from '../src/course/policy/course.ts';
 import { demoFolder } from '../src/course-container.ts';
+import { TERM_FILES } from '../src/term/gradebook/actions/archive.ts';
 import { readBook } from '../src/term/gradebook/book/book.ts';
 import { outsideRepository } from '../src/term/gradebook/folder/location.ts';
 import { readPolicy } from '../src/term/gradebook/tables/policy.ts';
@@ -15,6 +16,10 @@ import { type TermLab, termLabs } from './samples.ts';
 
 /** A folder with this file contains a synthetic term and can be replaced. */
 const MARKER = '.synthetic-term';
+
+/** What else commands write in a private folder. Starting over deletes these, and keeps all other files. */
+const OTHER_TERM_FILES =
+  /^(results|repositories|uploads|starter-code|report|oral|similarity|feedback|(course|format|released-course)\.json|declined-rules\.jsonl)$/;
 
 /**
  * Creates a synthetic term in `folder`, without results, and returns the pushes of its students. Throws `UsageError` if the folder
@@ -39,7 +44,8 @@ export function createTerm(
   // The same term has the same commits, so their results are still valid.
   const kept = new Set(isSame ? ['results', 'seeds.json'] : []);
   for (const name of readdirSync(folder)) {
-    if (!kept.has(name)) rmSync(join(folder, name), { recursive: true, force: true });
+    if ((TERM_FILES.test(name) || OTHER_TERM_FILES.test(name)) && !kept.has(name))
+      rmSync(join(folder, name), { recursive: true, force: true });
   }
   writeFileSync(marker, description);
   return writePrivateFolder(folder, course, labs, plan, size.seed);

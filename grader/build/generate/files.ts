@@ -1,15 +1,20 @@
-import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
 import picomatch from 'picomatch';
-import { sha256 } from '../../src/files/hash.ts';
+import { listFiles } from '../../src/files/list.ts';
 
-/** The hashes of the files in the checkout `root` that match `globs`, by path: committed or not, unless git ignores them. */
-export function hashFiles(root: string, globs: readonly string[]): Map<string, string> {
-  const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
+/** The contents of the files in the checkout `root` that match `globs`, by path. */
+export function readFiles(root: string, globs: readonly string[]): Map<string, Buffer> {
   const isMatch = picomatch([...globs], { dot: true });
-  const paths = execFileSync('git', args, { cwd: root, encoding: 'utf8' })
-    .split('\0')
-    .filter((path) => isMatch(path) && existsSync(join(root, path)));
-  return new Map(paths.toSorted().map((path) => [path, sha256(readFileSync(join(root, path)))]));
+  const paths = globs.flatMap((glob) => {
+    const { base, isGlob } = picomatch.scan(glob);
+    const folder = isGlob ? base : posix.dirname(glob);
+    return listFiles(join(root, folder)).map((path) => posix.join(folder, path));
+  });
+  return new Map(
+    paths
+      .filter((path) => isMatch(path))
+      .sort()
+      .map((path) => [path, readFileSync(join(root, path))]),
+  );
 }

@@ -1,7 +1,11 @@
 /** The kinds of generated files, and the words of `npm run generate` that choose them. */
+
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { displacedLabs } from '../../src/course/lab-folders.ts';
+import { outdatedSkeletons } from '../../src/authoring/lab/skeletons.ts';
+import { readManifest } from '../../src/course/catalogue.ts';
+import { displacedLabs, numberOfFolder } from '../../src/course/lab-folders.ts';
+import { unlessInvalid } from '../../src/usage-error.ts';
 
 export interface Step {
   readonly word: string;
@@ -10,6 +14,8 @@ export interface Step {
   readonly args: readonly string[];
   /** Globs of the files that it writes. */
   readonly outputs: readonly string[];
+  /** The files whose edits it would destroy. Default: all of `outputs`. */
+  readonly replaced?: () => readonly string[];
   readonly duration?: string;
   /** What to check if its files change. */
   readonly review?: string;
@@ -42,12 +48,16 @@ export function stepsOf(root: string): Step[] {
       title: 'Transcripts of terms',
       args: byTests('age/transcripts', 'term-model/transcripts'),
       outputs: ['grader/test/gradebook/age/*.txt', 'grader/test/term-model/transcripts/*.txt'],
+      // People write the commands in these files, and the step renews only what they print.
+      replaced: () => [],
     },
     {
       word: 'release',
       title: 'Lists of released files',
       args: ['grader/bin/list-release.mjs'],
       outputs: ['grader/course-template/released/*', 'solutions-private/releases/*'],
+      // The lists only grow.
+      replaced: () => [],
       isOnlyByWord: true,
     },
   ];
@@ -70,6 +80,7 @@ function stepsOfLab(root: string, folder: string): Step[] {
         ),
         `${own}/example/runs.json`,
       ],
+      replaced: () => replacedStarterCode(root, folder),
     },
     ...ifItHas('test/demo-lines.txt', {
       word,
@@ -93,4 +104,11 @@ function stepsOfLab(root: string, folder: string): Step[] {
       review: 'Check that each statement is true, and that no report has lost its faulty line.',
     }),
   ];
+}
+
+function replacedStarterCode(root: string, folder: string): string[] {
+  // The step itself reports a broken lab.
+  const manifest = unlessInvalid(() => readManifest(numberOfFolder(folder)));
+  const outdated = manifest && unlessInvalid(() => outdatedSkeletons(root, [{ manifest }]));
+  return (outdated ?? []).map(({ path }) => path);
 }

@@ -61,7 +61,7 @@ export const generalCommands = (
     example: 'term --students 20 --groups 8',
     options: () => ({
       what: { type: 'string', choices: ['term'] as const, describe: 'What to demonstrate' },
-      out: text('term: the private folder to create'),
+      out: text('term: the private folder to create; an earlier synthetic term there is discarded'),
       students: { ...integer('students', 2, 'term: the number of students (default: 60)') },
       groups: integer('groups', 1, 'term: the number of groups (default: 25)'),
       seed: integer('seed', 0, 'term: the seed that everything is drawn from (default: 0)'),

@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { toolRoot } from 'harness/runtime';
 import { expect, it } from 'vitest';
-import { OUTDATED } from '../generate/advice.ts';
+import { expectGenerated } from '../generate/advice.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
@@ -26,7 +28,8 @@ it('limits an unsafe submission, shows only known lines of it, and gives the ref
   expect(quoted).toEqual(shown.map(({ path, line }) => `${path}:${line}`));
   expect(stdout.match(/\d+ │/g)).toHaveLength(lines.length);
   // Before you update this file, check that the handout states each of its lines.
-  await expect(lines.map(({ code }) => `${code}\n`).join(''), OUTDATED).toMatchFileSnapshot(
-    '../../../solutions-private/lab4-paxos/test/demo-lines.txt',
+  await expectGenerated(
+    join(toolRoot(), 'solutions-private/lab4-paxos/test/demo-lines.txt'),
+    lines.map(({ code }) => `${code}\n`).join(''),
   );
 });

@@ -1,4 +1,5 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { runSteps } from '../../build/generate/run-steps.ts';
 import { git } from '../../src/git.ts';
@@ -13,8 +14,7 @@ const step = (word, more = {}) => ({
 });
 const STEPS = [step('lab1', { review: 'Read it.' }), step('lab12'), step('release', { isOnlyByWord: true })];
 
-function generate(words, steps = STEPS) {
-  const root = scratchFolder();
+function generate(words, steps = STEPS, root = scratchFolder()) {
   git(root, ['init', '--quiet']);
   const lines = [];
   const exitCode = runSteps(root, steps, words, (line) => lines.push(line));
@@ -50,5 +50,15 @@ it('stops at a failure, shows its output, and says how to continue', () => {
     exitCode: 1,
     written: ['a'],
     text: expect.stringMatching(/42.*b: failed.* -- b c$/s),
+  });
+});
+
+it('runs no step if a later one would overwrite an edit', () => {
+  const root = scratchFolder();
+  writeFileSync(join(root, 'lab12'), 'my work');
+  expect(generate([], STEPS, root)).toEqual({
+    exitCode: 2,
+    written: ['lab12'],
+    text: expect.stringMatching(/^Refusing.*lab12\n/s),
   });
 });

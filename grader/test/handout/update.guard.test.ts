@@ -62,6 +62,13 @@ async function commit(path: string, content: string): Promise<void> {
 const update = (files: Readonly<Record<string, string>>) => updateHandout(clone, handout(files));
 
 describe('handout --update', () => {
+  it("doesn't overwrite a file that git ignores", async () => {
+    await commit('.gitignore', 'new.ts\n');
+    writeFileSync(join(clone, 'labs/new.ts'), 'mine\n');
+    expect(() => update(SECOND)).toThrow(/Nothing was changed.*labs\/new\.ts/s);
+    expect([text('labs/new.ts'), text('dist/cli.mjs')]).toEqual(['mine\n', 'one\n']);
+  });
+
   it('adds, changes and deletes files, except those of the student', async () => {
     await commit('skeletons/lab3-a/own.ts', 'my work\n');
     await commit('skeletons/lab3-a/own.test.ts', 'my test\n');

@@ -49,12 +49,16 @@ it.each(['this', 'an earlier'])(
     const before = term.files('feedback');
     const out = `${term.folder}/feedback/lab3`;
     rmSync(`${out}/students`, { recursive: true });
-    if (version !== 'this') renameSync(`${out}/sources`, `${out}/students`);
+    if (version !== 'this') {
+      renameSync(`${out}/sources`, `${out}/students`);
+      rmSync(`${out}/.written`);
+    }
     await term.collect({ 'alderada_11_3_a.pdf': '', 'birchbo_22_2_a.ts': '70' });
     expect(term.lab('ada').blockers).not.toEqual([]);
     await term.run('publish', '--lab', '3');
     expect(term.files('feedback')).toEqual({
       ...before,
+      'lab3/.written': expect.any(String),
       'lab3/canvas.zip': expect.not.stringContaining('feedback_11_'),
     });
   },

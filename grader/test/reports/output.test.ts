@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { writeReport } from '../../src/term/gradebook/folder/output.ts';
@@ -11,13 +11,11 @@ const report = new Map([
 const filesIn = (folder: string) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort();
 
 describe('writeReport', () => {
-  it('replaces an older report completely', () => {
+  it('deletes the files that a new report lacks', () => {
     const folder = folderWith({});
+    writeReport(join(folder, 'b'), [...report, ['old/x', 'x']]);
     writeReport(join(folder, 'b'), report);
-    mkdirSync(join(folder, 'b', 'old'));
-    writeFileSync(join(folder, 'b', 'old', 'x'), '');
-    writeReport(join(folder, 'b'), report);
-    expect(filesIn(folder)).toEqual(['b', 'b/p', 'b/p/a.html', 'b/report.json']);
+    expect(filesIn(folder)).toEqual(['b', 'b/.written', 'b/p', 'b/p/a.html', 'b/report.json']);
   });
 
   it('replaces no other folder', () => {
@@ -27,13 +25,14 @@ describe('writeReport', () => {
   });
 
   it('keeps the older report if it fails', () => {
-    const folder = folderWith({ 'b/report.json': 'old' });
+    const old = '{"schema":"lab-report/1"}';
+    const folder = folderWith({ 'b/report.json': old });
     const invalid = new Map([
       ['report.json', 'new'],
       ['report.json/x', ''],
     ]);
-    expect(() => writeReport(join(folder, 'b'), invalid)).toThrow();
+    expect(() => writeReport(join(folder, 'b'), invalid)).toThrow(/EEXIST|ENOTDIR/);
     expect(filesIn(folder)).toEqual(['b', 'b/report.json']);
-    expect(readFileSync(join(folder, 'b', 'report.json'), 'utf8')).toBe('old');
+    expect(readFileSync(join(folder, 'b', 'report.json'), 'utf8')).toBe(old);
   });
 });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { OUTDATED, withoutHandoutLines } from '../generate/advice.ts';
+import { expectGenerated, withoutHandoutLines } from '../generate/advice.ts';
 import { cloneOf, git, root, writeAssignment } from '../handout/handout.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
@@ -65,7 +65,5 @@ it('marks each commit by its code', async () => {
   }
   expect(exitCodes).toEqual([0, 1, 1, 1, 0]);
   expect(transcript.join('\n')).not.toContain(space);
-  await expect(withoutHandoutLines(transcript.join('\n')), OUTDATED).toMatchFileSnapshot(
-    join(PRIVATE, 'test/pushes.txt'),
-  );
+  await expectGenerated(join(PRIVATE, 'test/pushes.txt'), withoutHandoutLines(transcript.join('\n')));
 });

@@ -13,8 +13,8 @@ import { OPTIONAL_LABS } from '../../course/optional-labs.ts';
 import { byLabNumber } from '../../course/policy/lab-id.ts';
 import { TOOL } from '../../course/tool.ts';
 import { formatJson, parseJson } from '../../files/json.ts';
+import { formatPaths, notCommitted } from '../../files/outputs.ts';
 import { writeFile } from '../../files/write.ts';
-import { plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { placeContainerFiles } from './container-files.ts';
 import { type CourseFiles, PRIVATE_README, readTree, TARBALL, treeOf } from './course-files.ts';
@@ -33,7 +33,6 @@ export interface FileUpdate {
 }
 
 const LAB_FOLDER = /^(labs|skeletons|solutions-private)\/(lab\d+)-[^/]+/;
-const MAX_LISTED = 10;
 const Names = z.record(z.string(), z.string()).optional();
 const Package = z.looseObject({ scripts: Names, dependencies: Names });
 
@@ -114,10 +113,8 @@ function partOfLab(path: string): string {
 }
 
 function refusal(reason: string, paths: readonly string[], advice: string): UsageError {
-  const more = paths.length > MAX_LISTED ? [`and ${paths.length - MAX_LISTED} more`] : [];
-  const list = [...paths.slice(0, MAX_LISTED), ...more].map((path) => `\n  ${plainText(path)}`).join('');
   return new UsageError(
-    `Nothing was written, because ${reason}:${list}\n${advice}, and run the update again.`,
+    `Nothing was written, because ${reason}:\n${formatPaths(paths)}\n${advice}, and run the update again.`,
   );
 }
 
@@ -137,14 +134,8 @@ export function requireCommitted(root: string, updates: readonly FileUpdate[]): 
 
 /** The files that these updates touch, and that git couldn't bring back. Undefined if the course isn't in git. */
 export function uncommitted(root: string, updates: readonly FileUpdate[]): string[] | undefined {
-  const list = (...args: string[]): string[] | undefined =>
-    ifInGit(root, ...args, '-z')
-      ?.toString()
-      .split('\0');
-  const tracked = list('ls-files');
-  if (tracked?.includes('package.json') !== true) return undefined;
-  const changed = list('diff', 'HEAD', '--name-only', '--no-renames', '--relative') ?? tracked;
-  return touchedBy(root, updates).filter((path) => changed.includes(path) || !tracked.includes(path));
+  const isInGit = ifInGit(root, 'ls-files', '--error-unmatch', 'package.json') !== undefined;
+  return isInGit ? notCommitted(root, touchedBy(root, updates)) : undefined;
 }
 
 /** Saves the files that these updates touch. Returns the path of the archive. */

@@ -72,7 +72,7 @@ export function updateHandout(
       const update = storeCommit(folder, newTree, [base], 'Update the assignment', date);
       const result = mergeTrees(folder, head, update, base);
       const merged = storeCommit(folder, result, [head, update], withoutWorkflows(message), date);
-      git(folder, ['merge', '--quiet', '--ff-only', merged]);
+      git(folder, ['merge', '--quiet', '--ff-only', '--no-overwrite-ignore', merged]);
       const changedByStudent = changed.filter((path) => {
         const own = atHead.get(path);
         return own !== undefined && own !== atBase.get(path);

@@ -54,7 +54,7 @@ function addScript(file: string, id: string): void {
   if (scripts[id] !== undefined) writeFile(file, formatJson({ ...written, scripts }));
 }
 
-function parseName(folder: string): LabName {
+export function parseName(folder: string): LabName {
   const [id = '', ...words] = folder.split('-');
   const hasWords = words.length > 0 && words.every((word) => /^[a-z0-9]+$/.test(word));
   if (!LAB_ID.test(id) || !hasWords || folder.length > MAX_NAME_LENGTH) {

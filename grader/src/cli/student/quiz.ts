@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readOriginals, readSubmission } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
@@ -31,7 +31,6 @@ export async function quiz(lab: Lab, folder: string, seed = randomInt(2 ** 31)):
     throw new UsageError(
       `${labName(id)} has no quiz: questions come from simulated runs, and its checks have none.`,
     );
-  const copy = `.lab/${id}-quiz`;
   const [answerFile, askedFile] = [
     join('.lab', `${id}-quiz-answer.txt`),
     join('.lab', `${id}-quiz-asked.txt`),
@@ -67,7 +66,7 @@ export async function quiz(lab: Lab, folder: string, seed = randomInt(2 ** 31)):
   const terminal = terminalOf(process.stdout);
   const lines = [formatQuestion(question, terminal), ''];
   if (question.kind === 'planted-bug' && question.change !== undefined) {
-    rmSync(copy, { recursive: true, force: true });
+    const copy = unusedFolder(`.lab/${id}-quiz`);
     writeTree(copy, new Map(withChange(files, question.change).map(({ path, text }) => [path, text])));
     lines.push(`The changed code is in ${copy}/. Repair it there, until it scores the same as your code:`);
     lines.push(`  ${commandLine(id, `--check --impl ${copy}`, separator())}`);
@@ -78,6 +77,13 @@ export async function quiz(lab: Lab, folder: string, seed = randomInt(2 ** 31)):
   writeFile(askedFile, `${[...asked, ...namesOf(question)].join('\n')}\n`);
   console.log([...lines, `The answer is in ${answerFile}.`].join('\n'));
   return 0;
+}
+
+/** The folders of earlier questions have the student's repairs. */
+function unusedFolder(first: string): string {
+  let folder = first;
+  for (let count = 2; existsSync(folder); count++) folder = `${first}-${count}`;
+  return folder;
 }
 
 /** Its line, and what the student reads: changes of two lines can have the same run. */

@@ -3,7 +3,7 @@ import { columnKey, formatCsv, parseCsv } from '../../files/csv.ts';
 import { roundedIdIn } from '../../files/damaged-rows.ts';
 import { sha256 } from '../../files/hash.ts';
 import { plainId } from '../../files/numbers.ts';
-import { UsageError } from '../../usage-error.ts';
+import { UsageError, unlessInvalid } from '../../usage-error.ts';
 import { parseNumber, usesDecimalComma } from './numbers.ts';
 
 /** Canvas expects these in the order of the export, and rejects a file without `Section`. */
@@ -94,4 +94,10 @@ export function readExport(bytes: Uint8Array, file: string): CanvasExport {
       );
     },
   };
+}
+
+/** Whether a file looks like one from `format`. Besides assignments, which end with their id, an export has totals. */
+export function isFilledExport(bytes: Uint8Array): boolean {
+  const sheet = unlessInvalid(() => readExport(bytes, ''));
+  return sheet?.header.every((name) => IDENTIFYING.includes(name) || /\(\d+\)$/.test(name)) === true;
 }

@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { listFiles } from '../../files/list.ts';
-import { writeFolder, writeTree } from '../../files/write.ts';
+import { writeOutputFolder } from '../../files/outputs.ts';
 import { counted } from '../../plain-text.ts';
 import { hasRepository } from '../../term/gradebook/age/sources.ts';
 import { changeFolder } from '../../term/gradebook/tables/change.ts';
@@ -18,6 +18,9 @@ import { labPages, type Medium, SCORES } from '../feedback/lab-pages.ts';
 import { canvasFeedback } from './canvas-feedback.ts';
 
 type Pages = ReadonlyMap<string, string>;
+
+/** The files whose names depend on the term. */
+const OUR_NAMES = /^sources\/[^/]+\/|^(students|moodle)\/[^/]+\/.+\.(html|md|svg)$|^canvas(-all)?\.zip$/;
 
 /** Writes the released results of some labs to `feedback/` in the private folder, and prints where they are. */
 export function publishToFolder(term: Term, labs: readonly string[]): void {
@@ -42,13 +45,10 @@ export function publishToFolder(term: Term, labs: readonly string[]): void {
       [...pages].map(([path, text]): [string, string] => [`sources/${login}/${path}`, text]),
     );
     changeFolder(folder, () =>
-      writeFolder(out, (to) =>
-        writeTree(to, [
-          ...kept,
-          ...filesIn('students', students),
-          ...filesIn('moodle', folders),
-          ...(canvas?.zips ?? []),
-        ]),
+      writeOutputFolder(
+        out,
+        [...kept, ...filesIn('students', students), ...filesIn('moodle', folders), ...(canvas?.zips ?? [])],
+        OUR_NAMES,
       ),
     );
     recordPublished(term, owners);

@@ -56,6 +56,11 @@ export function autograderZip(
   return zipSync(entries, { mtime: new Date(2020, 0, 1) });
 }
 
+/** A zip has the names of its files as plain text. */
+export function isAutograderZip(content: Buffer): boolean {
+  return [SETTINGS_FILE, ...SCRIPTS].every((name) => content.includes(name));
+}
+
 /** The parts of the tool that grade one submission. */
 function gradingTool(): Tree {
   const { files, versions } = toolFiles();

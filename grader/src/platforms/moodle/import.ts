@@ -90,6 +90,11 @@ export function moodleImport(term: Term, options: MoodleOptions): MoodleImport {
   return { ...filesWithoutGaps(id, items, rows), skipped: reasons, outdated, unidentifiedCount };
 }
 
+/** Whether a file has the header of those from `moodleImport`. */
+export function isMoodleImport(content: Buffer): boolean {
+  return /^\uFEFF?(idnumber|email|username)(,Lab (\d+|grade))+\r?\n/.test(content.toString());
+}
+
 const FULL = Rational.of(100);
 const labOf = (item: string): string | undefined => (item === 'labs' ? undefined : item);
 const titleOf = (item: string): string => (item === 'labs' ? 'Lab grade' : `Lab ${labNumber(item)}`);

@@ -7,6 +7,7 @@ import { writeFile } from '../../files/write.ts';
 import { packetPath } from '../gradebook/folder/packet-files.ts';
 import type { Term } from '../gradebook/term.ts';
 import type { Packet } from './packet.ts';
+import { recordPacketFiles } from './packet-folder.ts';
 import { pdfOf } from './pdf.ts';
 import { formatPoints, printedExam, studentPage } from './print.tsx';
 import { replayCommandLine } from './replay-command.ts';
@@ -45,6 +46,7 @@ export function writePacket(packet: Packet, folder: string, { book, students }: 
   );
   writeJson(`${path}.student.json`, copy);
   writeFile(pages[1], studentPage(copy));
+  recordPacketFiles(folder, [`${path}.json`, `${path}.student.json`, ...pages]);
   // Old PDFs would not match the new pages.
   for (const page of pages) rmSync(pdfOf(page), { force: true });
   return pages;

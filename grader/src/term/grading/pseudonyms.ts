@@ -1,6 +1,7 @@
 import { createHmac } from 'node:crypto';
 import { join } from 'node:path';
 import { formatCsv, readTableFile } from '../../files/csv.ts';
+import { requireReplaceable } from '../../files/outputs.ts';
 import { writeFile } from '../../files/write.ts';
 import { readSecrets } from '../gradebook/tables/seeds.ts';
 import type { SubmissionRow } from '../gradebook/tables/submissions.ts';
@@ -47,5 +48,8 @@ export function mergePseudonyms(folders: readonly string[], out: string): void {
 function write(out: string, rows: readonly (readonly string[])[]): void {
   const lines = new Map(rows.map((row) => [row.join(), row]));
   const sorted = [...lines].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row);
+  const isList = (old: Buffer): boolean => /^\uFEFF?pseudonym,owner\r?\n/.test(old.toString());
+  // Lists travel between machines, so only their form counts, and none is recorded.
+  requireReplaceable({ folder: out, isEarlierOutput: isList }, [{ path: FILE }]);
   writeFile(join(out, FILE), formatCsv([['pseudonym', 'owner'], ...sorted]));
 }

@@ -1,4 +1,5 @@
-import { formatJson } from '../../files/json.ts';
+import * as z from 'zod';
+import { formatJson, parseValidJson } from '../../files/json.ts';
 import { withOldFields } from '../../judging/deprecated/result-fields.ts';
 import { forStudent, revealed } from '../../judging/result/audience.ts';
 import { wasRevealed } from '../gradebook/actions/release.ts';
@@ -110,4 +111,11 @@ export function personJson(book: Book, login: string): string {
     oral: oralOf(book, student.login),
     similarity: similarityOf(book, own),
   });
+}
+
+export function isPersonJson(content: Buffer): boolean {
+  return (
+    parseValidJson(content.toString(), z.object({ schema: z.string().startsWith('lab-person/') })) !==
+    undefined
+  );
 }

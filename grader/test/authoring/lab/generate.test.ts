@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { generateSkeleton } from '../../../src/authoring/lab/generate-skeleton.ts';
 import { outdatedSkeletons } from '../../../src/authoring/lab/skeletons.ts';
-import { OUTDATED } from '../../generate/advice.ts';
+import { OTHER_STARTER_CODE } from '../../generate/advice.ts';
 import { leaks } from './leaks.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..', '..');
@@ -127,7 +127,7 @@ describe('the search for leaked solution code', () => {
 
 describe('skeletons/', () => {
   it('matches the solutions', () => {
-    expect(outdatedSkeletons(root), OUTDATED).toEqual([]);
+    expect(outdatedSkeletons(root), OTHER_STARTER_CODE).toEqual([]);
   });
 
   it('contains no solution code', () => {

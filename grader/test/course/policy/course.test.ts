@@ -5,7 +5,7 @@ import * as z from 'zod';
 import { readCourse, readDatedCourse } from '../../../src/course/policy/course.ts';
 import { Settings } from '../../../src/course/policy/settings.ts';
 import { UsageError } from '../../../src/usage-error.ts';
-import { OUTDATED } from '../../generate/advice.ts';
+import { expectGenerated } from '../../generate/advice.ts';
 import { POLICY_2020 } from '../../gradebook/records.ts';
 
 const folder = join(import.meta.dirname, '..', '..', '..', '..', 'labs');
@@ -25,10 +25,10 @@ describe('labs/course.json', () => {
   });
 
   it('has an up-to-date JSON Schema', async () => {
-    await expect(
+    await expectGenerated(
+      join(folder, 'course.schema.json'),
       `${JSON.stringify(z.toJSONSchema(Settings, { io: 'input' }), null, 2)}\n`,
-      OUTDATED,
-    ).toMatchFileSnapshot(join(folder, 'course.schema.json'));
+    );
   });
 });
 

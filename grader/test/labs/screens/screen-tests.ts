@@ -8,7 +8,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { readMistakes } from '../../../bench/lines/mistakes.ts';
 import { countMarks, type MarkedReport, reportOf } from '../../../src/authoring/audit/lines.ts';
 import { privateFolder, readLab } from '../../../src/course/catalogue.ts';
-import { OUTDATED, withoutHandoutLines } from '../../generate/advice.ts';
+import { expectGenerated, withoutHandoutLines } from '../../generate/advice.ts';
 import { HANG_MS } from '../guard-lab.ts';
 import { judgePictures } from './drawn-pages.ts';
 import { reportFaults } from './report-faults.ts';
@@ -39,9 +39,7 @@ export function testScreens(number: number): void {
 
   it('the reports show the faulty lines of the same mistakes as before', async () => {
     const rows = reports.map(({ name, isShown }) => `${name}: ${isShown ? 'shown' : 'not shown'}\n`);
-    await expect(rows.join(''), OUTDATED).toMatchFileSnapshot(
-      join(privateFolder(lab), 'test/shown-lines.txt'),
-    );
+    await expectGenerated(join(privateFolder(lab), 'test/shown-lines.txt'), rows.join(''));
   });
 
   it.each(readdirSync(folder))('a report matches the transcript %s', async (file) => {
@@ -56,5 +54,5 @@ export async function expectTranscript(report: MarkedReport, path: string): Prom
   const timeless = report.text.replace(/ +(\d+ of \d+ points), .*/, '  $1');
   // The check ran in a scratch folder, so the path to the handout depends on the checkout.
   const portable = timeless.replace(/(Hints: ).*\/(?=labs\/lab)/, '$1');
-  await expect(`${withoutHandoutLines(portable)}\n`, OUTDATED).toMatchFileSnapshot(path);
+  await expectGenerated(path, `${withoutHandoutLines(portable)}\n`);
 }

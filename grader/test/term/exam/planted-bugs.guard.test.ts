@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readReference } from '../../../src/authoring/lab/mutants.ts';
@@ -55,7 +55,9 @@ it('asks a new question in each quiz', async () => {
       [line - 1].trim(),
   ).toContain(after);
   expect(first).not.toContain(path);
+  writeFileSync(join(home, '.lab/lab3-quiz', path), 'repaired');
   const screens = [first, await quiz(), await quiz(), await quiz()];
+  expect(readFileSync(join(home, '.lab/lab3-quiz', path), 'utf8')).toBe('repaired');
   expect(new Set(screens).size).toBe(4);
   // The others have a picture, which can be of any length.
   for (const screen of screens.slice(1, 3)) expect(screen.split('\n').length).toBeLessThanOrEqual(24);

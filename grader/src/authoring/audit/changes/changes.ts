@@ -2,7 +2,7 @@
 import { Mutation, runJudgeProcess, withInsertions } from 'harness/runtime';
 import * as z from 'zod';
 import type { Lab } from '../../../course/catalogue.ts';
-import { readJson } from '../../../files/json.ts';
+import { parseValidJson, readJson } from '../../../files/json.ts';
 import { createJob, GUARD_MS, supervision } from '../../../judging/job.ts';
 import { canLimit } from '../../../judging/points/limit.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -62,6 +62,10 @@ export async function drawSample(lab: Lab, { count, seed, only }: Sampling): Pro
   }
   changes.sort((a, b) => a.rank - b.rank);
   return { lab: lab.manifest.id, changes: changes.slice(0, count), bases };
+}
+
+export function isSample(content: Buffer): boolean {
+  return parseValidJson(content.toString(), Sample) !== undefined;
 }
 
 /** Keeps the harm that was found, which is a fact about the code. Verdicts depend on the checks. */

@@ -1,10 +1,17 @@
-import { type Change, drawSample, type Harm, readSample } from '../../../authoring/audit/changes/changes.ts';
+import {
+  type Change,
+  drawSample,
+  type Harm,
+  isSample,
+  readSample,
+} from '../../../authoring/audit/changes/changes.ts';
 import { MutationAudit } from '../../../authoring/audit/changes/mutate.ts';
 import { parseList } from '../../../authoring/audit/runs/implementations.ts';
 import { type Lab, modeOf } from '../../../course/catalogue.ts';
+import { outputFile } from '../../../course/output-file.ts';
 import type { Course } from '../../../course/policy/course.ts';
 import { passMarkOf } from '../../../course/policy/pass-mark.ts';
-import { writeJson } from '../../../files/json.ts';
+import { formatJson } from '../../../files/json.ts';
 import { hasGuarantees } from '../../../judging/points/score.ts';
 import { table } from '../../../terminal-text.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -36,6 +43,8 @@ export async function mutateCommand(lab: Lab, course: Course, options: MutateCom
   const { seed = 1, effort = 20, mutate, save } = options;
   if (!hasGuarantees(lab) || lab.expected.some((check) => modeOf(lab, check.id) !== 'simulated'))
     throw new UsageError(`--mutate requires a lab with guarantees and only simulated checks, unlike ${id}.`);
+  const saved = save === undefined ? undefined : outputFile(save, isSample);
+  saved?.check();
   const sampling = { count: mutate === 'all' ? undefined : mutate, seed, only: parseList(options.only) };
   const sample =
     options.sample === undefined
@@ -49,7 +58,7 @@ export async function mutateCommand(lab: Lab, course: Course, options: MutateCom
   const having = (wanted: string): Change[] => changes.filter(({ verdict }) => verdict === wanted);
   const printed = new Set<Change>();
   const onProgress = (text: string): void => {
-    if (save !== undefined) writeJson(save, sample);
+    saved?.write(formatJson(sample));
     console.error(`${id}: ${text}`);
     for (const change of having('escape').filter((one) => !printed.has(one))) {
       printed.add(change);

@@ -6,13 +6,13 @@ import { builtPart } from '../../../course/built-labs.ts';
 import { FULL_POINTS, type Lab, readLab } from '../../../course/catalogue.ts';
 import { commandLine } from '../../../course/command-line.ts';
 import { readCourseHere } from '../../../course/course-here.ts';
+import { outputFile } from '../../../course/output-file.ts';
 import { parseLabs } from '../../../course/parse-labs.ts';
 import { requireValidPoints } from '../../../course/points.ts';
 import { passTermsOf } from '../../../course/policy/pass-mark.ts';
 import { sha256 } from '../../../files/hash.ts';
-import { writeFile } from '../../../files/write.ts';
 import type { Round } from '../../../platforms/gradescope/settings.ts';
-import { autograderZip } from '../../../platforms/gradescope/zip.ts';
+import { autograderZip, isAutograderZip } from '../../../platforms/gradescope/zip.ts';
 import { outsideRepository, privateFolderPath } from '../../../term/gradebook/folder/location.ts';
 import { drawSeeds } from '../../../term/gradebook/tables/seeds.ts';
 import { toolHash } from '../../../term/grading/tool-hash.ts';
@@ -53,6 +53,9 @@ export function gradescopeCommand(root: string, options: GradescopeOptions): num
   if (!hidden && publicPoints === 0)
     throw new UsageError(`Only the hidden checks of ${id} have points. Add --hidden.`);
 
+  const file = outputFile(out, isAutograderZip);
+  file.check();
+
   const course = readCourseHere();
   const terms = {
     ...passTermsOf(course, id),
@@ -68,7 +71,7 @@ export function gradescopeCommand(root: string, options: GradescopeOptions): num
     timeout,
     readSecrets(root, options.private),
   );
-  writeFile(out, zip);
+  file.write(zip);
 
   console.log(`${relative(process.cwd(), out)}: ${id}, ${(zip.length / 1e6).toFixed(1)} MB`);
   console.log(

@@ -1,12 +1,12 @@
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
 import { originalsPath } from 'harness/runtime';
 import { requireValidSolution } from '../../../authoring/audit/validate.ts';
 import { outdatedRuleExamples } from '../../../authoring/examples/record.ts';
 import { outdatedExample } from '../../../authoring/lab/examples.ts';
+import { renewFiles } from '../../../authoring/lab/generated-files.ts';
 import { labsWithPrivatePart } from '../../../authoring/lab/private-part.ts';
 import { type Outdated, outdatedSkeletons } from '../../../authoring/lab/skeletons.ts';
 import { readLabOf, readManifest } from '../../../course/catalogue.ts';
+import { WouldLoseWork } from '../../../files/outputs.ts';
 import { UsageError } from '../../../usage-error.ts';
 
 interface Options {
@@ -24,42 +24,45 @@ export async function skeletons(root: string, { check, labs, examples }: Options
       'This command requires a staff checkout, with a lab in the folder solutions-private.',
     );
   const outdated: Outdated[] = [];
-  const update = (files: readonly Outdated[]): void => {
-    outdated.push(...files);
-    for (const { path, text } of files) {
-      console.log(`${text === undefined ? 'no longer generated' : 'outdated'}: ${path}`);
-      if (!check) writeOrDelete(join(root, path), text);
-    }
-  };
-  const errors: string[] = [];
-  for (const number of numbers) {
-    try {
-      if (examples === undefined) {
-        const manifest = readManifest(number);
-        await requireValidSolution({ manifest });
-        const files = outdatedSkeletons(root, [{ manifest }]);
-        update(files);
-        if (check && files.some(({ path }) => path === originalsPath(manifest.folder))) continue;
+  const errors = new Map<number, string>();
+  const forEachLab = async (find: (number: number) => Promise<Outdated[]>): Promise<Outdated[]> => {
+    const found: Outdated[] = [];
+    for (const number of numbers.filter((one) => !errors.has(one))) {
+      try {
+        found.push(...(await find(number)));
+      } catch (error) {
+        if (!(error instanceof UsageError)) throw error;
+        errors.set(number, `Skipped lab${number}: ${error.message}`);
       }
-      // Checks and examples can use the given files and the starter code, so those are written first.
-      const lab = readLabOf(undefined, number);
-      if (examples === undefined) update(await outdatedExample(root, lab));
-      update(await outdatedRuleExamples(root, lab, examples));
-    } catch (error) {
-      if (!(error instanceof UsageError)) throw error;
-      errors.push(`Skipped lab${number}: ${error.message}`);
     }
+    outdated.push(...found);
+    return found;
+  };
+  const starterCode = await forEachLab(async (number) => {
+    if (examples !== undefined) return [];
+    const manifest = readManifest(number);
+    await requireValidSolution({ manifest });
+    return outdatedSkeletons(root, [{ manifest }]);
+  });
+  // Checks and examples can use the given files and the starter code, so those are written first.
+  const undo = check ? undefined : renewFiles(root, starterCode);
+  const recordings = await forEachLab(async (number) => {
+    const originals = originalsPath(readManifest(number).folder);
+    if (check && starterCode.some(({ path }) => path === originals)) return [];
+    const lab = readLabOf(undefined, number);
+    const example = examples === undefined ? await outdatedExample(root, lab) : [];
+    return [...example, ...(await outdatedRuleExamples(root, lab, examples))];
+  });
+  try {
+    if (!check) renewFiles(root, recordings);
+  } catch (error) {
+    if (error instanceof WouldLoseWork) undo?.();
+    throw error;
   }
-  if (errors.length > 0) throw new UsageError(errors.join('\n'));
+  for (const { path, text } of outdated)
+    console.log(`${text === undefined ? 'no longer generated' : 'outdated'}: ${path}`);
+  if (errors.size > 0) throw new UsageError([...errors.values()].join('\n'));
   if (outdated.length === 0) console.log('All files are up to date.');
   else if (!check) console.log('Updated all of them.');
   return check && outdated.length > 0 ? 1 : 0;
-}
-
-function writeOrDelete(path: string, text: string | undefined): void {
-  if (text === undefined) rmSync(path);
-  else {
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, text);
-  }
 }

@@ -1,9 +1,9 @@
+import { outputFile } from '../../../course/output-file.ts';
 import type { Course } from '../../../course/policy/course.ts';
 import { readInput } from '../../../files/limits.ts';
-import { writeFile } from '../../../files/write.ts';
 import { counted, plainText } from '../../../plain-text.ts';
 import { findTargets } from '../../../platforms/canvas/columns.ts';
-import { readExport } from '../../../platforms/canvas/export.ts';
+import { isFilledExport, readExport } from '../../../platforms/canvas/export.ts';
 import { fillCanvas } from '../../../platforms/canvas/fill.ts';
 import { isArchive } from '../../../term/gradebook/folder/folder-format.ts';
 import { outsideRepository } from '../../../term/gradebook/folder/location.ts';
@@ -25,7 +25,7 @@ interface CanvasOptions {
 export interface CanvasFile {
   /** Writes the file to import, and prints what it contains. Returns the number of released scores that it can't contain. */
   write(term: Term): number;
-  /** Throws `UsageError` if the export is invalid or has no column to fill. */
+  /** Throws `UsageError` if the export is invalid or has no column to fill, or if the file to import can't be replaced. */
   check(course: Course): void;
 }
 
@@ -34,8 +34,10 @@ export function openCanvas({ file, out: to, replaceEx, ...named }: CanvasOptions
   const columns = new Map(column.map(parseColumn));
   const bytes = readInput(file, 'table');
   const out = outsideRepository(to);
+  const output = outputFile(out, (old) => !old.equals(bytes) && isFilledExport(old));
   return {
     check(course: Course): void {
+      output.check();
       const sheet = readExport(bytes, file);
       const problems: string[] = [];
       // A course may keep only some labs, or only the lab grade, in Canvas.
@@ -59,10 +61,10 @@ export function openCanvas({ file, out: to, replaceEx, ...named }: CanvasOptions
     write(term: Term): number {
       const filled = fillCanvas(term, bytes, file, columns, replaceEx, only);
       const { folder } = term.book;
-      if (filled.unrecorded.length === 0 || isArchive(folder)) writeFile(out, filled.text);
+      if (filled.unrecorded.length === 0 || isArchive(folder)) output.write(filled.text);
       else
         changeFolder(folder, () => {
-          writeFile(out, filled.text);
+          output.write(filled.text);
           recordWritten(folder, filled.unrecorded);
         });
       for (const line of [

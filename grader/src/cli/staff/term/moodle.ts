@@ -1,9 +1,9 @@
-import { rmSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { basename, dirname } from 'node:path';
+import { besideFile } from '../../../course/output-file.ts';
 import { Rational } from '../../../course/policy/rational.ts';
-import { writeFile } from '../../../files/write.ts';
+import { writeOutputs } from '../../../files/outputs.ts';
 import { counted, plainText } from '../../../plain-text.ts';
-import { gradeItems, moodleImport } from '../../../platforms/moodle/import.ts';
+import { gradeItems, isMoodleImport, moodleImport } from '../../../platforms/moodle/import.ts';
 import { readBook } from '../../../term/gradebook/book/book.ts';
 import { outsideRepository, privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
@@ -57,14 +57,15 @@ export const MOODLE_COMMAND: Command = command({
     const others = items.map(
       (item) => [`${out.replace(/\.csv$/i, '')}.rest-${item}.csv`, rest.get(item)] as const,
     );
-    for (const [path, file] of [[out, main] as const, ...others]) {
-      // A file of an earlier run would bring old scores back.
-      if (file === undefined) rmSync(path, { force: true });
-      else {
-        writeFile(path, file.text);
+    const files = [[out, main] as const, ...others];
+    // A file of an earlier run would bring old scores back, so one without content is deleted.
+    writeOutputs(
+      besideFile(out, isMoodleImport),
+      files.map(([path, file]) => ({ path: basename(path), content: file?.text })),
+    );
+    for (const [path, file] of files)
+      if (file !== undefined)
         console.log(`Wrote ${file.items.join(', ')} for ${counted(file.studentCount, 'student')} to ${path}`);
-      }
-    }
     if (rest.size > 0)
       console.log(
         'Import each file. They are separate because some students lack a score, and an empty cell erases a grade.',

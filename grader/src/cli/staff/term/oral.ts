@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { formatTrace, type Trace } from 'harness/trace';
 import { readLabOf } from '../../../course/catalogue.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
-import { writeFile } from '../../../files/write.ts';
+import { writeOutputs } from '../../../files/outputs.ts';
 import { withSandbox } from '../../../jail/open.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
 import { withChange } from '../../../judging/planted-bugs.ts';
@@ -13,7 +13,8 @@ import { UnreadableSubmission } from '../../../submissions/selection.ts';
 import { prepareExams } from '../../../term/exam/draw.ts';
 import { importMarks, writeMarkingSheet } from '../../../term/exam/marking.ts';
 import type { Packet } from '../../../term/exam/packet.ts';
-import { openPrinter, type Printer } from '../../../term/exam/pdf.ts';
+import { packetFolder, recordPacketFiles, requireUneditedPackets } from '../../../term/exam/packet-folder.ts';
+import { openPrinter, type Printer, pdfOf } from '../../../term/exam/pdf.ts';
 import { indexPage } from '../../../term/exam/print.tsx';
 import { examinedLabs } from '../../../term/exam/room/queue.ts';
 import { stepKey } from '../../../term/exam/run-records.ts';
@@ -65,6 +66,10 @@ export async function oralCommand(options: OralOptions): Promise<number> {
   );
   if (groups.length === 0) throw new UsageError('There are no submissions for an oral exam.');
   const folder = outsideRepository(out ?? join(book.folder, 'oral'));
+  const packetNames = groups.flatMap(({ lab: id, owner, members }) =>
+    members.map((member) => ({ lab: id, group: owner.work.owner, login: member.student.login })),
+  );
+  requireUneditedPackets(folder, packetNames);
   // Fail early if Chromium is missing.
   const printer = options.pdf ? await openPrinter() : undefined;
   try {
@@ -73,7 +78,7 @@ export async function oralCommand(options: OralOptions): Promise<number> {
     );
     changeOutput(book, out, () => {
       writeMarkingSheet(join(folder, 'marking.csv'), packets);
-      writeFile(join(folder, 'index.html'), indexPage(folder));
+      writeOutputs(packetFolder(folder), [{ path: 'index.html', content: indexPage(folder) }]);
     });
   } finally {
     await printer?.close();
@@ -111,6 +116,7 @@ async function writePackets(
     const prepared = await prepareExams(drawing, owner, members);
     for (const { packet, pages, isKept } of prepared) {
       for (const html of pages) await printer?.print(html);
+      if (printer !== undefined) recordPacketFiles(folder, pages.map(pdfOf));
       done++;
       const left = ((performance.now() - start) / done) * (total - done);
       const minutes = left < 60_000 ? 'less than a minute' : `about ${Math.ceil(left / 60_000)} min`;

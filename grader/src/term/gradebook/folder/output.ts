@@ -1,6 +1,10 @@
-import { copyFileSync, existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeFolder, writeTree } from '../../../files/write.ts';
+import * as z from 'zod';
+import { parseValidJson } from '../../../files/json.ts';
+import { writeOutputFolder } from '../../../files/outputs.ts';
+import { writeFile } from '../../../files/write.ts';
+import { Written } from '../../../files/written.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { outsideRepository } from './location.ts';
 
@@ -10,21 +14,38 @@ export const RUNS_FILE = 'deadline-runs.json';
 /** The manual's line for cron writes it. It has names and scores, so git ignores it and a purge deletes it. */
 export const CRON_LOG = 'deadline.log';
 
+/** The files whose names depend on the term. `groups/` is from the first release. */
+const OUR_NAMES = /^((labs|students|submissions|groups)\/.+|pair-\d+)\.html$|^ledgers\/.+\.txt$/;
+
+const Report = z.object({ schema: z.string().regex(/^(lab-report|similarity)\//) });
+
 /** Whether a folder is missing, is empty, or contains an earlier report. */
 export function canHoldReport(path: string): boolean {
   const names = existsSync(path) ? readdirSync(path) : [];
-  return names.length === 0 || names.includes('report.json') || names.includes(RUNS_FILE);
+  if (names.length === 0 || names.includes(RUNS_FILE)) return true;
+  if (!names.includes('report.json')) return false;
+  const json = join(path, 'report.json');
+  return (
+    Written.inFolder(path).hasPath(json) || parseValidJson(readFileSync(json, 'utf8'), Report) !== undefined
+  );
 }
 
-/** Writes a report atomically. Throws `UsageError` if the folder contains anything other than an earlier report. */
+/** Writes a report atomically. Throws `UsageError` if the folder has files but no report, or if someone has edited the report. */
 export function writeReport(path: string, files: Iterable<readonly [string, string]>): string {
   const out = outsideRepository(path);
   if (!canHoldReport(out)) {
     throw new UsageError(`${path} exists and is not a report. Choose another folder.`);
   }
-  writeFolder(out, (folder) => {
-    writeTree(folder, files);
-    if (existsSync(join(out, RUNS_FILE))) copyFileSync(join(out, RUNS_FILE), join(folder, RUNS_FILE));
-  });
+  writeOutputFolder(out, files, OUR_NAMES);
   return out;
+}
+
+/** Changes one page of a report. A page that someone has edited still counts as edited. */
+export function amendReport(folder: string, name: string, change: (html: string) => string): void {
+  const path = join(folder, name);
+  const old = existsSync(path) ? readFileSync(path, 'utf8') : '';
+  const html = change(old);
+  const written = Written.inFolder(folder);
+  if (written.has(path, old) || (old === '' && !written.isEmpty)) written.add(path, html);
+  writeFile(path, html);
 }

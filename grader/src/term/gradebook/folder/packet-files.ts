@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 
-interface PacketName {
+export interface PacketName {
   readonly lab: string;
   readonly group: string;
   readonly login: string;

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { writeJson } from '../../../files/json.ts';
 import { withLockSync } from '../../../files/lock.ts';
 import { writeFile } from '../../../files/write.ts';
+import { WRITTEN_FILE } from '../../../files/written.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { FORMAT, FORMAT_FILE, hasCurrentFormat, isArchive } from '../folder/folder-format.ts';
 import { CRON_LOG } from '../folder/output.ts';
@@ -21,7 +22,7 @@ const GIT_SETTINGS: Readonly<Record<string, readonly string[]>> = {
     '/seen.jsonl merge=union',
     ...[...Object.keys(DECIDED_TABLES), LOG_FILE, DECLINED_RULES].map((file) => `/${file} merge=union`),
   ],
-  '.gitignore': ['/*.lock.*', '*.scratch', '/report/', `/${CRON_LOG}`],
+  '.gitignore': ['/*.lock.*', '*.scratch', '/report/', `/${CRON_LOG}`, WRITTEN_FILE],
 };
 
 /** The folders that this process is changing. */

@@ -1,0 +1,33 @@
+/** Protects what examiners have written in the folder of the packets, such as notes in a PDF file. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Destination, requireReplaceable } from '../../files/outputs.ts';
+import { Written } from '../../files/written.ts';
+import { type PacketName, packetId } from '../gradebook/folder/packet-files.ts';
+
+const ENDINGS = ['json', 'html', 'pdf', 'student.json', 'student.html', 'student.pdf'];
+
+export function packetFolder(folder: string): Destination {
+  // Earlier releases wrote their index together with the marking sheet.
+  const hasSheet = existsSync(join(folder, 'marking.csv'));
+  return {
+    folder,
+    written: Written.inFolder(folder),
+    isEarlierOutput: (_, path) => path !== 'index.html' || hasSheet,
+  };
+}
+
+/** Throws `WouldLoseWork` if writing these packets and the index would destroy edits. */
+export function requireUneditedPackets(folder: string, packets: readonly PacketName[]): void {
+  const paths = packets.flatMap((packet) => ENDINGS.map((ending) => `${packetId(packet)}.${ending}`));
+  requireReplaceable(
+    packetFolder(folder),
+    ['index.html', ...paths].map((path) => ({ path })),
+  );
+}
+
+/** Records files that were just written as ours. */
+export function recordPacketFiles(folder: string, files: readonly string[]): void {
+  const written = Written.inFolder(folder);
+  for (const file of files) written.add(file, readFileSync(file));
+}
