@@ -2,6 +2,9 @@
 import { UsageError } from '../usage-error.ts';
 import { isKeyHeading, isNameHeading } from './headings.ts';
 
+/** Such as `Marks` or `ID`, but not the login `AnnAlder`. Letters of scripts without case count too. */
+const CAPITALIZED_WORD = /^(\p{Lu}[\p{Ll}\p{M}]*|[\p{Lu}\p{Lo}\p{M}]+):?$/u;
+
 export interface CsvRecord {
   readonly cells: readonly string[];
   readonly line: number;
@@ -46,9 +49,8 @@ function headerIndex(records: readonly CsvRecord[], file: string): number {
     const nameCount = records[start]?.cells.filter(startsWithLetter).length ?? 0;
     return nameCount > 1 ? start : 0;
   }
-  const stray = records
-    .slice(0, index)
-    .find(({ cells }) => !isTitle(cells) && !isCaption(cells, records.slice(index)));
+  const table = records.slice(index);
+  const stray = records.slice(0, index).find(({ cells }) => !isTitle(cells) && !isCaption(cells, table));
   if (stray !== undefined)
     throw new UsageError(
       `${file}, row ${stray.line}: is above the header in row ${header.line}; move it below the header, or delete it if it is a title`,
@@ -69,20 +71,21 @@ function isTitle(cells: readonly string[]): boolean {
 
 /**
  * Whether a row above `table` has only words that describe it, such as `Details,,Values,`. Unlike a row of the table, it has no
- * number, address or lowercase login, and it leaves a column empty that all others fill, or repeats a heading across columns.
+ * number, address, login or full name, and it leaves a column empty that all others fill, or repeats its words across columns.
  */
 function isCaption(cells: readonly string[], table: readonly CsvRecord[]): boolean {
-  const isWords = (cell: string): boolean =>
-    /^[\p{Lu}\p{Lo}][\p{L}\p{M}]*:?$|^[^@]*\p{L}[^@]* [^@]+$/u.test(cell.trim());
-  const hasGap = table[0]?.cells.some(
+  const header = table[0]?.cells ?? [];
+  const isWords = (cell: string, index: number): boolean => {
+    const text = cell.trim();
+    if (!text.includes(' ')) return text === '' || CAPITALIZED_WORD.test(text);
+    const isFullName = isNameHeading(header[index] ?? '') && / \p{Lu}/u.test(text);
+    return startsWithLetter(text) && !text.includes('@') && !isFullName;
+  };
+  const hasGap = header.some(
     (_, index) => !isFilled(cells[index]) && table.every((row) => isFilled(row.cells[index])),
   );
-  return cells.filter(isFilled).every(isWords) && (hasGap === true || isRepeated(cells));
-}
-
-function isRepeated(cells: readonly string[]): boolean {
-  const counts = cells.filter(isFilled).map((cell) => cells.filter((other) => other === cell).length);
-  return counts.every((count) => count > 1);
+  const isRepeated = cells.every((cell, index) => cell === cells[index - 1] || cell === cells[index + 1]);
+  return cells.every(isWords) && (hasGap || isRepeated);
 }
 
 /** Whether `below` names the columns under a heading that spans them, as `,project,exam` does under `login,Marks,`. */

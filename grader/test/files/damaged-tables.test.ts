@@ -114,8 +114,15 @@ describe('a header', () => {
     `S100102,Bob,,\n${header}\n${row}`,
     'Ann Alder,ann,\nname,login,section\nBob Birch,bob,A',
     'Ann Alder,Ann\nname,login\nBob Birch,bob',
+    'Ann Alder,,Ann\nname,studentId,login\nBob Birch,100102,bob',
+    'Ann,,AnnAlder\nname,studentId,login\nBob,100102,bob',
   ])('is refused below a row that may have data: %j', (text) => {
     expect(read(text).errors).toEqual([expect.stringContaining('row 1: is above the header in row 2')]);
+  });
+
+  it('is found in a roster below words that could be a login', () => {
+    const text = 'Student details,,Account,\nname,studentId,login,email\nAnn,1,ann,a@b';
+    expect(read(text)).toMatchObject({ rows: ['Ann,1,ann,a@b'], errors: [] });
   });
 
   it("doesn't continue in a student's row with a note beside it", () => {
