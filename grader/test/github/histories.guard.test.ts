@@ -165,6 +165,64 @@ it('waits for a repository that staff entered after the last collection', async 
   expect(awaited()).toBeUndefined();
 });
 
+describe('late code', () => {
+  const OTHER = `${LAB}/other.ts`;
+  const commented = (version: number) => ({ [FILE]: `// Note\n${work(version)[FILE]}` });
+  const lastPush = () => readBook(folder, course2020).workOf('ann')[2].pushes.at(-1);
+  const outsider = async () => {
+    await collect();
+    return [lastPush().writtenBy, lastPush().ownWorkAt];
+  };
+  const NONE = [undefined, undefined];
+  function started() {
+    const made = repository();
+    made.members.add('ann');
+    made.push(-1, work(1));
+    return made;
+  }
+
+  it('has its pusher only if that is no member, and the code is new', async () => {
+    const { push } = started();
+    push(2, commented(1), 'tara');
+    expect(await outsider()).toEqual(NONE);
+    expect(readFileSync(join(folder, 'submissions.csv'), 'utf8')).not.toContain('writtenBy');
+    push(3, work(2), 'tara');
+    push(4, work(3), 'tara');
+    expect(await outsider()).toEqual(['tara', day(-1)]);
+    push(5, { [OTHER]: 'export const own = 1;\n' });
+    expect(await outsider()).toEqual(NONE);
+    push(6, work(4), 'tara');
+    expect(await outsider()).toEqual(['tara', day(5)]);
+  });
+
+  it('keeps the time that staff gave it, without another question', async () => {
+    const { push } = started();
+    push(8, work(2), 'tara');
+    await collect();
+    const words = `enter time --student team --lab 3 --commit ${lastPush().commit} --at ${day(-1)} --by ta`;
+    await runCommand(folder, ...words.split(' '), '--private', folder);
+    await collect();
+    expect(lastPush()).toMatchObject({ submittedAt: day(8), writtenAt: day(-1) });
+    expect(readBook(folder, course2020).searchesOf('lab3', 'team')[0].findings).toEqual([]);
+  });
+
+  it.each([
+    ['unreleased', {}, ['tara', day(-1)]],
+    [
+      'released',
+      { 'releases.jsonl': JSON.stringify({ lab: 'lab3', by: 'ta', at: day(9), reveal: false }) },
+      NONE,
+    ],
+  ])('that was stored without a pusher gets one only before a release: %s', async (_, files, expected) => {
+    const { push } = started();
+    push(8, work(2), 'tara');
+    await collect();
+    const text = readFileSync(join(folder, 'submissions.csv'), 'utf8').replace(/(,[^,\n]*){2}$/gm, '');
+    writeInto(folder, { 'submissions.csv': text, ...files });
+    expect(await outsider()).toEqual(expected);
+  });
+});
+
 describe('a group with work', () => {
   it.each([true, false])(
     'holds back only the student who joins it (collected before: %s)',

@@ -131,6 +131,26 @@ describe('collected pushes', () => {
     expect(text).not.toContain(`${day(1)},push`);
   });
 
+  it('name the outsider who first pushed their code, and not the one who merged it', async () => {
+    const { push, run, listed, collect } = student();
+    const by = (login: string) => Object.assign(listed.pushes.at(-1), { actor: { login } });
+    const merged = async (text: string, days: number, author: string, merger: string) => {
+      run('checkout', '-qB', 'fix');
+      push(text, days);
+      by(author);
+      run('checkout', '-q', 'main');
+      run('merge', '-q', '--no-ff', '--no-commit', 'fix');
+      push(text, days + 1);
+      by(merger);
+      const { writtenBy, ownWorkAt } = (await collect()).rows.at(-1);
+      return [writtenBy, ownWorkAt];
+    };
+    push('a', 1);
+    expect((await collect()).text).not.toContain('writtenBy');
+    expect(await merged('b', 2, 'ada', 'tara')).toEqual([undefined, undefined]);
+    expect(await merged('c', 4, 'tara', 'ada')).toEqual(['tara', day(2)]);
+  });
+
   it('come with the branches whose work never reached the default branch', async () => {
     const { push, run, collect } = student();
     run('checkout', '-b', 'squashed');

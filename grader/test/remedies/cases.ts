@@ -28,7 +28,7 @@ export const groups = table('groups.csv', 'lab,group,login');
 export const rows = table('submissions.csv', 'lab,owner,repository,commit,submittedAt,timeSource,sequence');
 export const extensions = table('extensions.csv', 'lab,login,until,reason');
 /** Each is `id,kind,value`, for Ada in lab 3. */
-const adjustments = (...all: string[]) =>
+export const adjustments = (...all: string[]) =>
   table(
     'adjustments.csv',
     'id,kind,value,login,lab,reason,by,at',
@@ -122,12 +122,23 @@ function uploads(...all) {
   );
 }
 
+/** A punctual push, and a very late one whose newest code came from `login`. */
+export const pushedBy = (login: string, { owner = 'ada', ownWorkAt = ON_TIME } = {}) =>
+  table(
+    'submissions.csv',
+    'lab,owner,repository,commit,submittedAt,timeSource,sequence,writtenAt,writtenBy,ownWorkAt',
+  )(
+    `3,${owner},clones/ada,${A},${ON_TIME},push,0,,,`,
+    `3,${owner},clones/ada,${B},${VERY_LATE},push,1,${VERY_LATE},${login},${ownWorkAt}`,
+  );
+
 /** The further cases of a kind, by their names in `CASES`. */
 export const VARIANTS = {
   'outdated-choice': 'worse-late-version',
   'unequal-points': 'worse-late-version',
   'late-failure': 'worse-late-version',
   'costly-favor': 'worse-late-version',
+  'outside-push': 'cost-of-staff',
   'untrusted-time': 'no-time',
   provisional: 'unofficial',
   'public-only': 'unofficial',
@@ -206,6 +217,8 @@ export const CASES: Record<(typeof FINDING_KINDS)[number] | keyof typeof VARIANT
     ...later(),
   },
   'worse-late-version': { ...result({ points: 100 }), ...later({ points: 64 }) },
+  'cost-of-staff': { ...result({ points: 100 }), ...adjustments('a1,carried-over,70') },
+  'outside-push': { ...result({ points: 0 }), ...later({ at: VERY_LATE, points: 100 }), ...pushedBy('tara') },
   unreadable: {
     ...rows(`3,ada,copies/1,,${ON_TIME},push,0`),
     ...result({ folder: 'copies/1', ...problem('submission', 'It has no files of the lab.') }),

@@ -1,6 +1,8 @@
 import { isStaff } from '../../term/gradebook/book/access.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
+import { wasEverMember } from '../../term/gradebook/book/membership.ts';
 import type { Account } from '../../term/gradebook/tables/collected.ts';
+import type { Owner } from '../../term/gradebook/tables/owners.ts';
 import { sameName } from '../../term/names.ts';
 import { unless } from './api.ts';
 import type { GitHub, User } from './client.ts';
@@ -25,6 +27,12 @@ export function studentLogin({ enrollment, collected }: Book, { id, login }: Use
   const stored = id === undefined ? undefined : collected.accounts.find((one) => one.id === id);
   const student = enrollment.byLogin.get(stored?.login ?? login);
   return student === undefined ? [] : [student.login.toLowerCase()];
+}
+
+/** The login of an account that was never a member of this group, as the roster has it if it is a student's. Undefined for a member. */
+export function outsiderLogin(book: Book, work: Owner, user: User): string | undefined {
+  const [login = user.login] = studentLogin(book, user);
+  return wasEverMember(book, work, login) ? undefined : login;
 }
 
 /** Whether an account is or was a student's. Assistants who tried the course as students don't count. */

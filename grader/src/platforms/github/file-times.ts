@@ -5,13 +5,15 @@
  * Changed comments are free only if the points stay the same, because code can read its comments. So `writtenAt` is the time of the
  * exact files. If their code is older, the same code with its first comments is submitted just before them. Both are graded, and
  * `distinctSubmissions` gives them the earlier time if their points are equal.
+ *
+ * If someone outside the group first pushed the newest code, the submission also gets that login, and the time of the group's own work.
  */
 
 import { posix } from 'node:path';
 import { type Entry, isFile, MAX_BYTES, TOOL_FOLDER } from '../../submissions/selection.ts';
 import { compareRows, isFromPlatform } from '../../term/gradebook/tables/push-history.ts';
 import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
-import type { PushEvent } from './client.ts';
+import type { PushEvent, User } from './client.ts';
 import type { Clone } from './clone.ts';
 import type { Starter } from './starter.ts';
 import { hasSameCode, type Version, type VersionFile, versionFile } from './versions.ts';
@@ -28,11 +30,15 @@ interface History {
   readonly byStaff: readonly SubmissionLine[];
   /** Undefined for a commit that no longer exists. */
   readonly read: (commit: string) => Version | undefined;
+  /** The login of a user who is not a member. Undefined for a member. */
+  readonly outsiderLogin: (user: User) => string | undefined;
 }
 
 interface PushedCommit {
   readonly version: Version;
   readonly at: string;
+  /** Undefined if a member or an unknown user pushed it. */
+  readonly outsider: string | undefined;
 }
 
 /** Gives `writtenAt` to the lines that need it. `stored-times.ts` decides whether it replaces a stored one. */
@@ -44,26 +50,42 @@ export function withFileTimes(
   if (!lines.some(needsTime)) return lines;
   const { clone, starter, read } = history;
   const pushed = pushedCommits(lines, history);
-  const times = new Map<string, string>();
-  for (const { version, at } of pushed)
-    for (const { id } of version.all) if (!times.has(id)) times.set(id, at);
-  const newestTime = (files: readonly VersionFile[]): string | undefined =>
-    files
-      .flatMap(({ id }) => times.get(id) ?? [])
-      .sort(byTime)
-      .at(-1);
+  const firstPushes = new Map<string, PushedCommit>();
+  for (const push of pushed)
+    for (const { id } of push.version.all) if (!firstPushes.has(id)) firstPushes.set(id, push);
+  const pushesOf = (files: readonly VersionFile[]): PushedCommit[] =>
+    files.flatMap(({ id }) => firstPushes.get(id) ?? []).sort((a, b) => byTime(a.at, b.at));
+  const newestTime = (files: readonly VersionFile[]): string | undefined => pushesOf(files).at(-1)?.at;
   const textsByPath = new Map<string, VersionFile[]>();
   const originalOf = (file: VersionFile): VersionFile => {
     const texts =
       textsByPath.get(file.path) ??
-      textsOf(file.path, pushed, clone).sort((a, b) => byTime(times.get(a.id), times.get(b.id)));
+      textsOf(file.path, pushed, clone).sort((a, b) =>
+        byTime(firstPushes.get(a.id)?.at, firstPushes.get(b.id)?.at),
+      );
     textsByPath.set(file.path, texts);
     return texts.find((other) => hasSameCode(file, other)) ?? file;
   };
-  return lines.flatMap((line) => {
-    const files = needsTime(line)
-      ? read(line.commit)?.taken?.filter((file) => !starter.has(file))
-      : undefined;
+  const ownFiles = (commit: string): VersionFile[] | undefined =>
+    read(commit)?.taken?.filter((file) => !starter.has(file));
+  const pushesOfCode = (commit: string): PushedCommit[] =>
+    pushesOf((ownFiles(commit) ?? []).map(originalOf).filter((file) => !starter.has(file)));
+  const withOutsider = (line: SubmissionLine): SubmissionLine => {
+    // A submission without files of its own is as late as its push.
+    const newest = ownFiles(line.commit)?.length
+      ? pushesOfCode(line.commit).at(-1)
+      : pushed.find(({ version }) => version === read(line.commit));
+    if (newest?.outsider === undefined) return line;
+    const own = clone
+      .commitsOf(line.commit, [])
+      .flatMap(pushesOfCode)
+      .flatMap(({ at, outsider }) => (outsider === undefined ? at : []));
+    return { ...line, writtenBy: newest.outsider, ownWorkAt: own.sort(byTime).at(-1) };
+  };
+  return lines.flatMap((found) => {
+    if (!needsTime(found)) return found;
+    const line = withOutsider(found);
+    const files = ownFiles(line.commit);
     if (files === undefined) return line;
     const exact = newestTime(files);
     const timed = { ...line, writtenAt: exact };
@@ -80,23 +102,30 @@ export function withFileTimes(
 /** Each commit of each push, oldest first. */
 function pushedCommits(
   lines: readonly SubmissionLine[],
-  { clone, events, byStaff, read }: History,
+  { clone, events, byStaff, read, outsiderLogin }: History,
 ): PushedCommit[] {
-  const uncorrected = events.filter(
-    ({ commit, otherBranch }) =>
-      otherBranch !== undefined || !byStaff.some((row) => commit.startsWith(row.commit)),
+  const uncorrected = events
+    .filter(
+      ({ commit, otherBranch }) =>
+        otherBranch !== undefined || !byStaff.some((row) => commit.startsWith(row.commit)),
+    )
+    .map(({ commit, at, actor }) => ({ commit, at, outsider: actor && outsiderLogin(actor) }));
+  const stored = [...lines.filter(isFromPlatform), ...byStaff].map(
+    ({ commit, submittedAt: at = '', writtenBy: outsider }) => ({
+      commit,
+      at,
+      outsider,
+    }),
   );
-  const stored = [...lines.filter(isFromPlatform), ...byStaff].map(({ commit, submittedAt: at = '' }) => ({
-    commit,
-    at,
-  }));
   const commits: PushedCommit[] = [];
   const heads: string[] = [];
-  for (const { commit: head, at } of [...uncorrected, ...stored].sort((a, b) => byTime(a.at, b.at))) {
+  for (const { commit: head, at, outsider } of [...uncorrected, ...stored].sort((a, b) =>
+    byTime(a.at, b.at),
+  )) {
     if (heads.includes(head) || read(head) === undefined) continue;
     for (const commit of new Set([head, ...clone.commitsOf(head, heads)])) {
       const version = read(commit);
-      if (version !== undefined) commits.push({ version, at });
+      if (version !== undefined) commits.push({ version, at, outsider });
     }
     heads.push(head);
   }

@@ -12,7 +12,7 @@ import type { Owner } from '../../term/gradebook/tables/owners.ts';
 import { compareRows, isFromPlatform, pushHistory } from '../../term/gradebook/tables/push-history.ts';
 import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
 import { printNeed } from '../../term/status/staff/need.ts';
-import { studentLogin } from './accounts.ts';
+import { outsiderLogin, studentLogin } from './accounts.ts';
 import { unmergedBranches } from './branches.ts';
 import type { PushEvent, Repository, User } from './client.ts';
 import { Clone } from './clone.ts';
@@ -114,7 +114,14 @@ export async function collectOne(
     const timed = withFileTimes(
       [...pushes.filter((push) => !own.includes(push)), ...found.lines],
       (line) => needsFileTime(line, inspection, { owner, members }),
-      { clone, starter, events: withWork, byStaff, read },
+      {
+        clone,
+        starter,
+        events: withWork,
+        byStaff,
+        read,
+        outsiderLogin: (user) => outsiderLogin(book, { lab: id, owner, members }, user),
+      },
     );
     const { lines, otherTimes } = keepStoredTimes(book, { lab: id, owner, members }, timed);
     const branches = unmergedBranches(

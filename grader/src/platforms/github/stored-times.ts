@@ -36,11 +36,18 @@ export function keepStoredTimes(book: Book, work: Owner, found: readonly Submiss
       lines.set(line, { ...line, writtenAt: stored });
     if (isReplaced) continue;
     if (original !== undefined) lines.delete(original);
-    // Without a correction, a later time only means that GitHub no longer lists a push.
-    if (isEarlier || (writtenAt !== stored && wasCorrected(book, work)))
-      otherTimes.push({ kind: 'other-file-time', name: commit, pushedAt, writtenAt });
+    // Without a correction, a later time only means that GitHub no longer lists a push. That of an outsider's push was decided by staff.
+    const isLater = writtenAt !== stored && rowOf(line)?.writtenBy === undefined && wasCorrected(book, work);
+    if (isEarlier || isLater) otherTimes.push({ kind: 'other-file-time', name: commit, pushedAt, writtenAt });
   }
-  return { lines: [...lines.values()], otherTimes };
+  // Earlier versions stored no pushers, and the scores that they released stand.
+  const kept = [...lines.values()].map((line) => {
+    const row = line.writtenBy === undefined ? undefined : rowOf(line);
+    const isSettled =
+      row && row.writtenBy === undefined && isReleasedSince(book, work, row.submittedAt ?? '');
+    return isSettled ? { ...line, writtenBy: undefined, ownWorkAt: undefined } : line;
+  });
+  return { lines: kept, otherTimes };
 }
 
 export function isReleasedSince(book: Book, { lab, members }: Owner, at: string): boolean {

@@ -18,22 +18,26 @@ const COLUMNS = [
   'codeHash',
   'writtenAt',
 ] as const;
-type Column = (typeof COLUMNS)[number];
+/** Few terms have a push from outside a group, so the file gets these columns with the first one. */
+const OUTSIDER_COLUMNS = ['writtenBy', 'ownWorkAt'] as const;
+const ALL_COLUMNS = [...COLUMNS, ...OUTSIDER_COLUMNS];
+type Column = (typeof ALL_COLUMNS)[number];
 
 /** A push that belongs in `submissions.csv`. */
 export type SubmissionLine = Omit<SubmissionRow, 'source'>;
 
 /**
- * Appends the lines that `submissions.csv` doesn't have yet, and gives the others their `codeHash` and `writtenAt`, or the time of their
- * folder. All other rows, columns and cells stay as they are. Throws `UsageError` if the file can't be read.
+ * Appends the lines that `submissions.csv` doesn't have yet, and gives the others what `collect` found out about their files, or the time of
+ * their folder. All other rows, columns and cells stay as they are. Throws `UsageError` if the file can't be read.
  */
 export function addLines(folder: string, lines: readonly SubmissionLine[]): void {
   changeFolder(folder, () => {
     const path = join(folder, 'submissions.csv');
     const table = requireTable(path, readTermTable);
-    const header = [...table.header, ...COLUMNS.filter((name) => !table.columns.includes(columnKey(name)))];
+    const needed = lines.some(({ writtenBy }) => writtenBy !== undefined) ? ALL_COLUMNS : COLUMNS;
+    const header = [...table.header, ...needed.filter((name) => !table.columns.includes(columnKey(name)))];
     const columns = header.map((title, index) =>
-      COLUMNS.find((name) => columnKey(name) === (table.columns[index] ?? columnKey(title))),
+      ALL_COLUMNS.find((name) => columnKey(name) === (table.columns[index] ?? columnKey(title))),
     );
     const rows = table.rows.map((row) => ({
       key: keyOf((name) => row.cell(name)),
@@ -57,9 +61,9 @@ export function addLines(folder: string, lines: readonly SubmissionLine[]): void
         for (const name of ['submittedAt', 'timeSource'] as const) old[columns.indexOf(name)] = cell(name);
         isChanged = true;
       } else {
-        for (const name of ['codeHash', 'writtenAt'] as const) {
+        for (const name of ['codeHash', 'writtenAt', ...OUTSIDER_COLUMNS] as const) {
           if (line[name] === undefined || old[columns.indexOf(name)] === line[name]) continue;
-          old[columns.indexOf(name)] = line[name];
+          old[columns.indexOf(name)] = escapeFormula(line[name]);
           isChanged = true;
         }
       }

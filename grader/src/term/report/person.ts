@@ -35,9 +35,9 @@ export function personJson(book: Book, login: string): string {
     rows.filter((row) => row.login === student.login);
   const withoutSecrets = (one: StudentLabEntry): StudentLabEntry => ({
     ...one,
-    findings: one.findings.filter(
-      (found) => !isAboutCopying(found) && (!found.isSecret || isRevealed(one.work.lab)),
-    ),
+    findings: one.findings
+      .filter((found) => !isAboutCopying(found) && (!found.isSecret || isRevealed(one.work.lab)))
+      .map((found) => ({ ...found, text: found.textForStudent ?? found.text })),
   });
   const { uploads, recipients, statuses } = readUploads(book.folder);
   const isOwn = (name: string): boolean => book.enrollment.byLogin.get(name) === student;
@@ -74,6 +74,10 @@ export function personJson(book: Book, login: string): string {
         .filter((one) => isAccountOf(book, one, student.login))
         .map((one) => ({ repository: name, ...one })),
     ),
+    pushesForOthers: book.work
+      .flatMap(({ lab, owner }) => book.rowsOf(lab, owner))
+      .filter(({ writtenBy }) => writtenBy !== undefined && isOwn(writtenBy))
+      .map(({ lab, commit, submittedAt }) => ({ lab, commit, submittedAt })),
     uploads: uploads
       .filter(({ authors }) => authors.some(isOwn))
       .map(({ lab, repository, times, isLate, isDraft, problem }) => ({

@@ -60,11 +60,16 @@ export function betterWork(
 ): readonly Outcome[] {
   if (rivals.length === 0) return [];
   const now = outcomeIn(course, record, lab);
-  const better = rivals
-    .map((one) => ifChosen(course, record, lab, one))
-    .filter(({ merit }) => compareMerits(merit, now.merit) > 0)
-    .filter(({ merit, own }) => compareGrades(merit, now.merit) > 0 || compareScores(own, now.own) > 0);
+  const better = rivals.map((one) => ifChosen(course, record, lab, one)).filter((one) => isBetter(one, now));
   return ranked(better, ({ merit }) => merit);
+}
+
+/** Whether `a` gives a better grade than `b`, or more points at no cost. */
+export function isBetter(a: Outcome, b: Outcome): boolean {
+  return (
+    compareMerits(a.merit, b.merit) > 0 &&
+    (compareGrades(a.merit, b.merit) > 0 || compareScores(a.own, b.own) > 0)
+  );
 }
 
 /** The work that would count without a favor, or none, if the student loses anything by the change. */

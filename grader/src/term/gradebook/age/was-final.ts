@@ -37,6 +37,21 @@ export function wasClosedWith(
   return snapshot !== undefined && stamps.every(snapshot.has);
 }
 
+/** Like `wasClosedWith`, but only if an earlier version also released the student's score as it is now. */
+export function wasReleasedWith(
+  book: Book,
+  one: StudentLab,
+  condition: Condition,
+  stamps: readonly string[],
+): boolean {
+  const { login, assessment, release } = one;
+  if (release === undefined || shownScore(release, login, assessment).status !== 'released') return false;
+  if (missingIn(book).includes(condition)) return true;
+  const all = [...stamps, stampOf(release.at)];
+  const snapshot = storedSnapshot(book, assessment.lab, condition);
+  return snapshot !== undefined && all.every(snapshot.has) && wasClosedWith(book, one, condition, all);
+}
+
 /** Whether all labs that the student needs were closed before `condition`, with today's work and scores. */
 export function wasFinalGrade(book: Book, { login, grades }: StudentLab, condition: Condition): boolean {
   return grades.labs
@@ -65,9 +80,14 @@ function snapshotIfClosed(book: Book, one: StudentLab, condition: Condition): Sn
 }
 
 function snapshotOf(book: Book, lab: string, condition: Condition): Snapshot | undefined {
-  const seen = seenIn(book);
-  if (seen.lines.length === 0 || missingIn(book).includes(condition)) return EVERYTHING;
-  const line = seen.of(lab, '').find(({ what }) => what === CONDITIONS[condition].what);
+  if (seenIn(book).lines.length === 0 || missingIn(book).includes(condition)) return EVERYTHING;
+  return storedSnapshot(book, lab, condition);
+}
+
+function storedSnapshot(book: Book, lab: string, condition: Condition): Snapshot | undefined {
+  const line = seenIn(book)
+    .of(lab, '')
+    .find(({ what }) => what === CONDITIONS[condition].what);
   if (line === undefined) return undefined;
   const { at, hash: stamps = '' } = line;
   // Work that staff entered by hand has no time of collection.

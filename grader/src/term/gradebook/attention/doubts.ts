@@ -19,6 +19,7 @@ const AFTER_RELEASE: readonly FindingKind[] = [
   'unread-file',
   'unused-row',
   'outdated-points',
+  'cost-of-staff',
   'double-decision',
   'running-attempt',
   'missing-upload',

@@ -34,6 +34,8 @@ export interface Finding {
   readonly waitsFor?: 'date' | 'earlier-lab' | 'run' | undefined;
   /** The problem. */
   readonly text: string;
+  /** Replaces the text in the student's export, if that names someone else. */
+  readonly textForStudent?: string;
   /** Each of them settles it. */
   readonly remedies?: readonly Remedy[];
   /** Whether the marks of the student may be others than those that were read. */

@@ -18,6 +18,7 @@ export const FINDING_KINDS = [
   'no-time',
   'punctual-not-graded',
   'worse-late-version',
+  'cost-of-staff',
   'unreadable',
   'other-conditions',
   'unofficial',

@@ -27,7 +27,7 @@ import { choices, formatVersion, rowName, versionName } from './version-text.ts'
 import { pendingRows } from './versions.ts';
 
 /** The candidates with a time. Of graded ones, one push stands for its submission. */
-function rivalsOf({ login, assessment, work }: StudentLab, book: Book): [ListedVersion, Role][] {
+export function rivalsOf({ login, assessment, work }: StudentLab, book: Book): [ListedVersion, Role][] {
   const { counted, resit } = assessment;
   if (work.ungraded.length === 0 && work.submissions.every((one) => one === counted.submission)) return [];
   const known = [...candidatesOf(book, login, work, assessment)].filter(

@@ -16,7 +16,7 @@ import { CATEGORIES, type Category, type Finding, type Found } from './finding.t
 import type { FindingKind } from './kinds.ts';
 import { changedLogins } from './logins.ts';
 import { weighMissingWork } from './missing-work.ts';
-import { betterVersions, unknownRivals, unreliableRivals } from './other-work.ts';
+import { unknownRivals, unreliableRivals } from './other-work.ts';
 import { changedScores, runningAttempts, vanishedScores } from './released.ts';
 import type { Remedy } from './remedy.ts';
 import { changedGroups } from './renames.ts';
@@ -24,6 +24,7 @@ import { lateRepository, missedWork, missingAccess } from './repositories.ts';
 import { openRequests } from './requests.ts';
 import { overlookedWork, resultNotes, unreliableResult } from './results.ts';
 import { hiddenViolations, idleLifts, ignoredPoints, missingSearches, unsafePasses } from './safety.ts';
+import { doubtfulVersions, hiddenWork } from './staff-costs.ts';
 import { unreadFiles } from './unread-files.ts';
 import { unusedFurtherWork, unusedOnlyWork } from './unused-rows.ts';
 import {
@@ -92,7 +93,8 @@ const RULES: readonly Rule[] = [
   { category: 'blocker', find: unknownVersion },
   { category: 'identical', find: identicalCode, evenIfExempt: true },
   { category: 'similar', find: similarCode, evenIfExempt: true },
-  { category: 'anomaly', find: betterVersions },
+  { category: 'anomaly', find: hiddenWork, evenIfExempt: true },
+  { category: 'anomaly', find: doubtfulVersions },
   { category: 'anomaly', find: unknownRivals },
   { category: 'blocker', find: unreliableRivals },
   { category: 'failure', find: failedByDays },

@@ -1,6 +1,7 @@
 /** Who was in which group, and when. */
 import { byLogin } from '../../lookup.ts';
 import { sameName } from '../../names.ts';
+import type { Owner } from '../tables/owners.ts';
 import { isNoteOf, readUploads } from '../tables/uploads.ts';
 import type { Book } from './book.ts';
 import { oncePerLab } from './once-per-lab.ts';
@@ -52,4 +53,13 @@ export function joinedAfter(book: Book, lab: string, owner: string, login: strin
     .flatMap(({ members = [] }) => members)
     .filter((one) => book.enrollment.byLogin.get(one.login)?.login === login);
   return own.length > 0 && own.every(({ since = '' }) => Date.parse(since) > Date.parse(at));
+}
+
+/** Whether a login is that of a present or former member, under any of their logins. */
+export function wasEverMember(book: Book, { lab, owner, members }: Owner, login: string): boolean {
+  const { loginNow } = book.enrollment;
+  const renamed = book.collected.accounts.filter(({ renamedTo = '' }) => sameName(renamedTo, login));
+  const logins = [login, ...renamed.map((one) => one.login)].map(loginNow);
+  const known = book.searchesOf(lab, owner).flatMap((search) => search.members ?? []);
+  return [...members, ...known.map((one) => one.login)].some((one) => logins.includes(loginNow(one)));
 }

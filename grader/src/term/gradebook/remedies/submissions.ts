@@ -83,8 +83,9 @@ export const TIME: Action = {
   apply: (book, step) => {
     const { work } = subjectsOf(book, step);
     const [push, at] = [pushOf(book, work, step), instantIn(book, step, 'at')];
-    const old = [...offeredTimes(book, work)].flatMap(([row, offered]) =>
-      row.commit === push.commit && offered === at ? row : [],
+    const offered = offeredTimes(book, work);
+    const old = work.pushes.filter(
+      (row) => row.commit === push.commit && [offered.get(row), row.ownWorkAt].includes(at),
     );
     if (old.length === 0) return setTime(book, work, push, at);
     // This is the time of its files. The push keeps its place, or an older one would count instead.

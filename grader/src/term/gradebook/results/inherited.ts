@@ -44,6 +44,8 @@ export const CONDITIONS = {
   ignoredWork: { version: 9, revision: 0, what: 'before-9' },
   /** No typed row that could end a failure is unused. Only a term with such names as `typedBefore` finds has these snapshots. */
   typedRows: { version: 10, revision: 0, what: 'typed-before-10' },
+  /** Staff have confirmed a carried-over score that hides better work. */
+  carriedWork: { version: 11, revision: 0, what: 'before-11' },
 } as const;
 export type Condition = keyof typeof CONDITIONS;
 

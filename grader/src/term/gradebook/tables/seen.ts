@@ -15,7 +15,7 @@ const Line = z.strictObject({
   lab: z.string(),
   /**
    * `github` and `download` are sources of work. `checks`: the lab was graded. `pages`: a release was published. `notices`: so were verdicts and costs.
-   * `handout`: the lab has repositories that the tool didn't create. `inherited`, `upgraded`, `before-9` and `typed-before-10`: see `results/inherited.ts`.
+   * `handout`: the lab has repositories that the tool didn't create. `inherited`, `upgraded`, `before-9`, `typed-before-10` and `before-11`: see `results/inherited.ts`.
    * `news`: see `status/heard.ts`. `failed`: `deadline` couldn't do these `tasks`.
    */
   what: z.enum([
@@ -30,6 +30,7 @@ const Line = z.strictObject({
     'upgraded',
     'before-9',
     'typed-before-10',
+    'before-11',
     'failed',
   ]),
   /** Without an owner, the line only says that the lab has this source. */

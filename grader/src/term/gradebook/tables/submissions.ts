@@ -34,6 +34,10 @@ export interface SubmissionRow {
   readonly codeHash?: string | undefined;
   /** When its newest file was first pushed, to any branch. `collect` writes it for pushes after the lab's deadline. */
   readonly writtenAt?: string | undefined;
+  /** The login of who first pushed its newest code. `collect` writes it only for late work, and only if that was no member. */
+  readonly writtenBy?: string | undefined;
+  /** With `writtenBy`: when the members last pushed code on which it builds. Undefined if they pushed none. */
+  readonly ownWorkAt?: string | undefined;
   readonly source: string;
 }
 
@@ -68,7 +72,7 @@ export function readSubmissions(table: Table, known: KnownNames, errors: Validat
     const isFromGitHub = row.cell('commit') !== '' && (timeSource === 'push' || timeSource === 'workflow');
     const timeZone = isFromGitHub ? undefined : known.course.timeZone;
     const advice = isFromGitHub ? ', or set timeSource to staff for a local time' : '';
-    const [submittedAt, writtenAt] = ['submittedAt', 'writtenAt'].map((column) => {
+    const [submittedAt, writtenAt, ownWorkAt] = ['submittedAt', 'writtenAt', 'ownWorkAt'].map((column) => {
       const text = row.cell(column);
       const instant = text === '' ? undefined : instantOf(text, timeZone);
       if (text !== '' && instant === undefined)
@@ -117,6 +121,7 @@ export function readSubmissions(table: Table, known: KnownNames, errors: Validat
           timeSource !== 'staff' && submittedAt && byTime(writtenAt, submittedAt) <= 0
             ? writtenAt
             : undefined,
+        ...(isFromGitHub && row.cell('writtenBy') !== '' && { writtenBy: row.cell('writtenBy'), ownWorkAt }),
         source: row.source,
       },
     ];
