@@ -246,7 +246,7 @@ describe('import cycles', () => {
 const LAYERS = {
   'grader/src': 'cli platforms authoring term feedback judging submissions jail course files',
   'grader/src/term': 'report pages status exam grade-report similarity grading gradebook',
-  'grader/src/term/gradebook': 'remedies actions attention age scores book tables results folder',
+  'grader/src/term/gradebook': 'effects remedies actions attention age scores book tables results folder',
   'harness/src':
     'programs deprecated judge diagnose cluster interactive run guarantees checks explore evidence sim sockets linearizability load node system',
 };

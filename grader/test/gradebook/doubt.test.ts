@@ -148,7 +148,7 @@ describe('a resit', () => {
   it('counts new work up to its cap, if that is better', async () => {
     const term = passedLab4().upload('lab3', ON_TIME, 40);
     expect((await resit(term, '--cap', '70')).stdout).toMatch(
-      /ada can resit lab3 until .*20 March 2020 23:59, for at most 70/,
+      /ada, lab3: resit none → from .* until .*20 March 2020 23:59, for at most 70/,
     );
     expect(outcome(term)[0]).toBe(undefined);
     term.at('2020-03-22T12:00').upload('lab3', '2020-03-15T12:00', 30);

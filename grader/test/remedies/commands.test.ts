@@ -83,6 +83,7 @@ describe.each([...FINDING_KINDS, ...Object.keys(VARIANTS)])('the finding %s', (k
           book,
           offer.logins.map((login) => book.recordOf(login)),
           labs[0],
+          offer.type === 'extension',
         ),
       ).toBe(preview);
     }

@@ -73,7 +73,9 @@ it('enters decisions for a group, shows errors beside what was typed, and lists 
     expect(await page.getByRole('alert').textContent()).toContain('has no effect');
     expect(await formOf('Grant an extension').getByLabel('Reason').inputValue()).toBe(TYPED.reason);
     await enter('Grant an extension');
-    expect(await outcome()).toBe('Done: north, Lab 3: Grant an extension → 40 points, not passed so far');
+    expect(await outcome()).toMatch(
+      /^Done: north, Lab 3: Grant an extension.*ada, bob, lab3: deadline .* → .*→ 40 points, not passed/,
+    );
     await enter('Open a resit', { ...TYPED, until: '2020-03-20T12:00' });
     expect(await page.locator('#adjustments-table tbody tr').count()).toBe(2);
     await enter('Exempt from the lab');

@@ -106,9 +106,9 @@ describe('an attempt', () => {
       );
     expect(await run('--reject')).toMatchObject({
       stderr: '',
-      stdout: expect.stringMatching(/bob .*1 attempt left.*\nSkipped ada/),
+      stdout: expect.stringMatching(/bob, lab3: .* → .*1 attempt left.*\nSkipped ada/),
     });
-    expect((await run()).stdout).toContain('bob has 80 points, approved');
+    expect((await run()).stdout).toContain('→ 80 points, approved');
     expect(await run()).toMatchObject({ exitCode: 2, stderr: expect.stringContaining('already approved') });
   });
 

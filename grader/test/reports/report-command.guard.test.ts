@@ -59,8 +59,10 @@ describe('npm run report', () => {
     const { stdout, stderr } = await run('report', 'adjust', ...change, '--private', folder);
     expect(stderr).toBe('');
     expect(stdout.replace(/-n1-\S+(?=:)/g, '').split('\n')).toEqual([
-      'Recorded as a1: points in lab4 for ada: 80 points → 85 points',
-      'Recorded as a2: points in lab4 for bob: 80 points → 85 points',
+      'Recorded as a1: points +5 in lab4 for ada',
+      'Recorded as a2: points +5 in lab4 for bob',
+      'ada, bob, lab4: score 80 points → 85 points',
+      expect.stringMatching(/^ada, bob: lab grade [\d.]+ → [\d.]+$/),
       '',
       expect.stringMatching(/^Next: /),
       expect.stringContaining('npm run deadline'),

@@ -76,7 +76,7 @@ describe('a limited score', () => {
     importCommand(read(folder).book, `${folder}/sheet.csv`, SIGNED.at);
     vi.unstubAllGlobals();
     expect(log).toHaveBeenCalledWith(expect.stringContaining('lift-limit'));
-    expect(log).toHaveBeenLastCalledWith('Added 2 rows to adjustments.csv.');
+    expect(log.mock.calls.filter(([line]) => line.startsWith('Recorded as oral'))).toHaveLength(2);
     expect(labIn(folder).assessment.passed).toBe(false);
   });
 

@@ -1,11 +1,14 @@
 import { escapeInline } from '../../feedback/formats/markdown-text.ts';
 import { answersTo, type Decision, requestsOf } from '../../term/gradebook/book/answers.ts';
+import { idlePoints } from '../../term/gradebook/scores/idle-points.ts';
 import { forgetRegradeRequest } from '../../term/gradebook/tables/regrades.ts';
 import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
 import { isCurrent, releasedLab } from '../../term/status/personal/released-lab.ts';
 import type { Comment, GitHub } from './client.ts';
 
 const PERSONAL = 'Staff have decided on this request. The decision is personal, so it is not shown here.';
+const UNCHANGED = 'The score stays as it is';
+const MIXED = 'Your personal page shows your score';
 const LIMITED =
   "Your score is still limited, and added points don't raise it above the limit. Your feedback says why.";
 
@@ -36,7 +39,7 @@ export async function postAnswers(
       org,
       repository,
       request.issue,
-      ...missing.map((one) => commentFor(one, escapeLines)),
+      ...missing.map((one) => commentFor(one, trueHeadline(one, labs), escapeLines)),
       ...(isCutOff && missing.some(({ value, isForAll }) => isForAll && Number(value) > 0) ? [LIMITED] : []),
     );
     forgetRegradeRequest(book.folder, request);
@@ -45,17 +48,33 @@ export async function postAnswers(
   return count;
 }
 
+/** An answer claims no points that it doesn't give. */
+function trueHeadline(answer: Decision, labs: OwnerEntry['labs']): string {
+  const idleIds = labs.flatMap(({ assessment }) => idlePoints(assessment).map(({ id }) => id));
+  const idleCount = answer.ids.filter((id) => idleIds.includes(id)).length;
+  if (idleCount === 0) return pointsHeadline(answer);
+  return idleCount === answer.ids.length ? UNCHANGED : MIXED;
+}
+
+function pointsHeadline({ value }: Decision): string {
+  const points = Number(value);
+  return points === 0 ? UNCHANGED : `${points > 0 ? '+' : ''}${points} points`;
+}
+
 export function isPosted(answer: Decision, comments: readonly Comment[]): boolean {
   const posted = comments.map(({ body }) => body?.replaceAll('\r\n', '\n').trim());
   // Release 2 posted the reason without escapes.
-  return [escapeLines, String].some((format) => posted.includes(commentFor(answer, format)));
+  return [pointsHeadline(answer), UNCHANGED, MIXED].some((headline) =>
+    [escapeLines, String].some((format) => posted.includes(commentFor(answer, headline, format))),
+  );
 }
 
-function commentFor({ value, reason, isForAll }: Decision, format: (text: string) => string): string {
-  if (!isForAll) return PERSONAL;
-  const points = Number(value);
-  const decision = points === 0 ? 'The score stays as it is' : `${points > 0 ? '+' : ''}${points} points`;
-  return `${decision}: ${format(reason)}`;
+function commentFor(
+  { reason, isForAll }: Decision,
+  headline: string,
+  format: (text: string) => string,
+): string {
+  return isForAll ? `${headline}: ${format(reason)}` : PERSONAL;
 }
 
 /** In comments, GitHub keeps line breaks. */

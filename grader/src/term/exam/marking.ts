@@ -45,7 +45,7 @@ export function writeMarkingSheet(path: string, packets: readonly MarkedPacket[]
     );
 }
 
-interface ImportedMarks {
+export interface ImportedMarks {
   /** The new adjustments. */
   readonly rows: readonly RecordedAdjustment[];
   /** Marks that were not recorded, and why. */

@@ -13,6 +13,7 @@ import { editedRules, rulesAfter } from './age/rules.ts';
 import { BLOCKING, findingsOf } from './attention/rules.ts';
 import { type Book, openBook } from './book/book.ts';
 import { oncePerBook } from './book/once-per-lab.ts';
+import { changedValues, gradeValues, type NamedValues } from './scores/grade-values.ts';
 import { studentLab } from './scores/student-lab.ts';
 import { formatPassed } from './scores/verdict.ts';
 
@@ -23,9 +24,7 @@ export function ruleEffects(book: Book, login: string): string[] {
   const after = edited && unlessInvalid(() => outcomeOf(edited, login));
   if (after === undefined) return ["unknown, because the edit doesn't fit the term's tables or other rules"];
   const before = outcomeOf(book, login);
-  const changed = Object.keys({ ...before.values, ...after.values })
-    .filter((name) => before.values[name] !== after.values[name])
-    .map((name) => `${name}: ${before.values[name] ?? 'none'} → ${after.values[name] ?? 'none'}`);
+  const changed = changedValues(before.values, after.values).map(({ name, text }) => `${name}: ${text}`);
   const reopened = after.needs.filter((need) => !before.needs.includes(need));
   return [...changed, ...reopened];
 }
@@ -39,7 +38,7 @@ const editedBook = oncePerBook((book): Book | undefined =>
 
 interface Outcome {
   /** The parts of the grade as staff read them, by name. */
-  readonly values: Readonly<Record<string, string | undefined>>;
+  readonly values: NamedValues;
   /** Why scores can still change. */
   readonly needs: readonly string[];
 }
@@ -58,15 +57,5 @@ function outcomeOf(book: Book, login: string): Outcome {
       ...(isHeld ? [`${labName(lab)} must be graded or reviewed again`] : []),
     ];
   });
-  return {
-    values: {
-      ...Object.fromEntries(scores),
-      'lab grade': grades.grade.grade?.toFixed2(),
-      'lab part': formatPassed(grades.labPartPassed),
-      'final grade': grades.final?.toFixed2(),
-      letter: grades.letter,
-      course: formatPassed(grades.finalPassed),
-    },
-    needs,
-  };
+  return { values: { ...Object.fromEntries(scores), ...gradeValues(grades) }, needs };
 }

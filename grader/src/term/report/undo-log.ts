@@ -2,13 +2,12 @@ import { randomUUID } from 'node:crypto';
 import { commandLine } from '../../course/command-line.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { now } from '../../files/times.ts';
-import { membersOf } from '../gradebook/actions/adjust.ts';
 import type { Book } from '../gradebook/book/book.ts';
+import { type Subject, withEffects } from '../gradebook/effects/effects.ts';
 import type { Step } from '../gradebook/remedies/action.ts';
 import { canUndo, needsGrading, perform, undo } from '../gradebook/remedies/actions.ts';
 import type { Edit } from '../gradebook/remedies/edit.ts';
 import { groupExtension } from '../gradebook/remedies/favors.ts';
-import { describeScores } from '../gradebook/remedies/preview.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
 import type { Activity, Change } from '../pages/frame/activity.tsx';
 import { approve, fieldOf, requireKnownPath, stepOf } from './forms.ts';
@@ -18,6 +17,7 @@ export type Grade = (lab: string, name: string | undefined) => Promise<boolean>;
 
 interface Done extends Change {
   readonly step: Step | undefined;
+  readonly subject: Subject;
   readonly edits: readonly Edit[];
 }
 
@@ -68,10 +68,10 @@ export class UndoLog {
     const author = { by: this.#by, at: now(), key };
     const step = action === 'approve' ? undefined : stepOf(action, form);
     if (step?.type === 'submission') requireKnownPath(this.#read(), step);
-    const edits = step
-      ? perform(this.#folder, this.#read, step, author)
-      : approve(this.#read(), form, author);
-    const book = this.#read();
+    const subject = { name: fieldOf(form, 'owner'), lab: fieldOf(form, 'lab') };
+    const take = (): readonly Edit[] =>
+      step ? perform(this.#folder, this.#read, step, author) : approve(this.#read(), form, author);
+    const { result: edits, book, lines } = withEffects(this.#folder, this.#read, subject, take);
     const isGrading = step !== undefined && needsGrading(book, step);
     if (isGrading) this.#gradeAfter(step);
     if (edits.length === 0) {
@@ -81,16 +81,10 @@ export class UndoLog {
     if (step?.type === 'extension') this.#message = groupExtension(book, step)?.text;
     if (step?.type === 'release')
       this.#message = `Released, but students don't see it yet. \`${commandLine('deadline')}\` publishes it.`;
-    const [name, lab] = [fieldOf(form, 'owner'), fieldOf(form, 'lab')];
-    const subject = [name, lab && labName(lab)].filter(Boolean).join(', ');
-    const records =
-      name && lab && !isGrading ? membersOf(book, name, lab).map((login) => book.recordOf(login)) : [];
-    const outcome =
-      records.length === 0
-        ? ''
-        : ` → ${describeScores(book, records, lab)}${step?.type === 'extension' || step?.type === 'resit' ? ' so far' : ''}`;
-    const text = `${subject && `${subject}: `}${step?.label ?? 'Record the attempt'}${outcome}`;
-    this.#done = [{ id: randomUUID(), text, canUndo: canUndo(edits), step, edits }, ...this.#done];
+    const about = [subject.name, subject.lab && labName(subject.lab)].filter(Boolean).join(', ');
+    const text = `${about && `${about}: `}${step?.label ?? 'Record the attempt'}`;
+    const done = { id: randomUUID(), text, effects: lines, canUndo: canUndo(edits), step, subject, edits };
+    this.#done = [done, ...this.#done];
   }
 
   #undo(id: string): void {
@@ -99,9 +93,11 @@ export class UndoLog {
       this.#message = 'Nothing was changed: this is already undone.';
       return;
     }
-    undo(this.#folder, this.#read, done.edits, { by: this.#by, at: now() });
+    const { lines } = withEffects(this.#folder, this.#read, done.subject, () =>
+      undo(this.#folder, this.#read, done.edits, { by: this.#by, at: now() }),
+    );
     this.#done = this.#done.filter((one) => one !== done);
-    this.#message = `Undone: ${done.text}`;
+    this.#message = [`Undone: ${done.text}`, ...lines].join('\n');
     // Grading that is under way can still replace the result of a plain folder.
     if (done.step && (this.#waitingCount > 0 || needsGrading(this.#read(), done.step)))
       this.#gradeAfter(done.step);

@@ -49,6 +49,7 @@ law('a favor never hurts', favors, favorNeverHurts, ['helpful extension', 'helpf
 
 law('a command says what it did', none, (term, _, reach) => saysWhatItDid(term, reach), [
   ...['full release', 'partial release', 'recorded row'],
+  ...['deadline', 'score', 'lab grade', 'why not'].map((one) => `printed ${one}`),
   ...['confirm', 'enter choice', 'enter time', 'adjust'].map((one) => `settled by ${one}`),
 ]);
 

@@ -26,7 +26,7 @@ import {
 } from './terms.ts';
 
 /** A law can look at the folder before and after each command, or repeat it. */
-export type Watcher = (run: () => Promise<Ran>, play: Play) => Promise<Ran>;
+export type Watcher = (run: () => Promise<Ran>, play: Play, args: readonly string[]) => Promise<Ran>;
 
 export class Play {
   readonly office: Office;
@@ -121,7 +121,7 @@ export class Play {
   }
 
   async run(...args: string[]): Promise<Ran> {
-    const ran = await this.watch(() => this.office.run(...args), this);
+    const ran = await this.watch(() => this.office.run(...args), this, args);
     this.commands.push(ran);
     return ran;
   }

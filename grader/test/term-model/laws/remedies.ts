@@ -1,6 +1,7 @@
 /** Part of law 6: each command that `deadline` prints under a finding settles it. */
 import { expect } from 'vitest';
 import { DAY, DUE, type LabId, localTime } from '../world.ts';
+import { withTrueEffects } from './effects.ts';
 import type { Play } from './play.ts';
 import type { Reach } from './reach.ts';
 import { findingsIn, optionIn, wordsOf } from './screen.ts';
@@ -30,7 +31,7 @@ export async function checkRemedies(play: Play, reach: Reach) {
         await office.tryOut(async () => {
           play.wait();
           const args = argumentsOf(command, lab);
-          const { exitCode, printed } = await office.run(...args);
+          const { exitCode, printed } = await withTrueEffects(play, () => office.run(...args), reach);
           expect(exitCode, `${command}: ${printed}`).not.toBe(2);
           const after = await deadline();
           expect(after.exitCode, `deadline after ${command}: ${after.printed}`).not.toBe(2);

@@ -1,6 +1,7 @@
 /** Law 6. */
 import { expect } from 'vitest';
 import type { LabId } from '../world.ts';
+import { DECISIONS, tryDecisions, withTrueEffects } from './effects.ts';
 import type { Ran } from './office.ts';
 import { type Play, played, type Watcher } from './play.ts';
 import type { Reach } from './reach.ts';
@@ -8,9 +9,9 @@ import { checkRemedies } from './remedies.ts';
 import { END, STUDENTS, type Term } from './terms.ts';
 
 export function saysWhatItDid(term: Term, reach: Reach) {
-  const watch: Watcher = async (run, play) => {
+  const watch: Watcher = async (run, play, args) => {
     const before = play.office.files();
-    const ran = await run();
+    const ran = await (DECISIONS.includes(args[0]) ? withTrueEffects(play, run, reach) : run());
     const after = play.office.files();
     const added = (file: string) =>
       (after[file] ?? '').slice(before[file]?.length).split(/\r?\n/).filter(Boolean);
@@ -20,15 +21,17 @@ export function saysWhatItDid(term: Term, reach: Reach) {
     } else if (ran.args[0] === 'deadline') checkDeadline(play, ran, added('releases.jsonl'), reach);
     else if (['adjust', 'resit', 'oral'].includes(ran.args[0])) {
       const ids = added('adjustments.csv').map((line) => line.split(',')[0]);
-      const named = [...ran.printed.matchAll(/^(?:Recorded as )?((?:a|oral)\d+[\w-]*):/gm)].map(
-        ([, id]) => id,
-      );
+      const named = [...ran.printed.matchAll(/^Recorded as ((?:a|oral)\d+[\w-]*):/gm)].map(([, id]) => id);
       expect(named, `the rows that ${ran.args[0]} names`).toEqual(ids.filter((id) => !id.endsWith('id')));
       reach('recorded row');
     }
     return ran;
   };
-  return played(term, (play) => checkRemedies(play, reach), watch);
+  const look = async (play: Play) => {
+    await checkRemedies(play, reach);
+    await tryDecisions(play, reach);
+  };
+  return played(term, look, watch);
 }
 
 function checkDeadline(

@@ -147,7 +147,7 @@ export function resultsSoFar(assistant: Assistant, who: Login): Result[][] {
 
 export function addedPoints({ play, taken }: Assistant, who: Login, lab: LabId): number {
   const revoked = revokedIn(taken);
-  const recorded = new RegExp(`Recorded as (\\S+): points in ${lab} for ${who}`);
+  const recorded = new RegExp(`Recorded as (\\S+): points \\S+ in ${lab} for ${who}`);
   return sum(
     play.commands.map(({ args, printed }) => {
       const id = recorded.exec(printed)?.[1];

@@ -1,22 +1,15 @@
 import type { AdjustmentKind } from '../../../course/policy/adjustments.ts';
-import { ADJUSTMENT_KINDS, isFinalAbsence } from '../../../course/policy/adjustments.ts';
-import { gradesOf } from '../../../course/policy/grades/grades.ts';
-import { requiredExam } from '../../../course/policy/grades/outlook.ts';
+import { ADJUSTMENT_KINDS } from '../../../course/policy/adjustments.ts';
 import { now } from '../../../files/times.ts';
-import { plainText } from '../../../plain-text.ts';
-import { membersOf } from '../../../term/gradebook/actions/adjust.ts';
 import { parseRequestName } from '../../../term/gradebook/actions/decide.ts';
-import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import type { Field, Step } from '../../../term/gradebook/remedies/action.ts';
 import { decideOnce } from '../../../term/gradebook/remedies/repeats.ts';
-import { limitWarnings } from '../../../term/gradebook/scores/limit-text.ts';
-import { formatScore, releasedScore } from '../../../term/gradebook/scores/score.ts';
 import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, text } from '../../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../../parsing/options.ts';
-import { BASIS } from './enter.ts';
+import { BASIS, decideAndPrint, printLines, printOpenCases } from './decision.ts';
 
 /** The kinds that are printed as remedies, and the field that has their value. */
 const REMEDIES: Readonly<Partial<Record<AdjustmentKind, readonly [Step['type'], Field]>>> = {
@@ -61,37 +54,12 @@ export const ADJUST_COMMAND: Command = command({
       by: nameOf(by),
       at: now(),
     } as const;
-    const before = openBook(folder, course);
-    const logins = membersOf(before, student, id);
-    const oldScores = new Map(logins.map((login) => [login, scoreOf(before, login, id)]));
     const values = { [field ?? 'points']: change.value, request, reason, basis };
     const step = { type: type ?? 'points', lab: id ?? '', name: student, values } as const;
-    const { rows, notes } = decideOnce(folder, course, step, {
-      ...change,
-      name: student,
-      request: parseRequestName(request),
-    });
-    const after = openBook(folder, course);
-    if (rows.length === 0) console.log('Nothing was changed: this is already recorded.');
-    for (const row of rows) {
-      const [old, current] = [oldScores.get(row.login), scoreOf(after, row.login, id)];
-      const effect = old === current ? '' : `: ${old} → ${current}`;
-      console.log(
-        `Recorded as ${row.id}: ${row.kind}${id === undefined ? '' : ` in ${id}`} for ${row.login}${effect}`,
-      );
-      if (
-        isFinalAbsence(row) &&
-        requiredExam(course, gradesOf(course, after.recordOf(row.login))) === 'missed'
-      )
-        console.log(`The oral exam is required, so ${row.login} doesn't pass the labs.`);
-    }
-    for (const note of [...notes, ...limitWarnings(after, rows)]) console.log(plainText(note));
+    const decision = { ...change, name: student, request: parseRequestName(request) };
+    const { result, book } = decideAndPrint(folder, step, () => decideOnce(folder, course, step, decision));
+    printLines(result.notes);
+    if (id !== undefined) printOpenCases(book, step, { private: named, by });
     return 0;
   },
 });
-
-/** A student's score in a lab, with its late days. */
-function scoreOf(book: Book, login: string, lab: string | undefined): string | undefined {
-  const assessment = gradesOf(book.course, book.recordOf(login)).labs.find((one) => one.lab === lab);
-  return assessment && formatScore(releasedScore(assessment));
-}

@@ -2,22 +2,18 @@ import { readLabOf } from '../../../course/catalogue.ts';
 import { needsApproval } from '../../../course/policy/approval.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { now } from '../../../files/times.ts';
-import { plainText } from '../../../plain-text.ts';
 import { connect, rememberedOrganization } from '../../../platforms/github/organization.ts';
-import { openAnomalies } from '../../../term/gradebook/actions/confirm.ts';
 import { decide } from '../../../term/gradebook/actions/decide.ts';
 import { dueAt } from '../../../term/gradebook/age/moments.ts';
 import { sourcesOf } from '../../../term/gradebook/age/sources.ts';
-import { needsAttention } from '../../../term/gradebook/attention/finding.ts';
 import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { subjectsOf } from '../../../term/gradebook/remedies/action.ts';
-import { formatScore, releasedScore } from '../../../term/gradebook/scores/score.ts';
-import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
 import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, flag, text } from '../../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../../parsing/options.ts';
+import { decideAndPrint, printLines, printOpenCases } from './decision.ts';
 
 export const APPROVE_COMMAND: Command = command({
   name: 'approve',
@@ -39,7 +35,7 @@ export const APPROVE_COMMAND: Command = command({
     const lab = labId(number);
     const author = nameOf(by);
     await fetchEarlyWork(openBook(folder, course), student, lab);
-    const { rows, notes } = decide(folder, course, {
+    const attempt = {
       name: student,
       lab,
       kind: reject ? 'not-approved' : 'approved',
@@ -48,19 +44,11 @@ export const APPROVE_COMMAND: Command = command({
       note,
       by: author,
       at: now(),
-    });
-    const book = openBook(folder, course);
-    const lines = rows.flatMap(({ id, login }) => {
-      const { assessment } = studentLab(book, login, lab);
-      return [
-        `Recorded as ${id}: ${login} has ${formatScore(releasedScore(assessment))}`,
-        ...openAnomalies(book, login, lab)
-          .filter(needsAttention)
-          .map((one) => `Needs attention: ${login}: ${one.text}`),
-      ];
-    });
-    for (const line of [...lines, ...notes]) console.log(plainText(line));
+    } as const;
+    const { result, book } = decideAndPrint(folder, attempt, () => decide(folder, course, attempt));
+    printLines(result.notes);
     console.log(`Students see this after you release and publish ${lab}.`);
+    printOpenCases(book, attempt, { private: named, by });
     return 0;
   },
 });

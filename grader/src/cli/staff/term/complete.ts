@@ -2,23 +2,22 @@ import { requireListed } from '../../../authoring/handout/listed-labs.ts';
 import { parseLabs } from '../../../course/parse-labs.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { now } from '../../../files/times.ts';
-import { counted } from '../../../plain-text.ts';
 import { membersOf } from '../../../term/gradebook/actions/adjust.ts';
 import { awaitedBy } from '../../../term/gradebook/age/awaited.ts';
 import { dueAt, runningUntil } from '../../../term/gradebook/age/moments.ts';
 import { isComplete } from '../../../term/gradebook/age/sources.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
-import { openBook } from '../../../term/gradebook/book/book.ts';
+import { WHOLE_CLASS } from '../../../term/gradebook/effects/effects.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { recordCompletion } from '../../../term/gradebook/remedies/completion.ts';
 import type { StudentLab } from '../../../term/gradebook/scores/student-lab.ts';
 import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
-import { changeFolder } from '../../../term/gradebook/tables/change.ts';
 import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
 import { UsageError } from '../../../usage-error.ts';
 import type { Command } from '../../parsing/command.ts';
 import { command, flag, text } from '../../parsing/command.ts';
 import { BY, LABS, labIds, nameOf, PRIVATE } from '../../parsing/options.ts';
+import { decideAndPrint } from './decision.ts';
 
 export const COMPLETE_COMMAND: Command = command({
   name: 'complete',
@@ -37,19 +36,14 @@ export const COMPLETE_COMMAND: Command = command({
     const { course } = readPolicy(folder);
     requireListed(parseLabs(named), course);
     const author = { by: nameOf(by), at: now() };
-    changeFolder(folder, () => {
-      const book = openBook(folder, course);
-      const labs = labIds(named).map((lab) => ({ lab, own: concerned(book, lab, student, remove) }));
-      for (const { lab, own } of labs) {
-        recordCompletion(book, own, author, remove);
-        const who = counted(own.length, 'student');
-        if (own.length === 0) console.log(`${labName(lab)}: nothing was changed.`);
-        else
-          console.log(
-            `${labName(lab)}: ${remove ? `more work may come from ${who}` : `the work of ${who} counts as it was last collected`}.`,
-          );
-      }
-    });
+    const record = (book: Book): void => {
+      const labs = labIds(named).map((lab) => concerned(book, lab, student, remove));
+      for (const own of labs) recordCompletion(book, own, author, remove);
+    };
+    const whyNothing = remove
+      ? 'no such work is marked as complete'
+      : 'no more work is awaited, unless an extension or resit still runs';
+    decideAndPrint(folder, WHOLE_CLASS, (read) => record(read()), whyNothing);
     return 0;
   },
 });

@@ -1,13 +1,10 @@
 import { now } from '../../../files/times.ts';
-import { plainText } from '../../../plain-text.ts';
-import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import type { Step } from '../../../term/gradebook/remedies/action.ts';
 import { perform } from '../../../term/gradebook/remedies/actions.ts';
-import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
 import { type Command, command, flag, text } from '../../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../../parsing/options.ts';
-import { BASIS, printOutcome } from './enter.ts';
+import { BASIS, decideAndPrint, printOpenCases } from './decision.ts';
 
 export const CONFIRM_COMMAND: Command = command({
   name: 'confirm',
@@ -26,20 +23,16 @@ export const CONFIRM_COMMAND: Command = command({
   run: ({ student, lab: number, reason, finding, remove, basis, by, private: named }) => {
     const folder = privateFolderAt(named);
     const lab = labId(number);
-    const read = (): Book => openBook(folder, readPolicy(folder).course);
     const step: Step = {
       type: 'confirm',
       lab,
       name: student,
       values: { reason, finding, basis, remove: remove ? 'yes' : undefined },
     };
-    const edits = perform(folder, read, step, { by: nameOf(by), at: now() });
-    const rows = edits.flatMap((edit) => (edit.kind === 'rows' ? [...edit.added, ...edit.removed] : []));
-    for (const { login, anomaly } of rows)
-      console.log(plainText(`${remove ? 'No longer confirmed' : 'Confirmed'} for ${login}: ${anomaly}`));
-    const nothing = `${student} has nothing to ${remove ? 'take back' : 'confirm'} in ${lab}.`;
-    if (rows.length === 0) console.log(nothing);
-    printOutcome(read(), step, { private: named, by });
+    const author = { by: nameOf(by), at: now() };
+    const whyNothing = `${student} has nothing to ${remove ? 'take back' : 'confirm'} in ${lab}`;
+    const { book } = decideAndPrint(folder, step, (read) => perform(folder, read, step, author), whyNothing);
+    printOpenCases(book, step, { private: named, by });
     return 0;
   },
 });

@@ -1,20 +1,14 @@
 import { now } from '../../../files/times.ts';
-import { plainText } from '../../../plain-text.ts';
-import { listFindings } from '../../../term/gradebook/attention/list.ts';
-import { findingsOf } from '../../../term/gradebook/attention/rules.ts';
-import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
+import type { Book } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
-import { type Field, type Step, subjectsOf } from '../../../term/gradebook/remedies/action.ts';
+import type { Field, Step } from '../../../term/gradebook/remedies/action.ts';
 import { ACTIONS, needsGrading, perform } from '../../../term/gradebook/remedies/actions.ts';
 import { commandOf, type GivenOptions } from '../../../term/gradebook/remedies/command.ts';
 import { groupExtension } from '../../../term/gradebook/remedies/favors.ts';
-import { describeScores } from '../../../term/gradebook/remedies/preview.ts';
-import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
-import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, flag, text } from '../../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../../parsing/options.ts';
-import { printAttention } from './attention.ts';
+import { BASIS, decideAndPrint, printLines, printOpenCases } from './decision.ts';
 
 /** For each word of the command: its action, and the options that it takes. */
 const WORDS = {
@@ -31,8 +25,6 @@ const WORDS = {
   'use-file': ['use-file', 'file'],
   'set-aside': ['set-aside', 'file'],
 } as const satisfies Record<string, readonly [Step['type'], ...Field[]]>;
-
-export const BASIS = text('Printed commands have it: refuse the decision if the facts have changed since');
 
 export const ENTER_COMMAND: Command = command({
   name: 'enter <what>',
@@ -93,18 +85,14 @@ export const ENTER_COMMAND: Command = command({
     };
 
     const folder = privateFolderAt(options.private);
-    const { course } = readPolicy(folder);
-    const read = (): Book => openBook(folder, course);
-    const edits = perform(folder, read, step, { by: authorOf(options.by), at: now() });
-    for (const edit of edits) {
-      if (edit.kind === 'move') console.log(plainText(`Renamed ${edit.from} to ${edit.to}.`));
-      if (edit.kind === 'rows') console.log(`Changed ${edit.file}.`);
-    }
-    if (edits.length === 0)
-      console.log(
-        `Nothing was changed: ${remove ? 'there is no such row' : 'there is nothing new to enter'}.`,
-      );
-    if (isForWork) printOutcome(read(), step, options);
+    const author = { by: authorOf(options.by), at: now() };
+    const whyNothing = remove ? 'there is no such row' : 'there is nothing new to enter';
+    const enter = (read: () => Book): void => {
+      for (const edit of perform(folder, read, step, author))
+        if (edit.kind === 'move') printLines([`Renamed ${edit.from} to ${edit.to}.`]);
+    };
+    const { book } = decideAndPrint(folder, step, enter, whyNothing);
+    if (isForWork && !needsGrading(book, step)) printNextSteps(book, step, options);
     return 0;
   },
 });
@@ -119,21 +107,9 @@ function authorOf(by: string | undefined): string {
   }
 }
 
-/** The score after a step, and what still holds its students back. */
-export function printOutcome(book: Book, step: Step, given: GivenOptions): void {
-  const { name, lab } = step;
-  if (needsGrading(book, step)) {
-    console.log(plainText(`${name}, ${lab}: not graded yet`));
-    return;
-  }
-  const { logins } = subjectsOf(book, step);
-  const records = logins.map((login) => book.recordOf(login));
-  console.log(plainText(`${name}, ${lab}: ${describeScores(book, records, lab)}`));
+function printNextSteps(book: Book, step: Step, given: GivenOptions): void {
   const group = groupExtension(book, step);
-  if (group !== undefined) {
-    console.log(plainText(`${group.text} ${group.offer.label}:`));
-    console.log(plainText(`  ${commandOf(group.offer, given)}`));
-  }
-  const labs = logins.map((login) => studentLab(book, login, lab));
-  printAttention(book, listFindings(labs.map((one) => ({ ...one, findings: findingsOf(book, one) }))), given);
+  if (group !== undefined)
+    printLines([`${group.text} ${group.offer.label}:`, `  ${commandOf(group.offer, given)}`]);
+  printOpenCases(book, step, given);
 }

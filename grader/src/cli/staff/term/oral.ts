@@ -7,11 +7,11 @@ import { writeOutputs } from '../../../files/outputs.ts';
 import { withSandbox } from '../../../jail/open.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
 import { withChange } from '../../../judging/planted-bugs.ts';
-import { counted, plainText } from '../../../plain-text.ts';
+import { plainText } from '../../../plain-text.ts';
 import { readGradedFiles } from '../../../submissions/graded-files.ts';
 import { UnreadableSubmission } from '../../../submissions/selection.ts';
 import { prepareExams } from '../../../term/exam/draw.ts';
-import { importMarks, writeMarkingSheet } from '../../../term/exam/marking.ts';
+import { type ImportedMarks, importMarks, writeMarkingSheet } from '../../../term/exam/marking.ts';
 import type { Packet } from '../../../term/exam/packet.ts';
 import { packetFolder, recordPacketFiles, requireUneditedPackets } from '../../../term/exam/packet-folder.ts';
 import { openPrinter, type Printer, pdfOf } from '../../../term/exam/pdf.ts';
@@ -20,15 +20,16 @@ import { examinedLabs } from '../../../term/exam/room/queue.ts';
 import { stepKey } from '../../../term/exam/run-records.ts';
 import { runInSandbox } from '../../../term/exam/runs.ts';
 import { readPacket, startsAlike } from '../../../term/exam/saved-packet.ts';
-import { type Book, findStudent, openBook } from '../../../term/gradebook/book/book.ts';
+import { type Book, findStudent } from '../../../term/gradebook/book/book.ts';
 import { sourceOf } from '../../../term/gradebook/book/source.ts';
+import { WHOLE_CLASS } from '../../../term/gradebook/effects/effects.ts';
 import { outsideRepository } from '../../../term/gradebook/folder/location.ts';
 import { packetPath } from '../../../term/gradebook/folder/packet-files.ts';
-import { limitWarnings } from '../../../term/gradebook/scores/limit-text.ts';
 import { changeFolder } from '../../../term/gradebook/tables/change.ts';
 import { type OwnerEntry, type StudentLabEntry, type Term, termOf } from '../../../term/gradebook/term.ts';
 import { Slots } from '../../../term/grading/slots.ts';
 import { UsageError } from '../../../usage-error.ts';
+import { decideAndPrint, printLines } from './decision.ts';
 
 interface OralOptions {
   readonly book: Book;
@@ -131,14 +132,9 @@ async function writePackets(
 
 /** `oral import FILE`: records the outcomes of oral exams as adjustments. */
 export function importCommand(book: Book, file: string, now: string): number {
-  const { rows, skipped } = importMarks(book.folder, book.course, file, now);
-  for (const { id, login, lab, kind, value } of rows)
-    console.log(`${id}: ${kind}${value === '' ? '' : ` ${value}`} for ${login} in ${lab}`);
-  for (const line of [...skipped, ...limitWarnings(openBook(book.folder, book.course), rows)])
-    console.log(line);
-  console.log(
-    rows.length === 0 ? 'No new marks.' : `Added ${counted(rows.length, 'row')} to adjustments.csv.`,
-  );
+  const record = (): ImportedMarks => importMarks(book.folder, book.course, file, now);
+  const { result } = decideAndPrint(book.folder, WHOLE_CLASS, record, 'the sheet has no new marks');
+  printLines(result.skipped);
   return 0;
 }
 

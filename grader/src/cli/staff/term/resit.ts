@@ -1,4 +1,3 @@
-import { plainTime } from '../../../course/policy/dates.ts';
 import { formatResit } from '../../../course/policy/resits.ts';
 import { now, parseLocalTime } from '../../../files/times.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
@@ -7,7 +6,7 @@ import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, integer, text } from '../../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../../parsing/options.ts';
-import { BASIS } from './enter.ts';
+import { BASIS, decideAndPrint } from './decision.ts';
 
 export const RESIT_COMMAND: Command = command({
   name: 'resit',
@@ -40,21 +39,21 @@ export const RESIT_COMMAND: Command = command({
       name: student,
       values: { until, from, cap: cap?.toString(), basis },
     } as const;
-    const { rows } = decideOnce(folder, course, step, {
+    const decision = {
       name: student,
-      lab: labId(lab),
+      lab: step.lab,
       kind: 'resit',
       value,
       reason,
       by: nameOf(by),
       at: now(),
-    });
-    if (rows.length === 0) console.log('Nothing was changed: this resit is already open.');
-    const max = cap ?? course.resits?.cap;
-    for (const { id, login } of rows)
-      console.log(
-        `Recorded as ${id}: ${login} can resit ${labId(lab)}${from === undefined ? '' : ` from ${plainTime(from)}`} until ${plainTime(until)}${max === undefined ? '' : `, for at most ${max} points`}.`,
-      );
+    } as const;
+    decideAndPrint(
+      folder,
+      step,
+      () => decideOnce(folder, course, step, decision),
+      'this resit is already open',
+    );
     return 0;
   },
 });

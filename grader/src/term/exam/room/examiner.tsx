@@ -19,7 +19,7 @@ import { isOvertaken, readDraft, type Sitting } from './drafts.ts';
 import type { Action } from './messages.ts';
 import { renderRoom } from './page.tsx';
 import { type Agenda, type Entry, needsQuestions, replayOf } from './queue.ts';
-import { AttemptView, pathOf, SERVER_GONE, WindowLink } from './queue-page.tsx';
+import { AttemptView, EffectLines, pathOf, SERVER_GONE, WindowLink } from './queue-page.tsx';
 import type { Session } from './session.ts';
 import { Stage } from './stage.tsx';
 
@@ -41,7 +41,13 @@ export function factsOf({ examinee: { attempts } }: Sitting, { labs }: Agenda): 
     .join(' · ');
 }
 
-export function examPage(book: Book, sitting: Sitting, agenda: Agenda, window: string): string {
+export function examPage(
+  book: Book,
+  sitting: Sitting,
+  agenda: Agenda,
+  window: string,
+  effects: readonly string[],
+): string {
   const { entry, attempts } = sitting.examinee;
   const { name, login } = entry.student;
   const draft = readDraft(sitting);
@@ -80,6 +86,7 @@ export function examPage(book: Book, sitting: Sitting, agenda: Agenda, window: s
         <form class="end outcome" method="post" action={pathOf(login, 'record')}>
           <input type="hidden" name="form" value={randomUUID()} />
           <input type="hidden" name="shown" value={attempts.map(({ id }) => id).join(' ')} />
+          <EffectLines lines={effects} />
           {meanwhile.map(({ by, outcome }) => (
             <b class="bad" role="alert">
               {plainText(`${by} recorded “${outcome}” during this exam. Your outcome is not recorded yet.`)}

@@ -39,8 +39,19 @@ export function AttemptView({
   );
 }
 
+/** What the last outcome, or undoing it, did to a student's grade. */
+export function EffectLines({ lines }: { readonly lines: readonly string[] }): JSX.Element | null {
+  return lines.length === 0 ? null : (
+    <p class="notice" role="status">
+      {lines.map((line) => (
+        <small>{plainText(line)}</small>
+      ))}
+    </p>
+  );
+}
+
 /** Those who have yet to pass come first, and partners stay together. */
-export function queuePage(term: Term, window: string): string {
+export function queuePage(term: Term, window: string, effects: readonly string[]): string {
   const groupOf = ({ labs }: Examinee): string => labs.at(-1)?.work.owner ?? '';
   const rows = term.students
     .map((entry) => examineeOf(term, entry))
@@ -52,6 +63,7 @@ export function queuePage(term: Term, window: string): string {
         <a href="../report/index.html">← Report</a> · <WindowLink window={window} />
       </p>
       <h1>Oral exams</h1>
+      <EffectLines lines={effects} />
       <p>
         {rows.filter(({ isPassed }) => isPassed).length} of {rows.length} have passed. The exam covers{' '}
         {examinedLabs(term).map(labName).join(', ')}.

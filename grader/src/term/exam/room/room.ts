@@ -7,7 +7,7 @@ import { labNumber } from '../../../course/policy/lab-id.ts';
 import { type Answer, type Handlers, serveLocally } from '../../../feedback/viewer/page/local-server.ts';
 import { withSandbox } from '../../../jail/open.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
-import { changeFolder } from '../../gradebook/tables/change.ts';
+import { withEffects } from '../../gradebook/effects/effects.ts';
 import type { Term } from '../../gradebook/term.ts';
 import { prepareExams } from '../draw.ts';
 import { printedExam } from '../print.tsx';
@@ -66,9 +66,11 @@ export async function openRoom({ read, by, sandbox }: RoomOptions): Promise<Room
     connect: accept((desk, socket) => desk.addStudent(socket)),
   });
 
+  /** What the last form did. The next page shows it once. */
+  const effects: string[] = [];
   const answer: Room['answer'] = async (path, form) => {
     const term = read();
-    if (path === 'index.html') return html(queuePage(term, student.address));
+    if (path === 'index.html') return html(queuePage(term, student.address, effects.splice(0)));
     const [, login = '', action] = /^(.*)\.(html|print|prepare|record|undo)$/.exec(path) ?? [];
     const sitting = sittingOf(term, login);
     if (sitting === undefined) return undefined;
@@ -85,16 +87,20 @@ export async function openRoom({ read, by, sandbox }: RoomOptions): Promise<Room
             })),
           ),
         );
-      return action === 'html' ? html(examPage(term.book, sitting, agenda, student.address)) : undefined;
+      if (action !== 'html') return undefined;
+      return html(examPage(term.book, sitting, agenda, student.address, effects.splice(0)));
     }
     if (action === 'prepare') await prepare(term, agenda, sandbox);
-    const isRecorded = changeFolder(term.book.folder, () => {
+    const decide = (): boolean => {
       // No other examiner can record an outcome between this reading and the change.
       const locked = read();
       const current = sittingOf(locked, login) ?? sitting;
       if (action === 'undo') undoOutcome(locked.book, current, form.get('id') ?? '');
       return action === 'record' && recordOutcome(locked.book, current, agenda, form);
-    });
+    };
+    const subject = { name: `@${login}`, lab: '' };
+    const { result: isRecorded, lines } = withEffects(term.book.folder, () => read().book, subject, decide);
+    effects.push(...lines);
     return { location: `exam/${isRecorded ? 'index.html' : pathOf(login, 'html')}` };
   };
   const connect = accept((desk, socket, login) => {

@@ -169,7 +169,7 @@ function revokeUnnamed(
 
 function describe(request: RegradeRequest, isForAll: boolean): string {
   const posted = isForAll
-    ? 'The points and the reason will be posted there.'
+    ? 'The reason will be posted there, with the points if they change the score.'
     : 'The whole group reads it, so the points and the reason will not be posted there.';
   return `This answers regrade request ${list([request])}. ${posted}`;
 }

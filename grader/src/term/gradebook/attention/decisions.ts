@@ -71,6 +71,10 @@ const plausibleEnd = oncePerLab(({ course }) =>
   Temporal.PlainDateTime.from(course.lastDay).add({ months: 6 }).toString(),
 );
 
+function removal(until: string): Remedy {
+  return { type: 'extension', until, remove: 'yes', label: `Remove the extension until ${plainTime(until)}` };
+}
+
 /** Extensions whose date is probably mistyped. */
 export function mistypedExtensions({ login, assessment, work }: StudentLab, book: Book): Found[] {
   const { course } = book;
@@ -82,8 +86,12 @@ export function mistypedExtensions({ login, assessment, work }: StudentLab, book
   return own.flatMap(({ until, source }, index): Found[] => {
     const extension = `${source}: the extension until ${plainTime(until)}`;
     const remedies: Remedy[] = [
-      { type: 'extension', replaces: until, label: 'Correct the date' },
-      { type: 'extension', until, remove: 'yes', label: 'Remove the extension' },
+      // Of two valid extensions, the later one may be the mistake.
+      used !== undefined && until > usual && until < used.until
+        ? removal(used.until)
+        : { type: 'extension', replaces: until, label: 'Correct the date' },
+      removal(until),
+      { type: 'confirm', label: `Keep the deadline of ${plainTime(deadline.local)}` },
     ];
     if (until > plausibleEnd(book, lab)) {
       const text = `${extension} ends long after the course`;

@@ -36,7 +36,14 @@ export function missedWork(one: StudentLab, book: Book): Found[] {
         if (assigned && (seen.isTaken || !sameName(assigned, name))) return notCollected(assigned);
         const text = seen.isTaken ? `${name} is from an earlier term` : `found no repository ${name}`;
         const use: Remedy = seen.isTaken ? toUse(name) : { type: 'repository' };
-        return [{ kind, subject: name, text, remedies: [use, { type: 'confirm', label: 'There is none' }] }];
+        return [
+          {
+            kind,
+            subject: name,
+            text,
+            remedies: [use, { type: 'confirm', label: 'Go on without a repository' }],
+          },
+        ];
       }
       case 'unfetchable': {
         const text = `${name} can't be fetched`;
@@ -45,7 +52,7 @@ export function missedWork(one: StudentLab, book: Book): Found[] {
       case 'second-repository': {
         if (assigned !== undefined && sameName(assigned, name)) return notCollected(assigned);
         const text = `the repository ${name} has work that was not collected`;
-        const remedies: Remedy[] = [toUse(name), { type: 'confirm', label: 'Ignore it' }];
+        const remedies: Remedy[] = [toUse(name), { type: 'confirm', label: `Ignore ${name}` }];
         return [{ kind, subject: `${name} ${seen.commit}`, text, remedies }];
       }
       case 'lost-push': {

@@ -163,7 +163,8 @@ function apply(rule: Rule, one: StudentLab, book: Book): Finding[] {
 
 /** A confirmation accepts the score as it is now, which may not be the released one. */
 function withConfirmation(remedies: readonly Remedy[], { status, current }: ShownScore): Remedy[] {
-  const usual = current.points === undefined && !current.exempt ? 'Give no points' : 'Keep the grade';
+  const usual =
+    current.points === undefined && !current.exempt ? 'Accept no points for now' : 'Keep the grade';
   const label = status === 'changed' ? `Change the score to ${formatScore(current)}` : usual;
   if (remedies.every(({ type }) => type !== 'confirm')) return [...remedies, { type: 'confirm', label }];
   return remedies.map((one) => (one.type === 'confirm' ? { label, ...one } : one));

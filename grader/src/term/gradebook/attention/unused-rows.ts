@@ -32,12 +32,18 @@ function rowsThatMayHelp(one: StudentLab, book: Book): Found[] {
   if (assessment.line.passed && gradesOf(book.course, book.recordOf(login)).finalPassed !== false) return [];
   return rows.map((row) => {
     const { lab, repository, commit, submittedAt: at, source } = row;
-    const entry: Remedy = { type: 'submission', repository, commit, at, label: 'It belongs here' };
+    const entry: Remedy = {
+      type: 'submission',
+      repository,
+      commit,
+      at,
+      label: 'Count it as their submission',
+    };
     return {
       kind: 'unused-row',
       subject: idOfRow(row).slice(0, 12),
       text: `the work in ${source} counts for no one, and may belong here`,
-      remedies: [...(lab === work.lab ? [entry] : []), { type: 'confirm', label: 'It is not theirs' }],
+      remedies: [...(lab === work.lab ? [entry] : []), { type: 'confirm', label: 'Ignore the row' }],
     };
   });
 }

@@ -100,8 +100,8 @@ export function unassignedUploads({ work }: StudentLab, book: Book): Found[] {
     if (why === false) return [];
     const text = `the upload in ${repository} may belong here: ${why}`;
     const remedies: Remedy[] = [
-      { type: 'submission', repository, commit: '', at, label: 'It belongs here' },
-      { type: 'confirm', label: 'It doesn’t' },
+      { type: 'submission', repository, commit: '', at, label: 'Count it as their submission' },
+      { type: 'confirm', label: 'Ignore the upload' },
     ];
     return [{ kind: 'unassigned-upload', subject: repository, text, remedies }];
   });

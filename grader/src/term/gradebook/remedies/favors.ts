@@ -18,10 +18,7 @@ export const EXTENSION: Action = {
     const edit = (change: Parameters<typeof replaceRows>[3]) =>
       replaceRows(book.folder, 'extensions.csv', ['lab', 'login', 'until', 'reason'], change);
     const own = book.extensions.filter((row) => row.lab === lab && logins.includes(row.login));
-    if (values.remove) {
-      const until = values.until && localTimeIn(book, step, 'until');
-      return edit({ old: own.filter((row) => !until || row.until === until) });
-    }
+    if (values.remove) return edit({ old: extensionsToRemove(book, step, own) });
     const until = localTimeIn(book, step, 'until');
     const deadline = book.course.labs.find(({ id }) => id === lab)?.deadline ?? '';
     if (until <= deadline)
@@ -40,6 +37,22 @@ export const EXTENSION: Action = {
     return edit({ old, rows: old.map(() => ({ until, reason: values.reason || undefined })) });
   },
 };
+
+/** Throws `UsageError` if the step names no time, and the extensions end at different times. */
+function extensionsToRemove(book: Book, step: Step, own: Book['extensions']): Book['extensions'] {
+  const field = (['replaces', 'until'] as const).find((one) => step.values[one]);
+  if (field !== undefined) {
+    const until = localTimeIn(book, step, field);
+    return own.filter((row) => row.until === until);
+  }
+  if (own.every(({ until }) => until === own[0]?.until)) return own;
+  const rows = own.map(
+    ({ source, login, until, reason }) => `\n  ${source}: ${login}, until ${until} (${reason})`,
+  );
+  throw new UsageError(
+    `Nothing was changed: ${step.name} has several extensions in ${step.lab}. Name the one to remove with --until.${rows.join('')}`,
+  );
+}
 
 interface GroupExtension {
   readonly text: string;

@@ -1,29 +1,36 @@
 /** What a grade would become. Computed in memory from one student's record, so a page can show many. */
 
 import type { AdjustmentKind } from '../../../course/policy/adjustments.ts';
+import { plainTime } from '../../../course/policy/dates.ts';
 import { choiceAmong } from '../../../course/policy/grades/choice.ts';
 import { gradesOf, type LabSubmissions, type StudentRecord } from '../../../course/policy/grades/grades.ts';
 import { distinctSubmissions } from '../../../course/policy/submissions.ts';
 import { parseArrival } from '../../../files/times.ts';
 import { groupBy } from '../../lookup.ts';
 import type { Book } from '../book/book.ts';
-import { formatScore, releasedScore } from '../scores/score.ts';
+import { describeScore } from '../scores/score.ts';
 import type { Step } from './action.ts';
 import { missingFields, type Offer } from './offers.ts';
 
-/** Such as `100 points, passed`. Undefined if that depends on what staff enter, or on grading. */
+/** Such as `64 points, 1 day charged`. Undefined if that depends on what staff enter, or on grading. */
 export function previewOf(book: Book, offer: Offer, lab: string): string | undefined {
   if (missingFields(offer).some((field) => field !== 'reason')) return undefined;
   const records = offer.logins.flatMap((login) => recordAfter(book, book.recordOf(login), offer) ?? []);
-  return records.length === 0 ? undefined : describeScores(book, records, lab);
+  return records.length === 0 ? undefined : describeScores(book, records, lab, offer.type === 'extension');
 }
 
 /** The scores in a lab, with names only if they differ. */
-export function describeScores({ course }: Book, records: readonly StudentRecord[], lab: string): string {
+export function describeScores(
+  { course }: Book,
+  records: readonly StudentRecord[],
+  lab: string,
+  hasDeadline = false,
+): string {
   const scores = groupBy(records, (record) => {
     const assessment = gradesOf(course, record).labs.find((one) => one.lab === lab);
-    if (assessment === undefined || assessment.exemption !== undefined) return 'exempt';
-    return `${formatScore(releasedScore(assessment))}${assessment.line.passed ? '' : ', not passed'}`;
+    if (assessment === undefined) return 'exempt';
+    const deadline = hasDeadline ? `due ${plainTime(assessment.dueDates.deadline.local)}, ` : '';
+    return `${deadline}${describeScore(assessment)}`;
   });
   return [...scores]
     .map(([text, same]) =>

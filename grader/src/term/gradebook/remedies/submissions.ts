@@ -2,6 +2,7 @@
 
 import { existsSync, statSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { hasCommit } from '../../../course/policy/limit.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { sameName } from '../../names.ts';
 import { offeredTimes } from '../attention/file-times.ts';
@@ -13,8 +14,9 @@ import { basisOfChoice } from '../book/choice-basis.ts';
 import { isConfirmed } from '../book/confirmed.ts';
 import { disputesIn } from '../book/disputes.ts';
 import type { Details } from '../tables/decision-log.ts';
+import type { ChoiceRow } from '../tables/rows.ts';
 import { folderName, type SubmissionRow } from '../tables/submissions.ts';
-import { type Action, instantIn, required, type Step, subjectsOf } from './action.ts';
+import { type Action, type Field, instantIn, required, type Step, subjectsOf } from './action.ts';
 import { type Edit, replaceRows } from './edit.ts';
 
 const COLUMNS = ['lab', 'owner', 'repository', 'commit', 'submittedAt', 'timeSource', 'sequence'];
@@ -41,8 +43,18 @@ export const CHOOSE: Action = {
     );
     const edit = (rows: Record<string, string>[], details?: Details): Edit[] =>
       replaceRows(book.folder, 'choices.csv', ['lab', 'owner', 'commit', 'reason'], { old, rows, details });
-    if (values.remove) return edit([]);
     const commit = values.commit?.trim().toLowerCase() ?? '';
+    if (values.remove) {
+      const isNamed = (row: ChoiceRow): boolean =>
+        row.commit.startsWith(commit) ||
+        work.submissions.some((one) => hasCommit(one, row.commit) && hasCommit(one, commit)) ||
+        commit.startsWith(row.commit);
+      requireNamed(
+        old.filter((row) => !isNamed(row)).map((row) => `${row.source}: ${row.owner}, ${row.commit}`),
+        'commit',
+      );
+      return edit([]);
+    }
     const [chosen, other] = work.submissions.filter(({ commits }) =>
       commits.some((one) => one.startsWith(commit)),
     );
@@ -74,6 +86,14 @@ export const CHOOSE: Action = {
     return edit([{ lab, owner, commit, reason }], { work: basis });
   },
 };
+
+/** Throws `UsageError` if a removal names one value, but would remove rows that have another. */
+function requireNamed(otherRows: readonly string[], field: Field): void {
+  if (otherRows.length === 0) return;
+  throw new UsageError(
+    `Nothing was changed: this row has another ${field}. To remove it, leave out --${field}.\n  ${otherRows.join('\n  ')}`,
+  );
+}
 
 export const TIME: Action = {
   scope: 'work',
@@ -207,7 +227,13 @@ export const REPOSITORY: Action = {
   apply: (book, step) => {
     const { lab, owner } = subjectsOf(book, step).work;
     const old = book.assigned.filter((row) => row.lab === lab && sameName(row.owner, owner));
-    const rows = step.values.remove ? [] : [{ lab, owner, repository: required(step, 'repository') }];
+    const { remove, repository } = step.values;
+    const others = old.filter(({ name }) => remove && repository && !sameName(name, repository.trim()));
+    requireNamed(
+      others.map((row) => `${row.source}: ${row.owner}, ${row.name}`),
+      'repository',
+    );
+    const rows = remove ? [] : [{ lab, owner, repository: required(step, 'repository') }];
     const isEntered = rows.length > 0 && old.some(({ name }) => name === rows[0]?.repository);
     return isEntered
       ? []

@@ -1,10 +1,7 @@
 import { commandLine } from '../../../course/command-line.ts';
-import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { counted } from '../../../plain-text.ts';
-import type { Book } from '../book/book.ts';
-import { studentLab } from './student-lab.ts';
 
 /** Why a score is limited, or no longer is. The student may read it. Undefined if the limit makes no difference. */
 export function describeLimit({ limit }: LabAssessment): string | undefined {
@@ -31,19 +28,4 @@ export function isCutByCap({ ignored, resit }: LabAssessment): boolean {
 
 export function liftCommand(name: string, lab: string): string {
   return commandLine('adjust', `--student ${name} --lab ${labNumber(lab)} --kind lift-limit --reason TEXT`);
-}
-
-/** Warnings about adjustments that were just recorded in `book`. */
-export function limitWarnings(
-  book: Book,
-  rows: readonly Pick<Adjustment, 'login' | 'lab' | 'kind'>[],
-): string[] {
-  return rows.flatMap(({ login, lab, kind }) => {
-    if (lab === undefined || (kind !== 'points' && kind !== 'misconduct')) return [];
-    const { assessment } = studentLab(book, login, lab);
-    const advice = isCutByCap(assessment)
-      ? 'to raise the cap, enter the resit again with another --cap and with --from'
-      : `to lift the limit, run \`${liftCommand(login, lab)}\``;
-    return ignoredPointsNotes(login, assessment).map((note) => `Warning: ${note}; ${advice}`);
-  });
 }

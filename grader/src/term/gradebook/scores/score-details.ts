@@ -7,6 +7,7 @@ import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { tooLateText } from '../../../course/policy/grades/late-text.ts';
 import { reasonForStudent } from '../tables/adjustment-rows.ts';
 import { forLogin, type Release, type ScoreDetails } from '../tables/releases.ts';
+import { idlePoints } from './idle-points.ts';
 import { describeLimit } from './limit-text.ts';
 import type { StudentLab } from './student-lab.ts';
 
@@ -14,9 +15,14 @@ const USUAL: ScoreDetails = { submitted: 'on time', reasons: [] };
 
 export function scoreDetails(course: DatedCourse, assessment: LabAssessment): ScoreDetails {
   const { adjustment, approval } = assessment;
+  const idle = idlePoints(assessment);
   const points = adjustment.rows
     .filter(({ kind }) => kind === 'points')
-    .map((row) => `${Number(row.value) > 0 ? '+' : ''}${row.value}: ${reasonForStudent(row)}`);
+    .map((row) => {
+      const value = Number(row.value);
+      const remark = value !== 0 && idle.includes(row) ? ', without effect on the score' : '';
+      return `${value > 0 ? '+' : ''}${row.value}${remark}: ${reasonForStudent(row)}`;
+    });
   const attempts = (approval?.attempts ?? []).map(({ reason }, index) => `Attempt ${index + 1}: ${reason}`);
   return {
     submitted: submittedText(course, assessment),

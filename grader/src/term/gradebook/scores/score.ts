@@ -39,6 +39,13 @@ export function formatScore(score: ReleasedScore): string {
   ].join(', ');
 }
 
+/** The current score for staff, such as `55 points, 2 days charged, not passed`. Work that has no points yet has not failed. */
+export function describeScore(assessment: LabAssessment): string {
+  const score = releasedScore(assessment);
+  const isTooLow = score.verdict === 'too-few-points' && score.points !== undefined;
+  return `${formatScore(score)}${isTooLow ? ', not passed' : ''}`;
+}
+
 /** Follows the points of a score. */
 export function limitSuffix({ limitedTo, limitLifted }: ReleasedScore): string {
   if (limitLifted) return ' (limit lifted)';

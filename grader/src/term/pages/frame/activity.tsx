@@ -5,6 +5,8 @@ import { plainText } from '../../../plain-text.ts';
 export interface Change {
   readonly id: string;
   readonly text: string;
+  /** The rows, deadlines, scores and grades that it changed. */
+  readonly effects: readonly string[];
   readonly canUndo: boolean;
 }
 
@@ -56,13 +58,18 @@ export function ActivityBar({ changes, message, isGrading, refused }: Activity) 
   );
 }
 
-function ChangeLine({ id, text, canUndo }: Change) {
+function ChangeLine({ id, text, effects, canUndo }: Change) {
   return (
     <form class="change" method="post">
       <input type="hidden" name="action" value="undo" />
       <input type="hidden" name="form" value={randomUUID()} />
       <input type="hidden" name="change" value={id} />
-      <span>Done: {plainText(text)}</span>
+      <span>
+        Done: {plainText(text)}
+        {effects.map((line) => (
+          <small>{plainText(line)}</small>
+        ))}
+      </span>
       {canUndo && <button type="submit">Undo</button>}
     </form>
   );

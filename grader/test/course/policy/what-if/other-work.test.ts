@@ -207,7 +207,7 @@ it.each([
 
 it.each([
   ['vanished-score', 'Lower it to 0'],
-  ['group-changed', 'Give no points'],
+  ['group-changed', 'Accept no points for now'],
   ['unsafe-pass', 'Keep the grade'],
 ])('the button that confirms %s says "%s"', (kind, label) => {
   expect(findingsIn(termWith(CASES[kind]), kind)[0].remedies).toContainEqual({ type: 'confirm', label });

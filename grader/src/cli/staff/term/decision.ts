@@ -1,0 +1,46 @@
+/** What all commands share that record or remove a decision. */
+
+import { plainText } from '../../../plain-text.ts';
+import { listFindings } from '../../../term/gradebook/attention/list.ts';
+import { findingsOf } from '../../../term/gradebook/attention/rules.ts';
+import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
+import { type Decided, type Subject, withEffects } from '../../../term/gradebook/effects/effects.ts';
+import { subjectsOf } from '../../../term/gradebook/remedies/action.ts';
+import type { GivenOptions } from '../../../term/gradebook/remedies/command.ts';
+import { rememberResults } from '../../../term/gradebook/results/results.ts';
+import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
+import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
+import { text } from '../../parsing/command.ts';
+import { printAttention } from './attention.ts';
+
+export const BASIS = text('Printed commands have it: refuse the decision if the facts have changed since');
+
+/** Makes a decision, and prints its effect. `whyNothing` ends the sentence for a decision that changes no row. */
+export function decideAndPrint<T>(
+  folder: string,
+  subject: Subject,
+  decide: (read: () => Book) => T,
+  whyNothing = 'this is already recorded',
+): Decided<T> {
+  const { course } = readPolicy(folder);
+  const results = rememberResults();
+  const read = (): Book => openBook(folder, course, { results });
+  const decided = withEffects(folder, read, subject, () => decide(read));
+  if (decided.lines.length === 0) console.log(plainText(`Nothing was changed: ${whyNothing}.`));
+  printLines(decided.lines);
+  return decided;
+}
+
+/** With a line break, a reason could pose as another line. */
+export function printLines(lines: readonly string[]): void {
+  for (const line of lines) console.log(plainText(line.replaceAll('\n', ' ')));
+}
+
+/** Prints what is left to settle in the lab of a student or group. A changed score only waits for the next release. */
+export function printOpenCases(book: Book, subject: Subject, given: GivenOptions): void {
+  const labs = subjectsOf(book, subject).logins.map((login) => {
+    const one = studentLab(book, login, subject.lab);
+    return { ...one, findings: findingsOf(book, one).filter(({ category }) => category !== 'changed') };
+  });
+  printAttention(book, listFindings(labs), given);
+}

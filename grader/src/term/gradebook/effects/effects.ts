@@ -1,0 +1,182 @@
+/**
+ * What a decision did. Every command and button that records or removes one shows these lines.
+ *
+ * The gradebook is read before and after the decision. The lines name the rows that differ, and then each deadline, score, state and
+ * grade that differs. If a row doesn't change what it aims at, a line says why.
+ */
+
+import { parseLabId } from '../../../course/policy/lab-id.ts';
+import { unlessInvalid } from '../../../usage-error.ts';
+import { groupBy } from '../../lookup.ts';
+import { membersOf } from '../actions/adjust.ts';
+import type { Book } from '../book/book.ts';
+import { changedValues } from '../scores/grade-values.ts';
+import { changeFolder } from '../tables/change.ts';
+import { type StudentEntry, termOf } from '../term.ts';
+import { aimOf, REMARKS } from './no-effect.ts';
+import { changedRows, describeRows, type RowChange, storedRows } from './row-changes.ts';
+import { type LabStanding, type Standing, standingOf } from './standing.ts';
+
+/** The student or group that a decision names. Either text can be empty. Without a name, it can touch the whole class. */
+export interface Subject {
+  readonly name: string;
+  readonly lab: string;
+}
+
+export const WHOLE_CLASS: Subject = { name: '', lab: '' };
+
+export interface Decided<T> {
+  readonly result: T;
+  /** The gradebook afterwards. */
+  readonly book: Book;
+  /** Empty if no row and no value has changed. */
+  readonly lines: readonly string[];
+}
+
+interface Effect {
+  readonly login: string;
+  readonly lab?: string | undefined;
+  readonly text: string;
+}
+
+/** A student's standing is undefined if an error in the private folder prevents it. */
+interface Compared {
+  readonly entry: StudentEntry;
+  readonly before: Standing | undefined;
+  readonly after: Standing | undefined;
+}
+
+/** Runs `decide`, and describes what it did. No other command can change the folder meanwhile. */
+export function withEffects<T>(
+  folder: string,
+  read: () => Book,
+  subject: Subject,
+  decide: () => T,
+): Decided<T> {
+  return changeFolder(folder, () => {
+    const old = read();
+    const oldRows = storedRows(old);
+    const oldStandings = new Map(
+      studentsOf(old, subject).map((entry) => [
+        entry.student.login,
+        unlessInvalid(() => standingOf(old, entry)),
+      ]),
+    );
+    const result = decide();
+    const book = read();
+    const rows = changedRows(oldRows, storedRows(book));
+    const loginNow = (login: string): string | undefined =>
+      book.enrollment.byLogin.get(book.enrollment.loginNow(login))?.login;
+    const standings = new Map([...oldStandings].map(([login, standing]) => [loginNow(login), standing]));
+    const students = studentsOf(book, subject).map(
+      (entry): Compared => ({
+        entry,
+        before: standings.get(entry.student.login),
+        after: unlessInvalid(() => standingOf(book, entry)),
+      }),
+    );
+    const gone = [...oldStandings.keys()].filter((login) => loginNow(login) === undefined);
+    const changes = [
+      ...students.flatMap(changesOf),
+      ...gone.map((login) => ({ login, text: 'no longer gets grades' })),
+    ];
+    const lines = [...describeRows(rows), ...linesOf(changes), ...explainIdle(book, rows, students, changes)];
+    return { result, book, lines };
+  });
+}
+
+/** The members of a group share their submissions, so a decision about one can touch the others. */
+function studentsOf(book: Book, { name, lab }: Subject): readonly StudentEntry[] {
+  const { students } = termOf(book);
+  if (name === '') return students;
+  // The decision itself reports an unknown name.
+  const named = unlessInvalid(() => membersOf(book, name, lab || undefined)) ?? [];
+  const partners = named.flatMap((login) => book.workOf(login).find((one) => one.lab === lab)?.members ?? []);
+  return students.filter(({ student: { login } }) => named.includes(login) || partners.includes(login));
+}
+
+function changesOf({ entry, before, after }: Compared): Effect[] {
+  const { login } = entry.student;
+  if (after === undefined)
+    return [{ login, text: 'the effect is unknown, because of an error that `report` shows' }];
+  const ofLabs = [...after.labs].flatMap(([lab, now]) =>
+    labChanges(before?.labs.get(lab), now).map((text) => ({ login, lab, text })),
+  );
+  const ofGrades = changedValues(before?.grades ?? {}, after.grades).map(({ name, text }) => ({
+    login,
+    text: `${name} ${text}`,
+  }));
+  return [...ofLabs, ...ofGrades];
+}
+
+function labChanges(before: LabStanding | undefined, after: LabStanding): string[] {
+  if (before === undefined) return [`score unknown → ${after.score}`];
+  // Staff should see the score that they let through.
+  const isLetThrough = before.state === 'held back' && before.score === after.score;
+  return changedValues(before, after).map(({ name, text }) =>
+    name === 'state' && isLetThrough ? `${name} ${text}, with ${after.score}` : `${name} ${text}`,
+  );
+}
+
+/** Why rows didn't change what they aim at. */
+function explainIdle(
+  book: Book,
+  rows: readonly RowChange[],
+  students: readonly Compared[],
+  changes: readonly Effect[],
+): string[] {
+  const general = new Set<string>();
+  const personal: Effect[] = [];
+  for (const row of mainRows(rows)) {
+    const aim = aimOf(row);
+    const { name, lab } = subjectOf(row);
+    const logins = unlessInvalid(() => membersOf(book, name, lab || undefined)) ?? [];
+    if (logins.length === 0 && changes.length === 0 && !('value' in aim))
+      general.add(`This has no effect on any deadline, score or grade, because ${aim.whyNot}.`);
+    for (const { entry, before, after } of students.filter((one) =>
+      logins.includes(one.entry.student.login),
+    )) {
+      const { login } = entry.student;
+      if (!('value' in aim)) {
+        if (changes.every((one) => one.login !== login))
+          personal.push({ login, text: `no effect on any deadline, score or grade, because ${aim.whyNot}` });
+        continue;
+      }
+      const now = after?.labs.get(lab)?.[aim.value];
+      const one = after && entry.labs.find(({ work }) => work.lab === lab);
+      if (one === undefined) continue;
+      if ('table' in row && row.table === 'submissions.csv' && one.work.ungraded.length > 0)
+        personal.push({ login, lab, text: 'not graded yet' });
+      else if (before?.labs.get(lab)?.[aim.value] === now)
+        personal.push({
+          login,
+          lab,
+          text: `no effect on the ${aim.value}, which stays ${now}, because ${aim.whyNot(one)}`,
+        });
+    }
+  }
+  return [...linesOf(personal), ...general];
+}
+
+/** A revocation acts through the row that it revokes, and a remark beside another row needs no explanation. */
+function mainRows(rows: readonly RowChange[]): readonly RowChange[] {
+  const acting = rows.filter((one) => !('row' in one) || one.row.kind !== 'revoke');
+  const main = acting.filter((one) => !('row' in one) || !REMARKS.includes(one.row.kind));
+  return main.length > 0 ? main : acting;
+}
+
+function subjectOf(change: RowChange): Subject {
+  if (change.type === 'moved') return WHOLE_CLASS;
+  if ('row' in change) return { name: `@${change.row.login}`, lab: change.row.lab ?? '' };
+  const { login, owner = '', lab = '' } = change.cells;
+  return { name: login === undefined ? owner : `@${login}`, lab: lab && parseLabId(lab) };
+}
+
+/** Students with the same effect share a line. */
+function linesOf(effects: readonly Effect[]): string[] {
+  return [...groupBy(effects, ({ lab, text }) => `${lab} ${text}`).values()].map((same) => {
+    const [{ lab, text }] = same;
+    const logins = new Set(same.map(({ login }) => login));
+    return `${[...logins, ...(lab === undefined ? [] : [lab])].join(', ')}: ${text}`;
+  });
+}
