@@ -62,7 +62,7 @@ describe('npm run report', () => {
       'Recorded as a1: points +5 in lab4 for ada',
       'Recorded as a2: points +5 in lab4 for bob',
       'ada, bob, lab4: score 80 points → 85 points',
-      expect.stringMatching(/^ada, bob: lab grade [\d.]+ → [\d.]+$/),
+      expect.stringMatching(/^ada, bob: lab grade [\d.]+ → [\d.]+/),
       '',
       expect.stringMatching(/^Next: /),
       expect.stringContaining('npm run deadline'),

@@ -49,7 +49,12 @@ const NO_CHANGE = /^([\w, ]+): no effect on the (deadline|score), which stays (.
 
 /** Each value that the output names, before and after. */
 function printedValues(printed: string): Map<string, string[]> {
-  const lines = [...printed.matchAll(CHANGE), ...printed.matchAll(NO_CHANGE)];
+  // A student's grades share a line.
+  const single = printed.replace(
+    /^([\w, ]+): (.* → .*)$/gm,
+    (_, about, all) => `${about}: ${all.replaceAll('; ', `\n${about}: `)}`,
+  );
+  const lines = [...single.matchAll(CHANGE), ...printed.matchAll(NO_CHANGE)];
   return new Map(
     lines.flatMap(([, about, name, before, after = before]) => {
       const words = about.split(', ');

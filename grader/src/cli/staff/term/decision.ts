@@ -10,6 +10,7 @@ import type { GivenOptions } from '../../../term/gradebook/remedies/command.ts';
 import { rememberResults } from '../../../term/gradebook/results/results.ts';
 import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
 import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
+import { UsageError } from '../../../usage-error.ts';
 import { text } from '../../parsing/command.ts';
 import { printAttention } from './attention.ts';
 
@@ -38,9 +39,15 @@ export function printLines(lines: readonly string[]): void {
 
 /** Prints what is left to settle in the lab of a student or group. A changed score only waits for the next release. */
 export function printOpenCases(book: Book, subject: Subject, given: GivenOptions): void {
-  const labs = subjectsOf(book, subject).logins.map((login) => {
-    const one = studentLab(book, login, subject.lab);
-    return { ...one, findings: findingsOf(book, one).filter(({ category }) => category !== 'changed') };
-  });
-  printAttention(book, listFindings(labs), given);
+  try {
+    const labs = subjectsOf(book, subject).logins.map((login) => {
+      const one = studentLab(book, login, subject.lab);
+      return { ...one, findings: findingsOf(book, one).filter(({ category }) => category !== 'changed') };
+    });
+    printAttention(book, listFindings(labs), given);
+  } catch (error) {
+    // The decision is recorded, so an error elsewhere in the folder must not fail the command.
+    if (!(error instanceof UsageError)) throw error;
+    console.log(plainText(`Warning: ${error.message}`));
+  }
 }

@@ -102,11 +102,8 @@ function changesOf({ entry, before, after }: Compared): Effect[] {
   const ofLabs = [...after.labs].flatMap(([lab, now]) =>
     labChanges(before?.labs.get(lab), now).map((text) => ({ login, lab, text })),
   );
-  const ofGrades = changedValues(before?.grades ?? {}, after.grades).map(({ name, text }) => ({
-    login,
-    text: `${name} ${text}`,
-  }));
-  return [...ofLabs, ...ofGrades];
+  const grades = changedValues(before?.grades ?? {}, after.grades).map(({ name, text }) => `${name} ${text}`);
+  return grades.length === 0 ? ofLabs : [...ofLabs, { login, text: grades.join('; ') }];
 }
 
 function labChanges(before: LabStanding | undefined, after: LabStanding): string[] {
