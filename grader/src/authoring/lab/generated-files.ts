@@ -13,7 +13,7 @@ import type { Outdated } from './skeletons.ts';
 
 const ADVICE = `These files are generated. If you are solving a lab here, keep your work, and don't run this command.
 To change the starter code, edit the solution in solutions-private/.
-To replace the files anyway, commit, move or delete them first.`;
+To replace the files anyway, commit them first. Starter code and pictures can also be moved away.`;
 
 /** Writes or deletes generated files, and returns a function that undoes it. Throws `WouldLoseWork` before it changes any. */
 export function renewFiles(root: string, files: readonly Outdated[]): () => void {
