@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sha256 } from '../../files/hash.ts';
 import { toUtc } from '../../files/times.ts';
@@ -8,6 +8,7 @@ import { gitAccess } from './git-access.ts';
 import { type Head, parseHeads, storeHeads } from './heads.ts';
 
 const MAX_COMMITS_OF_PUSH = 200;
+const TIPS = 'refs/tips';
 
 /** Each byte as an octal escape, so that no name of a folder can end the path. */
 function quoted(path: string): string {
@@ -43,17 +44,26 @@ export class Clone {
   fetchBranch(url: string, branch: string): string | undefined {
     const listed = this.#git('ls-remote', url, `refs/heads/${branch}`).toString('utf8');
     if (listed.trim() === '') return undefined;
+    // The file of an earlier default branch could be in the way, as `lab3` is for `Lab3/timer`.
+    if (readFileSync(join(this.#folder, 'HEAD'), 'utf8') !== `ref: refs/heads/${branch}\n`)
+      this.#git('update-ref', '-d', 'HEAD');
     this.#fetch(url, `+refs/heads/${branch}:refs/heads/${branch}`);
     this.#git('symbolic-ref', 'HEAD', `refs/heads/${branch}`);
     const head = this.#git('rev-parse', '--verify', '--end-of-options', `refs/heads/${branch}^{commit}`);
     return line(head);
   }
 
-  /** Fetches all branches and returns their heads. */
+  /**
+   * Fetches all branches and returns their heads. Each is stored under its commit id, because a reference is a file, and many disks can't
+   * tell `fix` from `Fix`.
+   */
   fetchBranches(url: string): Head[] {
-    this.#fetch(url, '+refs/heads/*:refs/branches/*', '--prune');
-    const format = '--format=%(objectname)%09refs/heads/%(refname:strip=2)';
-    const listing = line(this.#git('for-each-ref', format, 'refs/branches'));
+    const listing = line(this.#git('ls-remote', '--heads', url));
+    const stored = new Set(line(this.#git('for-each-ref', '--format=%(objectname)', TIPS)).split('\n'));
+    const missing = new Set(parseHeads(listing).flatMap(({ commit }) => (stored.has(commit) ? [] : commit)));
+    // There can be more than fit on a command line.
+    const refspecs = [...missing].map((commit) => `${commit}:${TIPS}/${commit}\n`).join('');
+    if (refspecs !== '') this.#fetch(url, '--stdin', refspecs);
     storeHeads(this.#folder, listing);
     return parseHeads(listing);
   }
@@ -138,18 +148,10 @@ export class Clone {
     }
   }
 
-  #fetch(url: string, refspec: string, ...more: string[]): void {
-    const options = ['-q', '--no-tags', '--no-recurse-submodules', '--no-write-fetch-head', ...more];
-    this.#git(
-      '-c',
-      'transfer.fsckObjects=true',
-      '-c',
-      'fetch.unpackLimit=1',
-      'fetch',
-      ...options,
-      url,
-      refspec,
-    );
+  #fetch(url: string, refspec: string, input = ''): void {
+    const settings = ['-c', 'transfer.fsckObjects=true', '-c', 'fetch.unpackLimit=1'];
+    const options = ['-q', '--no-tags', '--no-recurse-submodules', '--no-write-fetch-head'];
+    git(this.#folder, [...settings, 'fetch', ...options, url, refspec], { env: this.#env, input });
   }
 
   #git(...args: string[]): Buffer {
