@@ -2,7 +2,7 @@
  * A process claims a lock with an empty file whose name identifies it, and has the lock if it then finds no other claim. No two processes
  * use the same name, so the claim of a killed process can be deleted without a race, and a full disk can't leave half a claim.
  */
-import { readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { hostname, uptime } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { cleanUpAtExit } from 'harness/runtime';
@@ -31,7 +31,7 @@ export async function withLock<T>(path: string, work: () => T | Promise<T>): Pro
   }
 }
 
-/** For a process that is about to end. A new container can't tell that its claims are stale, because it has another host name. */
+/** For a process that is about to end. Another machine can't tell that its claims are stale. */
 export function releaseLocks(): void {
   for (const claim of held) rmSync(claim, { force: true });
 }
@@ -76,14 +76,32 @@ function claim(path: string): string | undefined {
 
 function otherClaim(path: string): string | undefined {
   for (const name of readdirSync(dirname(path))) {
-    const [, lock, host, pid] = /^(.+)\.([0-9a-f]{8})-(\d+)$/.exec(name) ?? [];
+    // Claims up to version 10, and those on systems without /proc, have no start time.
+    const [, lock, host, pid, start] = /^(.+)\.([0-9a-f]{8})-(\d+)(?:-(\d+))?$/.exec(name) ?? [];
     if (lock !== basename(path) || name === basename(ownClaim(path))) continue;
     const file = join(dirname(path), name);
     // On a network drive, a process of another machine may still be running.
-    if (host !== hostId() || (isRunning(Number(pid)) && !isFromBeforeBoot(file))) return file;
+    if (host !== hostId() || (mayBeRunning(Number(pid), start) && !isFromBeforeBoot(file))) return file;
     rmSync(file, { force: true });
   }
   return undefined;
+}
+
+/** A new container uses the same low process ids as the one before it, so a process must also have the start time of the claim. */
+function mayBeRunning(pid: number, start: string | undefined): boolean {
+  if (pid === process.pid || !isRunning(pid)) return false;
+  return start === undefined || (startTimeOf(pid) ?? start) === start;
+}
+
+/** In ticks since the system started, which no change of the clock affects. Undefined if the system doesn't tell. */
+export function startTimeOf(pid: number): string | undefined {
+  try {
+    const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
+    // It is field 22. Field 2 is the program's name in parentheses, which can contain anything.
+    return stat.slice(stat.lastIndexOf(')') + 2).split(' ')[19];
+  } catch {
+    return undefined;
+  }
 }
 
 /** After a restart, another process may have the id in a claim. */
@@ -93,7 +111,8 @@ function isFromBeforeBoot(file: string): boolean {
 }
 
 function ownClaim(path: string): string {
-  return `${path}.${hostId()}-${process.pid}`;
+  const start = startTimeOf(process.pid);
+  return `${path}.${hostId()}-${process.pid}${start === undefined ? '' : `-${start}`}`;
 }
 
 function hostId(): string {

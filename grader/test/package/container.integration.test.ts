@@ -19,11 +19,15 @@ it("publishes the tool's ports only on the host's loopback", () => {
   expect(labs.ports).toEqual([`127.0.0.1:${range}:${range}`]);
 });
 
-it('runs as an ordinary user without capabilities, under a host name of its own', () => {
+it('runs as an ordinary user without capabilities', () => {
   expect(ours.get('docker/Dockerfile').match(/^USER .*/gm)).toEqual(['USER node']);
   expect(labs.cap_drop).toEqual(['ALL']);
-  // Two containers with one host name would both get a lock.
-  for (const key of ['user', 'privileged', 'cap_add', 'hostname']) expect(labs).not.toHaveProperty(key);
+  for (const key of ['user', 'privileged', 'cap_add']) expect(labs).not.toHaveProperty(key);
+});
+
+// Two assistants with one host name would both get the lock of a folder on a network drive.
+it('has a host name that outlives it, and differs between users', () => {
+  expect(labs.hostname).toMatch(/^labs-\$\{LOGNAME:-\w+\}$/);
 });
 
 it('has the same Node as the workflows', () => {
