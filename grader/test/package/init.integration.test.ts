@@ -14,10 +14,12 @@ const pack = async () => Buffer.from('tool');
 it('creates missing parents, and a course that installs its own copy of the tool', async () => {
   const folder = join(scratchFolder(), 'a b', 'course');
   await createCourse(folder, undefined, pack);
-  const { dependencies } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  const { dependencies, allowScripts } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
   expect(dependencies).toEqual({ [TOOL.name]: `file:${TARBALL}` });
+  expect(allowScripts).toEqual({ esbuild: false, [`file:${TARBALL}`]: false });
   expect(readFileSync(join(folder, TARBALL), 'utf8')).toBe('tool');
   expect(readdirSync(folder)).toContain('.gitignore');
+  expect(readFileSync(join(folder, 'package-lock.json'), 'utf8')).toContain(`"resolved": "file:${TARBALL}"`);
   expect(readdirSync(folder)).not.toContain('solutions-private');
 });
 

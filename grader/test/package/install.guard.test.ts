@@ -82,9 +82,10 @@ function formatFailures({ lab, grading, checks }) {
 }
 
 describe.each([
-  { from: 'a tarball', source: tarball, isStaff: false },
-  { from: 'a git URL', source: gitUrl, isStaff: true },
-])('the tool, installed from $from', ({ source, isStaff }) => {
+  { from: 'a tarball', source: tarball, isStaff: false, options: [] },
+  // Without this option, npm 12 refuses git.
+  { from: 'a git URL', source: gitUrl, isStaff: true, options: ['--allow-git=root'] },
+])('the tool, installed from $from', ({ source, isStaff, options }) => {
   const home = scratchFolder();
   const tool = join(home, 'node_modules', TOOL.name);
   const course = join(home, 'my course');
@@ -97,7 +98,7 @@ describe.each([
 
   beforeAll(async () => {
     // Without --prefix, npm would use a project in a folder above.
-    await run(home, ['npm', 'install', '--prefix', '.', await source()]);
+    await run(home, ['npm', 'install', '--prefix', '.', ...options, await source()]);
     await run(home, ['chmod', '-R', 'a-w', tool]);
     installed = snapshot(tool);
     await run(home, ['npx', 'ds-labs', 'init', 'my course', ...(isStaff ? ['--staff', root] : [])]);
@@ -228,10 +229,16 @@ describe.each([
 
     it('creates a course that installs elsewhere, and keeps its files in an update', async () => {
       const clone = join(scratchFolder(), 'clone');
-      await run(course, ['npm', 'install', '--package-lock-only']);
       commitAll(course);
       git(home, ['clone', '-q', course, clone]);
-      await run(clone, ['npm', 'ci']);
+      expect((await run(clone, ['npm', 'ci'])).all).not.toContain('allowScripts');
+      await run(clone, ['npm', 'install']);
+      const versionsIn = (folder) => {
+        const { packages } = JSON.parse(readFileSync(join(folder, 'package-lock.json'), 'utf8'));
+        return Object.entries(packages).map(([path, { version }]) => `${path}@${version}`);
+      };
+      const untested = versionsIn(clone).filter((one) => !versionsIn(root).includes(one));
+      expect(untested).toEqual(['@undefined', `node_modules/${TOOL.name}@${TOOL.version}`]);
       cpSync(await tarball(), join(clone, 'vendor/next.tgz'));
       await run(clone, ['npm', 'install', './vendor/next.tgz']);
       // As the workflow for official grading starts it.

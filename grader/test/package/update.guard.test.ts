@@ -87,6 +87,7 @@ it("merges the tool's changes with those of the course, and refuses to run over 
   edit(course, MANIFEST, /seed: \d+/, 'seed: 100');
   edit(course, 'package.json', TARBALL, 'vendor/distributed-systems-labs-0.1.0.tgz');
   rmSync(join(course, 'labs/lab6-raft'), { recursive: true });
+  rmSync(join(course, 'package-lock.json'));
   edit(staff, HANDOUT, /$/, 'A new last line.\n');
   edit(staff, MANIFEST, /seed: \d+/, 'seed: 200');
   edit(staff, 'labs/course.json', /"title": "/, '$&Not ours');
@@ -112,6 +113,7 @@ it("merges the tool's changes with those of the course, and refuses to run over 
   const saved = unzipSync(readFileSync(join(course, 'vendor/before-update-1.zip')));
   expect(Buffer.from(saved[MANIFEST]).toString()).not.toContain('seed: 200');
   requireNamedTool(course);
+  expect(read(course, 'package-lock.json')).toContain(`"resolved": "file:${TARBALL}"`);
 
   release(staff);
   edit(staff, MANIFEST, 'title:', '// Later.\n  title:');

@@ -17,6 +17,11 @@ export function tarballOf(version: string): string {
   return `vendor/${TOOL.name}-${version}.tgz`;
 }
 
+/** Whether a path in a course is that of a copy of the tool, in any version. */
+export function isTarballOfTool(path: string): boolean {
+  return new RegExp(`^vendor/${TOOL.name}-[\\d.]+\\.tgz$`).test(path);
+}
+
 export const TARBALL: string = tarballOf(TOOL.version);
 const PRIVATE = 'solutions-private';
 export const PRIVATE_README = 'solutions-private/README.md';
@@ -35,7 +40,7 @@ const GENERATED = /^(node_modules|\.git|\.lab|\.DS_Store)$|\.log$/;
 /** They test the tool, and import its sources. */
 const TOOL_TESTS = /^solutions-private\/[^/]+\/test\//;
 
-/** The files of a new course, except the tarball. Throws `UsageError` if `staff` has no private part. */
+/** The files of a new course, except the tarball and the lock file. Throws `UsageError` if `staff` has no private part. */
 export function courseFiles(staff: string | undefined, policy?: PolicyName, tool = toolRoot()): CourseFiles {
   const textOf = (path: string): string => readFileSync(join(tool, path), 'utf8');
   const source = sourceOfLabs(staff, tool);
@@ -136,7 +141,8 @@ function packageJson(ofTool: string, labs: readonly string[]): string {
       'check:types': 'tsc -p tsconfig.json',
     },
     dependencies: { [TOOL.name]: `file:${TARBALL}` },
-    allowScripts,
+    // The tarball is already built, so its script `prepare` isn't needed. npm knows a tarball by its path.
+    allowScripts: { ...allowScripts, [`file:${TARBALL}`]: false },
   });
 }
 

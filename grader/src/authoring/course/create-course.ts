@@ -14,6 +14,7 @@ import { displacedLabs } from '../../course/lab-folders.ts';
 import { writeTree } from '../../files/write.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type CourseFiles, courseFiles, sourceOfLabs, TARBALL } from './course-files.ts';
+import { courseLock, LOCK_FILE } from './course-packages.ts';
 import { packTool } from './pack-tool.ts';
 import type { PolicyName } from './policies.ts';
 import { formatSkipped, SKIPPED } from './skipped-labs.ts';
@@ -30,7 +31,9 @@ export async function createCourse(
   const files = courseFiles(staff, policy);
   const skipped = displacedLabs(sourceOfLabs(staff));
   if (skipped.length > 0) files.set(SKIPPED, formatSkipped(skipped));
-  files.set(ORIGIN, originText(staff)).set(TARBALL, await pack());
+  const tarball = await pack();
+  files.set(ORIGIN, originText(staff)).set(TARBALL, tarball);
+  files.set(LOCK_FILE, courseLock(String(files.get('package.json')), tarball));
   // Packing takes seconds.
   checkTarget(folder);
   writeAll(resolve(folder), files);

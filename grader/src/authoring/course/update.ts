@@ -7,17 +7,23 @@
 import { existsSync, readdirSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { zipSync } from 'fflate';
-import * as z from 'zod';
 import { discoverLabs, isInLabs, numberOfFolder } from '../../course/lab-folders.ts';
 import { OPTIONAL_LABS } from '../../course/optional-labs.ts';
 import { byLabNumber } from '../../course/policy/lab-id.ts';
-import { TOOL } from '../../course/tool.ts';
-import { formatJson, parseJson } from '../../files/json.ts';
 import { formatPaths, notCommitted } from '../../files/outputs.ts';
 import { writeFile } from '../../files/write.ts';
 import { UsageError } from '../../usage-error.ts';
+import type { Packages } from '../lock-file.ts';
 import { placeContainerFiles } from './container-files.ts';
-import { type CourseFiles, PRIVATE_README, readTree, TARBALL, treeOf } from './course-files.ts';
+import {
+  type CourseFiles,
+  isTarballOfTool,
+  PRIVATE_README,
+  readTree,
+  TARBALL,
+  treeOf,
+} from './course-files.ts';
+import { LOCK_FILE } from './course-packages.ts';
 import { hasConflict, mergeTrees, type Tree } from './merge-trees.ts';
 import { withMovedImports } from './moved-imports.ts';
 import { formatSkipped, readSkipped, SKIPPED } from './skipped-labs.ts';
@@ -33,8 +39,6 @@ export interface FileUpdate {
 }
 
 const LAB_FOLDER = /^(labs|skeletons|solutions-private)\/(lab\d+)-[^/]+/;
-const Names = z.record(z.string(), z.string()).optional();
-const Package = z.looseObject({ scripts: Names, dependencies: Names });
 
 /** What must change in the course `root`. Throws `UsageError` if an earlier update has left conflicts. */
 export function planUpdate(root: string, released: CourseFiles, current: CourseFiles): FileUpdate[] {
@@ -166,7 +170,7 @@ export function affectedLabs(root: string, updates: readonly FileUpdate[]): stri
 
 /** The new tool, as `init` would give it. */
 interface Given {
-  readonly files: CourseFiles;
+  readonly packages: Packages;
   readonly tarball: Buffer;
   readonly origin: string;
   readonly skipped: readonly string[];
@@ -176,25 +180,16 @@ interface Given {
 export function applyUpdate(
   root: string,
   updates: readonly FileUpdate[],
-  { files, tarball, origin, skipped }: Given,
+  { packages, tarball, origin, skipped }: Given,
 ): void {
-  const file = join(root, 'package.json');
-  const own = parseJson(readFileSync(file, 'utf8'), file, Package);
-  const given = parseJson(String(files.get('package.json')), 'package.json', Package);
   for (const { path, content } of updates) if (content !== undefined) writeFile(join(root, path), content);
   for (const { path, how, from } of updates) {
     const gone = how === 'deleted' ? path : from;
     if (gone !== undefined) remove(root, gone);
   }
   writeFile(join(root, TARBALL), tarball);
-  writeFile(
-    file,
-    formatJson({
-      ...JSON.parse(readFileSync(file, 'utf8')),
-      scripts: { ...given.scripts, ...own.scripts },
-      dependencies: { ...own.dependencies, ...given.dependencies },
-    }),
-  );
+  writeFile(join(root, LOCK_FILE), packages.lock);
+  writeFile(join(root, 'package.json'), packages.manifest);
   if (skipped.length > 0) writeFile(join(root, SKIPPED), formatSkipped(skipped));
   else rmSync(join(root, SKIPPED), { force: true });
   writeFile(join(root, ORIGIN), origin);
@@ -206,8 +201,8 @@ export function applyUpdate(
 export function tarballsIn(root: string): string[] {
   const vendor = join(root, 'vendor');
   return (existsSync(vendor) ? readdirSync(vendor) : [])
-    .filter((name) => new RegExp(`^${TOOL.name}-[\\d.]+\\.tgz$`).test(name))
-    .map((name) => `vendor/${name}`);
+    .map((name) => `vendor/${name}`)
+    .filter(isTarballOfTool);
 }
 
 /** Also removes the folders that become empty: that of a variant would still count as one. */

@@ -3,8 +3,14 @@ import { dirname, join } from 'node:path';
 import * as z from 'zod';
 import { formatJson, parseJson } from '../../files/json.ts';
 import { UsageError } from '../../usage-error.ts';
-
-const Dependencies = z.record(z.string(), z.string());
+import {
+  Dependencies,
+  findDependencies,
+  isFromRegistry,
+  Lock,
+  type LockEntry,
+  type Packages,
+} from '../lock-file.ts';
 
 const Package = z.looseObject({
   version: z.string(),
@@ -15,32 +21,13 @@ const Package = z.looseObject({
   allowScripts: z.record(z.string(), z.boolean()).optional(),
 });
 
-const LockEntry = z.looseObject({
-  version: z.string().optional(),
-  resolved: z.string().optional(),
-  link: z.boolean().optional(),
-  dependencies: Dependencies.optional(),
-  optionalDependencies: Dependencies.optional(),
-  peerDependencies: Dependencies.optional(),
-  peerDependenciesMeta: z.record(z.string(), z.looseObject({ optional: z.boolean().optional() })).optional(),
-});
-type LockEntry = z.infer<typeof LockEntry>;
-
-const Lock = z.looseObject({ lockfileVersion: z.literal(3), packages: z.record(z.string(), LockEntry) });
-
-/** The texts of package.json and package-lock.json. */
-export interface Packages {
-  readonly manifest: string;
-  readonly lock: string;
-}
-
 /**
  * Creates package.json and the lock file of an assignment repository. They contain the packages in `needed`,
  * their types and their dependencies, in the versions that are locked in `sources`. Packages that the tool
  * doesn't have come from `courseLock`. Throws `UsageError` if they are not there either.
  */
 export function handoutPackages(
-  sources: { readonly manifest: string; readonly lock: string },
+  sources: Packages,
   needed: Iterable<string>,
   scripts: Readonly<Record<string, string>>,
   courseLock?: string,
@@ -101,15 +88,15 @@ export function nearestLock(folder: string): string | undefined {
 /** The entries for a package, its types and their dependencies. Students download them from their own registry. */
 function lockedInCourse(name: string, lock: string | undefined): [string, LockEntry][] {
   const packages = lock === undefined ? {} : parseJson(lock, 'package-lock.json', Lock).packages;
-  const isFromRegistry = (one: string): boolean => {
+  const isInstallable = (one: string): boolean => {
     const entry = packages[`node_modules/${one}`];
-    return entry !== undefined && (entry.resolved === undefined || /^https?:.*\/-\//.test(entry.resolved));
+    return entry !== undefined && isFromRegistry(entry);
   };
-  if (!isFromRegistry(name))
+  if (!isInstallable(name))
     throw new UsageError(
       `A lab imports the package ${name}, which students can't install. Install it from a registry (\`npm install ${name}\`), or remove the import.`,
     );
-  const reached = findDependencies(packages, [name, typesOf(name)].filter(isFromRegistry));
+  const reached = findDependencies(packages, [name, typesOf(name)].filter(isInstallable));
   return Object.entries(packages)
     .filter(([path]) => reached.has(path))
     .map(([path, { resolved: _, ...entry }]) => [path, entry]);
@@ -127,41 +114,4 @@ function selectDependencies(
 
 function typesOf(name: string): string {
   return `@types/${name.replace('@', '').replace('/', '__')}`;
-}
-
-/** Finds the paths of packages and all their dependencies in the lock file, with Node's algorithm. */
-function findDependencies(
-  packages: Readonly<Record<string, LockEntry>>,
-  names: readonly string[],
-): Set<string> {
-  const reached = new Set<string>();
-  const visit = (from: string, name: string, isRequired: boolean): void => {
-    const path = resolve(packages, from, name);
-    if (path === undefined) {
-      if (isRequired) throw new Error(`${from} requires ${name}, which is not in package-lock.json.`);
-      return;
-    }
-    if (reached.has(path)) return;
-    reached.add(path);
-    const entry = packages[path];
-    for (const needed of Object.keys(entry?.dependencies ?? {})) visit(path, needed, true);
-    for (const wanted of Object.keys(entry?.optionalDependencies ?? {})) visit(path, wanted, false);
-    for (const peer of Object.keys(entry?.peerDependencies ?? {})) {
-      if (entry?.peerDependenciesMeta?.[peer]?.optional !== true) visit(path, peer, true);
-    }
-  };
-  for (const name of names) visit('', name, true);
-  return reached;
-}
-
-function resolve(
-  packages: Readonly<Record<string, LockEntry>>,
-  from: string,
-  name: string,
-): string | undefined {
-  for (let folder = from; ; folder = folder.slice(0, Math.max(0, folder.lastIndexOf('node_modules/') - 1))) {
-    const path = `${folder === '' ? '' : `${folder}/`}node_modules/${name}`;
-    if (packages[path] !== undefined) return path;
-    if (folder === '') return undefined;
-  }
 }

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { builtFile, toolRoot } from 'harness/runtime';
 import type { Tree } from '../../course/assignment-manifest.ts';
 import { listFiles } from '../../files/list.ts';
+import type { Packages } from '../lock-file.ts';
 import { importedFiles, importedPackages } from './imports.ts';
-import type { Packages } from './packages.ts';
 
 /** `dist/students.json`: what the build prepares, because an installed tool can't. Paths are those of an assignment repository. */
 export interface Prepared {

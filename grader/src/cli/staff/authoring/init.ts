@@ -19,7 +19,7 @@ Set your dates and rules in labs/course.json.
 
 Next:
   cd ${quote(folder)}
-  npm install
+  npm ci
   npx ds-labs rules
   npx ds-labs --help`);
   return 0;

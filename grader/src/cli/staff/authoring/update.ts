@@ -2,7 +2,8 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { toolRoot } from 'harness/runtime';
-import { courseFiles, TARBALL } from '../../../authoring/course/course-files.ts';
+import { courseFiles } from '../../../authoring/course/course-files.ts';
+import { LOCK_FILE, renewedPackages } from '../../../authoring/course/course-packages.ts';
 import { isNewerThanRunning, namedTool, requireNamedTool } from '../../../authoring/course/installed-tool.ts';
 import { packTool } from '../../../authoring/course/pack-tool.ts';
 import {
@@ -94,20 +95,20 @@ export async function updateCommand(
   const tarball = await pack();
   if (!isDeepStrictEqual(planUpdate(root, base.files, next), updates))
     throw new UsageError('Nothing was written, because files changed in the meantime. Run it again.');
+  const packages = renewedPackages(root, String(next.get('package.json')), tarball);
   // The earlier tarball can have the staff's changes to the tool itself.
   const replaced = tarballsIn(root).map((path): FileUpdate => ({ path, how: 'deleted' }));
+  const renewed = ['package.json', LOCK_FILE].map((path): FileUpdate => ({ path, how: 'changed' }));
   if (!isInGit)
     console.log(
-      `The course isn't in git, so the files as they were are in ${backUp(root, [...updates, ...replaced])}.`,
+      `The course isn't in git, so the files as they were are in ${backUp(root, [...updates, ...replaced, ...renewed])}.`,
     );
   else if (uncommitted(root, replaced)?.length)
     console.log(`The earlier tarball isn't committed, so it is saved in ${backUp(root, replaced)}.`);
-  applyUpdate(root, updates, { files: next, tarball, origin: originText(staff), skipped });
+  applyUpdate(root, updates, { packages, tarball, origin: originText(staff), skipped });
   const open = updates.filter(({ how }) => how === 'conflict').length;
   const todo = ` Settle the ${counted(open, 'conflict')} above: choose between <<<<<<< and >>>>>>>, or move the file out of the course. A picture has no markers: keep the one that you want.`;
-  console.log(
-    `Updated.${open === 0 ? '' : todo} Then run this, and commit the result:\n  npm install ./${TARBALL}`,
-  );
+  console.log(`Updated.${open === 0 ? '' : todo} Then run this, and commit the result:\n  npm install`);
   return open === 0 ? 0 : 1;
 }
 
