@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -10,15 +9,7 @@ import { suggestFixes } from './advice.ts';
 import { JUDGING_LIMITS, STUDENT_LIMITS } from './recipe.ts';
 import { formatEnding } from './run.ts';
 import type { Sandbox } from './sandbox.ts';
-
-/** The result of one probe of the jail. */
-interface ProbeResult {
-  readonly what: string;
-  readonly holds: boolean;
-  readonly found: string;
-  /** How to fix it. */
-  readonly remedies: readonly string[];
-}
+import { checkSurroundings, type ProbeResult } from './surroundings.ts';
 
 const MIB = 1024 * 1024;
 /** The limits of judging, but lower, so that the probes reach them sooner. The 600 MB of an inner jail must fit. */
@@ -240,43 +231,35 @@ function findSleepers(seconds: string): number[] {
     });
 }
 
-/** Versions with security fixes for reading repositories of others. */
-const MIN_GIT_VERSION = [2, 39, 4] as const;
-
-function checkGit(): ProbeResult {
-  const { stdout } = spawnSync('git', ['--version'], { encoding: 'utf8' });
-  const version =
-    /(\d+)\.(\d+)\.(\d+)/
-      .exec(stdout ?? '')
-      ?.slice(1)
-      .map(Number) ?? [];
-  const differs = MIN_GIT_VERSION.findIndex((wanted, i) => version[i] !== wanted);
-  const holds = differs === -1 || (version[differs] ?? -1) > (MIN_GIT_VERSION[differs] ?? 0);
-  return {
-    what: `git is ${MIN_GIT_VERSION.join('.')} or newer`,
-    holds,
-    found: version.length === 0 ? 'git doesn’t start' : version.join('.'),
-    remedies: holds ? [] : ['Install git:  sudo apt-get install git'],
-  };
-}
-
 /**
  * `npm run grade -- doctor`: runs all probes in a jail that has started, and suggests fixes. Returns the exit code: 0, or 2 if a probe
  * fails.
  */
 export async function doctor(sandbox: Sandbox, needsInner: boolean): Promise<number> {
   const probes = RULES.map(({ probe }) => probe).filter((probe) => needsInner || !INNER_PROBE.test(probe));
-  const results = [checkGit(), ...(await probeJail(sandbox, probes)), await probeKill(sandbox)];
-  for (const { what, holds, found } of results) {
-    console.log(`${holds ? '✓' : '✗'} ${what}`);
-    if (!holds) console.log(`    found: ${found.slice(0, 500)}`);
-  }
-  const failed = results.filter(({ holds }) => !holds).length;
-  console.log(
-    failed === 0
-      ? '\nThe jail works.'
-      : `\n${failed} of ${results.length} checks failed. Fix them before grading on this machine. Only labs with sockets need the inner jail.`,
-  );
-  for (const remedy of new Set(results.flatMap(({ remedies }) => remedies))) console.log(remedy);
-  return failed === 0 ? 0 : 2;
+  const results = [...checkSurroundings(), ...(await probeJail(sandbox, probes)), await probeKill(sandbox)];
+  const { lines, exitCode } = summarize(results);
+  console.log(lines.join('\n'));
+  return exitCode;
+}
+
+/** The lines that `doctor` prints, and its exit code. */
+export function summarize(results: readonly ProbeResult[]): {
+  readonly lines: string[];
+  readonly exitCode: number;
+} {
+  const failed = results.filter(({ holds, isWarning }) => !holds && !isWarning);
+  const lines = results.flatMap(({ what, holds, isWarning, found, remedies }) => {
+    if (holds) return [`✓ ${what}`];
+    const detail = `    found: ${found.slice(0, 500)}`;
+    return isWarning ? [`! ${what}`, detail, ...remedies.map((one) => `    ${one}`)] : [`✗ ${what}`, detail];
+  });
+  const verdict =
+    failed.length === 0
+      ? 'The jail works.'
+      : `${failed.length} of ${results.length} checks failed. Fix them before grading on this machine. Only labs with sockets need the inner jail.`;
+  return {
+    lines: [...lines, '', verdict, ...new Set(failed.flatMap(({ remedies }) => remedies))],
+    exitCode: failed.length === 0 ? 0 : 2,
+  };
 }
