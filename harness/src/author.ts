@@ -39,7 +39,7 @@ export {
 export type { Predicate, WorldView } from './explore/worlds/property.ts';
 export { agreement, type Decision } from './guarantees/agreement.ts';
 export { exactlyOnce } from './guarantees/exactly-once.ts';
-export { linearizability } from './guarantees/linearizability.ts';
+export { linearizabilityOfEvents } from './guarantees/linearizability.ts';
 export { termination } from './guarantees/termination.ts';
 export { validity } from './guarantees/validity.ts';
 export { emittedValues, type NodeValue, requestedValues } from './guarantees/values.ts';

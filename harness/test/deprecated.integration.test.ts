@@ -110,3 +110,27 @@ it('numbers the causal past from 1', () => {
   const { steps } = causalPast({ nodes: [0, 1], steps: all }, 2);
   expect([steps[0].step, ...steps.map(tellStep)]).toEqual([1, 'node 1 gets ping from 0']);
 });
+
+it('gives no verdict to a lab of release 10 that reads events where it gets operations', async () => {
+  const { verdicts, outcome } = await judgeTexts(
+    `import { Node } from 'harness/student';
+    export class Subject extends Node { onRequest() {} }`,
+    `import { exploration, explore, labTest, linearizability, register, simulate } from 'harness/author';
+    const { observer } = linearizability({ model: register, call: (input) => ({ clientSeq: 1, input }), answer: () => undefined });
+    const next = (facts, step) => observer.next(facts, step).filter(({ type }) => type === 'call');
+    const guarantees = [{ id: 'own', title: 'Own', kind: 'safety', observer: { name: 'calls', start: [], next }, holds: () => true }];
+    const request = { type: 'read' };
+    labTest('run', () => {
+      const run = simulate({ nodes: 1, node: (student, env) => new student.Subject(env), guarantees });
+      run.start();
+      run.request(100, 0, request);
+      run.runFor(10);
+    });
+    labTest('search', exploration((student) => explore({
+      nodes: 1, network: { kind: 'unordered', duplicates: false }, make: (env) => new student.Subject(env), guarantees,
+      events: [{ node: 0, client: 100, request }],
+    })));`,
+  );
+  expect(verdicts).toEqual({ run: 'inconclusive', search: 'inconclusive' });
+  for (const id of ['run', 'search']) expect(outcome(id).reason).toContain('linearizabilityOfEvents()');
+});

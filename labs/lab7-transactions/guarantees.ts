@@ -6,7 +6,7 @@ import {
   type Collection,
   type Guarantee,
   IMPOSSIBLE,
-  linearizability,
+  linearizabilityOfEvents,
   type SafetyGuarantee,
 } from 'harness/author';
 import {
@@ -85,7 +85,7 @@ function isSameOutput(a: Output, b: Output): boolean {
 }
 
 /** Strict serializability is linearizability of the whole bank, with each transaction as one operation. */
-const SERIALIZABILITY = linearizability<Operation, Output, Balances>({
+const SERIALIZABILITY = linearizabilityOfEvents<Operation, Output, Balances>({
   id: 'strict-serializability',
   title: 'Strict serializability',
   model: {

@@ -4,6 +4,7 @@ import type {
   FactObserver,
   SafetyGuarantee,
 } from '../explore/checked-guarantee.ts';
+import { type FactReader, factsFor, secondFormOf } from '../explore/fact-forms.ts';
 import { keyOf } from '../explore/tables/interner.ts';
 import type { Step } from '../explore/worlds/step.ts';
 import type { Guarantee } from '../node/guarantee.ts';
@@ -29,7 +30,9 @@ class Facts {
       const before = this.all;
       this.all = this.observer.next(before, step);
       if (this.all === before) return;
-      for (const fact of this.all) if (!this.#origins.has(fact)) this.#origins.set(fact, observed);
+      const second = secondFormOf(this.all);
+      for (const fact of second ? this.all.concat(second.facts) : this.all)
+        if (!this.#origins.has(fact)) this.#origins.set(fact, observed);
       return;
     }
     for (const item of this.observer.itemsOf(step)) {
@@ -41,22 +44,31 @@ class Facts {
     }
   }
 
+  /** All facts, in the form that `reader` is written for. */
+  #formFor(reader: FactReader): readonly unknown[] {
+    return factsFor(this.all, reader, this);
+  }
+
+  read<T>(reader: (facts: readonly unknown[]) => T): T {
+    return reader(this.#formFor(reader));
+  }
+
   explained(guarantee: SafetyGuarantee): Explained<unknown> | undefined {
     if (this.#explained?.guarantee !== guarantee || this.#explained.all !== this.all)
-      this.#explained = { guarantee, all: this.all, result: guarantee.explain?.(this.all) };
+      this.#explained = { guarantee, all: this.all, result: this.read((all) => guarantee.explain?.(all)) };
     return this.#explained.result;
   }
 
   /** The steps that added the facts that a guarantee names, or else the fewest with which it is still broken in the same way. */
   witnesses(guarantee: SafetyGuarantee): readonly Witness[] {
-    const verdict = guarantee.holds(this.all);
+    let needed = this.#formFor((all) => guarantee.holds(all));
+    const verdict = guarantee.holds(needed);
     if (verdict === true) return [];
     const named = this.explained(guarantee)?.facts.flatMap(({ fact, isEffect, mark }) => {
       const step = this.#origins.get(fact);
       return step === undefined ? [] : { step, effect: step.effects.find(isEffect), mark };
     });
     if (named !== undefined) return named;
-    let needed = this.all;
     for (let size = needed.length >> 1 || 1; size > 0; size >>= 1) {
       for (let start = 0; start < needed.length; ) {
         const others = needed.toSpliced(start, size);
@@ -103,7 +115,9 @@ export class GuaranteeMonitor implements Monitor {
   }
 
   explanation(id: string): string | undefined {
-    const broken = this.#safety(id).find(({ guarantee, facts }) => guarantee.holds(facts.all) !== true);
+    const broken = this.#safety(id).find(
+      ({ guarantee, facts }) => facts.read((all) => guarantee.holds(all)) !== true,
+    );
     return broken?.facts.explained(broken.guarantee)?.text;
   }
 
@@ -127,12 +141,13 @@ export class GuaranteeMonitor implements Monitor {
 }
 
 function verdictOf(guarantee: CheckedGuarantee, facts: Facts): Verdict {
-  if (guarantee.kind === 'progress') return (up, all) => guarantee.holds(facts.all, up, all);
+  if (guarantee.kind === 'progress')
+    return (up, nodes) => facts.read((all) => guarantee.holds(all, up, nodes));
   // Most steps add no fact, so the last verdict still applies.
   let judged: readonly unknown[] | undefined;
   let verdict: true | string = true;
   return () => {
-    if (judged !== facts.all) verdict = guarantee.holds(facts.all);
+    if (judged !== facts.all) verdict = facts.read((all) => guarantee.holds(all));
     judged = facts.all;
     return verdict;
   };

@@ -13,6 +13,8 @@ import type { RunContext } from '../sockets/student-process.ts';
 export type { ScenarioOptions as CurrentScenarioOptions } from '../checks/simulate.ts';
 export type { Stage as CurrentSearchStage } from '../explore/stage.ts';
 export type { ScheduleOptions as CurrentScheduleOptions } from '../sim/faults/random-schedules.ts';
+// This one is current, but release 10 gave its observer other facts.
+export { linearizability } from './linearizability.ts';
 export { defineHidden, type HiddenManifest, type LabManifest } from './manifest.ts';
 // These three are current, but their old options need other types.
 export {

@@ -4,8 +4,10 @@ import * as search from '../checks/exploration.ts';
 import * as properties from '../checks/property.ts';
 import * as simulator from '../checks/simulate.ts';
 import type { Stages as CurrentStages } from '../explore/explore.ts';
+import { factsFor } from '../explore/fact-forms.ts';
 import type { Result } from '../explore/result.ts';
 import type { Goal, Setup, Stage } from '../explore/stage.ts';
+import type { Predicate, WorldView } from '../explore/worlds/property.ts';
 import type { InspectableNode } from '../explore/worlds/setup.ts';
 import * as random from '../sim/faults/random-schedules.ts';
 import type { Fault, Schedule } from '../sim/faults/schedule.ts';
@@ -51,16 +53,36 @@ interface Stages {
   canReach(goal: Goal, stage: Stage): Result;
 }
 
+/** A predicate of release 10 reads events from the observer of `linearizability()`. */
+function currentPredicate(holds: Predicate): Predicate {
+  return (world) => {
+    const { nodes, view, isUp, inFlight } = world;
+    const run = (observed: WorldView['observed']): boolean | string =>
+      holds({ nodes, view, isUp, inFlight, observed });
+    return run((name) =>
+      factsFor(world.observed(name), (facts) =>
+        run((other) => (other === name ? facts : world.observed(other))),
+      ),
+    );
+  };
+}
+
+function currentGoal<T extends Goal>(goal: T): T {
+  return { ...goal, holds: currentPredicate((world) => goal.holds(world)) };
+}
+
 function currentStage<T extends Stage>(stage: T): T {
   const crashes = stage.crashes && { crashes: renamed(stage.crashes, CRASHES) };
-  return renamed({ ...stage, ...crashes }, { fewest: 'minWorlds' });
+  const invariants = stage.invariants && { invariants: stage.invariants.map(currentGoal) };
+  const within = stage.within && { within: currentPredicate(stage.within) };
+  return renamed({ ...stage, ...crashes, ...invariants, ...within }, { fewest: 'minWorlds' });
 }
 
 function withOldStages(stages: CurrentStages): Stages {
   return {
-    reach: (goal, stage) => withOldStages(stages.reach(goal, currentStage(stage))),
+    reach: (goal, stage) => withOldStages(stages.reach(currentGoal(goal), currentStage(stage))),
     explore: (stage) => stages.explore(currentStage(stage)),
-    canReach: (goal, stage) => stages.canReach(goal, currentStage(stage)),
+    canReach: (goal, stage) => stages.canReach(currentGoal(goal), currentStage(stage)),
   };
 }
 
@@ -71,12 +93,12 @@ export function explore<N extends InspectableNode>(setup: Setup<N> & Stage): Res
 
 /** Searches for a run that reaches `goal`. */
 export function canReach<N extends InspectableNode>(goal: Goal, setup: Setup<N> & Stage): Result {
-  return search.canReach<N>(goal, currentStage(setup));
+  return search.canReach<N>(currentGoal(goal), currentStage(setup));
 }
 
 /** Begins a staged search, whose first stage ends at `goal`. */
 export function reach<N extends InspectableNode>(goal: Goal, setup: Setup<N> & Stage): Stages {
-  return withOldStages(search.reach<N>(goal, currentStage(setup)));
+  return withOldStages(search.reach<N>(currentGoal(goal), currentStage(setup)));
 }
 
 export interface TcpOptions {

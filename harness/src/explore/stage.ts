@@ -1,5 +1,6 @@
 import type { NodeId } from '../node/node.ts';
 import type { CheckedGuarantee } from './checked-guarantee.ts';
+import { factsFor } from './fact-forms.ts';
 import type { WalkOptions } from './fresh/random-walks.ts';
 import type { Links, NetworkKind } from './networks/network.ts';
 import type { SearchOrder } from './search/search.ts';
@@ -75,10 +76,11 @@ export interface SearchStage {
 /** A guarantee as an invariant, or as the goal of `canReach`. The search must have the guarantee or its observer. */
 export function invariantOf(guarantee: CheckedGuarantee, name: string = guarantee.title): Invariant {
   const holds: Predicate = ({ nodes, isUp, observed }) => {
-    const facts = observed(guarantee.observer.name) as readonly unknown[];
-    return guarantee.kind === 'safety'
-      ? guarantee.holds(facts)
-      : guarantee.holds(facts, nodes.filter(isUp), nodes);
+    const judge = (facts: readonly unknown[]): true | string =>
+      guarantee.kind === 'safety'
+        ? guarantee.holds(facts)
+        : guarantee.holds(facts, nodes.filter(isUp), nodes);
+    return judge(factsFor(observed(guarantee.observer.name) as readonly unknown[], judge));
   };
   return { name, holds, guarantee };
 }

@@ -35,9 +35,10 @@ export interface LinearizabilityOptions<Input, Output, State> extends GuaranteeN
 
 /**
  * One order of all operations explains all answers, also lost and late ones. An operation begins when its request first arrives. If it
- * changes the state, it does so once, and all its answers must fit that moment. A repeated read may have a newer value.
+ * changes the state, it does so once, and all its answers must fit that moment. A repeated read may have a newer value. The observer holds
+ * the requests and all their answers as events.
  */
-export function linearizability<Input, Output, State>({
+export function linearizabilityOfEvents<Input, Output, State>({
   id = 'linearizability',
   title = 'Linearizability',
   part,
@@ -69,13 +70,16 @@ export function linearizability<Input, Output, State>({
   /** The answers that break the guarantee. Without `isMinimal`, the one at which the search got stuck is enough. */
   const conflictIn = (log: Log, isMinimal: boolean): { named: Answers; text: string } | undefined => {
     const { calls, answers } = operationsOf(log);
-    const opposite = oppositeAnswers(model, answers);
-    if (opposite !== undefined) return { named: opposite, text: formatConflict(opposite, format) };
     const { verdict, steps, stuck } = checkAnswers(model, withOnlyAnswers(model, calls, answers));
     if (verdict === 'unknown')
       throw new LinearizabilityUnknown(`${title}: not decided within ${steps} search steps`);
     const blocked = stuck && answers.find((one) => one.return === stuck.at);
     if (stuck === undefined || blocked === undefined) return undefined;
+    const opposite = oppositeAnswers(model, answers).find(([first]) => {
+      const others = answers.filter(({ id }) => id !== first.id);
+      return checkAnswers(model, withOnlyAnswers(model, calls, others)).verdict !== 'illegal';
+    });
+    if (opposite !== undefined) return { named: opposite, text: formatConflict(opposite, format) };
     const named = isMinimal
       ? neededAnswers(model, answers, blocked, (kept, budget) =>
           checkAnswers(model, withOnlyAnswers(model, calls, kept), { budget }),
@@ -134,7 +138,7 @@ export function linearizability<Input, Output, State>({
     title,
     ...(part && { part }),
     kind: 'safety',
-    observer: { name: `history of ${id}`, start: [], next },
+    observer: { name: `events of ${id}`, start: [], next },
     holds,
     explain,
   };

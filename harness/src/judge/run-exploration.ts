@@ -10,6 +10,7 @@ import { statesOfPath } from '../explore/path-states.ts';
 import type { Result, StartState } from '../explore/result.ts';
 import { firstViolationOf, traceOf, watchPath } from '../explore/trace-of.ts';
 import type { Step } from '../explore/worlds/step.ts';
+import { LinearizabilityUnknown } from '../linearizability/history-report.ts';
 import { broken, type Guarantee } from '../node/guarantee.ts';
 import { describeFailure } from '../run/describe-error.ts';
 import { claimsAbout, type Failure } from '../run/failure.ts';
@@ -42,6 +43,9 @@ export async function runExploration(
   usage.worlds = result.worlds;
   const notes = result.notes.length === 0 ? result.summary : `${result.summary}. ${result.notes.join(' ')}`;
   if (result.verdict === 'pass') return notes;
+  // An observer can throw it, which is no fault of the node in whose step that happens.
+  if (result.failure?.type === 'error' && result.failure.error instanceof LinearizabilityUnknown)
+    throw result.failure.error;
   const failure = result.failure && describeResult(body, result, result.failure);
   if (failure === undefined || result.verdict === 'inconclusive') throw new Inconclusive(notes);
   if (isThrownInCheck(failure) && withMismatch(failure, mismatches).mismatch === undefined) {

@@ -18,19 +18,23 @@ export interface Judgement<State> extends Pick<Verdict<unknown, unknown, State>,
   readonly stuck?: { readonly at: number | undefined; readonly state: State };
 }
 
-/** Two answers to one request, of which the model says that only one leaves the state as it is. Naming them needs no search. */
+/**
+ * Pairs of answers to one request, of which the model says that only one always leaves the state as it is. They can both be right, so they
+ * only serve to name a violation that the search has found.
+ */
 export function oppositeAnswers<Input, Output, State>(
   model: Model<Input, Output, State>,
   answers: readonly Answered<Input, Output>[],
-): readonly Answered<Input, Output>[] | undefined {
+): readonly (readonly [Answered<Input, Output>, Answered<Input, Output>])[] {
   const firsts = new Map<string | number, Answered<Input, Output>>();
+  const pairs: [Answered<Input, Output>, Answered<Input, Output>][] = [];
   for (const one of answers.filter(({ hasFailed }) => !hasFailed)) {
     const first = firsts.get(one.id);
     if (first === undefined) firsts.set(one.id, one);
     else if (model.observes?.(one.input, one.output) !== model.observes?.(one.input, first.output))
-      return [first, one];
+      pairs.push([first, one]);
   }
-  return undefined;
+  return pairs;
 }
 
 /** The answers in `history` must be in the order of their returns. */

@@ -1,11 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
+  casRegister,
   checkLinearizability,
   defineLab,
   GuaranteeMonitor,
   IMPOSSIBLE,
-  linearizability,
+  linearizabilityOfEvents,
 } from '../../src/author.ts';
 import { chooseSteps } from '../../src/evidence/choose.ts';
 import { Clients } from '../../src/sim/clients.ts';
@@ -31,7 +32,7 @@ const answer = ({ clientId, clientSeq, result, detail }) => ({
   output: { result, detail },
 });
 const guaranteeOf = (model) =>
-  linearizability({
+  linearizabilityOfEvents({
     model,
     call: ({ amount, clientSeq }) => (amount === undefined ? undefined : { clientSeq, input: amount }),
     answer,
@@ -196,6 +197,55 @@ describe.each([
       expect(marks).toHaveLength(named.length + asked.size);
     });
     fc.assert(law, { seed: 1 });
+  });
+});
+
+describe('`observes`', () => {
+  const verdictsOf = (steps) =>
+    [casRegister, { ...casRegister, observes: undefined }].map((model) => {
+      const { observer, holds } = linearizabilityOfEvents({
+        model,
+        call: ({ input }) => ({ clientSeq: 1, input }),
+        answer: ({ client, output }) => ({
+          kind: output === 'failed' ? 'failed' : 'done',
+          clientId: client,
+          clientSeq: 1,
+          output,
+        }),
+      });
+      return holds(steps.reduce(observer.next, observer.start)) === true;
+    });
+  const step = (client: number, input, ...outputs) => ({
+    event: { type: 'request', client, request: { input } },
+    effects: outputs.map((output) => ({ type: 'emit', indication: { client, output } })),
+  });
+
+  it('lets a request have opposite answers if neither changes the state', () => {
+    const cas = { type: 'cas', from: 1, to: 1 };
+    const steps = [step(0, cas, false), step(1, { type: 'write', value: 1 }, null), step(0, cas, true)];
+    expect(verdictsOf(steps)).toEqual([true, true]);
+  });
+
+  it('changes no verdict', () => {
+    const value = fc.constantFrom(null, 1);
+    const input = fc.record({
+      type: fc.constantFrom('read', 'write', 'cas', 'cas'),
+      value,
+      from: value,
+      to: value,
+    });
+    const inputs = fc.array(input, { minLength: 3, maxLength: 3 });
+    const arrivals = fc.array(fc.tuple(fc.nat(2), fc.nat(6)), { maxLength: 6, size: 'max' });
+    const law = fc.property(inputs, arrivals, (byClient, drawn) => {
+      const steps = drawn.map(([client, choice]) => {
+        const outputs = byClient[client].type === 'cas' ? [false, true] : [null, 1];
+        const answers = choice < 5 ? [outputs[choice % 2]] : ['failed'].slice(choice - 5);
+        return step(client, byClient[client], ...answers);
+      });
+      const [withIt, without] = verdictsOf(steps);
+      return withIt === without;
+    });
+    fc.assert(law, { seed: 1, numRuns: 2000 });
   });
 });
 
