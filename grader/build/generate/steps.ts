@@ -53,10 +53,14 @@ export function stepsOf(root: string): Step[] {
     },
     {
       word: 'release',
-      title: 'Lists of released files',
+      title: 'Lists of released files, and published types',
       args: ['grader/bin/list-release.mjs'],
-      outputs: ['grader/course-template/released/*', 'solutions-private/releases/*'],
-      // The lists only grow.
+      outputs: [
+        'grader/course-template/released/*',
+        'solutions-private/releases/*',
+        'grader/test/deprecated/types/*',
+      ],
+      // The lists only grow, and kept types stay.
       replaced: () => [],
       isOnlyByWord: true,
     },
