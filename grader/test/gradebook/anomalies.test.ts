@@ -90,7 +90,7 @@ describe('a student who leaves', () => {
   it('is not left out of a group adjustment if only the login changed', () => {
     const { folder, book } = term({ 'roster.csv': ROSTER.replace(',bob,', ',rob,') });
     storeCollected(folder, { accounts: [{ login: 'bob', studentId: '1002', email: '' }] });
-    expect(() => membersOf(book(), 'north', 'lab3')).toThrow('bob,rob');
+    expect(membersOf(book(), 'north', 'lab3')).toEqual(['rob', 'Cleo']);
     writeInto(folder, { 'renames.csv': 'old,new\nbob,rob\n' });
     expect(membersOf(book(), 'north', 'lab3')).toEqual(['rob', 'Cleo']);
   });

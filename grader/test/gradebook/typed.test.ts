@@ -25,7 +25,7 @@ import {
 } from '../remedies/cases.ts';
 import { bookOf, errorsOf } from './folders.ts';
 
-const CLASS = roster('Ada Alder,0071,ada,,', 'Bob Birch,0072,bob,,');
+const CLASS = roster('Ada Alder,0071,ada,ada@example.org,', 'Bob Birch,0072,bob,,');
 const AUTHOR = { by: 'ta', at: NOW };
 const warningsIn = (book) =>
   book
@@ -57,6 +57,8 @@ it.each([
   ['Student ID', '71'],
   ['ID number', '71.0'],
   ['studentId', 'ada'],
+  ['login', 'ada@example.org'],
+  ['E-mail', 'ada@example.org'],
 ])('reads the heading %s with %s like a login', (heading, name) => {
   const read = (files) => {
     const { book } = termIn(termWith(files));
@@ -101,9 +103,8 @@ it('refuses a name that fits two students, except in a table of logins', () => {
   expect(errors('studentId', '7')).toContain('is a login, and also fits the student id of ada');
   expect(errors('login', '8')).toContain('of 7 and cyd; write the login');
   expect(errors('login', '7') + errors('login', '008')).toBe('');
-  expect(
-    warningsIn(bookOf({ ...CLASS, 'exemptions.csv': 'lab,login,studentId,reason\n3,ada,72,ill' })),
-  ).toContain('has the student id of bob');
+  const mixed = termWith({ ...CLASS, 'exemptions.csv': 'lab,login,studentId,reason\n3,ada,72,ill' });
+  expect(findingsIn(mixed, 'possible-rename')).toMatchObject([{ owners: ['ada', 'bob'], isBlocking: true }]);
 });
 
 it('reads a local time as the instant that it was, or offers that instant', () => {

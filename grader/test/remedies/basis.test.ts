@@ -120,6 +120,7 @@ it('exports, archives and purges decisions and seen times', () => {
   const logsIn = (path: string) => readdirSync(path).filter((name) => name.endsWith('.jsonl'));
   expect(logsIn(archive(folder, '{}', join(folder, 'archive/2020')).folder)).toEqual([
     'decisions.jsonl',
+    'roster-history.jsonl',
     'seen.jsonl',
   ]);
   purge(folder, planPurge(folder, '2020-02-15', book.course));

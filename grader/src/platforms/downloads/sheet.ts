@@ -1,7 +1,11 @@
 /** The table in `--times`: Moodle's grading worksheet, or one with `login` and `submittedAt`. */
 import { existsSync } from 'node:fs';
 import { columnKey, readExactFile, requireTable } from '../../files/csv.ts';
-import { ID_COLUMNS, studentIdIn } from '../../term/gradebook/tables/student-column.ts';
+import {
+  EMAIL_COLUMNS,
+  ID_COLUMNS,
+  identifierIn,
+} from '../../term/gradebook/tables/people/student-column.ts';
 import { UsageError } from '../../usage-error.ts';
 
 /** A cell is empty if the table lacks its column. */
@@ -30,7 +34,10 @@ export function readSheet(path: string | undefined): readonly SheetRow[] {
   const { columns, rows } = requireTable(path, readExactFile);
   const has = (name: string): boolean => columns.includes(columnKey(name));
   const isWorksheet = has(MODIFIED);
-  if (!isWorksheet && !(has('submittedAt') && ['login', 'group', 'owner', ...ID_COLUMNS].some(has)))
+  if (
+    !isWorksheet &&
+    !(has('submittedAt') && ['login', 'group', 'owner', ...ID_COLUMNS, ...EMAIL_COLUMNS].some(has))
+  )
     throw new UsageError(
       `--times: ${path} has neither the column "${MODIFIED}" nor the columns login and submittedAt. If it is Moodle's worksheet in another language, switch Moodle to English and download it again. Nothing was collected.`,
     );
@@ -40,7 +47,7 @@ export function readSheet(path: string | undefined): readonly SheetRow[] {
     name: cell('full name'),
     email: cell('email address'),
     group: isWorksheet ? cell('group') : '',
-    owner: cell('login') || cell('owner') || (isWorksheet ? '' : cell('group') || studentIdIn({ cell })),
+    owner: cell('login') || cell('owner') || (isWorksheet ? '' : cell('group') || identifierIn({ cell })),
     time: cell(isWorksheet ? MODIFIED : 'submittedAt').replace(/^-$/, ''),
     status: isWorksheet && has('status') ? cell('status') : undefined,
     isDraft: /^(draft|reopened)/i.test(cell('status')),

@@ -4,7 +4,7 @@ import { columnKey, escapeFormula, requireTable, writeTable } from '../../files/
 import { parseWholeNumber } from '../../files/numbers.ts';
 import { parseInstant } from '../../files/times.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
-import { readTermTable } from '../gradebook/tables/student-column.ts';
+import { readTermTable } from '../gradebook/tables/people/student-column.ts';
 import { instantOf, type SubmissionRow } from '../gradebook/tables/submissions.ts';
 
 const COLUMNS = [

@@ -12,6 +12,7 @@ import { comparisonOf } from '../gradebook/attention/copying.ts';
 import type { Book, OwnerWork } from '../gradebook/book/book.ts';
 import { packetPath } from '../gradebook/folder/packet-files.ts';
 import { comparisonPath, isOf } from '../gradebook/results/saved-pairs.ts';
+import { type Identity, identityOf } from '../gradebook/tables/people/identity.ts';
 import { sameName } from '../names.ts';
 
 /** The parts of a packet that are only about its student. The other parts contain names and code of the group. */
@@ -67,4 +68,12 @@ export function similarityOf(book: Book, works: readonly OwnerWork[]): readonly 
         return { lab, work: own, similarity, overlap, with: `a submission from ${year}` };
       });
   });
+}
+
+/** The rows that the roster had for a student before today's. */
+export function earlierRowsOf({ enrollment: { ids, notedLogins } }: Book, login: string): Identity[] {
+  return [...new Set(notedLogins)]
+    .flatMap((one) => ids.earlierWith(one))
+    .filter((entry) => ids.successorsOf(entry).self === login)
+    .map(identityOf);
 }

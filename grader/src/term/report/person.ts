@@ -17,7 +17,7 @@ import { type StudentLabEntry, termOf } from '../gradebook/term.ts';
 import { sameName } from '../names.ts';
 import { classroomGrades } from './deprecated/report-fields.ts';
 import { studentJson } from './json.ts';
-import { oralOf, similarityOf } from './person-files.ts';
+import { earlierRowsOf, oralOf, similarityOf } from './person-files.ts';
 
 /**
  * All data about one student, as JSON. It contains no data about other members of a group. Details of hidden checks are included
@@ -69,6 +69,7 @@ export function personJson(book: Book, login: string): string {
       return isOwn(name) || own.some((work) => work.lab === lab && sameName(work.owner, name));
     }),
     accounts: book.collected.accounts.filter((one) => book.enrollment.byLogin.get(one.login) === student),
+    earlierRosterRows: earlierRowsOf(book, student.login),
     access: book.collected.access?.flatMap(({ name, holders, readers = [] }) =>
       [...holders, ...readers.map((one) => ({ ...one, state: 'read-only' }))]
         .filter((one) => isAccountOf(book, one, student.login))

@@ -47,7 +47,7 @@ export const ENTER_COMMAND: Command = command({
     repository: text(
       'repository: its name on GitHub; submission: a folder or clone, from the private folder',
     ),
-    old: text('rename, login: the earlier name'),
+    old: text('rename, login: the earlier name; rename: also the logins or the row in question'),
     new: text('rename, login: the new name'),
     login: text('left: the student who left the course; without a login, the student id, email or name'),
     file: text('use-file, set-aside: a file in the private folder that is not read'),

@@ -11,13 +11,13 @@ import { parseLocalTime } from '../../../files/times.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { isCalled, sameName } from '../../names.ts';
 import { formatBasis, NO_RESULT, resultName } from '../book/basis.ts';
-import { type Book, findStudent, type OwnerWork, openBook, requireWholeGroup } from '../book/book.ts';
+import { type Book, findStudent, type OwnerWork, openBook } from '../book/book.ts';
 import { studentLab } from '../scores/student-lab.ts';
 import { withPoints } from '../scores/with-points.ts';
 import { ADJUSTMENT_COLUMNS, adjustmentErrors, isImported, timeErrors } from '../tables/adjustment-rows.ts';
 import { changeFolder } from '../tables/change.ts';
+import { readTermTable } from '../tables/people/student-column.ts';
 import { forLogin } from '../tables/releases.ts';
-import { readTermTable } from '../tables/student-column.ts';
 
 /** An adjustment without an id. */
 export interface NewAdjustment extends Omit<Adjustment, 'id' | 'source'> {
@@ -110,7 +110,6 @@ export function memberName({ owner, members }: Pick<OwnerWork, 'owner' | 'member
 /** The logins of a student, or of the members of a group. */
 export function membersOf(book: Book, name: string, lab: string | undefined): readonly string[] {
   if (name.startsWith('@')) return [findStudent(book, name.slice(1)).login];
-  requireWholeGroup(book, name);
   const isNamed = ({ owner }: Book['work'][number]) => isCalled(owner, name);
   const group = book.work.find((one) => isNamed(one) && one.lab === lab);
   if (group !== undefined) return group.members;

@@ -10,7 +10,7 @@ import { ownerName, sameName } from '../../names.ts';
 import { readCollected } from '../tables/collected.ts';
 import { DECIDED_TABLES, decisionOf, readDecidedTable } from '../tables/decided.ts';
 import { formatLog, readLog } from '../tables/decision-log.ts';
-import { StudentIds } from '../tables/student-ids.ts';
+import { People } from '../tables/people/people.ts';
 import { formatUploads, isNoteOf, readUploads } from '../tables/uploads.ts';
 import { childrenOf } from './archive.ts';
 import type { ResultDate } from './purge-dates.ts';
@@ -87,7 +87,8 @@ export function withoutUploads(
 /** Deletes what `collect` noted about owners who lose all their submissions of a lab. */
 export function withoutSearches(folder: string, deleted: readonly Row[], all: readonly Row[]): RewrittenFile {
   const { accounts, searches, access } = readCollected(folder);
-  const ids = new StudentIds([], accounts, (name) => searches.some(({ owner }) => sameName(owner, name)));
+  const known = accounts.map((account) => ({ ...account, name: '' }));
+  const ids = new People(known, [], (name) => searches.some(({ owner }) => sameName(owner, name)));
   const indexOf = (rows: readonly Row[]) =>
     byOwner(
       rows.map((row) => ({

@@ -21,9 +21,11 @@ import { originalsOf } from '../results/originals.ts';
 import { changeFolder } from '../tables/change.ts';
 import { COLLECTED_FILE } from '../tables/collected.ts';
 import { LOG_FILE } from '../tables/decision-log.ts';
+import { HISTORY_FILE } from '../tables/people/roster-history.ts';
+import { isAnswer } from '../tables/people/stamped-rows.ts';
+import { readTermTable } from '../tables/people/student-column.ts';
 import { DECLINED_RULES, RELEASED_COURSE } from '../tables/policy.ts';
 import { formatSeen, readSeen, SEEN_FILE } from '../tables/seen.ts';
-import { readTermTable } from '../tables/student-column.ts';
 import { UPLOADS_FILE } from '../tables/uploads.ts';
 import { formatWritten, readWritten, WRITTEN_FILE } from '../tables/written-grades.ts';
 import { childrenOf, TERM_FILES, termFiles } from './archive.ts';
@@ -60,7 +62,7 @@ interface PurgePlan {
 const GENERATED = ['report', 'oral', 'similarity', 'feedback'];
 
 /** What the tool notes about a term. The next term in the same folder must not inherit it. */
-const SETTINGS = [DECLINED_RULES, RELEASED_COURSE, SEEN_FILE, FORMAT_FILE];
+const SETTINGS = [DECLINED_RULES, RELEASED_COURSE, SEEN_FILE, HISTORY_FILE, FORMAT_FILE];
 
 /** Files with dates are deleted last, in this order. The dates are needed to repeat an interrupted purge. */
 const DATED = [
@@ -130,7 +132,12 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
   };
   deleteRows('submissions.csv', submissions, (row) => oldSubmissions.includes(row));
   deleteRows('extensions.csv', extensions, isOldRow('until'));
-  deleteRows('confirmations.csv', readRows(folder, 'confirmations.csv'), isOldRow('at'));
+  // The roster's history stays as long as the roster, and so do the answers about it.
+  deleteRows(
+    'confirmations.csv',
+    readRows(folder, 'confirmations.csv'),
+    (row) => isOldRow('at')(row) && !isAnswer(row),
+  );
   const searches = withoutSearches(folder, oldSubmissions, submissions.rows);
   if (searches.rows > 0) rewritten.set(COLLECTED_FILE, searches);
   const uploads = withoutUploads(folder, oldSubmissions, submissions.rows);

@@ -1,16 +1,21 @@
-/** Rules about students whose login has changed. */
+/** Rules about students whose login has changed, and about rows that point to two students. */
 
 import { byLogin, groupBy } from '../../lookup.ts';
+import { sameName } from '../../names.ts';
 import type { Book } from '../book/book.ts';
-import { oncePerLab } from '../book/once-per-lab.ts';
+import { oncePerBook, oncePerLab } from '../book/once-per-lab.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { loginsOf } from '../tables/enrollment.ts';
+import { type Question, tanglesOf } from '../tables/people/questions.ts';
 import type { Found } from './finding.ts';
 import type { Remedy } from './remedy.ts';
 
-const loginHistory = oncePerLab(({ collected, enrollment, releases, formerRows, searches }) => {
+const loginHistory = oncePerLab(({ collected, enrollment, releases, formerRows, searches, rowsOf }, lab) => {
   const withGrades = new Set([
     ...formerRows.map(({ login }) => login),
+    ...enrollment.notedLogins.filter(
+      (login) => !enrollment.byLogin.has(login) && rowsOf(lab, login).length > 0,
+    ),
     ...searches.flatMap(({ authors }) => authors),
     ...releases.flatMap(({ scores = {} }) =>
       Object.keys(scores).filter((login) => scores[login]?.points !== undefined),
@@ -27,13 +32,15 @@ const loginHistory = oncePerLab(({ collected, enrollment, releases, formerRows, 
 export function changedLogins({ login, work: { lab } }: StudentLab, book: Book): Found[] {
   const { accountsOf, rosters, gone } = loginHistory(book, lab);
   const own = login.toLowerCase();
-  const student = book.enrollment.byLogin.get(own);
+  const { ids } = book.enrollment;
+  const student = ids.withLogin(own);
   const [account] = accountsOf(own);
   const possible = gone.flatMap((old): (Found & { readonly old: string })[] => {
     const [before] = accountsOf(old);
-    const field = (['studentId', 'email'] as const).find((name) => before?.[name] && student?.[name]);
-    if (field !== undefined) {
-      if (before?.[field] !== student?.[field]) return [];
+    const entry = ids.earlierWith(old).at(-1);
+    const self = entry && ids.successorsOf(entry).self;
+    if (self !== undefined || (entry?.studentId && student?.studentId) || (entry?.email && student?.email)) {
+      if (self !== login) return [];
       const text = `${login} had the login ${old}, whose work and rows no longer count`;
       return [{ kind: 'possible-rename', subject: old, text, old }];
     }
@@ -54,4 +61,58 @@ export function changedLogins({ login, work: { lab } }: StudentLab, book: Book):
   const text = `${login} is now ${account.renamedTo} on GitHub`;
   const remedies: Remedy[] = [{ type: 'login', old: login, new: account.renamedTo }];
   return [...found, { kind: 'renamed-login', category: 'chore', subject: account.renamedTo, text, remedies }];
+}
+
+const MAX_LISTED_ROWS = 5;
+
+const openQuestions = oncePerBook(({ enrollment }) => {
+  const questions = enrollment.questions.all();
+  return { questions, tangles: tanglesOf(questions) };
+});
+
+/** All students whom a row may be about are held back. The text names none of them, because it is part of a student's export. */
+export function unclearRows({ login }: StudentLab, book: Book): Found[] {
+  const { questions, tangles } = openQuestions(book);
+  const own = questions.filter(({ answers }) => answers.includes(login));
+  return tangles
+    .filter((tangle) => tangle.some(({ name }) => own.some((one) => sameName(one.name, name))))
+    .map((tangle) => {
+      const rows = tangle.flatMap((one) => one.rows);
+      const sources = rows.slice(0, MAX_LISTED_ROWS).map(({ source }) => source);
+      if (rows.length > sources.length) sources.push(`and ${rows.length - sources.length} more`);
+      const text = tangle.some(({ entry }) => entry !== undefined)
+        ? `${sources.join('; ')} may be about another student, because a login, id, name or address in the roster was someone else's before`
+        : `${sources.join()} has the login, id, name or address of two different students`;
+      return {
+        kind: 'possible-rename',
+        subject: sources[0] ?? '',
+        text,
+        isAboutMarks: rows.some(({ file }) => file === 'marks.csv'),
+        remedies: answersTo(book, tangle),
+      };
+    });
+}
+
+/** The first remedy gives each row to the other student, and the last keeps it with its login. */
+function answersTo({ enrollment: { ids } }: Book, tangle: readonly Question[]): Remedy[] {
+  const describe = (login: string): string => {
+    const student = ids.withLogin(login);
+    if (student === undefined) return `${login}, who has left`;
+    return student.name === '' ? login : `${student.name} (${login})`;
+  };
+  const count = Math.max(...tangle.map(({ answers }) => answers.length));
+  return Array.from({ length: count }, (_, index): Remedy => {
+    const chosen = tangle.map(({ name, entry, answers }) => {
+      const login = answers[count - 1 - index] ?? answers.at(-1) ?? '';
+      const rows = entry === undefined ? 'the row' : `the rows of ${name}`;
+      return { login, text: `${rows} ${sameName(login, name) ? 'with' : 'to'} ${describe(login)}`, name };
+    });
+    const isKept = chosen.every(({ login, name }) => sameName(login, name));
+    return {
+      type: 'rename',
+      old: chosen.map(({ name }) => name).join(),
+      new: chosen.map(({ login }) => login).join(),
+      label: `${isKept ? 'Keep' : 'Give'} ${chosen.map(({ text }) => text).join(', and ')}`,
+    };
+  });
 }

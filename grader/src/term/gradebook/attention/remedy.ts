@@ -28,7 +28,7 @@ export type Remedy = { readonly label?: string } /** The grade is right as it is
     }
   | { readonly type: 'exemption'; readonly remove?: 'yes' }
   | { readonly type: 'resit' }
-  /** A student or group had another name. */
+  /** A student or group had another name. Or the rows in question, which `old` names, are about the students in `new`. */
   | { readonly type: 'rename'; readonly old: string; readonly new: string }
   /** These logins, separated by commas, have left the course. */
   | { readonly type: 'left'; readonly login: string }

@@ -14,7 +14,7 @@ import { failedByClosing, failedByDays } from './failed-by-days.ts';
 import { otherFileTimes } from './file-times.ts';
 import { CATEGORIES, type Category, type Finding, type Found } from './finding.ts';
 import type { FindingKind } from './kinds.ts';
-import { changedLogins } from './logins.ts';
+import { changedLogins, unclearRows } from './logins.ts';
 import { weighMissingWork } from './missing-work.ts';
 import { unknownRivals, unreliableRivals } from './other-work.ts';
 import { changedScores, runningAttempts, vanishedScores } from './released.ts';
@@ -56,6 +56,7 @@ interface Rule {
 /** Everything that can need attention. `report.json` and `labs.csv` list the findings in this order. */
 const RULES: readonly Rule[] = [
   { category: 'blocker', find: openMisconduct, evenIfExempt: true },
+  { category: 'blocker', find: unclearRows, evenIfExempt: true },
   { category: 'changed', find: changedScores, evenIfExempt: true },
   { category: 'note', find: ignoredSubmissions },
   { category: 'note', find: idleChoices },

@@ -5,7 +5,7 @@ import type { Book } from '../book/book.ts';
 import { oncePerLab } from '../book/once-per-lab.ts';
 import { misnamedFiles, usableAs } from '../folder/misnamed-files.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
-import { studentIdIn } from '../tables/student-column.ts';
+import { identifierIn } from '../tables/people/student-column.ts';
 import type { Found } from './finding.ts';
 
 /** The files with the students and groups that they name. Without names, a file may be about anyone. */
@@ -14,7 +14,7 @@ const namesInFiles = oncePerLab(({ folder, enrollment, isOwner }, lab) =>
     const errors: string[] = [];
     const { rows } = readExactFile(join(folder, file), errors);
     const names = rows.flatMap(({ cell }) =>
-      [enrollment.ids.loginFor(cell('login') || studentIdIn({ cell })), cell('owner'), cell('group')].filter(
+      [enrollment.ids.loginFor(cell('login') || identifierIn({ cell })), cell('owner'), cell('group')].filter(
         Boolean,
       ),
     );

@@ -5,12 +5,13 @@ import { passMarkOf } from '../../../course/policy/pass-mark.ts';
 import { now } from '../../../files/times.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { byLogin, byOwner, once } from '../../lookup.ts';
-import { isCalled, sameName } from '../../names.ts';
+import { sameName } from '../../names.ts';
 import { validated } from '../folder/folder-errors.ts';
 import { type Graded, type ListResults, listResults, type ResultFolder } from '../results/results.ts';
 import type { Search } from '../tables/collected.ts';
 import { leftoverNotes } from '../tables/decided.ts';
 import { type Owner, ownersOf } from '../tables/owners.ts';
+import { fitText } from '../tables/people/people.ts';
 import { type RegradeRequest, readRegradeRequests } from '../tables/regrades.ts';
 import type { Student } from '../tables/roster.ts';
 import type { SubmissionRow } from '../tables/submissions.ts';
@@ -161,28 +162,17 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
   };
 }
 
-/** Finds a student by login, ignoring case, or by student id. Throws `UsageError` if there is none. */
-export function findStudent(book: Book, login: string): Student {
-  const name = book.enrollment.ids.loginFor(login);
-  const student =
-    book.students.find((one) => sameName(one.login, name)) ??
-    book.students.find((one) => one.studentId === login);
-  if (student === undefined)
-    throw new UsageError(`"${login}" is not in the roster ${join(book.folder, 'roster.csv')}.`);
-  return student;
-}
-
-/** Throws `UsageError` if a group lacks a member only because their new login is not linked to the old one yet. */
-export function requireWholeGroup({ formerRows, enrollment, collected, students }: Book, name: string): void {
-  for (const { login, group, source } of formerRows) {
-    if (group === undefined || !isCalled(group, name) || enrollment.left.has(login)) continue;
-    const { studentId, email } = collected.accounts.find((one) => one.login === login) ?? {};
-    const same = students.find(
-      (one) => (studentId && one.studentId === studentId) || (email && one.email === email),
-    );
-    if (same !== undefined)
-      throw new UsageError(
-        `${source}: ${login} seems to be ${same.login} now. First add "${login},${same.login}" to renames.csv (old,new).`,
-      );
-  }
+/** Finds a student by login, student id or address. Throws `UsageError` if there is none, or if two students may be meant. */
+export function findStudent({ folder, students, enrollment: { ids } }: Book, name: string): Student {
+  const withLogin = (login: string): Student | undefined =>
+    students.find((one) => sameName(one.login, login));
+  const [exact = '', rival] = ids.exactHoldersOf(name);
+  const student = withLogin(ids.loginFor(name)) ?? (rival === undefined ? withLogin(exact) : undefined);
+  if (student !== undefined) return student;
+  const holders = ids.holdersOf(name);
+  throw new UsageError(
+    holders.length > 1
+      ? `"${name}" ${fitText(name, holders)}. Use the login instead.`
+      : `"${name}" is not in the roster ${join(folder, 'roster.csv')}.`,
+  );
 }

@@ -25,6 +25,7 @@ import { type Enrollment, loginIn, readEnrollment } from '../tables/enrollment.t
 import { readGroups } from '../tables/groups.ts';
 import { type Marks, readMarks } from '../tables/marks.ts';
 import { type Owner, ownersOf, unknownOwner } from '../tables/owners.ts';
+import { withCells } from '../tables/people/student-column.ts';
 import { type Release, readReleases } from '../tables/releases.ts';
 import { currentName, withCurrentLogins } from '../tables/renames.ts';
 import { type Roster, readRoster } from '../tables/roster.ts';
@@ -36,7 +37,6 @@ import {
   readExemptions,
   readExtensions,
 } from '../tables/rows.ts';
-import { studentIdIn, withCells } from '../tables/student-column.ts';
 import { readSubmissions, type SubmissionRow } from '../tables/submissions.ts';
 
 /** Columns that the exports of GitHub Classroom always have. */
@@ -68,8 +68,6 @@ export interface Facts {
     readonly source: string;
     readonly group?: string;
   }[];
-  /** A text for each row with the login of one student and the id of another. */
-  readonly mismatchedIds: readonly string[];
   /** As stored, with the names of that time. */
   readonly collected: Collected;
   /** With today's names. Those that were stored under today's name come first. */
@@ -123,16 +121,8 @@ export function openFacts(
   const known = { course, students: enrollment.byLogin };
   type Parse<T> = (table: Table, names: KnownNames, errors: ValidationErrors) => T;
   const formerRows: Facts['formerRows'][number][] = [];
-  const mismatchedIds: string[] = [];
-  const ofCurrentStudents = (typed: Table, found: ValidationErrors): Table => {
-    const table = ids.withLogins(typed, found);
-    for (const row of table.rows) {
-      const holders = ids.holdersOf(studentIdIn(row));
-      if (holders.length > 0 && !holders.some((one) => loginNow(one) === loginNow(loginIn(row))))
-        mismatchedIds.push(
-          `${row.source} counts for ${row.cell('login')}, but has the student id of ${holders.join(' or ')}; correct one of the two`,
-        );
-    }
+  const ofCurrentStudents = (file: string, typed: Table, found: ValidationErrors): Table => {
+    const table = ids.withLogins(enrollment.questions.asMeant(file, typed), found);
     for (const row of table.rows.filter((one) => isFormer(loginIn(one)))) {
       const group = ownerName(row.cell('group')).toLowerCase();
       formerRows.push({ login: loginIn(row), source: row.source, group });
@@ -140,7 +130,7 @@ export function openFacts(
     return { ...table, rows: table.rows.filter((row) => !isFormer(loginIn(row))) };
   };
   const readStudentRows = <T>(file: string, parse: Parse<T>, found: ValidationErrors = errors): T =>
-    parse(ofCurrentStudents(tableOf(file, found), found), known, found);
+    parse(ofCurrentStudents(file, tableOf(file, found), found), known, found);
 
   requireValid(folder, errors);
   const written = tableOf('groups.csv', errors);
@@ -149,7 +139,7 @@ export function openFacts(
     : written;
   tables.set(written.workbook ?? 'groups.csv', groupTable);
   const { groups: listed, titles: groupTitles } = readGroups(
-    ofCurrentStudents(groupTable, errors),
+    ofCurrentStudents('groups.csv', groupTable, errors),
     known,
     errors,
   );
@@ -224,7 +214,6 @@ export function openFacts(
     releases: renames.size === 0 ? releases : releases.map((one) => withCurrentLogins(one, loginNow)),
     enrollment,
     formerRows,
-    mismatchedIds,
     collected,
     searches: [...collected.searches].sort((a, b) => age(a) - age(b)).map(withOwnerNow),
     log,
@@ -234,7 +223,8 @@ export function openFacts(
         .flatMap(decidedIn),
     unreadColumns: () =>
       [...tables].flatMap(([file, table]) => {
-        const names = table.rows.every((row) => isFormer(ids.loginFor(loginIn(row))))
+        const { rows } = enrollment.questions.asMeant(file, table);
+        const names = rows.every((row) => isFormer(ids.loginFor(loginIn(row))))
           ? []
           : (table.unreadColumns?.() ?? []).filter((name) => !OF_CLASSROOM.test(name));
         return names.length === 0 ? [] : [`${file}: these columns are not used: ${names.join(', ')}`];

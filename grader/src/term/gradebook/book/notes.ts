@@ -7,6 +7,7 @@ import { loginsOf } from '../tables/enrollment.ts';
 import { placeholderGroups } from '../tables/groups.ts';
 import { ignoredMarksNotes } from '../tables/marks.ts';
 import { type Owner, unknownOwner, withoutGroup } from '../tables/owners.ts';
+import { fitText } from '../tables/people/people.ts';
 import { currentName } from '../tables/renames.ts';
 import type { SubmissionRow } from '../tables/submissions.ts';
 import type { Facts } from './facts.ts';
@@ -67,9 +68,8 @@ export function warningsOf(facts: Facts, unused: readonly SubmissionRow[]): Warn
     ...unused.map((row) => ({ subject: `${row.lab} ${row.owner}`, text: unusedRowText(facts, row) })),
     ...enrollment.unusedLeavers.map(({ cell, source }) => ({
       subject: cell('login'),
-      text: `${source} is not used: "${cell('login')}" fits the student id of ${enrollment.ids.holdersOf(cell('login')).join(' and ')}; write the login if the student has left, or delete the row`,
+      text: `${source} is not used: "${cell('login')}" ${fitText(cell('login'), enrollment.ids.holdersOf(cell('login')))}; write the login if the student has left, or delete the row`,
     })),
-    ...facts.mismatchedIds.map((text) => ({ subject: text, text })),
     ...placeholderGroups(facts.groups),
     ...misnamedFiles(folder).map(({ name, expected }) => ({
       subject: name,
@@ -114,9 +114,8 @@ function mistypedLeavers({ enrollment, roster, collected, releases, formerRows }
       if (/^\d+$/.test(typed) && enrollment.ids.holdersOf(typed).length === 0)
         return `left.csv: "${typed}" is no known login or student id; correct it, or delete its row`;
       const meant = enrollment.students.find(
-        ({ login, name, email }) =>
-          distance(typed, login.toLowerCase()) <= (typed.length > 3 ? 2 : 1) ||
-          [name, email].some((one) => sameName(one, typed)),
+        ({ login, name }) =>
+          distance(typed, login.toLowerCase()) <= (typed.length > 3 ? 2 : 1) || sameName(name, typed),
       );
       return meant
         ? `left.csv: "${typed}" is no known login; write ${meant.login} if you mean that student`

@@ -1,6 +1,7 @@
 /** Rows that staff typed into `submissions.csv`, and that count for no one. */
 import { sameName } from '../../names.ts';
 import { isGroupLab, unknownOwner } from '../tables/owners.ts';
+import { fitText } from '../tables/people/people.ts';
 import { folderName, isUpload, type SubmissionRow } from '../tables/submissions.ts';
 import type { Facts } from './facts.ts';
 
@@ -28,7 +29,7 @@ export function unusedRowText(
   const holders = enrollment.ids.holdersOf(owner);
   const wanted = isGroupLab(course, lab) ? 'group' : 'login';
   return holders.length > 0
-    ? `${source} is not used: "${owner}" fits the student id of ${holders.join(' and ')}; write the ${wanted} if the row should count, or delete it`
+    ? `${source} is not used: "${owner}" ${fitText(owner, holders)}; write the ${wanted} if the row should count, or delete it`
     : `${source} is not used: ${unknownOwner(course, lab, typedOwner ?? owner)}; correct its owner or lab, or delete the row`;
 }
 

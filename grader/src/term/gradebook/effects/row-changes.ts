@@ -8,7 +8,7 @@ import type { Book } from '../book/book.ts';
 import { misnamedFiles } from '../folder/misnamed-files.ts';
 import { type Cells, cellsOf, DECIDED_TABLES } from '../tables/decided.ts';
 import type { LogLine } from '../tables/decision-log.ts';
-import { readTermTable } from '../tables/student-column.ts';
+import { readTermTable } from '../tables/people/student-column.ts';
 
 export interface TableChange {
   readonly type: 'added' | 'removed';

@@ -18,7 +18,12 @@ const TABLES = [
   'confirmations',
 ];
 const INPUTS = [...TABLES.map((name) => `${name}.csv`), 'course.json'];
-const READ = new Set([...INPUTS, ...TABLES.map((name) => `${name}.xlsx`), 'released-course.json']);
+const READ = new Set([
+  ...INPUTS,
+  ...TABLES.map((name) => `${name}.xlsx`),
+  'released-course.json',
+  'roster-history.jsonl',
+]);
 /** Backups and lock files of editors, and Classroom's downloads. */
 const UNRELATED = /^[.~#]|^classroom|~$|\.(bak|orig|swp|tmp|scratch)$/i;
 

@@ -15,7 +15,7 @@ import { UsageError } from '../../../usage-error.ts';
 import type { Cells } from '../tables/decided.ts';
 import { cellsOf, excludes, loggedCells, readDecidedTable } from '../tables/decided.ts';
 import type { Details, LogLine, NewLine } from '../tables/decision-log.ts';
-import { readTermTable } from '../tables/student-column.ts';
+import { readTermTable } from '../tables/people/student-column.ts';
 
 interface RowEdit {
   readonly kind: 'rows';
@@ -118,7 +118,7 @@ export function linesOf(edit: Edit): Omit<NewLine, 'by' | 'at'>[] {
   const logged = (rows: readonly Cells[]): Cells[] =>
     rows.map((row) => loggedCells({ table, row })).filter((row) => row !== undefined);
   return [
-    ...logged(removed).map((row) => ({ change: 'remove', table, row }) as const),
+    ...logged(removed).map((row) => ({ change: 'remove', table, row, result: details?.result }) as const),
     ...logged(added).map((row) => ({ change: 'add', table, row, ...details }) as const),
   ];
 }

@@ -8,13 +8,17 @@ import { type Book, findStudent } from '../book/book.ts';
 import { misnamedFiles, usableAs } from '../folder/misnamed-files.ts';
 import { type Action, required } from './action.ts';
 import { moveFile, replaceRows, revert } from './edit.ts';
+import { reassign } from './reassign.ts';
 
 export const RENAME: Action = {
   scope: 'term',
   fields: ['old', 'new'],
   label: 'Rename',
   command: ['enter', 'rename'],
-  apply: ({ folder, enrollment, work }, step) => {
+  apply: (book, step, author) => {
+    const { folder, enrollment, work } = book;
+    const edits = reassign(book, required(step, 'old'), required(step, 'new'), author);
+    if (edits !== undefined) return edits;
     const [old, next] = [ownerName(required(step, 'old')), ownerName(required(step, 'new'))];
     if (enrollment.renames.get(old)?.to === next.toLowerCase()) return [];
     if (!enrollment.byLogin.has(next) && !work.some(({ owner }) => sameName(owner, next)))

@@ -47,6 +47,10 @@ export function readAdjustments(table: Table, known: KnownNames, errors: Validat
   for (const row of rows) {
     const other = byId.get(row.id);
     if (other === undefined) byId.set(row.id, row);
+    else if (row.login !== other.login && isSameRecord({ ...row, login: other.login }, other))
+      errors.push(
+        `${row.source}: id ${row.id} is for ${row.login} here, and for ${other.login} in ${other.source}; delete the row of the wrong student`,
+      );
     else if (!isSameRecord(row, other))
       errors.push(`${row.source}: id ${row.id} is already in ${other.source}; give this row another id`);
   }

@@ -9,9 +9,9 @@ import { plainId } from '../../../files/numbers.ts';
 import { groupBy } from '../../lookup.ts';
 import type { Account } from './collected.ts';
 import type { Enrollment } from './enrollment.ts';
+import { idKey, nameKey } from './people/identity.ts';
+import { withCells } from './people/student-column.ts';
 import type { Roster, Student } from './roster.ts';
-import { withCells } from './student-column.ts';
-import { idKey } from './student-ids.ts';
 
 /** Each column with its field in the roster. */
 const IDS = [
@@ -46,7 +46,7 @@ export function fromCanvas(table: Table, people: People, errors: ValidationError
     errors.push(
       found.length === 0
         ? `${row.source}: "${who}" is not in the roster with these ids; correct the student's canvasId, studentId or sisLogin there, or delete this row`
-        : `${row.source}: "${who}" fits ${found.join(' and ')}; give each their own canvasId in the roster`,
+        : `${row.source}: "${who}" fits ${found.join(' and ')}; correct their ids in the roster, or give each their own canvasId there`,
     );
     return undefined;
   };
@@ -91,7 +91,8 @@ function studentFinder(students: readonly Student[]): (row: Row) => Student[] {
   const [byName, byLogin] = [by('name', 'name', nameKey), by('login_id', 'login')];
   return (row) => {
     const identified = new Set(byId.flatMap((find) => find(row)));
-    if (identified.size > 0) return [...identified];
+    const hasOtherName = byName(row).every((one) => !identified.has(one));
+    if (identified.size > 0) return [...identified, ...(hasOtherName ? byName(row) : [])];
     const isPossible = (one: Student): boolean =>
       IDS.every(([column, field]) => !one[field] || !row.cell(column));
     const [named, loggedIn] = [byName(row).filter(isPossible), byLogin(row).filter(isPossible)];
@@ -122,14 +123,4 @@ function hasNoLogin(row: Row, { roster }: People): boolean {
 
 function idsIn(row: Row): string[] {
   return IDS.flatMap(([column]) => idKey(row.cell(column)) || []);
-}
-
-/** The same for "Ada Lovelace" and "Lovelace, Ada". */
-function nameKey(name: string): string {
-  return name
-    .normalize()
-    .toLowerCase()
-    .split(/[\s,]+/)
-    .sort()
-    .join(' ');
 }

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import type { ValidationErrors } from '../../../files/csv.ts';
 import { writeJson } from '../../../files/json.ts';
 import { withLockSync } from '../../../files/lock.ts';
 import { writeFile } from '../../../files/write.ts';
@@ -9,9 +10,11 @@ import { FORMAT, FORMAT_FILE, hasCurrentFormat, isArchive } from '../folder/fold
 import { CRON_LOG } from '../folder/output.ts';
 import { snapshotLines } from '../results/inherited.ts';
 import { migrateResults } from '../results/migrate.ts';
-import { DECIDED_TABLES } from './decided.ts';
+import { DECIDED_TABLES, readDecidedTable, tablesIn } from './decided.ts';
 import { LOG_FILE } from './decision-log.ts';
+import { HISTORY_FILE, rosterChanges } from './people/roster-history.ts';
 import { DECLINED_RULES, keepReleasedCourse } from './policy.ts';
+import { readRoster } from './roster.ts';
 
 /** With these lines, git keeps the rows that both sides added, and shares no locks, reports or logs. */
 const GIT_SETTINGS: Readonly<Record<string, readonly string[]>> = {
@@ -20,7 +23,9 @@ const GIT_SETTINGS: Readonly<Record<string, readonly string[]>> = {
     '/releases.jsonl merge=union',
     '/canvas.jsonl merge=union',
     '/seen.jsonl merge=union',
-    ...[...Object.keys(DECIDED_TABLES), LOG_FILE, DECLINED_RULES].map((file) => `/${file} merge=union`),
+    ...[...Object.keys(DECIDED_TABLES), LOG_FILE, HISTORY_FILE, DECLINED_RULES].map(
+      (file) => `/${file} merge=union`,
+    ),
   ],
   '.gitignore': ['/*.lock.*', '*.scratch', '/report/', `/${CRON_LOG}`, WRITTEN_FILE],
 };
@@ -29,8 +34,9 @@ const GIT_SETTINGS: Readonly<Record<string, readonly string[]>> = {
 const locked = new Set<string>();
 
 /**
- * The only way to change a private folder: waits until no other command changes it, upgrades it, and runs `work`. Read the data that a
- * change depends on within `work`. Calls can be nested. Throws `UsageError` for an archive, and for a folder of a newer release.
+ * The only way to change a private folder: waits until no other command changes it, upgrades it, notes its roster, and runs `work`.
+ * Read the data that a change depends on within `work`. Calls can be nested.
+ * Throws `UsageError` for an archive, and for a folder of a newer release.
  */
 export function changeFolder<T>(folder: string, work: () => T): T {
   const real = realpathSync(folder);
@@ -41,13 +47,14 @@ export function changeFolder<T>(folder: string, work: () => T): T {
     );
   }
   return withLockSync(join(folder, '.change.lock'), () => {
-    const added = [FORMAT_FILE, ...Object.keys(GIT_SETTINGS)]
+    const added = [FORMAT_FILE, HISTORY_FILE, ...Object.keys(GIT_SETTINGS)]
       .map((name) => join(folder, name))
       .filter((path) => !existsSync(path));
     locked.add(real);
     try {
       if (!hasCurrentFormat(folder)) upgrade(folder);
       for (const [name, lines] of Object.entries(GIT_SETTINGS)) addLines(join(folder, name), lines);
+      noteRoster(folder);
       return work();
     } catch (error) {
       // A refused change adds no files.
@@ -75,9 +82,18 @@ function upgrade(folder: string): void {
   writeJson(join(folder, FORMAT_FILE), FORMAT);
 }
 
+/** An invalid roster is not noted. Its reader reports the errors. */
+function noteRoster(folder: string): void {
+  const errors: ValidationErrors = [];
+  const { students } = readRoster(readDecidedTable(folder, 'roster.csv', errors), errors);
+  if (errors.length === 0 && students.length > 0)
+    addLines(join(folder, HISTORY_FILE), rosterChanges(tablesIn(folder), students));
+}
+
 /** Adds the lines that a file lacks. */
 export function addLines(path: string, lines: readonly string[]): void {
   const text = existsSync(path) ? readFileSync(path, 'utf8') : '';
-  const missing = lines.filter((line) => !text.split(/\r?\n/).includes(line));
+  const present = new Set(text.split(/\r?\n/));
+  const missing = lines.filter((line) => !present.has(line));
   if (missing.length > 0) writeFile(path, `${text.replace(/[^\n]$/, '$&\n')}${missing.join('\n')}\n`);
 }

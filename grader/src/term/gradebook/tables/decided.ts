@@ -6,7 +6,8 @@ import type { Row, Table, ValidationErrors } from '../../../files/csv.ts';
 import { parseDateOrTime } from '../../../files/times.ts';
 import { groupBy } from '../../lookup.ts';
 import { type DecisionLog, type LogLine, readLog } from './decision-log.ts';
-import { readTermTable } from './student-column.ts';
+import type { Folder } from './people/personal-rows.ts';
+import { readTermTable } from './people/student-column.ts';
 
 /** The text of a row, by `columnKey`. */
 export type Cells = Readonly<Record<string, string>>;
@@ -152,4 +153,8 @@ export function leftoverNotes(rows: readonly DecidedRow[]): string[] {
       ({ source, removed }) =>
         `${source} is ignored: ${removed?.by} removed it, and a merge can bring such a row back. Delete the row. If it should count, enter it again with its command or button.`,
     );
+}
+
+export function tablesIn(folder: string): Folder {
+  return { path: folder, table: (file) => readDecidedTable(folder, file, []) };
 }

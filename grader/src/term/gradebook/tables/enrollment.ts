@@ -5,13 +5,15 @@ import { once } from '../../lookup.ts';
 import { NameMap } from '../../names.ts';
 import { typedBefore } from '../results/inherited.ts';
 import type { Collected } from './collected.ts';
-import { readDecidedTable } from './decided.ts';
+import { readDecidedTable, tablesIn } from './decided.ts';
+import { People } from './people/people.ts';
+import { Questions } from './people/questions.ts';
+import { leftNames, readRosterHistory } from './people/roster-history.ts';
+import { withCells } from './people/student-column.ts';
 import type { Release } from './releases.ts';
 import { currentName, provenRenames, type Renames, readRenames } from './renames.ts';
 import type { Roster, Student, Unlinked } from './roster.ts';
 import { hasColumns } from './rows.ts';
-import { withCells } from './student-column.ts';
-import { StudentIds } from './student-ids.ts';
 
 /** Who is in the course now, and who was. Logins are in lowercase. */
 export interface Enrollment {
@@ -30,7 +32,10 @@ export interface Enrollment {
   readonly isFormer: (login: string) => boolean;
   /** Like `isFormer`, but a row of `submissions.csv` is no proof, since that may be mistyped too. */
   readonly hasLeft: (login: string) => boolean;
-  readonly ids: StudentIds;
+  readonly ids: People;
+  readonly questions: Questions;
+  /** The logins that the roster has had. */
+  readonly notedLogins: readonly string[];
   readonly wasTypedBefore: ReturnType<typeof typedBefore>;
   /** The rows of `left.csv` that have the id of a student who is still graded. */
   readonly unusedLeavers: readonly Row[];
@@ -47,23 +52,31 @@ export function readEnrollment(
   const table = (file: string, found: ValidationErrors = errors): Table =>
     readDecidedTable(folder, file, found);
   const renamed = table('renames.csv');
+  const history = readRosterHistory(tablesIn(folder), roster.students, accounts);
   const logins = once(
     () =>
       new Set([
-        ...[...roster.students, ...accounts].map(({ login }) => login.toLowerCase()),
+        ...history.map(({ login }) => login.toLowerCase()),
         ...releases.flatMap(loginsOf),
         ...renamed.rows.map((row) => row.cell('old').toLowerCase()),
       ]),
   );
-  const ids = new StudentIds(roster.students, accounts, (name) => logins().has(name));
+  const ids = new People(
+    roster.students,
+    history,
+    (name) => logins().has(name),
+    () => leftNames(tablesIn(folder)),
+  );
+  const questions = new Questions(tablesIn(folder), ids, history);
   const wasTypedBefore = typedBefore(folder);
   const loginFor = (name: string): string => {
     const login = ids.loginFor(name);
     return login !== name && wasTypedBefore(name) ? name : login;
   };
-  const leavers = readDecidedTable(folder, 'left.csv', errors);
+  const written = readDecidedTable(folder, 'left.csv', errors);
+  const leavers = questions.asMeant('left.csv', written);
   // A command writes an id only for a student without a login. If she gets one, she is back.
-  const entered = new Set(leavers.decided.flatMap(({ added, source }) => (added ? source : [])));
+  const entered = new Set(written.decided.flatMap(({ added, source }) => (added ? source : [])));
   const leaverIn = (row: Row): string =>
     entered.has(row.source) ? loginIn(row) : loginFor(loginIn(row)).toLowerCase();
   const left = new Set(hasColumns(leavers, ['login'], errors) ? leavers.rows.map(leaverIn) : []);
@@ -113,7 +126,8 @@ export function readEnrollment(
     login !== '' &&
     !byLogin.has(login) &&
     currentName(renames, login, (name) => names().has(name)) !== undefined;
-  const hasLeft = (login: string): boolean => isGoneFrom(everEnrolled, login);
+  const hasLeft = (login: string): boolean =>
+    isGoneFrom(everEnrolled, login) || (!byLogin.has(login) && ids.isReplaced(login));
   const isFormer = (login: string): boolean => hasLeft(login) || isGoneFrom(submitters, login);
   const unusedLeavers = leavers.rows.filter(
     (row) =>
@@ -132,6 +146,8 @@ export function readEnrollment(
     isFormer,
     hasLeft,
     ids,
+    questions,
+    notedLogins: history.map(({ login }) => login.toLowerCase()),
     wasTypedBefore,
     unusedLeavers,
   };

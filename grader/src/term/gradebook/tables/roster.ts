@@ -1,7 +1,7 @@
 import { columnKey, type Row, type Table, type ValidationErrors } from '../../../files/csv.ts';
 import { plainId } from '../../../files/numbers.ts';
 import { OWNER } from '../../names.ts';
-import { studentIdIn } from './student-column.ts';
+import { EMAIL_COLUMNS, NAME_COLUMNS, splitNameIn, studentIdIn } from './people/student-column.ts';
 
 /** A student in the roster. Unknown fields are empty. */
 export interface Student {
@@ -89,9 +89,7 @@ const FORMATS: readonly { readonly columns: readonly string[]; readonly read: Re
 function readPerson(row: Row, login: string): Person {
   return {
     // Also in the words of Moodle's list of participants, and of Canvas.
-    name:
-      firstOf(row, 'name', 'full name', 'student') ||
-      `${firstOf(row, 'first name', 'given name')} ${firstOf(row, 'last name', 'surname', 'family name')}`.trim(),
+    name: firstOf(row, ...NAME_COLUMNS) || splitNameIn(row),
     studentId: '',
     login,
     email: row.cell('email'),
@@ -145,7 +143,7 @@ export function readRoster(table: Table, errors: ValidationErrors): Roster {
       continue;
     }
     const studentId = plainId(studentIdIn(row)) || read.studentId;
-    const email = firstOf(row, 'email', 'email address') || read.email;
+    const email = firstOf(row, ...EMAIL_COLUMNS) || read.email;
     if (read.login === '') {
       withoutLogin.push({ name: read.name, studentId, email, source: row.source });
       notes.push(`${row.source}: ignored: ${read.name || read.email || 'student'} has no login yet`);

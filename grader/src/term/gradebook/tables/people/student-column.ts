@@ -1,9 +1,20 @@
 /** The column of a table that says whom a row is about. */
 import { basename } from 'node:path';
-import { columnKey, type Row, readTableFile, type Table, type ValidationErrors } from '../../../files/csv.ts';
+import {
+  columnKey,
+  type Row,
+  readTableFile,
+  type Table,
+  type ValidationErrors,
+} from '../../../../files/csv.ts';
 
 /** Our heading for student ids, and those of Moodle and Canvas. */
 export const ID_COLUMNS = ['studentId', 'ID number', 'SIS User ID'];
+export const EMAIL_COLUMNS = ['email', 'email address'];
+export const NAME_COLUMNS = ['name', 'full name', 'student'];
+const FIRST_NAME_COLUMNS = ['first name', 'given name'];
+const LAST_NAME_COLUMNS = ['last name', 'surname', 'family name'];
+export const SPLIT_NAME_COLUMNS = [...FIRST_NAME_COLUMNS, ...LAST_NAME_COLUMNS];
 
 const COLUMN_OF: Readonly<Record<string, string>> = {
   'adjustments.csv': 'login',
@@ -23,7 +34,9 @@ export function readTermTable(path: string, errors: ValidationErrors): Table {
   const table = readTableFile(path, errors);
   const column = COLUMN_OF[basename(path)];
   if (column === undefined || table.columns.includes(column)) return table;
-  const heading = ['login', ...ID_COLUMNS].map(columnKey).find((key) => table.columns.includes(key));
+  const heading = ['login', ...ID_COLUMNS, ...EMAIL_COLUMNS]
+    .map(columnKey)
+    .find((key) => table.columns.includes(key));
   if (heading === undefined) return table;
   return {
     ...withCells(table, column, (row) => row.cell(heading)),
@@ -33,6 +46,19 @@ export function readTermTable(path: string, errors: ValidationErrors): Table {
 
 export function studentIdIn(row: Pick<Row, 'cell'>): string {
   return ID_COLUMNS.map((column) => row.cell(column)).find(Boolean) ?? '';
+}
+
+/** What names the student of a row without a login. */
+export function identifierIn(row: Pick<Row, 'cell'>): string {
+  return studentIdIn(row) || (EMAIL_COLUMNS.map((column) => row.cell(column)).find(Boolean) ?? '');
+}
+
+/** The name of a row that has it in two columns. */
+export function splitNameIn({ cell }: Pick<Row, 'cell'>): string {
+  return [FIRST_NAME_COLUMNS, LAST_NAME_COLUMNS]
+    .map((columns) => columns.map((column) => cell(column)).find(Boolean) ?? '')
+    .join(' ')
+    .trim();
 }
 
 /** Changes what is read in a column, but not what is written back. A row without a text is left out. */

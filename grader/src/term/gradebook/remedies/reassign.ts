@@ -1,0 +1,107 @@
+/** Answers to the question of whom some rows are about. */
+import { UsageError } from '../../../usage-error.ts';
+import { groupBy } from '../../lookup.ts';
+import { sameName } from '../../names.ts';
+import type { Book } from '../book/book.ts';
+import { CONFIRMATION_COLUMNS } from '../tables/decisions.ts';
+import { OTHER_COLUMNS } from '../tables/people/identity.ts';
+import type { People } from '../tables/people/people.ts';
+import type { PersonalRow } from '../tables/people/personal-rows.ts';
+import { type Question, tanglesOf } from '../tables/people/questions.ts';
+import { answerKey } from '../tables/people/stamped-rows.ts';
+import { SPLIT_NAME_COLUMNS, splitNameIn } from '../tables/people/student-column.ts';
+import type { Author } from './action.ts';
+import { type Edit, replaceRows, revert } from './edit.ts';
+
+const ROW = /^\w+\.(csv|xlsx), row \d+$/;
+
+/**
+ * Gives the rows of the questions in `old` to the students in `next`. Both are lists with commas, unless `old` is one row. Returns
+ * undefined if `old` names no question.
+ */
+export function reassign(book: Book, old: string, next: string, author: Author): Edit[] | undefined {
+  const names = ROW.test(old) ? [old] : old.split(/\s*,\s*/);
+  const logins = next.split(/\s*,\s*/);
+  const positionOf = ({ name }: Question): number => names.findIndex((one) => sameName(one, name));
+  const tangle = tanglesOf(book.enrollment.questions.all()).find((all) =>
+    all.some((one) => positionOf(one) >= 0),
+  );
+  if (tangle === undefined) {
+    const answer = ` ${names[0]} ${logins[0]}`.toLowerCase();
+    if (book.confirmations.some(({ anomaly }) => anomaly.endsWith(answer))) return [];
+    if (names.length === 1 && !ROW.test(old)) return undefined;
+    throw new UsageError(`Nothing is in question about ${old}. \`npm run status\` lists the open cases.`);
+  }
+  const areAllNamed = tangle.every((one) => positionOf(one) >= 0);
+  if (!areAllNamed || names.length !== tangle.length || logins.length !== tangle.length)
+    throw new UsageError(
+      `Use --old "${tangle.map(({ name }) => name).join()}", and give --new one login for each, in that order.`,
+    );
+  const answers = tangle.map((question): Answer => {
+    const given = book.enrollment.ids.loginFor(logins[positionOf(question)] ?? '');
+    const login = question.answers.find((one) => sameName(one, given));
+    if (login === undefined)
+      throw new UsageError(`For ${question.name}, --new must be ${question.answers.join(' or ')}.`);
+    return { question, login };
+  });
+  const edits: Edit[] = [];
+  try {
+    for (const edit of editsFor(book, answers, author)) edits.push(...edit());
+    return edits;
+  } catch (error) {
+    revert(book.folder, edits);
+    throw error;
+  }
+}
+
+interface Answer {
+  readonly question: Question;
+  readonly login: string;
+}
+
+function editsFor(book: Book, answers: readonly Answer[], { by, at }: Author): (() => Edit[])[] {
+  const { folder, course, enrollment } = book;
+  const changes = answers
+    .flatMap(({ question, login }) =>
+      question.rows.map((row) => ({ row, cells: cellsFor(enrollment.ids, row, login) })),
+    )
+    .filter(({ cells }) => Object.keys(cells).length > 0);
+  const ofTables = [...groupBy(changes, ({ row }) => row.file)].map(
+    ([file, own]) =>
+      () =>
+        replaceRows(folder, file, [], {
+          old: own.map(({ row }) => row),
+          rows: own.map(({ cells }) => cells),
+          // The result of an entered commit must not stay with its earlier owner.
+          details: file === 'submissions.csv' ? { result: 'none' } : undefined,
+        }),
+  );
+  const rows = answers.flatMap(({ question: { entry, name, answers: logins }, login }) =>
+    entry === undefined
+      ? []
+      : {
+          lab: course.labs[0]?.id,
+          login: [login, ...logins].find((one) => enrollment.byLogin.has(one)) ?? login,
+          anomaly: answerKey(entry, name, login),
+          reason: 'Checked after a change to the roster',
+          by,
+          at,
+        },
+  );
+  return [...ofTables, () => replaceRows(folder, 'confirmations.csv', CONFIRMATION_COLUMNS, { rows })];
+}
+
+/** The cells that must change so that a row points only to this student. */
+function cellsFor(people: People, row: PersonalRow, login: string): Record<string, string> {
+  const student = people.withLogin(login);
+  const cells: Record<string, string> = {};
+  for (const [column, field] of OTHER_COLUMNS)
+    if (people.othersWith(field, row.cell(column), login).length > 0) cells[column] = student?.[field] ?? '';
+  if (people.othersWith('name', splitNameIn(row), login).length > 0)
+    for (const column of SPLIT_NAME_COLUMNS) if (row.cell(column) !== '') cells[column] = '';
+  if (sameName(people.loginFor(row.name), login)) return cells;
+  // A table of ids or addresses stays one.
+  const own = row.name.includes('@') ? student?.email : student?.studentId;
+  const isById = people.loginFor(row.name) !== row.name;
+  return { ...cells, [row.column]: isById && own && people.loginFor(own) === login ? own : login };
+}
