@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { FORMAT } from '../../src/term/gradebook/folder/folder-format.ts';
 import { perform } from '../../src/term/gradebook/remedies/actions.ts';
 import { offersOf } from '../../src/term/gradebook/remedies/offers.ts';
+import { previewOf } from '../../src/term/gradebook/remedies/preview.ts';
 import { changeFolder } from '../../src/term/gradebook/tables/change.ts';
 import { personJson } from '../../src/term/report/person.ts';
 import { writeInto } from '../gradebook/folders.ts';
@@ -117,6 +118,18 @@ describe('a push from outside the group', () => {
     const folder = termWith({ ...PUSHED, ...pushedBy('tara', { ownWorkAt: LATE }) });
     expect(labelsIn(folder)).toContain('Charge the 5 days');
     expect(take(folder, 'time')).toEqual(['100', 1, []]);
+  });
+
+  it('keeps its place after an earlier one from outside, as its button says', () => {
+    const commit = 'c'.repeat(40);
+    const folder = termWith({
+      ...PUSHED,
+      ...result({ commit, at: LATE, points: 10 }),
+      'submissions.csv': `${PUSHED['submissions.csv']}3,ada,clones/ada,${commit},${LATE},push,1,${LATE},tara,${ON_TIME}\n`,
+    });
+    const offer = offersOf(findingsIn(folder, KIND)[0]).find(({ type }) => type === 'time');
+    expect(previewOf(termIn(folder).book, offer, 'lab3')).toMatch(/^100 points/);
+    expect(take(folder, 'time')).toEqual(['100', 0, []]);
   });
 
   it('is one question, also if the punctual work is better', () => {

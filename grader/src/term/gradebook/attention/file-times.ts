@@ -13,7 +13,7 @@ import type { Found } from './finding.ts';
 import { rowName } from './version-text.ts';
 
 /** The times that `collect` found, by the row that they are for. */
-export function offeredTimes(book: Book, work: OwnerWork): Map<SubmissionRow, string> {
+function offeredTimes(book: Book, work: OwnerWork): Map<SubmissionRow, string> {
   const search = book.searchesOf(work.lab, work.owner).find(({ isPending }) => !isPending);
   const times = new Map<SubmissionRow, string>();
   for (const seen of search?.findings ?? []) {
@@ -22,6 +22,12 @@ export function offeredTimes(book: Book, work: OwnerWork): Map<SubmissionRow, st
     if (row?.writtenAt !== undefined) times.set(row, seen.writtenAt);
   }
   return times;
+}
+
+/** The pushes for whose files staff are offered the time `at`. Entering it keeps such a push in its place. */
+export function rowsOfferedFor(book: Book, work: OwnerWork, at: string): SubmissionRow[] {
+  const offered = offeredTimes(book, work);
+  return work.pushes.filter((row) => [offered.get(row), row.ownWorkAt].includes(at));
 }
 
 /** Only for work that may count, and whose late days would change. */

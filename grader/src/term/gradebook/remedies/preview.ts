@@ -7,6 +7,7 @@ import { gradesOf, type LabSubmissions, type StudentRecord } from '../../../cour
 import { distinctSubmissions } from '../../../course/policy/submissions.ts';
 import { parseArrival } from '../../../files/times.ts';
 import { groupBy } from '../../lookup.ts';
+import { rowsOfferedFor } from '../attention/file-times.ts';
 import type { Book } from '../book/book.ts';
 import { describeScore } from '../scores/score.ts';
 import type { Step } from './action.ts';
@@ -81,13 +82,16 @@ function recordAfter(
         : undefined;
     case 'time': {
       const at = parseArrival(values.at ?? '', book.course.timeZone).value;
+      const isOfFiles = book
+        .workOf(login)
+        .filter((one) => one.lab === lab)
+        .some((one) => at && rowsOfferedFor(book, one, at).some((row) => row.commit.startsWith(commit)));
+      const times = isOfFiles
+        ? { writtenAt: at }
+        : ({ at, writtenAt: undefined, timeSource: 'staff' } as const);
       const pushes = work.submissions
         .flatMap((one) => one.pushes)
-        .map((push) =>
-          push.commit.startsWith(commit)
-            ? ({ ...push, at, writtenAt: undefined, timeSource: 'staff' } as const)
-            : push,
-        );
+        .map((push) => (push.commit.startsWith(commit) ? { ...push, ...times } : push));
       return isGraded ? withWork({ submissions: distinctSubmissions(pushes) }) : undefined;
     }
     case 'revoke':

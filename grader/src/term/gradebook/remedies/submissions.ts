@@ -5,7 +5,7 @@ import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { hasCommit } from '../../../course/policy/limit.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { sameName } from '../../names.ts';
-import { offeredTimes } from '../attention/file-times.ts';
+import { rowsOfferedFor } from '../attention/file-times.ts';
 import { formatVersion, idOfRow, rowName } from '../attention/version-text.ts';
 import { misdated } from '../attention/worksheet.ts';
 import { worksheetOf } from '../attention/worksheet-clock.ts';
@@ -103,10 +103,7 @@ export const TIME: Action = {
   apply: (book, step) => {
     const { work } = subjectsOf(book, step);
     const [push, at] = [pushOf(book, work, step), instantIn(book, step, 'at')];
-    const offered = offeredTimes(book, work);
-    const old = work.pushes.filter(
-      (row) => row.commit === push.commit && [offered.get(row), row.ownWorkAt].includes(at),
-    );
+    const old = rowsOfferedFor(book, work, at).filter(({ commit }) => commit === push.commit);
     if (old.length === 0) return setTime(book, work, push, at);
     // This is the time of its files. The push keeps its place, or an older one would count instead.
     return replaceRows(book.folder, 'submissions.csv', COLUMNS, {
