@@ -42,7 +42,7 @@ describe('archive', () => {
   it('copies the files of a term with their checksums, and overwrites nothing', () => {
     const folder = folderWith(TERM);
     const to = join(folderWith({}), 'term');
-    expect(archive(folder, '{}', to).files).toBe(11);
+    expect(archive(folder, '{}', to).files).toBe(12);
     const files = textOf(to, 'SHA256SUMS')
       .trim()
       .split('\n')
@@ -54,6 +54,7 @@ describe('archive', () => {
       expect.stringMatching(/ada.*\.gz$/),
       'results/lab1/bob/bbbbbbbbbbbb.json',
       expect.stringMatching(/bob.*\.gz$/),
+      'roster-history.jsonl',
       'roster.csv',
       'seen.jsonl',
       'submissions.csv',
