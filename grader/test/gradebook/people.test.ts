@@ -3,11 +3,13 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { importMarks } from '../../src/term/exam/marking.ts';
 import { adjust } from '../../src/term/gradebook/actions/adjust.ts';
 import { termFiles } from '../../src/term/gradebook/actions/archive.ts';
 import { planPurge, purge } from '../../src/term/gradebook/actions/purge.ts';
 import { release } from '../../src/term/gradebook/actions/release.ts';
 import { findStudent } from '../../src/term/gradebook/book/book.ts';
+import { WHOLE_CLASS, withEffects } from '../../src/term/gradebook/effects/effects.ts';
 import { perform, undo } from '../../src/term/gradebook/remedies/actions.ts';
 import { offersOf } from '../../src/term/gradebook/remedies/offers.ts';
 import { changeFolder } from '../../src/term/gradebook/tables/change.ts';
@@ -208,6 +210,44 @@ describe('a change to the roster', () => {
     const folder = changed([ANN, BOB], [...SWAPPED, 'Cat,3,cat,,']);
     expect(() => take(folder, rename('ann', 'cat'))).toThrow('--new must be ann or bob');
     expect(questionsIn(folder)).toHaveLength(1);
+  });
+
+  it('shows each row that an answer moves', () => {
+    const folder = changed([ANN, BOB], SWAPPED, {
+      'adjustments.csv': 'id,login,lab,kind,value,reason,by,at\na1,ann,,oral-not-passed,,why,ta,2020-03-01\n',
+      'marks.csv': 'login,exam\nann,80\n',
+    });
+    const give = () => answer(folder, 0);
+    expect(withEffects(folder, () => bookIn(folder), WHOLE_CLASS, give).lines).toEqual(
+      expect.arrayContaining([
+        'Removed from adjustments.csv: a1, ann, oral-not-passed, why',
+        'Added to adjustments.csv: a1, bob, oral-not-passed, why',
+        'Removed from marks.csv: ann, 80',
+        'Added to marks.csv: bob, 80',
+      ]),
+    );
+  });
+
+  it('lets no marking sheet record an exam for the other student, or twice', () => {
+    const folder = termWith(roster(ANN, BOB));
+    const importAs = (login: string) => {
+      const sheet = `packet,name,outcome,reason,by\nlab3/${login}/${login},Ann Alder,failed,why,ta\n`;
+      writeInto(folder, { 'oral/marking.csv': sheet });
+      return importMarks(folder, bookIn(folder).course, join(folder, 'oral/marking.csv'), NOW).rows;
+    };
+    expect(importAs('ann')).not.toEqual([]);
+    writeInto(folder, roster(...SWAPPED));
+    expect(() => importAs('ann')).toThrow('the packet is that of ann, but another column points to bob');
+    expect(() => importAs('bob')).toThrow('adjustments.csv, row 2 may be about bob or another student');
+    answer(folder, 0);
+    expect(importAs('bob')).toEqual([]);
+  });
+
+  it("exports no id that has turned out to be another student's", () => {
+    const folder = changed(['Ann,2,ann,a@x,', 'Bob,1,bob,b@x,'], ['Ann,1,ann,a@x,', 'Bob,2,bob,b@x,'], {});
+    expect(JSON.parse(personJson(bookIn(folder), 'ann')).earlierRosterRows).toEqual([
+      { login: 'ann', studentId: '', email: 'a@x', name: 'Ann' },
+    ]);
   });
 
   it('is archived, exported to its student only, and purged', () => {

@@ -105,6 +105,7 @@ function readMark(row: Row, book: Book, sources: Map<string, string>, errors: st
   const own: string[] = [];
   if (!book.work.some((one) => one.lab === lab && one.owner === owner && one.members.includes(login)))
     own.push(`unknown packet "${packet}"; expected lab/group/login`);
+  else own.push(...personErrors(row, book, login));
   const other = sources.get(packet);
   if (other !== undefined) own.push(`${packet} is already in ${other}`);
   sources.set(packet, row.source);
@@ -120,6 +121,22 @@ function readMark(row: Row, book: Book, sources: Map<string, string>, errors: st
   return own.length > 0
     ? []
     : [{ packet, lab, login, outcome, points, reason, comment: row.cell('comment'), by, at }];
+}
+
+/** A row must be about one student, and is compared with her earlier imports, so those must not be in question either. */
+function personErrors(row: Row, { enrollment: { ids, questions } }: Book, login: string): string[] {
+  const others = ids.othersIn(row, login);
+  if (others.length > 0)
+    return [
+      `the packet is that of ${login}, but another column points to ${others.join(' or ')}; correct one of the two`,
+    ];
+  return questions
+    .all()
+    .filter(({ answers }) => answers.includes(login))
+    .flatMap(({ rows }) => rows.find(({ file }) => file === 'adjustments.csv') ?? [])
+    .map(
+      ({ source }) => `${source} may be about ${login} or another student; first settle that in the report`,
+    );
 }
 
 /** The name of a packet, in which staff may have written a student id. */

@@ -12,7 +12,7 @@ import { comparisonOf } from '../gradebook/attention/copying.ts';
 import type { Book, OwnerWork } from '../gradebook/book/book.ts';
 import { packetPath } from '../gradebook/folder/packet-files.ts';
 import { comparisonPath, isOf } from '../gradebook/results/saved-pairs.ts';
-import { type Identity, identityOf } from '../gradebook/tables/people/identity.ts';
+import type { Field, Identity } from '../gradebook/tables/people/identity.ts';
 import { sameName } from '../names.ts';
 
 /** The parts of a packet that are only about its student. The other parts contain names and code of the group. */
@@ -70,10 +70,17 @@ export function similarityOf(book: Book, works: readonly OwnerWork[]): readonly 
   });
 }
 
-/** The rows that the roster had for a student before today's. */
+/** The rows that the roster had for a student before today's, without an id or address that is another student's. */
 export function earlierRowsOf({ enrollment: { ids, notedLogins } }: Book, login: string): Identity[] {
+  const ownIn = (entry: Identity, field: Field): string =>
+    ids.othersWith(field, entry[field], login).length === 0 ? entry[field] : '';
   return [...new Set(notedLogins)]
     .flatMap((one) => ids.earlierWith(one))
     .filter((entry) => ids.successorsOf(entry).self === login)
-    .map(identityOf);
+    .map((entry) => ({
+      login: entry.login,
+      studentId: ownIn(entry, 'studentId'),
+      email: ownIn(entry, 'email'),
+      name: entry.name,
+    }));
 }

@@ -37,6 +37,10 @@ function aimOfTable({ table, type }: TableChange): LabAim | GeneralAim {
       return { value: 'state', whyNot: whySameState };
     case 'repositories.csv':
       return { whyNot: 'the repository is read when the lab is next collected' };
+    case 'adjustments.csv':
+    case 'groups.csv':
+    case 'marks.csv':
+      return { whyNot: 'none depends on this row for now' };
     default:
       return { whyNot: 'no work or decision moves to or from a student in the roster' };
   }

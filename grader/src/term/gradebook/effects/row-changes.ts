@@ -8,6 +8,7 @@ import type { Book } from '../book/book.ts';
 import { misnamedFiles } from '../folder/misnamed-files.ts';
 import { type Cells, cellsOf, DECIDED_TABLES } from '../tables/decided.ts';
 import type { LogLine } from '../tables/decision-log.ts';
+import { PERSONAL_FILES } from '../tables/people/personal-rows.ts';
 import { readTermTable } from '../tables/people/student-column.ts';
 
 export interface TableChange {
@@ -39,6 +40,9 @@ export interface StoredRows {
   readonly unreadFileCount: number;
 }
 
+/** Staff's answer to the question of whom a row is about can rewrite any personal table. */
+const TABLES: readonly string[] = [...new Set([...Object.keys(DECIDED_TABLES), ...PERSONAL_FILES])];
+
 export function storedRows({ folder, adjustments, log }: Book): StoredRows {
   const rowsIn = (file: string): Cells[] => {
     const table = readTermTable(join(folder, file), []);
@@ -47,7 +51,7 @@ export function storedRows({ folder, adjustments, log }: Book): StoredRows {
   const byText = (file: string): Map<string, Cells> =>
     new Map(rowsIn(file).map((cells) => [JSON.stringify(cells), cells]));
   return {
-    tables: new Map(Object.keys(DECIDED_TABLES).map((file) => [file, byText(file)])),
+    tables: new Map(TABLES.map((file) => [file, byText(file)])),
     adjustmentIds: new Set(rowsIn('adjustments.csv').map(({ id = '' }) => id)),
     adjustments,
     logLines: log.lines,
@@ -68,7 +72,10 @@ export function changedRows(before: StoredRows, after: StoredRows): RowChange[] 
         other.tables.get(table)?.has(text) ? [] : { type, table, cells },
       ),
     );
-  const added = onlyIn(after, before, 'added');
+  // A new adjustment has a line of its own.
+  const added = onlyIn(after, before, 'added').filter(
+    ({ table, cells }) => table !== 'adjustments.csv' || before.adjustmentIds.has(cells.id ?? ''),
+  );
   return [
     ...onlyIn(before, after, 'removed'),
     ...(added.length > 0 ? added : enteredAgain(before, after)),
