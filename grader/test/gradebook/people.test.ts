@@ -250,6 +250,22 @@ describe('a change to the roster', () => {
     ]);
   });
 
+  it('exports no reason of the student who had the login, and revokes nothing that is in question', () => {
+    const folder = termWith({ ...roster(ANN, BOB), ...result({ owner: 'ann' }) });
+    const record = (row) => adjust(folder, bookIn(folder).course, [{ login: 'ann', ...AUTHOR, ...row }]);
+    take(folder, { type: 'exemption', lab: 'lab4', name: 'ann', values: { reason: 'hospital' } });
+    record({ lab: 'lab3', kind: 'points', value: '5', reason: 'funeral' });
+    release(bookIn(folder), { lab: 'lab3', reveal: false, ...AUTHOR });
+    writeInto(folder, roster(...SWAPPED));
+    expect(() => record({ kind: 'revoke', value: 'a1', reason: 'why' })).toThrow('first settle that');
+    expect(personJson(bookIn(folder), 'ann')).not.toMatch(/hospital|funeral/);
+    answer(folder, 0);
+    expect(personJson(bookIn(folder), 'ann')).not.toMatch(/hospital|funeral/);
+    expect(JSON.parse(personJson(bookIn(folder), 'bob')).decisions).toContainEqual(
+      expect.objectContaining({ row: expect.objectContaining({ reason: 'hospital' }) }),
+    );
+  });
+
   it('is archived, exported to its student only, and purged', () => {
     const folder = changed([ANN, BOB], ['Ann Smith,1,ann,,', BOB], result({ owner: 'ann' }));
     note(folder);

@@ -125,18 +125,11 @@ function readMark(row: Row, book: Book, sources: Map<string, string>, errors: st
 
 /** A row must be about one student, and is compared with her earlier imports, so those must not be in question either. */
 function personErrors(row: Row, { enrollment: { ids, questions } }: Book, login: string): string[] {
-  const others = ids.othersIn(row, login);
-  if (others.length > 0)
-    return [
-      `the packet is that of ${login}, but another column points to ${others.join(' or ')}; correct one of the two`,
-    ];
-  return questions
-    .all()
-    .filter(({ answers }) => answers.includes(login))
-    .flatMap(({ rows }) => rows.find(({ file }) => file === 'adjustments.csv') ?? [])
-    .map(
-      ({ source }) => `${source} may be about ${login} or another student; first settle that in the report`,
-    );
+  const others = ids.othersIn(row, login).join(' or ');
+  if (others !== '')
+    return [`the packet is that of ${login}, but another column points to ${others}; correct one of the two`];
+  const doubt = questions.doubtIn('adjustments.csv', login);
+  return doubt === undefined ? [] : [doubt];
 }
 
 /** The name of a packet, in which staff may have written a student id. */

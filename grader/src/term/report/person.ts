@@ -8,6 +8,7 @@ import { isAccountOf } from '../gradebook/book/access.ts';
 import { type Book, findStudent } from '../gradebook/book/book.ts';
 import { requireValid } from '../gradebook/folder/folder-errors.ts';
 import { ledgerText } from '../gradebook/scores/ledger-text.ts';
+import { scoreDetails } from '../gradebook/scores/score-details.ts';
 import { formatMark, partField } from '../gradebook/tables/marks.ts';
 import { forLogin } from '../gradebook/tables/releases.ts';
 import { readSeen } from '../gradebook/tables/seen.ts';
@@ -18,6 +19,8 @@ import { sameName } from '../names.ts';
 import { classroomGrades } from './deprecated/report-fields.ts';
 import { studentJson } from './json.ts';
 import { earlierRowsOf, oralOf, similarityOf } from './person-files.ts';
+
+const PRIVATE_REASONS: readonly string[] = ['extensions.csv', 'exemptions.csv'];
 
 /**
  * All data about one student, as JSON. It contains no data about other members of a group. Details of hidden checks are included
@@ -41,6 +44,13 @@ export function personJson(book: Book, login: string): string {
   });
   const { uploads, recipients, statuses } = readUploads(book.folder);
   const isOwn = (name: string): boolean => book.enrollment.byLogin.get(name) === student;
+  // The log and the releases know only logins. If this one was another student's, they may have her reasons.
+  const isReused = book.enrollment.ids.wasAnothers(student.login);
+  const ownReasons = [
+    ...[...record.extensions, ...record.exemptions].map(({ reason }) => reason),
+    ...(entry?.labs ?? []).flatMap(({ assessment }) => scoreDetails(book.course, assessment).reasons),
+  ];
+  const isOwnReason = (reason = ''): boolean => !isReused || ownReasons.includes(reason);
   return formatJson({
     schema: 'lab-person/1',
     student,
@@ -48,7 +58,7 @@ export function personJson(book: Book, login: string): string {
     ledger: entry === undefined ? [] : ledgerText(book.course, entry.grades, book.releases),
     releasedDetails: book.releases.flatMap(({ lab, at, details }) => {
       const found = forLogin(details, student.login);
-      return found ? { lab, at, ...found } : [];
+      return found ? { lab, at, ...found, reasons: found.reasons.filter(isOwnReason) } : [];
     }),
     extensions: record.extensions,
     exemptions: record.exemptions,
@@ -63,7 +73,9 @@ export function personJson(book: Book, login: string): string {
     decisions: [
       ...own.flatMap((work) => work.historyOf([student.login]).lines),
       ...book.log.lines.filter(({ row }) => row.lab === undefined && isOwn(row.login ?? row.old ?? '')),
-    ].map(({ id, by, at, change, table, row, undoes }) => ({ id, by, at, change, table, row, undoes })),
+    ]
+      .filter(({ table, row }) => !PRIVATE_REASONS.includes(table) || isOwnReason(row.reason))
+      .map(({ id, by, at, change, table, row, undoes }) => ({ id, by, at, change, table, row, undoes })),
     seen: readSeen(book.folder).filter(({ lab, owner = '' }) => {
       const name = book.withOwnerNow({ lab, owner }).owner;
       return isOwn(name) || own.some((work) => work.lab === lab && sameName(work.owner, name));

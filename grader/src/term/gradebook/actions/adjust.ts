@@ -147,7 +147,11 @@ function validate(book: Book, given: NewAdjustment): NewAdjustment {
     const ids = book.adjustments.filter(({ login }) => login === student.login).map(({ id }) => id);
     // The tag can be left out.
     const matches = ids.includes(value) ? [value] : ids.filter((id) => id.startsWith(`${value}-`));
-    if (matches.length === 0) errors.push(`${student.login} has no adjustment ${value} to revoke`);
+    if (matches.length === 0)
+      errors.push(
+        book.enrollment.questions.doubtIn('adjustments.csv', student.login) ??
+          `${student.login} has no adjustment ${value} to revoke`,
+      );
     if (matches.length > 1) errors.push(`${value} is ambiguous; use ${matches.join(' or ')}`);
     value = matches[0] ?? value;
   }

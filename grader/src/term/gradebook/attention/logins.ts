@@ -41,7 +41,7 @@ export function changedLogins({ login, work: { lab } }: StudentLab, book: Book):
     const self = entry && ids.successorsOf(entry).self;
     if (self !== undefined || (entry?.studentId && student?.studentId) || (entry?.email && student?.email)) {
       if (self !== login) return [];
-      const text = `${login} had the login ${old}, whose work and rows no longer count`;
+      const text = `${login} had the login ${old}, whose work or rows no longer count`;
       return [{ kind: 'possible-rename', subject: old, text, old }];
     }
     if (before?.id !== undefined && account?.id !== undefined) return [];

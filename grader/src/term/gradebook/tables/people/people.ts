@@ -61,6 +61,11 @@ export class People {
     return this.#past('login', login);
   }
 
+  /** Whether the roster once had another student under this login. */
+  wasAnothers(login: string): boolean {
+    return this.earlierWith(login).some((entry) => this.successorsOf(entry).self !== login);
+  }
+
   successorsOf(entry: Entry): Successors {
     const holder = this.withLogin(entry.login);
     const certain = [...this.#heirs(entry, 'studentId'), ...this.#heirs(entry, 'email')];

@@ -81,6 +81,14 @@ export class Questions {
       .sort((a, b) => (a.entry?.until ?? 0) - (b.entry?.until ?? 0));
   }
 
+  /** Says that a row of a table may be this student's, and doesn't count until staff answer. Undefined if there is none. */
+  doubtIn(file: PersonalFile, login: string): string | undefined {
+    const open = this.#readingsOf(file).find(({ answers }) => answers.length > 1 && answers.includes(login));
+    return (
+      open && `${open.row.source} may be about ${login} or another student; first settle that in the report`
+    );
+  }
+
   /** The rows that don't simply count for the student whom they name. */
   #readingsOf(file: PersonalFile): readonly Reading[] {
     const readings =
