@@ -1,11 +1,11 @@
 /** The kinds of generated files, and the words of `npm run generate` that choose them. */
-
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { outdatedSkeletons } from '../../src/authoring/lab/skeletons.ts';
 import { readManifest } from '../../src/course/catalogue.ts';
 import { displacedLabs, numberOfFolder } from '../../src/course/lab-folders.ts';
 import { unlessInvalid } from '../../src/usage-error.ts';
+import { readFiles } from './files.ts';
 
 export interface Step {
   readonly word: string;
@@ -71,20 +71,18 @@ function stepsOfLab(root: string, folder: string): Step[] {
   const word = folder.replace(/-.*/, '');
   const name = word.replace('lab', 'Lab ');
   const own = `solutions-private/${folder}`;
+  const recordings = [
+    ...['example.json', 'examples.json', 'pictures/*.svg'].map((path) => `labs/${folder}/${path}`),
+    `${own}/example/runs.json`,
+  ];
   const ifItHas = (path: string, step: Step): Step[] => (existsSync(join(root, own, path)) ? [step] : []);
   return [
     {
       word,
       title: `Starter code, examples and pictures of ${name}`,
       args: ['grader/bin/run.mjs', 'skeletons', '--lab', word],
-      outputs: [
-        `skeletons/${folder}/**`,
-        ...['example.json', 'examples.json', 'given.json', 'pictures/*.svg'].map(
-          (path) => `labs/${folder}/${path}`,
-        ),
-        `${own}/example/runs.json`,
-      ],
-      replaced: () => replacedStarterCode(root, folder),
+      outputs: [`skeletons/${folder}/**`, `labs/${folder}/given.json`, ...recordings],
+      replaced: () => [...replacedStarterCode(root, folder), ...readFiles(root, recordings).keys()],
     },
     ...ifItHas('test/demo-lines.txt', {
       word,
