@@ -88,6 +88,17 @@ it('names her to staff while she has joined no repository, and mentions her once
   expect([posts(), takePrintedNeeds()]).toEqual([[expect.stringContaining('needs a repair')], []]);
 });
 
+it('publishes nothing while staff have edits in her personal page', async () => {
+  one.access('lab3-ada', 'invited');
+  await publish();
+  one.write('feedback/personal/ada.html', 'edited');
+  one.on('08').push('08', 90);
+  const pages = () => line(git(repository().folder, ['for-each-ref']));
+  const before = pages();
+  await expect(publish()).rejects.toThrow(/ada\.html/);
+  expect([one.read('feedback/personal/ada.html'), pages()]).toEqual(['edited', before]);
+});
+
 it.each([
   { private: false },
   { private: true, visibility: 'internal' },

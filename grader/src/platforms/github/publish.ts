@@ -8,7 +8,11 @@ import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
 import { homeOf, lacksAccess } from '../../term/status/personal/home.ts';
 import { recordPublished } from '../../term/status/published.ts';
 import { printNeed } from '../../term/status/staff/need.ts';
-import { PERSONAL_FOLDER, writePersonalFiles } from '../feedback/personal-files.ts';
+import {
+  PERSONAL_FOLDER,
+  requireUneditedPersonalFiles,
+  writePersonalFiles,
+} from '../feedback/personal-files.ts';
 import { Refused } from './api.ts';
 import type { Repositories, Repository } from './client.ts';
 import { FEEDBACK_BRANCHES, pushPages } from './feedback-branch.ts';
@@ -31,6 +35,7 @@ export async function publishLabs(
   labs: readonly string[],
   isWanted: (owner: OwnerEntry) => boolean = () => true,
 ): Promise<number> {
+  requireUneditedPersonalFiles(term.book, term.students);
   const deliveries: Delivery[] = [];
   const { organization: org, names } = organization;
   const homes = new Set(term.students.map((one) => homeOf(term.book, one)));
