@@ -59,8 +59,8 @@ export function writeOutputs(to: Destination, outputs: readonly Output[]): void 
 }
 
 /**
- * Replaces our files in `folder` atomically, and keeps all others. `ourNames` matches our files that a new version may lack, such as
- * the page of a student who left. A folder without a record must be from an earlier release. Throws `WouldLoseWork`.
+ * Replaces our files in `folder` atomically, and keeps all others. A folder without a record must be from an earlier release. There,
+ * `ourNames` matches our files that a new version may lack, such as the page of a student who left. Throws `WouldLoseWork`.
  */
 export function writeOutputFolder(
   folder: string,
@@ -78,7 +78,8 @@ export function writeOutputFolder(
     const written = Written.inFolder(folder);
     // Many file systems ignore case.
     const isOurs = (path: string): boolean =>
-      names.has(path.toLowerCase()) || ourNames.test(path) || written.hasPath(join(folder, path));
+      names.has(path.toLowerCase()) ||
+      (written.isEmpty ? ourNames.test(path) : written.hasPath(join(folder, path)));
     const old = entriesIn(folder).filter((path) => path !== WRITTEN_FILE);
     requireReplaceable(
       {
@@ -90,7 +91,11 @@ export function writeOutputFolder(
       old.filter(isOurs).map((path) => ({ path })),
     );
     for (const path of old.filter((one) => !isOurs(one)))
-      cpSync(join(folder, path), join(created, path), { preserveTimestamps: true, verbatimSymlinks: true });
+      cpSync(join(folder, path), join(created, path), {
+        recursive: true,
+        preserveTimestamps: true,
+        verbatimSymlinks: true,
+      });
   });
 }
 
@@ -125,14 +130,13 @@ function isForeign({ folder, written, isEarlierOutput }: Destination, { path, co
   return written?.hasPath(file) ? !written.has(file, old) : isEarlierOutput?.(old, path) !== true;
 }
 
-/** All files and links below a folder, with forward slashes. */
+/** All files, links and empty folders below a folder, with forward slashes. */
 function entriesIn(folder: string): string[] {
   if (!existsSync(folder)) return [];
-  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
-    entry.isDirectory()
-      ? entriesIn(join(folder, entry.name)).map((path) => `${entry.name}/${path}`)
-      : [entry.name],
-  );
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const inner = entry.isDirectory() ? entriesIn(join(folder, entry.name)) : [];
+    return inner.length === 0 ? [entry.name] : inner.map((path) => `${entry.name}/${path}`);
+  });
 }
 
 function shown(file: string): string {

@@ -103,6 +103,14 @@ describe('a report', () => {
     expect([read(path), read('index.html')]).toEqual(['edited', 'a']);
   });
 
+  it('keeps a repository in its folder, which needs its empty folders', () => {
+    const { folder, git } = place();
+    writeReport(folder, FIRST);
+    git('init', '-q');
+    writeReport(folder, SECOND);
+    expect(git('rev-parse', '--git-dir').toString().trim()).toBe('.git');
+  });
+
   it("doesn't replace a folder with someone's own report.json", () => {
     const { folder, put } = place();
     put('report.json', '{}');

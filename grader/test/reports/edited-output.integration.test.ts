@@ -2,8 +2,9 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { createTerm } from '../../demo-term/term.ts';
-import { WouldLoseWork } from '../../src/files/outputs.ts';
-import { recordPacketFiles, requireUneditedPackets } from '../../src/term/exam/packet-folder.ts';
+import { WouldLoseWork, writeOutputs } from '../../src/files/outputs.ts';
+import { git } from '../../src/git.ts';
+import { packetFolder, requireUneditedPackets } from '../../src/term/exam/packet-folder.ts';
 import { mergePseudonyms } from '../../src/term/grading/pseudonyms.ts';
 import { folderWith } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
@@ -50,14 +51,27 @@ it("moodle doesn't delete a person's file with the name of an outdated one", asy
 
 it('publish keeps added files, and refuses to replace an edited page', async () => {
   const term = await published();
-  term.write('feedback/lab3/students/ada/comments.txt', 'Well done');
+  term.write('feedback/lab3/students/ada/comments.md', 'Well done');
   expect((await term.run('publish', '--lab', '3')).exitCode).toBe(0);
   term.write('feedback/lab3/students/ada/lab3.html', 'edited');
   expect((await term.run('publish', '--lab', '3')).exitCode).toBe(2);
   expect(term.files('feedback/lab3/students/ada')).toEqual({
-    'comments.txt': 'Well done',
+    'comments.md': 'Well done',
     'lab3.html': 'edited',
   });
+});
+
+it("an assistant's edit of a page stays, also if another assistant has published that page", async () => {
+  const term = await published();
+  const run = (...args) => git(term.folder, ['-c', 'user.name=a', '-c', 'user.email=a', ...args]).toString();
+  run('init', '-q');
+  run('add', '.');
+  run('commit', '-qm', 'Publish');
+  // What is left is what a clone has.
+  run('clean', '-qfdx');
+  term.write('feedback/lab3/students/ada/lab3.html', 'edited');
+  expect((await term.run('publish', '--lab', '3')).exitCode).toBe(2);
+  expect(run('check-attr', 'merge', 'feedback/lab3/.written')).toContain('union');
 });
 
 it("oral keeps someone's own index, and notes in a packet", () => {
@@ -65,7 +79,7 @@ it("oral keeps someone's own index, and notes in a packet", () => {
   const check = () => requireUneditedPackets(folder, [{ lab: 'lab4', group: 'north', login: 'ada' }]);
   expect(check).toThrow(/index\.html/);
   rmSync(join(folder, 'index.html'));
-  recordPacketFiles(folder, [join(folder, 'lab4/north/ada.pdf')]);
+  writeOutputs(packetFolder(folder), [{ path: 'lab4/north/ada.pdf', content: 'printed again' }]);
   check();
   writeFileSync(join(folder, 'lab4/north/ada.pdf'), 'with notes');
   expect(check).toThrow(/ada\.pdf/);

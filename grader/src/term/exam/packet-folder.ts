@@ -1,5 +1,5 @@
 /** Protects what examiners have written in the folder of the packets, such as notes in a PDF file. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Destination, requireReplaceable } from '../../files/outputs.ts';
 import { Written } from '../../files/written.ts';
@@ -24,10 +24,4 @@ export function requireUneditedPackets(folder: string, packets: readonly PacketN
     packetFolder(folder),
     ['index.html', ...paths].map((path) => ({ path })),
   );
-}
-
-/** Records files that were just written as ours. */
-export function recordPacketFiles(folder: string, files: readonly string[]): void {
-  const written = Written.inFolder(folder);
-  for (const file of files) written.add(file, readFileSync(file));
 }

@@ -22,7 +22,8 @@ export function pdfOf(html: string): string {
 
 /** Prints HTML files as PDF, without scripts or network access. */
 export interface Printer {
-  print(html: string): Promise<void>;
+  /** Returns the content of the PDF file. */
+  print(html: string): Promise<Buffer>;
   close(): Promise<void>;
 }
 
@@ -50,8 +51,9 @@ export async function openPrinter(): Promise<Printer> {
     print: async (html) => {
       const page = await context.newPage();
       await page.goto(pathToFileURL(html).href);
-      await page.pdf({ path: pdfOf(html), preferCSSPageSize: true, printBackground: true });
+      const pdf = await page.pdf({ preferCSSPageSize: true, printBackground: true });
       await page.close();
+      return pdf;
     },
     close: () => browser.close(),
   };

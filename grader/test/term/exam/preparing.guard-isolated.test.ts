@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { readLab } from '../../../src/course/catalogue.ts';
+import { Written } from '../../../src/files/written.ts';
 import { packetFile, prepareExams } from '../../../src/term/exam/draw.ts';
 import { planExam } from '../../../src/term/exam/plan.ts';
 import { poolOf, readCode } from '../../../src/term/exam/pool.ts';
@@ -68,12 +69,23 @@ function roomOf(folder, login) {
   };
 }
 
+/** As if the tool had written the packet for other code. */
 function outdate(file, more = {}) {
-  writeFileSync(
-    file,
-    JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), commit: 'older', ...more }),
-  );
+  const text = JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), commit: 'older', ...more });
+  Written.inFolder(join(file, '../../..')).add(file, text);
+  writeFileSync(file, text);
 }
+
+it("keeps an examiner's notes in a packet, and all its other files", async () => {
+  const room = roomOf(makeTerm(), 'ada');
+  await room.prepare(1);
+  const read = () =>
+    ['json', 'html'].map((ending) => readFileSync(room.file.replace(/json$/, ending), 'utf8'));
+  writeFileSync(room.file.replace(/json$/, 'html'), 'with notes');
+  const before = read();
+  await expect(room.prepare(2)).rejects.toThrow(/ada\.html/);
+  expect(read()).toEqual(before);
+});
 
 it('gives whole and different exams to partners who are prepared at the same time, and the queue follows', async () => {
   const folder = makeTerm();

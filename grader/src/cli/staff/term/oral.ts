@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import { join } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { formatTrace, type Trace } from 'harness/trace';
 import { readLabOf } from '../../../course/catalogue.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
@@ -13,7 +13,7 @@ import { UnreadableSubmission } from '../../../submissions/selection.ts';
 import { prepareExams } from '../../../term/exam/draw.ts';
 import { type ImportedMarks, importMarks, writeMarkingSheet } from '../../../term/exam/marking.ts';
 import type { Packet } from '../../../term/exam/packet.ts';
-import { packetFolder, recordPacketFiles, requireUneditedPackets } from '../../../term/exam/packet-folder.ts';
+import { packetFolder, requireUneditedPackets } from '../../../term/exam/packet-folder.ts';
 import { openPrinter, type Printer, pdfOf } from '../../../term/exam/pdf.ts';
 import { indexPage } from '../../../term/exam/print.tsx';
 import { examinedLabs } from '../../../term/exam/room/queue.ts';
@@ -116,8 +116,13 @@ async function writePackets(
     const drawing = { sandbox, term, lab: readLabOf(term.book.course, labNumber(lab)), folder, seed };
     const prepared = await prepareExams(drawing, owner, members);
     for (const { packet, pages, isKept } of prepared) {
-      for (const html of pages) await printer?.print(html);
-      if (printer !== undefined) recordPacketFiles(folder, pages.map(pdfOf));
+      if (printer !== undefined) {
+        for (const html of pages) {
+          const content = await printer.print(html);
+          const path = relative(folder, pdfOf(html)).replaceAll(sep, '/');
+          writeOutputs(packetFolder(folder), [{ path, content }]);
+        }
+      }
       done++;
       const left = ((performance.now() - start) / done) * (total - done);
       const minutes = left < 60_000 ? 'less than a minute' : `about ${Math.ceil(left / 60_000)} min`;

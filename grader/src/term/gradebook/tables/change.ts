@@ -23,11 +23,12 @@ const GIT_SETTINGS: Readonly<Record<string, readonly string[]>> = {
     '/releases.jsonl merge=union',
     '/canvas.jsonl merge=union',
     '/seen.jsonl merge=union',
+    `${WRITTEN_FILE} merge=union`,
     ...[...Object.keys(DECIDED_TABLES), LOG_FILE, HISTORY_FILE, DECLINED_RULES].map(
       (file) => `/${file} merge=union`,
     ),
   ],
-  '.gitignore': ['/*.lock.*', '*.scratch', '/report/', `/${CRON_LOG}`, WRITTEN_FILE],
+  '.gitignore': ['/*.lock.*', '*.scratch', '/report/', `/${CRON_LOG}`],
 };
 
 /** The folders that this process is changing. */
