@@ -8,6 +8,7 @@ import { writeFile, writeFolder, writeTree } from './write.ts';
 import { WRITTEN_FILE, Written } from './written.ts';
 
 const MAX_LISTED = 10;
+const FOLDER_ADVICE = 'Move them out of that folder, or delete them. Then run the command again.';
 
 export interface Output {
   /** Relative to the folder of its `Destination`. */
@@ -86,7 +87,7 @@ export function writeOutputFolder(
         folder,
         written,
         isEarlierOutput: () => written.isEmpty,
-        advice: 'Move them out of that folder, or delete them. Then run the command again.',
+        advice: FOLDER_ADVICE,
       },
       old.filter(isOurs).map((path) => ({ path })),
     );
@@ -97,6 +98,16 @@ export function writeOutputFolder(
         verbatimSymlinks: true,
       });
   });
+}
+
+/** Throws `WouldLoseWork` if someone has edited one of our files in `folder`. For a command that writes the folder last. */
+export function requireUnedited(folder: string): void {
+  const written = Written.inFolder(folder);
+  const ours = entriesIn(folder).filter((path) => written.hasPath(join(folder, path)));
+  requireReplaceable(
+    { folder, written, advice: FOLDER_ADVICE },
+    ours.map((path) => ({ path })),
+  );
 }
 
 /** Those of `paths` in `folder` that differ from its last commit. Staging isn't enough, since the next `git add` undoes it. */

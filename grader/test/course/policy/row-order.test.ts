@@ -79,7 +79,8 @@ it.each([
   [
     'carried-over scores that cannot be ordered are open',
     ['a1,ada,lab3,carried-over,20,r,tove,2020-03-01', 'a2,ada,lab3,carried-over,90,r,omar,2020-03-01'],
-    OPEN,
+    // Both also hide her 100 points.
+    [undefined, ['double-decision', 'cost-of-staff']],
   ],
   [
     'an imported pass follows a failure of an earlier day',
