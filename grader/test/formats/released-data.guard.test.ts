@@ -1,9 +1,14 @@
-import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { assert, describe, expect, it } from 'vitest';
+import { bundleForModes } from 'harness/runtime';
+import { assert, beforeAll, describe, expect, it } from 'vitest';
+import { modeOf, readLab } from '../../src/course/catalogue.ts';
 import { listFiles } from '../../src/files/list.ts';
+import { verdictOn } from '../../src/judging/extra-runs.ts';
+import { createJob, supervision } from '../../src/judging/job.ts';
+import { readFailure, type SavedFailure } from '../../src/judging/result/saved-failures.ts';
 import { StoredResult } from '../../src/judging/result/schema.ts';
+import { readStudentFiles } from '../../src/submissions/student-files.ts';
 import { readDraft } from '../../src/term/exam/room/drafts.ts';
 import { agendaOf, examineeOf } from '../../src/term/exam/room/queue.ts';
 import { readPacket, startsAlike } from '../../src/term/exam/saved-packet.ts';
@@ -15,9 +20,8 @@ import { readPolicy } from '../../src/term/gradebook/tables/policy.ts';
 import { readSecrets } from '../../src/term/gradebook/tables/seeds.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
 import { solutionOf } from '../cli/submissions.ts';
-import { root } from '../documentation/pages.ts';
 import { runCommand } from '../run-command.ts';
-import { scratchFolder } from '../scratch-folder.ts';
+import { lostFields, unpack } from './releases.ts';
 
 const text = (...path: string[]) => readFileSync(join(...path), 'utf8');
 const json = (...path: string[]) => JSON.parse(text(...path));
@@ -48,29 +52,26 @@ function gradesIn(folder: string) {
   }));
 }
 
-/** All values, whatever their names. Changes of the network were sentences in version 1. */
-function valuesIn(data: unknown): unknown[] {
-  if (typeof data !== 'object' || data === null) return [data];
-  if ('type' in data && data.type === 'network') return ['network'];
-  return Object.values(data).flatMap(valuesIn);
+/** Adds `step` to the count of each value, whatever its name. Changes of the network were sentences in version 1. */
+function countValues(data: unknown, step: number, counts: Map<unknown, number>) {
+  if (typeof data !== 'object' || data === null) counts.set(data, (counts.get(data) ?? 0) + step);
+  else if ('type' in data && data.type === 'network') countValues('network', step, counts);
+  else for (const one of Object.values(data)) countValues(one, step, counts);
 }
 
 function lostValues(before: unknown, after: unknown) {
   const counts = new Map<unknown, number>();
-  for (const value of valuesIn(before)) counts.set(value, (counts.get(value) ?? 0) + 1);
-  for (const value of valuesIn(after)) counts.set(value, (counts.get(value) ?? 0) - 1);
+  countValues(before, 1, counts);
+  countValues(after, -1, counts);
   return [...counts].filter(([, count]) => count > 0);
 }
 
-function unpack(version: number) {
-  const home = scratchFolder();
-  execFileSync('tar', [
-    '-xzf',
-    join(root, `solutions-private/releases/version-${version}.tar.gz`),
-    '-C',
-    home,
-  ]);
-  return { home, term: join(home, 'term') };
+/** Repeats only the saved run. Unlike `--replay`, this can't find the bug with other seeds. */
+async function outcomeOf(saved: SavedFailure, number: number, folder: string) {
+  const lab = readLab(number);
+  const mode = modeOf(lab, saved.check);
+  const bundles = await bundleForModes(readStudentFiles(folder, lab).files, lab.manifest);
+  return verdictOn(createJob(lab, mode, bundles.get(mode).code, {}), supervision(), saved);
 }
 
 const EARLY_FAILURES = [
@@ -93,13 +94,28 @@ describe.each([
   { version: 8, resultCount: 14, failures: [[4, 'pn-races']], newPassCount: 0 },
   { version: 9, resultCount: 14, failures: [[4, 'pn-races']], newPassCount: 0 },
 ])('the data of version $version', ({ version, resultCount, failures, newPassCount }) => {
-  it('gives the grades that its release computed, but leaves open what was never collected', async () => {
+  /** The data for the tests that leave it as it is. */
+  let unchanged: ReturnType<typeof unpack>;
+  beforeAll(() => {
+    unchanged = unpack(version);
+  });
+
+  it('gives the grades and fields of its reports, from the term and from an archive that stays unchanged', async () => {
     const { home, term } = unpack(version);
+    const archive = join(term, 'archive', '2020');
+    const contents = () => listFiles(archive).map((path) => [path, text(archive, path)]);
+    const archived = contents();
+    await report(archive, '--out', join(home, 'out'));
+    // The term of version 4 went on after it was archived.
+    expect(gradesIn(join(home, 'out'))).toEqual(gradesIn(version < 4 ? home : join(home, 'archive-report')));
+    expect(contents()).toEqual(archived);
+
     // The labs' checks have changed since, which rightly holds back a lab that records its checks.
     const seen = join(term, 'seen.jsonl');
     if (version >= 6) writeFileSync(seen, text(seen).replace(/^.*"what":"checks".*\n/gm, ''));
     await report(term);
     const expected = gradesIn(home);
+    // Lab 5 was never collected, so it stays open, and only the archive has final grades.
     if (version < 3)
       for (const student of expected) {
         student.final = undefined;
@@ -107,17 +123,14 @@ describe.each([
         if (lab5?.passed === false) lab5.passed = undefined;
       }
     expect(gradesIn(join(term, 'report'))).toEqual(expected);
-  });
 
-  it('gives all its grades from an archive, which stays unchanged', async () => {
-    const { home, term } = unpack(version);
-    const archive = join(term, 'archive', '2020');
-    const contents = () => listFiles(archive).map((path) => [path, text(archive, path)]);
-    const before = contents();
-    await report(archive, '--out', join(home, 'out'));
-    // The term of version 4 went on after it was archived.
-    expect(gradesIn(join(home, 'out'))).toEqual(gradesIn(version < 4 ? home : join(home, 'archive-report')));
-    expect(contents()).toEqual(before);
+    const [before, after] = [json(home, 'report.json'), json(term, 'report/report.json')];
+    // It came from the checkout's course.json, and the term's own file has none.
+    delete before.course.$schema;
+    after.students.push(...json(home, 'out/report.json').students);
+    expect(lostFields(before, after)).toEqual([]);
+    for (const [i, { firstWrongSteps }] of before.labs.entries())
+      if (version === 1) expect(after.labs[i].firstWrongSteps).toEqual(firstWrongSteps);
   });
 
   it('loses no value of a result in an upgrade', async () => {
@@ -147,7 +160,7 @@ describe.each([
   });
 
   it('keeps its seeds, similar pairs and oral packets', () => {
-    const { term } = unpack(version);
+    const { term } = unchanged;
     const { pseudonyms, ...seeds } = json(term, 'seeds.json');
     expect(readSecrets(term)).toEqual({ seeds, pseudonymKey: pseudonyms });
     expect(readComparison(term, 'lab4')?.pairs).toMatchObject([{ page: 'pair-001.html' }]);
@@ -158,7 +171,7 @@ describe.each([
   it('tells the run of an oral question from one with other delays', () => {
     // Questions of version 5 show the whole run.
     const { trace, until = version < 5 ? 0 : Number.POSITIVE_INFINITY } =
-      readPacket(join(unpack(version).term, 'oral/lab4/south/cyd.json')).questions[1]?.run ?? {};
+      readPacket(join(unchanged.term, 'oral/lab4/south/cyd.json')).questions[1]?.run ?? {};
     assert(trace);
     const delayedFrom = (first: number) => ({
       ...trace,
@@ -177,26 +190,29 @@ describe.each([
   });
 
   it.each(failures)('repeats a failure of lab %i, %s, only with the bug', async (lab, check) => {
-    const { home } = unpack(version);
-    const from = join(home, 'failures', `lab${lab}-${check}`);
-    cpSync(join(from, 'failure.json'), join(home, '.lab', `lab${lab}-${check}.json`));
-    const replay = async (impl: string) => {
-      const { stdout, stderr } = await runCommand(
-        home,
-        `lab${lab}`,
-        '--replay',
-        check,
-        '--impl',
-        impl,
-        '--json',
-      );
-      expect(stderr.includes('delays differ')).toBe(version === 1 && lab === 3);
-      const result = StoredResult.parse(JSON.parse(stdout));
-      return result.checks.find(({ id }) => id === check);
-    };
-    expect(await replay(join(from, 'submission'))).toMatchObject({ failure: { kind: 'property' } });
-    expect(await replay(solutionOf(lab))).toMatchObject({ verdict: 'pass' });
+    const from = join(unchanged.home, 'failures', `lab${lab}-${check}`);
+    const saved = readFailure(join(from, 'failure.json'));
+    expect(saved.hasOtherDelays ?? false).toBe(version === 1 && lab === 3);
+    expect(await outcomeOf(saved, lab, join(from, 'submission'))).toMatchObject({
+      failure: { kind: 'property' },
+    });
+    expect(await outcomeOf(saved, lab, solutionOf(lab))).toMatchObject({ verdict: 'pass' });
   });
+});
+
+it.each([
+  [1, 3, 'ln-agreement'],
+  [2, 4, 'ex-two-proposers'],
+  [3, 4, 'pn-races'],
+])('explains a failure of version %i with --replay: lab %i, %s', async (version, lab, check) => {
+  const { home } = unpack(version);
+  const from = join(home, 'failures', `lab${lab}-${check}`);
+  cpSync(join(from, 'failure.json'), join(home, '.lab', `lab${lab}-${check}.json`));
+  const args = ['--replay', check, '--impl', join(from, 'submission'), '--json'];
+  const { stdout, stderr } = await runCommand(home, `lab${lab}`, ...args);
+  expect(stderr.includes('delays differ')).toBe(version === 1);
+  const { checks } = StoredResult.parse(JSON.parse(stdout));
+  expect(checks.find(({ id }) => id === check)).toMatchObject({ failure: { kind: 'property' } });
 });
 
 it('keeps the letters of version 5, and asks for none of its decisions again', async () => {
