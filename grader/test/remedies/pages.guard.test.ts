@@ -19,16 +19,21 @@ afterAll(async () => {
   await browser?.close();
 });
 
-async function served(files: FileContents, path: string, use: (folder: string) => Promise<void>) {
+async function served(files: FileContents, use: (folder: string, pages: string) => Promise<void>) {
   const folder = termWith(files);
   const server = await serveReport({ folder, by: 'ta', grade: async () => gradeByHand(folder) });
   try {
-    await page.goto(`${server.address}report/${path}`);
-    await use(folder);
+    await use(folder, `${server.address}report/`);
   } finally {
     await server.close();
   }
 }
+
+const opened = (files: FileContents, path: string, use: (folder: string) => Promise<void>) =>
+  served(files, async (folder, pages) => {
+    await page.goto(pages + path);
+    await use(folder);
+  });
 
 async function send(form, typed: Record<string, string> = TYPED) {
   for (const input of await form.locator('input[required]').all())
@@ -41,20 +46,61 @@ const formOf = (label: string) =>
 /** A release is final, and results stay when they are graded. */
 const FINAL = ['release', 'grade', 'grade-lab'];
 
-it.each(FINDING_KINDS)('settles %s with a button, and undoes it', (kind) =>
-  served(CASES[kind], 'index.html', async (folder) => {
-    const line = page.locator(`[data-kind="${kind}"]`);
-    const form = line.locator('form').first();
-    const action = await form.locator('[name=action]').inputValue();
-    if (findingsIn(folder, kind)[0].waitsFor) await page.getByText('with nothing to decide').click();
-    await send(form);
-    expect([await page.getByRole('alert').allTextContents(), await line.count()]).toEqual([[], 0]);
+/**
+ * Runs in the browser, which parses the page and fills in the first form within `selector` without drawing anything. That takes a fraction of
+ * the time of a click.
+ */
+function fillIn({ html, selector, typed }) {
+  const form = new DOMParser().parseFromString(html, 'text/html').querySelector(`${selector} form`);
+  for (const input of form.querySelectorAll('input[required]')) input.value = typed[input.name];
+  const button = form.querySelector('button');
+  return {
+    label: button.textContent,
+    canSend: form.method === 'post' && form.checkValidity() && button.type === 'submit' && !button.disabled,
+    fold: form.closest('details:not([open])')?.querySelector('summary').textContent,
+    target: form.getAttribute('action') ?? '',
+    fields: [...new FormData(form, button)],
+  };
+}
+
+it.each(FINDING_KINDS)('settles %s with a form, and undoes it', (kind) =>
+  served(CASES[kind], async (folder, pages) => {
+    const address = `${pages}index.html`;
+    let html = await (await fetch(address)).text();
+    const post = async (selector: string) => {
+      const { canSend, target, fields, ...form } = await page.evaluate(fillIn, {
+        html,
+        selector,
+        typed: TYPED,
+      });
+      expect(canSend).toBe(true);
+      const body = new URLSearchParams(fields);
+      const response = await fetch(new URL(target, address), { method: 'POST', body });
+      html = await response.text();
+      expect([response.status, /role="alert".*?<\//s.exec(html)?.[0]]).toEqual([200, undefined]);
+      return { ...form, action: body.get('action') };
+    };
+    const line = `data-kind="${kind}"`;
+    const [{ waitsFor }] = findingsIn(folder, kind);
+    const { fold, action } = await post(`[${line}]`);
+    expect(fold).toEqual(waitsFor && expect.stringContaining('with nothing to decide'));
+    expect(html).not.toContain(line);
     expect(findingsIn(folder, kind)).toEqual([]);
     if (FINAL.includes(action)) return;
-    await send(formOf('Undo'));
-    expect(await line.count()).toBeGreaterThan(0);
+    expect(await post('.activity')).toMatchObject({ label: 'Undo', fold: undefined });
+    expect(html).toContain(line);
   }),
 );
+
+it('settles a folded finding with a click, and undoes it', () =>
+  opened(CASES['running-attempt'], 'index.html', async () => {
+    const line = page.locator('[data-kind="running-attempt"]');
+    await page.getByText('with nothing to decide').click();
+    await send(line.locator('form').first());
+    expect(await line.count()).toBe(0);
+    await send(formOf('Undo'));
+    expect(await line.count()).toBe(1);
+  }));
 
 const GROUP = {
   ...roster('Ada Alder,1,ada,,', 'Bob Birch,2,bob,,'),
@@ -63,7 +109,7 @@ const GROUP = {
 };
 
 it('enters decisions for a group, shows errors beside what was typed, and lists notes only there', () =>
-  served(GROUP, 'submissions/lab3-north.html', async () => {
+  opened(GROUP, 'submissions/lab3-north.html', async () => {
     const enter = async (label: string, typed = TYPED) => {
       if (!(await formOf(label).isVisible())) await page.locator('.enter summary').click();
       await send(formOf(label), typed);
@@ -88,7 +134,7 @@ it('enters decisions for a group, shows errors beside what was typed, and lists 
   }));
 
 it('shows what each button would make of the grade, and ignores a form that is sent again', () =>
-  served(CASES['worse-late-version'], 'labs/lab3.html', async (folder) => {
+  opened(CASES['worse-late-version'], 'labs/lab3.html', async (folder) => {
     expect(await page.locator('.preview').allTextContents()).toEqual([
       '→ 100 points',
       '→ 64 points, 1 day charged',
