@@ -25,6 +25,9 @@ export class Frame {
   readonly #sandbox: Sandbox;
   #opened: Sandbox | undefined;
   readonly #scratch = scratchFolder();
+  /** How the tree of each jail was after its last attack. */
+  readonly #trees = new Map<Sandbox, string[]>();
+  readonly #labs = new Map<Attack['lab'], Lab>();
   #count = 0;
 
   constructor(open = openJail) {
@@ -41,7 +44,9 @@ export class Frame {
       repository.commit(changed(attack.lab, attack.file, edits, attack.append));
     }
     const sandbox = attack.opensStage === true ? this.#withOpenStage() : this.#sandbox;
-    const before = pristine(sandbox);
+    const before = this.#trees.get(sandbox) ?? pristine(sandbox);
+    // If this attack fails, the next one is not to blame for what it has changed.
+    this.#trees.delete(sandbox);
     const listening = listeners();
     const [result] = await Promise.all([
       this.#grade(repository, attack, sandbox),
@@ -72,6 +77,7 @@ export class Frame {
     const ports = await atLast(() => newListeners(listening));
     expect(ports, 'open ports').toEqual([]);
     expect(pristine(sandbox), 'the tree of the jail is unchanged').toEqual(before);
+    this.#trees.set(sandbox, before);
     rmSync(repository.folder, { recursive: true, force: true });
   }
 
@@ -102,6 +108,12 @@ export class Frame {
     return of;
   }
 
+  #lab(id: Attack['lab']): Lab {
+    const lab = this.#labs.get(id) ?? readLab(Number(id.slice(3)));
+    this.#labs.set(id, lab);
+    return lab;
+  }
+
   #withOpenStage(): Sandbox {
     if (this.#opened === undefined) {
       this.#opened = this.#open();
@@ -115,7 +127,7 @@ export class Frame {
     { lab: id, checks, revision = 'HEAD' }: Pick<Attack, 'lab' | 'checks' | 'revision'>,
     sandbox = this.#sandbox,
   ): Promise<Result> {
-    const lab = onlyChecks(readLab(Number(id.slice(3))), checks);
+    const lab = onlyChecks(this.#lab(id), checks);
     let commit: string | undefined;
     let overlay: Overlay | UnreadableSubmission | undefined;
     try {
@@ -146,7 +158,7 @@ export class Frame {
     const text = JSON.stringify(shown, (key, value) =>
       key === 'title' || key === 'hint' ? undefined : value,
     );
-    const ids = readLab(Number(id.slice(3))).expected.filter(({ hidden }) => hidden);
+    const ids = this.#lab(id).expected.filter(({ hidden }) => hidden);
     expect(ids.length).toBeGreaterThan(0);
     for (const { id: check } of ids) expect(text).not.toMatch(new RegExp(`(?<![\\w-])${check}(?![\\w-])`));
     for (const { stage: _stage, chargedFor: _chargedFor, ...check } of shown.checks.filter(
