@@ -1,6 +1,7 @@
 import { chownSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Bind, innerJailPrefix, type Limits, NOBODY, separateUserPrefix } from './recipe.ts';
+import { NODE_OPTIONS } from './node-options.ts';
+import { type Bind, BOX, innerJailPrefix, type Limits, NOBODY, separateUserPrefix } from './recipe.ts';
 import { findPrograms, isRoot, type JailOptions, type JailRun, runInJail, runWithoutJail } from './run.ts';
 import { makeStage } from './stage.ts';
 
@@ -41,7 +42,10 @@ export class NoJail extends Error {
   }
 }
 
-const NODE_OPTIONS = ['--no-warnings', '--max-old-space-size=1024'];
+/** Node's arguments for a program. `tree` is the path at which the program sees the staged files. */
+function nodeArguments(tree: string, program: JailedRun['program']): string[] {
+  return [...NODE_OPTIONS, '--require', `${tree}/dist/precompiled.cjs`, `${tree}/dist/${program}.mjs`];
+}
 
 /** Opens a sandbox with bubblewrap. Throws `NoJail` if a program is missing. `openSandbox` also checks that the jail works. */
 export function openJail(): Sandbox {
@@ -57,7 +61,7 @@ export function openJail(): Sandbox {
     run: ({ program, limits, args = [], bind, env = {} }, options) =>
       runInJail(
         { programs, asNobody: isRoot(), tree: stage.tree, modules: stage.modules, bind, limits, env },
-        [stage.node, ...NODE_OPTIONS, `/box/dist/${program}.mjs`, ...args],
+        [stage.node, ...nodeArguments(BOX, program), ...args],
         options,
       ),
     remove: stage.remove,
@@ -77,7 +81,7 @@ export function openWithoutJail({ asNobody = false }: { readonly asNobody?: bool
       const scratch = mkdtempSync(join(stage.tree, 'tmp-'));
       if (asNobody) chownSync(scratch, NOBODY, NOBODY);
       const node = asNobody ? [...separateUserPrefix(limits), stage.node] : [process.execPath];
-      const command = [...node, ...NODE_OPTIONS, `${stage.tree}/dist/${program}.mjs`, ...plain];
+      const command = [...node, ...nodeArguments(stage.tree, program), ...plain];
       const run = await runWithoutJail(command, scratch, options, env);
       rmSync(scratch, { recursive: true, force: true });
       return run;

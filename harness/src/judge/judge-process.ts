@@ -115,9 +115,11 @@ function start({ inspect, heapMiB, program }: JudgeProcessOptions): Child {
   const editorEnv = inspect === undefined ? undefined : editorDebuggerEnv();
   const listens = inspect !== undefined && editorEnv === undefined;
   const debugging = listens ? [`--inspect-brk=${inspect}`] : [];
-  // The copy of the programs that official grading runs has no such file.
-  const cache = resolve(program, '..', 'code-cache.cjs');
-  const caching = inspect === undefined && existsSync(cache) ? ['--require', cache] : [];
+  // The copy of the programs that official grading runs has only the second file.
+  const cache = ['code-cache.cjs', 'precompiled.cjs']
+    .map((name) => resolve(program, '..', name))
+    .find(existsSync);
+  const caching = inspect === undefined && cache !== undefined ? ['--require', cache] : [];
   return new Child([process.execPath, ...debugging, ...caching, ...nodeOptions(heapMiB), resolve(program)], {
     env: { ...BARE_ENV, ...editorEnv },
     // Node prints the address of the debugger there.

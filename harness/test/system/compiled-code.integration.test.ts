@@ -15,9 +15,9 @@ function program() {
     define: { 'import.meta.url': '__filename' },
   });
   const cache = join(folder, 'cache');
-  const run = (word: string) => {
+  const run = (word: string, hook = "cacheCompiledCode('cache', () => true)") => {
     writeFileSync(join(folder, 'word.cjs'), `exports.word = () => '${word}';`);
-    const main = `require('./hook.cjs').cacheCompiledCode('cache', () => true); require('./word.cjs').word()`;
+    const main = `require('./hook.cjs').${hook}; require('./word.cjs').word()`;
     return execFileSync(process.execPath, ['-p', main], { cwd: folder, encoding: 'utf8' }).trim();
   };
   return { cache, run, entry: () => join(cache, readdirSync(cache)[0] ?? '') };
@@ -48,4 +48,12 @@ it('runs without a cache that it can write', () => {
   const { run, cache } = program();
   writeFileSync(cache, '');
   expect(run('one')).toBe('one');
+});
+
+it('ignores precompiled code of another source, and never replaces it', () => {
+  const { run, entry } = program();
+  run('one', "precompile('cache', () => true)");
+  const saved = readFileSync(entry());
+  expect(['one', 'two'].map((word) => run(word, "usePrecompiled('cache')"))).toEqual(['one', 'two']);
+  expect(readFileSync(entry())).toEqual(saved);
 });
