@@ -30,6 +30,9 @@ export interface RealmOptions {
   readonly stacks?: 'unsafe' | 'unsafe-debug';
 }
 
+/** SES looks up a global at each use, and V8 can't optimize that. So the most common ones become constants around the submission. */
+const COMMON_GLOBALS = 'Array, JSON, Map, Math, Number, Object, Set, String';
+
 let lockedDown = false;
 
 /**
@@ -112,7 +115,8 @@ export function loadFactory(
   }
   lockRealm(options);
   const compartment = makeCompartment(options);
-  const make = (compartment.evaluate(`${code}\n//# sourceURL=${SUBMISSION_URL}`) as Instrumented)(counter);
+  const source = `const { ${COMMON_GLOBALS} } = this; ${code}\n//# sourceURL=${SUBMISSION_URL}`;
+  const make = (compartment.evaluate(source) as Instrumented)(counter);
   const load = (console: object): Exports => exportsOf(make(console), exports);
   const { constants, numbers } = make({});
   if (constants === undefined) return Object.assign(load, { numbers });
