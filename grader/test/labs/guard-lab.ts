@@ -10,7 +10,7 @@ import { situationFaults, situationsOf } from '../../src/authoring/audit/situati
 import { stageFaults, untestedStages } from '../../src/authoring/audit/stages.ts';
 import { requireAuditable } from '../../src/authoring/audit/validate.ts';
 import { readBlindBugs } from '../../src/authoring/lab/blind-bugs.ts';
-import { type Lab, readLab } from '../../src/course/catalogue.ts';
+import { hasSockets, type Lab, readLab } from '../../src/course/catalogue.ts';
 
 /** Stops an audit that hangs. Beside other tests on two cores, a complete one can take an hour. */
 export const HANG_MS = 3 * 3_600_000;
@@ -28,9 +28,11 @@ function unfinishedChecks({ expected }: Lab, { name, stage, outcomes }: Audited)
 
 /** Declares the tests that a quick audit and a complete one share. Returns a function for further tests of the same audit, which runs once. */
 export function testAudit(lab: Lab, { isQuick }: { isQuick: boolean }): () => Promise<readonly Audited[]> {
+  // Other tests keep the cores busy, and a second judge would compile the same code again. Checks with sockets mostly wait.
+  const workers = isQuick && !hasSockets(lab) ? 1 : undefined;
   let running: Promise<readonly Audited[]> | undefined;
   const audited = () => {
-    running ??= audit(lab, 60, { isQuick, store: new OutcomeStore(lab) });
+    running ??= audit(lab, 60, { isQuick, workers, store: new OutcomeStore(lab) });
     return running;
   };
 
@@ -39,7 +41,14 @@ export function testAudit(lab: Lab, { isQuick }: { isQuick: boolean }): () => Pr
   });
 
   it('judge every implementation', async () => {
-    expect(await audited()).toHaveLength(implementations(lab).length);
+    const judged = (await audited()).flatMap(({ kind, name }) =>
+      name.split(' + ').map((one) => `${kind} ${one}`),
+    );
+    expect(judged.sort()).toEqual(
+      implementations(lab)
+        .map(({ kind, name }) => `${kind} ${name}`)
+        .sort(),
+    );
   });
 
   it('reject every mutant and accept every correct solution', async () => {

@@ -20,6 +20,7 @@ import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
 import { canLimit } from '../../judging/points/limit.ts';
 import { readReference } from '../lab/mutants.ts';
 import { placeOf } from '../lab/private-part.ts';
+import { withGroupsJoined } from './runs/groups.ts';
 import { type Filter, type Implementation, implementations } from './runs/implementations.ts';
 import { bundled, type Entry, judgeMany, type Outcomes } from './runs/judge-many.ts';
 import { earnMinPoints } from './runs/min-points.ts';
@@ -57,8 +58,8 @@ export interface AuditOptions {
   /** Run all checks on each mutant and design, not only until its range of points is certain. */
   readonly full?: boolean;
   /**
-   * Like `isPointsOnly`, but try the remembered check of each bug first, stop early on trivial submissions and all designs with bugs, and skip
-   * the checks that a harmless bug can afford to fail.
+   * Like `isPointsOnly`, but try the remembered check of each bug first, stop early on trivial submissions and all designs with bugs, skip
+   * the checks that a harmless bug can afford to fail, and judge each group of correct designs as one submission.
    */
   readonly isQuick?: boolean;
   /** Find no counterexamples, and judge the reference only if it is included. */
@@ -92,9 +93,10 @@ export async function audit(
   // These need the outcomes of the reference, so they come after it.
   const isDerived = (entry: Planned) =>
     mayStopEarly(entry) || (reusesOutcomes && entry.one.kind !== 'reference');
-  const all = implementations(lab).filter(
+  const chosen = implementations(lab).filter(
     (one) => includes(one) || (one.kind === 'reference' && !isPointsOnly),
   );
+  const all = isQuick ? withGroupsJoined(lab, chosen) : chosen;
   const planned: Planned[] = [];
   for (const one of all)
     planned.push({ one, bundles: await bundled(lab, placeOf(one), one.files), checks: lab.expected });

@@ -20,6 +20,8 @@ export const Design = z.strictObject({
   base: z.string().optional(),
   /** The last stage that it has finished. */
   stage: z.string().optional(),
+  /** A quick audit judges the correct designs of one group as one submission. */
+  group: z.string().optional(),
   changes: z.array(Mutant.pick({ file: true, edits: true })).default([]),
   /** Files that are as in the starter code. */
   untouched: z.array(z.string()).default([]),

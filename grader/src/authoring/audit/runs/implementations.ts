@@ -21,6 +21,7 @@ export interface Implementation extends Pick<Design, 'isMissed' | 'base' | 'stag
   readonly title?: string;
   readonly files: readonly SourceFile[];
   readonly mutant?: Mutant;
+  readonly design?: Design;
 }
 
 export function implementations(lab: Lab): readonly Implementation[] {
@@ -41,7 +42,7 @@ export function implementations(lab: Lab): readonly Implementation[] {
       ({ name, title, source, files }): Implementation => ({ name, kind: 'trivial', source, files, title }),
     ),
     ...readDesigns(lab).map(
-      (design): Implementation => ({ ...design, kind: 'design', files: filesOfDesign(lab, design) }),
+      (design): Implementation => ({ ...design, kind: 'design', files: filesOfDesign(lab, design), design }),
     ),
     ...readMutants(lab).map(
       (mutant): Implementation => ({
