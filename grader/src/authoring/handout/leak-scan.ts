@@ -86,81 +86,90 @@ function leaksOfText(where: string, text: string, secrets: Secrets): Leak[] {
   if (table !== undefined) add('table', `a table with personal data: ${table.trim()}`);
   // A student may have the name of a package's author.
   const list = words(text.includes(NOTICES_HEADING) ? text.replace(/^\W*copyright\b.*$/gim, '') : text);
-  const { phrases, sequences, numbers } = indexOf(secrets);
+  const index = indexOf(secrets);
+  const numbered = new Int32Array(list.length);
   list.forEach((word, i) => {
-    for (const wanted of phrases.get(word) ?? []) {
+    const known = index.words.get(word);
+    if (known === undefined) return;
+    numbered[i] = known.number;
+    for (const wanted of known.phrases) {
       if (wanted.words.every((next, k) => list[i + k] === next)) add(wanted.what, wanted.what);
     }
   });
-  const numbered = Int32Array.from(list, (word) => numbers.get(word) ?? 0);
-  for (const { length, hashes, sources } of sequences) {
-    eachHash(numbered, length, (hash, from) => {
-      if (!hashes.has(hash)) return;
+  const starts = possibleStarts(numbered, index.prefixes);
+  for (const [length, sources] of secrets.sequences) {
+    for (const from of starts) {
       const sequence = list.slice(from, from + length).join(' ');
       const source = sources.get(sequence);
       // A copied line contains many sequences. Report it once.
       if (source !== undefined) add(`code ${source}`, `code of ${source}: ${sequence}`);
-    });
+    }
   }
   return [...found.values()];
 }
 
+/** The number of words at the start of a sequence that the index has. No sequence may be shorter. */
+const PREFIX_LENGTH = 10;
+
+interface IndexedWord {
+  /** From 1. All other words have the number 0. */
+  readonly number: number;
+  /** The phrases that begin with this word. */
+  readonly phrases: { readonly words: readonly string[]; readonly what: string }[];
+}
+
 /** An index of the secrets, to find all of them in one pass. */
 interface Index {
-  /** Phrases by their first word. */
-  readonly phrases: ReadonlyMap<
-    string,
-    readonly { readonly words: readonly string[]; readonly what: string }[]
-  >;
-  readonly sequences: readonly {
-    readonly length: number;
-    /** Hashes of all sequences, to rule out most positions without joining words. */
-    readonly hashes: ReadonlySet<number>;
-    readonly sources: ReadonlyMap<string, string>;
-  }[];
-  /** A number for each word in the sequences, from 1. */
-  readonly numbers: ReadonlyMap<string, number>;
+  readonly words: ReadonlyMap<string, IndexedWord>;
+  /** Hashes of the first words of all sequences, to rule out most positions without joining words. */
+  readonly prefixes: ReadonlySet<number>;
 }
 const indexes = new WeakMap<Secrets, Index>();
 
 function indexOf(secrets: Secrets): Index {
   const known = indexes.get(secrets);
   if (known !== undefined) return known;
-  const phrases = new Map<string, { words: string[]; what: string }[]>();
+  const index = { words: new Map<string, IndexedWord>(), prefixes: new Set<number>() };
+  const entryOf = (word: string): IndexedWord => {
+    let entry = index.words.get(word);
+    if (entry === undefined) {
+      entry = { number: index.words.size + 1, phrases: [] };
+      index.words.set(word, entry);
+    }
+    return entry;
+  };
   for (const [text, what] of secrets.phrases) {
     const list = text.split(' ');
-    const first = list[0] ?? '';
-    phrases.set(first, [...(phrases.get(first) ?? []), { words: list, what }]);
+    entryOf(list[0] ?? '').phrases.push({ words: list, what });
   }
-  const numbers = new Map<string, number>();
-  const numberOf = (word: string) => {
-    const number = numbers.get(word) ?? numbers.size + 1;
-    numbers.set(word, number);
-    return number;
-  };
-  const sequences = [...secrets.sequences].map(([length, sources]) => {
-    const hashes = new Set<number>();
-    for (const sequence of sources.keys())
-      eachHash(Int32Array.from(sequence.split(' '), numberOf), length, (hash) => hashes.add(hash));
-    return { length, hashes, sources };
-  });
-  const index = { phrases, sequences, numbers };
+  for (const sources of secrets.sequences.values()) {
+    for (const sequence of sources.keys()) {
+      const numbered = sequence.split(' ', PREFIX_LENGTH).map((word) => entryOf(word).number);
+      index.prefixes.add(hashOfPrefix(numbered, 0));
+    }
+  }
   indexes.set(secrets, index);
   return index;
 }
 
+/** The positions in a text whose next words may be the first ones of a secret sequence. */
+function possibleStarts(numbered: Int32Array, prefixes: ReadonlySet<number>): number[] {
+  const starts: number[] = [];
+  let lastUnknown = -1;
+  for (let last = 0; last < numbered.length; last++) {
+    if (numbered[last] === 0) lastUnknown = last;
+    const from = last - PREFIX_LENGTH + 1;
+    if (from > lastUnknown && prefixes.has(hashOfPrefix(numbered, from))) starts.push(from);
+  }
+  return starts;
+}
+
 const BASE = 0x01000193;
 
-/** Calls `use` with the hash and position of each sequence of `length` words (Karp and Rabin 1987, with 32 bits). */
-function eachHash(words: Int32Array, length: number, use: (hash: number, from: number) => void): void {
-  let factor = 1;
-  for (let i = 0; i < length; i++) factor = Math.imul(factor, BASE);
+function hashOfPrefix(numbered: ArrayLike<number>, from: number): number {
   let hash = 0;
-  for (let i = 0; i < words.length; i++) {
-    hash = (Math.imul(hash, BASE) + (words[i] ?? 0)) | 0;
-    if (i >= length) hash = (hash - Math.imul(factor, words[i - length] ?? 0)) | 0;
-    if (i >= length - 1) use(hash, i - length + 1);
-  }
+  for (let i = from; i < from + PREFIX_LENGTH; i++) hash = (Math.imul(hash, BASE) + (numbered[i] ?? 0)) | 0;
+  return hash;
 }
 
 /** The schema of course.json has no fields for personal data, and rejects unknown fields. */
