@@ -7,7 +7,8 @@ for (const name of ['exec', 'execFile', 'execFileSync', 'execSync', 'fork', 'spa
   Object.assign(childProcess, {
     [name]: (...args) => {
       // The first test that reads a lab fills the cache of the course.
-      if (args[1]?.[0]?.endsWith('lab-builder.cjs')) return original(...args);
+      if (Array.isArray(args[1]) && args[1].some((word) => word.endsWith('lab-builder.cjs')))
+        return original(...args);
       throw new Error(`A unit test called ${name}(). Move it to a file named *.integration.test.ts.`);
     },
   });

@@ -86,7 +86,7 @@ function builderVersion(): string {
 function runBuilder(folder: string, part: Part): Built {
   const { output, error, status, signal, stderr } = spawnSync(
     process.execPath,
-    [builtFile(BUILDER), folder, part],
+    ['--require', builtFile('code-cache.cjs'), builtFile(BUILDER), folder, part],
     {
       cwd: courseRoot(),
       stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
