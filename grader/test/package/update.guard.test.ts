@@ -1,10 +1,20 @@
-import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { execaSync } from 'execa';
 import fc from 'fast-check';
 import { unzipSync } from 'fflate';
 import { toolRoot } from 'harness/runtime';
-import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { extendLists } from '../../build/generate/release-lists.ts';
 import { readAll, TARBALL } from '../../src/authoring/course/course-files.ts';
 import { createCourse } from '../../src/authoring/course/create-course.ts';
@@ -45,16 +55,25 @@ function release(folder) {
   commit(folder);
 }
 
+const released = scratchFolder();
+beforeAll(() => {
+  for (const path of RELEASED) cpSync(join(toolRoot(), path), join(released, path), { recursive: true });
+  // Otherwise the tool's own repository would supply the released text.
+  edit(released, SOLUTION, /^/, '// Released.\n');
+  commit(released);
+  release(released);
+});
+
+function cloneOf(folder) {
+  const clone = scratchFolder();
+  git(folder, ['clone', '-q', '.', clone]);
+  return clone;
+}
+
 /** Our checkout, and a clone of it. */
 function checkouts() {
-  const [ours, clone] = [scratchFolder(), scratchFolder()];
-  for (const path of RELEASED) cpSync(join(toolRoot(), path), join(ours, path), { recursive: true });
-  // Otherwise the tool's own repository would supply the released text.
-  edit(ours, SOLUTION, /^/, '// Released.\n');
-  commit(ours);
-  release(ours);
-  git(ours, ['clone', '-q', '.', clone]);
-  return [ours, clone];
+  const ours = cloneOf(released);
+  return [ours, cloneOf(ours)];
 }
 
 async function courseOf(staff) {
@@ -66,11 +85,12 @@ async function courseOf(staff) {
 /** Packs a checkout as `npm pack` would, but builds nothing. */
 const tarballOf = (checkout) => async () => {
   const scratch = scratchFolder();
-  cpSync(checkout, join(scratch, 'package'), {
-    recursive: true,
-    filter: (path) => !/\.git$|solutions-private$/.test(path),
-  });
-  return Buffer.from(execaSync('tar', ['-czf', '-', 'package'], { cwd: scratch, encoding: 'buffer' }).stdout);
+  symlinkSync(checkout, join(scratch, 'package'), 'junction');
+  const paths = readdirSync(checkout)
+    .filter((name) => !['.git', 'solutions-private'].includes(name))
+    .map((name) => `package/${name}`);
+  const { stdout } = execaSync('tar', ['-cf', '-', ...paths], { cwd: scratch, encoding: 'buffer' });
+  return gzipSync(stdout, { level: 1 });
 };
 
 let printed = () => '';
@@ -81,7 +101,7 @@ beforeEach(() => {
 });
 
 it("merges the tool's changes with those of the course, and refuses to run over its conflicts", async () => {
-  const [staff] = checkouts();
+  const staff = cloneOf(released);
   const course = await courseOf(staff);
   edit(course, HANDOUT, '# Lab 3', '# Our lab');
   edit(course, MANIFEST, /seed: \d+/, 'seed: 100');
@@ -161,7 +181,7 @@ const lab7In = (course) =>
   );
 
 it.each(['lab7-own', OURS])('skips our new lab for as long as the course has its own %s', async (folder) => {
-  const [staff] = checkouts();
+  const staff = cloneOf(released);
   const course = await courseOf(staff);
   const own = labFiles(folder, 'own');
   writeInto(course, own);
@@ -183,7 +203,7 @@ it.each(['lab7-own', OURS])('skips our new lab for as long as the course has its
 });
 
 it('gives a course only the own lab of a clone that also has ours', async () => {
-  const [staff] = checkouts();
+  const staff = cloneOf(released);
   writeInto(staff, labFiles(OURS, 'first'));
   commit(staff);
   release(staff);
@@ -197,7 +217,7 @@ it('gives a course only the own lab of a clone that also has ours', async () => 
 });
 
 it("brings a rewritten handout with its pictures, and shows the course's edit of the old one as a conflict", async () => {
-  const [staff] = checkouts();
+  const staff = cloneOf(released);
   const pictures = `labs/${LAB}/pictures`;
   writeInto(staff, { [HANDOUT]: '# Lab 3\n\n## The rules by topic\n\nAsk an assistant.\n' });
   rmSync(join(staff, pictures), { recursive: true });
@@ -250,7 +270,7 @@ it.each(['our commit', 'a fork'])(
 );
 
 it('keeps an edit that restores an earlier text of ours', async () => {
-  const [staff] = checkouts();
+  const staff = cloneOf(released);
   const earlier = read(staff, MANIFEST);
   edit(staff, MANIFEST, /seed: \d+/, 'seed: 200');
   release(staff);
@@ -263,7 +283,7 @@ it('keeps an edit that restores an earlier text of ours', async () => {
 });
 
 it('refuses only the uncommitted edits that it would touch', async () => {
-  const [staff] = checkouts();
+  const staff = cloneOf(released);
   const course = await courseOf(staff);
   commit(course);
   edit(staff, HANDOUT, /$/, 'A new last line.\n');
@@ -276,7 +296,7 @@ it('refuses only the uncommitted edits that it would touch', async () => {
 });
 
 it('saves an uncommitted tarball that it deletes, even if package.json names another', async () => {
-  const [staff] = checkouts();
+  const staff = cloneOf(released);
   const course = await courseOf(staff);
   commit(course);
   const fork = 'vendor/distributed-systems-labs-5.0.0.tgz';
@@ -373,7 +393,7 @@ it('knows the files of each release with `init`, and the private ones only with 
 });
 
 it("doesn't bring back a lab whose number the course has given to one of its own", async () => {
-  const [staff] = checkouts();
+  const staff = cloneOf(released);
   const course = await courseOf(staff);
   rmSync(join(course, 'labs', LAB), { recursive: true });
   writeInto(course, { 'labs/lab3-own/lab.ts': 'own', 'labs/lab3-own/README.md': 'own' });
@@ -383,7 +403,7 @@ it("doesn't bring back a lab whose number the course has given to one of its own
 });
 
 it('follows a file that we moved and rewrote, and keeps the bytes of those that import it', async () => {
-  const [staff] = checkouts();
+  const staff = cloneOf(released);
   const [before, after, own] = ['old.ts', 'support/old.ts', 'own.ts'].map(
     (name) => `labs/${LAB}/checks/${name}`,
   );
