@@ -145,20 +145,20 @@ it('asks for a file of a lab', async () => {
   });
 });
 
-it.each([
-  [FIBONACCI, 'return current', 'fibonacci'],
-  [UDP, 'request.indexOf', 'answerTo'],
-])('replays the failure, and stops in %s', async (file, code, fn) => {
+async function expectStopInReplay(file, code, fn) {
   const { stdout, stops } = await debug(file, code);
   expect(stdout).toMatch(/^Replaying /);
   expect(stdout).not.toContain('Debugger');
   expect(stops).toContain(fn);
-});
+}
 
-it('still shows the same explanation on the linked page after F5', async () => {
+it("replays the failure, and stops in a student's process", () =>
+  expectStopInReplay(UDP, 'request.indexOf', 'answerTo'));
+
+it('replays the failure, stops in a function, and keeps the explanation on the linked page', async () => {
   const { stdout } = await build(FIBONACCI);
   const page = await followLink(stdout);
-  await debug(FIBONACCI, 'return current');
+  await expectStopInReplay(FIBONACCI, 'return current', 'fibonacci');
   expect((await followLink(stdout)) === page).toBe(true);
 });
 
