@@ -2,7 +2,6 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { LABS } from '../world.ts';
-import { gradesAfter } from './known-grades.ts';
 import { allGrades, gradesOf, type Play, played, type Watcher } from './play.ts';
 import type { Reach } from './reach.ts';
 import {
@@ -56,7 +55,7 @@ export function repeatingChangesNothing(term: Term, reach: Reach) {
 
 /** Law 3. */
 export async function noOrderDecides(term: Term, other: Arrangement) {
-  const expected = await gradesAfter(term);
+  const expected = await played(term, allGrades);
   const arrangement = { ...other, isMergeReversed: !term.arrangement.isMergeReversed };
   await played({ ...term, arrangement }, async (play) => {
     expect(allGrades(play), 'the grades with other orders and ids').toEqual(expected);
@@ -81,7 +80,7 @@ export const intrusions: fc.Arbitrary<Work> = fc
 
 /** Law 4. Cyd is in no group with the others. */
 export async function studentsAreIsolated(term: Term, intrusion: Work, reach: Reach) {
-  const expected = await gradesAfter(term);
+  const expected = await played(term, allGrades);
   await played(withEvents(term, [intrusion]), (play) => {
     const sent = play.term.events.at(-1) as Work;
     if (play.seen.has(sent)) reach(`sent by ${sent.who}`);

@@ -7,12 +7,11 @@ import type { Term } from './terms.ts';
 const { TERM_COUNT, TERM_SEED, TERM_SHRINK } = process.env;
 const PROPERTY_COUNT = 14;
 
-/** Returns a function that declares a law. Each must meet the `common` situations and its own. Their seeds count up from `firstSeed`. */
+/** Returns a function that declares a law. Each must meet the `common` situations and its own. */
 export function lawsAbout<T extends Term>(
   terms: fc.Arbitrary<T>,
   sampleSize: number,
   common: readonly string[],
-  firstSeed = 0,
 ) {
   const numRuns = TERM_COUNT === undefined ? sampleSize : Math.ceil(Number(TERM_COUNT) / PROPERTY_COUNT);
   /** A small sample with another seed may miss a situation. */
@@ -25,7 +24,7 @@ export function lawsAbout<T extends Term>(
     situations: readonly string[],
     rare: readonly [T, V][] = [],
   ) {
-    const seed = Number(TERM_SEED ?? 1) * 7 + firstSeed + declaredCount++;
+    const seed = Number(TERM_SEED ?? 1) * 7 + declaredCount++;
     test(name, { timeout: 600_000 + numRuns * 30_000 }, async () => {
       const reached = new Set<string>();
       const property = fc.asyncProperty(terms, fc.noBias(variations), async (term, variation) => {

@@ -21,51 +21,39 @@ afterAll(() => {
   vi.useRealTimers();
 });
 
-/** Laws with the same seed get mostly the same terms, and share their grades in `known-grades.ts`. */
-const law = (seed: number) =>
-  lawsAbout(terms, 16, ['github', 'canvas', 'moodle', 'extension', 'resit', 'merge'], seed);
+const law = lawsAbout(terms, 16, ['github', 'canvas', 'moodle', 'extension', 'resit', 'merge']);
 const none = fc.constant(undefined);
 const GROUP_UPLOADS = ['canvas', 'moodle'].flatMap((platform) => [
   `${platform} with group uploads`,
   `${platform} with partners' uploads`,
 ]);
 
-law(0)('nothing vanishes', none, (term, _, reach) => nothingVanishes(term, reach), [
+law('nothing vanishes', none, (term, _, reach) => nothingVanishes(term, reach), [
   ...['counts', 'counts in a resit', 'replaced by later work', 'replaced by better work', 'held back'],
   ...['mark', 'points', 'failed oral exam', 'resit entered late', 'two times for a student'],
 ]);
 
-law(1)(
-  'repeating a command changes nothing',
-  none,
-  (term, _, reach) => repeatingChangesNothing(term, reach),
-  [...['repeated deadline', 'repeated oral', 'two labs'], ...GROUP_UPLOADS],
-);
+law('repeating a command changes nothing', none, (term, _, reach) => repeatingChangesNothing(term, reach), [
+  ...['repeated deadline', 'repeated oral', 'two labs'],
+  ...GROUP_UPLOADS,
+]);
 
-law(0)('no order and no id decides', arrangements, noOrderDecides, [
+law('no order and no id decides', arrangements, noOrderDecides, [
   'two times for a student',
   ...GROUP_UPLOADS,
 ]);
 
-law(0)('students are isolated', intrusions, studentsAreIsolated, [
-  'sent by cyd',
-  'sent by dee',
-  'sent by eve',
-]);
+law('students are isolated', intrusions, studentsAreIsolated, ['sent by cyd', 'sent by dee', 'sent by eve']);
 
-law(4)('a favor never hurts', favors, favorNeverHurts, [
-  'helpful extension',
-  'helpful resit',
-  'helpful points',
-]);
+law('a favor never hurts', favors, favorNeverHurts, ['helpful extension', 'helpful resit', 'helpful points']);
 
-law(5)('a command says what it did', none, (term, _, reach) => saysWhatItDid(term, reach), [
+law('a command says what it did', none, (term, _, reach) => saysWhatItDid(term, reach), [
   ...['full release', 'partial release', 'recorded row'],
   ...['deadline', 'score', 'lab grade', 'why not'].map((one) => `printed ${one}`),
   ...['confirm', 'enter choice', 'enter time', 'adjust'].map((one) => `settled by ${one}`),
 ]);
 
-law(6)(
+law(
   'what is passed, failed or ready for release stays so, however the open items end',
   openItems,
   decidedStaysSo,

@@ -2,14 +2,13 @@
 import { expect } from 'vitest';
 import { DAY, DUE, LAST_DAY, type LabId, localTime, POINTS } from '../world.ts';
 import { isLate, placeOf } from './downloads.ts';
-import { rememberGrades } from './known-grades.ts';
-import { type Play, played } from './play.ts';
+import { allGrades, type Play, played } from './play.ts';
 import type { Reach } from './reach.ts';
 import { endOf, type Login, ownerOf, STUDENTS, type Term, timeOf, type Work } from './terms.ts';
 
 export const nothingVanishes = (term: Term, reach: Reach) =>
   played(term, (play) => {
-    rememberGrades(play);
+    allGrades(play);
     for (const { decision, ran } of play.refused) {
       const isFirstAttempt =
         decision.kind === 'resit' && timeOf(decision) < dueOf(term, decision.who, decision.lab);
