@@ -1,4 +1,4 @@
-/** Most of these programs end before optimized code would pay off. Node refuses an unknown option, so later versions keep their defaults. */
+/** Most programs in the jail end before optimized code would pay off. Node refuses an unknown option, so later versions keep their defaults. */
 const SHORT_RUN = process.version.startsWith('v20.') ? ['--interrupt-budget=1000000'] : [];
 
 /** The options that Node starts our programs in a sandbox with. */

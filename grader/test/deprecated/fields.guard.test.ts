@@ -1,4 +1,3 @@
-/** `formats/released-data.guard.test.ts` compares the fields of report.json, because it writes each release's report. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';

@@ -66,7 +66,7 @@ function lostValues(before: unknown, after: unknown) {
   return [...counts].filter(([, count]) => count > 0);
 }
 
-/** Repeats only the saved run. Unlike `--replay`, this can't find the bug with other seeds. */
+/** Repeats only the saved run. `--replay` also tries other seeds, which could hide that the saved run was lost. */
 async function outcomeOf(saved: SavedFailure, number: number, folder: string) {
   const lab = readLab(number);
   const mode = modeOf(lab, saved.check);
@@ -204,6 +204,8 @@ it.each([
   [1, 3, 'ln-agreement'],
   [2, 4, 'ex-two-proposers'],
   [3, 4, 'pn-races'],
+  [5, 6, 'el-reigns'],
+  [9, 4, 'pn-races'],
 ])('explains a failure of version %i with --replay: lab %i, %s', async (version, lab, check) => {
   const { home } = unpack(version);
   const from = join(home, 'failures', `lab${lab}-${check}`);

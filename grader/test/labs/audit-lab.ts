@@ -2,6 +2,8 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { reachFaults, reachSummary } from '../../src/authoring/audit/reach.ts';
 import { requirementFaults } from '../../src/authoring/audit/requirements.ts';
+import { withGroupsJoined } from '../../src/authoring/audit/runs/groups.ts';
+import { implementations } from '../../src/authoring/audit/runs/implementations.ts';
 import { soak } from '../../src/authoring/audit/soak.ts';
 import { applyMutant, readMutants } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';
@@ -38,18 +40,22 @@ export function auditLab(number: number, mutantNames: readonly string[]): void {
       expect((await audited()).filter((one) => one.kind === kind).length).toBeGreaterThanOrEqual(min);
     });
 
+    it('have groups of designs that a quick audit can join', () => {
+      expect(() => withGroupsJoined(lab, implementations(lab))).not.toThrow();
+    });
+
     it('have mutants with different names', () => {
       const names = readMutants(lab).map(({ name }) => name);
       expect(new Set(names).size).toBe(names.length);
     });
 
     it('have no false positive with another seed', async () => {
-      const { falsePositives, runs, checks, implementations } = await soak(lab, [1], {
+      const { falsePositives, runs, checks, ...soaked } = await soak(lab, [1], {
         includes: ({ kind }) => kind !== 'design',
       });
       expect(falsePositives).toEqual([]);
-      expect(implementations).toBeGreaterThanOrEqual(3);
-      expect(runs).toBeGreaterThanOrEqual(implementations * checks.length);
+      expect(soaked.implementations).toBeGreaterThanOrEqual(3);
+      expect(runs).toBeGreaterThanOrEqual(soaked.implementations * checks.length);
     });
 
     for (const name of mutantNames) {

@@ -261,7 +261,11 @@ describe('a course without our solutions', () => {
 });
 
 describe('a course with our solutions', () => {
-  beforeAll(() => run(home, ['npx', 'ds-labs', 'init', 'staff course', '--staff', root]));
+  beforeAll(async () => {
+    await run(home, ['npx', 'ds-labs', 'init', 'staff course', '--staff', root]);
+    // The starter code of a new lab must pass the scan for our secrets too.
+    await dsLabs('new-lab lab12-broadcast', 0, staffCourse);
+  });
 
   it('gives the editor the types of the private files', () =>
     run(staffCourse, ['npm', 'run', 'check:types']));

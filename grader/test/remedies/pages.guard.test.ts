@@ -52,7 +52,7 @@ const FINAL = ['release', 'grade', 'grade-lab'];
  */
 function fillIn({ html, selector, typed }) {
   const form = new DOMParser().parseFromString(html, 'text/html').querySelector(`${selector} form`);
-  for (const input of form.querySelectorAll('input[required]')) input.value = typed[input.name];
+  for (const input of form.querySelectorAll('input[required]')) input.value = typed[input.name] ?? '';
   const button = form.querySelector('button');
   return {
     label: button.textContent,

@@ -115,7 +115,7 @@ function start({ inspect, heapMiB, program }: JudgeProcessOptions): Child {
   const editorEnv = inspect === undefined ? undefined : editorDebuggerEnv();
   const listens = inspect !== undefined && editorEnv === undefined;
   const debugging = listens ? [`--inspect-brk=${inspect}`] : [];
-  // The copy of the programs that official grading runs has only the second file.
+  // The jail has only precompiled.cjs.
   const cache = ['code-cache.cjs', 'precompiled.cjs']
     .map((name) => resolve(program, '..', name))
     .find(existsSync);

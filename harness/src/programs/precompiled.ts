@@ -1,4 +1,4 @@
-/** Loaded before the programs of official grading. They use only bytecode from the build, and never the cache that judges write. */
+/** Loaded before the programs in the jail. They use only bytecode from the build, and never the cache that judges write. */
 import { usePrecompiled } from '../system/compiled-code.ts';
 
 usePrecompiled(import.meta.dirname);

@@ -15,9 +15,12 @@ function program() {
     define: { 'import.meta.url': '__filename' },
   });
   const cache = join(folder, 'cache');
-  const run = (word: string, hook = "cacheCompiledCode('cache', () => true)") => {
-    writeFileSync(join(folder, 'word.cjs'), `exports.word = () => '${word}';`);
-    const main = `require('./hook.cjs').${hook}; require('./word.cjs').word()`;
+  const run = (word: string, hook = "cacheCompiledCode('cache', () => true)", call = 'word') => {
+    writeFileSync(
+      join(folder, 'word.cjs'),
+      `exports.word = () => '${word}'; exports.stack = () => new Error().stack;`,
+    );
+    const main = `require('./hook.cjs').${hook}; require('./word.cjs').${call}()`;
     return execFileSync(process.execPath, ['-p', main], { cwd: folder, encoding: 'utf8' }).trim();
   };
   return { cache, run, entry: () => join(cache, readdirSync(cache)[0] ?? '') };
@@ -48,6 +51,13 @@ it('runs without a cache that it can write', () => {
   const { run, cache } = program();
   writeFileSync(cache, '');
   expect(run('one')).toBe('one');
+});
+
+it('runs precompiled code, whose script has a name without a folder', () => {
+  const { run } = program();
+  run('one', "precompile('cache', () => true)");
+  expect(run('one', "usePrecompiled('cache')", 'stack')).toContain('(word.cjs:1:');
+  expect(run('two', "usePrecompiled('cache')", 'stack')).not.toContain('(word.cjs:1:');
 });
 
 it('ignores precompiled code of another source, and never replaces it', () => {

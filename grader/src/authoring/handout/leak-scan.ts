@@ -7,7 +7,7 @@ import { sha256 } from '../../files/hash.ts';
 import { git } from '../../git.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { Secrets } from './secrets.ts';
-import { words } from './words.ts';
+import { SEQUENCE_LENGTH, words } from './words.ts';
 
 /** A secret in an assignment repository. */
 export interface Leak {
@@ -108,8 +108,8 @@ function leaksOfText(where: string, text: string, secrets: Secrets): Leak[] {
   return [...found.values()];
 }
 
-/** The number of words at the start of a sequence that the index has. No sequence may be shorter. */
-const PREFIX_LENGTH = 10;
+/** The number of words at the start of a sequence that the index has. */
+const PREFIX_LENGTH = Math.min(10, SEQUENCE_LENGTH);
 
 interface IndexedWord {
   /** From 1. All other words have the number 0. */

@@ -24,15 +24,28 @@ export function withGroupsJoined(lab: Lab, all: readonly Implementation[]): read
       changes: members.flatMap(({ changes }) => changes),
       untouched: members.flatMap(({ untouched }) => untouched),
     };
-    return [{ ...one, name: joined.name, files: filesOfDesign(lab, joined), design: joined }];
+    return [{ ...one, name: joined.name, files: filesOfGroup(lab, joined, members), design: joined }];
   });
+}
+
+function filesOfGroup(lab: Lab, joined: Design, members: readonly Design[]): Implementation['files'] {
+  try {
+    return filesOfDesign(lab, joined);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    // A design that doesn't apply on its own has a more exact error.
+    for (const member of members) filesOfDesign(lab, member);
+    throw new UsageError(
+      `${placeOf(joined)}: designs of the group "${joined.group}" change the same text. Move one to another group.`,
+    );
+  }
 }
 
 function requireFit(design: Design, first: Design): void {
   if (design.class !== 'allowed' && design.class !== 'safe-design')
     throw new UsageError(`${placeOf(design)}: "group" requires the class allowed or safe-design. Remove it.`);
-  if (design.class !== first.class || design.base !== first.base)
+  if (design.class !== first.class || design.base !== first.base || design.stage !== first.stage)
     throw new UsageError(
-      `${placeOf(design)}: the designs of the group "${design.group}" need the same "class" and "base" as ${first.name}. Use another group.`,
+      `${placeOf(design)}: the designs of the group "${design.group}" need the same "class", "base" and "stage" as ${first.name}. Use another group.`,
     );
 }

@@ -27,9 +27,19 @@ it('joins the changes of each group, and leaves other implementations alone', ()
 
 it.each([
   [{ class: 'unsafe' }, /two: "group" requires the class allowed or safe-design/],
-  [{ class: 'safe-design' }, /two: the designs of the group "a" need the same "class" and "base" as one/],
-  [{ base: 'other' }, /need the same "class" and "base"/],
+  [
+    { class: 'safe-design' },
+    /two: the designs of the group "a" need the same "class", "base" and "stage" as one/,
+  ],
+  [{ base: 'other' }, /need the same "class", "base" and "stage"/],
+  [{ stage: 'other' }, /need the same "class", "base" and "stage"/],
 ])('rejects a member with %j', (fields, message) => {
   const all = [design('one', { group: 'a' }), design('two', { group: 'a', ...fields })];
   expect(() => withGroupsJoined(lab, all)).toThrow(message);
+});
+
+it('rejects members that change the same text', () => {
+  const changes = [{ file: FILE, edits: [{ find: 'export class', replace: 'export  class' }] }];
+  const all = [design('one', { group: 'a', changes }), design('two', { group: 'a', changes })];
+  expect(() => withGroupsJoined(lab, all)).toThrow(/designs of the group "a" change the same text/);
 });
