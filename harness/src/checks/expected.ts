@@ -43,7 +43,7 @@ export function expectedChecks(
 ): readonly ExpectedCheck[] {
   const seen = new Set<string>();
   const checks = files.flatMap((file) => {
-    // Their stacks lead to the line of each check.
+    // The stack of each error leads to the line that declares the check.
     const declarations = new Map<string, Error>();
     const { specs, bodies, declared } = loadChecks([file], author, (id) =>
       declarations.set(id, new Error('declared here')),
@@ -56,19 +56,11 @@ export function expectedChecks(
       const kind = typeof body === 'object' ? body.kind : undefined;
       const parsed = ExpectedCheck.safeParse({ ...spec, hidden: file.hidden, kind });
       if (!parsed.success) throw invalid(`${at}: ${z.prettifyError(parsed.error)}`);
-      const { id, part, requires, hint, stage, isBasic } = parsed.data;
+      const { id } = parsed.data;
       if (seen.has(id) || declared.indexOf(id) !== declared.lastIndexOf(id))
         throw invalid(`${at} is declared twice`);
-      if (!manifest.parts.some((known) => known.id === part)) throw invalid(`${at}: unknown part ${part}`);
-      const unknown = requires.find((one) => !requirements.some((known) => known.id === one));
-      if (unknown !== undefined) throw invalid(`${at}: the handout has no requirement ${unknown}`);
-      if (file.hidden && hint === '') throw invalid(`${at}: a hidden check needs a hint`);
-      const stages = manifest.stages?.map((known) => known.id) ?? [];
-      if (stage === undefined ? stages.length > 0 : !stages.includes(stage))
-        throw invalid(
-          `${at}: \`stage\` must be one of the manifest's stages: ${stages.join(', ') || 'it has none'}`,
-        );
-      if (file.hidden && isBasic) throw invalid(`${at}: a basic scenario must be public`);
+      const problem = whyInvalid(parsed.data, manifest, requirements);
+      if (problem !== undefined) throw invalid(`${at}: ${problem}`);
       seen.add(id);
       return parsed.data;
     });
@@ -76,7 +68,27 @@ export function expectedChecks(
   return manifest.parts.flatMap(({ id }) => checks.filter(({ part }) => part === id));
 }
 
-/** The requirements in a handout: list items that begin with a number in bold, such as `- **3.6** Each reply …`. The mark of an example is left out. */
+/** Returns why a well-formed check doesn't fit its lab, or undefined if it fits. */
+function whyInvalid(
+  { part, requires, hint, stage, isBasic, hidden }: ExpectedCheck,
+  manifest: LabManifest,
+  requirements: readonly Requirement[],
+): string | undefined {
+  if (!manifest.parts.some((known) => known.id === part)) return `unknown part ${part}`;
+  const unknown = requires.find((one) => !requirements.some((known) => known.id === one));
+  if (unknown !== undefined) return `the handout has no requirement ${unknown}`;
+  if (hidden && hint === '') return 'a hidden check needs a hint';
+  const stages = manifest.stages?.map((known) => known.id) ?? [];
+  if (stage === undefined ? stages.length > 0 : !stages.includes(stage))
+    return `\`stage\` must be one of the manifest's stages: ${stages.join(', ') || 'it has none'}`;
+  if (hidden && isBasic) return 'a basic scenario must be public';
+  return undefined;
+}
+
+/**
+ * The requirements in a handout: list items that begin with a number in bold, such as `- **3.6** Each reply …`. The mark `*(example)*`
+ * is removed from their texts.
+ */
 export function requirementsIn(handout: string): readonly Requirement[] {
   const item = /^ *[-*] \*\*(\d{1,3}\.\d+)\*\* +((?:.+\n?)(?:(?! *[-*] |\s*\n).+\n?)*)/gm;
   return [...handout.matchAll(item)].map(([, id = '', text = '']) => ({
