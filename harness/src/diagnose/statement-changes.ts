@@ -2,34 +2,46 @@ import type { Change } from './change.ts';
 import { isExit, type Site, statementsOf } from './sites.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
-/** Removes or moves a statement, or ends what it begins. */
+/** The changes to try on a statement: remove it, replace an exit, move it, or add a statement after it. */
 export function* statementChanges(site: Site, words: Vocabulary): Generator<Change> {
+  if (site.isEntry) return;
   const { node, parent, text, isInLoop } = site;
+  const isAction = node.type === 'ExpressionStatement';
+  if (isAction || (isExit(node) && parent.type !== 'IfStatement' && node.type !== 'ReturnStatement'))
+    yield { site, where: 'instead', code: '', odds: 1, how: 'without this statement' };
+  if (isExit(node) && isInLoop) {
+    for (const code of ['continue', 'break'])
+      if (!text.startsWith(code))
+        yield { site, where: 'instead', code, odds: 0.8, how: `with \`${code}\` here` };
+  }
+  if (isAction) yield* moves(site, words);
+  yield* additions(site, words);
+}
+
+/** Moves a statement to each other position in its block. */
+function* moves(site: Site, words: Vocabulary): Generator<Change> {
+  const siblings = statementsOf(site.parent);
+  const index = siblings.indexOf(site.node);
+  for (const [i, sibling] of siblings.entries()) {
+    const other = words.sites.at(sibling);
+    if (other === undefined || other.isEntry || i === index) continue;
+    const also = { site: other, where: i < index ? 'before' : 'after', code: site.text } as const;
+    const how = `if this statement runs ${i < index ? 'earlier' : 'later'}`;
+    yield { site, where: 'instead', code: '', also, odds: 0.4 / Math.abs(i - index), how };
+  }
+}
+
+/** Adds a `sync()`, `break` or `return` that may be missing after a statement. */
+function* additions(site: Site, words: Vocabulary): Generator<Change> {
+  const { node, parent, text } = site;
   const siblings = statementsOf(parent);
   const index = siblings.indexOf(node);
   const next = words.sites.at(siblings[index + 1]);
   const isAction = node.type === 'ExpressionStatement';
   const isLast = index === siblings.length - 1;
-  if (site.isEntry) return;
-  const removal = { site, where: 'instead', code: '' } as const;
-  if (isAction || (isExit(node) && parent.type !== 'IfStatement' && node.type !== 'ReturnStatement'))
-    yield { ...removal, odds: 1, how: 'without this statement' };
-  if (isExit(node) && isInLoop) {
-    for (const code of ['continue', 'break'])
-      if (!text.startsWith(code)) yield { ...removal, code, odds: 0.8, how: `with \`${code}\` here` };
-  }
-  if (isAction) {
-    for (const [i, sibling] of siblings.entries()) {
-      const other = words.sites.at(sibling);
-      if (other === undefined || other.isEntry || i === index) continue;
-      const also = { site: other, where: i < index ? 'before' : 'after', code: text } as const;
-      const how = `if this statement runs ${i < index ? 'earlier' : 'later'}`;
-      yield { ...removal, also, odds: 0.4 / Math.abs(i - index), how };
-    }
-    const storage = /^([\w.]+)\.put\(/.exec(text)?.[1];
-    if (storage !== undefined && !next?.text.startsWith(`${storage}.`))
-      yield { site, where: 'after', code: `${storage}.sync()`, odds: 2, how: 'with a `sync()` after this' };
-  }
+  const storage = /^([\w.]+)\.put\(/.exec(text)?.[1];
+  if (isAction && storage !== undefined && !next?.text.startsWith(`${storage}.`))
+    yield { site, where: 'after', code: `${storage}.sync()`, odds: 2, how: 'with a `sync()` after this' };
   if (isLast && !isExit(node) && parent.type === 'SwitchCase')
     yield { site, where: 'after', code: 'break', odds: 3, how: 'with a `break` after this' };
   if (isLast && isAction && parent.end !== site.fn?.end)

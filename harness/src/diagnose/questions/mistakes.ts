@@ -9,11 +9,11 @@ import { isTerm, kindOf, likeness, type Vocabulary } from '../vocabulary.ts';
 export type Mistake = Change & {
   readonly name: string;
   readonly inSource: LineChange;
-  /** A comment may say what the line should be. */
+  /** Whether the line has a comment on it or above it, which may give away the correct code. */
   readonly isCommented: boolean;
 };
 
-/** Replaces a part of a site with a text. Without a text, only that part stays. */
+/** A small edit that replaces a part of a site with a text. Without a text, it replaces the whole site with that part. */
 type Slip = readonly [part: Pick<AnyNode, 'start' | 'end'>, text?: string];
 
 const CONFUSED = new Map(
@@ -36,14 +36,14 @@ const CONFUSED = new Map(
     every: ['some'],
   }),
 );
-/** Such a line only passes something on, so it is obvious why it is needed. */
+/** Lines that only pass something on. It is obvious why they are needed, so they are never removed. */
 const OBVIOUS = [
   /\b(send|broadcast|emit|announce\w*|notify\w*|super|subscribe|on[A-Z]\w*|handle\w*)\(/,
   /^this\.#?(?<field>\w+) = \k<field>;$/,
 ];
-/** The body of a guard that has several lines. */
+/** An exit on a line of its own, which is the body of a guard that spans several lines. */
 const EXIT = /^(return( void 0)?|continue);$/;
-/** That of `delay` and `delta`. */
+/** Two names count as similar if they are at least as alike as `delay` and `delta`. */
 const MIN_LIKENESS = 0.4;
 const DISPATCH = /\b(name|type) [!=]==? /;
 
@@ -55,7 +55,7 @@ export function removesLine({ after }: LineChange): boolean {
   return after === '';
 }
 
-/** `sources` has the student's files, by path. */
+/** The mistakes that can be made at the `wanted` sites. `sources` has the student's files, by path. */
 export function mistakesAt(
   wanted: readonly Site[],
   words: Vocabulary,
@@ -73,8 +73,9 @@ export function mistakesAt(
     return edits
       .filter((edit) => edit !== undefined)
       .map(({ code, after }): Mistake => {
-        const [name, inSource] = [`${path}:${line} ${after}`, { path, line, before, after }];
-        // A guard has many slips, which must not make its removal rare.
+        const name = `${path}:${line} ${after}`;
+        const inSource = { path, line, before, after };
+        // The slips of a site share their odds. A removal has its own, or it would be rare for a guard with many slips.
         const odds = after === '' ? 1 : 1 / edits.length;
         return { site, where: 'instead', code, how: '', odds, name, inSource, isCommented };
       });
@@ -83,30 +84,46 @@ export function mistakesAt(
 }
 
 function* slipsAt(site: Site, line: string, words: Vocabulary, names: Names): Generator<Slip> {
-  const { node, parent, text } = site;
-  const kind = kindOf(words.valuesOf(node)[0]);
-  if ('left' in node && 'operator' in node) {
-    const { left, right, operator } = node;
-    const start = left.end + words.sites.textOf({ start: left.end, end: right.start }).indexOf(operator);
-    for (const other of CONFUSED.get(operator) ?? [])
-      if (isPlausible(site, other, [left, right], names))
-        yield [{ start, end: start + operator.length }, other];
-    if (operator === '&&' || operator === '||') yield* [[left], [right]];
-    if (/^[-+]$/.test(operator) && words.sites.textOf(right) === '1') yield [left];
-    if (operator === '+=' && right.type !== 'Literal' && kind === 'number') yield [right, '1'];
-  }
-  if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression') {
-    for (const other of CONFUSED.get(lastName(node) ?? '') ?? []) yield [node.callee.property, other];
-    if (/^Math\.m(in|ax)\(/.test(text) && parent.type !== 'BinaryExpression')
-      for (const one of node.arguments)
-        if (one.type !== 'SpreadElement' && !line.startsWith(`${words.sites.textOf(one)} =`)) yield [one];
-  }
-  if (node.type === 'Literal' && kind === 'boolean' && /^(Property|AssignmentExpression)$/.test(parent.type))
-    yield [node, String(!node.value)];
+  const { node, parent } = site;
+  yield* operatorSlips(site, words, names);
+  yield* callSlips(site, line, words.sites);
+  const isBoolean = node.type === 'Literal' && typeof node.value === 'boolean';
+  if (isBoolean && /^(Property|AssignmentExpression)$/.test(parent.type)) yield [node, String(!node.value)];
   if (node.type === 'IfStatement' && !node.alternate && node.consequent.type === 'ExpressionStatement')
     yield [node.consequent];
+  yield* nameSlips(site, line, words, names);
+}
+
+/** Confuses an operator, drops one side of a condition, forgets a `+ 1` or `- 1`, or counts instead of adding. */
+function* operatorSlips(site: Site, words: Vocabulary, names: Names): Generator<Slip> {
+  const { node } = site;
+  if (!('left' in node && 'operator' in node)) return;
+  const { left, right, operator } = node;
+  const start = left.end + words.sites.textOf({ start: left.end, end: right.start }).indexOf(operator);
+  for (const other of CONFUSED.get(operator) ?? [])
+    if (isPlausible(site, other, [left, right], names))
+      yield [{ start, end: start + operator.length }, other];
+  if (operator === '&&' || operator === '||') yield* [[left], [right]];
+  if (/^[-+]$/.test(operator) && words.sites.textOf(right) === '1') yield [left];
+  const isNumber = typeof words.valuesOf(node)[0] === 'number';
+  if (operator === '+=' && right.type !== 'Literal' && isNumber) yield [right, '1'];
+}
+
+/** Confuses a method, or replaces `Math.min` or `Math.max` with one of its arguments. */
+function* callSlips({ node, parent, text }: Site, line: string, sites: Sites): Generator<Slip> {
+  if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return;
+  for (const other of CONFUSED.get(lastName(node) ?? '') ?? []) yield [node.callee.property, other];
+  if (!/^Math\.m(in|ax)\(/.test(text) || parent.type === 'BinaryExpression') return;
+  for (const one of node.arguments)
+    if (one.type !== 'SpreadElement' && !line.startsWith(`${sites.textOf(one)} =`)) yield [one];
+}
+
+/** Replaces a variable or a field with a related one. */
+function* nameSlips(site: Site, line: string, words: Vocabulary, names: Names): Generator<Slip> {
+  const { node, parent } = site;
+  const kind = kindOf(words.valuesOf(node)[0]);
   if (!isTerm(site) || !['number', 'string'].includes(kind) || Reflect.get(parent, 'shorthand')) return;
-  // In `vrnd: this.vrnd`, anyone would spot another name.
+  // If a line repeats the name, as `vrnd: this.vrnd` does, a different name is too easy to spot.
   const isEchoed =
     parent.type !== 'BinaryExpression' &&
     line.split(/[^\w$]+/).filter((one) => one === lastName(node)).length > 1;
@@ -124,7 +141,7 @@ function isPlausible(
   names: Names,
 ): boolean {
   const old: string = Reflect.get(node, 'operator');
-  // It is easy to keep what a filter should drop. The counter makes the body of a callback a sequence.
+  // Inverting `!==` is plausible only in a callback, such as a filter. The loop counter turns a callback's body into a sequence.
   if (old === '!==' && operator === '===') return parent.type === 'SequenceExpression';
   // Nobody compares ids or texts by size, mixes `&&` and `||` without parentheses, or turns the bound of a loop around.
   if (old.endsWith('==')) return sides.every((one) => names.isOrdered(one));
@@ -134,10 +151,10 @@ function isPlausible(
   return !isBound || node.type !== 'BinaryExpression' || old[0] === operator[0];
 }
 
-/** What the code itself says about its names. */
+/** Which names the student's code uses together, and which it compares by size. */
 class Names {
   readonly #sites: Sites;
-  /** Names that it compares, or of which it assigns one to the other. */
+  /** Pairs of names that the code compares with each other, or assigns to each other. */
   readonly #pairs = new Set<string>();
   readonly #ordered = new Set<string | undefined>();
 
@@ -145,7 +162,8 @@ class Names {
     this.#sites = sites;
     for (const { node } of sites.all) {
       if (!('left' in node && 'operator' in node && /^[<>=!]/.test(node.operator))) continue;
-      const [a, b] = [node.left, node.right].map(lastName);
+      const a = lastName(node.left);
+      const b = lastName(node.right);
       this.#pairs.add(`${a} ${b}`).add(`${b} ${a}`);
       if (/^[<>]/.test(node.operator)) this.#ordered.add(a).add(b);
     }
@@ -158,7 +176,8 @@ class Names {
   /** Whether a term is used nearby, for the same kind of thing as a site. */
   isRelated({ node, fn, owner }: Site, term: string): boolean {
     const isNear = (one: Site): boolean => (term.startsWith('this.') ? one.owner === owner : one.fn === fn);
-    const [a = '', b = ''] = [lastName(node), term.split('.').at(-1)];
+    const a = lastName(node) ?? '';
+    const b = term.split('.').at(-1) ?? '';
     return (
       this.#pairs.has(`${a} ${b}`) &&
       ((this.#ordered.has(a) && this.#ordered.has(b)) || likeness(a, b) >= MIN_LIKENESS) &&
@@ -168,20 +187,20 @@ class Names {
 }
 
 function isRemovable({ node, parent, fn, isEntry, text }: Site, line: string): boolean {
-  // The name of the function says why. Its first statement is the counter.
+  // A function's name gives away why its only statement is needed. The loop counter adds one statement to each body.
   const isWholeBody =
     fn !== undefined && Reflect.get(fn, 'body') === parent && statementsOf(parent).length <= 2;
   return (
     !isEntry &&
     !isWholeBody &&
     (/^(If|Expression)Statement$/.test(node.type) || EXIT.test(text)) &&
-    // A loop of one line does nothing without its body.
+    // The statement must fill its line. A loop on the same line is removed with it, because it does nothing without its body.
     new RegExp(`^(for \\(.*\\) )?${patternOf(text)}(//.*)?$`).test(line) &&
     !OBVIOUS.some((pattern) => pattern.test(line))
   );
 }
 
-/** Makes a slip in the bundle and in the source. Undefined unless the line has the site exactly once. */
+/** Applies a slip to the bundle and to the line of source. Returns undefined unless the line contains the site exactly once. */
 function applied(
   [{ start, end }, replacement]: Slip,
   { node, text }: Site,
@@ -199,8 +218,8 @@ function applied(
 }
 
 /**
- * Matches the source of bundled code. That has other quotes and spaces, numbered and public names, and no `!`. It also marks pure calls,
- * and counts the calls of callbacks.
+ * A pattern that matches the source of a piece of bundled code. Bundling changes quotes and spaces, numbers names, makes private names
+ * public, and drops non-null assertions. It also marks pure calls, and adds the loop counter to callbacks.
  */
 function patternOf(code: string): string {
   const plain = code
