@@ -9,7 +9,7 @@ import { isExit, isInChain, isInside, type Site, type Sites, withInsertions } fr
 import { brief, isData } from './brief.ts';
 import { lastName } from './syntax.ts';
 
-/** A step of a node in a `run`. Without these two, it is a call of the check. */
+/** A step of a node in a run. If `run` and `node` are absent, the check called the student's code directly. */
 export interface Moment {
   readonly run?: object | undefined;
   readonly node?: number | undefined;
@@ -19,37 +19,37 @@ export interface Moment {
 /** One execution of a function. */
 export interface Call extends Moment {
   readonly routine: AnyNode;
-  /** The call whose variables it can see. */
+  /** The call of the enclosing function, whose variables this call can see. */
   readonly outer: Call | undefined;
   readonly caller: Evaluation | undefined;
-  /** For the initial value of a field: its object. */
+  /** The object that is being initialized, if the routine is the initial value of a field. */
   readonly self: unknown;
   readonly begin: number;
-  /** In the order in which they began. */
+  /** The evaluations of this call, in the order in which they began. */
   readonly evaluations: Evaluation[];
 }
 
-/** One evaluation of an expression, or of an exit without one. `begin` and `end` order all of them. */
+/** One evaluation of an expression, or of an exit such as `break`. `begin` and `end` come from one clock for the whole recording. */
 export interface Evaluation {
   readonly site: Site;
   readonly call: Call;
-  /** The expression around it. */
+  /** The evaluation of the enclosing expression. */
   readonly parent: Evaluation | undefined;
   readonly begin: number;
-  /** Infinite if it threw. */
+  /** The time at which the evaluation ended, or infinity if it threw. */
   end: number;
   value: unknown;
-  /** The value at that time, if it can change. */
+  /** A description of a mutable value, as it was when the evaluation ended. */
   text: string | undefined;
   parts: Evaluation[] | undefined;
   callees: Call[] | undefined;
 }
 
-/** An effect of a node, and the call of the `Env` that asked for it. Code that isn't the student's has none. */
+/** An effect of a node. `by` is the call of the `Env` that asked for it, if that call is in the student's code. */
 export interface Asked extends Moment {
   readonly effect: Effect;
   readonly by: Evaluation | undefined;
-  /** The student's call during which it happened, also one of given code or of a callback of the check. */
+  /** The student's expression during which the effect happened. It may be a call of given code, or of a callback of the check. */
   readonly during: Evaluation | undefined;
 }
 
@@ -64,17 +64,26 @@ export interface Copy {
   readonly by: Evaluation;
 }
 
-/** More would fill the heap of a judge process. */
+/** Texts to insert at the offset `at` and at the end of a node. */
+interface Wrapper {
+  readonly at: number;
+  readonly before: string;
+  readonly after: string;
+}
+
+type Insert = (at: number, text: string) => void;
+
+/** A longer recording would fill the heap of a judge process. */
 const MAX_EVALUATIONS = 1_000_000;
 const TOO_LONG = Object.freeze(new Error('the run is too long to record'));
 const COMMENT = /\/\/.*|\/\*[\s\S]*?\*\//g;
 const CAN_CALL = /^(Call|New|Member|Chain)Expression$/;
 
 export class Recorder {
-  /** The bundle that reports to `hooks`, which must be part of its counter. */
+  /** The instrumented bundle. It calls the `hooks` as methods of its counter, so they must be added to the counter. */
   readonly code: string;
   readonly calls: Call[] = [];
-  /** In the order in which they ended. */
+  /** All evaluations, in the order in which they ended. */
   readonly evaluations: Evaluation[] = [];
   readonly effects: Asked[] = [];
   readonly storageUses: StorageUse[] = [];
@@ -83,7 +92,7 @@ export class Recorder {
   open: Evaluation | undefined;
   readonly #sites: Sites;
   readonly #routines: AnyNode[] = [];
-  /** The sites, and then the holders that `#holderSite` adds. */
+  /** All recorded sites by id: those of `#sites`, followed by those that `#holderSite` adds. */
   readonly #recorded: Site[];
   readonly #now: () => Moment;
   #clock = 0;
@@ -122,13 +131,12 @@ export class Recorder {
       const site = this.#recorded[id] as Site;
       let parent = call.evaluations.at(-1);
       while (parent !== undefined && !isAround(parent, site)) parent = parent.parent;
-      const [begin, end] = [this.#clock++, Number.POSITIVE_INFINITY];
       const one = {
         site,
         call,
         parent,
-        begin,
-        end,
+        begin: this.#clock++,
+        end: Number.POSITIVE_INFINITY,
         value: undefined,
         text: undefined,
         parts: undefined,
@@ -191,51 +199,62 @@ export class Recorder {
     return site;
   }
 
-  /** Each routine keeps its call in a variable, which is named after its `depth`. */
-  #instrument(
-    node: AnyNode,
-    depth: number,
-    insert: (at: number, text: string) => void,
-    parent = node,
-    around?: Site,
-  ): void {
+  /** Inserts calls of the hooks into a node and its children. `depth` counts the routines around it, and `around` is the nearest site. */
+  #instrument(node: AnyNode, depth: number, insert: Insert, parent = node, around?: Site): void {
     const sites = this.#sites;
-    const { counter } = sites;
-    const site = depth === 0 ? undefined : (sites.at(node) ?? this.#holderSite(node, parent, around));
-    const variable = (level: number): string => (level === 0 ? 'void 0' : `${counter}f${level}`);
-    const isLink = parent.type === 'MemberExpression' && !parent.optional && isInChain(node);
-    const begin = `${counter}.${isLink ? 'link' : 'end'}(${counter}.begin(${variable(depth)},${site?.id})`;
-    let [inner, closing] = [depth, ''];
-    const wrap = (at: number, before: string, after: string): void => {
-      insert(at, before);
-      closing = after;
-    };
-    if (node.type === 'PropertyDefinition' ? sites.at(node.value ?? undefined) : sites.functions.has(node)) {
-      const frame = `${counter}.frame(${this.#routines.push(node) - 1},${variable(depth)}`;
-      const declaration = `const ${variable(++inner)}=${frame});`;
-      if (node.type === 'PropertyDefinition' && node.value) {
-        insert(node.value.start, `(${variable(inner)}=>`);
-        this.#instrument(node.value, inner, insert);
-        insert(node.value.end, `)(${frame},this))`);
-        return;
-      }
-      const { body, params } = node as { body: AnyNode; params: AnyNode[] };
-      const start = params.at(-1)?.end ?? node.start;
-      const gap = sites
-        .textOf({ start, end: body.start })
-        .replace(COMMENT, (text) => ' '.repeat(text.length));
-      if (body.type === 'BlockStatement') insert(body.start + 1, declaration);
-      else wrap(start + gap.indexOf('=>') + 2, `{${declaration}return(`, ')}');
-    } else if (site !== undefined && !site.isStatement) {
-      const key = site.parent.type === 'Property' && site.parent.shorthand ? `${site.text}:` : '';
-      wrap(node.start, `${key}${begin},`, isLink ? (parent.computed ? ')?.' : ')?') : ')');
-    } else if (site !== undefined && isExit(node) && !Reflect.get(node, 'argument')) {
-      wrap(node.start, `{${begin});`, '}');
+    if (node.type === 'PropertyDefinition' && node.value && sites.at(node.value)) {
+      const frame = this.#addRoutine(node, depth);
+      insert(node.value.start, `(${this.#callVariable(depth + 1)}=>`);
+      this.#instrument(node.value, depth + 1, insert);
+      insert(node.value.end, `)(${frame},this))`);
+      return;
     }
-    const isApart = inner > depth || site?.isStatement || node.type === 'NewExpression';
-    for (const child of childrenOf(node))
-      this.#instrument(child, inner, insert, node, isApart ? undefined : (site ?? around));
-    if (closing !== '') insert(node.end, closing);
+    const site = depth === 0 ? undefined : (sites.at(node) ?? this.#holderSite(node, parent, around));
+    const isFunction = sites.functions.has(node);
+    const wrapper = isFunction ? this.#functionWrapper(node, depth) : site && this.#siteWrapper(site, depth);
+    const innerDepth = isFunction ? depth + 1 : depth;
+    const isApart = isFunction || site?.isStatement || node.type === 'NewExpression';
+    const innerAround = isApart ? undefined : (site ?? around);
+    if (wrapper) insert(wrapper.at, wrapper.before);
+    for (const child of childrenOf(node)) this.#instrument(child, innerDepth, insert, node, innerAround);
+    if (wrapper?.after) insert(node.end, wrapper.after);
+  }
+
+  /** Makes a function begin by calling the hook `frame`. An arrow function without a block gets one. */
+  #functionWrapper(node: AnyNode, depth: number): Wrapper {
+    const declaration = `const ${this.#callVariable(depth + 1)}=${this.#addRoutine(node, depth)});`;
+    const { body, params } = node as { body: AnyNode; params: AnyNode[] };
+    if (body.type === 'BlockStatement') return { at: body.start + 1, before: declaration, after: '' };
+    const start = params.at(-1)?.end ?? node.start;
+    const gap = this.#sites.textOf({ start, end: body.start });
+    const arrow = gap.replace(COMMENT, (text) => ' '.repeat(text.length)).indexOf('=>');
+    return { at: start + arrow + 2, before: `{${declaration}return(`, after: ')}' };
+  }
+
+  /** Makes an expression, or an exit without a value, call the hooks `begin` and `end`. Other statements aren't recorded. */
+  #siteWrapper({ id, node, parent, text, isStatement }: Site, depth: number): Wrapper | undefined {
+    const { counter } = this.#sites;
+    const begin = `${counter}.begin(${this.#callVariable(depth)},${id})`;
+    const at = node.start;
+    if (isStatement) {
+      const isBareExit = isExit(node) && !Reflect.get(node, 'argument');
+      return isBareExit ? { at, before: `{${counter}.end(${begin});`, after: '}' } : undefined;
+    }
+    if (parent.type === 'MemberExpression' && !parent.optional && isInChain(node))
+      return { at, before: `${counter}.link(${begin},`, after: parent.computed ? ')?.' : ')?' };
+    const key = parent.type === 'Property' && parent.shorthand ? `${text}:` : '';
+    return { at, before: `${key}${counter}.end(${begin},`, after: ')' };
+  }
+
+  /** Gives a routine its id. Returns its call of the hook `frame`, without the closing parenthesis. */
+  #addRoutine(routine: AnyNode, depth: number): string {
+    const id = this.#routines.push(routine) - 1;
+    return `${this.#sites.counter}.frame(${id},${this.#callVariable(depth)}`;
+  }
+
+  /** The variable in which a routine at this depth keeps its `Call`. Code outside of all routines has none. */
+  #callVariable(depth: number): string {
+    return depth === 0 ? 'void 0' : `${this.#sites.counter}f${depth}`;
   }
 }
 
@@ -244,10 +263,11 @@ export function payloadOf(effect: Effect): unknown {
   return effect.type === 'send' ? effect.message : effect.type === 'emit' ? effect.indication : undefined;
 }
 
-/** Whether this call is the one of the `Env`, under any name. Otherwise it is a call of given code, which has effects of its own. */
+/** Whether an evaluation calls the `Env` for this effect, under any name. Otherwise it calls given code, which has effects of its own. */
 function asksFor({ site, parts = [] }: Evaluation, effect: Effect): boolean {
   if (lastName(site.node) === effect.type) return true;
-  const [last, previous] = [parts.at(-1)?.value, parts.at(-2)?.value];
+  const last = parts.at(-1)?.value;
+  const previous = parts.at(-2)?.value;
   if (effect.type === 'put') return previous === effect.key;
   if (effect.type === 'setTimer') return previous === effect.name;
   const type = ownValue(payloadOf(effect), 'type');

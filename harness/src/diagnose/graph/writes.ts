@@ -1,5 +1,5 @@
 /** The history of each variable, field and entry of a run. */
-import type { AnyNode, ArrayPattern, ObjectPattern } from 'acorn';
+import type { AnyNode, ArrayPattern, AssignmentExpression, CallExpression, ObjectPattern } from 'acorn';
 import { ownValue } from '../../sim/engine/own-value.ts';
 import { type Sites, variablesIn } from '../sites.ts';
 import { isCollection } from './brief.ts';
@@ -8,7 +8,7 @@ import { lastName, ownNodes, withoutChain } from './syntax.ts';
 
 export interface Write {
   readonly by: Evaluation;
-  /** An object, a collection, or the call that has a variable. */
+  /** The object or collection that was changed. For a variable, it is the call that declares the variable. */
   readonly holder: unknown;
   readonly key: unknown;
   readonly value: unknown;
@@ -18,18 +18,18 @@ export interface Write {
 export const ALL = Symbol('all');
 /** The value of a removed entry. */
 export const GONE = Symbol('gone');
-/** The value of a variable of a pattern or a loop, which is some part of what its write evaluated. */
+/** Stands for the value of a variable in a pattern or a loop, which gets an unknown part of the evaluated value. */
 export const PART = Symbol('part');
 
 const REMOVING = /^(clear|pop|shift|splice)$/;
 const REARRANGING = /^(unshift|sort|reverse|fill)$/;
 
 export class Writes {
-  /** By holder, in the order of the run. */
+  /** The writes to the fields and entries of each holder, in the order of the run. */
   readonly #all = new Map<unknown, Write[]>();
   readonly #byKey = new Map<unknown, Map<unknown, Write[]>>();
   readonly #variables = new Map<AnyNode, ReadonlySet<string>>();
-  /** By object: the literal that created it. */
+  /** For each object, the evaluation of the literal that created it. */
   readonly literals = new Map<unknown, Evaluation>();
   /** The objects whose methods ran. */
   readonly instances = new Set<unknown>();
@@ -39,7 +39,10 @@ export class Writes {
 
   constructor({ evaluations }: Recorder, sites: Sites) {
     this.#sites = sites;
-    for (const one of evaluations) this.#index(one);
+    for (const one of evaluations) {
+      this.#indexInitializer(one);
+      this.#indexExpression(one);
+    }
   }
 
   /** All writes to a holder before a time. */
@@ -49,11 +52,13 @@ export class Writes {
 
   last(holder: unknown, key: unknown, time: number): Write | undefined {
     const keys = this.#byKey.get(holder);
-    const [own, all] = [key, ALL].map((one) => keys?.get(one)?.findLast(({ by }) => by.end < time));
+    const isEarlier = ({ by }: Write): boolean => by.end < time;
+    const own = keys?.get(key)?.findLast(isEarlier);
+    const all = keys?.get(ALL)?.findLast(isEarlier);
     return all !== undefined && all.by.end > (own?.by.end ?? -1) ? all : own;
   }
 
-  /** The call that has a variable. Those of modules have none. */
+  /** The call that declares a variable, as seen from `call`. Returns undefined for a variable of a module. */
   scopeOf(name: string, call: Call | undefined): Call | undefined {
     if (call === undefined) return undefined;
     const { routine } = call;
@@ -64,34 +69,59 @@ export class Writes {
     return this.#variables.get(routine)?.has(name) ? call : this.scopeOf(name, call.outer);
   }
 
-  #index(one: Evaluation): void {
+  /** Records a write if the evaluation gives a field, a declared variable or a loop variable its value. */
+  #indexInitializer(one: Evaluation): void {
     const { site, call, value } = one;
     const { parent } = site;
-    const node = withoutChain(site.node);
-    if (node.type === 'ThisExpression') this.instances.add(value);
     if (parent.type === 'PropertyDefinition') this.#add(one, call.self, lastName(parent.key), value);
     if (parent.type === 'VariableDeclarator') this.#assign(one, parent.id, value);
     if (parent.type === 'ForOfStatement' || parent.type === 'ForInStatement')
       this.#assign(one, parent.left, PART);
-    if (node.type === 'ObjectExpression' || node.type === 'ArrayExpression') this.literals.set(value, one);
-    else if (node.type === 'AssignmentExpression') {
-      const isSkipped =
-        /^(\?\?|\|\||&&)=/.test(node.operator) && this.#sites.at(node.right) && !partAt(one, node.right);
-      if (!isSkipped) this.#assign(one, node.left, value);
-    } else if (node.type === 'UpdateExpression') {
-      const change = node.prefix ? 0 : Number(`${node.operator[0]}1`);
-      this.#assign(
-        one,
-        node.argument,
-        typeof value === 'bigint' ? value + BigInt(change) : Number(value) + change,
-      );
-    } else if (node.type === 'UnaryExpression' && node.operator === 'delete')
-      this.#assign(one, withoutChain(node.argument), GONE);
-    else if (node.type === 'CallExpression' && site.text.startsWith('Object.assign('))
+  }
+
+  /** Records what the expression itself creates or changes. */
+  #indexExpression(one: Evaluation): void {
+    const { value } = one;
+    const node = withoutChain(one.site.node);
+    switch (node.type) {
+      case 'ThisExpression':
+        this.instances.add(value);
+        break;
+      case 'ObjectExpression':
+      case 'ArrayExpression':
+        this.literals.set(value, one);
+        break;
+      case 'AssignmentExpression':
+        if (!this.#isShortCircuited(one, node)) this.#assign(one, node.left, value);
+        break;
+      case 'UpdateExpression': {
+        // `x++` and `x--` evaluate to the old value.
+        const change = node.prefix ? 0 : Number(`${node.operator[0]}1`);
+        const written = typeof value === 'bigint' ? value + BigInt(change) : Number(value) + change;
+        this.#assign(one, node.argument, written);
+        break;
+      }
+      case 'UnaryExpression':
+        if (node.operator === 'delete') this.#assign(one, withoutChain(node.argument), GONE);
+        break;
+      case 'CallExpression':
+        this.#indexCall(one, node);
+    }
+  }
+
+  /** Whether `??=`, `||=` or `&&=` skipped its right side, and so wrote nothing. */
+  #isShortCircuited(one: Evaluation, { operator, right }: AssignmentExpression): boolean {
+    return /^(\?\?|\|\||&&)=/.test(operator) && this.#sites.at(right) !== undefined && !partAt(one, right);
+  }
+
+  /** Records the writes of `Object.assign`, and of the methods of collections. */
+  #indexCall(one: Evaluation, node: CallExpression): void {
+    if (one.site.text.startsWith('Object.assign(')) {
+      // The first two parts are `Object` and the target.
       for (const source of one.parts?.slice(2) ?? [])
         for (const key of Object.keys(Object(source.value)))
-          this.#add(one, value, key, ownValue(source.value, key));
-    else if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression') {
+          this.#add(one, one.value, key, ownValue(source.value, key));
+    } else if (node.callee.type === 'MemberExpression') {
       const holder = partAt(one, node.callee.object)?.value;
       if (isCollection(holder)) this.#change(one, holder, lastName(node) ?? '', node.arguments);
     }
@@ -99,7 +129,8 @@ export class Writes {
 
   #assign(by: Evaluation, target: AnyNode, value: unknown): void {
     if (target.type === 'MemberExpression') {
-      const [holder, key] = [partAt(by, target.object)?.value, keyOf(by, target)];
+      const holder = partAt(by, target.object)?.value;
+      const key = keyOf(by, target);
       if (key === 'length' && Array.isArray(holder)) this.#add(by, holder, ALL, GONE);
       else this.#add(by, holder, key, value);
     } else if (target.type === 'ArrayPattern' || target.type === 'ObjectPattern') {
