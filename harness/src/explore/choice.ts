@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import type { Message } from '../node/node.ts';
-import { type JsonValue, type Trace, toJson } from '../sim/traces/trace.ts';
+import { type JsonValue, type Trace, type TraceEvent, type TraceStep, toJson } from '../sim/traces/trace.ts';
 import type { Step } from './worlds/step.ts';
 
 const NodeId = z.int().nonnegative();
@@ -21,45 +21,59 @@ export const Choice = z.discriminatedUnion('type', [
 ]);
 export type Choice = z.infer<typeof Choice>;
 
-/** The choices that lead along a trace. Nodes start without one. */
+/** The choices that repeat a trace. The first start of a node needs no choice. */
 export function choicesAlong({ steps }: Trace): readonly Choice[] {
   const choices: Choice[] = [];
-  const copies = new Map<string, number>();
-  for (const [i, { node, event, undone, effects }] of steps.entries()) {
-    if (node !== undefined && event.type === 'deliver') {
-      // A message that comes again has to be there twice first.
+  const copiesInFlight = new Map<string, number>();
+  for (const [i, step] of steps.entries()) {
+    const { node, event, effects } = step;
+    if (node === undefined) continue;
+    if (event.type === 'deliver') {
+      // If the last copy of a message arrives again later, it must be duplicated before this delivery.
       const key = keyOf(event.from, node, event.message);
-      const left = (copies.get(key) ?? 1) - 1;
-      if (left === 0 && comesAgain(steps, i, key)) {
+      const left = (copiesInFlight.get(key) ?? 1) - 1;
+      const isRepeated = comesAgain(steps, i, key);
+      if (left === 0 && isRepeated)
         choices.push({ type: 'duplicate', from: event.from, to: node, message: event.message as never });
-      }
-      copies.set(key, Math.max(left, comesAgain(steps, i, key) ? 1 : 0));
+      copiesInFlight.set(key, Math.max(left, isRepeated ? 1 : 0));
     }
     for (const effect of effects) {
-      if (effect.type !== 'send' || node === undefined) continue;
+      if (effect.type !== 'send') continue;
       const key = keyOf(node, effect.to, effect.message);
-      copies.set(key, (copies.get(key) ?? 0) + 1);
+      copiesInFlight.set(key, (copiesInFlight.get(key) ?? 0) + 1);
     }
-    // A crash within a handler belongs to the handler's own step.
-    const next = steps[i + 1];
-    const isCut = next?.event.type === 'crash' && next.node === node && undone !== undefined;
-    const cut = isCut ? { crashAfter: effects.length } : {};
-    if (node === undefined) continue;
-    const previous = steps[i - 1];
-    if (event.type === 'crash' && previous?.node === node && previous.undone !== undefined) continue;
-    if (event.type === 'lose')
-      choices.push({ type: 'drop', from: event.from, to: node, message: event.message as never });
-    else if (event.type === 'start') {
-      if (event.again) choices.push({ type: 'restart', node, ...cut });
-    } else if (event.type === 'deliver')
-      choices.push({ type: 'deliver', from: event.from, to: node, message: event.message as never, ...cut });
-    else if (event.type === 'timer') choices.push({ type: 'timer', node, name: event.name, ...cut });
-    else if (event.type === 'scenario') choices.push({ type: 'scenario', node, name: event.name, ...cut });
-    else if (event.type === 'request')
-      choices.push({ type: 'request', node, client: event.client, request: event.request as never, ...cut });
-    else if (event.type === 'crash') choices.push({ type: 'crash', node });
+    // A crash within a handler is a step of its own in a trace, but is part of the handler's choice.
+    if (isCutByCrash(steps[i - 1], step)) continue;
+    const cut = isCutByCrash(step, steps[i + 1]) ? { crashAfter: effects.length } : {};
+    const choice = choiceOfEvent(node, event, cut);
+    if (choice !== undefined) choices.push(choice);
   }
   return choices;
+}
+
+/** Whether `next` is a crash that interrupted the handler of `step`. */
+function isCutByCrash(step: TraceStep | undefined, next: TraceStep | undefined): boolean {
+  return step?.undone !== undefined && next?.event.type === 'crash' && next.node === step.node;
+}
+
+function choiceOfEvent(node: number, event: TraceEvent, cut: { crashAfter?: number }): Choice | undefined {
+  switch (event.type) {
+    case 'deliver':
+      return { type: 'deliver', from: event.from, to: node, message: event.message as never, ...cut };
+    case 'lose':
+      return { type: 'drop', from: event.from, to: node, message: event.message as never };
+    case 'timer':
+    case 'scenario':
+      return { type: event.type, node, name: event.name, ...cut };
+    case 'request':
+      return { type: 'request', node, client: event.client, request: event.request as never, ...cut };
+    case 'crash':
+      return { type: 'crash', node };
+    case 'start':
+      return event.again ? { type: 'restart', node, ...cut } : undefined;
+    default:
+      return undefined;
+  }
 }
 
 function keyOf(from: number, to: number, message: JsonValue): string {
@@ -96,7 +110,7 @@ export function choicesOfStep({ node, event, effects, undone }: Step): readonly 
   }
 }
 
-/** A message as a choice contains it. */
+/** Converts a message to the JSON form that a choice stores. */
 export function jsonOf(message: Message): Extract<Choice, { type: 'deliver' }>['message'] {
   return toJson(message) as never;
 }
