@@ -27,12 +27,15 @@ interface Filled {
   readonly undeliveredCount: number;
   /** Cells that repeat the export, in rows that the file needs for other cells. */
   readonly copiedCount: number;
-  /** About settings of Canvas that would change or hide the new scores. */
+  /** Messages about settings of Canvas that would change or hide the new scores. */
   readonly warnings: readonly string[];
   /** Grades in the export that aren't those of an earlier file. */
   readonly differences: readonly string[];
   readonly unrecorded: readonly WrittenGrade[];
 }
+
+/** What Canvas exports for an assignment that the student doesn't have. */
+const UNASSIGNED = /^n\/a$/i;
 
 /**
  * Turns a Canvas export into a file with the released scores. Canvas imports every cell, even an empty one, so columns and rows
@@ -62,48 +65,40 @@ export function fillCanvas(
   const outdated: string[] = [];
   const counts = { written: 0, kept: 0, undeliveredCount: 0 };
 
+  const writeCell = (entry: StudentEntry, target: Target, row: number, value: string): void => {
+    const where = cellName(entry, target);
+    const old = sheet.cell(row, target.column) ?? '';
+    const text = sheet.hasDecimalComma ? value.replace('.', ',') : value;
+    const isNew = !isSameValue(old, value, sheet.hasDecimalComma);
+    outdated.push(...outdatedNotes(entry, target.lab));
+    const cells = values.get(row) ?? new Map<number, string>();
+    values.set(row, cells.set(target.column, old));
+    if (isNew && /^ex$/i.test(old) && !shouldReplaceEx) {
+      skipped.push(`${where}: the cell is EX; to replace it by ${text}, clear it in Canvas first`);
+      return;
+    }
+    scores.push({ login: entry.student.login, target, value, isNew });
+    counts[isNew ? 'written' : 'kept']++;
+    if (!isNew) return;
+    cells.set(target.column, text);
+    if (old !== '') replaced.push(`${where}: ${old} → ${text}`);
+  };
+
   const fillCell = (entry: StudentEntry, target: Target): void => {
-    const where = `${entry.student.login}, ${target.title}`;
     const released = platformValue(term.book.course, entry, target.lab, skipped);
     if (released.kind === 'held') return;
     const value = cellValue(released, target);
     const row = rows.get(entry);
-    const old = row === undefined ? '' : (sheet.cell(row, target.column) ?? '');
-    const isAssigned = !/^n\/a$/i.test(old);
-    if (value === undefined) {
-      if (old !== '' && isAssigned) skipped.push(`${where}: no score to write, so Canvas keeps ${old}`);
-      if (old === '' && row !== undefined)
-        skipped.push(`${where}: no score to write, so the cell stays empty`);
-      return;
+    if (row !== undefined) {
+      const old = sheet.cell(row, target.column) ?? '';
+      if (value !== undefined && !UNASSIGNED.test(old)) {
+        writeCell(entry, target, row, value);
+        return;
+      }
+      const why = whyNotFilled(value, old);
+      if (why !== undefined) skipped.push(`${cellName(entry, target)}: ${why}`);
     }
-    if (row === undefined || !isAssigned) {
-      if (value === 'EX') return;
-      counts.undeliveredCount++;
-      if (!isAssigned)
-        skipped.push(`${where}: the cell is N/A; assign it to the student in Canvas, and export again`);
-      return;
-    }
-    const text = sheet.hasDecimalComma ? value.replace('.', ',') : value;
-    outdated.push(...outdatedNotes(entry, target.lab));
-    const cells = values.get(row) ?? new Map<number, string>();
-    values.set(row, cells.set(target.column, old));
-    const score = {
-      login: entry.student.login,
-      target,
-      value,
-      isNew: !isSameValue(old, value, sheet.hasDecimalComma),
-    };
-    if (!score.isNew) {
-      scores.push(score);
-      counts.kept++;
-    } else if (/^ex$/i.test(old) && !shouldReplaceEx)
-      skipped.push(`${where}: the cell is EX; to replace it by ${text}, clear it in Canvas first`);
-    else {
-      if (old !== '') replaced.push(`${where}: ${old} → ${text}`);
-      cells.set(target.column, text);
-      scores.push(score);
-      counts.written++;
-    }
+    if (value !== undefined && value !== 'EX') counts.undeliveredCount++;
   };
 
   const messages = targets.map((target) => {
@@ -130,6 +125,18 @@ export function fillCanvas(
     skipped: [...new Set(skipped)],
     copiedCount: values.size * filledColumns.length - filledCells.length,
   };
+}
+
+function cellName({ student }: StudentEntry, { title }: Target): string {
+  return `${student.login}, ${title}`;
+}
+
+/** Explains a cell that has no value to get, or that is unassigned. Undefined if staff have nothing to do about it. */
+function whyNotFilled(value: string | undefined, old: string): string | undefined {
+  if (!UNASSIGNED.test(old))
+    return `no score to write, so ${old === '' ? 'the cell stays empty' : `Canvas keeps ${old}`}`;
+  if (value === undefined || value === 'EX') return undefined;
+  return 'the cell is N/A; assign it to the student in Canvas, and export again';
 }
 
 /** The value of a cell, with a decimal point. Undefined without a score. */

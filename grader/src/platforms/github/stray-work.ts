@@ -28,66 +28,72 @@ export async function findStrayWork(
   repository: Repository | undefined,
   others: readonly Repository[],
   commits: readonly string[] = [],
-  /** Undefined if `repository` itself needs no search. */
+  /** The branches with unsubmitted work. Undefined if `repository` itself needs no search. */
   branches?: readonly Head[],
 ): Promise<Observation[]> {
-  const { github, org, lab, book, token } = inspection;
+  const { lab, book, token } = inspection;
   const findings: Observation[] = [];
-  const collected = new Set<string>();
-  const isNew = (file: string): boolean => !collected.has(file);
+  let files: readonly string[] = [];
   if (repository !== undefined && (branches !== undefined || others.length > 0)) {
     const url = repository.clone_url;
-    const path = clonePath(lab, owner);
     try {
-      const clone = new Clone(join(book.folder, path), url, token);
-      for (const commit of others.length === 0 ? [] : commits) {
-        if (clone.fetchCommit(url, commit))
-          for (const file of workAt(clone, commit, lab)) collected.add(file);
-      }
-      for (const { name, commit } of branches ?? []) {
-        const pushes = await github.pushes(org, { ...repository, default_branch: name });
-        findings.push({
-          kind: 'other-branch',
-          name,
-          commit,
-          clone: path,
-          pushedAt: pushes?.find((push) => push.commit === commit)?.at,
-        });
-      }
-      if (branches !== undefined && commits.length === 0) {
-        const file = misplacedFile(
-          clone.fetchBranches(url).flatMap(({ commit }) => clone.entries(commit, [])),
-          lab,
-        );
-        if (file !== undefined)
-          findings.push({ kind: 'wrong-folder', name: file, expected: `skeletons/${lab.manifest.folder}/` });
-      }
+      const clone = new Clone(join(book.folder, clonePath(lab, owner)), url, token);
+      for (const commit of others.length === 0 ? [] : commits)
+        if (clone.fetchCommit(url, commit)) files = files.concat(workAt(clone, commit, lab));
+      for (const branch of branches ?? []) findings.push(await otherBranch(inspection, owner, repository, branch));
+      if (branches !== undefined && commits.length === 0) findings.push(...wrongFolder(clone, url, lab));
     } catch (error) {
       findings.push(unfetchable(error, repository));
     }
   }
-  const rows = new Set(book.rowsOf(lab.manifest.id, owner).map(({ commit }) => commit));
-  for (const other of others) {
-    // It may be a stranger's, so no copy is kept.
-    try {
-      const url = other.clone_url;
-      const commit = withScratch('collect', (folder) => {
-        const clone = new Clone(folder, url, token);
-        const heads = clone.fetchBranches(url).map(({ commit }) => commit);
-        const starter = Starter.of(starterHistory(lab, book.folder));
-        return heads.find(
-          (head) =>
-            !rows.has(head) &&
-            workAt(clone, head, lab).some(isNew) &&
-            !starter.covers(versionAt(clone, head, lab)),
-        );
-      });
-      if (commit !== undefined) findings.push({ kind: 'second-repository', name: other.name, commit });
-    } catch (error) {
-      findings.push(unfetchable(error, other));
-    }
+  const collected: Collected = {
+    commits: new Set(book.rowsOf(lab.manifest.id, owner).map(({ commit }) => commit)),
+    files: new Set(files),
+  };
+  return [...findings, ...others.flatMap((other) => secondRepository(inspection, other, collected))];
+}
+
+/** The work that the private folder already has. Its files are named as by `workAt`. */
+interface Collected {
+  readonly commits: ReadonlySet<string>;
+  readonly files: ReadonlySet<string>;
+}
+
+async function otherBranch(
+  { github, org, lab }: Inspection,
+  owner: string,
+  repository: Repository,
+  { name, commit }: Head,
+): Promise<Observation> {
+  const pushes = await github.pushes(org, { ...repository, default_branch: name });
+  const pushedAt = pushes?.find((push) => push.commit === commit)?.at;
+  return { kind: 'other-branch', name, commit, clone: clonePath(lab, owner), pushedAt };
+}
+
+function wrongFolder(clone: Clone, url: string, lab: Lab): Observation[] {
+  const entries = clone.fetchBranches(url).flatMap(({ commit }) => clone.entries(commit, []));
+  const name = misplacedFile(entries, lab);
+  return name === undefined ? [] : [{ kind: 'wrong-folder', name, expected: `skeletons/${lab.manifest.folder}/` }];
+}
+
+/** Looks for new work in another repository. That may be a stranger's, so no copy is kept. */
+function secondRepository({ lab, book, token }: Inspection, other: Repository, collected: Collected): Observation[] {
+  try {
+    const commit = withScratch('collect', (folder) => {
+      const clone = new Clone(folder, other.clone_url, token);
+      const heads = clone.fetchBranches(other.clone_url).map(({ commit }) => commit);
+      const starter = Starter.of(starterHistory(lab, book.folder));
+      return heads.find(
+        (head) =>
+          !collected.commits.has(head) &&
+          workAt(clone, head, lab).some((file) => !collected.files.has(file)) &&
+          !starter.covers(versionAt(clone, head, lab)),
+      );
+    });
+    return commit === undefined ? [] : [{ kind: 'second-repository', name: other.name, commit }];
+  } catch (error) {
+    return [unfetchable(error, other)];
   }
-  return findings;
 }
 
 function unfetchable(error: unknown, { name }: Repository): Observation {

@@ -17,7 +17,7 @@ export interface JudgeReport {
   readonly starts: number;
   /** Why the sandbox was stopped early. */
   readonly cut?: string | undefined;
-  /** It was stopped because it used too much processor time or memory, which it would do again. */
+  /** Whether the sandbox was stopped because it used too much processor time or memory, which it would do again. */
   readonly isExhausted?: true;
 }
 
@@ -27,13 +27,13 @@ interface JailedChecks {
   readonly seeds: readonly number[];
   /** Seeds for single checks, by id. */
   readonly seedsOf?: Readonly<Record<string, readonly number[]>>;
-  /** Search for harm instead, with so many times the runs. */
+  /** If it is set, the sandbox searches for safety violations instead of scoring, with this many times the runs. */
   readonly searchFactor?: number;
   /** Multiplies all timeouts. */
   readonly patience: number;
   /** The number of parallel judge processes. */
   readonly workers: number;
-  /** As in the course. */
+  /** The course's setting of this name. */
   readonly safetyLimit?: boolean | undefined;
   readonly suggestEdits?: boolean | undefined;
 }
@@ -43,8 +43,7 @@ const WALL_MS = 600_000;
 const SILENCE_MS = 120_000;
 /** The reference solutions need at most 16 s, and 1.5 GB. */
 const MAX_USAGE = { cpuMs: 320_000, bytes: 4_000_000_000 };
-/** In characters. */
-const MAX_REASON_LENGTH = 300;
+const MAX_REASON_CHARS = 300;
 
 /** Judges a submission in one sandbox. Keeps the outcomes that were reported before a timeout. */
 export async function judgeInSandbox(
@@ -55,15 +54,7 @@ export async function judgeInSandbox(
   onOutcome: (outcome: ReportedOutcome) => void = () => {},
 ): Promise<JudgeReport> {
   const ids = checks.map((check) => check.id);
-  const wanted = new Set(ids);
-  const outcomes = new Map<string, ReportedOutcome>();
-  let problems: Result['problems'] = [];
-  let declared: readonly string[] | undefined;
-  let starts = 0;
-  let examined = false;
-  let complete = false;
-  let unexamined: string | undefined;
-  const running = new Set<string>();
+  const records = new Records(ids, onOutcome);
   const input = JSON.stringify({
     lab: { manifest: lab.manifest, expected: checks, checks: lab.checks },
     ids,
@@ -86,59 +77,97 @@ export async function judgeInSandbox(
       wallMs: WALL_MS * patience * scale,
       silenceMs: SILENCE_MS * patience * scale,
       maxUsage: { ...MAX_USAGE, cpuMs: MAX_USAGE.cpuMs * scale },
-      onRecord: (said) => {
-        const record = JudgingRecord.safeParse(said).data;
-        if (record?.type === 'suspected' && complete) {
-          const { failure, wrongSteps = [] } = outcomes.get(record.id) ?? {};
-          const shown = failure ?? wrongSteps.find(({ requirement }) => requirement === record.requirement);
-          const { type: _, id: __, requirement: ___, ...found } = record;
-          if (shown !== undefined) Object.assign(shown, found);
-        }
-        // Records out of order are ignored.
-        if (record === undefined || complete || unexamined !== undefined) return;
-        if (record.type === 'examined') {
-          if (examined) return;
-          examined = true;
-          problems = record.problems;
-        } else if (record.type === 'unexamined') {
-          unexamined = plainText(record.why).slice(0, MAX_REASON_LENGTH);
-        } else if (!examined) {
-          return;
-        } else if (record.type === 'started') {
-          running.add(record.id);
-        } else if (record.type === 'ended') {
-          running.delete(record.outcome.id);
-          if (!wanted.has(record.outcome.id)) return;
-          outcomes.set(record.outcome.id, record.outcome);
-          onOutcome(record.outcome);
-        } else if (record.type === 'judged') {
-          for (const outcome of record.outcomes)
-            if (wanted.has(outcome.id)) outcomes.set(outcome.id, outcome);
-          declared = record.declared;
-          starts = record.starts;
-          complete = true;
-        }
-      },
+      onRecord: (said) => records.add(JudgingRecord.safeParse(said).data),
     },
   );
-  const report = (): JudgeReport => ({
-    outcomes: [...outcomes.values()],
-    declared,
-    starts,
-    ...(problems.length > 0 && { problems }),
-  });
-  if (complete) return report();
-  const cut = unexamined ?? cutBy(run, examined, patience, scale);
+  if (records.isComplete) return records.report();
+  const cut = records.whyUnexamined ?? cutBy(run, records.isExamined, patience, scale);
   const isExhausted = run.ending === 'cpu' || run.ending === 'memory';
   // With several workers, another check may be the cause: they run again one by one.
-  if (isExhausted && workers === 1) for (const id of running) outcomes.set(id, failed(id, cut));
-  return { ...report(), cut, ...(isExhausted && { isExhausted }) };
+  if (isExhausted && workers === 1) records.failRunningChecks(cut);
+  return { ...records.report(), cut, ...(isExhausted && { isExhausted }) };
+}
+
+/**
+ * Gathers the records of a sandbox, and ignores those that are invalid or out of order. The order is `examined`, then `started` and
+ * `ended` for each check, then `judged`, and last `suspected`. `unexamined` ends them early.
+ */
+class Records {
+  isExamined = false;
+  isComplete = false;
+  whyUnexamined: string | undefined;
+  readonly #wanted: ReadonlySet<string>;
+  readonly #onOutcome: (outcome: ReportedOutcome) => void;
+  readonly #outcomes = new Map<string, ReportedOutcome>();
+  readonly #running = new Set<string>();
+  #problems: Result['problems'] = [];
+  #declared: readonly string[] | undefined;
+  #starts = 0;
+
+  constructor(ids: readonly string[], onOutcome: (outcome: ReportedOutcome) => void) {
+    this.#wanted = new Set(ids);
+    this.#onOutcome = onOutcome;
+  }
+
+  add(record: JudgingRecord | undefined): void {
+    if (record === undefined || this.whyUnexamined !== undefined) return;
+    if (this.isComplete) {
+      if (record.type === 'suspected') this.#addSuspects(record);
+    } else if (record.type === 'unexamined') {
+      this.whyUnexamined = plainText(record.why).slice(0, MAX_REASON_CHARS);
+    } else if (this.isExamined) {
+      this.#addProgress(record);
+    } else if (record.type === 'examined') {
+      this.isExamined = true;
+      this.#problems = record.problems;
+    }
+  }
+
+  failRunningChecks(message: string): void {
+    for (const id of this.#running) this.#outcomes.set(id, failed(id, message));
+  }
+
+  report(): JudgeReport {
+    return {
+      outcomes: [...this.#outcomes.values()],
+      declared: this.#declared,
+      starts: this.#starts,
+      ...(this.#problems.length > 0 && { problems: this.#problems }),
+    };
+  }
+
+  #addProgress(record: JudgingRecord): void {
+    if (record.type === 'started') {
+      this.#running.add(record.id);
+    } else if (record.type === 'ended') {
+      this.#running.delete(record.outcome.id);
+      if (!this.#wanted.has(record.outcome.id)) return;
+      this.#outcomes.set(record.outcome.id, record.outcome);
+      this.#onOutcome(record.outcome);
+    } else if (record.type === 'judged') {
+      for (const outcome of record.outcomes)
+        if (this.#wanted.has(outcome.id)) this.#outcomes.set(outcome.id, outcome);
+      this.#declared = record.declared;
+      this.#starts = record.starts;
+      this.isComplete = true;
+    }
+  }
+
+  #addSuspects({ type: _, id, requirement, ...found }: Extract<JudgingRecord, { type: 'suspected' }>): void {
+    const { failure, wrongSteps = [] } = this.#outcomes.get(id) ?? {};
+    const shown = failure ?? wrongSteps.find((step) => step.requirement === requirement);
+    if (shown !== undefined) Object.assign(shown, found);
+  }
 }
 
 /** The outcome of a check that used up the resources of its jail. */
 export function failed(id: string, message: string): ReportedOutcome {
   return {
-    ...{ id, verdict: 'fail', runs: 0, ms: 0, output: '' },
+    id,
+    verdict: 'fail',
+    runs: 0,
+    ms: 0,
+    output: '',
     failure: { kind: 'thrown', message, counterexample: [] },
   };
 }
@@ -164,6 +193,6 @@ function cutBy(
     case 'stopped':
       return `stopped ${when}`;
     case 'itself':
-      return `the judge process ended ${when} (${exit})${stderr === '' ? '' : `: ${plainText(errorLine(stderr)).slice(0, MAX_REASON_LENGTH)}`}`;
+      return `the judge process ended ${when} (${exit})${stderr === '' ? '' : `: ${plainText(errorLine(stderr)).slice(0, MAX_REASON_CHARS)}`}`;
   }
 }

@@ -7,7 +7,7 @@ const FailedCheck = z.object({
   id: z.string(),
   seed: z.int(),
   requirement: z.string().optional(),
-  /** It failed without a run, such as by a syntax error. */
+  /** Whether the check failed without a run, for example because of a syntax error. */
   isBlocked: z.boolean(),
 });
 
@@ -15,7 +15,7 @@ export const WantedComparison = z.object({
   unchanged: z.array(z.object({ path: z.string(), text: z.string() })).readonly(),
   /** The run that showed a planted bug, or the check that the unchanged code failed. */
   shown: z.union([z.object({ id: z.string(), replay: Replay }), FailedCheck]),
-  /** The checks to run after it, in this order. */
+  /** The checks to run after `shown`, in this order. */
   ids: z.array(z.string()).readonly(),
   /** The requirements that the unchanged code is known to break. */
   slips: z.array(z.string()).readonly(),
@@ -29,13 +29,13 @@ export const Comparison = z.discriminatedUnion('type', [
 ]);
 export type Comparison = z.infer<typeof Comparison>;
 
-/** May end early, and leave the other checks out. */
+/** Runs checks on one version of the code. It may end early, and then returns no outcome for the remaining checks. */
 export type RunVersion = (
   version: 'repaired' | 'unchanged',
   ids: readonly string[],
 ) => Promise<readonly ReportedOutcome[]>;
 
-/** The unchanged code runs only in checks that find something in the repaired code. */
+/** Whether the repaired code is as good as the unchanged code. The unchanged code runs only in checks that find something in the repaired code. */
 export async function compare(
   ids: readonly string[],
   slips: readonly string[],
@@ -52,19 +52,29 @@ export async function compare(
       if (repaired.verdict === 'pass' && newSlip(repaired) === undefined) continue;
       const [unchanged] = await run('unchanged', [repaired.id]);
       for (const id of unchanged ? slipsIn(unchanged) : []) own.add(id);
-      if (unchanged?.verdict === 'fail') {
-        if (isUnsafe(repaired.failure ?? {}) && !isUnsafe(unchanged.failure ?? {}))
-          return { type: 'worse', check: repaired.id };
-        continue;
-      }
-      const requirement = newSlip(repaired);
-      if (unchanged?.verdict !== 'pass' || repaired.verdict === 'inconclusive') isKnown = false;
-      else if (repaired.verdict === 'fail') return { type: 'worse', check: repaired.id };
-      else if (requirement !== undefined) return { type: 'worse', check: repaired.id, requirement };
+      const comparison = compareCheck(repaired, unchanged, newSlip(repaired));
+      if (comparison.type === 'worse') return comparison;
+      if (comparison.type === 'unknown') isKnown = false;
     }
     rest = rest.filter((id) => !outcomes.some((one) => one.id === id));
   }
   return { type: isKnown ? 'as-good' : 'unknown' };
+}
+
+/** Compares the two outcomes of one check. `requirement` is one that only the repaired code breaks. */
+function compareCheck(
+  repaired: ReportedOutcome,
+  unchanged: ReportedOutcome | undefined,
+  requirement: string | undefined,
+): Comparison {
+  const check = repaired.id;
+  if (unchanged?.verdict === 'fail') {
+    const isNewlyUnsafe = isUnsafe(repaired.failure ?? {}) && !isUnsafe(unchanged.failure ?? {});
+    return isNewlyUnsafe ? { type: 'worse', check } : { type: 'as-good' };
+  }
+  if (unchanged?.verdict !== 'pass' || repaired.verdict === 'inconclusive') return { type: 'unknown' };
+  if (repaired.verdict === 'fail') return { type: 'worse', check };
+  return requirement === undefined ? { type: 'as-good' } : { type: 'worse', check, requirement };
 }
 
 /** Whether a repair makes a failed check pass. That says something only if the unchanged code fails it here too. */

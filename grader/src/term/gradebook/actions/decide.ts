@@ -22,12 +22,23 @@ import { liftsFor } from './lift.ts';
 /** The number of the issue that a decision answers. Undefined if staff didn't say. */
 type RequestName = number | 'none' | undefined;
 
-interface NewDecision extends Omit<NewAdjustment, 'login' | 'subject'> {
-  /** A student or group. */
+interface NewDecision extends Change {
+  /** The student or group that the decision is about. */
   readonly name: string;
   readonly request?: RequestName;
-  /** For an attempt at approval. Only staff see it. */
+  /** A note on an attempt at approval. Only staff see it. */
   readonly note?: string | undefined;
+}
+
+/** A decision as it applies to each student. */
+type Change = Omit<NewAdjustment, 'login' | 'subject'>;
+
+/** The regrade request that points answer. */
+interface Answer {
+  readonly subject?: string;
+  readonly notes?: readonly string[];
+  /** Revocations of earlier rows that the answer replaces. */
+  readonly revocations?: readonly NewAdjustment[];
 }
 
 export function parseRequestName(text: string | undefined): RequestName {
@@ -43,8 +54,7 @@ export function decide(
   { name, request, note, ...given }: NewDecision,
   key?: string,
 ): Recorded {
-  const isPoints = given.kind === 'points' && given.lab !== undefined;
-  if (typeof request === 'number' && !isPoints)
+  if (typeof request === 'number' && !isPoints(given))
     throw new UsageError('--request requires --lab and --points.');
   const change = { ...given, value: plainValue(given.kind, given.value, course.timeZone) };
   return changeFolder(folder, () => {
@@ -54,69 +64,72 @@ export function decide(
       const attendees = logins.map((login) => ({ login, commit: change.value }));
       return recordAttempt(book, attendees, { ...change, note }, key);
     }
-    if (change.kind === 'lift-limit' && change.lab !== undefined) {
-      const lifts = liftsFor(book, logins, change.lab, change.value).map((lift) => ({ ...change, ...lift }));
-      return {
-        rows: adjust(
-          folder,
-          course,
-          lifts.filter((lift) => !isInForce(book, lift)),
-          'a',
-          key,
-        ),
-        notes: [],
-      };
-    }
-    const record = (
-      subject?: string,
-      notes: readonly string[] = [],
-      first: readonly NewAdjustment[] = [],
-    ): Recorded => ({
-      rows: adjust(
-        folder,
-        course,
-        [
-          ...first,
-          ...logins.map((login) => ({ ...change, login, subject })).filter((row) => !isInForce(book, row)),
-        ],
-        'a',
-        key,
-      ),
-      notes,
-    });
-    if (change.kind === 'misconduct' && change.value !== '')
-      return record(
-        undefined,
-        [],
-        logins.flatMap((login) => closeCases(book, { ...change, login })),
-      );
-    if (!isPoints) return record();
-    if (request === 'none') return record(NO_REQUEST);
-    const work = logins.flatMap((login) => book.workOf(login)).find(({ lab }) => lab === change.lab);
-    const open = work === undefined ? [] : requestsOf(book, work);
-    const named = open.find(({ issue }) => issue === request);
-    if (request !== undefined && named === undefined)
-      throw new UsageError(
-        `${name} has no open regrade request #${request} in ${change.lab} (open: ${list(open) || 'none'}). Run \`npm run collect\` to fetch new requests.`,
-      );
-    if (work === undefined) return record();
-    const isForAll = isCalled(work.owner, name) || work.members.every((login) => login === work.owner);
-    if (named !== undefined)
-      return record(
-        subjectFor(book, named) + (isForAll ? '' : PERSONAL),
-        [describe(named, isForAll)],
-        logins.flatMap((login) => revokeUnnamed(book, work, named, { ...change, login })),
-      );
-    const unanswered = open.filter((one) => answersTo(book, work, one).length === 0);
-    const [only] = unanswered;
-    if (only === undefined) return record();
-    if (unanswered.length === 1 && isForAll) return record(subjectFor(book, only), [describe(only, true)]);
-    const why = isForAll ? `${work.owner} has several` : `it is for one member of ${work.owner}`;
-    return record(NO_REQUEST, [
+    const answer = isPoints(change) ? answerOf(book, name, logins, change, request) : {};
+    const rows = rowsFor(book, logins, change, answer);
+    return { rows: adjust(folder, course, rows, 'a', key), notes: answer.notes ?? [] };
+  });
+}
+
+function isPoints({ kind, lab }: Change): boolean {
+  return kind === 'points' && lab !== undefined;
+}
+
+/** The rows that a decision adds, after the revocations of those that it replaces. */
+function rowsFor(
+  book: Book,
+  logins: readonly string[],
+  change: Change,
+  { subject, revocations = [] }: Answer,
+): NewAdjustment[] {
+  const isNew = (row: NewAdjustment): boolean => !isInForce(book, row);
+  if (change.kind === 'lift-limit' && change.lab !== undefined)
+    return liftsFor(book, logins, change.lab, change.value)
+      .map((lift) => ({ ...change, ...lift }))
+      .filter(isNew);
+  const isDecidedCase = change.kind === 'misconduct' && change.value !== '';
+  const closed = isDecidedCase ? logins.flatMap((login) => closeCases(book, { ...change, login })) : [];
+  return [...closed, ...revocations, ...logins.map((login) => ({ ...change, login, subject })).filter(isNew)];
+}
+
+/** Points answer the request that staff named. Otherwise, points for a whole group answer its only unanswered request. */
+function answerOf(
+  book: Book,
+  name: string,
+  logins: readonly string[],
+  change: Change,
+  request: RequestName,
+): Answer {
+  if (request === 'none') return { subject: NO_REQUEST };
+  const work = logins.flatMap((login) => book.workOf(login)).find(({ lab }) => lab === change.lab);
+  const open = work === undefined ? [] : requestsOf(book, work);
+  const named = open.find(({ issue }) => issue === request);
+  if (request !== undefined && named === undefined)
+    throw new UsageError(
+      `${name} has no open regrade request #${request} in ${change.lab} (open: ${list(open) || 'none'}). Run \`npm run collect\` to fetch new requests.`,
+    );
+  if (work === undefined) return {};
+  const isForAll = isCalled(work.owner, name) || work.members.every((login) => login === work.owner);
+  if (named === undefined) return impliedAnswer(book, work, open, isForAll);
+  return {
+    subject: subjectFor(book, named) + (isForAll ? '' : PERSONAL),
+    notes: [describe(named, isForAll)],
+    revocations: logins.flatMap((login) => revokeUnnamed(book, work, named, { ...change, login })),
+  };
+}
+
+function impliedAnswer(book: Book, work: OwnerWork, open: readonly RegradeRequest[], isForAll: boolean): Answer {
+  const unanswered = open.filter((one) => answersTo(book, work, one).length === 0);
+  const [only] = unanswered;
+  if (only === undefined) return {};
+  if (unanswered.length === 1 && isForAll) return { subject: subjectFor(book, only), notes: [describe(only, true)] };
+  const why = isForAll ? `${work.owner} has several` : `it is for one member of ${work.owner}`;
+  return {
+    subject: NO_REQUEST,
+    notes: [
       `This answers no regrade request, because ${why}. Still open: ${list(unanswered)}.`,
       'To make it an answer, repeat the command with --request NUMBER. The points then count once.',
-    ]);
-  });
+    ],
+  };
 }
 
 /** Whether a row would only repeat a revocation, a lift, a resit, a final absence, or the answer to a request. */

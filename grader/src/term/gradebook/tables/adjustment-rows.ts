@@ -67,7 +67,7 @@ export function readAdjustments(table: Table, known: KnownNames, errors: Validat
   return orderedForEachStudent([...byId.values()], known.course.timeZone);
 }
 
-/** Each student's rows take each other's places, so lists of the whole class still follow the file. */
+/** Puts each student's rows into their recorded order. They only swap places, so lists of the whole class still follow the file. */
 function orderedForEachStudent(rows: readonly Adjustment[], timeZone: string): Adjustment[] {
   const rowsOf = byLogin(inRecordedOrder(rows, timeZone));
   const taken = new Map<string, number>();
@@ -99,7 +99,7 @@ export function timeErrors(at: string): string[] {
   return at === '' || problem === undefined ? [] : [problem];
 }
 
-/** A time in ISO 8601 stays as it was written, and so does an invalid one. */
+/** Converts a time to ISO 8601. A time in that format stays as it was written, and so does an invalid one. */
 function isoTime(text: string): string {
   return /^[\d-]{10}[T ]\d\d:[\d:.]+(Z|[+-]\d\d:?\d\d)?$/.test(text)
     ? text
@@ -121,74 +121,68 @@ export function isAttempt(kind: string | undefined): boolean {
 
 /** Error messages about the lab and value of an adjustment. */
 export function adjustmentErrors(kind: AdjustmentKind, lab: string | undefined, value: string): string[] {
-  const isNumberFrom = (min: number) =>
-    /^-?\d{1,3}(\.\d{1,9})?$/.test(value) && Number(value) >= min && Number(value) <= 100;
+  const problem = valueError(kind, value);
+  return [
+    ...(lab === undefined && needsLab(kind, value) ? [`${kind} requires a lab`] : []),
+    ...(problem === undefined ? [] : [problem]),
+  ];
+}
+
+function needsLab(kind: AdjustmentKind, value: string): boolean {
+  if (kind === 'misconduct') return value !== '';
+  return (
+    isAttempt(kind) || ['points', 'carried-over', 'resit', 'late-registration', 'lift-limit'].includes(kind)
+  );
+}
+
+function valueError(kind: AdjustmentKind, value: string): string | undefined {
   const given = `"${value.length > 40 ? `${value.slice(0, 40)}…` : value}"`;
-  const labErrors = lab === undefined ? [`${kind} requires a lab`] : [];
+  const must = (isValid: boolean, rule: string): string | undefined =>
+    isValid ? undefined : `${kind} must ${rule}, not ${given}`;
   switch (kind) {
     case 'points':
-      return [
-        ...labErrors,
-        ...(isNumberFrom(-100)
-          ? []
-          : [`points must be a number from -100 to 100, such as -10 or 2.5, not ${given}`]),
-      ];
+      return must(isNumberFrom(-100, value), 'be a number from -100 to 100, such as -10 or 2.5');
     case 'misconduct':
-      if (value === '') return [];
-      return [
-        ...labErrors,
-        ...(isNumberFrom(0)
-          ? []
-          : [`misconduct must have a score from 0 to 100, or no value while the case is open, not ${given}`]),
-      ];
+      return must(
+        value === '' || isNumberFrom(0, value),
+        'have a score from 0 to 100, or no value while the case is open',
+      );
     case 'carried-over':
-      return [
-        ...labErrors,
-        ...(isNumberFrom(0) ? [] : [`carried-over must have a score from 0 to 100, not ${given}`]),
-      ];
-    case 'resit': {
-      const { until = '', from = until } = parseResit(value) ?? {};
-      const isValid =
-        from <= until && [from, until].every((time) => parseLocalTime(time, 'UTC').value === time);
-      return [
-        ...labErrors,
-        ...(isValid
-          ? []
-          : [
-              `resit must have a local time and may have a cap and an earlier start, such as "2027-05-20 23:59 cap 70 from 2027-05-01 00:00", not ${given}`,
-            ]),
-      ];
-    }
+      return must(isNumberFrom(0, value), 'have a score from 0 to 100');
+    case 'resit':
+      return must(
+        isResit(value),
+        'have a local time and may have a cap and an earlier start, such as "2027-05-20 23:59 cap 70 from 2027-05-01 00:00"',
+      );
     case 'late-registration':
-      return [
-        ...labErrors,
-        ...(/^\d{1,3}$/.test(value) ? [] : [`late-registration must have a number of days, not ${given}`]),
-      ];
+      return must(/^\d{1,3}$/.test(value), 'have a number of days');
     case 'approved':
     case 'not-approved':
     case 'lift-limit':
-      return [
-        ...labErrors,
-        ...(/^([0-9a-f]{7,64})?$/.test(value)
-          ? []
-          : [`${kind} must have a commit id of at least 7 digits, or no value, not ${given}`]),
-      ];
+      return must(/^([0-9a-f]{7,64})?$/.test(value), 'have a commit id of at least 7 digits, or no value');
     case 'revoke':
-      return value === '' ? ['revoke requires the id of an adjustment as its value'] : [];
+      return value === '' ? 'revoke requires the id of an adjustment as its value' : undefined;
     case 'oral-passed':
     case 'oral-not-passed':
     case 'oral-absent':
-      return /^([0-9a-f]{7,64}( |$))*$/.test(value) || isFinalAbsence({ kind, value })
-        ? []
-        : [
-            `${kind} has no value but commits${kind === 'oral-absent' ? ' or "final"' : ''}, because it does not change points`,
-          ];
+      if (/^([0-9a-f]{7,64}( |$))*$/.test(value) || isFinalAbsence({ kind, value })) return undefined;
+      return `${kind} has no value but commits${kind === 'oral-absent' ? ' or "final"' : ''}, because it does not change points`;
     case 'note':
     case 'comment':
-      return value === '' ? [] : [`${kind} has no value; its text is the reason`];
+      return value === '' ? undefined : `${kind} has no value; its text is the reason`;
     case 'marks':
-      return parseMarks(value) === undefined ? [`marks must be written by the exam page, not ${given}`] : [];
+      return must(parseMarks(value) !== undefined, 'be written by the exam page');
   }
+}
+
+/** Whether `text` is a number from `min` to 100. */
+function isNumberFrom(min: number, text: string): boolean {
+  return /^-?\d{1,3}(\.\d{1,9})?$/.test(text) && Number(text) >= min && Number(text) <= 100;
+}
+
+function isResit(value: string): boolean {
+  const { until = '', from = until } = parseResit(value) ?? {};
+  return from <= until && [from, until].every((time) => parseLocalTime(time, 'UTC').value === time);
 }
 
 /** Whether an adjustment was imported from a marking sheet. */
@@ -196,7 +190,7 @@ export function isImported({ id, reason }: Pick<Adjustment, 'id' | 'reason'>): b
   return /^oral\d+(-\w+)?$/.test(id) || isOldOralImport(reason);
 }
 
-/** Empty for reasons that examiners wrote for themselves, or that may name other students. */
+/** The reason that a student may read. It is empty for reasons that examiners wrote for themselves, or that may name other students. */
 export function reasonForStudent(row: Adjustment): string {
   if (row.kind === 'points' && isImported(row)) return 'oral exam';
   return /^(oral-|note|marks|misconduct)/.test(row.kind) ? '' : row.reason;

@@ -21,7 +21,7 @@ export interface Student {
 
 /** A row of the roster without a login. */
 export interface Unlinked extends Pick<Student, 'name' | 'source'> {
-  /** What stands for the login in `left.csv`, the most exact first. In lowercase, and never a student's login. */
+  /** The names by which `left.csv` can list this person, the most exact first. They are in lowercase, and none is a student's login. */
   readonly keys: readonly string[];
 }
 
@@ -36,11 +36,11 @@ export interface Roster {
   readonly staff: readonly string[];
   /** Classroom's column `github_id`, by lowercase login. */
   readonly gitHubIds: ReadonlyMap<string, number>;
-  /** About ignored rows. */
+  /** Messages about ignored rows. */
   readonly notes: readonly string[];
 }
 
-/** The columns for Canvas, and those for the student id, the address and the section, can be added to a roster of any format. */
+/** What a format reads from a row. The columns for Canvas, and those for the student id, the address and the section, can be added to a roster of any format. */
 type Person = Omit<Student, 'canvasId' | 'sisLogin' | 'source'>;
 type Reader = (row: Row) => Person | { readonly ignored: string };
 
@@ -88,7 +88,7 @@ const FORMATS: readonly { readonly columns: readonly string[]; readonly read: Re
 
 function readPerson(row: Row, login: string): Person {
   return {
-    // Also in the words of Moodle's list of participants, and of Canvas.
+    // Moodle's list of participants and Canvas have other columns for the name.
     name: firstOf(row, ...NAME_COLUMNS) || splitNameIn(row),
     studentId: '',
     login,
@@ -157,34 +157,21 @@ export function readRoster(table: Table, errors: ValidationErrors): Roster {
     }
     const login = read.login.toLowerCase();
     if (hasRowPerAssignment && seen.has(`login ${login}`)) continue;
-    const section = row.cell('section') || read.section;
-    const canvasId = plainId(row.cell('canvasId'));
-    const sisLogin = row.cell('sisLogin') || row.cell('sisLoginId');
-    for (const [what, value] of [
-      ['login', login],
-      ['student id', studentId],
-      ['email address', email.toLowerCase()],
-      ['Canvas id', canvasId],
-      ['SIS login', sisLogin.toLowerCase()],
-    ] as const) {
-      if (value === '') continue;
-      const other = seen.get(`${what} ${value}`);
-      if (other === undefined) seen.set(`${what} ${value}`, row.source);
-      else errors.push(`${row.source}: ${what} ${value} is already in ${other}`);
-    }
-    const group = row.cell('groups').normalize().replace(/\s+/g, ' ');
-    if (group !== '') groups.set(read.login, group);
-    if (/^\d+$/.test(row.cell('github_id'))) gitHubIds.set(login, Number(row.cell('github_id')));
-    students.push({
+    const student: Student = {
       name: read.name || read.login,
       studentId,
       login: read.login,
       email,
-      section,
-      canvasId,
-      sisLogin,
+      section: row.cell('section') || read.section,
+      canvasId: plainId(row.cell('canvasId')),
+      sisLogin: row.cell('sisLogin') || row.cell('sisLoginId'),
       source: row.source,
-    });
+    };
+    errors.push(...claimIdentifiers(student, seen));
+    const group = row.cell('groups').normalize().replace(/\s+/g, ' ');
+    if (group !== '') groups.set(read.login, group);
+    if (/^\d+$/.test(row.cell('github_id'))) gitHubIds.set(login, Number(row.cell('github_id')));
+    students.push(student);
   }
   if (students.length === 0 && errors.length === 0)
     errors.push(`${table.workbook ?? 'roster.csv'} has no students`);
@@ -203,9 +190,28 @@ export function readRoster(table: Table, errors: ValidationErrors): Roster {
   };
 }
 
+/** Notes the student's row in `seen`, under keys such as `login ada`. Returns an error for each key that an earlier row has. */
+function claimIdentifiers(student: Student, seen: Map<string, string>): string[] {
+  const identifiers = {
+    login: student.login.toLowerCase(),
+    'student id': student.studentId,
+    'email address': student.email.toLowerCase(),
+    'Canvas id': student.canvasId,
+    'SIS login': student.sisLogin.toLowerCase(),
+  };
+  const errors: string[] = [];
+  for (const [what, value] of Object.entries(identifiers)) {
+    if (value === '') continue;
+    const other = seen.get(`${what} ${value}`);
+    if (other === undefined) seen.set(`${what} ${value}`, student.source);
+    else errors.push(`${student.source}: ${what} ${value} is already in ${other}`);
+  }
+  return errors;
+}
+
 type UnlinkedRow = Pick<Student, 'name' | 'studentId' | 'email' | 'source'>;
 
-/** Without rows that name no person, and those of students who have another row with a login. */
+/** The people without a login. Leaves out rows that name no person, and those of students who have another row with a login. */
 function unlinkedAmong(rows: readonly UnlinkedRow[], seen: ReadonlyMap<string, string>): Unlinked[] {
   return rows.flatMap(({ studentId, email, source, ...row }) => {
     const name = (row.name || email || studentId).replace(/\s+/g, ' ');

@@ -2,7 +2,7 @@ import { normalize } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
 import * as z from 'zod';
 import type { TimeSource, Times } from '../../../course/policy/submissions.ts';
-import type { Table, ValidationErrors } from '../../../files/csv.ts';
+import type { Row, Table, ValidationErrors } from '../../../files/csv.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { parseWholeNumber } from '../../../files/numbers.ts';
 import {
@@ -24,7 +24,7 @@ export interface SubmissionRow {
   readonly typedOwner?: string;
   /** A clone, a bundle or a plain folder, relative to the private folder. */
   readonly repository: string;
-  /** Empty for a plain folder. */
+  /** The id of the commit, which is empty for a plain folder. */
   readonly commit: string;
   /** An instant in UTC, in the format of results. */
   readonly submittedAt: string | undefined;
@@ -32,11 +32,11 @@ export interface SubmissionRow {
   readonly sequence: number;
   /** A hash of the student's files without comments and formatting. `collect` writes it. */
   readonly codeHash?: string | undefined;
-  /** When its newest file was first pushed, to any branch. `collect` writes it for pushes after the lab's deadline. */
+  /** When the submission's newest file was first pushed, to any branch. `collect` writes it for pushes after the lab's deadline. */
   readonly writtenAt?: string | undefined;
-  /** The login of who first pushed its newest code. `collect` writes it only for late work, and only if that was no member. */
+  /** The login that first pushed the newest code. `collect` writes it only for late work, and only if that person was no member. */
   readonly writtenBy?: string | undefined;
-  /** With `writtenBy`: when the members last pushed code on which it builds. Undefined if they pushed none. */
+  /** In a row with `writtenBy`, when the members last pushed code on which the submission builds. Undefined if they pushed none. */
   readonly ownWorkAt?: string | undefined;
   readonly source: string;
 }
@@ -71,16 +71,9 @@ export function readSubmissions(table: Table, known: KnownNames, errors: Validat
     // GitHub's times are in UTC, so one that has lost its offset is no local time.
     const isFromGitHub = row.cell('commit') !== '' && (timeSource === 'push' || timeSource === 'workflow');
     const timeZone = isFromGitHub ? undefined : known.course.timeZone;
-    const advice = isFromGitHub ? ', or set timeSource to staff for a local time' : '';
-    const [submittedAt, writtenAt, ownWorkAt] = ['submittedAt', 'writtenAt', 'ownWorkAt'].map((column) => {
-      const text = row.cell(column);
-      const instant = text === '' ? undefined : instantOf(text, timeZone);
-      if (text !== '' && instant === undefined)
-        errors.push(
-          `${row.source}: ${column} ${parseTime(text, timeZone).problem ?? 'is out of range'}${advice}`,
-        );
-      return instant;
-    });
+    const submittedAt = readTime(row, 'submittedAt', timeZone, errors);
+    const writtenAt = readTime(row, 'writtenAt', timeZone, errors);
+    const ownWorkAt = readTime(row, 'ownWorkAt', timeZone, errors);
     const sequence = parseWholeNumber(row.cell('sequence') || '0') ?? Number.NaN;
     const repository = row.cell('repository');
     if (timeSource === undefined) {
@@ -97,12 +90,7 @@ export function readSubmissions(table: Table, known: KnownNames, errors: Validat
     const key = `${lab} ${owner?.toLowerCase()} ${submission}`;
     const other = repository === '' && commit === '' ? undefined : seen.get(key);
     seen.set(key, row.source);
-    if (other !== undefined)
-      errors.push(
-        commit === ''
-          ? `${row.source}: this folder is already in ${other}; use a separate folder for each submission`
-          : `${row.source}: same owner, commit and timeSource as in ${other}`,
-      );
+    if (other !== undefined) errors.push(`${row.source}: ${repetitionError(commit, other)}`);
     if (errors.length > before || lab === undefined || owner === undefined || timeSource === undefined)
       return [];
     return [
@@ -116,7 +104,7 @@ export function readSubmissions(table: Table, known: KnownNames, errors: Validat
         timeSource: submittedAt === undefined ? 'none' : timeSource,
         sequence,
         codeHash: row.cell('codeHash') || undefined,
-        // A time that staff entered or corrected replaces both.
+        // A time that staff entered or corrected is also the time of the files.
         writtenAt:
           timeSource !== 'staff' && submittedAt && byTime(writtenAt, submittedAt) <= 0
             ? writtenAt
@@ -126,6 +114,27 @@ export function readSubmissions(table: Table, known: KnownNames, errors: Validat
       },
     ];
   });
+}
+
+/** Reads a column with a time. `timeZone` is undefined in a row from GitHub, whose times need an offset. */
+function readTime(
+  row: Row,
+  column: string,
+  timeZone: string | undefined,
+  errors: ValidationErrors,
+): string | undefined {
+  const text = row.cell(column);
+  if (text === '') return undefined;
+  const instant = instantOf(text, timeZone);
+  if (instant !== undefined) return instant;
+  const advice = timeZone === undefined ? ', or set timeSource to staff for a local time' : '';
+  errors.push(`${row.source}: ${column} ${parseTime(text, timeZone).problem ?? 'is out of range'}${advice}`);
+  return undefined;
+}
+
+function repetitionError(commit: string, otherRow: string): string {
+  if (commit !== '') return `same owner, commit and timeSource as in ${otherRow}`;
+  return `this folder is already in ${otherRow}; use a separate folder for each submission`;
 }
 
 /** Converts a time to UTC, in the format of results. Without `timeZone`, it needs an offset. Undefined if it is invalid. */
