@@ -7,7 +7,7 @@ import { slipText } from '../../src/cli/staff/term/slip.ts';
 import { readTableFile } from '../../src/files/csv.ts';
 import { openAnomalies } from '../../src/term/gradebook/actions/confirm.ts';
 import { release } from '../../src/term/gradebook/actions/release.ts';
-import { BLOCKING, findingsOf } from '../../src/term/gradebook/attention/rules.ts';
+import { BLOCKING, findingsOf } from '../../src/term/gradebook/attention/holds/rules.ts';
 import { openBook, readBook } from '../../src/term/gradebook/book/book.ts';
 import { migrateResults } from '../../src/term/gradebook/results/migrate.ts';
 import { type ListResults, listResults } from '../../src/term/gradebook/results/results.ts';

@@ -13,7 +13,7 @@ import { unlimitedHarm } from '../../judging/points/limit.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { readFolder } from '../../submissions/read-folder.ts';
 import { UnreadableSubmission } from '../../submissions/selection.ts';
-import { unseenViolations } from '../../term/gradebook/attention/safety.ts';
+import { unseenViolations } from '../../term/gradebook/attention/results/safety.ts';
 import { needsSearch } from '../../term/gradebook/results/conditions.ts';
 import { gradeLab } from '../../term/grading/grade.ts';
 import type { Terms } from '../../term/grading/official-result.ts';

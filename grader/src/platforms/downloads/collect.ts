@@ -8,7 +8,7 @@ import { sha256 } from '../../files/hash.ts';
 import { writeFolder, writeTree } from '../../files/write.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { keepStarterCode, starterHistory } from '../../submissions/starter-history.ts';
-import { isCorrectedTo } from '../../term/gradebook/attention/worksheet-clock.ts';
+import { isCorrectedTo } from '../../term/gradebook/attention/downloads/worksheet-clock.ts';
 import { type Book, openBook } from '../../term/gradebook/book/book.ts';
 import { changeFolder } from '../../term/gradebook/tables/change.ts';
 import { recordSeen } from '../../term/gradebook/tables/seen.ts';

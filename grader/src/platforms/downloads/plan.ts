@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sha256 } from '../../files/hash.ts';
 import { listFiles } from '../../files/list.ts';
-import { isContradicted } from '../../term/gradebook/attention/worksheet-clock.ts';
+import { isContradicted } from '../../term/gradebook/attention/downloads/worksheet-clock.ts';
 import type { Book, OwnerWork } from '../../term/gradebook/book/book.ts';
 import { isUpload } from '../../term/gradebook/tables/submissions.ts';
 import { isNoteOf, type UploadNote } from '../../term/gradebook/tables/uploads.ts';

@@ -45,7 +45,12 @@ class GroupSearch {
   readonly #numberedGroups: ReadonlySet<string>;
   readonly #knownWriters = new Map<Repository, readonly string[] | undefined>();
 
-  constructor(github: GitHub, organization: Organization, repositories: Repositories, targets: readonly Target[]) {
+  constructor(
+    github: GitHub,
+    organization: Organization,
+    repositories: Repositories,
+    targets: readonly Target[],
+  ) {
     this.#github = github;
     this.#organization = organization;
     this.#repositories = repositories;

@@ -40,7 +40,8 @@ export async function findStrayWork(
       const clone = new Clone(join(book.folder, clonePath(lab, owner)), url, token);
       for (const commit of others.length === 0 ? [] : commits)
         if (clone.fetchCommit(url, commit)) files = files.concat(workAt(clone, commit, lab));
-      for (const branch of branches ?? []) findings.push(await otherBranch(inspection, owner, repository, branch));
+      for (const branch of branches ?? [])
+        findings.push(await otherBranch(inspection, owner, repository, branch));
       if (branches !== undefined && commits.length === 0) findings.push(...wrongFolder(clone, url, lab));
     } catch (error) {
       findings.push(unfetchable(error, repository));
@@ -73,11 +74,17 @@ async function otherBranch(
 function wrongFolder(clone: Clone, url: string, lab: Lab): Observation[] {
   const entries = clone.fetchBranches(url).flatMap(({ commit }) => clone.entries(commit, []));
   const name = misplacedFile(entries, lab);
-  return name === undefined ? [] : [{ kind: 'wrong-folder', name, expected: `skeletons/${lab.manifest.folder}/` }];
+  return name === undefined
+    ? []
+    : [{ kind: 'wrong-folder', name, expected: `skeletons/${lab.manifest.folder}/` }];
 }
 
 /** Looks for new work in another repository. That may be a stranger's, so no copy is kept. */
-function secondRepository({ lab, book, token }: Inspection, other: Repository, collected: Collected): Observation[] {
+function secondRepository(
+  { lab, book, token }: Inspection,
+  other: Repository,
+  collected: Collected,
+): Observation[] {
   try {
     const commit = withScratch('collect', (folder) => {
       const clone = new Clone(folder, other.clone_url, token);

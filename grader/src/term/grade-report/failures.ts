@@ -2,7 +2,7 @@ import { isWarning } from '../../judging/points/deductions.ts';
 import { gravestChecks, harmOfSearch } from '../../judging/points/limit.ts';
 import { causesOf } from '../../judging/result/same-cause.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
-import { anchorOf, unseenViolations } from '../gradebook/attention/safety.ts';
+import { anchorOf, unseenViolations } from '../gradebook/attention/results/safety.ts';
 
 type Checks = [CheckResult, ...CheckResult[]];
 

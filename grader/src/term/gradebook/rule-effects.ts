@@ -10,7 +10,7 @@ import { labName } from '../../course/policy/lab-id.ts';
 import { unlessInvalid } from '../../usage-error.ts';
 import { awaitedBy } from './age/awaited.ts';
 import { editedRules, rulesAfter } from './age/rules.ts';
-import { BLOCKING, findingsOf } from './attention/rules.ts';
+import { BLOCKING, findingsOf } from './attention/holds/rules.ts';
 import { type Book, openBook } from './book/book.ts';
 import { oncePerBook } from './book/once-per-lab.ts';
 import { changedValues, gradeValues, type NamedValues } from './scores/grade-values.ts';

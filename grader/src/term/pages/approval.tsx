@@ -4,7 +4,7 @@ import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { counted, plainText } from '../../plain-text.ts';
 import { dueAt } from '../gradebook/age/moments.ts';
-import { whyNotEnough } from '../gradebook/attention/approvals.ts';
+import { whyNotEnough } from '../gradebook/attention/decisions/approvals.ts';
 import { approvalSummary, formatApproval } from '../gradebook/scores/verdict.ts';
 import type { LabEntry, OwnerEntry, StudentLabEntry } from '../gradebook/term.ts';
 import { WorkForm } from './forms/answer-form.tsx';

@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { UsageError } from '../../usage-error.ts';
 import { isRecorded, membersOf } from '../gradebook/actions/adjust.ts';
 import { recordAttempt } from '../gradebook/actions/attempts.ts';
-import { findingsOf } from '../gradebook/attention/rules.ts';
+import { findingsOf } from '../gradebook/attention/holds/rules.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import { type Author, FIELDS, type Step, subjectsOf } from '../gradebook/remedies/action.ts';
 import { ACTIONS, needsGitHub } from '../gradebook/remedies/actions.ts';

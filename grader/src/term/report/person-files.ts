@@ -8,7 +8,7 @@ import { parseValidJson } from '../../files/json.ts';
 import { readInput } from '../../files/limits.ts';
 import { draftsOf } from '../exam/saved-drafts.ts';
 import { childrenOf } from '../gradebook/actions/archive.ts';
-import { comparisonOf } from '../gradebook/attention/copying.ts';
+import { comparisonOf } from '../gradebook/attention/cases/copying.ts';
 import type { Book, OwnerWork } from '../gradebook/book/book.ts';
 import { packetPath } from '../gradebook/folder/packet-files.ts';
 import { comparisonPath, isOf } from '../gradebook/results/saved-pairs.ts';

@@ -17,7 +17,7 @@ import { editedRules, waitsForRules } from '../gradebook/age/rules.ts';
 import type { Unseen } from '../gradebook/age/sources.ts';
 import { isUnderway, knowsItsAge, seenIn, sourcesOf } from '../gradebook/age/sources.ts';
 import { canBeSettled } from '../gradebook/attention/finding.ts';
-import { wasFinalTerm } from '../gradebook/attention/open-cases.ts';
+import { wasFinalTerm } from '../gradebook/attention/holds/open-cases.ts';
 import { UNGRADED } from '../gradebook/attention/waiting.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import { isArchive } from '../gradebook/folder/folder-format.ts';

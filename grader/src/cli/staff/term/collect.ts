@@ -9,9 +9,9 @@ import {
   type OrganizationOptions,
 } from '../../../platforms/github/organization.ts';
 import { canBeSettled } from '../../../term/gradebook/attention/finding.ts';
+import { BLOCKING, findingsOf } from '../../../term/gradebook/attention/holds/rules.ts';
 import type { FindingKind } from '../../../term/gradebook/attention/kinds.ts';
 import { listFindings } from '../../../term/gradebook/attention/list.ts';
-import { BLOCKING, findingsOf } from '../../../term/gradebook/attention/rules.ts';
 import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';

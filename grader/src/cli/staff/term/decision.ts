@@ -1,8 +1,8 @@
 /** What all commands share that record or remove a decision. */
 
 import { plainText } from '../../../plain-text.ts';
+import { findingsOf } from '../../../term/gradebook/attention/holds/rules.ts';
 import { listFindings } from '../../../term/gradebook/attention/list.ts';
-import { findingsOf } from '../../../term/gradebook/attention/rules.ts';
 import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
 import { type Decided, type Subject, withEffects } from '../../../term/gradebook/effects/effects.ts';
 import { subjectsOf } from '../../../term/gradebook/remedies/action.ts';

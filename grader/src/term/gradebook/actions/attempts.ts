@@ -2,7 +2,7 @@ import { needsApproval } from '../../../course/policy/approval.ts';
 import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { hasCommit } from '../../../course/policy/limit.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { howToFetch, whyNoAttempt, whyNotEnough } from '../attention/approvals.ts';
+import { howToFetch, whyNoAttempt, whyNotEnough } from '../attention/decisions/approvals.ts';
 import type { Book } from '../book/book.ts';
 import { studentLab } from '../scores/student-lab.ts';
 import { adjust, isRecorded, type NewAdjustment, type Recorded } from './adjust.ts';

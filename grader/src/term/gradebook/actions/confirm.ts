@@ -1,7 +1,7 @@
 import { UsageError } from '../../../usage-error.ts';
 import { isCalled } from '../../names.ts';
 import type { Finding } from '../attention/finding.ts';
-import { findingsOf } from '../attention/rules.ts';
+import { findingsOf } from '../attention/holds/rules.ts';
 import type { Book } from '../book/book.ts';
 import { studentLab } from '../scores/student-lab.ts';
 import type { Confirmation } from '../tables/decisions.ts';

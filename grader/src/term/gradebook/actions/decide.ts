@@ -117,11 +117,17 @@ function answerOf(
   };
 }
 
-function impliedAnswer(book: Book, work: OwnerWork, open: readonly RegradeRequest[], isForAll: boolean): Answer {
+function impliedAnswer(
+  book: Book,
+  work: OwnerWork,
+  open: readonly RegradeRequest[],
+  isForAll: boolean,
+): Answer {
   const unanswered = open.filter((one) => answersTo(book, work, one).length === 0);
   const [only] = unanswered;
   if (only === undefined) return {};
-  if (unanswered.length === 1 && isForAll) return { subject: subjectFor(book, only), notes: [describe(only, true)] };
+  if (unanswered.length === 1 && isForAll)
+    return { subject: subjectFor(book, only), notes: [describe(only, true)] };
   const why = isForAll ? `${work.owner} has several` : `it is for one member of ${work.owner}`;
   return {
     subject: NO_REQUEST,

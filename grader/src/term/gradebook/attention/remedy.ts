@@ -50,3 +50,13 @@ export type Remedy = { readonly label?: string } /** The grade is right as it is
   /** These need GitHub. */
   | { readonly type: 'collect' | 'invite' }
 );
+
+/** Adds known work to `submissions.csv`, as a submission of this student or group. */
+export function enterWork(repository: string, commit: string, at: string | undefined, label: string): Remedy {
+  return { type: 'submission', repository, commit, at, label };
+}
+
+/** Asks staff for a folder with a copy of the work. With the time `at` of a submission, the copy takes its place. */
+export function enterCopy(label: string, at?: string): Remedy {
+  return enterWork('', '', at, label);
+}

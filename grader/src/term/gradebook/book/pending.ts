@@ -70,6 +70,17 @@ export function candidatesOf(
   return candidates;
 }
 
+/** The ungraded pushes that may count, or that may show that the late code which counts was pushed earlier. */
+export function pendingRows(
+  course: DatedCourse,
+  assessment: LabAssessment,
+  work: OwnerWork,
+): SubmissionRow[] {
+  if (work.ungraded.length === 0) return [];
+  const roles = [...candidatesAmong(course, assessment, versionsOf(work))];
+  return work.ungraded.filter((own) => roles.some(([{ row }, role]) => row === own && role === 'decisive'));
+}
+
 /** The rows of `submissions.csv` whose results a release needs, graded or not. Open `book` without choices, since chosen work may be ungraded. */
 export function neededRows(book: Book): SubmissionRow[] {
   const { course } = book;

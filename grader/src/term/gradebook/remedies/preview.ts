@@ -7,7 +7,7 @@ import { gradesOf, type LabSubmissions, type StudentRecord } from '../../../cour
 import { distinctSubmissions } from '../../../course/policy/submissions.ts';
 import { parseArrival } from '../../../files/times.ts';
 import { groupBy } from '../../lookup.ts';
-import { rowsOfferedFor } from '../attention/file-times.ts';
+import { rowsOfferedFor } from '../attention/collecting/file-times.ts';
 import type { Book } from '../book/book.ts';
 import { describeScore } from '../scores/score.ts';
 import type { Step } from './action.ts';

@@ -12,7 +12,7 @@ import { BRANCH_RULE, GOING_BACK, MERGE_RULE, TIME_RULE } from '../../../course/
 import { escapeInline } from '../../../feedback/formats/markdown-text.ts';
 import { dueAt } from '../../gradebook/age/moments.ts';
 import { hasRepository } from '../../gradebook/age/sources.ts';
-import { unmergedBranches } from '../../gradebook/attention/branches.ts';
+import { unmergedBranches } from '../../gradebook/attention/collecting/branches.ts';
 import type { Book } from '../../gradebook/book/book.ts';
 import type { StudentLabEntry } from '../../gradebook/term.ts';
 import { isFailing, isRequired, noticeOf } from './notices.ts';

@@ -5,8 +5,8 @@ import { escapeInline } from '../../../feedback/formats/markdown-text.ts';
 import { endedPublicly } from '../../../judging/result/audience.ts';
 import type { CheckResult, Result } from '../../../judging/result/schema.ts';
 import { hasRepository } from '../../gradebook/age/sources.ts';
-import { pendingRows } from '../../gradebook/attention/versions.ts';
 import type { Book } from '../../gradebook/book/book.ts';
+import { pendingRows } from '../../gradebook/book/pending.ts';
 import type { StudentLabEntry } from '../../gradebook/term.ts';
 import { isRequired, lastWork, noticeOf } from './notices.ts';
 

@@ -1,8 +1,8 @@
 /** A student is told why she is held back only if she can end the hold herself. None of these causes depends on hidden checks. */
 
 import type { Finding } from '../../gradebook/attention/finding.ts';
+import { BLOCKING, findingsOf } from '../../gradebook/attention/holds/rules.ts';
 import type { FindingKind } from '../../gradebook/attention/kinds.ts';
-import { BLOCKING, findingsOf } from '../../gradebook/attention/rules.ts';
 import type { Book } from '../../gradebook/book/book.ts';
 import type { StudentLabEntry } from '../../gradebook/term.ts';
 import { noticeOf } from './notices.ts';

@@ -4,8 +4,8 @@ import { daysLateOf, dueDatesOf } from '../../../course/policy/grades/due-dates.
 import { labName } from '../../../course/policy/lab-id.ts';
 import { GOING_BACK } from '../../../course/rules/time-rule.ts';
 import { counted } from '../../../plain-text.ts';
-import { pendingRows } from '../../gradebook/attention/versions.ts';
 import type { Book } from '../../gradebook/book/book.ts';
+import { pendingRows } from '../../gradebook/book/pending.ts';
 import type { StudentLabEntry } from '../../gradebook/term.ts';
 import { canSubmit } from './late-work-text.ts';
 import { isRequired, lastWork } from './notices.ts';

@@ -1,8 +1,8 @@
-import { stampsIn, wasClosedWith } from '../age/was-final.ts';
-import type { Book } from '../book/book.ts';
-import { stampOf } from '../results/inherited.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
-import type { Finding } from './finding.ts';
+import { stampsIn, wasClosedWith } from '../../age/was-final.ts';
+import type { Book } from '../../book/book.ts';
+import { stampOf } from '../../results/inherited.ts';
+import type { StudentLab } from '../../scores/student-lab.ts';
+import type { Finding } from '../finding.ts';
 import { findingsOf } from './rules.ts';
 
 /** Undecided requests and suspicions. They hold back no score, but keep the term from being final. */

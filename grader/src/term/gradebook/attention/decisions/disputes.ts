@@ -1,12 +1,12 @@
-import { sha256 } from '../../../files/hash.ts';
-import { parseLocalTime } from '../../../files/times.ts';
-import type { Book } from '../book/book.ts';
-import { commitOf, type Dispute } from '../book/disputes.ts';
-import type { DecidedRow } from '../tables/decided.ts';
-import { decisionOf } from '../tables/decided.ts';
-import { folderKey } from '../tables/submissions.ts';
-import type { Found } from './finding.ts';
-import type { Remedy } from './remedy.ts';
+import { sha256 } from '../../../../files/hash.ts';
+import { parseLocalTime } from '../../../../files/times.ts';
+import type { Book } from '../../book/book.ts';
+import { commitOf, type Dispute } from '../../book/disputes.ts';
+import type { DecidedRow } from '../../tables/decided.ts';
+import { decisionOf } from '../../tables/decided.ts';
+import { folderKey } from '../../tables/submissions.ts';
+import type { Found } from '../finding.ts';
+import type { Remedy } from '../remedy.ts';
 
 /** Offers to keep the decision that counts, or to follow the other one. */
 export function disputed(book: Book, { row, other }: Dispute): Found {

@@ -1,18 +1,18 @@
-import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
-import { chargedDays, isPractice, type Work } from '../../../course/policy/grades/lab-grade.ts';
-import type { Doubt } from '../../../course/policy/grades/outlook.ts';
-import { daysLate, lastInstant } from '../../../course/policy/lateness.ts';
-import { Rational } from '../../../course/policy/rational.ts';
-import { isBy } from '../../../course/policy/submissions.ts';
-import { isInWindow } from '../../../course/policy/windows.ts';
-import { isComplete, isUncollected } from '../age/sources.ts';
-import type { Book } from '../book/book.ts';
-import { conflictsOf } from '../book/conflicts.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
-import { timesOf } from '../tables/submissions.ts';
-import type { Finding } from './finding.ts';
-import type { FindingKind } from './kinds.ts';
-import { pendingRows } from './versions.ts';
+import type { LabAssessment } from '../../../../course/policy/grades/grades.ts';
+import { chargedDays, isPractice, type Work } from '../../../../course/policy/grades/lab-grade.ts';
+import type { Doubt } from '../../../../course/policy/grades/outlook.ts';
+import { daysLate, lastInstant } from '../../../../course/policy/lateness.ts';
+import { Rational } from '../../../../course/policy/rational.ts';
+import { isBy } from '../../../../course/policy/submissions.ts';
+import { isInWindow } from '../../../../course/policy/windows.ts';
+import { isComplete, isUncollected } from '../../age/sources.ts';
+import type { Book } from '../../book/book.ts';
+import { conflictsOf } from '../../book/conflicts.ts';
+import { pendingRows } from '../../book/pending.ts';
+import type { StudentLab } from '../../scores/student-lab.ts';
+import { timesOf } from '../../tables/submissions.ts';
+import type { Finding } from '../finding.ts';
+import type { FindingKind } from '../kinds.ts';
 
 /** These don't hold back a score that is released and unchanged, but may still change it. */
 const AFTER_RELEASE: readonly FindingKind[] = [

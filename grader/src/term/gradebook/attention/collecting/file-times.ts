@@ -1,22 +1,22 @@
 /** `collect` found another time for the files of a stored push, and left the decision to staff. */
 
-import { localTime } from '../../../course/policy/dates.ts';
-import { daysLate } from '../../../course/policy/lateness.ts';
-import { candidatesAmong } from '../../../course/policy/what-if/candidates.ts';
-import { isInWindow } from '../../../course/policy/windows.ts';
-import { counted } from '../../../plain-text.ts';
-import type { Book, OwnerWork } from '../book/book.ts';
-import { versionsOf } from '../book/pending.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
-import { type SubmissionRow, timesOf } from '../tables/submissions.ts';
-import type { Found } from './finding.ts';
-import { rowName } from './version-text.ts';
+import { localTime } from '../../../../course/policy/dates.ts';
+import { daysLate } from '../../../../course/policy/lateness.ts';
+import { candidatesAmong } from '../../../../course/policy/what-if/candidates.ts';
+import { isInWindow } from '../../../../course/policy/windows.ts';
+import { counted } from '../../../../plain-text.ts';
+import type { Book, OwnerWork } from '../../book/book.ts';
+import { versionsOf } from '../../book/pending.ts';
+import type { StudentLab } from '../../scores/student-lab.ts';
+import { type SubmissionRow, timesOf } from '../../tables/submissions.ts';
+import type { Found } from '../finding.ts';
+import { rowName } from '../version-text.ts';
+import { lastSearch } from './last-search.ts';
 
 /** The times that `collect` found, by the row that they are for. */
 function offeredTimes(book: Book, work: OwnerWork): Map<SubmissionRow, string> {
-  const search = book.searchesOf(work.lab, work.owner).find(({ isPending }) => !isPending);
   const times = new Map<SubmissionRow, string>();
-  for (const seen of search?.findings ?? []) {
+  for (const seen of lastSearch(book, work)?.findings ?? []) {
     if (seen.kind !== 'other-file-time') continue;
     const row = work.pushes.find((one) => one.commit === seen.name && one.submittedAt === seen.pushedAt);
     if (row?.writtenAt !== undefined) times.set(row, seen.writtenAt);

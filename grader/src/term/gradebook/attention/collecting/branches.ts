@@ -3,25 +3,26 @@
  * If a lab fails after its deadline, staff grade or ignore its branches before the grade is final. Otherwise, a branch is only a note.
  */
 
-import { isPractice } from '../../../course/policy/grades/lab-grade.ts';
-import { lastInstant } from '../../../course/policy/lateness.ts';
-import { isBy } from '../../../course/policy/submissions.ts';
-import { wasClosedWith, wasFinalGrade } from '../age/was-final.ts';
-import type { Book } from '../book/book.ts';
-import { stampOf } from '../results/inherited.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
-import type { Observation } from '../tables/collected.ts';
-import type { Found } from './finding.ts';
-import { pendingRows } from './versions.ts';
+import { isPractice } from '../../../../course/policy/grades/lab-grade.ts';
+import { lastInstant } from '../../../../course/policy/lateness.ts';
+import { isBy } from '../../../../course/policy/submissions.ts';
+import { wasClosedWith, wasFinalGrade } from '../../age/was-final.ts';
+import type { Book } from '../../book/book.ts';
+import { pendingRows } from '../../book/pending.ts';
+import { stampOf } from '../../results/inherited.ts';
+import type { StudentLab } from '../../scores/student-lab.ts';
+import type { Observation } from '../../tables/collected.ts';
+import type { Found } from '../finding.ts';
+import { enterWork } from '../remedy.ts';
+import { lastSearch } from './last-search.ts';
 
 export type UnmergedBranch = Extract<Observation, { kind: 'other-branch' }>;
 
 /** The branches with work on the lab that is not submitted. They don't depend on any result, so students may always hear of them. */
-export function unmergedBranches(book: Book, { work: { lab, owner } }: StudentLab): UnmergedBranch[] {
-  const search = book.searchesOf(lab, owner).find(({ isPending }) => !isPending);
-  return (search?.findings ?? [])
+export function unmergedBranches(book: Book, { work }: StudentLab): UnmergedBranch[] {
+  return (lastSearch(book, work)?.findings ?? [])
     .filter((seen) => seen.kind === 'other-branch')
-    .filter(({ commit }) => book.rowsOf(lab, owner).every((row) => row.commit !== commit));
+    .filter(({ commit }) => book.rowsOf(work.lab, work.owner).every((row) => row.commit !== commit));
 }
 
 export function unmergedWork(one: StudentLab, book: Book): Found[] {
@@ -31,13 +32,7 @@ export function unmergedWork(one: StudentLab, book: Book): Found[] {
     category: hasFailed(book, one) && !wasFinalWithout(book, one, commit) ? undefined : 'note',
     text: `the branch “${name}” has work that is not on the default branch`,
     remedies: [
-      {
-        type: 'submission',
-        repository: clone,
-        commit,
-        at: pushedAt,
-        label: `Grade “${name}”`,
-      },
+      enterWork(clone, commit, pushedAt, `Grade “${name}”`),
       { type: 'confirm', label: 'Ignore the branch' },
     ],
   }));

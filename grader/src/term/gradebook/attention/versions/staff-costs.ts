@@ -1,21 +1,21 @@
 /** Staff are asked before their own action costs a student points: a carried-over score, or a push from outside the group. */
 
-import { FULL_POINTS } from '../../../course/catalogue.ts';
-import { dayCount, localTime } from '../../../course/policy/dates.ts';
-import { daysLateOf, gradesOf, type StudentRecord } from '../../../course/policy/grades/grades.ts';
-import { daysLate } from '../../../course/policy/lateness.ts';
-import type { Submission } from '../../../course/policy/submissions.ts';
-import { betterWork, isBetter, outcomeIn } from '../../../course/policy/what-if/better-work.ts';
-import { isInWindow } from '../../../course/policy/windows.ts';
-import { wasReleasedWith } from '../age/was-final.ts';
-import type { Book } from '../book/book.ts';
-import { wasEverMember } from '../book/membership.ts';
-import { stampOf } from '../results/inherited.ts';
-import { type StudentLab, studentLab } from '../scores/student-lab.ts';
-import type { Found } from './finding.ts';
+import { FULL_POINTS } from '../../../../course/catalogue.ts';
+import { dayCount, localTime } from '../../../../course/policy/dates.ts';
+import { daysLateOf, gradesOf, type StudentRecord } from '../../../../course/policy/grades/grades.ts';
+import { daysLate } from '../../../../course/policy/lateness.ts';
+import type { Submission } from '../../../../course/policy/submissions.ts';
+import { betterWork, isBetter, outcomeIn } from '../../../../course/policy/what-if/better-work.ts';
+import { isInWindow } from '../../../../course/policy/windows.ts';
+import { wasReleasedWith } from '../../age/was-final.ts';
+import type { Book } from '../../book/book.ts';
+import { wasEverMember } from '../../book/membership.ts';
+import { stampOf } from '../../results/inherited.ts';
+import { type StudentLab, studentLab } from '../../scores/student-lab.ts';
+import type { Found } from '../finding.ts';
+import type { Remedy } from '../remedy.ts';
+import { formatVersion, rowName } from '../version-text.ts';
 import { betterVersions, rivalsOf } from './other-work.ts';
-import type { Remedy } from './remedy.ts';
-import { formatVersion, rowName } from './version-text.ts';
 import { unknownVersion } from './versions.ts';
 
 /** A carried-over score replaces all work of this term, which may be better. Work that is not graded yet is graded first. */

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
-import { readExactFile } from '../../../files/csv.ts';
-import { sameName } from '../../names.ts';
-import type { Book } from '../book/book.ts';
-import { oncePerLab } from '../book/once-per-lab.ts';
-import { misnamedFiles, usableAs } from '../folder/misnamed-files.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
-import { identifierIn } from '../tables/people/student-column.ts';
-import type { Found } from './finding.ts';
+import { readExactFile } from '../../../../files/csv.ts';
+import { sameName } from '../../../names.ts';
+import type { Book } from '../../book/book.ts';
+import { oncePerLab } from '../../book/once-per-lab.ts';
+import { misnamedFiles, usableAs } from '../../folder/misnamed-files.ts';
+import type { StudentLab } from '../../scores/student-lab.ts';
+import { identifierIn } from '../../tables/people/student-column.ts';
+import type { Found } from '../finding.ts';
 
 /** The files with the students and groups that they name. Without names, a file may be about anyone. */
 const namesInFiles = oncePerLab(({ folder, enrollment, isOwner }, lab) =>

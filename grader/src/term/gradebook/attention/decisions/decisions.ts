@@ -1,18 +1,18 @@
 /** Rules about what staff have recorded: adjustments and extensions. */
 
 import { Temporal } from 'temporal-polyfill';
-import { plainTime } from '../../../course/policy/dates.ts';
-import { lastInstant } from '../../../course/policy/lateness.ts';
-import { isBy } from '../../../course/policy/submissions.ts';
-import { basisOf, NO_RESULT, resultName } from '../book/basis.ts';
-import type { Book } from '../book/book.ts';
-import { conflictsOf } from '../book/conflicts.ts';
-import { disputesIn } from '../book/disputes.ts';
-import { oncePerLab } from '../book/once-per-lab.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
+import { plainTime } from '../../../../course/policy/dates.ts';
+import { lastInstant } from '../../../../course/policy/lateness.ts';
+import { isBy } from '../../../../course/policy/submissions.ts';
+import { basisOf, NO_RESULT, resultName } from '../../book/basis.ts';
+import type { Book } from '../../book/book.ts';
+import { conflictsOf } from '../../book/conflicts.ts';
+import { disputesIn } from '../../book/disputes.ts';
+import { oncePerLab } from '../../book/once-per-lab.ts';
+import type { StudentLab } from '../../scores/student-lab.ts';
+import type { Found } from '../finding.ts';
+import type { Remedy } from '../remedy.ts';
 import { disputed } from './disputes.ts';
-import type { Found } from './finding.ts';
-import type { Remedy } from './remedy.ts';
 
 /** An open case holds a student back in all labs. */
 export function openMisconduct({ grades: { labs, general } }: StudentLab): Found[] {

@@ -1,9 +1,9 @@
 /** The worksheet's times are in the time zone of whoever downloaded it, but "11 mins late" holds in every zone. */
-import { dueDatesOf } from '../../../course/policy/grades/grades.ts';
-import { parseInstant, toUtc } from '../../../files/times.ts';
-import type { Book } from '../book/book.ts';
-import { oncePerLab } from '../book/once-per-lab.ts';
-import { readUploads, type Status } from '../tables/uploads.ts';
+import { dueDatesOf } from '../../../../course/policy/grades/grades.ts';
+import { parseInstant, toUtc } from '../../../../files/times.ts';
+import type { Book } from '../../book/book.ts';
+import { oncePerLab } from '../../book/once-per-lab.ts';
+import { readUploads, type Status } from '../../tables/uploads.ts';
 
 const MINUTE = 60_000;
 /** The differences between time zones, in minutes. Whole hours are the most common. */

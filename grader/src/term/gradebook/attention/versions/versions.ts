@@ -1,32 +1,18 @@
 /** Rules about which version of the code counts. */
 
-import type { DatedCourse } from '../../../course/policy/course.ts';
-import { isChosen } from '../../../course/policy/grades/choice.ts';
-import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
-import { gradesOf } from '../../../course/policy/grades/grades.ts';
-import { tooLateText } from '../../../course/policy/grades/late-text.ts';
-import type { Submission } from '../../../course/policy/submissions.ts';
-import { candidatesAmong } from '../../../course/policy/what-if/candidates.ts';
-import { isInWindow } from '../../../course/policy/windows.ts';
-import { counted as countOf } from '../../../plain-text.ts';
-import type { Book, OwnerWork } from '../book/book.ts';
-import { versionsOf } from '../book/pending.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
-import { type SubmissionRow, timesOf } from '../tables/submissions.ts';
-import type { Found } from './finding.ts';
-import { undecidedTimes } from './uploads.ts';
-import { rowName, timeRemedy, versionName } from './version-text.ts';
-
-/** The ungraded pushes that may count, or that may show that the late code which counts was pushed earlier. */
-export function pendingRows(
-  course: DatedCourse,
-  assessment: LabAssessment,
-  work: OwnerWork,
-): SubmissionRow[] {
-  if (work.ungraded.length === 0) return [];
-  const roles = [...candidatesAmong(course, assessment, versionsOf(work))];
-  return work.ungraded.filter((own) => roles.some(([{ row }, role]) => row === own && role === 'decisive'));
-}
+import { isChosen } from '../../../../course/policy/grades/choice.ts';
+import { gradesOf } from '../../../../course/policy/grades/grades.ts';
+import { tooLateText } from '../../../../course/policy/grades/late-text.ts';
+import type { Submission } from '../../../../course/policy/submissions.ts';
+import { isInWindow } from '../../../../course/policy/windows.ts';
+import { counted as countOf } from '../../../../plain-text.ts';
+import type { Book } from '../../book/book.ts';
+import { pendingRows } from '../../book/pending.ts';
+import type { StudentLab } from '../../scores/student-lab.ts';
+import { timesOf } from '../../tables/submissions.ts';
+import { undecidedTimes } from '../downloads/uploads.ts';
+import type { Found } from '../finding.ts';
+import { rowName, timeRemedy, versionName } from '../version-text.ts';
 
 /** The reasons why the version that counts isn't known yet. */
 export function unknownVersion(own: StudentLab, book: Book): Found[] {

@@ -1,30 +1,29 @@
 /** One question: would other accepted work give a better grade? */
 
-import { FULL_POINTS } from '../../../course/catalogue.ts';
-import { dayCount } from '../../../course/policy/dates.ts';
-import { hasSeen, isChosen } from '../../../course/policy/grades/choice.ts';
-import { distinctSubmissions, lastPushed } from '../../../course/policy/submissions.ts';
+import { FULL_POINTS } from '../../../../course/catalogue.ts';
+import { dayCount } from '../../../../course/policy/dates.ts';
+import { hasSeen, isChosen } from '../../../../course/policy/grades/choice.ts';
+import { distinctSubmissions, lastPushed } from '../../../../course/policy/submissions.ts';
 import {
   betterWork,
   displacedWork,
   type Outcome,
   outcomeIn,
-} from '../../../course/policy/what-if/better-work.ts';
-import { type Role, unseenBy } from '../../../course/policy/what-if/candidates.ts';
-import { sha256 } from '../../../files/hash.ts';
-import { groupBy } from '../../lookup.ts';
-import type { Book } from '../book/book.ts';
-import { termsOf } from '../book/choice-basis.ts';
-import { wasKeptAgainst } from '../book/confirmed.ts';
-import { candidatesOf, type ListedVersion, versionsOf } from '../book/pending.ts';
-import { shownScore } from '../scores/score.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
-import type { Found } from './finding.ts';
-import type { Remedy } from './remedy.ts';
-import { overlookedWork, unreliableResult } from './results.ts';
-import { unreadableWork } from './uploads.ts';
-import { choices, formatVersion, rowName, versionName } from './version-text.ts';
-import { pendingRows } from './versions.ts';
+} from '../../../../course/policy/what-if/better-work.ts';
+import { type Role, unseenBy } from '../../../../course/policy/what-if/candidates.ts';
+import { sha256 } from '../../../../files/hash.ts';
+import { groupBy } from '../../../lookup.ts';
+import type { Book } from '../../book/book.ts';
+import { termsOf } from '../../book/choice-basis.ts';
+import { wasKeptAgainst } from '../../book/confirmed.ts';
+import { candidatesOf, type ListedVersion, pendingRows, versionsOf } from '../../book/pending.ts';
+import { shownScore } from '../../scores/score.ts';
+import type { StudentLab } from '../../scores/student-lab.ts';
+import { unreadableWork } from '../downloads/uploads.ts';
+import type { Found } from '../finding.ts';
+import type { Remedy } from '../remedy.ts';
+import { overlookedWork, unreliableResult } from '../results/results.ts';
+import { choices, formatVersion, rowName, versionName } from '../version-text.ts';
 
 /** The candidates with a time. Of graded ones, one push stands for its submission. */
 export function rivalsOf({ login, assessment, work }: StudentLab, book: Book): [ListedVersion, Role][] {

@@ -1,10 +1,10 @@
-import { forStudent } from '../../../judging/result/audience.ts';
-import { placeOf } from '../../../judging/result/failure-text.ts';
-import { answersTo, requestsOf } from '../book/answers.ts';
-import type { Book } from '../book/book.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
-import type { Found } from './finding.ts';
-import type { Remedy } from './remedy.ts';
+import { forStudent } from '../../../../judging/result/audience.ts';
+import { placeOf } from '../../../../judging/result/failure-text.ts';
+import { answersTo, requestsOf } from '../../book/answers.ts';
+import type { Book } from '../../book/book.ts';
+import type { StudentLab } from '../../scores/student-lab.ts';
+import type { Found } from '../finding.ts';
+import type { Remedy } from '../remedy.ts';
 
 /** Regrade requests that have no answer or were reopened after it, with the check and the place in the code. */
 export function openRequests({ work, graded }: StudentLab, book: Book): Found[] {

@@ -1,13 +1,13 @@
 /** A typed row that counts for no one may have the work of a student who fails without it. */
-import { gradesOf } from '../../../course/policy/grades/grades.ts';
-import { sameName } from '../../names.ts';
-import { wasFinalGrade } from '../age/was-final.ts';
-import type { Book } from '../book/book.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
-import type { Found } from './finding.ts';
-import { canImprove } from './missing-work.ts';
-import type { Remedy } from './remedy.ts';
-import { idOfRow } from './version-text.ts';
+import { gradesOf } from '../../../../course/policy/grades/grades.ts';
+import { sameName } from '../../../names.ts';
+import { wasFinalGrade } from '../../age/was-final.ts';
+import type { Book } from '../../book/book.ts';
+import type { StudentLab } from '../../scores/student-lab.ts';
+import type { Found } from '../finding.ts';
+import { canImprove } from '../missing-work.ts';
+import { enterWork } from '../remedy.ts';
+import { idOfRow } from '../version-text.ts';
 
 /** A student without other work is held back, so that she isn't told that she submitted nothing. */
 export function unusedOnlyWork(one: StudentLab, book: Book): Found[] {
@@ -32,13 +32,7 @@ function rowsThatMayHelp(one: StudentLab, book: Book): Found[] {
   if (assessment.line.passed && gradesOf(book.course, book.recordOf(login)).finalPassed !== false) return [];
   return rows.map((row) => {
     const { lab, repository, commit, submittedAt: at, source } = row;
-    const entry: Remedy = {
-      type: 'submission',
-      repository,
-      commit,
-      at,
-      label: 'Count it as their submission',
-    };
+    const entry = enterWork(repository, commit, at, 'Count it as their submission');
     return {
       kind: 'unused-row',
       subject: idOfRow(row).slice(0, 12),

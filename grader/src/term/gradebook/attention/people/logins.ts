@@ -1,14 +1,14 @@
 /** Rules about students whose login has changed, and about rows that point to two students. */
 
-import { byLogin, groupBy } from '../../lookup.ts';
-import { sameName } from '../../names.ts';
-import type { Book } from '../book/book.ts';
-import { oncePerBook, oncePerLab } from '../book/once-per-lab.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
-import { loginsOf } from '../tables/enrollment.ts';
-import { type Question, tanglesOf } from '../tables/people/questions.ts';
-import type { Found } from './finding.ts';
-import type { Remedy } from './remedy.ts';
+import { byLogin, groupBy } from '../../../lookup.ts';
+import { sameName } from '../../../names.ts';
+import type { Book } from '../../book/book.ts';
+import { oncePerBook, oncePerLab } from '../../book/once-per-lab.ts';
+import type { StudentLab } from '../../scores/student-lab.ts';
+import { loginsOf } from '../../tables/enrollment.ts';
+import { type Question, tanglesOf } from '../../tables/people/questions.ts';
+import type { Found } from '../finding.ts';
+import type { Remedy } from '../remedy.ts';
 
 const loginHistory = oncePerLab(({ collected, enrollment, releases, formerRows, searches, rowsOf }, lab) => {
   const withGrades = new Set([

@@ -1,21 +1,21 @@
 import { Temporal } from 'temporal-polyfill';
-import { commandLine } from '../../../course/command-line.ts';
-import type { Adjustment } from '../../../course/policy/adjustments.ts';
-import { needsApproval } from '../../../course/policy/approval.ts';
-import type { Course } from '../../../course/policy/course.ts';
-import { type LabAssessment, scoreOf } from '../../../course/policy/grades/grades.ts';
-import { labNumber } from '../../../course/policy/lab-id.ts';
-import { hasCommit, limitedScore } from '../../../course/policy/limit.ts';
-import { markText, passes, passMarkOf } from '../../../course/policy/pass-mark.ts';
-import type { Submission } from '../../../course/policy/submissions.ts';
-import { quote } from '../../../course/shell-text.ts';
-import { counted } from '../../../plain-text.ts';
-import type { Book } from '../book/book.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
-import { isAttempt } from '../tables/adjustment-rows.ts';
-import type { Found } from './finding.ts';
-import type { Remedy } from './remedy.ts';
-import { choices, versionName } from './version-text.ts';
+import { commandLine } from '../../../../course/command-line.ts';
+import type { Adjustment } from '../../../../course/policy/adjustments.ts';
+import { needsApproval } from '../../../../course/policy/approval.ts';
+import type { Course } from '../../../../course/policy/course.ts';
+import { type LabAssessment, scoreOf } from '../../../../course/policy/grades/grades.ts';
+import { labNumber } from '../../../../course/policy/lab-id.ts';
+import { hasCommit, limitedScore } from '../../../../course/policy/limit.ts';
+import { markText, passes, passMarkOf } from '../../../../course/policy/pass-mark.ts';
+import type { Submission } from '../../../../course/policy/submissions.ts';
+import { quote } from '../../../../course/shell-text.ts';
+import { counted } from '../../../../plain-text.ts';
+import type { Book } from '../../book/book.ts';
+import type { StudentLab } from '../../scores/student-lab.ts';
+import { isAttempt } from '../../tables/adjustment-rows.ts';
+import type { Found } from '../finding.ts';
+import type { Remedy } from '../remedy.ts';
+import { choices, versionName } from '../version-text.ts';
 
 /** Why a further attempt doesn't count. Undefined if it does. */
 export function whyNoAttempt(course: Course, { lab, approval }: LabAssessment): string | undefined {

@@ -1,13 +1,13 @@
 /** Rules about how a submission was graded. */
 
-import { forStudent } from '../../../judging/result/audience.ts';
-import { wasJudged } from '../../../judging/result/final.ts';
-import { OTHER_WORK } from '../../../submissions/overlay.ts';
-import { whyOutdated } from '../age/results.ts';
-import type { Book } from '../book/book.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
-import type { Found } from './finding.ts';
-import type { Remedy } from './remedy.ts';
+import { forStudent } from '../../../../judging/result/audience.ts';
+import { wasJudged } from '../../../../judging/result/final.ts';
+import { OTHER_WORK } from '../../../../submissions/overlay.ts';
+import { whyOutdated } from '../../age/results.ts';
+import type { Book } from '../../book/book.ts';
+import type { StudentLab } from '../../scores/student-lab.ts';
+import type { Found } from '../finding.ts';
+import { enterCopy } from '../remedy.ts';
 
 /** Grading again settles these. */
 export function unreliableResult({ graded }: StudentLab, book: Book): Found[] {
@@ -29,15 +29,7 @@ export function unreliableResult({ graded }: StudentLab, book: Book): Found[] {
 export function overlookedWork({ graded }: StudentLab): Found[] {
   if (graded === undefined || graded.result.points === graded.result.of) return [];
   const { result, key } = graded;
-  const remedies: Remedy[] = [
-    {
-      type: 'submission',
-      repository: '',
-      commit: '',
-      at: graded.grading.submittedAt,
-      label: 'Grade a corrected copy',
-    },
-  ];
+  const remedies = [enterCopy('Grade a corrected copy', graded.grading.submittedAt)];
   const missing = result.problems
     .filter(({ kind, line }) => kind === 'missing' && line === 0)
     .map(({ path }) => path);

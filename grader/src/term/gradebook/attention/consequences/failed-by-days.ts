@@ -4,25 +4,30 @@
  * Labs that aren't due count with full points, so staff hear of it while an extension can still keep her in the course.
  */
 
-import { FULL_POINTS } from '../../../course/catalogue.ts';
-import { adjustedScore } from '../../../course/policy/adjustments.ts';
-import { type Grades, gradesOf, type LabAssessment } from '../../../course/policy/grades/grades.ts';
-import { isPractice, type Work } from '../../../course/policy/grades/lab-grade.ts';
-import { withOutlook } from '../../../course/policy/grades/outlook.ts';
-import { lastInstant } from '../../../course/policy/lateness.ts';
-import { Rational } from '../../../course/policy/rational.ts';
-import { isBy } from '../../../course/policy/submissions.ts';
-import { isInWindow } from '../../../course/policy/windows.ts';
-import { counted } from '../../../plain-text.ts';
-import { runningUntil } from '../age/moments.ts';
-import { knowsItsAge } from '../age/sources.ts';
-import { wasFinalGrade } from '../age/was-final.ts';
-import type { Book } from '../book/book.ts';
-import { type ListedVersion, versionsOf } from '../book/pending.ts';
-import { type StudentLab, studentLab } from '../scores/student-lab.ts';
-import type { Found } from './finding.ts';
-import { rowName, versionName } from './version-text.ts';
-import { pendingRows } from './versions.ts';
+import { FULL_POINTS } from '../../../../course/catalogue.ts';
+import { adjustedScore } from '../../../../course/policy/adjustments.ts';
+import { type Grades, gradesOf, type LabAssessment } from '../../../../course/policy/grades/grades.ts';
+import { isPractice, type Work } from '../../../../course/policy/grades/lab-grade.ts';
+import { withOutlook } from '../../../../course/policy/grades/outlook.ts';
+import { lastInstant } from '../../../../course/policy/lateness.ts';
+import { Rational } from '../../../../course/policy/rational.ts';
+import { isBy } from '../../../../course/policy/submissions.ts';
+import { isInWindow } from '../../../../course/policy/windows.ts';
+import { counted } from '../../../../plain-text.ts';
+import { runningUntil } from '../../age/moments.ts';
+import { knowsItsAge } from '../../age/sources.ts';
+import { wasFinalGrade } from '../../age/was-final.ts';
+import type { Book } from '../../book/book.ts';
+import { type ListedVersion, pendingRows, versionsOf } from '../../book/pending.ts';
+import { type StudentLab, studentLab } from '../../scores/student-lab.ts';
+import type { Found } from '../finding.ts';
+import type { Remedy } from '../remedy.ts';
+import { rowName, versionName } from '../version-text.ts';
+
+const REMEDIES: readonly Remedy[] = [
+  { type: 'extension' },
+  { type: 'confirm', label: 'Confirm the failure' },
+];
 
 /** It is listed under the lab with most of her late days. */
 export function failedByDays(own: StudentLab, book: Book): Found[] {
@@ -38,7 +43,7 @@ export function failedByDays(own: StudentLab, book: Book): Found[] {
       kind: 'failed-by-days',
       subject: String(days),
       text: `${login} has enough points, but fails the course because of ${counted(days, 'late day')}`,
-      remedies: [{ type: 'extension' }, { type: 'confirm', label: 'Confirm the failure' }],
+      remedies: REMEDIES,
     },
   ];
 }
@@ -66,7 +71,7 @@ export function failedByClosing(own: StudentLab, book: Book): Found[] {
       // A confirmation also covers later pushes, until she gets more time.
       subject: new Date(lastEnd).toISOString(),
       text: `${login} fails the course, but may pass with work that came too late to count: ${name}`,
-      remedies: [{ type: 'extension' }, { type: 'confirm', label: 'Confirm the failure' }],
+      remedies: REMEDIES,
     },
   ];
 }

@@ -1,5 +1,5 @@
-import { hasCommit } from '../../../course/policy/limit.ts';
-import { sha256 } from '../../../files/hash.ts';
+import { hasCommit } from '../../../../course/policy/limit.ts';
+import { sha256 } from '../../../../files/hash.ts';
 import {
   blamedPart,
   harmOfSearch,
@@ -8,13 +8,13 @@ import {
   isUnsafe,
   secretViolations,
   unlimitedHarm,
-} from '../../../judging/points/limit.ts';
-import type { CheckResult, Result } from '../../../judging/result/schema.ts';
-import type { Book } from '../book/book.ts';
-import { needsSearch } from '../results/conditions.ts';
-import { ignoredPointsNotes, isCutByCap } from '../scores/limit-text.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
-import type { Found } from './finding.ts';
+} from '../../../../judging/points/limit.ts';
+import type { CheckResult, Result } from '../../../../judging/result/schema.ts';
+import type { Book } from '../../book/book.ts';
+import { needsSearch } from '../../results/conditions.ts';
+import { ignoredPointsNotes, isCutByCap } from '../../scores/limit-text.ts';
+import type { StudentLab } from '../../scores/student-lab.ts';
+import type { Found } from '../finding.ts';
 
 /** One check for each safety guarantee that only hidden checks, secret seeds or the longer search break. Those of required parts are first. */
 export function unseenViolations(result: Result): CheckResult[] {

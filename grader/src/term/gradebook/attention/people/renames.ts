@@ -1,23 +1,23 @@
 /** Rules about students whose group has changed. */
 
-import type { Adjustment } from '../../../course/policy/adjustments.ts';
-import { lastInstant } from '../../../course/policy/lateness.ts';
-import { isBy } from '../../../course/policy/submissions.ts';
-import { isOldReasonForGroup } from '../../../files/formats/gradebook.ts';
-import { parseLocalTime } from '../../../files/times.ts';
-import { counted } from '../../../plain-text.ts';
-import { NO_REQUEST, subjectOf } from '../book/answers.ts';
-import { basisOf } from '../book/basis.ts';
-import type { Book } from '../book/book.ts';
-import { groupsLeft, joinedAfter } from '../book/membership.ts';
-import { releasedScore } from '../scores/score.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
-import { pushHistory } from '../tables/push-history.ts';
-import { forLogin } from '../tables/releases.ts';
-import { type SubmissionRow, TRUST } from '../tables/submissions.ts';
-import type { Found } from './finding.ts';
-import type { Remedy } from './remedy.ts';
-import { idOfRow, rowName } from './version-text.ts';
+import type { Adjustment } from '../../../../course/policy/adjustments.ts';
+import { lastInstant } from '../../../../course/policy/lateness.ts';
+import { isBy } from '../../../../course/policy/submissions.ts';
+import { isOldReasonForGroup } from '../../../../files/formats/gradebook.ts';
+import { parseLocalTime } from '../../../../files/times.ts';
+import { counted } from '../../../../plain-text.ts';
+import { NO_REQUEST, subjectOf } from '../../book/answers.ts';
+import { basisOf } from '../../book/basis.ts';
+import type { Book } from '../../book/book.ts';
+import { groupsLeft, joinedAfter } from '../../book/membership.ts';
+import { releasedScore } from '../../scores/score.ts';
+import type { StudentLab } from '../../scores/student-lab.ts';
+import { pushHistory } from '../../tables/push-history.ts';
+import { forLogin } from '../../tables/releases.ts';
+import { type SubmissionRow, TRUST } from '../../tables/submissions.ts';
+import type { Found } from '../finding.ts';
+import { enterWork, type Remedy } from '../remedy.ts';
+import { idOfRow, rowName } from '../version-text.ts';
 
 export function changedGroups(one: StudentLab, book: Book): Found[] {
   const { login, assessment, release } = one;
@@ -99,7 +99,7 @@ function againstLateDays(one: StudentLab, book: Book, other: string, reason: str
   ) {
     const { repository, commit, submittedAt: at } = shared;
     const label = `Add the punctual work of ${other}, ${rowName(book, shared)}`;
-    return [{ type: 'submission', repository, commit, at, label }];
+    return [enterWork(repository, commit, at, label)];
   }
   const until = parseLocalTime(late, book.course.timeZone).value;
   return until === undefined ? [] : [{ type: 'extension', until, reason, label: 'Charge no late days' }];

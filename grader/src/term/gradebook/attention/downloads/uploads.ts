@@ -2,24 +2,24 @@
 
 import { join } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
-import { localTime } from '../../../course/policy/dates.ts';
-import { isChosen } from '../../../course/policy/grades/choice.ts';
-import { lastInstant } from '../../../course/policy/lateness.ts';
-import { isBy } from '../../../course/policy/submissions.ts';
-import { listFiles } from '../../../files/list.ts';
-import { counted } from '../../../plain-text.ts';
-import { groupBy } from '../../lookup.ts';
-import { sameName } from '../../names.ts';
-import type { Book, OwnerWork } from '../book/book.ts';
-import { oncePerLab } from '../book/once-per-lab.ts';
-import { type Graded, unreadableReason } from '../results/results.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
-import { folderKey, isResultOfRow, type SubmissionRow } from '../tables/submissions.ts';
-import { isNoteOf, readUploads, type UploadNote } from '../tables/uploads.ts';
-import type { Found } from './finding.ts';
-import type { FindingKind } from './kinds.ts';
-import type { Remedy } from './remedy.ts';
-import { choices as choicesOf } from './version-text.ts';
+import { localTime } from '../../../../course/policy/dates.ts';
+import { isChosen } from '../../../../course/policy/grades/choice.ts';
+import { lastInstant } from '../../../../course/policy/lateness.ts';
+import { isBy } from '../../../../course/policy/submissions.ts';
+import { listFiles } from '../../../../files/list.ts';
+import { counted } from '../../../../plain-text.ts';
+import { groupBy } from '../../../lookup.ts';
+import { sameName } from '../../../names.ts';
+import type { Book, OwnerWork } from '../../book/book.ts';
+import { oncePerLab } from '../../book/once-per-lab.ts';
+import { type Graded, unreadableReason } from '../../results/results.ts';
+import type { StudentLab } from '../../scores/student-lab.ts';
+import { folderKey, isResultOfRow, type SubmissionRow } from '../../tables/submissions.ts';
+import { isNoteOf, readUploads, type UploadNote } from '../../tables/uploads.ts';
+import type { Found } from '../finding.ts';
+import type { FindingKind } from '../kinds.ts';
+import { enterCopy, enterWork, type Remedy } from '../remedy.ts';
+import { choices as choicesOf } from '../version-text.ts';
 import { isCorrectedTo } from './worksheet-clock.ts';
 
 interface Upload {
@@ -100,7 +100,7 @@ export function unassignedUploads({ work }: StudentLab, book: Book): Found[] {
     if (why === false) return [];
     const text = `the upload in ${repository} may belong here: ${why}`;
     const remedies: Remedy[] = [
-      { type: 'submission', repository, commit: '', at, label: 'Count it as their submission' },
+      enterWork(repository, '', at, 'Count it as their submission'),
       { type: 'confirm', label: 'Ignore the upload' },
     ];
     return [{ kind: 'unassigned-upload', subject: repository, text, remedies }];
@@ -124,7 +124,7 @@ export function uploadsOfMembers({ work }: StudentLab, book: Book): Found[] {
       kind: 'upload-of-member',
       subject: folderKey(repository).slice(0, 12),
       text: `${source} doesn't count, because its owner is a member and not the group ${owner}`,
-      remedies: [{ type: 'submission', repository, commit: '', at, label: 'Count it for the group' }],
+      remedies: [enterWork(repository, '', at, 'Count it for the group')],
     }));
 }
 
@@ -263,13 +263,6 @@ function whyNoCode({ folder }: Book, { problem, repository }: UploadNote): strin
   return files.length === 0 ? '' : `: it has ${files.slice(0, MAX_FILE_NAMES).join(', ')}${more}`;
 }
 
-/** With the time of the upload, the copy takes its place. */
 function unpackedCopy({ row }: Upload): Remedy {
-  return {
-    type: 'submission',
-    repository: '',
-    commit: '',
-    at: row.submittedAt,
-    label: 'Add an unpacked copy',
-  };
+  return enterCopy('Add an unpacked copy', row.submittedAt);
 }

@@ -1,11 +1,11 @@
-import { byOwner } from '../../lookup.ts';
-import type { Book } from '../book/book.ts';
-import { oncePerLab } from '../book/once-per-lab.ts';
-import { findIdentical, formatIdentical } from '../results/identical.ts';
-import { readComparison } from '../results/saved-pairs.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
-import type { Found } from './finding.ts';
-import type { Remedy } from './remedy.ts';
+import { byOwner } from '../../../lookup.ts';
+import type { Book } from '../../book/book.ts';
+import { oncePerLab } from '../../book/once-per-lab.ts';
+import { findIdentical, formatIdentical } from '../../results/identical.ts';
+import { readComparison } from '../../results/saved-pairs.ts';
+import type { StudentLab } from '../../scores/student-lab.ts';
+import type { Found } from '../finding.ts';
+import type { Remedy } from '../remedy.ts';
 
 type Shared = Found & { readonly owners: readonly string[] };
 
@@ -28,22 +28,21 @@ function isDecided({ assessment }: StudentLab): boolean {
   return assessment.adjustment.rows.some(({ kind, value }) => kind === 'misconduct' && value !== '');
 }
 
-function remediesFor(owners: readonly string[]): Remedy[] {
-  return [{ type: 'dismiss', pair: owners.join() }, { type: 'misconduct' }];
+function sharedCode(
+  kind: 'identical-code' | 'similar-code',
+  owners: readonly string[],
+  text: string,
+): Shared {
+  const remedies: Remedy[] = [{ type: 'dismiss', pair: owners.join() }, { type: 'misconduct' }];
+  return { kind, subject: owners.join(' '), text, owners, remedies };
 }
 
 const identicalIn = oncePerLab((book, lab) => {
   const submitted = book.work
     .filter((one) => one.lab === lab)
     .flatMap(({ owner, graded }) => graded.map(({ result }) => ({ lab, owner, name: owner, result })));
-  const found = findIdentical(submitted).map(
-    (same): Shared => ({
-      kind: 'identical-code',
-      subject: same.names.join(' '),
-      text: formatIdentical(same),
-      owners: same.names,
-      remedies: remediesFor(same.names),
-    }),
+  const found = findIdentical(submitted).map((same) =>
+    sharedCode('identical-code', same.names, formatIdentical(same)),
   );
   return forEachOwner(lab, found);
 });
@@ -58,9 +57,7 @@ const similarIn = oncePerLab((book, lab) => {
     const subject = owners.join(' ');
     const text = `${Math.floor(pair.similarity * 100)}% of the code is the same, without starter code`;
     // Owners with several submissions have several pairs. The most similar one is first.
-    const remedies = remediesFor(owners);
-    if (!found.has(subject))
-      found.set(subject, { kind: 'similar-code', subject, text, remedies, owners, pair });
+    if (!found.has(subject)) found.set(subject, { ...sharedCode('similar-code', owners, text), pair });
   }
   return forEachOwner(lab, [...found.values()]);
 });

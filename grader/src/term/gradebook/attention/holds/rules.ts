@@ -1,32 +1,27 @@
-import type { LabLine } from '../../../course/policy/grades/lab-grade.ts';
-import { dependsOnEarlierLabs } from '../../../course/policy/late-rule.ts';
-import type { Book } from '../book/book.ts';
-import { isConfirmed } from '../book/confirmed.ts';
-import { oncePerLab } from '../book/once-per-lab.ts';
-import type { ShownScore } from '../scores/score.ts';
-import { formatScore, shownScore } from '../scores/score.ts';
-import { type StudentLab, studentLab } from '../scores/student-lab.ts';
-import { approvalProblems } from './approvals.ts';
-import { unmergedWork } from './branches.ts';
-import { identicalCode, similarCode } from './copying.ts';
-import { doubleDecisions, mistypedExtensions, openMisconduct, outdatedPoints } from './decisions.ts';
-import { failedByClosing, failedByDays } from './failed-by-days.ts';
-import { otherFileTimes } from './file-times.ts';
-import { CATEGORIES, type Category, type Finding, type Found } from './finding.ts';
-import type { FindingKind } from './kinds.ts';
-import { changedLogins, unclearRows } from './logins.ts';
-import { weighMissingWork } from './missing-work.ts';
-import { unknownRivals, unreliableRivals } from './other-work.ts';
-import { changedScores, runningAttempts, vanishedScores } from './released.ts';
-import type { Remedy } from './remedy.ts';
-import { changedGroups } from './renames.ts';
-import { lateRepository, missedWork, missingAccess } from './repositories.ts';
-import { openRequests } from './requests.ts';
-import { overlookedWork, resultNotes, unreliableResult } from './results.ts';
-import { hiddenViolations, idleLifts, ignoredPoints, missingSearches, unsafePasses } from './safety.ts';
-import { doubtfulVersions, hiddenWork } from './staff-costs.ts';
-import { unreadFiles } from './unread-files.ts';
-import { unusedFurtherWork, unusedOnlyWork } from './unused-rows.ts';
+import type { LabLine } from '../../../../course/policy/grades/lab-grade.ts';
+import { dependsOnEarlierLabs } from '../../../../course/policy/late-rule.ts';
+import type { Book } from '../../book/book.ts';
+import { isConfirmed } from '../../book/confirmed.ts';
+import { oncePerLab } from '../../book/once-per-lab.ts';
+import type { ShownScore } from '../../scores/score.ts';
+import { formatScore, shownScore } from '../../scores/score.ts';
+import { type StudentLab, studentLab } from '../../scores/student-lab.ts';
+import { identicalCode, similarCode } from '../cases/copying.ts';
+import { openRequests } from '../cases/requests.ts';
+import { unmergedWork } from '../collecting/branches.ts';
+import { otherFileTimes } from '../collecting/file-times.ts';
+import { lateRepository, missedWork, missingAccess } from '../collecting/repositories.ts';
+import { unusedFurtherWork, unusedOnlyWork } from '../collecting/unused-rows.ts';
+import { failedByClosing, failedByDays } from '../consequences/failed-by-days.ts';
+import { changedScores, runningAttempts, vanishedScores } from '../consequences/released.ts';
+import { approvalProblems } from '../decisions/approvals.ts';
+import {
+  doubleDecisions,
+  mistypedExtensions,
+  openMisconduct,
+  outdatedPoints,
+} from '../decisions/decisions.ts';
+import { unreadFiles } from '../decisions/unread-files.ts';
 import {
   changedTimes,
   competingUploads,
@@ -35,16 +30,32 @@ import {
   undecidedTimes,
   unreadableWork,
   uploadsOfMembers,
-} from './uploads.ts';
+} from '../downloads/uploads.ts';
+import { worksheetConflicts } from '../downloads/worksheet.ts';
+import { CATEGORIES, type Category, type Finding, type Found } from '../finding.ts';
+import type { FindingKind } from '../kinds.ts';
+import { weighMissingWork } from '../missing-work.ts';
+import { changedLogins, unclearRows } from '../people/logins.ts';
+import { changedGroups } from '../people/renames.ts';
+import type { Remedy } from '../remedy.ts';
+import { overlookedWork, resultNotes, unreliableResult } from '../results/results.ts';
+import {
+  hiddenViolations,
+  idleLifts,
+  ignoredPoints,
+  missingSearches,
+  unsafePasses,
+} from '../results/safety.ts';
+import { unknownRivals, unreliableRivals } from '../versions/other-work.ts';
+import { doubtfulVersions, hiddenWork } from '../versions/staff-costs.ts';
 import {
   costlyMerges,
   costlySubmissions,
   idleChoices,
   ignoredSubmissions,
   unknownVersion,
-} from './versions.ts';
-import { waitOf } from './waiting.ts';
-import { worksheetConflicts } from './worksheet.ts';
+} from '../versions/versions.ts';
+import { waitOf } from '../waiting.ts';
 
 interface Rule {
   readonly category: Category;

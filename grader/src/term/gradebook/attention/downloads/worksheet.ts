@@ -1,14 +1,14 @@
 /** Compares what Moodle's worksheet says about a student with our uploads and dates. */
 import { Temporal } from 'temporal-polyfill';
-import { plainTime } from '../../../course/policy/dates.ts';
-import { daysLate } from '../../../course/policy/lateness.ts';
-import { isBy } from '../../../course/policy/submissions.ts';
-import { counted } from '../../../plain-text.ts';
-import type { Book } from '../book/book.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
-import { isUpload, type SubmissionRow } from '../tables/submissions.ts';
-import type { Found } from './finding.ts';
-import type { Remedy } from './remedy.ts';
+import { plainTime } from '../../../../course/policy/dates.ts';
+import { daysLate } from '../../../../course/policy/lateness.ts';
+import { isBy } from '../../../../course/policy/submissions.ts';
+import { counted } from '../../../../plain-text.ts';
+import type { Book } from '../../book/book.ts';
+import type { StudentLab } from '../../scores/student-lab.ts';
+import { isUpload, type SubmissionRow } from '../../tables/submissions.ts';
+import type { Found } from '../finding.ts';
+import { enterCopy, type Remedy } from '../remedy.ts';
 import { shifted, type Worksheet, worksheetOf } from './worksheet-clock.ts';
 
 type Status = Worksheet['statuses'][number];
@@ -42,7 +42,7 @@ function missingUpload(
   const kind = 'missing-upload';
   if (state === 'reopened') {
     const text = 'the attempt was reopened in Moodle, and downloads lack the earlier one';
-    const add = { type: 'submission', repository: '', commit: '', label: 'Add the earlier attempt' } as const;
+    const add = enterCopy('Add the earlier attempt');
     return work.pushes.length > 0 ? undefined : { kind, subject: state, text, remedies: [add] };
   }
   if (work.pushes.some(({ submittedAt }) => submittedAt && [at, corrected].includes(submittedAt)))

@@ -1,22 +1,22 @@
 /** Rules about scores that are released, or about to be. */
 
-import { plainTime } from '../../../course/policy/dates.ts';
-import { dueDatesOf } from '../../../course/policy/grades/due-dates.ts';
-import { scoreOf } from '../../../course/policy/grades/grades.ts';
-import { Rational } from '../../../course/policy/rational.ts';
-import { firstAttempt, isInWindow } from '../../../course/policy/windows.ts';
-import { runningUntil } from '../age/moments.ts';
-import { hasLostByRegrade } from '../age/results.ts';
-import { isComplete, seenIn } from '../age/sources.ts';
-import type { Book } from '../book/book.ts';
-import { changesSince, pointsOf, releasedScore } from '../scores/score.ts';
-import type { StudentLab } from '../scores/student-lab.ts';
-import { pointsToReach } from '../scores/with-points.ts';
-import { forLogin } from '../tables/releases.ts';
-import { timesOf } from '../tables/submissions.ts';
-import type { Found } from './finding.ts';
-import type { Remedy } from './remedy.ts';
-import { choices } from './version-text.ts';
+import { plainTime } from '../../../../course/policy/dates.ts';
+import { dueDatesOf } from '../../../../course/policy/grades/due-dates.ts';
+import { scoreOf } from '../../../../course/policy/grades/grades.ts';
+import { Rational } from '../../../../course/policy/rational.ts';
+import { firstAttempt, isInWindow } from '../../../../course/policy/windows.ts';
+import { runningUntil } from '../../age/moments.ts';
+import { hasLostByRegrade } from '../../age/results.ts';
+import { isComplete, seenIn } from '../../age/sources.ts';
+import type { Book } from '../../book/book.ts';
+import { changesSince, pointsOf, releasedScore } from '../../scores/score.ts';
+import type { StudentLab } from '../../scores/student-lab.ts';
+import { pointsToReach } from '../../scores/with-points.ts';
+import { forLogin } from '../../tables/releases.ts';
+import { timesOf } from '../../tables/submissions.ts';
+import type { Found } from '../finding.ts';
+import type { Remedy } from '../remedy.ts';
+import { choices } from '../version-text.ts';
 
 /** A release would show the hidden checks to a student who can still submit. */
 export function runningAttempts(one: StudentLab, book: Book): Found[] {
