@@ -1,0 +1,178 @@
+// biome-ignore-all lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll each pane
+import type { JSX } from 'preact';
+import { useMemo } from 'preact/hooks';
+import { counted, plainText } from '../../../../plain-text.ts';
+import type { Explanation } from '../../../explanation/explanation.ts';
+import { Prose } from '../../code/prose.tsx';
+import { DebuggerView } from '../../debugger/debugger-view.tsx';
+import { openingVisit } from '../../debugger/frames.ts';
+import { ExplanationView, Fields } from '../../explanation/explanation-view.tsx';
+import { LogTable } from '../../logs/log-table.tsx';
+import { StateTable } from '../../states/state-table.tsx';
+import type { PageData, RunPage } from '../page-data.ts';
+import { CallDetails } from './call-details.tsx';
+import type { Selection } from './selection.ts';
+import { StepDetailsView } from './step-details.tsx';
+
+interface Props {
+  readonly data: PageData;
+  /** Absent if the page has no trace. */
+  readonly page: RunPage | undefined;
+  readonly selection: Selection;
+  /** The explanation is in a narrow column, so its tables are shown with the state of the nodes. */
+  readonly hasColumns: boolean;
+}
+
+/** The three panes below the picture: the explanation, the state of the nodes, and the code. */
+export function Panes(props: Props): JSX.Element {
+  const { data, hasColumns } = props;
+  const { explanation, prints = [] } = data;
+  const nodes = <NodesPane {...props} />;
+  const code = <CodePane {...props} />;
+  return (
+    <div class="below">
+      <div class={hasColumns ? 'notes-and-code' : 'tables-and-notes'}>
+        <div class="notes" tabIndex={0}>
+          {explanation && <Explained {...props} explanation={explanation} />}
+          {prints.length > 0 && <Prints lines={prints} isOpen={!hasColumns} />}
+        </div>
+        {hasColumns ? code : nodes}
+      </div>
+      {hasColumns ? nodes : code}
+    </div>
+  );
+}
+
+/** The explanation, without the parts that the heading, the picture and the other panes show. */
+function Explained({
+  data,
+  page,
+  selection,
+  hasColumns,
+  explanation,
+}: Props & { readonly explanation: Explanation }): JSX.Element {
+  const { tables, endStep } = tablesOf(data);
+  const frames = selection.debugging?.frames;
+  return (
+    <section class="explained" aria-label="Explanation">
+      {endStep !== undefined && (
+        <p>
+          <button type="button" class="link" onClick={() => selection.select(endStep)}>
+            Show the state at the end
+          </button>
+        </p>
+      )}
+      <ExplanationView
+        files={opensOnMarkedLine(data, selection) ? undefined : data.files}
+        editorUrl={data.editorUrl}
+        explanation={{
+          ...explanation,
+          sentence: '',
+          tables: hasColumns ? [] : tables,
+          picture: page ? undefined : explanation.picture,
+          callers: frames?.leads.length ? undefined : explanation.callers,
+        }}
+        context={page || frames ? 1 : undefined}
+        chainSelection={
+          frames && {
+            visits: frames.recording.chain,
+            selected: selection.debugging?.visit,
+            canOpen: (to) => frames.byVisit.has(to),
+            onOpen: selection.openVisit,
+          }
+        }
+      />
+      {data.lesson && (
+        <div class="lesson">
+          <p class="bad">{data.lesson.harm}</p>
+          {data.lesson.requirements.map(({ id, text }) => (
+            <p key={id}>
+              <b>{id}</b> <Prose text={text} />
+            </p>
+          ))}
+        </div>
+      )}
+      {data.replay && (
+        <p class="replay">
+          <b>Again</b> <code>{plainText(data.replay)}</code>
+        </p>
+      )}
+    </section>
+  );
+}
+
+/**
+ * The tables of the explanation. The table of a stall would pass for the state of the selected step, so a link to
+ * `endStep` replaces it if the page has the state after that step.
+ */
+function tablesOf({ explanation, trace, states }: PageData): {
+  readonly tables: NonNullable<Explanation['tables']>;
+  readonly endStep?: number;
+} {
+  const tables = explanation?.tables ?? [];
+  const stall = tables.find(({ timers }) => timers !== undefined);
+  if (stall === undefined || !trace?.length || !states?.steps[trace.length]) return { tables };
+  return { tables: tables.filter((table) => table !== stall), endStep: trace.length };
+}
+
+/** Whether the function that the debugger shows first has a line that the explanation marks. */
+function opensOnMarkedLine({ explanation, place }: PageData, { debugging, openingStep }: Selection): boolean {
+  if (explanation === undefined || debugging === undefined) return false;
+  const { frames } = debugging;
+  const call = frames.byVisit.get(openingVisit(openingStep ?? -1, frames, place) ?? -1)?.call;
+  return explanation.marks.some(
+    ({ path, line }) => path === call?.path && line >= call.line && line <= call.endLine,
+  );
+}
+
+function Prints({
+  lines,
+  isOpen,
+}: {
+  readonly lines: readonly string[];
+  readonly isOpen: boolean;
+}): JSX.Element {
+  const text = useMemo(() => plainText(lines.join('\n')), [lines]);
+  return (
+    <details class="prints" open={isOpen}>
+      <summary>{`Your code printed ${counted(lines.length, 'line')}`}</summary>
+      <pre>{text}</pre>
+    </details>
+  );
+}
+
+function NodesPane({ data, page, selection: { step, chosen }, hasColumns }: Props): JSX.Element {
+  const { trace, states } = data;
+  const hasRestart = trace?.steps.some(({ event }) => event.type === 'start' && event.again);
+  return (
+    <div class="nodes" tabIndex={0}>
+      {hasColumns && tablesOf(data).tables.map((one) => <Fields key={one.head[0]} table={one} />)}
+      {states && step !== undefined && (
+        <StateTable states={states} step={step} moment={formatMoment(data, step)} hasRestart={hasRestart} />
+      )}
+      {page && <LogTable trace={page.trace} step={chosen} />}
+    </div>
+  );
+}
+
+/** Says when the state of a step was recorded. */
+function formatMoment({ trace, states }: PageData, step: number): string {
+  if (trace !== undefined) return `After step ${step}`;
+  // Between two calls, a check may set a field, and async functions continue.
+  const isLastCall = Object.keys(states?.steps ?? {}).at(-1) === String(step);
+  return isLastCall ? 'At the end' : 'Before the next call';
+}
+
+function CodePane({ page, selection: { step, chosen, debugging, select } }: Props): JSX.Element | null {
+  if (page === undefined)
+    return debugging ? <CallDetails debugging={debugging} step={step ?? 0} onSelect={select} /> : null;
+  return (
+    <aside key={step} class="side" aria-label="Selected step" tabIndex={0}>
+      {chosen === undefined ? (
+        debugging && <DebuggerView debugging={debugging} />
+      ) : (
+        <StepDetailsView page={page} debugging={debugging} step={chosen} onSelect={select} />
+      )}
+    </aside>
+  );
+}

@@ -1,0 +1,96 @@
+import type { TraceStep } from 'harness/trace';
+import { useMemo } from 'preact/hooks';
+import type { Debugging } from '../../debugger/debugger-view.tsx';
+import { type Frames, framesOf, openingVisit } from '../../debugger/frames.ts';
+import type { PageData, RunPage } from '../page-data.ts';
+import { type Part, usePosition } from './position.ts';
+
+/** The part of the page and the step that the reader looks at, and the ways to change them. */
+export interface Selection {
+  readonly part: Part;
+  /** The number of the selected step. On a page without a trace, the steps are the calls of the check. */
+  readonly step: number | undefined;
+  /** The selected step, if the trace has it. */
+  readonly chosen: TraceStep | undefined;
+  /** The step that is selected until the reader selects another one. */
+  readonly openingStep: number | undefined;
+  /** Absent if no code was recorded. */
+  readonly debugging: Debugging | undefined;
+  readonly select: (step: number) => void;
+  readonly show: (part: Part) => void;
+  /** Opens a visit in the debugger, so that Back returns to the current one. */
+  readonly openVisit: (visit: number) => void;
+}
+
+export function useSelection(data: PageData, page: RunPage | undefined): Selection {
+  const keySteps = keyStepsOf(data);
+  const { position, move, jump, back } = usePosition(keySteps);
+  const frames = useMemo(() => recordedFrames(data), [data]);
+  const openingStep = openingStepOf(page ?? data, keySteps, frames);
+  const step = position.step ?? openingStep;
+
+  const isKeyStep = keySteps.includes(step ?? -1);
+  const canShowExcerpt = data.explanation?.picture && (position.step === undefined || isKeyStep);
+  const part = position.part === 'excerpt' && !canShowExcerpt ? 'whole' : position.part;
+  // Selecting a step leaves the client history, which has no steps.
+  const runPart = part === 'history' ? 'excerpt' : part;
+
+  // The address may be that of an earlier page of the same check, so its visit may belong to another step.
+  const isVisitInStep = stepOfVisit(frames, position.visit) === step;
+  const place = step === openingStep ? data.place : undefined;
+  const visit = isVisitInStep ? position.visit : frames && openingVisit(step ?? -1, frames, place);
+  const follow = (to: number, from: number | undefined): void =>
+    jump({ part: runPart, step: stepOfVisit(frames, to), visit: to }, { part, step, visit: from });
+
+  return {
+    part,
+    step,
+    chosen: page?.trace.steps.find((one) => one.step === step),
+    openingStep,
+    debugging: frames && {
+      frames,
+      files: data.files,
+      editorUrl: data.editorUrl,
+      visit,
+      focus: position.isJump ? position : undefined,
+      onFollow: follow,
+      onTurn: (to) => move({ part, step, visit: to }),
+      onBack: back,
+    },
+    select: (to) => move({ part: runPart, step: to }),
+    show: (next) => move({ part: next, step: next === 'excerpt' && !isKeyStep ? undefined : position.step }),
+    openVisit: (to) => follow(to, visit),
+  };
+}
+
+/** The steps in the picture of the explanation, the most important first. */
+function keyStepsOf({ explanation }: PageData): readonly number[] {
+  return (explanation?.picture?.rows ?? [])
+    .toSorted((a, b) => a.rank - b.rank)
+    .flatMap(({ steps }) => steps.map(({ step }) => step).reverse());
+}
+
+function recordedFrames({ recording, files, explanation }: PageData): Frames | undefined {
+  const frames = recording && framesOf(recording, files ?? {}, explanation?.chain);
+  return frames?.byVisit.size ? frames : undefined;
+}
+
+function stepOfVisit(frames: Frames | undefined, visit: number | undefined): number | undefined {
+  return frames?.byVisit.get(visit ?? -1)?.call.step;
+}
+
+/** The step that a page selects when it opens: the first of these candidates that exists. */
+function openingStepOf(
+  { trace, explanation, wrong, lesson }: PageData,
+  keySteps: readonly number[],
+  frames: Frames | undefined,
+): number | undefined {
+  return (
+    stepOfVisit(frames, frames?.leads[0]) ??
+    keySteps.find((step) => step === wrong?.step && !lesson) ??
+    keySteps[0] ??
+    wrong?.step ??
+    trace?.steps.at(explanation ? -1 : 0)?.step ??
+    [...(frames?.byStep.keys() ?? [])].at(-1)
+  );
+}
