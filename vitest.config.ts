@@ -2,6 +2,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { Durations } from './grader/test/durations.ts';
+import { inlineCss } from './grader/test/inline-css.ts';
 import { Progress } from './grader/test/progress.ts';
 import { LongestFirst } from './grader/test/sequencer.ts';
 import { findObstacles } from './grader/test/system/needs.ts';
@@ -48,6 +49,7 @@ process.once('exit', () => removeFolder(join(tmpdir(), `lab-tests-${process.pid}
 
 /** The tests of this repository. `grader/bin/test.mjs` says which command runs which projects. */
 export default defineConfig({
+  plugins: [inlineCss],
   test: {
     setupFiles: ['grader/test/fixed-seed.ts', 'grader/test/undo-stubs.ts'],
     tags: skipped.tags,
@@ -61,6 +63,8 @@ export default defineConfig({
     ...(progress && { exclude: [...progress.passed, audits] }),
     // Otherwise each project transforms the same sources again. Some are private, and the jail can read the default folder in node_modules.
     experimental: { fsModuleCache: true, fsModuleCachePath: join(import.meta.dirname, '.lab', 'vitest') },
+    // Otherwise Vitest replaces each style sheet with an empty string.
+    css: true,
     unstubEnvs: true,
     unstubGlobals: true,
     // It imports JSON files in a way that Node rejects.

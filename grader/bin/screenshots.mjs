@@ -10,16 +10,14 @@ import { build } from 'esbuild';
 import { micromark } from 'micromark';
 import { gfm, gfmHtml } from 'micromark-extension-gfm';
 import { chromium } from 'playwright-core';
-import { root } from './build.mjs';
+import { loadBuildFile, root } from './build.mjs';
 
 const INTO = join(root, 'docs', 'pictures');
 /** The pictures are public, and the excerpt of the demo's bug gives no task away. */
 const MUTANT = JSON.parse(
   readFileSync(join(root, 'solutions-private', 'lab4-paxos', 'demo.json'), 'utf8'),
 ).mutant;
-/** GitHub renders the feedback. This is close to its look. */
-const MARKDOWN_STYLE = `body{font:16px/1.5 system-ui;margin:28px}table{border-collapse:collapse}td,th{border:1px solid #ccc;padding:4px 12px}
-pre{background:#f5f6f8;padding:16px;overflow:auto;font-size:85%}code{font-size:inherit}img{max-width:100%}`;
+const MARKDOWN_STYLE = readFileSync(join(import.meta.dirname, 'screenshots.css'), 'utf8');
 const [only] = process.argv.slice(2);
 if (![undefined, 'runs', 'term', 'exam'].includes(only)) {
   console.error(`Unknown argument: ${only}. Use runs, term, exam, or none for all.`);
@@ -74,6 +72,7 @@ async function loadPicturedTerm() {
     bundle: true,
     platform: 'node',
     external: ['esbuild', 'ts-morph', 'playwright-core'],
+    plugins: [loadBuildFile('css.ts').inlineCss],
     logLevel: 'error',
     define: { 'import.meta.dirname': '__dirname', 'import.meta.url': JSON.stringify(pathToFileURL(outfile)) },
   });

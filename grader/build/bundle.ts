@@ -1,6 +1,7 @@
 import { isBuiltin } from 'node:module';
 import { join, relative } from 'node:path';
 import { type BuildOptions, build } from 'esbuild';
+import { inlineCss } from './css.ts';
 
 export const ROOT: string = join(import.meta.dirname, '..', '..');
 export const DIST: string = join(ROOT, 'dist');
@@ -55,6 +56,7 @@ export async function bundle(name: string, entry: string, options: BuildOptions)
     bundle: true,
     write: false,
     metafile: true,
+    plugins: [inlineCss, ...(options.plugins ?? [])],
     // See notices.ts.
     legalComments: 'none',
     logLevel: 'error',

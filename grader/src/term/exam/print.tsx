@@ -10,21 +10,17 @@ import { Prose } from '../../feedback/viewer/code/prose.tsx';
 import { renderDocument } from '../../feedback/viewer/page/document.tsx';
 import { readExactFile } from '../../files/csv.ts';
 import { counted, label, plainText } from '../../plain-text.ts';
-import { GRADE_REPORT_STYLE, GradeReport } from '../grade-report/grade-report.tsx';
+import GRADE_REPORT_STYLE from '../grade-report/grade-report.css?inline';
+import { GradeReport } from '../grade-report/grade-report.tsx';
 import type { StudentProps } from '../grade-report/standing.tsx';
 import { MARKS } from '../gradebook/tables/attempts.ts';
+import PRINT_STYLE from './print.css?inline';
 import { printedCode } from './printed-code.ts';
 import { AskedView, formatTopic, Key, QUESTION_STYLE } from './question-view.tsx';
 import type { Exam } from './saved-packet.ts';
 import type { StudentCopy } from './student-copy.ts';
 
-const STYLE = `${QUESTION_STYLE}${GRADE_REPORT_STYLE}
-.grades{margin:3mm 0;padding:2mm 0;border-block:1px solid}
-main,body>footer{max-width:190mm;margin:0 auto;padding:4mm;font-size:14px;overflow-wrap:anywhere}body>footer{color:var(--soft)}
-h3{margin:0}section{margin-top:4mm;break-inside:avoid}section>p{margin:1mm 0}.boxes{float:right;font-weight:400}.code-file{margin-top:3mm}.shown{margin-top:10mm}
-.shown>*{break-inside:avoid}.picture{max-height:230mm}
-.columns{columns:2;gap:3mm;margin-top:3mm}.columns *{font-size:9.5px!important;line-height:1.25!important}.columns .code-file{margin:0 0 2mm;overflow:visible}
-@page{size:A4;margin:12mm}@media print{main{padding:0}body>footer{display:none}.shown{break-before:page;margin:0}}`;
+const STYLE = QUESTION_STYLE + GRADE_REPORT_STYLE + PRINT_STYLE;
 
 /** More lines of code fit on a sheet only in two columns. */
 const LINES_OF_COLUMN = 32;

@@ -2,6 +2,7 @@
 import type { SourceFile } from 'harness/runtime';
 import type { JSX } from 'preact';
 import { labName } from '../../course/policy/lab-id.ts';
+import { PICTURE_STYLE } from '../../feedback/picture/draw/style.ts';
 import {
   type Asked,
   asCode,
@@ -9,22 +10,15 @@ import {
   KINDS,
   type Question,
 } from '../../feedback/questions/question.ts';
+import CODE_STYLE from '../../feedback/viewer/code/code.css?inline';
 import { Prose } from '../../feedback/viewer/code/prose.tsx';
-import { CODE_STYLE } from '../../feedback/viewer/code/style.ts';
+import EXPLANATION_STYLE from '../../feedback/viewer/explanation/explanation.css?inline';
 import { ExplanationView } from '../../feedback/viewer/explanation/explanation-view.tsx';
-import { EXPLANATION_STYLE } from '../../feedback/viewer/explanation/style.ts';
-import { THEME } from '../../feedback/viewer/page/theme.ts';
+import THEME from '../../feedback/viewer/page/theme.css?inline';
 import { label } from '../../plain-text.ts';
+import QUESTION_RULES from './question.css?inline';
 
-export const QUESTION_STYLE = `${THEME}${CODE_STYLE}${EXPLANATION_STYLE}
-.asked{display:grid;gap:6px;overflow-wrap:anywhere}.asked h2{margin:0;font-size:17px;line-height:1.3}.asked h2 code{font-size:.9em}.asked p{margin:0}
-.given code{display:inline-block;margin:1px 0;padding:0 6px;border-radius:5px;background:var(--panel)}
-.picture{overflow:visible;text-rendering:geometricPrecision}.picture .name{font-size:11.5px}.picture .caption{translate:8px}
-.asked .explanation{gap:4px}.asked .sentence{color:var(--bad);font-size:14px}
-.key{margin:0;padding:8px 10px;border-radius:8px;background:var(--warn-bg);list-style:none;font-size:13.5px;line-height:1.35;overflow-wrap:anywhere}.key li+li{margin-top:6px}.key code{font-size:12px;line-height:1.35}
-.key .original code{display:block;color:var(--ok)}.key .planted code{display:block;color:var(--bad)}
-.key+.explanation{margin-top:6px}#key-run{inset:52px 320px auto auto;max-width:calc(100vw - 330px);max-height:calc(100vh - 70px);margin:0;padding:10px;border:3px solid var(--warn);border-radius:10px;background:var(--paper);color:inherit;box-shadow:0 6px 30px #0004}
-table{border-collapse:collapse;width:100%}th,td{padding:6px 12px 6px 0;text-align:left;border-bottom:1px solid var(--line)}`;
+export const QUESTION_STYLE: string = THEME + CODE_STYLE + PICTURE_STYLE + EXPLANATION_STYLE + QUESTION_RULES;
 
 const MAX_TOPIC = 36;
 

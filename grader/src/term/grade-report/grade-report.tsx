@@ -14,13 +14,6 @@ import { Standing, type StudentProps } from './standing.tsx';
 import { formatSum } from './sum.ts';
 import { LabVerdict } from './verdicts.tsx';
 
-export const GRADE_REPORT_STYLE = `
-.grades{font-size:13px;line-height:1.3;overflow-wrap:anywhere}.grades p{margin:2px 0}.grades small{display:inline}
-.grades .facts{display:flex;gap:24px;margin:6px 0}.grades dt{color:var(--soft);white-space:nowrap}.grades dd{margin:0;font-size:17px}.grades dd .soft{display:block;font-size:13px}
-.grades .undecided{margin:6px 0;padding:4px 8px;border-radius:8px;background:var(--warn-bg)}
-.grades tbody{border-top:1px solid var(--line);break-inside:avoid}.grades :is(th,td){padding:3px 10px 2px 0;border:0;vertical-align:top}.grades th{white-space:nowrap}
-.grades thead th{color:var(--soft);font-weight:400}.grades .n{text-align:right}.grades .lost td{padding-top:0;color:var(--soft);font-size:12px}`;
-
 const MAX_CAUSES = 3;
 /** In characters. */
 const MAX_LINE = 200;

@@ -1,4 +1,4 @@
-/** Draws a picture as SVG. The page must include `THEME` and `PICTURE_STYLE`. */
+/** Draws a picture as SVG. The page must include theme.css and `PICTURE_STYLE`. */
 import type { ComponentChildren, JSX, SVGAttributes } from 'preact';
 import { captionOf, coloredPieces, type Row } from '../row.ts';
 import { BADGE_LINE, HEADING, type Layout, LINE, NOTE_GAP } from './layout.ts';

@@ -12,7 +12,7 @@ export interface StudentFiles {
 
 type CodeViewProps = Pick<StudentFiles, 'editorUrl'> & { readonly excerpts: readonly Excerpt[] };
 
-/** The student's code, with a note below each line where something happens. The page must include `CODE_STYLE`. */
+/** The student's code, with a note below each line where something happens. The page must include code.css. */
 export function CodeView({ excerpts, editorUrl }: CodeViewProps): JSX.Element {
   return (
     <>

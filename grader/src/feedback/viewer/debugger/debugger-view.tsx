@@ -32,7 +32,7 @@ const MAX_VALUE = 200;
 /** Of a deep recursion, the breadcrumb has only the innermost callers. */
 const MAX_CALLERS = 6;
 
-/** One call of a function: the lines that ran, with their values. The page must include `CODE_STYLE` and `DEBUGGER_STYLE`. */
+/** One call of a function: the lines that ran, with their values. The page must include code.css and debugger.css. */
 export function DebuggerView({ debugging }: { readonly debugging: Debugging }): JSX.Element | null {
   const { frames, visit = -1, focus } = debugging;
   const frame = frames.byVisit.get(visit);

@@ -28,7 +28,7 @@ const MAX_ROW = 300;
 const PICTURE_WIDTH = 1100;
 const COMPACT_WIDTH = 920;
 
-/** Renders the explanation of a failure. The page must include `CODE_STYLE` and `EXPLANATION_STYLE`. */
+/** Renders the explanation of a failure. The page must include code.css, `PICTURE_STYLE` and explanation.css. */
 export function ExplanationView(props: ExplanationProps): JSX.Element {
   const { sentence, values, picture, calls, ending, chain, marks, where, rule } = props.explanation;
   const { files = {}, editorUrl, context } = props;

@@ -3,7 +3,7 @@ import { layOut } from '../../picture/draw/layout.ts';
 import { PictureView } from '../../picture/draw/picture-view.tsx';
 import { PICTURE_STYLE } from '../../picture/draw/style.ts';
 import type { Picture } from '../../picture/row.ts';
-import { THEME } from '../page/theme.ts';
+import THEME from '../page/theme.css?inline';
 
 /** Still readable when GitHub scales it to its column. */
 const WIDTH = 1100;

@@ -1,19 +1,31 @@
 import { render } from 'preact';
-import { CODE_STYLE } from '../../code/style.ts';
-import { DEBUGGER_STYLE } from '../../debugger/style.ts';
-import { EXPLANATION_STYLE } from '../../explanation/style.ts';
-import { HISTORY_STYLE } from '../../history/style.ts';
-import { THEME } from '../../page/theme.ts';
-import { DOCKED_STYLE } from '../docked-style.ts';
+import { PICTURE_STYLE } from '../../../picture/draw/style.ts';
+import CODE_STYLE from '../../code/code.css?inline';
+import DEBUGGER_STYLE from '../../debugger/debugger.css?inline';
+import EXPLANATION_STYLE from '../../explanation/explanation.css?inline';
+import HISTORY_STYLE from '../../history/history.css?inline';
+import LOG_STYLE from '../../logs/logs.css?inline';
+import THEME from '../../page/theme.css?inline';
+import STATE_STYLE from '../../states/states.css?inline';
+import DOCKED_STYLE from '../docked.css?inline';
 import type { PageData } from '../page-data.ts';
-import { PAGE_STYLE } from '../page-style.ts';
+import PAGE_STYLE from '../run-page.css?inline';
 import { App } from './app.tsx';
 import { chosenPage } from './example-menu.tsx';
 
 const written = JSON.parse(document.getElementById('data')?.textContent ?? '') as PageData;
 const style = document.createElement('style');
 style.textContent =
-  THEME + CODE_STYLE + EXPLANATION_STYLE + HISTORY_STYLE + PAGE_STYLE + DEBUGGER_STYLE + DOCKED_STYLE;
+  THEME +
+  CODE_STYLE +
+  PICTURE_STYLE +
+  EXPLANATION_STYLE +
+  HISTORY_STYLE +
+  LOG_STYLE +
+  STATE_STYLE +
+  PAGE_STYLE +
+  DEBUGGER_STYLE +
+  DOCKED_STYLE;
 document.head.append(style);
 const root = document.getElementById('root');
 let shownQuery: string | undefined;
