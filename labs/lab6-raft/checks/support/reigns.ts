@@ -1,6 +1,7 @@
 /** The reigns of Raft. No message is forged, and no sequence of reigns is written down. */
 import {
   type Reign as AnyReign,
+  type Dice,
   diceOf,
   type fc,
   formatNodes,
@@ -37,17 +38,17 @@ import { Lag, type LagFields } from './lag.ts';
 export interface Reign extends AnyReign, WorkloadFields, LagFields {
   /** The last leader goes on, if it still believes that it leads. */
   readonly stays: boolean;
-  /** Before the reign, so many nodes campaign at once. */
+  /** Before the reign, this many nodes campaign at once. */
   readonly contenders: number;
   /** Choose the candidate and its voters without looking at their logs. Otherwise it is a new one that should win. */
   readonly isBlind: boolean;
   /** Another node times out first, but its requests for votes arrive only after this reign. */
   readonly hasRival: boolean;
-  /** First, it reaches all nodes for so many heartbeats, with a request and perhaps a read for each. One follower may lose messages in either direction. */
+  /** First, the leader reaches all nodes for this many heartbeats, with a request and perhaps a read for each. One follower may lose messages in either direction. */
   readonly calmBeats: number;
   /** Clients ask only when a follower has confirmed something, and from then on its messages are lost. */
   readonly areRequestsLate: boolean;
-  /** How many nodes get its entries, and in at most how many messages each. */
+  /** How many nodes get the leader's entries, and in at most how many messages each. */
   readonly followers: number;
   readonly messages: number;
   /** Each number picks an earlier message, which arrives again. */
@@ -85,10 +86,10 @@ export interface ReignOptions {
   readonly hasComebacks?: boolean;
 }
 
-/** For `nodes`, where a bug needs many reigns in a row: that is less likely with more nodes. */
+/** Node counts for bugs that need many reigns in a row. More nodes make such a sequence less likely. */
 export const MOSTLY_THREE: readonly number[] = [3, 3, 3, 3, 3, 3, 4, 5];
 
-/** As a number of messages: no limit. */
+/** The value of a reign's `messages` that sets no limit. */
 const ENOUGH = 0;
 
 /** A new leader gets one request, and nothing else happens. */
@@ -109,7 +110,7 @@ const PLAIN: Omit<ReignFields, 'followers'> = {
   restarts: [],
 };
 
-/** For a run whose messages take 1 ms. */
+/** Draws the reigns of a run. The run's messages must take 1 ms. */
 export function reigns({
   nodes,
   hasRestarts = false,
@@ -124,7 +125,7 @@ export function reigns({
     maxLength: hasComebacks ? 4 : hasLags ? 5 : hasSessions ? 6 : bursts === 'never' ? 12 : 5,
     draw: (dice) => {
       const { ids } = dice;
-      // Bare majorities hide less than full ones.
+      // A bare majority exposes more bugs than a full one.
       const bare = Math.floor(ids.length / 2);
       const some = (): readonly NodeId[] => dice.shuffle(ids).slice(dice.below(ids.length));
       const { burst, hasOneClient, reads, repeats } = drawWorkload(dice, hasSessions, bursts);
@@ -178,7 +179,7 @@ function drawComeback(dice: ReignDice): Pick<Reign, 'followers'> & Partial<Reign
   const { ids } = dice;
   const bare = Math.floor(ids.length / 2);
   const loserGets = dice.pick(undefined, 'spare-votes', dice.index > 0 ? 'lead' : undefined);
-  // Without a request, followers learn only the term. That is all that they have against the loser's entries.
+  // Without a request, followers learn only the term. Only the term then makes them reject the loser's entries.
   const isIdle = loserGets === 'lead' && dice.chance(0.6);
   return {
     loserGets,
@@ -191,106 +192,172 @@ function drawComeback(dice: ReignDice): Pick<Reign, 'followers'> & Partial<Reign
 
 /** Plays the reigns. Afterwards, the network is reliable. Returns the follower that was catching up in the last one, if any. */
 export function play(raft: Raft, all: readonly Reign[]): NodeId | undefined {
-  const { run, history, outcomes } = raft;
-  const workload = new Workload(outcomes, (to, val) => raft.send(to, val), true);
-  /** The logs of the leaders so far, which nobody may have confirmed. */
-  const ownEnds = new Map<NodeId, Position>();
-  const endOf = (id: NodeId): Position =>
-    [ownEnds.get(id) ?? START, history.of(id).stored].reduce((a, b) => (isAhead(a, b) ? a : b));
-  const bare = history.majority - 1;
   const hasRequests = all.some(({ requests }) => requests > 0);
-  let last: NodeId | undefined;
-  let slow: NodeId | undefined;
-  /** Returns its term, if it wins. */
-  const leadBriefly = (
-    id: NodeId,
-    voters: readonly NodeId[],
-    followers: readonly NodeId[],
-    { order, seed }: Reign,
-  ): number | undefined => {
-    if (!campaign(raft, id, voters)) return undefined;
-    const { ledTerm: term } = history.of(id);
-    const { index } = history.inTerm(term).end;
-    lead(raft, workload, id, followers, { ...PLAIN, order, seed, followers: followers.length });
-    ownEnds.set(id, { index: index + PLAIN.requests, term });
-    return term;
-  };
-  run.playReigns(all, (reign) => {
+  const player = new Player(raft, hasRequests);
+  raft.run.playReigns(all, (reign) => player.play(reign));
+  raft.run.dropNothing();
+  return player.slow;
+}
+
+/** Which node does what in a reign. */
+interface Cast {
+  readonly candidate: NodeId;
+  readonly isStaying: boolean;
+  readonly voters: readonly NodeId[];
+  /** All nodes but the candidate, in the order in which they become its followers. */
+  readonly others: readonly NodeId[];
+  readonly rival: NodeId | undefined;
+  readonly rivalVoters: readonly NodeId[];
+}
+
+class Player {
+  /** The follower that was catching up in the last reign. */
+  slow: NodeId | undefined;
+  private lastLeader: NodeId | undefined;
+  /** The end of each past leader's log, even if no follower has confirmed it. */
+  private readonly ownEnds = new Map<NodeId, Position>();
+  private readonly workload: Workload;
+  /** The number of votes that a candidate needs besides its own. */
+  private readonly minVoters: number;
+
+  constructor(
+    private readonly raft: Raft,
+    private readonly hasRequests: boolean,
+  ) {
+    this.workload = new Workload(raft.outcomes, (to, val) => raft.send(to, val), true);
+    this.minVoters = raft.history.majority - 1;
+  }
+
+  /** Returns whether the reign applied an entry or, in a run without requests, elected its candidate. */
+  play(reign: Reign): boolean {
+    const { raft } = this;
+    const { run, outcomes } = raft;
     const dice = diceOf(reign.seed, 'reign');
-    // What a slow follower has lost or mixed up shows when it takes over, and the last leader can't help.
-    const rank = (id: NodeId): number => Number(id === last) - Number(id === slow);
-    // The logs fork if the loser lacks entries that the candidate has.
-    const byLog = (a: NodeId, b: NodeId): number =>
-      Number(isAhead(endOf(b), endOf(a))) - Number(isAhead(endOf(a), endOf(b)));
-    const order =
-      reign.loserGets === 'lead'
-        ? reign.order.toSorted((a, b) => rank(a) - rank(b) || byLog(a, b))
-        : slow !== undefined && dice.chance(0.6)
-          ? reign.order.toSorted((a, b) => rank(a) - rank(b))
-          : reign.order;
-    slow = undefined;
+    const places = diceOf(reign.seed, 'followers');
+    const order = this.orderOf(reign, dice);
+    this.slow = undefined;
     const applied = outcomes.last;
     if (reign.contenders > 0)
       contest(raft, order.slice(-reign.contenders), reign.restarts, diceOf(reign.seed, 'contest'));
-    const supportersOf = (id: NodeId): readonly NodeId[] =>
-      order.filter((other) => other !== id && (reign.isBlind || !isAhead(endOf(other), endOf(id))));
-    const canWin = (id: NodeId): boolean => id !== last && supportersOf(id).length >= bare;
-    const early = reign.loserGets === 'lead' ? order.findLast(canWin) : undefined;
+    const early = order.findLast((id) => reign.loserGets === 'lead' && this.canWin(reign, order, id));
     const earlyTerm =
-      early === undefined ? undefined : leadBriefly(early, supportersOf(early).slice(0, bare), [], reign);
-    const staying = raft.leaders.find((id) => reign.stays && id === last);
-    const candidate = staying ?? order.find((id) => reign.isBlind || canWin(id));
-    if (candidate === undefined) return false;
-    const voters = staying === undefined ? supportersOf(candidate).slice(0, bare) : [];
-    const votersFirst = [...new Set([...voters, ...order.filter((id) => id !== candidate)])];
-    // A node whose log the leader has to cut has often not voted for it.
-    const places = diceOf(reign.seed, 'followers');
-    const drawn = places.chance(0.5) ? places.shuffle(votersFirst) : votersFirst;
-    const rival = votersFirst.at(-1);
-    const spare = reign.loserGets === 'spare-votes' ? votersFirst.slice(bare, -1) : [];
-    // The loser's voters get entries that it lacks, so they must refuse it next time.
-    const others = spare.length > 0 ? [...new Set([...spare, ...votersFirst])] : drawn;
-    if (rival !== undefined && spare.length > 0) splitVote(raft, rival, spare, candidate);
-    const hasRival = reign.hasRival && rival !== undefined;
-    if (hasRival && staying === undefined && places.chance(0.6)) evenOutTerms(raft, [rival, candidate]);
-    const release = hasRival ? holdCampaign(raft, rival, voters, places.chance(0.5)) : undefined;
+      early === undefined
+        ? undefined
+        : this.leadBriefly(reign, early, this.votersOf(reign, order, early), []);
+
+    const cast = this.castOf(reign, order, places);
+    if (cast === undefined) return false;
+    const { candidate, voters, others } = cast;
+    const releaseRival = startRival(raft, reign, cast, places);
     const victims = reign.crashes ? [dice.pick(candidate, ...voters, ...others.slice(0, 1))] : [];
     for (const id of victims) run.crash(id, { atWrite: 1 + dice.below(4), afterEffects: 1 + dice.below(5) });
     const isElected = campaign(raft, candidate, voters, reign.late.slice(1));
-    const { ledTerm: term } = history.of(candidate);
-    if (isElected && reign.lagTurns) {
-      const lag = new Lag(raft, workload, candidate, others, reign);
-      lag.play();
-      slow = lag.slow;
-      ownEnds.set(candidate, history.inTerm(term).end);
-    } else if (isElected) {
-      // Otherwise, the burst gets only as far as the other requests.
-      if (reign.calmBeats > 0 || (reign.burst > 0 && dice.chance(0.7)))
-        leadCalmly(raft, workload, candidate, others, reign);
-      const { index } = history.inTerm(term).end;
-      lead(raft, workload, candidate, others.slice(0, reign.followers), reign);
-      // A leader that has no reply may never send its entries.
-      ownEnds.set(
-        candidate,
-        reign.requests > 0 ? { index: index + reign.requests, term } : history.inTerm(term).end,
-      );
-    }
-    if (isElected) last = candidate;
+    if (isElected) this.leadTerm(reign, cast, dice);
+
     const restarting = order.filter((id) => reign.restarts.includes(id) || victims.includes(id));
     for (const id of restarting) run.crash(id);
     for (const id of restarting) run.restart(id);
-    release?.();
+    releaseRival?.();
     // A node that has forgotten this reign accepts the earlier one, and shows that when it leads.
     const [misled] = earlyTerm === undefined ? [] : redeliverTerm(raft, earlyTerm);
     const loser = misled ?? early ?? others.at(-1);
     if (reign.hasComeback && loser !== undefined) {
       const rest = order.filter((id) => id !== loser);
-      if (leadBriefly(loser, rest, rest.slice(0, 1), reign) !== undefined) last = loser;
+      if (this.leadBriefly(reign, loser, rest, rest.slice(0, 1)) !== undefined) this.lastLeader = loser;
     }
-    return hasRequests ? outcomes.last > applied : isElected;
-  });
-  run.dropNothing();
-  return slow;
+    return this.hasRequests ? outcomes.last > applied : isElected;
+  }
+
+  private orderOf(reign: Reign, dice: Dice): readonly NodeId[] {
+    // Entries that a slow follower has lost or mixed up show when it takes over, and the last leader can't help.
+    const rank = (id: NodeId): number => Number(id === this.lastLeader) - Number(id === this.slow);
+    // The logs fork if the loser lacks entries that the candidate has.
+    const byLog = (a: NodeId, b: NodeId): number =>
+      Number(isAhead(this.endOf(b), this.endOf(a))) - Number(isAhead(this.endOf(a), this.endOf(b)));
+    if (reign.loserGets === 'lead') return reign.order.toSorted((a, b) => rank(a) - rank(b) || byLog(a, b));
+    const prefersSlow = this.slow !== undefined && dice.chance(0.6);
+    return prefersSlow ? reign.order.toSorted((a, b) => rank(a) - rank(b)) : reign.order;
+  }
+
+  private castOf(reign: Reign, order: readonly NodeId[], places: Dice): Cast | undefined {
+    const staying = this.raft.leaders.find((id) => reign.stays && id === this.lastLeader);
+    const candidate = staying ?? order.find((id) => reign.isBlind || this.canWin(reign, order, id));
+    if (candidate === undefined) return undefined;
+    const isStaying = staying !== undefined;
+    const voters = isStaying ? [] : this.votersOf(reign, order, candidate);
+    const votersFirst = [...new Set([...voters, ...order.filter((id) => id !== candidate)])];
+    // A node whose log the leader has to cut has often not voted for it.
+    const drawn = places.chance(0.5) ? places.shuffle(votersFirst) : votersFirst;
+    const rivalVoters = reign.loserGets === 'spare-votes' ? votersFirst.slice(this.minVoters, -1) : [];
+    // The rival's voters get entries that it lacks, so they must refuse it next time.
+    const others = rivalVoters.length > 0 ? [...new Set([...rivalVoters, ...votersFirst])] : drawn;
+    return { candidate, isStaying, voters, others, rival: votersFirst.at(-1), rivalVoters };
+  }
+
+  private leadTerm(reign: Reign, { candidate, others }: Cast, dice: Dice): void {
+    const { raft, workload } = this;
+    const { history } = raft;
+    const { ledTerm: term } = history.of(candidate);
+    this.lastLeader = candidate;
+    if (reign.lagTurns) {
+      const lag = new Lag(raft, workload, candidate, others, reign);
+      lag.play();
+      this.slow = lag.slow;
+      this.ownEnds.set(candidate, history.inTerm(term).end);
+      return;
+    }
+    // Without a calm phase, the burst gets only as far as the other requests.
+    if (reign.calmBeats > 0 || (reign.burst > 0 && dice.chance(0.7)))
+      leadCalmly(raft, workload, candidate, others, reign);
+    const { index } = history.inTerm(term).end;
+    lead(raft, workload, candidate, others.slice(0, reign.followers), reign);
+    // A leader that has no reply may never send its entries.
+    const end = reign.requests > 0 ? { index: index + reign.requests, term } : history.inTerm(term).end;
+    this.ownEnds.set(candidate, end);
+  }
+
+  /** The node campaigns. If it wins, it gets one request, and this returns its term. */
+  private leadBriefly(
+    { order, seed }: Reign,
+    id: NodeId,
+    voters: readonly NodeId[],
+    followers: readonly NodeId[],
+  ): number | undefined {
+    const { raft, workload } = this;
+    if (!campaign(raft, id, voters)) return undefined;
+    const { ledTerm: term } = raft.history.of(id);
+    const { index } = raft.history.inTerm(term).end;
+    lead(raft, workload, id, followers, { ...PLAIN, order, seed, followers: followers.length });
+    this.ownEnds.set(id, { index: index + PLAIN.requests, term });
+    return term;
+  }
+
+  private canWin(reign: Reign, order: readonly NodeId[], id: NodeId): boolean {
+    return id !== this.lastLeader && this.votersOf(reign, order, id).length === this.minVoters;
+  }
+
+  /** The first nodes that should vote for `id`, and no more than it needs. */
+  private votersOf({ isBlind }: Reign, order: readonly NodeId[], id: NodeId): readonly NodeId[] {
+    const end = this.endOf(id);
+    const supporters = order.filter((other) => other !== id && (isBlind || !isAhead(this.endOf(other), end)));
+    return supporters.slice(0, this.minVoters);
+  }
+
+  private endOf(id: NodeId): Position {
+    const own = this.ownEnds.get(id) ?? START;
+    const { stored } = this.raft.history.of(id);
+    return isAhead(own, stored) ? own : stored;
+  }
+}
+
+/** Lets the rival campaign before the candidate. If its requests for votes are held back, returns a function that delivers them. */
+function startRival(raft: Raft, reign: Reign, cast: Cast, places: Dice): (() => void) | undefined {
+  const { candidate, isStaying, voters, rival, rivalVoters } = cast;
+  if (rival === undefined) return undefined;
+  if (rivalVoters.length > 0) splitVote(raft, rival, rivalVoters, candidate);
+  if (!reign.hasRival) return undefined;
+  if (!isStaying && places.chance(0.6)) evenOutTerms(raft, [rival, candidate]);
+  return holdCampaign(raft, rival, voters, places.chance(0.5));
 }
 
 /**
@@ -324,7 +391,8 @@ function leadCalmly(
   const { run } = raft;
   const dice = diceOf(reign.seed, 'calm');
   const weak = others.at(-1);
-  const [lossTo, lossFrom] = [dice.pick(0, 0, 0.3, 0.7, 1, 1), dice.pick(0, 0, 0.3, 0.7, 1)];
+  const lossTo = dice.pick(0, 0, 0.3, 0.7, 1, 1);
+  const lossFrom = dice.pick(0, 0, 0.3, 0.7, 1);
   const percent = (share: number): string => `${100 * share} %`;
   run.drop(
     `${percent(lossTo)} of the messages to node ${weak}, and ${percent(lossFrom)} of those from it`,
