@@ -20,12 +20,24 @@ interface RecordedRun {
   effectsBeforeLateSync?(): number | undefined;
 }
 
-/** For a whole run. Nodes may look at the clock every few ms. */
+interface CurrentReign {
+  readonly reign: PaxosReign;
+  readonly cast: Cast;
+  /** The leader goes on with a round of an earlier reign. */
+  readonly isReturning: boolean;
+  /** The last leader other than this one. */
+  readonly rival: NodeId | undefined;
+  /** The messages that were sent before the reign. */
+  readonly earlier: readonly SentMessage[];
+  readonly dice: Dice;
+}
+
+/** The step limit of a whole run. It is high because nodes may look at the clock every few ms. */
 export const MAX_STEPS = 200_000;
 /** How many rounds a leader may start until one is the highest. */
 const MAX_ROUNDS = 12;
 const MAX_FLOOD = 10;
-/** In units of the nodes' timers: a leader must have retried by then. */
+/** A leader must retry within this many units of the nodes' timers. */
 const MAX_BACKOFF = 21;
 const COMEBACK: Partial<PaxosReign> = {
   start: 'stays',
@@ -48,68 +60,41 @@ export class Director {
 
   constructor(private readonly stage: RecordedRun) {}
 
-  /** `serve` is called when the leader has its promises. */
+  /** Plays one reign, and calls `serve` when the leader has its promises. */
   play(reign: PaxosReign, serve: (cast: Cast) => void): void {
-    const { run, sent, leaders } = this.stage;
+    const { run, sent } = this.stage;
     const ranked = reign.picksOldest ? this.byOldestVote(reign.order) : reign.order;
     const returning = this.returningLeader(reign);
     const leader = returning ?? this.newLeader(reign.lags ? ranked : reign.order, ranked);
     if (leader === undefined) return;
     const cast = castOf(reign, leader, ranked);
-    const earlier = [...sent];
-    const isHighest = returning === undefined && reign.start !== 'next-round';
-    const minRound = isHighest ? highestRound(earlier) + 1 : 0;
     const rival = this.pastLeaders.findLast((id) => id !== leader);
-    this.pastLeaders.push(leader);
-    connect(run, reign, cast, minRound);
-    const others = run.ids.filter((id) => id !== leader && (reign.othersResign || !leaders.trustsItself(id)));
-    leaders.trust(run, leader, others);
-    const victim = reign.crashes ? this.planCrash(reign, cast) : undefined;
-
-    const followers = cast.circle.slice(1);
-    const restarting = { none: [], one: [cast.one], leader: [leader], followers, all: run.ids }[
-      reign.restarts
-    ];
-
+    const earlier = [...sent];
     const dice = diceOf(reign.seed, 'floods');
-    if (returning === undefined) this.elect(leader, minRound);
-    else this.resume(cast, earlier, reign.oldPromises && dice.chance(0.5));
+    const current: CurrentReign = { reign, cast, isReturning: returning !== undefined, rival, earlier, dice };
+    const followers = cast.circle.slice(1);
+    const groups = { none: [], one: [cast.one], leader: [leader], followers, all: run.ids };
+    const restarting = groups[reign.restarts];
+
+    const victims = this.takeOver(current);
     if (reign.oldPromises) this.flood(earlier, 'promise', leader, dice);
     const outsider = ranked.findLast((id) => id !== leader && !cast.promisers.includes(id));
     if (reign.oldLearns === 'outsider') this.flood(earlier, 'learn', outsider ?? cast.one, dice);
-    const isEarly = dice.chance(0.4);
-    if (isEarly) this.floodAll(reign, cast, earlier, dice);
-    const havePromised = (): boolean =>
-      returning !== undefined ||
-      cast.promisers.every((id) => id === leader || this.hasSent(earlier.length, id, 'promise'));
-    if (reign.oldAccepts === 'before') {
-      // Nodes may also restart while the leader's accepts are on their way: those of the end, or the leader alone.
-      const early = restarting.length === 0 ? [] : dice.pick([], restarting, restarting, [leader]);
-      const afterEffects = early.includes(leader) ? this.stage.effectsBeforeLateSync?.() : undefined;
-      if (afterEffects !== undefined) {
-        // A crash just before that sync loses whatever the leader has counted or sent without storing it.
-        this.settle(cast.circle, havePromised);
-        run.crash(leader, { atWrite: 1, afterEffects });
-      }
-      this.settle(
-        cast.circle,
-        early.length > 0 ? () => this.hasSent(earlier.length, leader, 'accept') : havePromised,
-      );
-      for (const id of early) this.restart(id);
-      this.deliver(lastSent(earlier, 'accept', rival, cast.promisers, 2));
-    }
-    this.wait(cast, havePromised);
+    const floodsEarly = dice.chance(0.4);
+    if (floodsEarly) this.floodAll(current);
+    if (reign.oldAccepts === 'before') this.deliverOldAcceptsFirst(current, restarting);
+    this.wait(cast, () => this.havePromised(current));
+
     serve(cast);
     if (reign.oldAccepts === 'after') this.deliver(lastSent(earlier, 'accept', rival, cast.voters, 2));
-    if (!isEarly) this.floodAll(reign, cast, earlier, dice);
+    if (!floodsEarly) this.floodAll(current);
     this.settle(cast.circle);
     for (let count = 0; count < reign.timeouts; count++) this.timeOut(cast, run.ids, MAX_BACKOFF);
     if (reign.comesBack) {
       this.restart(leader);
       this.play({ ...reign, ...COMEBACK, seed: reign.seed + 1 }, serve);
     }
-
-    for (const id of new Set([...restarting, ...(victim === undefined ? [] : [victim])])) this.restart(id);
+    for (const id of new Set([...restarting, ...victims])) this.restart(id);
   }
 
   /** Runs until no message is on its way. Unless `isDone`, the nodes also get the time to do what they may have put off. */
@@ -139,7 +124,7 @@ export class Director {
     return [...order.filter((id) => quorum.includes(id)), ...order].find((id) => this.stage.canLead(id));
   }
 
-  /** Of nodes with the same last vote, one that has restarted since comes first, because it may have forgotten it. */
+  /** Sorts nodes by their last vote. In a tie, a node that has restarted since comes first, because it may have forgotten the vote. */
   private byOldestVote(order: readonly NodeId[]): readonly NodeId[] {
     const { sent } = this.stage;
     const ageOf = (id: NodeId): readonly number[] => {
@@ -158,6 +143,46 @@ export class Director {
     const compare = (a: readonly number[] = [], b: readonly number[] = []): number =>
       a.map((value, i) => value - (b[i] ?? 0)).find((difference) => difference !== 0) ?? 0;
     return order.toSorted((a, b) => compare(ages.get(a), ages.get(b)));
+  }
+
+  /** Sets up the network, and lets the leader start or resume its round. Returns the nodes that will crash in a handler. */
+  private takeOver({ reign, cast, isReturning, earlier, dice }: CurrentReign): readonly NodeId[] {
+    const { run, leaders } = this.stage;
+    const { leader } = cast;
+    const isHighest = !isReturning && reign.start !== 'next-round';
+    const minRound = isHighest ? highestRound(earlier) + 1 : 0;
+    this.pastLeaders.push(leader);
+    connect(run, reign, cast, minRound);
+    const others = run.ids.filter((id) => id !== leader && (reign.othersResign || !leaders.trustsItself(id)));
+    leaders.trust(run, leader, others);
+    const victims = reign.crashes ? [this.planCrash(reign, cast)] : [];
+    if (isReturning) this.resume(cast, earlier, reign.oldPromises && dice.chance(0.5));
+    else this.elect(leader, minRound);
+    return victims;
+  }
+
+  private havePromised({ cast, isReturning, earlier }: CurrentReign): boolean {
+    const hasPromised = (id: NodeId): boolean => this.hasSent(earlier.length, id, 'promise');
+    return isReturning || cast.promisers.every((id) => id === cast.leader || hasPromised(id));
+  }
+
+  /** The rival's last accepts reach the promisers before the leader's own accepts do. */
+  private deliverOldAcceptsFirst(current: CurrentReign, restarting: readonly NodeId[]): void {
+    const { cast, rival, earlier, dice } = current;
+    const { leader, circle, promisers } = cast;
+    const havePromised = (): boolean => this.havePromised(current);
+    const hasProposed = (): boolean => this.hasSent(earlier.length, leader, 'accept');
+    // While the leader's accepts are on their way, the leader alone or all of `restarting` may restart.
+    const early = restarting.length === 0 ? [] : dice.pick([], restarting, restarting, [leader]);
+    const afterEffects = early.includes(leader) ? this.stage.effectsBeforeLateSync?.() : undefined;
+    if (afterEffects !== undefined) {
+      // A crash just before a late sync loses whatever the leader has counted or sent without storing it.
+      this.settle(circle, havePromised);
+      this.stage.run.crash(leader, { atWrite: 1, afterEffects });
+    }
+    this.settle(circle, early.length > 0 ? hasProposed : havePromised);
+    for (const id of early) this.restart(id);
+    this.deliver(lastSent(earlier, 'accept', rival, promisers, 2));
   }
 
   private elect(leader: NodeId, minRound: number): void {
@@ -196,7 +221,7 @@ export class Director {
     this.stage.onLead?.(id);
   }
 
-  private floodAll(reign: PaxosReign, cast: Cast, earlier: readonly SentMessage[], dice: Dice): void {
+  private floodAll({ reign, cast, earlier, dice }: CurrentReign): void {
     if (reign.oldLearns === 'leader') this.flood(earlier, 'learn', cast.leader, dice);
     for (let count = 0; count < reign.floods; count++) {
       const picked = pickMessage(earlier, dice.below(10_000));
@@ -230,7 +255,7 @@ export class Director {
     this.settle(cast.circle);
   }
 
-  /** If old accepts will arrive, prefers a node that has just promised, or that votes without a promise. */
+  /** Picks a node to crash in a handler. If old accepts will arrive, prefers a node that has just promised, or that votes without a promise. */
   private planCrash({ oldAccepts, seed }: PaxosReign, { circle, promisers, voters }: Cast): NodeId {
     const dice = diceOf(seed, 'crash');
     const exposed: readonly NodeId[] = {
@@ -245,7 +270,7 @@ export class Director {
     return victim;
   }
 
-  /** A node that crashes meanwhile restarts at once. */
+  /** Runs until no message is on its way, or until `isDone`. A node that crashes meanwhile restarts at once. */
   private settle(ids: readonly NodeId[], isDone = (): boolean => false): void {
     const { run, ms } = this.stage;
     run.settle(ids, ms / 4, () => isDone() || run.up.length < run.ids.length);

@@ -18,15 +18,7 @@ export const BANK_VIEW: RunView = {
     const batches = new Map<number, unknown[]>();
     for (const effect of effects) {
       if (effect.type === 'send') {
-        const { type, from, slot, rnd, val, slots } = fieldsOf(effect.message);
-        if (from !== node) continue;
-        if (type === 'learn') addVote(log, slot, rnd, val);
-        if (type === 'promise' && Array.isArray(slots))
-          for (const vote of slots.map(fieldsOf)) {
-            // A reported vote can be older than the execution.
-            const isExecuted = typeof vote.slot === 'number' && log.entries.get(vote.slot)?.state === 'final';
-            if (!isExecuted) addVote(log, vote.slot, vote.vrnd, vote.vval);
-          }
+        if (fieldsOf(effect.message).from === node) addVotesOf(effect.message, log);
       } else if (effect.type === 'emit') {
         const { type, slot, val } = fieldsOf(effect.indication);
         if (typeof slot !== 'number') continue;
@@ -41,17 +33,29 @@ export const BANK_VIEW: RunView = {
   },
 };
 
+/** Adds the vote of a learn, or the votes that a promise reports. */
+function addVotesOf(message: unknown, log: ShownLog): void {
+  const { type, slot, rnd, val, slots } = fieldsOf(message);
+  if (type === 'learn') addVote(log, slot, rnd, val);
+  if (type !== 'promise' || !Array.isArray(slots)) return;
+  for (const vote of slots.map(fieldsOf)) {
+    // A reported vote can be older than the execution.
+    const isExecuted = typeof vote.slot === 'number' && log.entries.get(vote.slot)?.state === 'final';
+    if (!isExecuted) addVote(log, vote.slot, vote.vrnd, vote.vval);
+  }
+}
+
 function addVote(log: ShownLog, slot: unknown, rnd: unknown, val: unknown): void {
   if (typeof slot !== 'number' || typeof rnd !== 'number') return;
   const text = formatEntry(val);
   const known = log.entries.get(slot);
   if (known?.state === 'final' && known.text === text && !known.note.startsWith(VOTED_AGAIN)) return;
   log.set(slot, { text, note: `accepted in round ${rnd}`, state: 'open' });
-  // The lane goes on with the vote, and the log with what was executed.
+  // The picture's lane shows the new vote, but the log keeps the executed entry.
   if (known?.state === 'final') log.set(slot, { ...known, note: `${VOTED_AGAIN} ${text} in round ${rnd}` });
 }
 
-/** Only its later steps show what a replica remembers. */
+/** After a crash, only a replica's later steps show which entries it still has. */
 function markStale(log: ShownLog): void {
   log.setSnapshot(0);
   for (const [slot, { text, note, state }] of log.entries)

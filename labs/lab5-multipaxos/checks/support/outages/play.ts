@@ -24,23 +24,28 @@ import { type Bank, MS, runBank, SOON, send, waitFor } from '../../runs.ts';
 import { expectCalm } from '../calm.ts';
 import { NeededReplicas } from './needed.ts';
 import { OutageNetwork } from './network.ts';
-import { groupsOf, nextReplicas, type Outage, type Scope } from './outage.ts';
+import { type Group, groupsOf, nextReplicas, type Outage, type Scope } from './outage.ts';
 import { RankedLeaders } from './ranked-leaders.ts';
 
-/** Enough for both phases of a round, in ms. */
+/** The time in ms that suffices for both phases of a round. */
 const ROUND = 8;
-/** The limit of requirement 5.38. */
+/** The size limit for a message or a stored value, from requirement 5.38. */
 const MAX_BYTES = 64 * 1024;
-/** With names of 100 characters, this many accounts exceed it. */
+/** With names of 100 characters, this many accounts exceed `MAX_BYTES`. */
 const LARGE_COUNT = 660;
 const WATCHED_EVERY = 220;
 /** An account that is often emptied, or refuses a withdrawal. */
 const SMALL = 'd';
 
+type Groups = Readonly<Record<Group, readonly NodeId[]>>;
+/** Runs for `ms`, or until `isDone` or the power fails. */
+type Pass = (ms: number, isDone?: () => boolean) => void;
+
 export function playOutages(drawn: readonly Outage[], scope: Scope): void {
   const reconfigures = scope !== 'fixed-replicas';
   const all = reconfigures ? drawn : drawn.map((one) => ({ ...one, spares: 0, changes: [] }));
-  const [first, last] = [all[0], all.at(-1)];
+  const first = all[0];
+  const last = all.at(-1);
   if (first === undefined || last === undefined) throw new Error('playOutages() requires a reign');
   const player = new Player(first, scope);
   const { run, outcomes } = player.bank;
@@ -61,14 +66,15 @@ class Player {
   );
   private readonly network: OutageNetwork;
   private readonly workload: Workload;
-  /** These get a deposit again and again. With a large state, they are spread over its parts. */
+  /** These accounts get a deposit again and again. With a large state, they are spread over its parts. */
   private readonly accounts = ['a'];
   private readonly needed: NeededReplicas;
   /** The ending repeats these requests, which must get their first answers. */
   private readonly repeated: Value[] = [];
   private ranking: readonly NodeId[];
-  /** The nodes that the last reign cut off, and those of which the elections know that now. */
+  /** The nodes that the last reign cut off. */
   private cut: readonly NodeId[] = [];
+  /** The nodes that the elections now treat as cut off. */
   private apart: readonly NodeId[] = [];
   private nextClient = 1000;
 
@@ -109,24 +115,46 @@ class Player {
   }
 
   play(outage: Outage): void {
-    const { run, outcomes } = this.bank;
     const dice = diceOf(outage.seed, 'outage');
     const staysCut = outage.cut === 'same' && this.cut.length > 0;
-    if (!staysCut) this.heal();
-    if (outage.hasNewLeader) this.rank(outage.order);
-    if (!staysCut && outage.rests) this.rest(dice);
-    waitFor(this.bank, () => this.leader() !== undefined, 3 * MS);
-    run.runFor(ROUND);
-    const leader = this.leader();
+    const leader = this.elect(outage, staysCut, dice);
     if (leader === undefined) return;
 
     const current = [leader, ...outage.order.filter((id) => id !== leader && this.replicas.includes(id))];
     const spares = outage.order.filter((id) => !current.includes(id));
     const sets = outage.changes.map((change) => nextReplicas(change, current, spares, dice));
-    const groups = groupsOf(current, sets.at(-1) ?? current, dice.shuffle(run.ids), this.cut);
+    const groups = groupsOf(current, sets.at(-1) ?? current, dice.shuffle(this.bank.run.ids), this.cut);
+
+    const hasBegun = this.disturb(outage, leader, groups, staysCut);
+    const restarting = new Set(groups[outage.restarts]);
+    const pass = this.planRestarts(outage, restarting, hasBegun, dice);
+    this.workload.serve({ ...outage, requests: 0 }, leader, dice, (isAnswered) => pass(MS / 2, isAnswered));
+    for (const set of sets) this.needed.changes.push(this.ask(leader, '', reconfigure(...set)));
+    this.workload.serve({ ...outage, burst: 0 }, leader, dice, () => pass(1));
+    pass(2 * ROUND);
+    this.playTicks(outage, pass);
+    if (this.hasPower) this.workload.probe(outage, this.believers, dice, () => pass(ROUND));
+
+    if (outage.powerFailsAfter === undefined) this.endFaults(outage, groups, restarting);
+    else this.cutPower(groups.all);
+    if (outage.late !== 'none') this.deliverLate(outage, dice);
+  }
+
+  private elect(outage: Outage, staysCut: boolean, dice: Dice): NodeId | undefined {
+    if (!staysCut) this.heal();
+    if (outage.hasNewLeader) this.rank(outage.order);
+    if (!staysCut && outage.rests) this.rest(dice);
+    waitFor(this.bank, () => this.leader() !== undefined, 3 * MS);
+    this.bank.run.runFor(ROUND);
+    return this.leader();
+  }
+
+  /** Sets up the network's faults, which may wait for a later slot. Returns a function that tells whether they have begun. */
+  private disturb(outage: Outage, leader: NodeId, groups: Groups, staysCut: boolean): () => boolean {
+    const { run, outcomes } = this.bank;
     const outvotes = outage.outvotes && groups.minority.length > 0;
     this.cut = groups[outvotes ? 'minority' : outage.cut];
-    const outvoted = outvotes ? this.outvote(leader, sets.length > 0 ? 1 : ALPHA) : [];
+    const outvoted = outvotes ? this.outvote(leader, outage.changes.length > 0 ? 1 : ALPHA) : [];
     const slot = outcomes.last + outage.afterSlots;
     const isAtOnce = outvotes || staysCut || outage.afterSlots === 0;
     const hasCome = (): boolean => isAtOnce || outcomes.last >= slot;
@@ -139,45 +167,42 @@ class Player {
     this.leaders.update(run);
     // The last of several requests is repeated. It gets an earlier slot, and a later leader may find it in its old one too.
     for (const val of outvoted.slice(1).slice(-1)) send(this.bank, leader, val);
+    return hasCome;
+  }
 
-    const restarting = new Set(groups[outage.restarts]);
+  /** Returns a `Pass` that restarts each node when it is due, and removes it from `restarting`. It also tells the elections of the cut. */
+  private planRestarts(outage: Outage, restarting: Set<NodeId>, hasBegun: () => boolean, dice: Dice): Pass {
+    const { run, outcomes } = this.bank;
     if (outage.crashesInHandler)
       for (const id of restarting)
         run.crash(id, { atWrite: 1 + dice.below(4), afterEffects: dice.pick(1, 2, 3, 4, 6, 99) });
     const restartSlot = outcomes.last + outage.restartsAfter;
-    const hasArrived = (id: NodeId): boolean =>
+    const isDue = (id: NodeId): boolean =>
       outage.crashesInHandler ? !run.up.includes(id) : outcomes.executed(id) >= restartSlot;
-    const hasPower = (): boolean => this.network.lastBeforeFailure === undefined;
-    const pass = (ms: number, isDone = (): boolean => false): void => {
-      for (let left = ms; left > 0 && hasPower() && !isDone(); left--) {
+    return (ms, isDone = (): boolean => false) => {
+      for (let left = ms; left > 0 && this.hasPower && !isDone(); left--) {
         run.runFor(1);
-        for (const id of restarting) if (hasArrived(id) && restarting.delete(id)) this.restart(id);
-        if (this.apart !== this.cut && hasCome()) this.separate(this.cut);
+        for (const id of restarting) if (isDue(id) && restarting.delete(id)) this.restart(id);
+        if (this.apart !== this.cut && hasBegun()) this.separate(this.cut);
       }
     };
+  }
 
-    this.workload.serve({ ...outage, requests: 0 }, leader, dice, (isAnswered) => pass(MS / 2, isAnswered));
-    for (const set of sets) this.needed.changes.push(this.ask(leader, '', reconfigure(...set)));
-    this.workload.serve({ ...outage, burst: 0 }, leader, dice, () => pass(1));
-    pass(2 * ROUND);
-    const batches = outage.spreadsRequests ? this.accounts.map((one) => [one]) : [this.accounts];
-    for (let tick = 0; tick < outage.ticks; tick++)
+  private playTicks({ ticks, isBusy, spreadsRequests }: Outage, pass: Pass): void {
+    const batches = spreadsRequests ? this.accounts.map((one) => [one]) : [this.accounts];
+    for (let tick = 0; tick < ticks; tick++)
       for (const accounts of batches) {
         pass(MS / batches.length);
-        for (const id of outage.isBusy && hasPower() ? this.believers : [])
-          for (const account of accounts) this.ask(id, account, deposit(1));
+        if (!isBusy || !this.hasPower) continue;
+        for (const id of this.believers) for (const account of accounts) this.ask(id, account, deposit(1));
       }
-    if (hasPower()) this.workload.probe(outage, this.believers, dice, () => pass(ROUND));
-    if (outage.powerFailsAfter === undefined) {
-      for (const id of restarting) this.restart(id);
-      if (outage.staysDown === 'old') this.needed.waitForDisks();
-      this.recoverWithout(
-        { none: [], cut: this.cut, old: groups.old, sender: this.network.interrupted }[outage.staysDown],
-      );
-    } else {
-      this.cutPower(groups.all);
-    }
-    if (outage.late !== 'none') this.deliverLate(outage, dice);
+  }
+
+  private endFaults({ staysDown }: Outage, groups: Groups, restarting: ReadonlySet<NodeId>): void {
+    for (const id of restarting) this.restart(id);
+    if (staysDown === 'old') this.needed.waitForDisks();
+    const down = { none: [], cut: this.cut, old: groups.old, sender: this.network.interrupted }[staysDown];
+    this.recoverWithout(down);
   }
 
   /** As many nodes stay down as can be spared. If possible, the two that the failure interrupted come back. */
@@ -235,6 +260,10 @@ class Player {
 
   private get replicas(): readonly NodeId[] {
     return this.bank.facts.replicasOf(this.bank.outcomes.last + 1);
+  }
+
+  private get hasPower(): boolean {
+    return this.network.lastBeforeFailure === undefined;
   }
 
   private get believers(): readonly NodeId[] {
