@@ -48,6 +48,23 @@ export function readSecrets(root: string, people: string | undefined): Secrets {
     const list = words(code);
     for (const length of lengths) for (const sequence of sequencesOf(list, length)) published.add(sequence);
   };
+  const addStarterCode = (code: string): void => {
+    starterCodeHashes.add(sha256(code));
+    publish(code, SEQUENCE_LENGTH, COMMON_CODE_LENGTH, VARIANT_LENGTH);
+  };
+  const addSolution = (text: string, path: string, hasStarterCode: boolean): void => {
+    const name = `solutions-private/${path}`;
+    const { secret, open } = solutionParts(text, path);
+    if (hasStarterCode) {
+      addStarterCode(generateSkeleton(text, path));
+      publish(open, SEQUENCE_LENGTH, COMMON_CODE_LENGTH);
+    }
+    for (const part of secret.map(words)) {
+      for (const sequence of sequencesOf(part, SEQUENCE_LENGTH))
+        if (!isCommonCode(sequence.split(' '))) short.set(sequence, name);
+      for (const sequence of sequencesOf(part, COMMON_CODE_LENGTH)) common.set(sequence, name);
+    }
+  };
   const base = join(root, 'solutions-private');
   const { labs, given, generated } = scannedLabs(root);
   const displaced = displacedLabs(root);
@@ -57,28 +74,13 @@ export function readSecrets(root: string, people: string | undefined): Secrets {
     const [lab = '', kind, ...rest] = path.split('/');
     const name = `solutions-private/${path}`;
     const source = [lab, ...rest].join('/');
-    // The own lab may publish code like that of ours by chance, so only whole files count.
+    // A course's own lab may by chance publish code like that of the lab it displaces, so only whole files count.
     if (displaced.includes(lab)) {
       if (!given.has(source)) files.set(sha256(content), name);
       continue;
     }
-    if (kind === 'solution' && given.has(source)) {
-      starterCodeHashes.add(sha256(text));
-      publish(text, SEQUENCE_LENGTH, COMMON_CODE_LENGTH, VARIANT_LENGTH);
-    } else if (kind === 'solution' && path.endsWith('.ts')) {
-      const { secret, open } = solutionParts(text, path);
-      if (generated.has(source)) {
-        const skeleton = generateSkeleton(text, path);
-        starterCodeHashes.add(sha256(skeleton));
-        publish(skeleton, SEQUENCE_LENGTH, COMMON_CODE_LENGTH, VARIANT_LENGTH);
-        publish(open, SEQUENCE_LENGTH, COMMON_CODE_LENGTH);
-      }
-      for (const part of secret.map(words)) {
-        for (const sequence of sequencesOf(part, SEQUENCE_LENGTH))
-          if (!isCommonCode(sequence.split(' '))) short.set(sequence, name);
-        for (const sequence of sequencesOf(part, COMMON_CODE_LENGTH)) common.set(sequence, name);
-      }
-    }
+    if (kind === 'solution' && given.has(source)) addStarterCode(text);
+    else if (kind === 'solution' && path.endsWith('.ts')) addSolution(text, path, generated.has(source));
     if (kind === 'variants' && path.endsWith('.ts')) {
       for (const sequence of sequencesOf(words(text), VARIANT_LENGTH)) variants.set(sequence, name);
       addPhrase(phrases, `${lab}/variants/${rest[0] ?? ''}`, `a name of ${name}`);

@@ -32,8 +32,8 @@ const SCREENING = { maxRuns: 2, maxSteps: 1000 };
 /** The most changes whose code a judge process gets at a time. */
 const BATCH = 100;
 /**
- * By effect: `unseen` changes alter no run of the screening, so they can hardly mask each other. `failing` ones fail a random check without
- * harm, which would cut it short for the others.
+ * How many changes are searched together. `unseen` changes alter no run of the screening, so they can hardly mask each other.
+ * `failing` ones fail a random check without harm, which would cut it short for the others.
  */
 const GROUP_SIZES = { unseen: 48, seen: 16, failing: 8 };
 
@@ -72,10 +72,11 @@ export class MutationAudit {
 
   /** Runs the scripted checks and a few random runs on each change alone. */
   async #screen(base: string): Promise<void> {
-    const [lab, { workers, onProgress }] = [this.#lab, this.#options];
+    const lab = this.#lab;
+    const { workers, onProgress } = this.#options;
     const open = this.#sample.changes.filter((change) => change.base === base && !change.harm);
     if (open.length === 0) return;
-    const [job, stopAt] = [{ maxRuns: SCREENING.maxRuns }, limited(lab)];
+    const job = { maxRuns: SCREENING.maxRuns };
     const required = lab.expected.filter(
       (check) => check.kind !== 'exploration' && canLimit(lab, { ...check, hidden: false }),
     );
@@ -99,26 +100,31 @@ export class MutationAudit {
       const entries = batch.map((change) => ({
         change,
         checks,
-        stopAt,
+        stopAt: limited(lab),
         bundles: this.#bundles(base, [change]),
       }));
       for (const { change, outcomes, stop } of await judgeUntil(lab, entries, job, workers)) {
-        const harm = failedIn(outcomes).find((outcome) => hasFinding(outcome, 'unsafe'));
-        if (harm !== undefined) {
-          change.harm = { check: harm.id, seed: harm.failure?.seed };
-          // With fewer runs, a random check makes other moves than the real one.
-          if (stop !== undefined && stop.failure?.seed === undefined) change.verdict = 'caught';
-        } else if (stop !== undefined) {
-          change.verdict = 'stuck';
-        } else {
-          change.verdict = 'survivor';
-          const isFailing = failedIn(outcomes).some(({ id }) => this.#searching.has(id));
-          const isSeen = checks.some((check) => (outcomes.get(check.id)?.steps ?? 0) !== stepsOf(check));
-          const effect = isFailing ? 'failing' : isSeen ? 'seen' : 'unseen';
-          this.#survivors.push({ change, bundleLines: change.bundleLines, effect });
-        }
+        const isSeen = checks.some((check) => (outcomes.get(check.id)?.steps ?? 0) !== stepsOf(check));
+        this.#classify(change, failedIn(outcomes), stop, isSeen);
       }
       onProgress(`screened changes of ${base}: ${batch.length}`);
+    }
+  }
+
+  /** Records what the screening found. A change `isSeen` if it altered the number of steps of a check. */
+  #classify(change: Change, failed: readonly Outcome[], stop: Outcome | undefined, isSeen: boolean): void {
+    const harm = failed.find((outcome) => hasFinding(outcome, 'unsafe'));
+    if (harm !== undefined) {
+      change.harm = { check: harm.id, seed: harm.failure?.seed };
+      // With fewer runs, a random check makes other moves than the real one.
+      if (stop !== undefined && stop.failure?.seed === undefined) change.verdict = 'caught';
+    } else if (stop !== undefined) {
+      change.verdict = 'stuck';
+    } else {
+      change.verdict = 'survivor';
+      const isFailing = failed.some(({ id }) => this.#searching.has(id));
+      const effect = isFailing ? 'failing' : isSeen ? 'seen' : 'unseen';
+      this.#survivors.push({ change, bundleLines: change.bundleLines, effect });
     }
   }
 
@@ -173,9 +179,10 @@ export class MutationAudit {
     );
   }
 
-  /** Runs the real checks on the changes that were found to be harmful, until they are limited. */
+  /** Runs the real checks on the changes that were found to be harmful, until a failure limits their score. */
   async #scoreHarmful(): Promise<void> {
-    const [lab, { mark, workers, onProgress }] = [this.#lab, this.#options];
+    const lab = this.#lab;
+    const { mark, workers, onProgress } = this.#options;
     const open = this.#sample.changes.filter(
       ({ harm, verdict }) => harm && verdict !== 'caught' && verdict !== 'escape',
     );
