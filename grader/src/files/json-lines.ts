@@ -1,5 +1,5 @@
 const SPACE = /[ \t\r\n]*/y;
-// Unrolled, so that an open string takes linear time.
+// The loop in this pattern is unrolled, so that a string without its closing quote takes linear time.
 // biome-ignore lint/suspicious/noControlCharactersInRegex: JSON forbids them in strings.
 const STRING = /"[^"\\\0-\x1f]*(?:\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})[^"\\\0-\x1f]*)*"/y;
 const SCALAR = /true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
@@ -30,7 +30,17 @@ export function jsonLines(text: string, isWanted: (path: string) => boolean = ()
     line += (take(SPACE) ?? '').split('\n').length - 1;
     return take(token);
   };
-  /** Returns whether the value is valid. */
+  /** Reads `"key": value`, and returns whether it is valid. The value gets the line of its key. */
+  const readField = (parent: string): boolean => {
+    const key = takeAfterSpace(STRING);
+    if (key === undefined) return false;
+    const keyLine = line;
+    const path = childOf(parent, JSON.parse(key) as string);
+    if (takeAfterSpace(COLON) === undefined || !readValue(path)) return false;
+    if (isWanted(path)) lines.set(path, keyLine);
+    return true;
+  };
+  /** Reads a value, and returns whether it is valid. */
   const readValue = (path: string): boolean => {
     const open = takeAfterSpace(OPENING);
     if (isWanted(path)) lines.set(path, line);
@@ -38,22 +48,16 @@ export function jsonLines(text: string, isWanted: (path: string) => boolean = ()
     const closing = CLOSING[open as keyof typeof CLOSING];
     if (takeAfterSpace(closing) !== undefined) return true;
     for (let index = 0; ; index++) {
-      let key = String(index);
-      let keyLine: number | undefined;
-      if (open === '{') {
-        const name = takeAfterSpace(STRING);
-        if (name === undefined) return false;
-        key = JSON.parse(name) as string;
-        keyLine = line;
-        if (takeAfterSpace(COLON) === undefined) return false;
-      }
-      const child = path === '' ? key : `${path}.${key}`;
-      if (!readValue(child)) return false;
-      if (keyLine !== undefined && isWanted(child)) lines.set(child, keyLine);
+      const isValid = open === '{' ? readField(path) : readValue(childOf(path, String(index)));
+      if (!isValid) return false;
       if (takeAfterSpace(closing) !== undefined) return true;
       if (take(COMMA) === undefined) return false;
     }
   };
   const isValid = readValue('') && takeAfterSpace(/$/y) !== undefined;
   return { lines, invalidLine: isValid ? undefined : line };
+}
+
+function childOf(path: string, key: string): string {
+  return path === '' ? key : `${path}.${key}`;
 }

@@ -22,17 +22,16 @@ import {
   UnreadableSubmission,
 } from './selection.ts';
 
-/** A folder that exceeds these is not a submission. */
+/** A folder that exceeds these limits is not a submission. */
 const LIMITS = {
-  /** Files and folders. */
+  /** The number of files and folders. */
   entries: 20_000,
-  /** Nested folders. */
+  /** The levels of nested folders. */
   depth: 50,
-  /** Of all files up to 1 MiB. */
+  /** The total size of the files that have at most 1 MiB each. */
   mib: 64,
 };
-/** Never read. */
-const SKIPPED = new Set(['node_modules', '.git', '.lab']);
+const SKIPPED_FOLDERS = new Set(['node_modules', '.git', '.lab']);
 
 /**
  * Reads the student's files of `labs` from a plain folder: the folder of one lab, or one that contains such folders. Doesn't follow links.
@@ -66,38 +65,43 @@ export function listFolder(folder: string, limits: typeof LIMITS = LIMITS): Entr
   let count = 0;
   let bytes = 0;
   let length = 0;
-  const walk = (under: string, depth: number) => {
+  const countPath = (path: string): void => {
+    length += path.length;
+    if (++count > limits.entries || length > MAX_LISTING_LENGTH)
+      throw new UnreadableSubmission(
+        `${folder} has more than ${limits.entries} files and folders, or very long names.`,
+      );
+  };
+  const addFile = (path: string, entry: Dirent): void => {
+    const mode = entry.isFile() ? '100644' : entry.isSymbolicLink() ? '120000' : '000000';
+    // An editor's temporary file may be gone by now.
+    const size = lstatSync(join(folder, path), { throwIfNoEntry: false })?.size;
+    if (size === undefined) return;
+    if (mode === '100644' && size <= MAX_BYTES) bytes += size;
+    if (bytes > limits.mib * 1024 * 1024)
+      throw new UnreadableSubmission(
+        `${folder} has more than ${limits.mib} MiB. Grade the folder of the lab alone.`,
+      );
+    entries.push({ path, mode, id: `not read: ${path}`, size });
+  };
+  const walk = (under: string, depth: number): void => {
     if (depth > limits.depth)
       throw new UnreadableSubmission(`${folder} has more than ${limits.depth} levels of folders.`);
     const here: Dirent[] = readdirSync(join(folder, under), { withFileTypes: true });
     for (const entry of here.sort((a, b) => (a.name < b.name ? -1 : 1))) {
       const path = under === '' ? entry.name : `${under}/${entry.name}`;
-      length += path.length;
-      if (++count > limits.entries || length > MAX_LISTING_LENGTH)
-        throw new UnreadableSubmission(
-          `${folder} has more than ${limits.entries} files and folders, or very long names.`,
-        );
-      if (entry.isDirectory()) {
-        // Inside a lab's folder, `dist` is the student's, as it is in a commit.
-        const isBuilt = entry.name === 'dist' && here.some(({ name }) => name === 'skeletons');
-        if (!SKIPPED.has(entry.name) && !isBuilt) walk(path, depth + 1);
-        continue;
-      }
-      const mode = entry.isFile() ? '100644' : entry.isSymbolicLink() ? '120000' : '000000';
-      // An editor's temporary file may be gone by now.
-      const size = lstatSync(join(folder, path), { throwIfNoEntry: false })?.size;
-      if (size === undefined) continue;
-      const isSmall = mode === '100644' && size <= MAX_BYTES;
-      if (isSmall) bytes += size;
-      if (bytes > limits.mib * 1024 * 1024)
-        throw new UnreadableSubmission(
-          `${folder} has more than ${limits.mib} MiB. Grade the folder of the lab alone.`,
-        );
-      entries.push({ path, mode, id: `not read: ${path}`, size });
+      countPath(path);
+      if (!entry.isDirectory()) addFile(path, entry);
+      else if (!isSkipped(entry, here)) walk(path, depth + 1);
     }
   };
   walk('', 0);
   return entries;
+}
+
+/** The `dist` beside `skeletons` is the built tool. Inside a lab's folder, `dist` is the student's, as it is in a commit. */
+function isSkipped({ name }: Dirent, siblings: readonly Dirent[]): boolean {
+  return SKIPPED_FOLDERS.has(name) || (name === 'dist' && siblings.some((one) => one.name === 'skeletons'));
 }
 
 /** Reads a regular file. Doesn't follow a link or wait for a pipe that replaced it since. */
