@@ -7,7 +7,7 @@ import { readReference } from '../src/authoring/lab/mutants.ts';
 import { type Lab, listedLabNumbers, modeOf, readLab } from '../src/course/catalogue.ts';
 import { readCourseHere } from '../src/course/course-here.ts';
 import { withScratch } from '../src/files/scratch.ts';
-import { createJob, supervision } from '../src/judging/job.ts';
+import { createJob, supervision } from '../src/judging/judge/job.ts';
 
 const RUN_COUNT = 3;
 const [START, STOP] = ['start-profile', 'stop-profile'];

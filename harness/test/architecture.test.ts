@@ -245,6 +245,7 @@ describe('import cycles', () => {
 /** In each of these folders, a subfolder imports only from those after it. */
 const LAYERS = {
   'grader/src': 'cli platforms authoring term feedback judging submissions jail course files',
+  'grader/src/judging': 'explain remember score judge load plan hints points deprecated result',
   'grader/src/term': 'report pages status exam grade-report similarity grading gradebook',
   'grader/src/term/gradebook': 'effects remedies actions attention age scores book tables results folder',
   'harness/src':
@@ -264,6 +265,14 @@ it.each(Object.entries(LAYERS))('the folders of %s import only downwards', (fold
       .map((to) => `${from} → ${to}`),
   );
   expect(upwards).toEqual([]);
+});
+
+it('judging/ prints nothing, and only its plan knows the purpose of a check', () => {
+  const inJudging = sources.filter(({ path }) => path.startsWith('grader/src/judging/'));
+  const matching = (pattern: RegExp) =>
+    inJudging.map(({ path }) => path).filter((path) => pattern.test(readFileSync(join(root, path), 'utf8')));
+  expect(matching(/^\s*(console\.\w+|process\.std(out|err)\.write)\(/m)).toEqual([]);
+  expect(matching(/\bpurpose\.(type|of)\b/)).toEqual(['grader/src/judging/plan/plan-check.ts']);
 });
 
 it("the students' commands import no code for staff, not even through other files", () => {

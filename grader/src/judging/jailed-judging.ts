@@ -2,68 +2,80 @@
  * Runs in the jail: judges one submission and reports the outcomes. The process outside the jail computes the
  * points from its own manifest.
  */
-import { NotExamined, type Outcome } from 'harness/runtime';
+import { NotExamined } from 'harness/runtime';
 import { readRequest, writeRecord } from '../jail/records.ts';
-import { examine } from './examine.ts';
-import { type Explain, reportOutcome } from './explain.ts';
-import type { JudgingOptions } from './options.ts';
+import { addSuspects } from './explain/suspects.ts';
+import type { CheckEvent } from './judge/events.ts';
+import { judge } from './judge/judge.ts';
+import { supervisorOf } from './judge/teams.ts';
+import { type Code, load } from './load/load.ts';
+import { type Locate, reportOutcome } from './load/locate.ts';
+import type { Plan } from './plan/plan.ts';
+import { planCheck } from './plan/plan-check.ts';
 import { nextFailure } from './points/next-failure.ts';
 import { score } from './points/score.ts';
-import { Gate } from './progress-gate.ts';
 import { JudgingRequest, type ReportedOutcome } from './result/judging-records.ts';
 import type { CheckFailure } from './result/schema.ts';
-import { addSuspects } from './suspects.ts';
 
-void judge();
+void main();
 
-async function judge(): Promise<void> {
-  const { files, ...request } = JudgingRequest.parse(await readRequest());
-  let explain: Explain = () => undefined;
-  const withPlaces = (outcome: Outcome): ReportedOutcome => reportOutcome(outcome, explain);
-  const gate = new Gate((progress) => {
-    if (progress.type === 'started') writeRecord({ type: 'started', id: progress.check.id });
-    if (progress.type === 'ended') writeRecord({ type: 'ended', outcome: withPlaces(progress.outcome) });
-  });
-  const examination = await examine(
-    { folder: '', files, outside: [] },
-    { ...request, ...optionsOf(request), checks: request.lab.expected, saved: [], gate },
-    (examination) => {
-      explain = examination.explain;
-      writeRecord({ type: 'examined', problems: examination.problems });
-    },
-  ).catch((error: unknown) => {
+async function main(): Promise<void> {
+  const { lab, files, safetyLimit, suggestEdits, ...request } = JudgingRequest.parse(await readRequest());
+  const plan = planCheck(lab, { safetyLimit, suggestEdits }, { type: 'official', ...request });
+  // The files exist only in memory, so they have no folder.
+  const loading = load({ folder: '', files, outside: [] }, plan.loading);
+  const judged = await judge(loading, plan, [], { report: recordWriter() }).catch((error: unknown) => {
     if (!(error instanceof NotExamined)) throw error;
     writeRecord({ type: 'unexamined', why: error.message });
     return undefined;
   });
-  if (examination !== undefined) {
-    const { declared, outcomes, starts } = examination.judged;
-    const reported = outcomes.map(withPlaces);
-    writeRecord({ type: 'judged', declared, outcomes: reported, starts });
-    if (request.searchFactor === undefined) await writeSuspects({ ...request, files }, examination, reported);
+  if (judged !== undefined) {
+    const code = await loading.code();
+    const { declared, starts } = judged;
+    const outcomes = judged.outcomes.map((outcome) => reportOutcome(outcome, code.locate));
+    writeRecord({ type: 'judged', declared, outcomes, starts });
+    if (plan.explaining.followsFailure) await writeSuspects(code, { outcomes, declared }, plan);
   }
   // The bundler's process may still run. It ends with the jail, but without a jail it would keep this process
   // alive.
   process.exit(0);
 }
 
-/** Only for a failure that `--check` shows too: the values at its lines would give secret runs away. */
+/** Writes each event as a record at once, so that the outcomes so far count if the jail is stopped. */
+function recordWriter(): (event: CheckEvent) => void {
+  let locate: Locate | undefined;
+  return (event) => {
+    if (event.type === 'loaded') {
+      locate = event.code.locate;
+      writeRecord({ type: 'examined', problems: event.code.problems });
+    }
+    if (event.type === 'started') writeRecord({ type: 'started', id: event.check.id });
+    if (event.type === 'ended') writeRecord({ type: 'ended', outcome: reportOutcome(event.outcome, locate) });
+  };
+}
+
+/** Explains the failure that `--check` shows too. For any other, the values at its lines would give secret runs away. */
 async function writeSuspects(
-  { files, ...request }: JudgingRequest,
-  { code, judged: { declared } }: Awaited<ReturnType<typeof examine>>,
-  reported: readonly ReportedOutcome[],
+  code: Code,
+  {
+    outcomes,
+    declared,
+  }: { readonly outcomes: readonly ReportedOutcome[]; readonly declared: readonly string[] },
+  plan: Plan,
 ): Promise<void> {
-  const [seed = 0] = request.seeds;
+  const { seed, safetyLimit } = plan.scoring;
   const isPublic = (failure: CheckFailure | undefined): boolean => (failure?.seed ?? seed) === seed;
-  const shown = reported
+  const shown = outcomes
     .filter(({ failure }) => isPublic(failure))
     .map((one) => ({ ...one, wrongSteps: one.wrongSteps?.filter(isPublic) }));
-  const checks = request.lab.expected.filter(({ hidden }) => !hidden);
-  const lab = { ...request.lab, expected: checks, requirements: [], staff: true, hiddenPoints: 0 };
+  const checks = plan.scoring.checks.filter(({ hidden }) => !hidden);
+  const lab = { ...code.lab, expected: checks, requirements: [], staff: true, hiddenPoints: 0 };
   // Staff look at a run that can limit the score first, however low the score is.
-  const rules = { passAbove: 0, seed, safetyLimit: request.safetyLimit };
-  const result = { ...score(lab, checks, { outcomes: shown, declared }, rules), seed };
-  await addSuspects(result, lab, code, files, { ...request, ...optionsOf(request) });
+  const result = {
+    ...score(lab, checks, { outcomes: shown, declared }, { passAbove: 0, seed, safetyLimit }),
+    seed,
+  };
+  await addSuspects(result, { ...code, lab }, { ...plan.explaining, supervisor: supervisorOf(plan.judges) });
   const { check, deduction, failure } = nextFailure(result) ?? {};
   if (failure?.suspects !== undefined)
     writeRecord({
@@ -77,9 +89,4 @@ async function writeSuspects(
       restart: failure.restart,
       run: failure.run,
     });
-}
-
-/** The files exist only in memory, so they have no folder. */
-function optionsOf({ patience }: Pick<JudgingRequest, 'patience'>): JudgingOptions {
-  return { folder: '', official: patience > 1 ? 'retry' : 'first' };
 }

@@ -1,7 +1,7 @@
 import { transformSync } from 'esbuild';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
-import { findTypeErrors } from '../../src/judging/type-errors.ts';
+import { findTypeErrors } from '../../src/judging/load/type-errors.ts';
 import { readPages } from './pages.ts';
 
 const [primer] = readPages('docs/for-students/primer.md');

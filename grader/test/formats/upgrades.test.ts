@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { upgradePacket, upgradeSavedFailure } from '../../src/files/formats/check-values.ts';
 import { isOldOralImport, upgradeRelease } from '../../src/files/formats/gradebook.ts';
 import { upgradeReplay } from '../../src/files/formats/replay.ts';
@@ -136,18 +136,17 @@ describe('an upgrade from version 1', () => {
 it("skips each saved failure that can't be used with a notice", () => {
   const home = scratchFolder();
   const cwd = vi.spyOn(process, 'cwd').mockReturnValue(home);
-  const error = vi.spyOn(console, 'error').mockReturnValue();
   const saved = new SavedFailures('lab4', home);
   cwd.mockRestore();
-  onTestFinished(() => error.mockRestore());
   const path = (check: string) => join(home, '.lab', `lab4-${check}.json`);
   for (const check of ['usable', 'removed', 'pn-duel']) writeJson(path(check), savedOf('lab4', check));
   writeJson(path('damaged'), []);
   writeJson(path('newer'), { schema: 'lab-failure/99' });
   mkdirSync(path('folder'));
 
-  expect(saved.read(['usable', 'pn-duel'])).toMatchObject([{ check: 'usable' }]);
-  expect(error.mock.calls.flat()).toEqual(
+  const read = saved.read(['usable', 'pn-duel']);
+  expect(read.saved).toMatchObject([{ check: 'usable' }]);
+  expect(read.notes).toEqual(
     [/damaged/, /folder/, /newer.*update the tool$/, /pn-duel/, /removed/].map((one) =>
       expect.stringMatching(one),
     ),

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readLab } from '../../src/course/catalogue.ts';
 import { passMarkOf } from '../../src/course/policy/pass-mark.ts';
 import { openJail, openWithoutJail, type Sandbox } from '../../src/jail/sandbox.ts';
-import { judgeSubmission } from '../../src/judging/judging.ts';
+import { checkSubmission } from '../../src/judging/check-submission.ts';
 import type { Result } from '../../src/judging/result/schema.ts';
 import type { Overlay } from '../../src/submissions/overlay.ts';
 import { readFolder } from '../../src/submissions/read-folder.ts';
@@ -59,7 +59,10 @@ describe('a submission', { tags: ['jail'] }, () => {
 
   it('has the same result in the jail, without it, and with --check', async () => {
     const folder = folderOf('reference', reference('lab3'));
-    const local = comparable(await judgeSubmission(lab, course2020, { folder }));
+    // These are the runs of --check, without its saved failures.
+    const ids = lab.expected.map(({ id }) => id);
+    const { result } = await checkSubmission(lab, course2020, folder, { type: 'own-tests', ids });
+    const local = comparable(result);
     expect(local.checks.map(({ verdict }) => verdict)).toEqual(CHECKS.map(() => 'pass'));
     for (const sandbox of sandboxes)
       expect(comparable(await grade(sandbox, folder)), sandbox.kind).toEqual(local);

@@ -1,8 +1,8 @@
 import { Chalk } from 'chalk';
 import { describe, expect, it } from 'vitest';
 import { ProgressLine } from '../../src/feedback/terminal/progress.ts';
-import { FailingStage } from '../../src/judging/failing-stage.ts';
-import { inJudgingOrder } from '../../src/judging/judging-order.ts';
+import { FailingStage } from '../../src/judging/judge/failing-stage.ts';
+import { inJudgingOrder } from '../../src/judging/judge/judging-order.ts';
 import { checksOf, STUCK, UNWRITTEN } from './scored-lab.ts';
 
 const parts = [

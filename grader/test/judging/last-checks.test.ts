@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeEach, expect, it, vi } from 'vitest';
-import { LastChecks } from '../../src/judging/last-checks.ts';
+import { beforeEach, expect, it } from 'vitest';
+import { LastChecks } from '../../src/judging/remember/last-checks.ts';
 import { failed } from '../reports/results.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
@@ -51,11 +51,11 @@ it("doesn't blame an edit after the checks have changed", () => {
 });
 
 it('says so if its file is damaged, and replaces it', () => {
-  const error = vi.spyOn(console, 'error').mockImplementation(() => {});
   mkdirSync(join(root, 'last-checks'));
   writeFileSync(join(root, 'last-checks', 'lab3.json'), '{');
-  open('a').save(checksOf(true));
+  const damaged = open('a');
+  expect(damaged.notes).toEqual([expect.stringContaining('lab3.json')]);
+  damaged.save(checksOf(true));
   expect(open('b').brokenByEdit(checksOf(false))).toEqual(['check-0']);
-  expect(error).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('lab3.json'));
-  error.mockRestore();
+  expect(open('b').notes).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
 import { findHints } from '../../src/judging/hints/find-hints.ts';
-import { findWarnings } from '../../src/judging/warnings.ts';
+import { findWarnings } from '../../src/judging/load/warnings.ts';
 
 /** Each has a type error, and runs as intended. `#` makes its copies differ. */
 const HARMLESS = [

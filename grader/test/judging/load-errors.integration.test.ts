@@ -2,7 +2,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { privateFolder, readLab } from '../../src/course/catalogue.ts';
-import { judgeSubmission } from '../../src/judging/judging.ts';
+import { checkSubmission } from '../../src/judging/check-submission.ts';
 import { loadErrorsIn } from '../../src/term/status/personal/load-errors.ts';
 import { course2020 } from '../gradebook/records.ts';
 import { scratchFolder } from '../scratch-folder.ts';
@@ -17,7 +17,10 @@ it.each([
   cpSync(join(privateFolder(lab), 'solution'), folder, { recursive: true });
   const path = join(folder, 'mon-leader-detector.ts');
   writeFileSync(path, readFileSync(path, 'utf8').replace(from, to));
-  const result = await judgeSubmission(lab, course2020, { folder, only: 'highest-leads' });
+  const { result } = await checkSubmission(lab, course2020, folder, {
+    type: 'own-tests',
+    ids: ['highest-leads'],
+  });
   expect(result.points).toBe(0);
   expect(loadErrorsIn(result).join('\n')).toMatch(expected);
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { searchingLonger } from '../../src/judging/longer-search.ts';
+import { searchingLonger } from '../../src/judging/judge/longer-search.ts';
 
 const lab = {
   manifest: {

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'nod
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { privateFolder, readLab } from '../../src/course/catalogue.ts';
-import { judgeSubmission } from '../../src/judging/judging.ts';
+import { checkSubmission } from '../../src/judging/check-submission.ts';
 import { course2020 } from '../gradebook/records.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { type Files, LANGUAGE, LAYOUT } from './ordinary-code.ts';
@@ -35,10 +35,11 @@ export const broken = () => Object.entries(cases).flatMap(([name, holds]) => (ho
   );
   expect(changed).not.toBe(detector);
   write('mon-leader-detector.ts', `import { broken } from './cases.ts';\n${changed}`);
-  const { problems, checks, points, of } = await judgeSubmission(lab, course2020, {
-    folder,
-    only: 'highest-leads',
+  const { result } = await checkSubmission(lab, course2020, folder, {
+    type: 'own-tests',
+    ids: ['highest-leads'],
   });
+  const { problems, checks, points, of } = result;
   const failures = checks.flatMap(({ id, failure }) => (failure ? [`${id}: ${failure.message}`] : []));
   return { problems, failures, lostPoints: of - points };
 }

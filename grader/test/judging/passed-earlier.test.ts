@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { passedEarlier } from '../../src/judging/suspects.ts';
+import { passedEarlier } from '../../src/judging/explain/suspects.ts';
 
 const stages = ['a', 'b', 'c'].map((id) => ({ id }));
 const checks = stages.map(({ id }) => ({ id, stage: id, verdict: 'pass' }));

@@ -1,7 +1,7 @@
 import type { Outcome } from 'harness/runtime';
 import { describe, expect, it } from 'vitest';
-import { publicFirst } from '../../src/judging/public-first.ts';
-import { neededForLimit } from '../../src/judging/scored-runs.ts';
+import { publicFirst } from '../../src/judging/judge/public-first.ts';
+import { neededForLimit } from '../../src/judging/judge/scored-runs.ts';
 import { checksOf, PUBLIC_SEED, SECRET_SEED } from './scored-lab.ts';
 
 const checks = checksOf([{ points: 1 }, { points: 1, isBasic: true }, { points: 1, hidden: true }]);

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Outcome } from 'harness/runtime';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { remember } from '../../src/judging/remember.ts';
+import { rememberFailures } from '../../src/judging/remember/failures.ts';
 import { isViolation, SavedFailures } from '../../src/judging/result/saved-failures.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { broken, type Row, scored, UNSAFE } from './scored-lab.ts';
@@ -23,8 +23,13 @@ function check(row: Omit<Row, 'points'>, ...tries: Outcome['verdict'][]) {
     saved: true,
     outcome: { id: 'c0', verdict, runs: 1, ms: 0, output: '' },
   }));
-  remember(memory, scored([{ points: 9, ...row }]), { seeds: 0, replayed: 1, outcomes }, memory.read(['c0']));
-  return memory.read(['c0']);
+  rememberFailures(
+    memory,
+    scored([{ points: 9, ...row }]),
+    { seeds: 0, replayed: 1, outcomes },
+    memory.read(['c0']).saved,
+  );
+  return memory.read(['c0']).saved;
 }
 
 it('keeps a violation until a new search has passed', () => {
@@ -36,8 +41,8 @@ it('keeps a violation until a new search has passed', () => {
 it('keeps a violation whose search is postponed', () => {
   check({ failure: UNSAFE });
   const extra = { seeds: 0, replayed: 1, outcomes: [], postponed: ['c0'] };
-  remember(memory, scored([{ points: 9 }]), extra, memory.read(['c0']));
-  expect(memory.read(['c0'])).toHaveLength(1);
+  rememberFailures(memory, scored([{ points: 9 }]), extra, memory.read(['c0']).saved);
+  expect(memory.read(['c0']).saved).toHaveLength(1);
 });
 
 it('remembers a violation that another failure hides', () => {
@@ -61,14 +66,14 @@ it('gives failures and wrong steps only to their own folder, however it is named
   own.save('c0', false, UNSAFE);
   own.saveWrongStep('3.1', 'c0', UNSAFE);
   other.forget('c0');
-  expect([other.has('c0'), other.read(['c0'])]).toEqual([false, []]);
-  expect(linked.read(['c0'])).toMatchObject([{ folder: 'a' }, { folder: 'a' }]);
+  expect([other.has('c0'), other.read(['c0']).saved]).toEqual([false, []]);
+  expect(linked.read(['c0']).saved).toMatchObject([{ folder: 'a' }, { folder: 'a' }]);
 
   other.save('c0', true, UNSAFE);
   expect([own.find('c0'), other.find('c0')]).toMatchObject([{ folder: 'a' }, { folder: 'b' }]);
   expect(other.pictureOf('c0')).not.toBe(own.pictureOf('c0'));
   own.forget('c0');
-  expect([own.has('c0'), other.has('c0'), other.read(['c0']).length]).toEqual([false, true, 1]);
+  expect([own.has('c0'), other.has('c0'), other.read(['c0']).saved.length]).toEqual([false, true, 1]);
   other.forget('c0');
   expect(other.has('c0')).toBe(false);
 });

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { formatSearches } from '../../src/feedback/terminal/score-text.ts';
-import { asDrawn, planSearch } from '../../src/judging/extra-runs.ts';
+import { planSearch } from '../../src/judging/judge/extra-runs.ts';
 import type { SavedFailure } from '../../src/judging/result/saved-failures.ts';
+import { asDrawn } from '../../src/judging/result/saved-runs.ts';
 
 const saved = (failure: Partial<SavedFailure['failure']>): SavedFailure => ({
   schema: 'lab-failure/5',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { searchingWhereNeeded } from '../../src/judging/scored-runs.ts';
+import { searchingWhereNeeded } from '../../src/judging/judge/scored-runs.ts';
 
 const lab = {
   manifest: {

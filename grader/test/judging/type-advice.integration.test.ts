@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { findTypeErrors } from '../../src/judging/type-errors.ts';
+import { findTypeErrors } from '../../src/judging/load/type-errors.ts';
 
 const NEWER = [
   ['Object.groupBy([1], (x) => x);', 'Fill a Map'],

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { bundled, judgeMany } from '../../src/authoring/audit/runs/judge-many.ts';
 import { type Lab, readLab } from '../../src/course/catalogue.ts';
 import { sentenceOf } from '../../src/feedback/explanation/explanation.ts';
-import { reportOutcome } from '../../src/judging/explain.ts';
+import { reportOutcome } from '../../src/judging/load/locate.ts';
 import { causesOf } from '../../src/judging/result/same-cause.ts';
 import type { CheckFailure } from '../../src/judging/result/schema.ts';
 import { correctSolutions } from '../styles/samples.ts';

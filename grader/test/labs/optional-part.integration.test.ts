@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { implementations } from '../../src/authoring/audit/runs/implementations.ts';
 import { bundled, judgeMany } from '../../src/authoring/audit/runs/judge-many.ts';
 import { readLab } from '../../src/course/catalogue.ts';
-import { reportOutcome } from '../../src/judging/explain.ts';
+import { reportOutcome } from '../../src/judging/load/locate.ts';
 import { score } from '../../src/judging/points/score.ts';
 
 it.each([

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { implementations } from '../../src/authoring/audit/runs/implementations.ts';
 import { readPrivateCode } from '../../src/authoring/lab/sources.ts';
 import { labNumbers, modeOf, privateFolder, readLab } from '../../src/course/catalogue.ts';
-import { createJob, supervision } from '../../src/judging/job.ts';
+import { createJob, supervision } from '../../src/judging/judge/job.ts';
 
 /** Only a bundle that lists its constants is shared. */
 const CONSTANTS = /, constants: (?=.*$)/;

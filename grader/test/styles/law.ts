@@ -7,7 +7,7 @@ import { decisiveFinding, likeliestFirst } from '../../src/authoring/audit/runs/
 import { keyOf, readRemembered } from '../../src/authoring/audit/runs/remembered.ts';
 import { scoreOf } from '../../src/authoring/audit/runs/score-of.ts';
 import { FULL_POINTS, type Lab } from '../../src/course/catalogue.ts';
-import { findTypeErrors } from '../../src/judging/type-errors.ts';
+import { findTypeErrors } from '../../src/judging/load/type-errors.ts';
 import { restyle } from './restyle.ts';
 import type { Sample } from './samples.ts';
 

@@ -12,7 +12,7 @@ import * as z from 'zod';
 import { builtPart } from '../../course/built-labs.ts';
 import type { Lab } from '../../course/catalogue.ts';
 import { sha256 } from '../../files/hash.ts';
-import { createJob, supervision } from '../../judging/job.ts';
+import { createJob, supervision } from '../../judging/judge/job.ts';
 import { UsageError } from '../../usage-error.ts';
 import { readRemembered } from '../audit/runs/remembered.ts';
 import { readReference } from '../lab/mutants.ts';

@@ -12,7 +12,7 @@ import {
 } from 'harness/runtime';
 import { builtPart } from '../../course/built-labs.ts';
 import { exampleFile, type Lab } from '../../course/catalogue.ts';
-import { createJob, supervision } from '../../judging/job.ts';
+import { createJob, supervision } from '../../judging/judge/job.ts';
 import { UsageError } from '../../usage-error.ts';
 import { readReference } from './mutants.ts';
 import type { Outdated } from './skeletons.ts';

@@ -10,12 +10,10 @@ import { writePicturePage } from '../../feedback/viewer/failure-page/write.ts';
 import { openPage, shouldOpenUnasked } from '../../feedback/viewer/page/open-browser.ts';
 import { readJson } from '../../files/json.ts';
 import { withScratch } from '../../files/scratch.ts';
-import type { Judged } from '../../judging/judges.ts';
-import { judgeSubmission } from '../../judging/judging.ts';
-import type { Result } from '../../judging/result/schema.ts';
+import { type Checked, checkSubmission } from '../../judging/check-submission.ts';
 import { terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
-import { sourceOf } from '../student/check.ts';
+import { sourceOf } from '../student/check-screen.ts';
 
 const LAB = 4;
 /**
@@ -42,20 +40,17 @@ export async function demo(course: Course): Promise<number> {
     applyMutant(lab, mutant, buggy);
     const heading = (title: string): void =>
       console.log(`${'─'.repeat(terminal.width)}\n${terminal.colour.bold(title)}\n`);
-    let judged: Judged | undefined;
-    const onJudged = (found: Judged): void => {
-      judged = found;
-    };
-    const check = async (title: string, folder: string): Promise<Result> => {
+    const check = async (title: string, folder: string): Promise<Checked> => {
       heading(title);
-      const options = { folder, shrinksOnlyNext: true, onJudged };
-      const result = await judgeSubmission(lab, { ...course, safetyLimit: true }, options);
+      const checked = await checkSubmission(lab, course, folder, { type: 'demo' });
+      const { result } = checked;
       // The scratch folder means nothing to a reader.
       const submission = { ...result.submission, folder: skeletonFolder(lab) };
       console.log(`${resultText({ ...result, submission }, { terminal, source: sourceOf(folder, lab) })}\n`);
-      return result;
+      return checked;
     };
-    const { limit, checks, hints } = await check(`A submission with a bug: ${mutant.title}`, buggy);
+    const { result, judged } = await check(`A submission with a bug: ${mutant.title}`, buggy);
+    const { limit, checks, hints } = result;
     if (limit?.guarantee === undefined) return 1;
     const shown = checks.find(({ id }) => id === limit.check);
     if (shown?.failure === undefined) return 1;
@@ -67,6 +62,6 @@ export async function demo(course: Course): Promise<number> {
     const reference = await check('The reference solution', join(privateFolder(lab), 'solution'));
     console.log(`See the bug in your browser:  ${page}`);
     if (shouldOpenUnasked()) await openPage(page);
-    return reference.points === FULL_POINTS ? 0 : 1;
+    return reference.result.points === FULL_POINTS ? 0 : 1;
   });
 }

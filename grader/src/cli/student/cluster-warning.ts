@@ -1,9 +1,9 @@
 import type { Bundle, SourceFile } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
 import { warningBlock } from '../../feedback/terminal/problem-block.ts';
-import { shownProblems } from '../../judging/problems.ts';
-import { findWarnings } from '../../judging/warnings.ts';
-import { searchHints } from '../../judging/with-hints.ts';
+import { searchHints } from '../../judging/explain/with-hints.ts';
+import { shownProblems } from '../../judging/load/problems.ts';
+import { findWarnings } from '../../judging/load/warnings.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { shownPath } from '../../submissions/shown-path.ts';
 import { terminalOf } from '../../terminal-text.ts';

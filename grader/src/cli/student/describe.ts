@@ -5,7 +5,7 @@ import { commandLine } from '../../course/command-line.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { formatDeadline } from '../../feedback/terminal/score-text.ts';
-import { latenessNow } from '../../judging/lateness-now.ts';
+import { latenessNow } from '../../judging/score/lateness-now.ts';
 import { paragraph, row, type Terminal, table } from '../../terminal-text.ts';
 
 /** The output of `npm run labN` without options: parts with points, the deadline if it is known, and the commands. */

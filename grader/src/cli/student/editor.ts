@@ -14,9 +14,9 @@ import type { Result } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
 import { terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
-import { type CheckFlags, checkOf, checkOnce, failurePage } from './check.ts';
+import { type Check, checkOf, checkOnce, failurePage } from './check.ts';
+import type { CheckFlags } from './check-flags.ts';
 import { writeCorrectRun } from './example.ts';
-import type { Check } from './watch.ts';
 
 /** The problems come first, so that the report stays in view. */
 export async function checkLabOf(file: string): Promise<void> {

@@ -3,6 +3,7 @@ import { quote } from '../../course/shell-text.ts';
 import { nameOfWrongStep, type SavedFailure, SavedFailures } from '../../judging/result/saved-failures.ts';
 import { plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
+import { printNote } from './notes.ts';
 
 /** What a name after `--replay` or `--from` stands for. */
 export interface NamedFailure {
@@ -28,7 +29,8 @@ export function findNamed(lab: Lab, folder: string, name: string): NamedFailure 
       otherFile: memory.otherFileOf(name),
     };
   const requirement = lab.requirements.find(({ id }) => name === id || name === nameOfWrongStep(id))?.id;
-  const saved = memory.read(ids);
+  const { saved, notes } = memory.read(ids);
+  for (const note of notes) printNote(note);
   if (requirement !== undefined)
     return {
       saved:

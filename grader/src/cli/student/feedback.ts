@@ -13,14 +13,16 @@ import { markdown } from '../../feedback/formats/markdown.ts';
 import { resultText } from '../../feedback/terminal/result-text.ts';
 import { drawFailures } from '../../feedback/viewer/draw-failures.ts';
 import { writeFile } from '../../files/write.ts';
-import { judgeSubmission } from '../../judging/judging.ts';
-import { latenessNow } from '../../judging/lateness-now.ts';
+import { checkSubmission } from '../../judging/check-submission.ts';
+import type { CheckEvent } from '../../judging/judge/events.ts';
 import type { Result } from '../../judging/result/schema.ts';
+import { latenessNow } from '../../judging/score/lateness-now.ts';
 import { terminalOf } from '../../terminal-text.ts';
 import { OLD_FEEDBACK_FILES } from '../deprecated/command-line.ts';
 import { begunLabs } from './changed-labs.ts';
-import { sourceOf } from './check.ts';
+import { sourceOf } from './check-screen.ts';
 import { exitCode } from './lab.ts';
+import { printNote } from './notes.ts';
 import { PushResults } from './push-results.ts';
 import { formatContextOf } from './surroundings.ts';
 
@@ -109,14 +111,13 @@ function reused(earlier: Result, lab: Lab, course: Course): Result {
   return { ...earlier, submission, ...latenessNow(course, lab.manifest.id) };
 }
 
-function checkLab(lab: Lab, course: Course): Promise<Result> {
-  const folder = skeletonFolder(lab);
-  return judgeSubmission(lab, course, {
-    folder,
-    memory: true,
-    draw: (result, judged, memory, recording) =>
-      drawFailures(lab, result, judged, memory, () => '', folder, recording),
-  });
+async function checkLab(lab: Lab, course: Course): Promise<Result> {
+  const report = (event: CheckEvent): void => {
+    if (event.type === 'note') printNote(event.text);
+  };
+  const checked = await checkSubmission(lab, course, skeletonFolder(lab), { type: 'ci' }, { report });
+  drawFailures(lab, checked, () => '');
+  return checked.result;
 }
 
 function printReport(lab: Lab, result: Result): void {

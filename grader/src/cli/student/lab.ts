@@ -16,7 +16,9 @@ import type { Result } from '../../judging/result/schema.ts';
 import { terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type Command, command, flag, flagOrText, integer, text } from '../parsing/command.ts';
-import { checkOf, checkOnce, commandFor, formatOf, openFailure, sourceOf } from './check.ts';
+import { checkOf, checkOnce, openFailure } from './check.ts';
+import { commandFor, formatOf } from './check-flags.ts';
+import { sourceOf } from './check-screen.ts';
 import { describeLab } from './describe.ts';
 import { showExample } from './example.ts';
 import { findNamed } from './failure-names.ts';
@@ -36,7 +38,8 @@ const OPTIONS = {
   watch: { ...flag('start again whenever a file changes'), needs: CHECK_OR_EXPLORE },
   only: {
     ...text('use only checks with a word that starts with this text, or a stage, such as stage2'),
-    ...{ mayBeEmpty: true as const, needs: [...CHECK_OR_EXPLORE, 'test'] },
+    mayBeEmpty: true as const,
+    needs: [...CHECK_OR_EXPLORE, 'test'],
   },
   runs: {
     ...integer('runs', 1, 'also run the random checks with this many new seeds (no points)'),
@@ -81,9 +84,9 @@ const OPTIONS = {
   impl: text('Use the files in this folder instead of your folder in skeletons/'),
   solution: flag('Staff: use the reference solution'),
 } as const;
-/** Only one of these can be given. */
+/** The options that say what the command does. Only one of them can be given. */
 const MODES = ['example', 'check', 'replay', 'explore', 'cluster', 'serve', 'test', 'quiz'] as const;
-/** These end without a page to open. */
+/** These options exclude `--open`, because they leave no page to open. */
 const WITHOUT_PAGE = ['watch', 'debug', 'export'] as const;
 
 type LabOptions = ArgumentsCamelCase<InferredOptionTypes<typeof OPTIONS>> & {
@@ -103,7 +106,8 @@ export function labCommands(): Command[] {
         if (earlier === undefined) return OPTIONS;
         const own = {
           ...text(`use your own ${earlier}, from skeletons/ or from this folder`),
-          ...{ mayBeEmpty: true as const, needs: CHECK_OR_REPLAY },
+          mayBeEmpty: true as const,
+          needs: CHECK_OR_REPLAY,
         };
         return { ...OPTIONS, [`own-${earlier}`]: own };
       },
@@ -127,45 +131,54 @@ export function labCommands(): Command[] {
 
 /** Returns the exit code. */
 async function labCommand(named: Lab, course: Course, options: LabOptions): Promise<number> {
-  const [mode, other] = MODES.filter((name) => options[name] !== undefined && options[name] !== false);
-  if (other !== undefined) throw new UsageError(`--${mode} and --${other} exclude each other.`);
-  const pageless = WITHOUT_PAGE.find((name) => options[name]);
-  if (options.open && pageless) throw new UsageError(`--open and --${pageless} exclude each other.`);
+  const mode = modeOf(options);
   const folder = submissionFolder(named, options);
   const isPractice = options.impl !== undefined && isPracticeFolder(folder, named);
   if (isPractice && mode !== 'test' && mode !== 'cluster')
     throw new UsageError(`${options.impl} is for practice, so it runs only with --test or --cluster.`);
   const lab = isPractice ? practiceLab(named) : named;
-  if (mode === 'example') return showExample(lab, options.example ?? '');
-  if (mode === 'test') {
-    const { runOwnTests } = await import('../../feedback/own-tests/run-tests.ts');
-    const command = commandFor(lab, options, '--test');
-    return runOwnTests(lab, course, { ...options, folder, command, source: sourceOf(folder, lab) });
+  switch (mode) {
+    case undefined:
+      if (options.solution) throw new UsageError('--solution requires another option, such as --check.');
+      console.log(describeLab(lab, course, terminalOf(process.stdout)));
+      return 0;
+    case 'example':
+      return showExample(lab, options.example ?? '');
+    case 'check': {
+      const problem = pointsProblem(lab);
+      if (problem !== undefined) console.error(`Warning: this lab can't be handed out or graded. ${problem}`);
+      return runCheck(lab, course, folder, options);
+    }
+    case 'replay':
+      return replay(lab, course, folder, options, options.replay ?? '');
+    case 'explore':
+      return explore(lab, course, folder, options);
+    case 'cluster': {
+      const checkCommand = commandFor(lab, options, isPractice ? '--test' : '--check');
+      return (await import('./cluster.ts')).runAsCluster(lab, folder, options, checkCommand);
+    }
+    case 'serve':
+      return (await import('./serve.ts')).serve(lab, folder, options.serve ?? []);
+    case 'test': {
+      const { runOwnTests } = await import('../../feedback/own-tests/run-tests.ts');
+      const command = commandFor(lab, options, '--test');
+      return runOwnTests(lab, course, { ...options, folder, command, source: sourceOf(folder, lab) });
+    }
+    case 'quiz':
+      return (await import('./quiz.ts')).quiz(lab, folder, options.seed);
   }
-  if (mode === 'quiz') return (await import('./quiz.ts')).quiz(lab, folder, options.seed);
-  if (mode === 'cluster') {
-    const checkCommand = commandFor(lab, options, isPractice ? '--test' : '--check');
-    return (await import('./cluster.ts')).runAsCluster(lab, folder, options, checkCommand);
-  }
-  if (mode === 'serve') return (await import('./serve.ts')).serve(lab, folder, options.serve ?? []);
-  if (mode === 'explore') return explore(lab, course, folder, options);
-  if (options.replay !== undefined && options.export !== undefined) {
-    const saved = await requireShrunk(lab, course, folder, options, options.replay);
-    process.stdout.write(
-      options.export === 'test'
-        ? (await import('../../feedback/own-tests/export-test.ts')).exportTest(lab, saved)
-        : formatRun(saved, options.export),
-    );
-    return 0;
-  }
-  if (mode === undefined) {
-    if (options.solution) throw new UsageError('--solution requires another option, such as --check.');
-    console.log(describeLab(lab, course, terminalOf(process.stdout)));
-    return 0;
-  }
-  const problem = mode === 'check' ? pointsProblem(lab) : undefined;
-  if (problem !== undefined) console.error(`Warning: this lab can't be handed out or graded. ${problem}`);
-  if (options.replay !== undefined) await prepareReplay(lab, course, folder, options, options.replay);
+}
+
+/** Throws `UsageError` if options exclude each other. */
+function modeOf(options: LabOptions): (typeof MODES)[number] | undefined {
+  const [mode, other] = MODES.filter((name) => options[name] !== undefined && options[name] !== false);
+  if (other !== undefined) throw new UsageError(`--${mode} and --${other} exclude each other.`);
+  const pageless = WITHOUT_PAGE.find((name) => options[name]);
+  if (options.open && pageless) throw new UsageError(`--open and --${pageless} exclude each other.`);
+  return mode;
+}
+
+async function runCheck(lab: Lab, course: Course, folder: string, options: LabOptions): Promise<number> {
   const check = checkOf(lab, course, folder, options);
   if (!options.watch) {
     const result = await checkOnce(check, options);
@@ -174,14 +187,36 @@ async function labCommand(named: Lab, course: Course, options: LabOptions): Prom
   }
   if (formatOf(options) !== undefined || options.debug)
     return atEachChange(folder, () => checkOnce(check, options));
-  return watchChecks(lab, { folder, deep: options.deep }, check);
+  return watchChecks(lab, course, { folder, deep: options.deep }, check);
+}
+
+async function replay(
+  lab: Lab,
+  course: Course,
+  folder: string,
+  options: LabOptions,
+  name: string,
+): Promise<number> {
+  if (options.export === undefined) {
+    await prepareReplay(lab, course, folder, options, name);
+    return runCheck(lab, course, folder, options);
+  }
+  const saved = await requireShrunk(lab, course, folder, options, name);
+  process.stdout.write(
+    options.export === 'test'
+      ? (await import('../../feedback/own-tests/export-test.ts')).exportTest(lab, saved)
+      : formatRun(saved, options.export),
+  );
+  return 0;
 }
 
 async function explore(lab: Lab, course: Course, folder: string, options: LabOptions): Promise<number> {
   const { only, watch, from } = options;
   const { serveStepper } = await import('../../feedback/viewer/stepper/command.ts');
   return serveStepper(lab, {
-    ...{ folder, only, watch },
+    folder,
+    only,
+    watch,
     from: from === undefined ? undefined : await requireShrunk(lab, course, folder, options, from),
     again: (file) => `${commandFor(lab, options, '--explore')} --from ${quote(file)}`,
   });

@@ -3,7 +3,7 @@ import { commandLine } from '../../course/command-line.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { listOwnTests, runOwnTests } from '../../feedback/own-tests/run-tests.ts';
 import { changedLabs } from './changed-labs.ts';
-import { sourceOf } from './check.ts';
+import { sourceOf } from './check-screen.ts';
 
 /** `npm test` in an assignment repository. It skips untouched labs, whose sample scenarios all fail. Returns the exit code. */
 export async function testChangedLabs(root: string, course: Course): Promise<number> {

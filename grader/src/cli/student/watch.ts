@@ -2,25 +2,20 @@ import { statSync, watch } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import type { Outcome } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
+import type { Course } from '../../course/policy/course.ts';
 import { sentenceOf } from '../../feedback/explanation/explanation.ts';
 import { ProgressCount } from '../../feedback/terminal/progress.ts';
-import { type View, WatchScreen } from '../../feedback/terminal/watch-screen.ts';
-import { reportOutcome } from '../../judging/explain.ts';
-import { prepareJudges } from '../../judging/judges.ts';
-import type { JudgingOptions } from '../../judging/options.ts';
+import { WatchScreen } from '../../feedback/terminal/watch-screen.ts';
+import { prepareJudges } from '../../judging/judge/teams.ts';
+import { reportOutcome } from '../../judging/load/locate.ts';
+import { planCheck } from '../../judging/plan/plan-check.ts';
 import { nextFailure, positionOf, simplestFirst } from '../../judging/points/next-failure.ts';
-import type { Progress } from '../../judging/progress-gate.ts';
 import { nameOfWrongStep, type SavedFailure, SavedFailures } from '../../judging/result/saved-failures.ts';
-import type { Result } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
 import { canRedraw, firstLines, paragraph, type Terminal } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
-
-export type Check = (
-  options: Pick<JudgingOptions, 'first' | 'signal'>,
-  /** `head`: with the points, the beginning of the view. */
-  onProgress: (progress: Progress, head?: View) => void,
-) => Promise<{ readonly result: Result; readonly view: View }>;
+import type { Check } from './check.ts';
+import { printNote } from './notes.ts';
 
 export const WAITING_FOR_CHANGE = 'Waiting for a change. Press Ctrl+C to stop.';
 /** Editors write a file in several steps. */
@@ -55,7 +50,8 @@ export async function atEachChange(
 /** Shows the result after each change, and before it the verdict on the last failure. A change stops the running checks. */
 export function watchChecks(
   lab: Lab,
-  options: Pick<JudgingOptions, 'folder' | 'deep'>,
+  course: Course,
+  options: { readonly folder: string; readonly deep: boolean | undefined },
   check: Check,
 ): Promise<never> {
   const screen = new WatchScreen(process.stdout);
@@ -76,7 +72,8 @@ export function watchChecks(
     last = lastFailure(lab, options.folder, nextFailure(result)?.name ?? (first && nameOf(first)));
     screen.show(view, WAITING_FOR_CHANGE);
     // One process loads while the student edits. The next round uses or stops it.
-    prepareJudges(lab, lab.expected.slice(0, 1), options);
+    const { judges } = planCheck(lab, course, { type: 'check', isDeep: options.deep });
+    prepareJudges({ ...judges, checks: judges.checks.slice(0, 1) });
   });
 }
 
@@ -86,7 +83,8 @@ function nameOf({ check, wrongStep }: SavedFailure): string {
 
 /** The saved failure with this name, otherwise the simplest one of the first stage. */
 function lastFailure({ manifest, expected }: Lab, folder: string, name?: string): SavedFailure | undefined {
-  const saved = new SavedFailures(manifest.id, folder).read(expected.map(({ id }) => id));
+  const { saved, notes } = new SavedFailures(manifest.id, folder).read(expected.map(({ id }) => id));
+  for (const note of notes) printNote(note);
   const positions = new Map(expected.map((check) => [check.id, positionOf(check, manifest)]));
   const position = ({ check }: SavedFailure): number => positions.get(check) ?? 0;
   return (

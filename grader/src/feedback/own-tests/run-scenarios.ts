@@ -1,10 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import type { Outcome } from 'harness/runtime';
-import type { Recording } from 'harness/trace';
 import type { Lab } from '../../course/catalogue.ts';
 import type { Course } from '../../course/policy/course.ts';
-import { judgeSubmission } from '../../judging/judging.ts';
+import { checkSubmission } from '../../judging/check-submission.ts';
 import { SavedFailures } from '../../judging/result/saved-failures.ts';
 import type { CheckResult } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
@@ -40,22 +38,19 @@ export async function runScenarios(
 ): Promise<boolean> {
   const { folder, seed, only, command } = options;
   const extended = withScenarios(lab, files);
-  const outcomes: Outcome[] = [];
-  const recordings: Recording[] = [];
   const showsPrints = options.verbose === true || (only !== undefined && ids.length === 1);
-  const result = await judgeSubmission(
-    extended,
-    course,
-    { folder, seed, ids, showsPrints, onRecorded: (one) => recordings.push(one) },
-    (progress) => {
-      if (progress.type === 'ended') outcomes.push(progress.outcome);
-    },
-  );
+  const checked = await checkSubmission(extended, course, folder, {
+    type: 'own-tests',
+    ids,
+    seed,
+    showsPrints,
+  });
+  const { result } = checked;
   const memory = new SavedFailures(lab.manifest.id, folder);
   const again = (id: string): string =>
     `${command} --only ${id}${seed === undefined ? '' : ` --seed ${seed}`}`;
   for (const id of ids) memory.forget(id);
-  drawFailures(extended, result, { outcomes }, memory, again, folder, recordings[0]);
+  drawFailures(extended, checked, again);
 
   const terminal = terminalOf(process.stdout);
   const view = {

@@ -7,8 +7,8 @@
 import type { LineChange } from 'harness/runtime';
 import type { TraceStep } from 'harness/trace';
 import type { Lab } from '../../course/catalogue.ts';
-import type { PlantedBug } from '../../judging/planted-bugs.ts';
 import { sentenceOf } from '../explanation/explanation.ts';
+import type { PlantedBug } from './planted-bugs.ts';
 import { asCode } from './question.ts';
 import { compareSteps, formatEvent } from './step-sentences.ts';
 import { formatIn } from './story.ts';

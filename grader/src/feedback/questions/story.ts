@@ -5,7 +5,6 @@
 
 import { formatMessage, type KeyStep, type Trace, type TraceStep } from 'harness/trace';
 import * as z from 'zod';
-import type { PlantedBug } from '../../judging/planted-bugs.ts';
 import type { CheckFailure } from '../../judging/result/schema.ts';
 import { type Explanation, sentenceOf } from '../explanation/explanation.ts';
 import { inboxIn, keysOf } from '../explanation/failure-run.ts';
@@ -15,6 +14,7 @@ import { withGaps } from '../picture/gaps.ts';
 import { countedInputs, inputsToDraw } from '../picture/inputs.ts';
 import { questionPicture } from '../picture/picture.ts';
 import type { Format, Run } from '../picture/run.ts';
+import type { PlantedBug } from './planted-bugs.ts';
 import { hasSameOutputs } from './step-sentences.ts';
 import { StoredRow, storedPicture, storedRows } from './stored-rows.ts';
 

@@ -1,6 +1,6 @@
 import type { ExpectedCheck } from '../../course/catalogue.ts';
+import type { Progress as CheckProgress } from '../../judging/judge/events.ts';
 import { nextFailure } from '../../judging/points/next-failure.ts';
-import type { Progress as CheckProgress } from '../../judging/progress-gate.ts';
 import type { Terminal } from '../../terminal-text.ts';
 import { canRedraw } from '../../terminal-text.ts';
 import { CHECK_MARKS } from '../check-marks.ts';

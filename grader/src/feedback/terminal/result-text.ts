@@ -39,7 +39,7 @@ export interface Links {
 }
 
 /** Options that depend on where a result is shown. */
-interface ResultOptions extends Pick<TextOptions, 'terminal' | 'source'> {
+export interface ResultOptions extends Pick<TextOptions, 'terminal' | 'source'> {
   /** List all checks, and explain all failures. */
   readonly verbose?: boolean | undefined;
   /** The checks that fail now, and passed before the last edit. */
@@ -75,7 +75,7 @@ const MAX_PRINTS = 8;
  */
 export function resultText(result: Result, options: ResultOptions): string {
   const head = resultHead(result, options) || headerOf(result, options);
-  const rows = joined([head, ...bodyOf(result, options)]).split('\n');
+  const rows = joined([head, resultBody(result, options)]).split('\n');
   const { maxHeight = rows.length } = options;
   return rows.slice(Math.max(0, rows.length - maxHeight)).join('\n');
 }
@@ -87,6 +87,11 @@ function joined(blocks: readonly string[]): string {
 /** The beginning of `resultText`, which the explanation of a failure doesn't change: the points and the stages. */
 export function resultHead(result: Result, options: ResultOptions): string {
   return wasJudged(result) ? joined([headerOf(result, options), overviewOf(result, options)]) : '';
+}
+
+/** The rest of `resultText`, below its head. */
+export function resultBody(result: Result, options: ResultOptions): string {
+  return joined(bodyOf(result, options));
 }
 
 function headerOf(result: Result, { terminal, ms }: ResultOptions): string {

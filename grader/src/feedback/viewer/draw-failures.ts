@@ -4,10 +4,11 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Recording, Trace } from 'harness/trace';
 import type { Lab } from '../../course/catalogue.ts';
 import { labName } from '../../course/policy/lab-id.ts';
-import type { Judged } from '../../judging/judges.ts';
+import type { Explained } from '../../judging/explain/explain.ts';
+import type { Judged } from '../../judging/judge/runs.ts';
 import { nextFailure } from '../../judging/points/next-failure.ts';
 import { formatFailure, placesOf } from '../../judging/result/failure-text.ts';
-import { nameOfWrongStep, type SavedFailures } from '../../judging/result/saved-failures.ts';
+import { nameOfWrongStep, SavedFailures } from '../../judging/result/saved-failures.ts';
 import type { CheckFailure, Result } from '../../judging/result/schema.ts';
 import { readStudentFiles } from '../../submissions/student-files.ts';
 import { explain } from '../explanation/explanation.ts';
@@ -28,13 +29,11 @@ export interface StudentCode {
 /** Writes a page for each failed check and each wrong step that costs points, next to its saved failure. Checks of missing or broken code need none. */
 export function drawFailures(
   lab: Pick<Lab, 'manifest' | 'expected'>,
-  result: Result,
-  judged: Pick<Judged, 'outcomes' | 'extra'> | undefined,
-  memory: SavedFailures,
+  { result, judged, recording: recordingOfNext }: Explained,
   again: (check: string) => string,
-  folder: string,
-  recordingOfNext?: Recording,
 ): void {
+  const { folder } = result.submission;
+  const memory = new SavedFailures(lab.manifest.id, folder);
   const failed = new Map<string, { readonly id: string; readonly failure: CheckFailure }>();
   for (const { id, failure } of [...(result.extra?.failures ?? []), ...result.checks])
     if (failure !== undefined) failed.set(id, { id, failure });

@@ -106,16 +106,20 @@ export class SavedFailures {
     return readFailure(/^[\w-]+$/.test(check) ? this.#path(check) : check);
   }
 
-  /** Reads the saved failures of the lab, which has these checks. Skips files that can't be used, with a notice. */
-  read(checks: readonly string[]): readonly SavedFailure[] {
-    if (!existsSync(this.#folder)) return [];
-    return readdirSync(this.#folder)
+  /** Reads the saved failures of the lab, which has these checks. Each file that can't be used is skipped, and gets a note. */
+  read(checks: readonly string[]): {
+    readonly saved: readonly SavedFailure[];
+    readonly notes: readonly string[];
+  } {
+    const notes: string[] = [];
+    const saved = (existsSync(this.#folder) ? readdirSync(this.#folder) : [])
       .filter((name) => name.startsWith(`${this.#lab}-`) && name.endsWith('.json'))
       .sort()
-      .flatMap((name) => this.#readUsable(join(this.#folder, name), checks) ?? []);
+      .flatMap((name) => this.#readUsable(join(this.#folder, name), checks, notes) ?? []);
+    return { saved, notes };
   }
 
-  #readUsable(path: string, checks: readonly string[]): SavedFailure | undefined {
+  #readUsable(path: string, checks: readonly string[], notes: string[]): SavedFailure | undefined {
     const file = relative(process.cwd(), path);
     let reason: string;
     try {
@@ -128,7 +132,7 @@ export class SavedFailures {
       this.#unreadable.add(path);
       reason = error.message.replaceAll('\n', '. ');
     }
-    console.error(`Note: skipped a saved failure. ${plainText(reason)}`);
+    notes.push(`skipped a saved failure. ${plainText(reason)}`);
     return undefined;
   }
 

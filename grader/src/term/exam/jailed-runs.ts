@@ -1,11 +1,11 @@
 /** Runs in the jail: inspects one submission as grading does, runs scenarios and checks with it, plants bugs, and judges repairs. */
 
 import { bundleSubmission, exportsFor, type Outcome, type Replay, runChecks } from 'harness/runtime';
+import { plantBugs } from '../../feedback/questions/planted-bugs.ts';
 import { readRequest, writeRecord } from '../../jail/records.ts';
-import { inspect } from '../../judging/examine.ts';
-import { createJob, supervision } from '../../judging/job.ts';
-import { plantBugs } from '../../judging/planted-bugs.ts';
-import { loadingProblems } from '../../judging/problems.ts';
+import { createJob, supervision } from '../../judging/judge/job.ts';
+import { inspect } from '../../judging/load/load.ts';
+import { loadingProblems } from '../../judging/load/problems.ts';
 import { writeComparisons } from './repair/jailed-repair.ts';
 import { type MadeRun, OralRequest, stepKey, type WantedRun } from './run-records.ts';
 

@@ -1,8 +1,8 @@
 import type { Lab } from '../../course/catalogue.ts';
 import { aboutFailures, aboutPlants } from '../../feedback/questions/about-code.ts';
+import { scopeOf } from '../../feedback/questions/planted-bugs.ts';
 import type { Offer } from '../../feedback/questions/question.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
-import { scopeOf } from '../../judging/planted-bugs.ts';
 import { isPremature, isUnwritten } from '../../judging/points/limit.ts';
 import { endedPublicly } from '../../judging/result/audience.ts';
 import { type GradedFiles, readGradedFiles } from '../../submissions/graded-files.ts';

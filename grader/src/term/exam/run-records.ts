@@ -1,7 +1,7 @@
 import { LabManifest, Outcome, Trace } from 'harness/runtime';
 import * as z from 'zod';
+import { Plants, WantedBugs } from '../../feedback/questions/planted-bugs.ts';
 import { Change, FailingRun } from '../../feedback/questions/question.ts';
-import { Plants, WantedBugs } from '../../judging/planted-bugs.ts';
 import { ResultProblem } from '../../judging/result/schema.ts';
 import { Comparison, WantedComparison } from './repair/comparison.ts';
 

@@ -1,9 +1,9 @@
 import type { SourceFile } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
+import type { Plants, WantedBugs } from '../../feedback/questions/planted-bugs.ts';
 import { JUDGING_LIMITS } from '../../jail/recipe.ts';
 import { formatEnding } from '../../jail/run.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
-import type { Plants, WantedBugs } from '../../judging/planted-bugs.ts';
 import { plainText } from '../../plain-text.ts';
 import { readOral } from './lab-questions.ts';
 import { type MadeRun, OralRecord, type OralRequest, type WantedRun } from './run-records.ts';

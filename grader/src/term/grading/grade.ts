@@ -1,7 +1,7 @@
 import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
-import { PATIENCE } from '../../judging/job.ts';
-import { merge, publicFirst } from '../../judging/public-first.ts';
+import { PATIENCE } from '../../judging/judge/job.ts';
+import { merge, publicFirst } from '../../judging/judge/public-first.ts';
 import type { ReportedOutcome } from '../../judging/result/judging-records.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import type { Overlay } from '../../submissions/overlay.ts';

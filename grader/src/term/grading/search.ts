@@ -2,7 +2,7 @@
 import type { SourceFile } from 'harness/runtime';
 import { type ExpectedCheck, type Lab, modeOf } from '../../course/catalogue.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
-import { PATIENCE } from '../../judging/job.ts';
+import { PATIENCE } from '../../judging/judge/job.ts';
 import { blamedPart, canLimit, isUnsafe } from '../../judging/points/limit.ts';
 import { withRequirements } from '../../judging/points/score.ts';
 import type { ReportedOutcome } from '../../judging/result/judging-records.ts';

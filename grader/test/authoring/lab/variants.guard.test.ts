@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { variantNames } from '../../../src/authoring/lab/private-part.ts';
 import { readPrivateCode, readVariant } from '../../../src/authoring/lab/sources.ts';
 import { labNumbers, privateFolder, readLab } from '../../../src/course/catalogue.ts';
-import { findTypeErrors } from '../../../src/judging/type-errors.ts';
+import { findTypeErrors } from '../../../src/judging/load/type-errors.ts';
 
 it.each([2, 4, 5, 6, 7])('the variants of Lab %i have the original given files, each once', (number) => {
   const lab = readLab(number);

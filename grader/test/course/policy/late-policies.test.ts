@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { slipText } from '../../../src/cli/staff/term/slip.ts';
 import { type DatedCourse, readDatedCourse } from '../../../src/course/policy/course.ts';
 import { formatDeadline } from '../../../src/feedback/terminal/score-text.ts';
-import { latenessNow } from '../../../src/judging/lateness-now.ts';
+import { latenessNow } from '../../../src/judging/score/lateness-now.ts';
 import { readBook } from '../../../src/term/gradebook/book/book.ts';
 import { rowsThatCount } from '../../../src/term/gradebook/book/pending.ts';
 import { studentLab } from '../../../src/term/gradebook/scores/student-lab.ts';

@@ -11,7 +11,7 @@ import { privateFolder, readLab } from '../../../src/course/catalogue.ts';
 import { explain } from '../../../src/feedback/explanation/explanation.ts';
 import { pictureLines } from '../../../src/feedback/picture/draw/text.ts';
 import { explanationText } from '../../../src/feedback/terminal/explanation-text.ts';
-import { reportOutcome } from '../../../src/judging/explain.ts';
+import { reportOutcome } from '../../../src/judging/load/locate.ts';
 import { CheckFailure } from '../../../src/judging/result/schema.ts';
 
 async function outcomesOf(lab, checkIds) {

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { readLab } from '../../../src/course/catalogue.ts';
+import { withHints } from '../../../src/judging/explain/with-hints.ts';
+import { supervision } from '../../../src/judging/judge/job.ts';
 import { marksOf } from '../../../src/judging/result/marks.ts';
-import { withHints } from '../../../src/judging/with-hints.ts';
 
 const lab = readLab(1);
 const PATH = 'concurrency/retry.ts';
@@ -21,8 +22,17 @@ it.each([
 ])('marks %s', async (_, text, lines) => {
   const failure = { kind: 'expectation', message: '', counterexample: [] };
   const check = { ...lab.expected.find(({ id }) => id === 'retry-attempts'), verdict: 'fail', failure };
-  const result = { problems: [], flags: [], points: 3, parts: lab.manifest.parts, checks: [check] };
-  const { hints = [], ...rest } = await withHints(result, [{ path: PATH, text }], lab, { outline: [] });
+  const result = {
+    problems: [],
+    flags: [],
+    points: 3,
+    seed: lab.manifest.seed,
+    parts: lab.manifest.parts,
+    checks: [check],
+  };
+  const code = { lab, files: [{ path: PATH, text }], earlierFiles: [], outline: [] };
+  const options = { followsFailure: true, supervisor: supervision() };
+  const { hints = [], ...rest } = await withHints(result, lab, code, options);
   expect(rest).toEqual(result);
   expect(hints.map(({ line }) => line)).toEqual(lines);
   expect(marksOf(failure, hints)).toMatchObject(

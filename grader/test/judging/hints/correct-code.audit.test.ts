@@ -4,8 +4,8 @@ import { readSubmission, withOriginals } from 'harness/runtime';
 import { expect, it } from 'vitest';
 import { implementations, isCorrect } from '../../../src/authoring/audit/runs/implementations.ts';
 import { labNumbers, privateFolder, readLab } from '../../../src/course/catalogue.ts';
+import { outlineOf } from '../../../src/judging/explain/with-hints.ts';
 import { findHints } from '../../../src/judging/hints/find-hints.ts';
-import { outlineOf } from '../../../src/judging/with-hints.ts';
 
 it.each(labNumbers())('finds no hint in the starter code and the correct solutions of Lab %i', (number) => {
   const lab = readLab(number);

@@ -1,9 +1,9 @@
 import { readOriginals } from 'harness/runtime';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { readLab } from '../../../src/course/catalogue.ts';
+import { withHints } from '../../../src/judging/explain/with-hints.ts';
 import { findHints } from '../../../src/judging/hints/find-hints.ts';
-import { findTypeErrors } from '../../../src/judging/type-errors.ts';
-import { withHints } from '../../../src/judging/with-hints.ts';
+import { findTypeErrors } from '../../../src/judging/load/type-errors.ts';
 
 const GIVEN = {
   path: 'given.ts',
@@ -146,7 +146,7 @@ it("doesn't blame a slip for another type error at its place", () => {
 it.each([['pass'], ['fail', 'not-implemented']])('adds no hints after %s %s', async (verdict, kind) => {
   const result = { problems: [], checks: [{ verdict, failure: kind && { kind } }] };
   const files = [{ path: 'fibonacci.ts', text: 'export const A = [1].sort();' }];
-  expect(await withHints(result, files, readLab(1), {})).toBe(result);
+  expect(await withHints(result, readLab(1), { files }, { followsFailure: true })).toBe(result);
 });
 
 it.each([4, 5])('compiles the switch that messages.ts of Lab %i recommends', async (number) => {

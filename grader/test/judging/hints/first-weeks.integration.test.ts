@@ -2,7 +2,7 @@ import { readOriginals } from 'harness/runtime';
 import { beforeAll, expect, it } from 'vitest';
 import { readLab } from '../../../src/course/catalogue.ts';
 import { findHints } from '../../../src/judging/hints/find-hints.ts';
-import { findTypeErrors } from '../../../src/judging/type-errors.ts';
+import { findTypeErrors } from '../../../src/judging/load/type-errors.ts';
 
 const GIVEN = [
   ...readOriginals(readLab(2).manifest).filter(({ path }) => path !== 'tcp.ts'),

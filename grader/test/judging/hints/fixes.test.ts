@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { ts } from 'ts-morph';
 import { beforeAll, expect, it } from 'vitest';
-import { withFixes } from '../../../src/judging/confirm-hint.ts';
+import { withFixes } from '../../../src/judging/explain/confirm-hint.ts';
 import { findHints } from '../../../src/judging/hints/find-hints.ts';
 
 const HEAD = `async function run() {

@@ -3,8 +3,8 @@ import { implementations } from '../../../src/authoring/audit/runs/implementatio
 import { bundled, judgeMany } from '../../../src/authoring/audit/runs/judge-many.ts';
 import { readLab } from '../../../src/course/catalogue.ts';
 import { aboutPlants } from '../../../src/feedback/questions/about-code.ts';
+import { plantBugs, scopeOf, withChange } from '../../../src/feedback/questions/planted-bugs.ts';
 import { KINDS } from '../../../src/feedback/questions/question.ts';
-import { plantBugs, scopeOf, withChange } from '../../../src/judging/planted-bugs.ts';
 import { readOral } from '../../../src/term/exam/lab-questions.ts';
 import { planExam } from '../../../src/term/exam/plan.ts';
 import { aboutTheory, drawQuestions, WANTED } from '../../../src/term/exam/questions.ts';

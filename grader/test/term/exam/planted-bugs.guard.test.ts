@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readReference } from '../../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../../src/course/catalogue.ts';
-import { compiling, plantBugs, scopeOf } from '../../../src/judging/planted-bugs.ts';
+import { compiling, plantBugs, scopeOf } from '../../../src/feedback/questions/planted-bugs.ts';
 import { runCommand } from '../../run-command.ts';
 import { scratchFolder } from '../../scratch-folder.ts';
 import { ROOT } from './term.ts';

@@ -3,7 +3,7 @@ import { Mutation, runJudgeProcess, withInsertions } from 'harness/runtime';
 import * as z from 'zod';
 import type { Lab } from '../../../course/catalogue.ts';
 import { parseValidJson, readJson } from '../../../files/json.ts';
-import { createJob, GUARD_MS, supervision } from '../../../judging/job.ts';
+import { createJob, GUARD_MS, supervision } from '../../../judging/judge/job.ts';
 import { canLimit } from '../../../judging/points/limit.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { implementations } from '../runs/implementations.ts';

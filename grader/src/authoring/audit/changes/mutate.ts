@@ -4,7 +4,7 @@ import { type Finding, hasFinding, type Outcome } from 'harness/runtime';
 import type { ExpectedCheck, Lab } from '../../../course/catalogue.ts';
 import { type PassMark, passes } from '../../../course/policy/pass-mark.ts';
 import { sha256 } from '../../../files/hash.ts';
-import { reportOutcome } from '../../../judging/explain.ts';
+import { reportOutcome } from '../../../judging/load/locate.ts';
 import { canLimit } from '../../../judging/points/limit.ts';
 import { score } from '../../../judging/points/score.ts';
 import { UsageError } from '../../../usage-error.ts';

@@ -12,7 +12,7 @@ import {
   type SourceFile,
 } from 'harness/runtime';
 import { type ExpectedCheck, type Lab, modeOf } from '../../../course/catalogue.ts';
-import { createJob, PATIENCE, supervision } from '../../../judging/job.ts';
+import { createJob, PATIENCE, supervision } from '../../../judging/judge/job.ts';
 import { UsageError } from '../../../usage-error.ts';
 import type { OutcomeStore } from './outcome-store.ts';
 

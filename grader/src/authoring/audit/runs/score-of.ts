@@ -1,6 +1,6 @@
 import type { Outcome } from 'harness/runtime';
 import type { Lab } from '../../../course/catalogue.ts';
-import { reportOutcome } from '../../../judging/explain.ts';
+import { reportOutcome } from '../../../judging/load/locate.ts';
 import { type Score, score } from '../../../judging/points/score.ts';
 
 /** The score in a course with the safety limit. A check without an outcome earns nothing. */

@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
 import { bundleForModes, type Job, SourceMap } from 'harness/runtime';
 import type { Lab } from '../../../course/catalogue.ts';
-import { inspect } from '../../../judging/examine.ts';
-import { explainer } from '../../../judging/explain.ts';
-import { createJob } from '../../../judging/job.ts';
-import { loadingProblems } from '../../../judging/problems.ts';
+import { createJob } from '../../../judging/judge/job.ts';
+import { inspect } from '../../../judging/load/load.ts';
+import { type Locate, locator } from '../../../judging/load/locate.ts';
+import { loadingProblems } from '../../../judging/load/problems.ts';
 import { shownPath } from '../../../submissions/shown-path.ts';
 import { readWithNotices } from '../../../submissions/student-files.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -16,7 +16,7 @@ export interface Loaded {
   readonly code: StudentCode;
   readonly map: SourceMap;
   /** Finds the places of a run in the student's files. */
-  readonly explain: ReturnType<typeof explainer>;
+  readonly explain: Locate;
 }
 
 /** Reads and bundles a submission. Returns a list of problems if it can't run. */
@@ -34,6 +34,6 @@ export async function loadForStepping(lab: Lab, folder: string): Promise<Loaded 
     code: { folder: resolve(folder), files: submission.files },
     job: createJob(lab, 'simulated', bundle.code, {}),
     map,
-    explain: explainer(() => map, structure.outline),
+    explain: locator(() => map, structure.outline),
   };
 }

@@ -10,7 +10,7 @@ import {
   StepAnswer,
   type StepRequest,
 } from 'harness/runtime';
-import { GUARD_MS } from '../../../judging/job.ts';
+import { GUARD_MS } from '../../../judging/judge/job.ts';
 
 /** A request without its id. */
 export type Asked = StepRequest extends infer R ? (R extends { id: number } ? Omit<R, 'id'> : never) : never;

@@ -2,8 +2,8 @@
 import { bundleSubmission, exportsFor, type Job, runChecks } from 'harness/runtime';
 import type { JudgedLab } from '../../../course/catalogue.ts';
 import { writeRecord } from '../../../jail/records.ts';
-import { reportOutcome } from '../../../judging/explain.ts';
-import { createJob, supervision } from '../../../judging/job.ts';
+import { createJob, supervision } from '../../../judging/judge/job.ts';
+import { reportOutcome } from '../../../judging/load/locate.ts';
 import { compare, type RunVersion, retry, type WantedComparison } from './comparison.ts';
 
 /** A new wrong step already decides, so nothing searches on for its harm. Only a failed check runs as it did in grading. */

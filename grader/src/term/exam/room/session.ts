@@ -2,9 +2,9 @@
 import { join } from 'node:path';
 import { readLabOf } from '../../../course/catalogue.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
+import { withChange } from '../../../feedback/questions/planted-bugs.ts';
 import { forStudent, hintsOf } from '../../../feedback/questions/question.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
-import { withChange } from '../../../judging/planted-bugs.ts';
 import type { Result } from '../../../judging/result/schema.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { commitOf, savedExam } from '../draw.ts';

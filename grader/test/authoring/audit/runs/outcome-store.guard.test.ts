@@ -5,7 +5,7 @@ import { bundled, judgeMany } from '../../../../src/authoring/audit/runs/judge-m
 import { OutcomeStore } from '../../../../src/authoring/audit/runs/outcome-store.ts';
 import { builtPart } from '../../../../src/course/built-labs.ts';
 import { writeFile } from '../../../../src/files/write.ts';
-import { createJob } from '../../../../src/judging/job.ts';
+import { createJob } from '../../../../src/judging/judge/job.ts';
 import { scratchFolder } from '../../../scratch-folder.ts';
 
 const declare = (id, max) =>

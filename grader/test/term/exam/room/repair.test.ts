@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { withChange } from '../../../../src/judging/planted-bugs.ts';
+import { withChange } from '../../../../src/feedback/questions/planted-bugs.ts';
 import { compare, retry } from '../../../../src/term/exam/repair/comparison.ts';
 import { isSameCode, judgeRepair } from '../../../../src/term/exam/room/repair.ts';
 import { submission } from '../term.ts';

@@ -1,0 +1,33 @@
+import type { ExpectedCheck, JudgedLab } from '../../course/catalogue.ts';
+import { commandLine } from '../../course/command-line.ts';
+import { UsageError } from '../../usage-error.ts';
+import type { SavedFailure } from '../result/saved-failures.ts';
+
+/** The checks that `--only` selects, or all of them. Throws `UsageError` if it selects none. */
+export function chooseChecks(lab: JudgedLab, only: string | undefined): readonly ExpectedCheck[] {
+  if (only === undefined) return lab.expected;
+  const wanted = only.toLowerCase();
+  // The text must start a word: `tp-` doesn't select `http-counter`.
+  const splitsWord = (before: string) => /[a-z0-9]{2}$/.test(before + wanted.charAt(0));
+  const matches = (text: string) => !text.toLowerCase().split(wanted).slice(0, -1).every(splitsWord);
+  const stage = lab.manifest.stages?.find((_, index) => wanted === `stage${index + 1}`);
+  const chosen = lab.expected.filter((check) =>
+    stage === undefined ? [check.id, check.title, check.part].some(matches) : check.stage === stage.id,
+  );
+  if (chosen.length > 0) return chosen;
+  const list = lab.expected.map((check) => check.id).join('\n  ');
+  throw new UsageError(`--only ${only} matches no check of this lab. The checks are:\n  ${list}`);
+}
+
+/** The check that found a saved failure. Throws `UsageError` if this lab doesn't have it. */
+export function checkOfFailure(
+  { manifest, expected }: JudgedLab,
+  { lab, check }: SavedFailure,
+): ExpectedCheck {
+  if (lab !== manifest.id)
+    throw new UsageError(`This is a failure of ${lab}. Repeat it with:  ${commandLine(lab, '--replay')} …`);
+  const found = expected.find(({ id }) => id === check);
+  if (found === undefined)
+    throw new UsageError(`This is a failure of the check ${check}, which is not in this repository.`);
+  return found;
+}

@@ -1,0 +1,49 @@
+/** What a check knows of earlier ones, and the step that leaves its own findings in `.lab/`. No points depend on either. */
+import type { Submission } from 'harness/runtime';
+import type { Lab } from '../../course/catalogue.ts';
+import type { Extra } from '../judge/extra-runs.ts';
+import type { MemoryPlan } from '../plan/plan.ts';
+import { wasJudged } from '../result/final.ts';
+import { type SavedFailure, SavedFailures } from '../result/saved-failures.ts';
+import type { Result } from '../result/schema.ts';
+import { rememberFailures, rememberReplay } from './failures.ts';
+import { LastChecks } from './last-checks.ts';
+
+export interface Memory {
+  readonly store: SavedFailures;
+  /** The failures of earlier checks that this one repeats. */
+  readonly saved: readonly SavedFailure[];
+  /** The files at earlier checks. */
+  readonly history: LastChecks | undefined;
+  /** The same, but only if those checks made the same runs as this one, so that a difference comes from an edit. */
+  readonly lastChecks: LastChecks | undefined;
+  /** Remarks on files that could not be used. */
+  readonly notes: readonly string[];
+}
+
+export function recall(lab: Lab, { folder, files }: Submission, plan: MemoryPlan): Memory {
+  const { id } = lab.manifest;
+  const store = new SavedFailures(id, folder);
+  const history =
+    plan.history === 'none' ? undefined : new LastChecks('.lab', { id, hash: lab.hash }, folder, files);
+  const failures =
+    plan.failures.type === 'all' ? store.read(lab.expected.map((check) => check.id)) : undefined;
+  return {
+    store,
+    saved: failures?.saved ?? [],
+    history,
+    lastChecks: plan.history === 'compare' ? history : undefined,
+    notes: [...(history?.notes ?? []), ...(failures?.notes ?? [])],
+  };
+}
+
+export function remember(
+  { store, saved, lastChecks }: Memory,
+  result: Result,
+  extra: Extra | undefined,
+  { failures }: MemoryPlan,
+): void {
+  if (failures.type === 'all') rememberFailures(store, result, extra, saved);
+  if (failures.type === 'replayed') rememberReplay(store, result, failures.failure);
+  if (wasJudged(result)) lastChecks?.save(result.checks);
+}
