@@ -1,4 +1,4 @@
-/** The way of a check, from a folder to its explained result. `jailed-judging.ts` takes the same steps in official grading. */
+/** The way of a check, from a folder to its explained result. `jailed-judging.ts` takes its first steps in official grading. */
 import { NotExamined } from 'harness/runtime';
 import type { Lab } from '../course/catalogue.ts';
 import type { Course } from '../course/policy/course.ts';
@@ -6,9 +6,10 @@ import { readStudentFiles } from '../submissions/student-files.ts';
 import { UsageError } from '../usage-error.ts';
 import { type Explained, explain } from './explain/explain.ts';
 import { Review } from './explain/review.ts';
+import { withHints } from './explain/with-hints.ts';
 import type { Listener } from './judge/events.ts';
 import { judge } from './judge/judge.ts';
-import { load } from './load/load.ts';
+import { Loading } from './load/load.ts';
 import { planCheck } from './plan/plan-check.ts';
 import type { Purpose } from './plan/purpose.ts';
 import { recall, remember } from './remember/memory.ts';
@@ -17,6 +18,8 @@ import { scoreSubmission } from './score/score-submission.ts';
 export interface Checked extends Explained {
   /** The checks that fail now, and passed before the last edit. */
   readonly passedBefore: readonly string[];
+  /** Whether the caller should write the pages of the failures. */
+  readonly isDrawn: boolean;
 }
 
 /** Checks the files in `folder`. Throws `UsageError` if the folder is invalid, or if the purpose names no check of the lab. */
@@ -33,7 +36,7 @@ export async function checkSubmission(
   const memory = recall(lab, submission, plan.memory);
   for (const text of [...plan.notes, ...memory.notes]) listener.report({ type: 'note', text });
   listener.report({ type: 'planned', checks: plan.judges.checks.length });
-  const loading = load(submission, plan.loading);
+  const loading = new Loading(submission, plan.loading);
 
   const review = new Review(lab, plan.explaining);
   const judged = await judge(loading, plan, memory.saved, review.joining(listener)).catch(
@@ -45,12 +48,14 @@ export async function checkSubmission(
 
   const code = await loading.code();
   const examined = { lab, course, submission, code, judged, warnings: await review.warnings() };
-  const result = scoreSubmission(examined, plan.scoring);
-  listener.report({ type: 'scored', result });
+  const scored = scoreSubmission(examined, plan.scoring);
+  listener.report({ type: 'scored', result: scored });
 
-  const help = { memory, earlyHints: review.earlyHints, signal: listener.signal };
-  const explained = await explain(result, examined, plan, help);
+  const { search, ...explained } = await explain(scored, examined, plan, { memory, signal: listener.signal });
 
+  // Hints take a second more, in which the student may stop the command. So the failures are saved first.
   remember(memory, explained.result, explained.judged.extra, plan.memory);
-  return { ...explained, passedBefore: memory.lastChecks?.brokenByEdit(explained.result.checks) ?? [] };
+  const result = await withHints(explained.result, lab, code, { ...search, earlyHints: review.earlyHints });
+  const passedBefore = memory.comparable?.brokenByEdit(result.checks) ?? [];
+  return { ...explained, result, passedBefore, isDrawn: plan.explaining.isDrawn };
 }

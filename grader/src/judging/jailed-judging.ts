@@ -8,7 +8,7 @@ import { addSuspects } from './explain/suspects.ts';
 import type { CheckEvent } from './judge/events.ts';
 import { judge } from './judge/judge.ts';
 import { supervisorOf } from './judge/teams.ts';
-import { type Code, load } from './load/load.ts';
+import { type Code, Loading } from './load/load.ts';
 import { type Locate, reportOutcome } from './load/locate.ts';
 import type { Plan } from './plan/plan.ts';
 import { planCheck } from './plan/plan-check.ts';
@@ -23,7 +23,7 @@ async function main(): Promise<void> {
   const { lab, files, safetyLimit, suggestEdits, ...request } = JudgingRequest.parse(await readRequest());
   const plan = planCheck(lab, { safetyLimit, suggestEdits }, { type: 'official', ...request });
   // The files exist only in memory, so they have no folder.
-  const loading = load({ folder: '', files, outside: [] }, plan.loading);
+  const loading = new Loading({ folder: '', files, outside: [] }, plan.loading);
   const judged = await judge(loading, plan, [], { report: recordWriter() }).catch((error: unknown) => {
     if (!(error instanceof NotExamined)) throw error;
     writeRecord({ type: 'unexamined', why: error.message });

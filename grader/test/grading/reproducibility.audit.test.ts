@@ -57,9 +57,9 @@ describe('a submission', { tags: ['jail'] }, () => {
     for (const sandbox of sandboxes) sandbox.remove();
   });
 
-  it('has the same result in the jail, without it, and with --check', async () => {
+  it('has the same result in the jail, without it, and outside official grading', async () => {
     const folder = folderOf('reference', reference('lab3'));
-    // These are the runs of --check, without its saved failures.
+    // These are the runs of --check, which would also read and write .lab/.
     const ids = lab.expected.map(({ id }) => id);
     const { result } = await checkSubmission(lab, course2020, folder, { type: 'own-tests', ids });
     const local = comparable(result);

@@ -5,7 +5,7 @@ import { mutated } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { readCourseHere } from '../../src/course/course-here.ts';
 import { judge } from '../../src/judging/judge/judge.ts';
-import { load } from '../../src/judging/load/load.ts';
+import { Loading } from '../../src/judging/load/load.ts';
 import { planCheck } from '../../src/judging/plan/plan-check.ts';
 
 it('tells of a failing stage before a check of a later stage starts', async () => {
@@ -17,7 +17,7 @@ it('tells of a failing stage before a check of a later stage starts', async () =
     if (type === 'failing') events.push(stage);
   };
   const plan = planCheck(lab, readCourseHere(), { type: 'check' });
-  const loading = load(
+  const loading = new Loading(
     { folder: '', files: mutated(baseOf(lab, mistake), mistake), outside: [] },
     plan.loading,
   );

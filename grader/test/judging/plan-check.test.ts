@@ -79,7 +79,7 @@ it.each([
   expect(debugged).toMatchObject({
     runs,
     judges: { maxWorkers: 1, isSequential: true, job: { locked: false }, supervisor: { confirm: 'none' } },
-    explaining: { followsFailure: false },
+    explaining: { followsFailure: false, isDrawn: false },
     memory: { failures: { type: 'none' }, history: 'none' },
   });
   expect(debugged.notes).toHaveLength(noteCount);

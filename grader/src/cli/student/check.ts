@@ -47,7 +47,7 @@ export function checkOf(lab: Lab, course: Course, folder: string, flags: CheckFl
     };
     const checked = await checkSubmission(lab, course, folder, purpose, { report, signal });
 
-    if (!flags.debug) drawFailures(lab, checked, (check) => screen.again(check));
+    if (checked.isDrawn) drawFailures(lab, checked, (check) => screen.again(check));
     return { result: checked.result, view: screen.whole(checked, ms), belowHead: screen.body(checked, ms) };
   };
 }

@@ -1,7 +1,6 @@
-/** The step that explains the failure to fix next: it shrinks its run, records it to find its lines, and adds hints. The points stay. */
-import { prepareJudgeProcesses } from 'harness/runtime';
+/** The step that explains the failure to fix next: it shrinks its run, and records it to find its lines. The points stay. */
+import { type Diagnosis, prepareJudgeProcesses } from 'harness/runtime';
 import type { Recording } from 'harness/trace';
-import type { Findings } from '../hints/find-hints.ts';
 import type { Judged } from '../judge/runs.ts';
 import { supervisorOf } from '../judge/teams.ts';
 import type { Plan } from '../plan/plan.ts';
@@ -10,8 +9,7 @@ import { nextFailure } from '../points/next-failure.ts';
 import type { Memory } from '../remember/memory.ts';
 import type { Result } from '../result/schema.ts';
 import { type Examined, scoreSubmission } from '../score/score-submission.ts';
-import { addSuspects } from './suspects.ts';
-import { withHints } from './with-hints.ts';
+import { addSuspects, type LineSearch } from './suspects.ts';
 
 export interface Explained {
   readonly result: Result;
@@ -23,18 +21,17 @@ export interface Explained {
 
 interface Help {
   /** Earlier checks tell which lines the student has changed. */
-  readonly memory: Pick<Memory, 'history' | 'lastChecks'>;
-  readonly earlyHints: Promise<Findings> | undefined;
+  readonly memory: Pick<Memory, 'history' | 'comparable'>;
   readonly signal: AbortSignal | undefined;
 }
 
+/** Also returns what the `search` for the lines knew and found, which hints build on. */
 export async function explain(
   scored: Result,
   examined: Examined,
   plan: Pick<Plan, 'judges' | 'scoring' | 'explaining'>,
-  { memory, earlyHints, signal }: Help,
-): Promise<Explained> {
-  const { lab, code } = examined;
+  { memory, signal }: Help,
+): Promise<Explained & { readonly search: LineSearch & { readonly ran: Diagnosis['ran'] | undefined } }> {
   const supervisor = supervisorOf(plan.judges, signal);
   const needsShrinking =
     nextFailure(scored)?.failure.run?.isUnshrunk === true && plan.explaining.followsFailure;
@@ -47,12 +44,11 @@ export async function explain(
     const search = {
       ...plan.explaining,
       supervisor,
-      changed: memory.lastChecks?.changedFor(nextFailure(result)?.check.id ?? ''),
+      changed: memory.comparable?.changedFor(nextFailure(result)?.check.id ?? ''),
       editedSincePass: (check: string) => memory.history?.editedSincePass(check),
     };
-    const diagnosis = await addSuspects(result, code, search);
-    const hinted = await withHints(result, lab, code, { ...search, ran: diagnosis?.ran, earlyHints });
-    return { result: hinted, judged, recording: diagnosis?.recording };
+    const diagnosis = await addSuspects(result, examined.code, search);
+    return { result, judged, recording: diagnosis?.recording, search: { ...search, ran: diagnosis?.ran } };
   } finally {
     stopUnused();
   }

@@ -3,6 +3,7 @@
  *
  * To save time, the processes start while the submission is bundled, and the checks begin while its structure is checked. If that finds
  * errors, the checks begin again without the affected exports. So their progress is held back until the structure is known.
+ * A sequential plan waits for the structure instead.
  */
 import type { ExpectedCheck } from '../../course/catalogue.ts';
 import type { Bundled, Code, Loading } from '../load/load.ts';

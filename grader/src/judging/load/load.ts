@@ -49,18 +49,7 @@ export interface Code extends Bundled {
  * Loading has two stages, because the structure check is slow, and judges can begin without it. Each stage starts when it is first asked
  * for, and throws `NotExamined` if a tool gives no answer.
  */
-export interface Loading {
-  /** The submission as it is written, with all its exports. */
-  bundled(): Promise<Bundled>;
-  /** If no error blocks a check, its bundles are the same object as those of `bundled`. */
-  code(): Promise<Code>;
-}
-
-export function load(submission: Submission, plan: LoadPlan): Loading {
-  return new Loader(submission, plan);
-}
-
-class Loader implements Loading {
+export class Loading {
   readonly #submission: Submission;
   readonly #plan: LoadPlan;
   readonly #lab: JudgedLab;
@@ -77,6 +66,7 @@ class Loader implements Loading {
     this.#filesToBundle = submission.files;
   }
 
+  /** The submission as it is written, with all its exports. */
   bundled(): Promise<Bundled> {
     this.#bundled ??= this.#bundle(this.#lab.manifest.exports)
       .catch((error: unknown) => this.#bundleWithoutDeepFiles(error))
@@ -84,6 +74,7 @@ class Loader implements Loading {
     return this.#bundled;
   }
 
+  /** If no error blocks a check, its bundles are the same object as those of `bundled`. */
   code(): Promise<Code> {
     this.#code ??= this.bundled().then((bundled) => this.#inspect(bundled));
     return this.#code;

@@ -1,10 +1,10 @@
-import type { Outcome, SourceMap, Structure, Trace } from 'harness/runtime';
+import type { Outcome, SourceMap, Trace } from 'harness/runtime';
 import type { StepDetails } from 'harness/trace';
+import type { Outline } from '../result/outline.ts';
 import type { CheckFailure } from '../result/schema.ts';
 
 type Place = NonNullable<CheckFailure['place']>;
 type Frames = NonNullable<Outcome['failure']>['frames'];
-type Outline = Structure['outline'];
 
 /** Finds the places in the student's files of positions in one bundle, and of the names of functions. */
 export class Places {

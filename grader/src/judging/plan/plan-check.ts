@@ -151,7 +151,7 @@ function planDemo(lab: JudgedLab, rules: Rules): Plan {
   return plan;
 }
 
-/** Nobody is waiting, so no shortcut is taken. A check that times out is inconclusive, and the caller retries it with more patience. */
+/** Nobody is waiting, so the judge makes no guess about loops or silence. A check that times out is inconclusive, and the caller retries it with more patience. */
 function planOfficial(lab: JudgedLab, rules: Rules, purpose: Official): Plan {
   const { seeds, seedsOf, launcher, patience, workers, heapMiB, searchFactor } = purpose;
   const isRetry = patience > 1;
@@ -178,7 +178,7 @@ function planOfficial(lab: JudgedLab, rules: Rules, purpose: Official): Plan {
   return plan;
 }
 
-/** Each new process would wait for another debugger, so one does all the work. It has no limits, and nothing is remembered. */
+/** Each new process would wait for another debugger, so as few as possible start, one at a time. They have no limits, and nothing is remembered. */
 function inDebugger(plan: Draft<Runs>, address: string): Plan {
   const { runs, judges } = plan;
   plan.loading.allowsBreakpoints = true;
@@ -187,7 +187,7 @@ function inDebugger(plan: Draft<Runs>, address: string): Plan {
   judges.maxWorkers = 1;
   judges.isSequential = true;
   plan.scoring.unofficial = ['it ran in the debugger, without limits', ...plan.scoring.unofficial];
-  plan.explaining.followsFailure = false;
+  plan.explaining = { ...plan.explaining, followsFailure: false, isDrawn: false };
   plan.memory = { failures: { type: 'none' }, history: 'none' };
   if (runs.type === 'scored') {
     const extraRounds = runs.phases === undefined ? runs.extraRounds : 0;

@@ -1,4 +1,4 @@
-/** All that is decided about a check before it starts. Each step gets only its own part. */
+/** All that is decided about a check before it starts. Each step gets only the parts that it uses. */
 import type { Job, SupervisorOptions } from 'harness/runtime';
 import type { ExpectedCheck, JudgedLab } from '../../course/catalogue.ts';
 import type { SavedFailure } from '../result/saved-failures.ts';
@@ -26,10 +26,10 @@ export interface LoadPlan {
 export interface JudgesPlan {
   readonly lab: JudgedLab;
   readonly checks: readonly ExpectedCheck[];
-  /** These fields go into every job that runs checks. */
+  /** These fields go into each job of the step `judge`. The recording of a failure and the trials of hints have jobs of their own. */
   readonly job: Partial<Job>;
   readonly supervisor: Partial<SupervisorOptions>;
-  /** Multiplies the time that a check with real processes waits for each event. */
+  /** Multiplies the timeouts: for a silent judge, and for each event of a check with real processes. */
   readonly patience: number;
   /** The number of judge processes that may run side by side. */
   readonly maxWorkers: number;

@@ -15,8 +15,8 @@ export interface Memory {
   readonly saved: readonly SavedFailure[];
   /** The files at earlier checks. */
   readonly history: LastChecks | undefined;
-  /** The same, but only if those checks made the same runs as this one, so that a difference comes from an edit. */
-  readonly lastChecks: LastChecks | undefined;
+  /** The history again, but only if those checks made the same runs as this one, so that a difference comes from an edit. */
+  readonly comparable: LastChecks | undefined;
   /** Remarks on files that could not be used. */
   readonly notes: readonly string[];
 }
@@ -32,18 +32,18 @@ export function recall(lab: Lab, { folder, files }: Submission, plan: MemoryPlan
     store,
     saved: failures?.saved ?? [],
     history,
-    lastChecks: plan.history === 'compare' ? history : undefined,
+    comparable: plan.history === 'compare' ? history : undefined,
     notes: [...(history?.notes ?? []), ...(failures?.notes ?? [])],
   };
 }
 
 export function remember(
-  { store, saved, lastChecks }: Memory,
+  { store, saved, comparable }: Memory,
   result: Result,
   extra: Extra | undefined,
   { failures }: MemoryPlan,
 ): void {
   if (failures.type === 'all') rememberFailures(store, result, extra, saved);
   if (failures.type === 'replayed') rememberReplay(store, result, failures.failure);
-  if (wasJudged(result)) lastChecks?.save(result.checks);
+  if (wasJudged(result)) comparable?.save(result.checks);
 }
