@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises';
 import { type Plugin, transform } from 'esbuild';
 
 /**
- * Reads a style sheet, and removes its comments and white space. Values stay as written, because exported pictures are
- * also opened in programs that don't know short forms such as `#0000`.
+ * Reads a style sheet, and removes its comments and white space. Values stay as written, so that the labs' pictures, which
+ * contain the result, depend little on the version of esbuild.
  */
 export async function readMinifiedCss(path: string): Promise<string> {
   const { code } = await transform(await readFile(path, 'utf8'), {

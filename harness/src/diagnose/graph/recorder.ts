@@ -231,7 +231,10 @@ export class Recorder {
     return { at: start + arrow + 2, before: `{${declaration}return(`, after: ')}' };
   }
 
-  /** Makes an expression, or an exit without a value, call the hooks `begin` and `end`. Other statements aren't recorded. */
+  /**
+   * Makes an expression, or an exit without a value, call the hooks `begin` and `end`. A link of an optional chain calls `link` instead
+   * of `end`. Other statements aren't recorded.
+   */
   #siteWrapper({ id, node, parent, text, isStatement }: Site, depth: number): Wrapper | undefined {
     const { counter } = this.#sites;
     const begin = `${counter}.begin(${this.#callVariable(depth)},${id})`;

@@ -206,7 +206,9 @@ interface Cast {
   readonly voters: readonly NodeId[];
   /** All nodes but the candidate, in the order in which they become its followers. */
   readonly others: readonly NodeId[];
+  /** The other node that may campaign during this reign. */
   readonly rival: NodeId | undefined;
+  /** The nodes whose votes the rival can get. */
   readonly rivalVoters: readonly NodeId[];
 }
 

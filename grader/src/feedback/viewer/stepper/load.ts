@@ -16,7 +16,7 @@ export interface Loaded {
   readonly code: StudentCode;
   readonly map: SourceMap;
   /** Finds the places of a run in the student's files. */
-  readonly explain: Locate;
+  readonly locate: Locate;
 }
 
 /** Reads and bundles a submission. Returns a list of problems if it can't run. */
@@ -34,6 +34,6 @@ export async function loadForStepping(lab: Lab, folder: string): Promise<Loaded 
     code: { folder: resolve(folder), files: submission.files },
     job: createJob(lab, 'simulated', bundle.code, {}),
     map,
-    explain: locator(() => map, structure.outline),
+    locate: locator(() => map, structure.outline),
   };
 }

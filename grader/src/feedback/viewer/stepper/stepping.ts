@@ -98,8 +98,8 @@ export class Stepping {
     const error = this.#errorOf(answer);
     if (view === undefined || check === undefined) return { search, error };
     const { report, ...shown } = view;
-    const { code, explain } = this.#loaded;
-    const failure = explain({ id: check, verdict: 'fail', runs: 1, ms: 0, output: '', failure: report });
+    const { code, locate } = this.#loaded;
+    const failure = locate({ id: check, verdict: 'fail', runs: 1, ms: 0, output: '', failure: report });
     const trace = failure?.run?.trace;
     if (failure === undefined || trace === undefined)
       throw new Error('Internal error: a run without a trace');

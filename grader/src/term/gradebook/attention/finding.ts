@@ -7,7 +7,7 @@ import type { Remedy } from './remedy.ts';
 /**
  * The most urgent first. Whatever could change a score holds the student back: a `blocker` until its cause is gone, an `anomaly` also
  * until staff confirm the grade. A `regrade`, a `chore` and a `changed` score are things to do that leave the score as it was computed.
- * So is a `failure`, but the grade isn't final until staff confirm it. The others only inform staff.
+ * A `failure`, a `regrade`, and `identical` or `similar` code keep the grade from being final until staff have dealt with them.
  */
 export const CATEGORIES = [
   'regrade',

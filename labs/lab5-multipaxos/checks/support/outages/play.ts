@@ -170,7 +170,10 @@ class Player {
     return hasCome;
   }
 
-  /** Returns a `Pass` that restarts each node when it is due, and removes it from `restarting`. It also tells the elections of the cut. */
+  /**
+   * Schedules the crashes inside handlers. Returns a `Pass` that restarts each node when it is due, and removes it from `restarting`. The
+   * pass also tells the elections of the cut.
+   */
   private planRestarts(outage: Outage, restarting: Set<NodeId>, hasBegun: () => boolean, dice: Dice): Pass {
     const { run, outcomes } = this.bank;
     if (outage.crashesInHandler)

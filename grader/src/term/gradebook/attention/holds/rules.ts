@@ -35,8 +35,8 @@ import { worksheetConflicts } from '../downloads/worksheet.ts';
 import { CATEGORIES, type Category, type Finding, type Found } from '../finding.ts';
 import type { FindingKind } from '../kinds.ts';
 import { weighMissingWork } from '../missing-work.ts';
+import { changedGroups } from '../people/groups.ts';
 import { changedLogins, unclearRows } from '../people/logins.ts';
-import { changedGroups } from '../people/renames.ts';
 import type { Remedy } from '../remedy.ts';
 import { overlookedWork, resultNotes, unreliableResult } from '../results/results.ts';
 import {
