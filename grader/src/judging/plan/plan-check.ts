@@ -1,4 +1,4 @@
-/** Turns the purpose of a check into its plan. Each purpose starts from `usualPlan`, and changes what is different for it. */
+/** Turns the purpose of a check into its plan. Each purpose starts from `usualPlan`, and changes only the fields that differ. */
 import type { ExpectedCheck, JudgedLab } from '../../course/catalogue.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { DEFAULT_SEARCH_FACTOR, searchFactorOf } from '../../course/policy/search-factor.ts';
@@ -151,7 +151,7 @@ function planDemo(lab: JudgedLab, rules: Rules): Plan {
   return plan;
 }
 
-/** Nobody is waiting, so the judge makes no guess about loops or silence. A check that times out is inconclusive, and the caller retries it with more patience. */
+/** No user is waiting, so the judge makes no guess about loops or silence. A check that times out is inconclusive, and the caller retries it with more patience. */
 function planOfficial(lab: JudgedLab, rules: Rules, purpose: Official): Plan {
   const { seeds, seedsOf, launcher, patience, workers, heapMiB, searchFactor } = purpose;
   const isRetry = patience > 1;
