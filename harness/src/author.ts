@@ -88,7 +88,7 @@ export type { UdpPeer } from './sockets/udp-peer.ts';
 
 export type { AttackOptions, OwnScenarioOptions } from './checks/own-scenario.ts';
 export type { Arbitraries, Property } from './checks/property.ts';
-export type { LoadDefinition } from './cluster/definition.ts';
+export type { CostDefinition, LoadDefinition, MessageCount, Workload } from './cluster/definition.ts';
 export type {
   ClusterView,
   ConsoleAnswer,

@@ -3,7 +3,8 @@
 export { ExpectedCheck, Requirement } from './checks/expected.ts';
 export { Mode } from './checks/manifest.ts';
 export { COMMANDS as CLUSTER_COMMANDS } from './cluster/command.ts';
-export { Measurement } from './cluster/load.ts';
+export { CostReport } from './cluster/load/cost-report.ts';
+export { Measurement } from './cluster/load/throughput.ts';
 export { type ClusterJob, ClusterRecording } from './cluster/records.ts';
 export { LabManifest } from './deprecated/manifest.ts';
 export * from './deprecated/runtime.ts';

@@ -1,4 +1,10 @@
-import { type ConsoleWord, defineCluster, type NodeId } from 'harness/author';
+import {
+  type ConsoleWord,
+  type CostDefinition,
+  defineCluster,
+  type NodeId,
+  type Workload,
+} from 'harness/author';
 import {
   ACCOUNTS,
   accountsOf,
@@ -67,6 +73,42 @@ function refusalOf(request: Request, nodes: readonly NodeId[], history: History)
   return unknown && `There is no account "${unknown}". The accounts are ${ACCOUNTS.flat().join(', ')}.`;
 }
 
+/** Has a client for each pair of accounts. It moves 1 back and forth, so that no transfer is refused. */
+function workload(name: string, ...pairs: readonly (readonly [string, string])[]): Workload {
+  return {
+    name,
+    clients: pairs.length,
+    request(clientId, clientSeq) {
+      const [first = '', second = ''] = pairs[clientId - 1] ?? [];
+      const operation = clientSeq % 2 === 1 ? transfer(first, second, 1) : transfer(second, first, 1);
+      return { clientId, clientSeq, ...operation };
+    },
+  };
+}
+
+/** Each workload differs from the one before it in one respect. */
+const COSTS: CostDefinition = {
+  unit: 'transfer',
+  workloads: [
+    workload('1 client, one shard', ['ann', 'amy']),
+    workload('1 client, two shards', ['ann', 'bob']),
+    workload('3 clients, own accounts', ['ann', 'bob'], ['ben', 'cat'], ['cid', 'amy']),
+    workload('3 clients, same accounts', ['ann', 'bob'], ['ann', 'bob'], ['ann', 'bob']),
+  ],
+  answered(indication) {
+    const answer = answerOf(indication);
+    return answer && { client: answer.clientId, number: answer.clientSeq };
+  },
+  retryAfter: { min: 2 * MS, max: 4 * MS },
+  counts: [
+    {
+      name: 'aborts',
+      meaning: 'transactions for which a node sent "no" or "abort"',
+      keyOf: ({ type, tx }) => (type === 'no' || type === 'abort' ? JSON.stringify(tx) : undefined),
+    },
+  ],
+};
+
 export default defineCluster<Lab7>({
   nodes: 3,
   node: (student, env) => new student.Server(env, MS),
@@ -104,5 +146,6 @@ export default defineCluster<Lab7>({
       },
     };
   },
+  costs: COSTS,
   example: 'transfer ann bob 30',
 });

@@ -51,7 +51,7 @@ const NOT_RUN: readonly (readonly [RegExp, string])[] = [
   [/ --impl tutorial\b/, 'needs the edits between the commands, and tutorial.guard.test.ts runs it'],
   [/^git config /, 'is for the container, and .ci/container runs it'],
   [/^npm run demo$/, 'demo.guard.test.ts runs it'],
-  [/--cluster --load$/, 'takes a minute, and load.audit.test.ts runs it'],
+  [/--cluster --load$/, 'takes up to a minute, and load.audit.test.ts and costs.guard.test.ts run it'],
   [/ bench -- check --against /, 'needs a second checkout'],
 ];
 

@@ -7,10 +7,8 @@
  * with `file-store.ts`, and report their steps, which `merged-run.ts` puts into one order.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { SourceMap } from '../load/source-map.ts';
-import { submissionFrames } from '../load/stack.ts';
 import type { Message, NodeId } from '../node/node.ts';
 import { formatMessage, formatPrint } from '../sim/traces/format-trace.ts';
 import { fromJson, type JsonValue, toJson } from '../sim/traces/trace.ts';
@@ -23,8 +21,9 @@ import { FaultCommands } from './fault-commands.ts';
 import { MergedRun, type ReportedStep } from './merged-run.ts';
 import { CommandError } from './mistakes.ts';
 import { NodeProcesses } from './node-processes.ts';
-import type { ClusterJob, ClusterRecording, NodeRecord } from './records.ts';
+import type { ClusterJob, ClusterRecording } from './records.ts';
 import { Terminal } from './terminal.ts';
+import { formatThrown, type Thrown } from './thrown.ts';
 
 /** How often to check that the parent process still exists. */
 const PARENT_CHECK_MS = 1000;
@@ -51,7 +50,6 @@ class Coordinator {
   readonly #state: ClusterState;
   readonly #client: Client;
   readonly #patienceMs: number;
-  readonly #map: SourceMap;
   readonly #run: MergedRun;
   readonly #faults: FaultCommands;
   readonly #print: (line: string) => void;
@@ -69,7 +67,6 @@ class Coordinator {
     const definition = loadDefinition(job.definition, author);
     this.#job = job;
     this.#print = print;
-    this.#map = new SourceMap(job.map);
     this.#processes = new NodeProcesses(job, job.nodes ?? definition.nodes, 'trace', {
       onStep: (node, step, life) => {
         this.#state.setFacts(node, step.facts ?? {});
@@ -309,14 +306,9 @@ class Coordinator {
     }
   }
 
-  #printError(node: NodeId, { call, message, stack }: Extract<NodeRecord, { type: 'threw' }>): void {
+  #printError(node: NodeId, thrown: Thrown): void {
     this.#hasFailed = true;
-    const place = this.#map.place(submissionFrames(stack));
-    const where =
-      place === undefined
-        ? ''
-        : `  ${join(this.#job.sourceFolder ?? '', place.path)}:${place.line}:${place.column}`;
-    this.#print(`node ${node} is down: ${call} threw ${message}${where}`);
+    this.#print(formatThrown(this.#job, node, thrown));
   }
 }
 

@@ -14,6 +14,8 @@ export const ClusterJob = z.object({
   map: z.string(),
   /** The folder of the student's files, for messages. */
   sourceFolder: z.string().optional(),
+  /** The command that checks these files, for messages. */
+  checkCommand: z.string().optional(),
   /** The exports that the lab uses, and the student file of each. */
   exports: z.record(z.string(), z.string()),
   /** The lab's bundled `cluster.ts`, as CommonJS. */
@@ -24,7 +26,7 @@ export const ClusterJob = z.object({
   folder: z.string(),
   /** The file for the trace, or for the measurements. */
   output: z.string(),
-  /** Measure throughput and latency instead of following commands. */
+  /** Measure the nodes under load instead of following commands. */
   load: z.boolean(),
 });
 export type ClusterJob = z.infer<typeof ClusterJob>;

@@ -1,7 +1,7 @@
 /** A cluster of real processes: the coordinator or, with the argument `node`, one of its nodes. */
 
 import { runCluster } from '../cluster/coordinator.ts';
-import { measureLoad } from '../cluster/load.ts';
+import { measureLoad } from '../cluster/load/measure-load.ts';
 import { CommandError } from '../cluster/mistakes.ts';
 import { runNode } from '../cluster/node-process.ts';
 import { ClusterJob } from '../cluster/records.ts';

@@ -3,12 +3,20 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { deleteFolder } from 'harness/files';
-import { builtFile, bundleSubmission, type ClusterJob, ClusterRecording, Measurement } from 'harness/runtime';
+import {
+  builtFile,
+  bundleSubmission,
+  type ClusterJob,
+  ClusterRecording,
+  CostReport,
+  Measurement,
+} from 'harness/runtime';
 import * as z from 'zod';
 import type { Lab } from '../../course/catalogue.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { messageLabels, messagesIn } from '../../feedback/explanation/message-labels.ts';
 import { writePicturePage } from '../../feedback/viewer/failure-page/write.ts';
+import { renderCostPage } from '../../feedback/viewer/load/cost-page.tsx';
 import { renderLoadPage } from '../../feedback/viewer/load/load-page.tsx';
 import { openPage } from '../../feedback/viewer/page/open-browser.ts';
 import { readJson } from '../../files/json.ts';
@@ -50,6 +58,7 @@ export async function runAsCluster(
     submission: bundle.code,
     map: bundle.map,
     sourceFolder: shownPath(folder, ''),
+    checkCommand,
     exports: manifest.exports,
     definition: cluster,
     ...(nodes === undefined ? {} : { nodes }),
@@ -87,10 +96,13 @@ function writeRunPage({ manifest }: Lab, file: string): string | undefined {
 }
 
 function writeLoadPage({ manifest }: Lab, file: string): string {
-  const measurements = readJson(file, z.array(Measurement));
+  const measured = readJson(file, z.union([z.array(Measurement), CostReport]));
   const page = file.replace(/json$/, 'html');
-  const title = `${labName(manifest.id)}: throughput and latency`;
-  writeFile(page, renderLoadPage(title, measurements));
+  const name = labName(manifest.id);
+  const html = Array.isArray(measured)
+    ? renderLoadPage(`${name}: throughput and latency`, measured)
+    : renderCostPage(`${name}: what one ${measured.unit} costs`, measured);
+  writeFile(page, html);
   console.log(`\nPlots for your browser: ${page}`);
   return page;
 }

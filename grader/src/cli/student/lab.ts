@@ -77,7 +77,7 @@ const OPTIONS = {
   from: { ...text('start at the end of a failure, named as for --replay'), needs: ['explore'] },
   cluster: flag('Run your nodes as real processes, which you can kill and restart'),
   nodes: { ...integer('nodes', 1, 'the number of nodes'), needs: ['cluster'] },
-  load: { ...flag('measure throughput and latency'), needs: ['cluster'] },
+  load: { ...flag('measure your nodes under load'), needs: ['cluster'] },
   serve: { type: 'string', array: true, describe: 'Run one of your servers on a port, such as http 8080' },
   test: flag('Run your own tests (*.test.ts)'),
   quiz: flag('Practice: answer a question about your own code'),
