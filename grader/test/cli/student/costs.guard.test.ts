@@ -12,10 +12,14 @@ import { copySolution, replaceIn } from '../submissions.ts';
 async function measure(...args: string[]) {
   const home = scratchFolder();
   const program = join(root, 'grader', 'bin', 'run.mjs');
-  const { stdout, stderr, exitCode } = await execa(process.execPath, [program, 'lab7', '--cluster', '--load', ...args], {
-    cwd: home,
-    reject: false,
-  });
+  const { stdout, stderr, exitCode } = await execa(
+    process.execPath,
+    [program, 'lab7', '--cluster', '--load', ...args],
+    {
+      cwd: home,
+      reject: false,
+    },
+  );
   return { stdout, stderr, exitCode, output: join(home, '.lab', 'load-lab7') };
 }
 
@@ -33,7 +37,9 @@ it('shows that a second shard costs syncs, and that conflicts cost aborts', asyn
   expect(sameAccounts.aborts).toBeGreaterThan(0);
   expect(sameAccounts.retries).toBeGreaterThan(0);
   expect(sameAccounts.syncs).toBeGreaterThan(6);
-  expect(readFileSync(`${output}.html`, 'utf8')).toMatch(/what one transfer costs.*3 clients, same accounts/s);
+  expect(readFileSync(`${output}.html`, 'utf8')).toMatch(
+    /what one transfer costs.*3 clients, same accounts/s,
+  );
 
   const [handout] = readPages('labs/lab7-transactions/README.md');
   const shown = blocksIn(handout.text).find(({ code }) => code.includes('answers/s')).code;
