@@ -4,7 +4,6 @@ import type { Lab3 } from './interface.ts';
 import { announced, DELTA, runLeaders, withGaps } from './runs.ts';
 import {
   allTrust,
-  allTrustHighest,
   during,
   expectAgreement,
   expectReplacement,
@@ -18,6 +17,7 @@ import {
   MAX_SLOW_STEPS,
   tooSlowFor,
 } from './support/slow-leader.ts';
+import { expectTimeLimits } from './support/time-limits.ts';
 
 const check = checksOf<Lab3>('leader-node');
 
@@ -59,12 +59,14 @@ check(
 check(
   'ln-stays',
   {
-    title: 'The leader stays the same until it crashes, and is replaced within 3 × delta',
+    title: 'The leader changes only after a fault, and within the limits of “Times and sizes”',
     points: 1,
     stage: 'leader-node',
     requires: ['3.20', '3.23'],
   },
   () => {
+    // This comes first, or a harmless extra announcement would hide a broken guarantee.
+    expectTimeLimits();
     const run = runLeaders({ nodes: [0, 1, 2, 3, 4] });
     run.start();
     run.runFor(20 * DELTA);
@@ -76,12 +78,7 @@ check(
     });
     for (const id of run.ids)
       expect(announced(run, id), `the leaders that node ${id} announced`).toEqual([4]);
-    run.crash(4);
-    // This names no guarantee, so a failover that is only slow costs as little as any harmless mistake.
-    run.expectEventually('A crashed leader is replaced within 3 × delta', () => allTrustHighest(run), {
-      within: 3 * DELTA,
-      stays: 5 * DELTA,
-    });
+    expectReplacement(run);
     expect(announced(run, 0), 'the leaders that node 0 announced, after a crash of node 4').toEqual([4, 3]);
   },
 );

@@ -24,7 +24,7 @@ export function allTrust(run: Run, ids: readonly NodeId[], leader: NodeId): true
 }
 
 /** Whether all running nodes trust the highest one. */
-export function allTrustHighest(run: Run): true | string {
+function allTrustHighest(run: Run): true | string {
   return run.holds(AGREEMENT);
 }
 

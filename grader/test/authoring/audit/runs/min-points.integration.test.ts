@@ -45,7 +45,7 @@ it('skips the expensive checks that each bug can afford to fail', async () => {
 });
 
 it('shows in a quick audit that a harmless bug keeps 85 points, and loses some', async () => {
-  const includes = ({ name }) => name === 'alive-empty-at-start';
+  const includes = ({ name }) => name === 'requests-at-start';
   const [bug] = await audit(readLab(3), 60, { isQuick: true, includes });
   expect(bug).toMatchObject({ class: 'harmless', isPartial: true });
   expect(bug.minPoints).toBeGreaterThanOrEqual(85);
