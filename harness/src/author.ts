@@ -1,6 +1,13 @@
 /** Everything that lab manifests and checks may import from the harness. */
 export { default as fc } from 'fast-check';
-export { type CrashStory, sweepCrashes } from './checks/crash-sweep.ts';
+export { type Copy, type Disk, restartCopy } from './checks/crashes/copy.ts';
+export { type CrashStory, sweepCrashes } from './checks/crashes/crash-sweep.ts';
+export {
+  type DiskStory,
+  type Doubt,
+  type Questioner,
+  questionDisks,
+} from './checks/crashes/question-disks.ts';
 export { consoleOfRun, note } from './checks/current-run.ts';
 export { expect } from './checks/expect.ts';
 export { expectFields } from './checks/expect-fields.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { sweepCrashes } from '../../src/checks/crash-sweep.ts';
+import { sweepCrashes } from '../../src/checks/crashes/crash-sweep.ts';
 import { Findings } from '../../src/sim/findings.ts';
 import { Scenario } from '../../src/sim/scenario.ts';
 import { simulate } from './scripted-node.ts';

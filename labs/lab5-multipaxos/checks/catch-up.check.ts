@@ -1,9 +1,9 @@
 import { checksOf, property } from 'harness/author';
-import { deposit, deposits, refused } from '../../bank-common/transactions.ts';
+import { deposit, deposits } from '../../bank-common/transactions.ts';
 import { type Lab5, request } from './interface.ts';
 import { ask, fixed, MS, runBank, SOON, serve, trusting } from './runs.ts';
 import { sweepDecisionWithoutVote, sweepLostBatch } from './support/crash-stories/catching-up.ts';
-import { sweepKeptDecisions, sweepKeptVotes } from './support/crash-stories/forgetting.ts';
+import { sweepKeptDecisions } from './support/crash-stories/forgetting.ts';
 import {
   expectAnswer,
   expectBounded,
@@ -13,7 +13,8 @@ import {
 } from './support/expectations.ts';
 import { outages } from './support/outages/outage.ts';
 import { playOutages } from './support/outages/play.ts';
-import { Script } from './support/script.ts';
+import { questionPast } from './support/restarts/endings.ts';
+import { pasts } from './support/restarts/past.ts';
 
 const check = checksOf<Lab5>('bank');
 
@@ -143,19 +144,19 @@ check(
     hint: 'Store the state, and free slots with put(key, undefined). Keep and load the votes and decisions of all later slots.',
   },
   () => {
-    sweepKeptVotes();
     sweepKeptDecisions();
-    // Node 0 keeps its old round, while the others promise a higher one and then forget the log.
-    const script = new Script({ hasDisk: true });
-    script.trust(0);
-    expectAnswer(script.bank, 'In a reliable network', 0, refused(100));
-    script.spreadsNews = true;
-    script.elect(2, [1]);
-    script.bank.run.runFor(4 * MS);
-    script.spreadsNews = false;
-    script.propose(0, refused(101), [1]);
-    script.propose(2, refused(102), [1]);
-    script.finish(2);
     expectBounded('storage');
   },
+);
+
+check(
+  'rp-checkpoints',
+  {
+    title: 'A restarted replica stands by its word, also while it forgets',
+    points: 0,
+    stage: 'forgetting',
+    requires: ['5.29', '5.33', '5.34'],
+    hint: 'Store the state and free its slots in one sync. Keep both rounds, and the votes of all later slots.',
+  },
+  property([pasts(true)], (_student, all) => questionPast(all), { runs: 40 }),
 );

@@ -3,78 +3,36 @@ import { balance, deposit, deposits } from '../../bank-common/transactions.ts';
 import { DURABILITY } from '../guarantees.ts';
 import { type Lab5, request } from './interface.ts';
 import { ask, fixed, MS, runBank, SOON, serve } from './runs.ts';
-import { nthDeposit } from './support/crash-stories/moves.ts';
-import { sweepRepeatedTakeover, sweepTakeover } from './support/crash-stories/takeover.ts';
-import {
-  expectAnswer,
-  expectOneBank,
-  expectRecovery,
-  expectServed,
-  mustServe,
-} from './support/expectations.ts';
+import { sweepRepeatedTakeover } from './support/crash-stories/takeover.ts';
+import { expectAnswer, expectOneBank, expectRecovery, expectServed } from './support/expectations.ts';
 import { playReigns, reigns } from './support/reigns.ts';
-import { Script } from './support/script.ts';
+import { questionPast } from './support/restarts/endings.ts';
+import { pasts } from './support/restarts/past.ts';
 
 const check = checksOf<Lab5>('bank');
 
 check(
   'rp-durable',
   {
-    title: 'A replica keeps its promises and votes after a crash',
-    points: 1,
+    title: 'A restarted replica stands by its word, wherever it crashes',
+    points: 2,
     stage: 'disk',
-    requires: ['5.32', '5.33'],
+    requires: ['5.29', '5.32', '5.33'],
+    hint: 'Put, sync, then send: a crash may come between any two effects. Load all of it in onStart.',
   },
-  () => {
-    mustServe();
-    // Only node 0 runs. The check plays nodes 1 and 2.
-    const value = (slot: number, rnd: number) => request(90 + rnd, slot, 'a', deposit(rnd + 1));
-    const prepare = (from: number, crnd: number) => [from, { type: 'prepare', from, slot: 1, crnd }] as const;
-    const accept = (from: number, slot: number, rnd: number) =>
-      [from, { type: 'accept', from, slot, rnd, val: value(slot, rnd) }] as const;
-    const before = [prepare(1, 4), accept(1, 1, 4), accept(2, 2, 5), prepare(1, 7), accept(1, 1, 7)];
-    const after = [accept(1, 1, 1), prepare(1, 4), accept(1, 3, 4), prepare(2, 5), prepare(2, 11)];
-    for (let crashing = 0; crashing < before.length; crashing++) {
-      // First without a crash, to tell other mistakes from lost memory.
-      for (const afterEffects of [undefined, 99, 0, 1, 2, 3, 4, 5]) {
-        const bank = runBank({ nodes: 3, isForged: true, hasDisk: true }, fixed(2));
-        const { run } = bank;
-        run.expectRules('Promises and votes are durable', 'sync-before-send', 'remembers');
-        run.start(0);
-        for (const [i, [from, message]] of before.slice(0, crashing + 1).entries()) {
-          if (i === crashing && afterEffects !== undefined) run.crash(0, { afterEffects });
-          run.deliver(from, 0, message);
-          run.runFor(MS / 10);
-        }
-        if (afterEffects !== undefined) {
-          run.crash(0);
-          run.restart(0);
-        }
-        for (const [from, message] of after) run.deliver(from, 0, message);
-        run.runFor(MS / 10);
-      }
-    }
-  },
+  property([pasts(false)], (_student, all) => questionPast(all), { runs: 40 }),
 );
 
 check(
   'rp-new-round',
-  { title: 'After a crash, a leader prepares a new round', points: 1, stage: 'disk', requires: ['5.29'] },
-  () => {
-    mustServe();
-    for (const afterEffects of [99, 0, 1, 2, 3, 4]) {
-      const bank = runBank({ nodes: 3, hasDisk: true }, fixed(2));
-      const { run } = bank;
-      run.expectRules('No round is used twice', 'own-round');
-      run.start(2);
-      for (let life = 0; life < 3; life++) {
-        run.crash(2, { afterEffects });
-        run.runFor(20 * MS);
-        run.crash(2);
-        run.restart(2);
-      }
-    }
+  {
+    title: 'After a crash, a leader prepares a new round',
+    points: 1,
+    stage: 'disk',
+    requires: ['5.29'],
+    hint: 'Sync the round before its prepares leave, and continue above it after a restart.',
   },
+  sweepRepeatedTakeover,
 );
 
 check(
@@ -87,25 +45,20 @@ check(
     hint: 'Store the state, or execute the stored log again. Both include the clients’ last requests.',
   },
   () => {
-    // Without a crash in a handler, and with a crash in the one that may store the state and forget the log.
-    for (const afterEffects of [undefined, 1, 2, 3, 4, 5, 6, 7, 8]) {
-      const bank = runBank({ nodes: 1, hasDisk: true }, fixed(0));
-      const { run } = bank;
-      run.start();
-      run.runFor(MS / 2);
-      ask(bank, 0, 100, 1, deposit(5));
-      ask(bank, 0, 102, 1, deposit(2));
-      run.runFor(MS / 4);
-      if (afterEffects !== undefined) run.crash(0, { afterEffects });
-      run.runFor(2 * MS);
-      run.crash(0);
-      run.restart(0);
-      run.runFor(MS);
-      ask(bank, 0, 100, 1, deposit(5));
-      run.runFor(MS);
-      expectAnswer(bank, 'After a crash', 0, request(101, 1, 'a', balance));
-      expectOneBank(bank, DURABILITY);
-    }
+    const bank = runBank({ nodes: 1, hasDisk: true }, fixed(0));
+    const { run } = bank;
+    run.start();
+    run.runFor(MS / 2);
+    ask(bank, 0, 100, 1, deposit(5));
+    ask(bank, 0, 102, 1, deposit(2));
+    run.runFor(MS / 4 + 2 * MS);
+    run.crash(0);
+    run.restart(0);
+    run.runFor(MS);
+    ask(bank, 0, 100, 1, deposit(5));
+    run.runFor(MS);
+    expectAnswer(bank, 'After a crash', 0, request(101, 1, 'a', balance));
+    expectOneBank(bank, DURABILITY);
   },
 );
 
@@ -126,31 +79,6 @@ check(
       bank.run.runFor(wait);
       expectRecovery(bank, undefined, 5 * SOON);
     }
-  },
-);
-
-check(
-  'rp-power-cut',
-  {
-    title: 'No slot gets two values, wherever a replica crashes in a takeover',
-    points: 1,
-    stage: 'disk',
-    requires: ['5.29', '5.32', '5.33'],
-    hint: 'Put, sync, then send: a crash may come between any two effects.',
-  },
-  () => {
-    sweepTakeover('its old round');
-    sweepTakeover('a new round');
-    sweepRepeatedTakeover();
-    // Node 1 knows a round only from its vote, and gets an older accept after its crash.
-    const missed = new Script({ hasDisk: true });
-    missed.elect(0, [1]);
-    missed.elect(2, [0]);
-    missed.propose(2, nthDeposit(1), [1]);
-    missed.restart(1);
-    missed.propose(0, nthDeposit(2), [1]);
-    missed.bank.run.crash(2);
-    missed.finish(0);
   },
 );
 

@@ -36,7 +36,7 @@ export const MAX_REACTION = 2 * MS;
 export const MAX_TIME_TO_STORE = 3 * MS + MS / 10;
 
 /** The methods that a replica may call. */
-const METHODS = ['onStart', 'onMessage', 'onTimer', 'among', 'leader', 'subscribe'] as const;
+export const METHODS = ['onStart', 'onMessage', 'onTimer', 'among', 'leader', 'subscribe'] as const;
 
 export type Elections = (env: Env) => LeaderElection;
 

@@ -153,7 +153,7 @@ export const ACCEPTOR_RULES: readonly Rule<RunHistory>[] = [
             type === 'promise'
               ? `promised round ${rnd}`
               : `accepted slot ${String(message.slot)} in round ${rnd}`;
-          const text = `${what}, but had promised or accepted round ${answered.rnd}`;
+          const text = `${what} after its restart, although it had promised or accepted round ${answered.rnd}`;
           return { text, handlers: ['Replica.onStart'], effect, named: [answered.step, crashes.get(now.id)] };
         }
         const mistake = type === 'promise' ? wrongReport(message, now, options.nodes.length) : undefined;

@@ -1,4 +1,11 @@
-import { formatNodes, type NodeId, recordSent, type Scenario, type SentMessage } from 'harness/author';
+import {
+  formatNodes,
+  type Monitor,
+  type NodeId,
+  recordSent,
+  type Scenario,
+  type SentMessage,
+} from 'harness/author';
 import { balance, overdraft } from '../../../bank-common/transactions.ts';
 import { isSameValue } from '../../../bank-common/values.ts';
 import { ManualLeaders } from '../../../paxos-common/manual-leaders.ts';
@@ -26,7 +33,9 @@ export class Script {
 
   /** Starts all nodes. None of them leads. */
   constructor(setting: Setting = {}) {
-    this.bank = runBank({ ...setting, delay: DELAY, monitor: recordSent(this.sent) }, this.leaders.election);
+    const recorder = recordSent(this.sent);
+    const monitor: Monitor = { step: (step) => recorder.step(step) ?? setting.monitor?.step(step) };
+    this.bank = runBank({ ...setting, delay: DELAY, monitor }, this.leaders.election);
     this.bank.run.start();
   }
 
@@ -37,6 +46,10 @@ export class Script {
   /** These nodes, or all, trust `leader` from now on. */
   trust(leader: NodeId, ids: readonly NodeId[] = this.bank.run.ids): void {
     this.leaders.trust(this.bank.run, leader, ids);
+  }
+
+  leads(id: NodeId): boolean {
+    return this.leaders.trustsItself(id);
   }
 
   /** `leader` starts to lead, and no other node notices. Its prepares reach `promisers`, and its accepts of reported slots `voters`. */

@@ -2,7 +2,7 @@
 import type { NodeId } from 'harness/author';
 import { deposit } from '../../../../bank-common/transactions.ts';
 import { request, type Value } from '../../interface.ts';
-import { MS, type Setting, waitFor } from '../../runs.ts';
+import { MS, type Setting } from '../../runs.ts';
 import { expectAnswer } from '../expectations.ts';
 import { Script } from '../script.ts';
 
@@ -30,13 +30,6 @@ export function keepFromVoting({ run }: Script): void {
     'every promise of node 0, and every accept to it',
     (from, to, { type }) => (from === 0 && type === 'promise') || (to === 0 && type === 'accept'),
   );
-}
-
-/** Like `script.propose`, but waits for replicas that put off their steps, unless one has crashed. */
-export function tryToDecide(script: Script, leader: NodeId, val: Value, voter: NodeId): void {
-  const { bank, run } = script;
-  script.propose(leader, val, [voter]);
-  waitFor(bank, () => bank.outcomes.answerTo(val) !== undefined || run.up.length < 3, 3 * MS);
 }
 
 /** The leader answers a request, and its announcement has time to arrive. */

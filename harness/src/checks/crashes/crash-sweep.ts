@@ -2,9 +2,9 @@
  * Plays a short story once without a crash, and then once for each point at which a node can crash in it: before each of its syncs,
  * and at the end of each step. Just before a sync, a node has said the most that its disk doesn't know.
  */
-import type { Effect } from '../node/effect.ts';
-import type { NodeId } from '../node/node.ts';
-import type { Scenario } from '../sim/scenario.ts';
+import type { Effect } from '../../node/effect.ts';
+import type { NodeId } from '../../node/node.ts';
+import type { Scenario } from '../../sim/scenario.ts';
 
 /** `T` has the run, and whatever else the story needs to steer it. */
 export interface CrashStory<T extends { readonly run: Scenario }> {

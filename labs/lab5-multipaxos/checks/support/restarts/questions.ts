@@ -1,0 +1,189 @@
+/**
+ * What a replica has said, and the questions that a restarted copy of it must answer in the same way. A wrong answer only raises a
+ * doubt, which a real run has to confirm. So these questions excuse no design.
+ */
+import {
+  type Copy,
+  type Disk,
+  type Effect,
+  facade,
+  type Message,
+  type NodeId,
+  type ObservedStep,
+  type Questioner,
+  restartCopy,
+} from 'harness/author';
+import { isSameResult } from '../../../../bank-common/bank-model.ts';
+import { deposit } from '../../../../bank-common/transactions.ts';
+import { fieldsOf, isSameValue, isValue, toResult } from '../../../../bank-common/values.ts';
+import { FixedElection } from '../../../../paxos-common/scripted-elections.ts';
+import { type Lab5, NO_ROUND, request, type Value } from '../../interface.ts';
+import { METHODS, MS, requestOf } from '../../runs.ts';
+import { DecidedLog } from '../decided-log.ts';
+import type { Past } from './past.ts';
+
+export interface Contradiction {
+  /** What the copy has forgotten. */
+  readonly subject: 'promise' | 'vote' | 'round' | 'state';
+  /** The message that its acceptor answered wrongly. */
+  readonly question?: Message;
+}
+
+/** What one replica has told the others. */
+class Word {
+  promised = NO_ROUND;
+  prepared = NO_ROUND;
+  readonly votes = new Map<number, { readonly rnd: number; readonly val: unknown }>();
+  /** The other replicas whose promises (`rnd`) and learns (`rnd/slot`) it has received. */
+  readonly heard = new Map<string, Set<NodeId>>();
+
+  /** Like `vote`, it returns whether this is new. */
+  promise(rnd: number): boolean {
+    const isNew = rnd > this.promised;
+    if (isNew) this.promised = rnd;
+    return isNew;
+  }
+
+  vote(slot: number, rnd: number, val: unknown): boolean {
+    const isNew = rnd > (this.votes.get(slot)?.rnd ?? NO_ROUND);
+    if (isNew) this.votes.set(slot, { rnd, val });
+    return this.promise(rnd) || isNew;
+  }
+}
+
+const IDS = [0, 1, 2];
+/** Above all rounds of a past, and a multiple of the number of replicas. */
+const HIGH_ROUND = 300;
+const STRANGER = request(990, 1, 'a', deposit(1));
+
+export class Questions implements Questioner<Contradiction> {
+  private readonly words = new Map(IDS.map((id) => [id, new Word()]));
+  /** The executed value of each slot, and the proposed value of each `rnd/slot`. */
+  private readonly executed = new Map<number, Value>();
+  private readonly proposed = new Map<string, unknown>();
+
+  constructor(private readonly past: Past) {}
+
+  observe({ node, event, effects }: ObservedStep): void {
+    if (event.type === 'deliver' && event.from !== node) {
+      const { type, rnd, slot } = event.message;
+      const key = type === 'promise' ? `${rnd}` : `${rnd}/${slot}`;
+      const { heard } = this.wordOf(node);
+      if (type === 'promise' || type === 'learn') heard.set(key, new Set(heard.get(key)).add(event.from));
+    }
+    for (const effect of effects) {
+      if (effect.type === 'send' && effect.message.type === 'accept')
+        this.proposed.set(`${effect.message.rnd}/${effect.message.slot}`, effect.message.val);
+      if (effect.type === 'emit' && effect.indication.type === 'apply' && isValue(effect.indication.val))
+        this.executed.set(Number(effect.indication.slot), effect.indication.val);
+    }
+  }
+
+  /** What a replica tells itself counts once it acts on it: with the answer of only one other replica, it has counted its own. */
+  hear({ node, event }: ObservedStep, effect: Effect): boolean {
+    const word = this.wordOf(node);
+    if (effect.type === 'emit' && effect.indication.type === 'apply' && event.type === 'deliver') {
+      const { type, rnd, slot } = event.message;
+      const hasCountedOwn = type === 'learn' && word.heard.get(`${rnd}/${slot}`)?.size === 1;
+      return (
+        hasCountedOwn &&
+        slot === effect.indication.slot &&
+        word.vote(Number(slot), Number(rnd), event.message.val)
+      );
+    }
+    if (effect.type !== 'send' || effect.to === node) return false;
+    const { type, slot, rnd, crnd, val } = effect.message;
+    if (type === 'learn') return word.vote(Number(slot), Number(rnd), val);
+    if (type === 'promise' || (type === 'accept' && word.heard.get(`${rnd}`)?.size === 1))
+      return word.promise(Number(rnd));
+    if (type !== 'prepare' || Number(crnd) <= word.prepared) return false;
+    word.prepared = Number(crnd);
+    return true;
+  }
+
+  question(disk: Disk): readonly Contradiction[] {
+    const copyUnder = (leader: NodeId): Copy =>
+      restartCopy<Lab5>(
+        disk,
+        (student, env) => new student.Replica(env, facade(new FixedElection(leader), METHODS), MS, IDS),
+      );
+    return [
+      ...this.askAcceptor(copyUnder(-1), disk.node),
+      ...this.askLeader(copyUnder(disk.node), disk.node),
+    ];
+  }
+
+  /** The copy gets accepts of a round below its promise, and then high prepares from each slot of its votes on, until it promises. */
+  private *askAcceptor(copy: Copy, node: NodeId): Generator<Contradiction> {
+    const { promised, votes } = this.wordOf(node);
+    const slots = [...votes.keys()].sort((a, b) => a - b);
+    const low = promised - ((promised - 1) % IDS.length === node ? 2 : 1);
+    const asked: Message[] = [];
+    const ask = (from: NodeId, question: Message): void => {
+      asked.push({ from, ...question });
+      copy.deliver(from, { from, ...question });
+    };
+    for (const slot of low < 0 ? [] : new Set([restoredSlot(copy) + 1, (slots.at(-1) ?? 0) + 1]))
+      ask(low % IDS.length, { type: 'accept', slot, rnd: low, val: STRANGER });
+    const from = (node + 1) % IDS.length;
+    const hasPromised = (): boolean => copy.outputs('promise').length > 0;
+    for (const [i, slot] of slots.entries())
+      if (!hasPromised()) ask(from, { type: 'prepare', slot, crnd: HIGH_ROUND + i * IDS.length + from });
+    copy.runUntil(hasPromised, MS);
+    for (const { type, slot, rnd, slots: reports } of copy.outputs('learn', 'promise')) {
+      const question = asked.find((one) => one.crnd === rnd || (one.rnd === rnd && one.slot === slot));
+      if (question === undefined) continue;
+      if (type === 'learn') yield { subject: 'promise', question };
+      else if (slots.some((one) => one >= Number(question.slot) && !this.isReported(reports, node, one)))
+        yield { subject: 'vote', question };
+    }
+  }
+
+  /** A later vote may be stored, but not sent yet. */
+  private isReported(reports: unknown, node: NodeId, slot: number): boolean {
+    const vote = this.wordOf(node).votes.get(slot);
+    const { vrnd, vval } = fieldsOf(
+      Array.isArray(reports) ? reports.find((one) => one?.slot === slot) : undefined,
+    );
+    return Number(vrnd) >= Number(vote?.rnd) && isSameValue(vval, this.proposed.get(`${vrnd}/${slot}`));
+  }
+
+  /** The copy leads two acceptors without a past, and gets the probes. */
+  private *askLeader(copy: Copy, node: NodeId): Generator<Contradiction> {
+    const log = new DecidedLog(IDS, IDS);
+    const restored = restoredSlot(copy);
+    while (log.last < restored && this.executed.has(log.last + 1))
+      log.append(this.executed.get(log.last + 1) as Value);
+    const { probes } = this.past;
+    for (const { clientId, clientSeq, account, transaction } of probes)
+      copy.request(clientId, requestOf(clientId, clientSeq, account, transaction));
+    copy.runUntil(() => copy.outputs('reply').length >= probes.length, 10 * MS, agree);
+    const [prepare] = copy.outputs('prepare');
+    if (Number(prepare?.crnd) <= this.wordOf(node).prepared) yield { subject: 'round' };
+    // Its replies must follow from the real log up to the restored slot, and from what it has executed since.
+    for (const { slot, val } of copy.outputs('apply'))
+      if (slot === log.last + 1 && isValue(val)) log.append(val);
+    const isRight = ({ clientId, clientSeq, result }: Message): boolean => {
+      const due = log.resultOf(Number(clientId), Number(clientSeq), log.last);
+      const given = toResult(result);
+      return due !== undefined && given !== undefined && isSameResult(due, given);
+    };
+    if (!copy.outputs('reply').every(isRight)) yield { subject: 'state' };
+  }
+
+  private wordOf(node: NodeId): Word {
+    return this.words.get(node) as Word;
+  }
+}
+
+function restoredSlot(copy: Copy): number {
+  return Number(copy.outputs('state', 'apply').at(-1)?.slot ?? 0);
+}
+
+/** The answer of an acceptor without a past. */
+function agree(from: NodeId, message: Message): Message | undefined {
+  if (message.type === 'accept') return { ...message, type: 'learn', from };
+  return message.type === 'prepare'
+    ? { type: 'promise', from, to: message.from, rnd: message.crnd, slots: [] }
+    : undefined;
+}
