@@ -48,6 +48,7 @@ function question(steps) {
     steps: steps.map((requests) => ({ run }) => {
       for (const letters of requests) run.request(100, 0, { type: 'request', letters });
     }),
+    finish: ({ run }) => run.request(100, 0, { type: 'request', letters: '+m' }),
     questioner: () => ({
       hear: (_step, { message }) => {
         const isNew = message?.count > said;
@@ -58,7 +59,7 @@ function question(steps) {
         questionCount++;
         const copy = restartCopy(disk, (_student, env) => counter(env));
         copy.request(100, { type: 'request', letters: 'm' });
-        const [{ count }] = copy.outputs('said');
+        const [{ count }] = copy.sent('said');
         return count < said ? [`${count} < ${said}`] : [];
       },
     }),
@@ -116,9 +117,10 @@ it('lets a copy talk to itself and to played nodes, at the time of its disk', ()
       else env.emit({ type: 'done', count: env.storage.get('count'), isLater: env.now() > 560 });
     },
   }));
-  const isDone = () => copy.outputs('done').length > 0;
+  const isDone = () => copy.emitted('done').length > 0;
   copy.runUntil(isDone, 50, () => ({ type: 'pong' }));
-  expect(copy.outputs('own', 'ping', 'done')).toEqual([]);
+  expect(copy.sent('own', 'ping')).toEqual([]);
   copy.runUntil(isDone, 100, () => ({ type: 'pong' }));
-  expect(copy.outputs('ping', 'done')).toEqual([{ type: 'ping' }, { type: 'done', count: 3, isLater: true }]);
+  expect(copy.sent('ping', 'done')).toEqual([{ type: 'ping' }]);
+  expect(copy.emitted('ping', 'done')).toEqual([{ type: 'done', count: 3, isLater: true }]);
 });

@@ -18,8 +18,10 @@ export interface Disk {
 
 /** A node that runs alone. Only its messages to itself arrive, after 1 ms. */
 export interface Copy {
-  /** Its messages and indications of these types so far, in order. */
-  outputs(...types: readonly string[]): readonly Message[];
+  /** Its messages of these types so far, in order. */
+  sent(...types: readonly string[]): readonly Message[];
+  /** Likewise its indications. */
+  emitted(...types: readonly string[]): readonly Message[];
   deliver(from: NodeId, message: Message): void;
   request(client: NodeId, request: Message): void;
   /** Runs until `isDone`, for at most `ms`. Each message to another node gets the reply that `answer` returns, at once. */
@@ -38,13 +40,12 @@ export function restartCopy<S>(
   { node, ids, values, time }: Disk,
   make: (student: S, env: Env) => object,
 ): Copy {
-  const outputs: Message[] = [];
+  const sent: Message[] = [];
   const unanswered: { readonly to: NodeId; readonly message: Message }[] = [];
   const step = ({ effects }: ObservedStep): undefined => {
     for (const effect of effects) {
-      if (effect.type === 'emit') outputs.push(effect.indication);
       if (effect.type !== 'send') continue;
-      outputs.push(effect.message);
+      sent.push(effect.message);
       if (effect.to !== node) unanswered.push(effect);
     }
   };
@@ -61,7 +62,8 @@ export function restartCopy<S>(
   simulation.runUntil(time);
   simulation.start(node);
   return {
-    outputs: (...types) => outputs.filter(({ type }) => types.includes(type)),
+    sent: (...types) => sent.filter(({ type }) => types.includes(type)),
+    emitted: (...types) => simulation.indications(node).filter(({ type }) => types.includes(type)),
     deliver: (from, message) => simulation.deliver(from, node, message),
     request: (client, request) => simulation.request(client, node, request),
     runUntil(isDone, ms, answer) {

@@ -8,6 +8,7 @@ import type { NodeId } from '../../node/node.ts';
 import { HandlerError, TooManySteps } from '../../sim/engine/errors.ts';
 import type { Monitor, ObservedStep } from '../../sim/monitors/monitor.ts';
 import type { Scenario } from '../../sim/scenario.ts';
+import { currentRun, enterRun } from '../current-run.ts';
 import type { Disk } from './copy.ts';
 
 /** What a lab knows about the word of a node. `C` describes a contradiction. */
@@ -27,6 +28,8 @@ export interface DiskStory<T extends { readonly run: Scenario }, C> {
   /** A node that crashes in a step is down until that step returns, so a step must not demand progress. */
   readonly steps: readonly ((story: T) => void)[];
   readonly questioner: (story: T) => Questioner<C>;
+  /** Ends the run without a crash. Nobody is questioned meanwhile. */
+  readonly finish?: (story: T) => void;
 }
 
 /** A point at which a crash would make a node contradict itself. That is no proof of harm: the questions are made up. */
@@ -54,6 +57,8 @@ const SPACING = 100;
 export function questionDisks<T extends { readonly run: Scenario }, C>(
   story: DiskStory<T, C>,
 ): Doubt<T, C>[] {
+  // Shrinking ends a simulation that gets longer than the failing one. Here, longer ones may have to come first.
+  enterRun({ ...currentRun(), lastStep: undefined });
   const doubts: Doubt<T, C>[] = [];
   const watch = new DiskWatch();
   const played = story.start(watch);
@@ -66,6 +71,8 @@ export function questionDisks<T extends { readonly run: Scenario }, C>(
     });
     play(played);
   }
+  watch.end();
+  story.finish?.(played);
   return doubts;
 }
 
@@ -109,6 +116,10 @@ class DiskWatch implements Monitor {
 
   beginStep(ids: readonly NodeId[], questioner: Questioner<unknown>, onPoint: WatchedStep['onPoint']): void {
     this.#watched = { ids, questioner, onPoint, pointCounts: new Map(), handler: 0 };
+  }
+
+  end(): void {
+    this.#watched = undefined;
   }
 
   step(observed: ObservedStep): undefined {

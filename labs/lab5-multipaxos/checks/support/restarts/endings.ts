@@ -1,9 +1,11 @@
 /**
  * A restarted replica stands by its word. Where a copy doesn't, the past is played again with that crash, and ends in a way that uses
- * what the replica forgot. An ending has only real messages, and demands no progress, so only a broken guarantee fails it.
+ * what the replica forgot. An ending has only real messages and demands no progress, so a safe design passes it.
  */
 import { diceOf, type NodeId, questionDisks } from 'harness/author';
+import { NO_ROUND } from '../../interface.ts';
 import { MS, SOON, send, waitFor } from '../../runs.ts';
+import { expectOneBank } from '../expectations.ts';
 import { Script } from '../script.ts';
 import { Past, type PastReign, stepsOf } from './past.ts';
 import { type Contradiction, Questions } from './questions.ts';
@@ -22,22 +24,26 @@ const MAX_DOUBTS = 3;
 const MAX_ROUNDS = 6;
 
 export function questionPast(all: readonly PastReign[]): void {
-  // Replicas that never take the lead say nothing.
+  // Silent replicas are safe, so they must first show that a new leader serves clients.
   new Script({ hasDisk: true }).finish(0);
+  let isForged = false;
   const doubts = questionDisks({
-    start: (monitor) => new Past(monitor),
+    start: (monitor) => new Past(monitor, isForged),
     steps: all.flatMap(stepsOf),
     questioner: (past) => new Questions(past),
+    // A replica can also lose its promise without a crash.
+    finish: (past) => letOldLeadersPropose(past, past.voters[0] ?? 0),
   });
   const dice = diceOf(all[0]?.seed ?? 0, 'doubts');
   for (const [subject, moves] of Object.entries(ENDINGS)) {
-    const own = doubts.filter(({ contradiction }) => (contradiction?.subject ?? 'state') === subject);
+    const own = doubts.filter(({ contradiction }) => (contradiction?.subject ?? subject) === subject);
     const [first] = own;
-    if (first === undefined) continue;
+    const question = first?.contradiction?.question;
     // The rules see this answer, and charge it as a dangerous step if no ending shows harm.
-    const question = first.contradiction?.question;
-    if (question !== undefined) {
+    if (first !== undefined && question !== undefined) {
+      isForged = true;
       const past = first.replay();
+      isForged = false;
       past.restart(first.node);
       past.run.isolate(first.node);
       past.run.deliver(Number(question.from), first.node, question);
@@ -47,9 +53,11 @@ export function questionPast(all: readonly PastReign[]): void {
     for (const { node, replay } of new Set([...own.slice(-1), ...dice.shuffle(own).slice(0, MAX_DOUBTS)])) {
       for (const index of subject === 'state' ? [0] : [0, 1]) {
         const past = replay();
-        past.restart(node);
-        past.reachesItself = true;
+        // A replica that leads from its start may choose its round in other code.
+        past.trust(subject === 'round' && index === 1 ? node : -1, [node]);
+        past.run.restart(node);
         for (const move of moves) move(past, node, past.others(node)[index] ?? 0);
+        expectOneBank(past.bank);
       }
     }
   }
@@ -57,6 +65,7 @@ export function questionPast(all: readonly PastReign[]): void {
 
 /** The others propose with the victim, the earlier leader first. Then the victim's own last accepts reach it late. */
 function letOldLeadersPropose(past: Past, victim: NodeId): void {
+  past.reachesItself = true;
   const late = past.messages('accept', victim, victim);
   const rivals = past.others(victim).toSorted((a, b) => past.rulers.indexOf(a) - past.rulers.indexOf(b));
   for (const id of rivals) {
@@ -71,10 +80,12 @@ function leadWithOldPromises(past: Past, victim: NodeId): void {
   const others = past.others(victim);
   const old = others.flatMap((id) => past.messages('promise', id, victim));
   const last = Math.max(...old.map(({ message }) => Number(message.rnd)));
-  for (let count = 0; count < MAX_ROUNDS && past.bank.facts.round(victim) < last; count++) {
-    const round = past.bank.facts.round(victim);
-    past.elect(victim, []);
-    waitFor(past.bank, () => past.bank.facts.round(victim) > round);
+  const { facts } = past.bank;
+  past.reachesItself = true;
+  for (let count = 0, round = NO_ROUND; count === 0 || (count < MAX_ROUNDS && round < last); count++) {
+    if (count > 0 || !past.leads(victim)) past.elect(victim, []);
+    waitFor(past.bank, () => facts.round(victim) > round);
+    round = facts.round(victim);
     past.deliver(old);
     for (const _ of [1, 2]) past.proposeFully(victim, past.fresh(), others);
   }
@@ -85,6 +96,7 @@ function takeOverWithPartner(past: Past, victim: NodeId, partner: NodeId): void 
   const { outcomes } = past.bank;
   const [leader, voter] =
     outcomes.executed(victim) < outcomes.executed(partner) ? [victim, partner] : [partner, victim];
+  past.reachesItself = true;
   if (past.leads(partner)) past.proposeFully(partner, past.fresh(), []);
   // The first attempt may only find out the round.
   for (const _ of [1, 2]) past.elect(leader, [voter]);
@@ -96,8 +108,9 @@ function answerProbes(past: Past, victim: NodeId): void {
   const { bank, run, probes } = past;
   run.dropNothing();
   past.trust(victim);
-  for (const val of probes) send(bank, victim, val);
-  waitFor(bank, () => probes.every((val) => bank.outcomes.answerTo(val) !== undefined), SOON);
-  const isCaughtUp = bank.outcomes.caughtUp(() => run.up);
-  waitFor(bank, () => isCaughtUp() === true, 3 * MS);
+  for (const val of probes) {
+    send(bank, victim, val);
+    if (!waitFor(bank, () => bank.outcomes.answerTo(val) !== undefined, SOON)) return;
+  }
+  run.runFor(3 * MS);
 }

@@ -79,15 +79,15 @@ export class Past extends Script {
   rulers: NodeId[] = [];
   private leader: NodeId = 0;
   /** The others that get its accepts: just enough for a quorum. */
-  private voters: readonly NodeId[] = [];
+  voters: readonly NodeId[] = [];
   /** The last request of each client. */
   private readonly requests = new Map<number, Value>();
   /** The requests that these nodes must not hear of while the replicas rest. */
   private secrets: { readonly val: Value; readonly outsiders: readonly NodeId[] }[] = [];
   private hasNewSlots = false;
 
-  constructor(monitor: Monitor) {
-    super({ hasDisk: true, excusesTransfer: true, monitor });
+  constructor(monitor: Monitor, isForged: boolean) {
+    super({ hasDisk: true, excusesTransfer: true, monitor, isForged });
   }
 
   others(id: NodeId): readonly NodeId[] {
@@ -107,7 +107,7 @@ export class Past extends Script {
     return [...accounts].map((account, i) => request(2000 + i, 1, account, deposit(1000))).concat(repeats);
   }
 
-  /** The last leader gets no accept if the new one can do without it, and never hears that it was replaced. */
+  /** The new leader's partner is the replica that didn't lead last. Only that one starts to trust it. */
   takeOver({ order: [leader = 0, ...others], losesOwn, hasOtherVoter }: PastReign): void {
     const partners = others.filter((id) => id !== this.rulers.at(-1)).slice(0, 1);
     const asked = hasOtherVoter ? others.filter((id) => !partners.includes(id)) : partners;
@@ -139,12 +139,15 @@ export class Past extends Script {
     const others = this.others(leader);
     const outsiders = reach === 'announced' ? others.filter((id) => id !== voters[0]) : others;
     if (reach === 'chosen') for (const id of others) run.cut(id, leader);
+    this.spreadsNews = reach === 'announced' && voters.length === 1;
+    if (this.spreadsNews) for (const id of outsiders) run.isolate(id);
     for (let i = 0; i < count; i++) {
       const val = this.fresh();
       this.secrets.push({ val, outsiders });
       this.proposeFully(leader, val, reach === 'one vote' ? voters.slice(1) : voters);
     }
-    if (reach === 'chosen') run.heal();
+    if (reach === 'chosen' || this.spreadsNews) run.heal();
+    this.spreadsNews = false;
   }
 
   /** Only the replicas' own messages arrive, until each has freed a key of its storage. */
@@ -157,9 +160,11 @@ export class Past extends Script {
         isOfRoles(message) ||
         secrets.some(({ val, outsiders }) => outsiders.includes(to) && carries(message, val)),
     );
+    const earlier = [...outcomes.forgetters];
     outcomes.forgetters.clear();
     const isOver = (): boolean => run.up.length < 3 || outcomes.forgetters.size === 3;
     waitFor(this.bank, isOver, MAX_TIME_TO_STORE + (this.hasNewSlots ? 10 * MS : 0));
+    for (const id of earlier) outcomes.forgetters.add(id);
     this.hasNewSlots = false;
   }
 

@@ -1,6 +1,6 @@
 /**
  * What a replica has said, and the questions that a restarted copy of it must answer in the same way. A wrong answer only raises a
- * doubt, which a real run has to confirm. So these questions excuse no design.
+ * doubt, which a real run has to confirm. So the questions need no exceptions for unusual designs.
  */
 import {
   type Copy,
@@ -52,8 +52,6 @@ class Word {
 }
 
 const IDS = [0, 1, 2];
-/** Above all rounds of a past, and a multiple of the number of replicas. */
-const HIGH_ROUND = 300;
 const STRANGER = request(990, 1, 'a', deposit(1));
 
 export class Questions implements Questioner<Contradiction> {
@@ -62,35 +60,35 @@ export class Questions implements Questioner<Contradiction> {
   private readonly executed = new Map<number, Value>();
   private readonly proposed = new Map<string, unknown>();
 
+  /** The learn that completes a quorum with the replica's own vote in the current handler. */
+  private deciding: Message | undefined;
+
   constructor(private readonly past: Past) {}
 
   observe({ node, event, effects }: ObservedStep): void {
-    if (event.type === 'deliver' && event.from !== node) {
-      const { type, rnd, slot } = event.message;
-      const key = type === 'promise' ? `${rnd}` : `${rnd}/${slot}`;
-      const { heard } = this.wordOf(node);
-      if (type === 'promise' || type === 'learn') heard.set(key, new Set(heard.get(key)).add(event.from));
-    }
+    const { heard } = this.wordOf(node);
+    const got = event.type === 'deliver' ? event.message : undefined;
+    const key = got?.type === 'promise' ? `${got.rnd}` : `${got?.rnd}/${got?.slot}`;
+    if (event.type === 'deliver' && event.from !== node && (got?.type === 'promise' || got?.type === 'learn'))
+      heard.set(key, new Set(heard.get(key)).add(event.from));
+    this.deciding = undefined;
     for (const effect of effects) {
       if (effect.type === 'send' && effect.message.type === 'accept')
         this.proposed.set(`${effect.message.rnd}/${effect.message.slot}`, effect.message.val);
-      if (effect.type === 'emit' && effect.indication.type === 'apply' && isValue(effect.indication.val))
-        this.executed.set(Number(effect.indication.slot), effect.indication.val);
+      if (effect.type !== 'emit' || effect.indication.type !== 'apply') continue;
+      const { slot, val } = effect.indication;
+      if (isValue(val)) this.executed.set(Number(slot), val);
+      if (got?.type === 'learn' && got.slot === slot && heard.get(key)?.size === 1) this.deciding = got;
     }
   }
 
   /** What a replica tells itself counts once it acts on it: with the answer of only one other replica, it has counted its own. */
-  hear({ node, event }: ObservedStep, effect: Effect): boolean {
+  hear({ node }: ObservedStep, effect: Effect): boolean {
     const word = this.wordOf(node);
-    if (effect.type === 'emit' && effect.indication.type === 'apply' && event.type === 'deliver') {
-      const { type, rnd, slot } = event.message;
-      const hasCountedOwn = type === 'learn' && word.heard.get(`${rnd}/${slot}`)?.size === 1;
-      return (
-        hasCountedOwn &&
-        slot === effect.indication.slot &&
-        word.vote(Number(slot), Number(rnd), event.message.val)
-      );
-    }
+    const { deciding } = this;
+    const isPublic = effect.type === 'emit' || (effect.type === 'send' && effect.to !== node);
+    if (isPublic && deciding && word.vote(Number(deciding.slot), Number(deciding.rnd), deciding.val))
+      return true;
     if (effect.type !== 'send' || effect.to === node) return false;
     const { type, slot, rnd, crnd, val } = effect.message;
     if (type === 'learn') return word.vote(Number(slot), Number(rnd), val);
@@ -113,29 +111,34 @@ export class Questions implements Questioner<Contradiction> {
     ];
   }
 
-  /** The copy gets accepts of a round below its promise, and then high prepares from each slot of its votes on, until it promises. */
+  /** The copy gets a round below its promise, and then high prepares from each slot of its votes on, until it promises. */
   private *askAcceptor(copy: Copy, node: NodeId): Generator<Contradiction> {
-    const { promised, votes } = this.wordOf(node);
+    const { promised, prepared, votes } = this.wordOf(node);
     const slots = [...votes.keys()].sort((a, b) => a - b);
-    const low = promised - ((promised - 1) % IDS.length === node ? 2 : 1);
     const asked: Message[] = [];
-    const ask = (from: NodeId, question: Message): void => {
-      asked.push({ from, ...question });
-      copy.deliver(from, { from, ...question });
+    const ask = (type: string, slot: number, rnd: number): void => {
+      const from = rnd % IDS.length;
+      const question =
+        type === 'prepare' ? { type, from, slot, crnd: rnd } : { type, from, slot, rnd, val: STRANGER };
+      asked.push(question);
+      copy.deliver(from, question);
     };
+    const low = promised - ((promised - 1) % IDS.length === node ? 2 : 1);
     for (const slot of low < 0 ? [] : new Set([restoredSlot(copy) + 1, (slots.at(-1) ?? 0) + 1]))
-      ask(low % IDS.length, { type: 'accept', slot, rnd: low, val: STRANGER });
-    const from = (node + 1) % IDS.length;
-    const hasPromised = (): boolean => copy.outputs('promise').length > 0;
-    for (const [i, slot] of slots.entries())
-      if (!hasPromised()) ask(from, { type: 'prepare', slot, crnd: HIGH_ROUND + i * IDS.length + from });
+      for (const type of ['accept', 'prepare']) ask(type, slot, low);
+    const high = (Math.max(promised, prepared) + 2) * IDS.length + node + 1;
+    const hasPromised = (): boolean => copy.sent('promise').length > 0;
+    for (const [i, slot] of slots.entries()) if (!hasPromised()) ask('prepare', slot, high + i * IDS.length);
     copy.runUntil(hasPromised, MS);
-    for (const { type, slot, rnd, slots: reports } of copy.outputs('learn', 'promise')) {
-      const question = asked.find((one) => one.crnd === rnd || (one.rnd === rnd && one.slot === slot));
-      if (question === undefined) continue;
-      if (type === 'learn') yield { subject: 'promise', question };
-      else if (slots.some((one) => one >= Number(question.slot) && !this.isReported(reports, node, one)))
-        yield { subject: 'vote', question };
+    for (const { type, slot, rnd, slots: reports } of copy.sent('learn', 'promise')) {
+      const question = asked.find((one) =>
+        type === 'learn' ? one.rnd === rnd && one.slot === slot : one.crnd === rnd,
+      );
+      const isMissing = (one: number): boolean =>
+        one >= Number(question?.slot) && !this.isReported(reports, node, one);
+      if (question === undefined || (rnd !== low && !slots.some(isMissing))) continue;
+      yield { subject: rnd === low ? 'promise' : 'vote', question };
+      return;
     }
   }
 
@@ -157,18 +160,18 @@ export class Questions implements Questioner<Contradiction> {
     const { probes } = this.past;
     for (const { clientId, clientSeq, account, transaction } of probes)
       copy.request(clientId, requestOf(clientId, clientSeq, account, transaction));
-    copy.runUntil(() => copy.outputs('reply').length >= probes.length, 10 * MS, agree);
-    const [prepare] = copy.outputs('prepare');
+    copy.runUntil(() => copy.emitted('reply').length >= probes.length, 10 * MS, agree);
+    const [prepare] = copy.sent('prepare');
     if (Number(prepare?.crnd) <= this.wordOf(node).prepared) yield { subject: 'round' };
     // Its replies must follow from the real log up to the restored slot, and from what it has executed since.
-    for (const { slot, val } of copy.outputs('apply'))
+    for (const { slot, val } of copy.emitted('apply'))
       if (slot === log.last + 1 && isValue(val)) log.append(val);
     const isRight = ({ clientId, clientSeq, result }: Message): boolean => {
       const due = log.resultOf(Number(clientId), Number(clientSeq), log.last);
       const given = toResult(result);
       return due !== undefined && given !== undefined && isSameResult(due, given);
     };
-    if (!copy.outputs('reply').every(isRight)) yield { subject: 'state' };
+    if (!copy.emitted('reply').every(isRight)) yield { subject: 'state' };
   }
 
   private wordOf(node: NodeId): Word {
@@ -177,7 +180,7 @@ export class Questions implements Questioner<Contradiction> {
 }
 
 function restoredSlot(copy: Copy): number {
-  return Number(copy.outputs('state', 'apply').at(-1)?.slot ?? 0);
+  return Number(copy.emitted('state', 'apply').at(-1)?.slot ?? 0);
 }
 
 /** The answer of an acceptor without a past. */
