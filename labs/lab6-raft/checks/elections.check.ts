@@ -5,7 +5,8 @@ import { Raft } from './runs.ts';
 import { attack } from './support/attack.ts';
 import { expectCalm } from './support/calm.ts';
 import { electSoon, expectLeader } from './support/expectations.ts';
-import { play, reigns } from './support/reigns.ts';
+import { play } from './support/play-reigns.ts';
+import { reigns } from './support/reigns.ts';
 import { expectNewTimeouts, expectVotersToWait, repeatOldMessages } from './support/timeouts.ts';
 
 const check = checksOf<Lab6>('raft');

@@ -13,7 +13,8 @@ import {
   expectOneBank,
   expectRecovery,
 } from './support/expectations.ts';
-import { MOSTLY_THREE, playForSafety, reigns } from './support/reigns.ts';
+import { playForSafety } from './support/play-reigns.ts';
+import { MOSTLY_THREE, reigns } from './support/reigns.ts';
 
 const check = checksOf<Lab6>('raft');
 const stage = 'persistence';

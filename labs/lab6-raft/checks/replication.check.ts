@@ -13,7 +13,8 @@ import {
   expectCommit,
   expectOneBank,
 } from './support/expectations.ts';
-import { MOSTLY_THREE, play, playForSafety, reigns } from './support/reigns.ts';
+import { play, playForSafety } from './support/play-reigns.ts';
+import { MOSTLY_THREE, reigns } from './support/reigns.ts';
 
 const check = checksOf<Lab6>('raft');
 const stage = 'replication';

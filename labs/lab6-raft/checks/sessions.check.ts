@@ -20,7 +20,8 @@ import {
   restartAll,
 } from './support/expectations.ts';
 import { outages, playOutages } from './support/outages.ts';
-import { playForSafety, reigns } from './support/reigns.ts';
+import { playForSafety } from './support/play-reigns.ts';
+import { reigns } from './support/reigns.ts';
 
 const check = checksOf<Lab6>('raft');
 const stage = 'sessions';

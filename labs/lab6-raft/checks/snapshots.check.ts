@@ -22,7 +22,8 @@ import {
   expectSnapshots,
 } from './support/expectations.ts';
 import { outages, playOutages } from './support/outages.ts';
-import { play, playForSafety, reigns } from './support/reigns.ts';
+import { play, playForSafety } from './support/play-reigns.ts';
+import { reigns } from './support/reigns.ts';
 
 const check = checksOf<Lab6>('snapshots');
 const stage = 'snapshots';

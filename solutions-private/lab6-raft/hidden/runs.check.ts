@@ -15,7 +15,8 @@ import {
   expectSnapshots,
   restartAll,
 } from '../../../labs/lab6-raft/checks/support/expectations.ts';
-import { play, reigns } from '../../../labs/lab6-raft/checks/support/reigns.ts';
+import { play } from '../../../labs/lab6-raft/checks/support/play-reigns.ts';
+import { reigns } from '../../../labs/lab6-raft/checks/support/reigns.ts';
 import { DURABILITY } from '../../../labs/lab6-raft/guarantees.ts';
 
 const check = checksOf<Lab6>('raft');
