@@ -1,7 +1,7 @@
 import { checksOf, nodeCountOf, property } from 'harness/author';
 import { MS } from '../../bank-common/clients.ts';
 import type { Lab6 } from './interface.ts';
-import { Raft } from './runs.ts';
+import { NEVER, Raft } from './runs.ts';
 import { attack, attacks } from './support/attack.ts';
 import { expectCalm } from './support/calm.ts';
 import { campaign, holdCampaign } from './support/campaigns.ts';
@@ -10,9 +10,10 @@ import {
   expectAgreement,
   expectAnswer,
   expectCommit,
-  expectOneBank,
   expectRecovery,
 } from './support/expectations.ts';
+import { playLateMessages } from './support/late-messages.ts';
+import { PASTS_WITHOUT_SNAPSHOTS } from './support/pasts.ts';
 import { playForSafety } from './support/play-reigns.ts';
 import { MOSTLY_THREE, reigns } from './support/reigns.ts';
 
@@ -120,39 +121,21 @@ check(
 );
 
 check(
-  'ps-old-leader',
+  'ps-late-messages',
   {
-    title: 'After a crash, a follower still rejects an old leader',
+    title: 'No old message takes a follower back after a restart',
     points: 1,
     stage,
-    requires: ['6.26'],
-    hint: 'A node also enters a term without voting in it.',
+    requires: ['6.26', '6.27'],
+    hint: 'A restarted replica knows only what it has stored. A node also enters a term without voting in it.',
   },
-  () => {
-    const raft = new Raft({ nodes: 5, delay: 1, hasDisk: true });
-    const { run } = raft;
-    const old = electSoon(raft, 'In a reliable network');
-    const [follower = 0] = raft.others(old);
-    run.partition([old], [follower], raft.others(old, follower));
-    const since = raft.sent.length;
-    raft.submit(old);
-    run.runFor(MS / 2);
-    const late = raft.sent.slice(since).filter(({ from, to }) => from === old && to === follower);
-    const leader = electSoon(raft, 'Without the old leader', raft.others(old, follower));
-    const [other = 0, empty = 0] = raft.others(old, follower, leader);
-    run.heal();
-    run.partition([leader, other, follower], [old], [empty]);
-    expectAnswer(raft, 'With a follower that has not voted', raft.submit(leader));
-    for (const id of [leader, other, follower]) run.crash(id);
-    run.restart(follower);
-    for (const { message } of late) run.redeliver(old, follower, message);
-    run.heal();
-    // It lacks the answered request, so it must not win.
-    campaign(raft, old, [follower, empty]);
-    run.dropNothing();
-    expectCommit(raft, 'After the leader crashed');
-    expectOneBank(raft);
-  },
+  property(
+    [PASTS_WITHOUT_SNAPSHOTS],
+    (_student, past) => {
+      playLateMessages(past, { snapshotEvery: NEVER, hasSessions: false });
+    },
+    { runs: 60 },
+  ),
 );
 
 check(

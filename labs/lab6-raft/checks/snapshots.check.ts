@@ -7,7 +7,7 @@ import type { Lab6 } from './interface.ts';
 import { NEVER, Raft, snapshotDistances } from './runs.ts';
 import { attack, attacks } from './support/attack.ts';
 import { expectCalm } from './support/calm.ts';
-import { campaign, drain } from './support/campaigns.ts';
+import { drain } from './support/campaigns.ts';
 import { expectDiscardedLog } from './support/discarded-log.ts';
 import {
   electSoon,
@@ -21,7 +21,9 @@ import {
   expectServed,
   expectSnapshots,
 } from './support/expectations.ts';
+import { playLateMessages } from './support/late-messages.ts';
 import { outages, playOutages } from './support/outages.ts';
+import { PASTS_WITH_SNAPSHOTS } from './support/pasts.ts';
 import { play, playForSafety } from './support/play-reigns.ts';
 import { reigns } from './support/reigns.ts';
 
@@ -166,106 +168,19 @@ check(
 check(
   'sn-late-messages',
   {
-    title: 'Old entries and snapshots must not take a follower back',
-    points: 1,
+    title: 'No old message takes a follower back, even after a snapshot or a restart',
+    points: 2,
     stage,
-    requires: ['6.33', '6.34', '6.36'],
+    requires: ['6.32', '6.33', '6.34', '6.35', '6.36'],
   },
-  scripted((snapshotEvery) => {
-    const raft = new Raft({ hasDisk: true, snapshotEvery });
-    const { run } = raft;
-    const leader = electSoon(raft, 'In a reliable network');
-    const [behind = 0] = raft.others(leader);
-    const commitMore = (when: string): void => {
-      for (const _ of [1, 2, 3]) expectAnswer(raft, when, raft.submit(leader));
-      raft.hurry(leader);
-    };
-    run.cut(leader, behind);
-    commitMore('While one follower is cut off');
-    const missed = raft.sent.filter(({ to }) => to === behind);
-    run.heal();
-    commitMore('When the network has healed');
-    expectCaughtUp(raft, 'When the network has healed');
-    run.runFor(MS / 2);
-    for (const { from, message } of missed) run.redeliver(from, behind, message);
-    expectAnswer(raft, 'After late messages', raft.submit(leader));
-    expectCaughtUp(raft, 'After late messages');
-    run.cut(leader, behind);
-    run.runFor(MS / 2);
-    const since = raft.sent.length;
-    const old = raft.sent.filter(({ to, message }) => to === behind && message.type === 'install-snapshot');
-    for (const { from, message } of old) run.redeliver(from, behind, message);
-    run.runFor(MS / 2);
-    const isAnswered = old.length === 0 || raft.sent.slice(since).some(({ from }) => from === behind);
-    requirement('6.33', () =>
-      run.expectNow(
-        'A follower also confirms an old snapshot',
-        () => isAnswered || `node ${behind} sent no answer`,
-      ),
-    );
-    expectSnapshots(snapshotEvery);
-  }),
-);
-
-check(
-  'sn-keeps-entries',
-  {
-    title: 'A snapshot that arrives late doesn’t delete the entries after it',
-    points: 1,
-    stage,
-    requires: ['6.35'],
-  },
-  scripted((snapshotEvery) => {
-    const raft = new Raft({ delay: 1, hasDisk: true, snapshotEvery });
-    const { run } = raft;
-    const leader = electSoon(raft, 'In a reliable network');
-    const [slow = 0, other = 0] = raft.others(leader);
-    let count = 0;
-    run.drop(
-      `all that node ${leader} sends, but its first message to node ${other}`,
-      (from, to) => from === leader && (to === slow || count++ > 0),
-    );
-    const since = raft.sent.length;
-    for (const _ of [1, 2, 3]) raft.submit(leader);
-    // The first heartbeat has all entries, and the second one the snapshot of the first.
-    for (const _ of [1, 2]) {
-      raft.hurry(leader);
-      run.runFor(MS / 4);
-    }
-    const late = raft.sent.slice(since).filter(({ to }) => to === slow);
-    for (const { from, message } of late) run.redeliver(from, slow, message);
-    run.runFor(MS / 2);
-    run.crash(leader);
-    run.dropNothing();
-    expectAgreement(raft, 'After the leader crashed');
-    expectSnapshots(snapshotEvery);
-  }),
-);
-
-check(
-  'sn-vote',
-  {
-    title: 'A voter whose log is all snapshot refuses a candidate that lags',
-    points: 0,
-    stage,
-    requires: ['6.32'],
-  },
-  scripted((snapshotEvery) => {
-    const raft = new Raft({ delay: 1, hasDisk: true, snapshotEvery });
-    const { run } = raft;
-    const leader = electSoon(raft, 'In a reliable network');
-    const [behind = 0, voter = 0] = raft.others(leader);
-    expectAnswer(raft, 'In a reliable network', raft.submit(leader));
-    run.cut(leader, behind);
-    expectAnswer(raft, 'While one follower is cut off', raft.submit(leader));
-    raft.hurry(leader);
-    expectCaughtUp(raft, 'While one follower is cut off', [leader, voter]);
-    run.crash(leader);
-    campaign(raft, behind, [voter]);
-    run.dropNothing();
-    expectAgreement(raft, 'After the leader crashed');
-    expectSnapshots(snapshotEvery);
-  }),
+  property(
+    [PASTS_WITH_SNAPSHOTS, snapshotDistances(1, 2)],
+    (_student, past, snapshotEvery) => {
+      const raft = playLateMessages(past, { snapshotEvery, hasSessions: true });
+      if (!hasRestored(raft)) expectSnapshots(snapshotEvery);
+    },
+    { runs: 300 },
+  ),
 );
 
 check(
