@@ -42,6 +42,7 @@ export {
   prepareJudgeProcesses,
   runJudgeProcess,
 } from './judge/judge-process.ts';
+export { KeptJudge } from './judge/kept-judge.ts';
 export { JUDGE_HEAP_MIB } from './judge/node-options.ts';
 export { Budgets, budgetsOf, type Finding, InconclusiveCause, Outcome } from './judge/records.ts';
 export { type Judgement, runChecks } from './judge/supervisor.ts';

@@ -6,6 +6,7 @@ import { formatStall, type Stall } from '../load/watchdog.ts';
 import type { Failure, StopCause } from '../run/failure.ts';
 import { BARE_ENV, Child, type ChildEnd } from '../system/child.ts';
 import { editorDebuggerEnv } from '../system/editor-debugger.ts';
+import type { KeptJudge } from './kept-judge.ts';
 import { nodeOptions } from './node-options.ts';
 import { type Job, JudgeRecord, type Outcome } from './records.ts';
 
@@ -54,22 +55,26 @@ export interface StoppedCheck {
 
 /**
  * Runs one judge process. If it writes nothing for `guardMs`, its process group is killed. `nextId` returns further checks to run after those of
- * the job; it is called whenever a check ends, and once before, so that the process never waits.
+ * the job; it is called whenever a check ends, and once before, so that the process never waits. With `kept`, the job goes to the
+ * process in there, and the process is kept again unless it breaks down.
  */
 export async function runJudgeProcess(
   job: Job,
   options: JudgeProcessOptions,
   guardMs: number,
   nextId: () => string | undefined = () => undefined,
+  kept?: KeptJudge,
 ): Promise<JudgeProcessResult> {
-  const child = prepared.shift() ?? start(options);
+  const child = kept?.take() ?? prepared.shift() ?? start(options);
   child.stopOn(options.signal);
-  child.send(job);
+  child.send({ ...job, isKept: kept !== undefined });
+  let hasSentAll = false;
   const sendNextId = () => {
-    if (!child.isListening) return;
+    if (hasSentAll || !child.isListening) return;
     const id = nextId();
-    if (id === undefined) child.endInput();
-    else child.write(`${id}\n`);
+    hasSentAll = id === undefined;
+    if (hasSentAll && kept === undefined) child.endInput();
+    else child.write(`${id ?? ''}\n`);
   };
   sendNextId();
 
@@ -77,13 +82,21 @@ export async function runJudgeProcess(
   const maxSilenceMs = () => guardMs * (reader.hasStarted ? 1 : START_PATIENCE);
   const guard = () => child.guard(options.inspect === undefined ? maxSilenceMs() : undefined);
   guard();
-  child.onRecord = (line) => {
-    const record = JudgeRecord.safeParse(line);
-    if (record.success) reader.take(record.data);
-    guard();
-  };
-  const end = await child.ended;
+  const end = await new Promise<ChildEnd | 'waiting'>((resolve) => {
+    child.onRecord = (line) => {
+      const record = JudgeRecord.safeParse(line);
+      if (record.success) reader.take(record.data);
+      guard();
+      if (record.data?.type === 'waiting') resolve('waiting');
+    };
+    void child.ended.then(resolve);
+  });
   options.signal?.throwIfAborted();
+  if (end === 'waiting') {
+    child.guard(undefined);
+    kept?.keep(child);
+    return reader.result();
+  }
   if (reader.isFinished) return reader.result();
   if (reader.stall !== undefined) {
     const { cause, frames } = reader.stall;
@@ -203,6 +216,7 @@ class RecordReader {
         this.stall = record;
         break;
       case 'alive':
+      case 'waiting':
         break;
       case 'finished':
         this.isFinished = true;

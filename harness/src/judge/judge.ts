@@ -7,7 +7,7 @@ import type { Load } from '../diagnose/trials.ts';
 import { LinearizabilityUnknown } from '../linearizability/history-report.ts';
 import { loadFactory, lockRealm, type RealmOptions } from '../load/realm.ts';
 import { startWatchdog } from '../load/watchdog.ts';
-import { type Counter, counter } from '../node/counter.ts';
+import { type Counter, counter, forgetLoops } from '../node/counter.ts';
 import { markIdle, onProgress } from '../node/progress.ts';
 import { describeFailure } from '../run/describe-error.ts';
 import type { Failure } from '../run/failure.ts';
@@ -18,6 +18,7 @@ import { withPrints } from './record-prints.ts';
 import type { Job, JudgeRecord, Outcome } from './records.ts';
 import { runBody } from './run-body.ts';
 import { Inconclusive } from './run-exploration.ts';
+import type { PutOffRuns } from './run-property.ts';
 import type { Usage } from './runs.ts';
 import { isSettled, type Task, taskOf } from './tasks.ts';
 import { traceRun } from './trace-run.ts';
@@ -27,11 +28,23 @@ const STACK_FRAMES = 50;
 /** A run that grows by this part of the heap is stopped while its line can still be found. */
 const MAX_HEAP_SHARE = 0.5;
 
-/**
- * Runs the checks of a job and writes their records. `author` is the module `harness/author` for check files. `nextId` returns further
- * checks to run, one at a time.
- */
-export async function judge(job: Job, author: object, nextId: () => string | undefined): Promise<void> {
+/** What the parent process sends after the first job. Each function waits, and returns `undefined` if there is no more. */
+export interface Input {
+  /** A further check of the current job. */
+  readonly nextId: () => string | undefined;
+  readonly nextJob: () => Job | undefined;
+}
+
+/** What all jobs of a process share. */
+interface Shared {
+  readonly bodies: ReadonlyMap<string, Body<unknown>>;
+  /** The loaded submissions, by name. */
+  readonly subjects: Map<string, Subject | Failure>;
+  readonly putOff: PutOffRuns | undefined;
+}
+
+/** Runs the checks of a job and writes their records. `author` is the module `harness/author` for check files. */
+export async function judge(job: Job, author: object, input: Input): Promise<void> {
   onProgress(() => write({ type: 'alive' }));
   Error.stackTraceLimit = STACK_FRAMES;
   const { bodies, declared } = loadChecks(job.checks, author);
@@ -66,7 +79,10 @@ export async function judge(job: Job, author: object, nextId: () => string | und
   } else {
     if (job.locked) await watch(job);
     if (job.locked) lockRealm(realmOptions(job));
-    await judgeChecks(job, bodies, nextId);
+    const keepsRuns = job.isKept === true && job.others === undefined;
+    const shared: Shared = { bodies, subjects: new Map(), putOff: keepsRuns ? new Map() : undefined };
+    await judgeChecks(job, shared, input);
+    if (job.isKept) await judgeLaterJobs(declared, shared, input);
   }
   // The parent kills the process at this record, so the code cache must be saved first.
   process.once('exit', () => write({ type: 'finished' }));
@@ -112,12 +128,19 @@ function realmOptions({ locked, mode }: Job): RealmOptions {
   return { locked, promises: mode !== 'simulated' };
 }
 
-async function judgeChecks(
-  job: Job,
-  bodies: ReadonlyMap<string, Body<unknown>>,
-  nextId: () => string | undefined,
-): Promise<void> {
-  const subjects = new Map<string, Subject | Failure>();
+async function judgeLaterJobs(declared: readonly string[], shared: Shared, input: Input): Promise<void> {
+  for (;;) {
+    write({ type: 'waiting' });
+    const job = input.nextJob();
+    if (job === undefined) return;
+    // A new process would not know them.
+    forgetLoops();
+    write({ type: 'declared', checks: declared });
+    await judgeChecks(job, shared, input);
+  }
+}
+
+async function judgeChecks(job: Job, { bodies, subjects, putOff }: Shared, { nextId }: Input): Promise<void> {
   const stopped = new Set<string>();
   const ids = [...job.ids];
   for (let id = ids.shift() ?? nextId(); id !== undefined; id = ids.shift() ?? nextId()) {
@@ -133,7 +156,7 @@ async function judgeChecks(
     write({ type: 'start', id });
     const outcome: Outcome =
       subject instanceof Subject
-        ? await withPrints(await runCheck(task, body, job, subject), body, subject, job)
+        ? await withPrints(await runCheck(task, body, job, subject, putOff), body, subject, job)
         : { id, verdict: 'fail', runs: 0, ms: 0, output: '', failure: subject };
     if (isSettled(outcome, job)) stopped.add(name);
     // Callbacks that the body left behind run now, before its verdict is written.
@@ -172,6 +195,7 @@ async function runCheck(
   body: Body<unknown>,
   job: Job,
   subject: Subject,
+  putOff: PutOffRuns | undefined,
 ): Promise<Outcome> {
   const startedAt = performance.now();
   const usage: Usage = { runs: 0, steps: 0, worlds: 0 };
@@ -201,7 +225,7 @@ async function runCheck(
   try {
     const [seeds, replays] = [job.seedsOf?.[check] ?? job.seeds, job.replays?.[id] ?? job.replays?.[check]];
     const maxSteps = job.maxStepsOf?.[check];
-    const wrongSteps = await runBody(body, subject, { ...job, seeds, replays, maxSteps }, usage);
+    const wrongSteps = await runBody(body, subject, { ...job, seeds, replays, maxSteps, putOff }, usage);
     const traced = job.tracesReplays === true ? replays?.at(-1) : undefined;
     const trace = traced && (await traceRun(body, subject, traced));
     const { note } = usage;

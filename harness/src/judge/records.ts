@@ -42,6 +42,8 @@ const Code = z.object({
   isAlone: z.boolean().optional(),
   /** Silent processes fail at a timeout even on a busy machine. Not for grades: correct code may be in a backoff that the load made long. */
   failsSilence: z.boolean().optional(),
+  /** After its checks, the process waits for another job with the same code and limits. */
+  isKept: z.boolean().optional(),
 });
 
 /** Which runs it makes. */
@@ -192,6 +194,8 @@ export const JudgeRecord = z.discriminatedUnion('type', [
   z.object({ type: z.literal('mutation'), mutation: Mutation }),
   z.object({ type: z.literal('planted'), planting: Planting }),
   StallSchema,
+  /** With `isKept`: the job is done, and the process waits for the next one. */
+  z.object({ type: z.literal('waiting') }),
   z.object({ type: z.literal('finished') }),
 ]);
 export type JudgeRecord = z.infer<typeof JudgeRecord>;

@@ -1,5 +1,6 @@
 /** Runs a check with random values: its usual runs, and then further rounds of as many. */
 import fc from 'fast-check';
+import type { RunSummary } from '../checks/call-log.ts';
 import { OptionalFeature } from '../checks/optional-feature.ts';
 import type { Property } from '../checks/property.ts';
 import { type Failure, isUnsafe } from '../run/failure.ts';
@@ -20,6 +21,16 @@ type Values = readonly unknown[];
 export interface PropertyOptions extends Effort {
   /** The further rounds end when the check has made so many `newSteps`. */
   readonly maxSteps?: number | undefined;
+  /** Set if a later job of this process may make the searches that are put off. */
+  readonly putOff?: PutOffRuns | undefined;
+}
+
+/** The usual runs of each check whose search was put off, so that the search need not repeat those that passed. */
+export type PutOffRuns = Map<Property<unknown>, UsualRuns>;
+
+interface UsualRuns {
+  readonly round: Round;
+  readonly passed: Map<Values, RunSummary>;
 }
 
 /** The values of one round. */
@@ -103,8 +114,18 @@ class PropertyRun {
   }
 
   async #usualRuns(): Promise<Found | undefined> {
-    const round = this.#draw(0);
-    const failed = await this.#findHarm(round.samples, this.options.defersSearch === true);
+    const { body, runs } = this;
+    const { putOff, defersSearch = false } = this.options;
+    const earlier = putOff?.get(body);
+    const usual = earlier?.round.seed === this.seed ? earlier : { round: this.#draw(0), passed: new Map() };
+    const { round, passed } = usual;
+    runs.passed = putOff && passed;
+    const failed = await this.#findHarm(round.samples, defersSearch);
+    runs.passed = undefined;
+    // The outcome has the prints of the last run, so that one is always made.
+    passed.delete(round.samples.at(-1) ?? []);
+    if (defersSearch && runs.usage.needsSearch) putOff?.set(body, usual);
+    else putOff?.delete(body);
     return failed && { ...failed, round };
   }
 

@@ -50,6 +50,8 @@ export class Runs {
   readonly subject: Subject;
   /** By requirement: the run that broke it soonest, of the first seed that broke it. A dangerous step replaces any other. */
   readonly wrongRuns = new Map<string, WrongRun>();
+  /** While this is set, `whilePassing` adds the runs that pass, and counts those in here without making them again. */
+  passed: Map<Values, RunSummary> | undefined;
   readonly #body: RunnableBody;
   readonly #mayHurry: boolean;
   readonly #safety: readonly string[];
@@ -96,11 +98,15 @@ export class Runs {
   /** Makes new runs without a log, which is faster, until one fails. Returns those that passed. */
   async whilePassing(samples: readonly Values[]): Promise<readonly RunSummary[]> {
     this.subject.console.take();
-    const passed = await this.subject.runWhilePassing(samples.map((values) => this.#bodyWith(values)));
-    for (const [i, summary] of passed.entries()) {
+    const passed: RunSummary[] = [];
+    for (const values of samples) {
+      const summary = this.passed?.get(values) ?? (await this.#tryWithoutLog(values));
+      if (summary === undefined) break;
+      passed.push(summary);
+      this.passed?.set(values, withoutNodes(summary));
       this.usage.runs++;
       this.usage.steps += summary.steps;
-      this.#note(samples[i] ?? [], summary);
+      this.#note(values, summary);
     }
     this.#hasJustFailed = passed.length < samples.length;
     return passed;
@@ -125,6 +131,12 @@ export class Runs {
     }
     this.usage.runs++;
     this.#count(summary);
+    return summary;
+  }
+
+  /** Returns `undefined` if the run fails. */
+  async #tryWithoutLog(values: Values): Promise<RunSummary | undefined> {
+    const [summary] = await this.subject.runWhilePassing([this.#bodyWith(values)]);
     return summary;
   }
 
@@ -185,6 +197,15 @@ export class Runs {
       if (replaces) this.wrongRuns.set(requirement, { values, rule, step, seed, isDangerous });
     }
   }
+}
+
+/** A violation can name other steps, which would keep the nodes of their run in memory. */
+function withoutNodes(summary: RunSummary): RunSummary {
+  const bare = (step: FirstViolation): FirstViolation => {
+    const { named: _named, cause: _cause, alsoBroken: _alsoBroken, ...violation } = step.violation;
+    return { ...step, violation };
+  };
+  return { ...summary, wrongSteps: summary.wrongSteps.map((all) => all.map(bare)) };
 }
 
 /** A long wait can use up the steps of a run before its time. */

@@ -2,6 +2,7 @@ import { NotExamined } from '../load/problem.ts';
 import { formatSilence } from '../system/machine-load.ts';
 import { CheckQueue, MAX_BREAKDOWNS } from './check-queue.ts';
 import { type JudgeProcessOptions, runJudgeProcess, type StoppedCheck } from './judge-process.ts';
+import type { KeptJudge } from './kept-judge.ts';
 import type { InconclusiveCause, Job, Outcome } from './records.ts';
 
 export interface Judgement {
@@ -28,6 +29,8 @@ export interface SupervisorOptions extends JudgeProcessOptions {
   readonly workers?: number;
   /** The checks that other processes than the first may take. By default, all. */
   readonly sharedIds?: readonly string[] | undefined;
+  /** Keeps the first process for the next call. The caller must close it. */
+  readonly kept?: KeptJudge;
 }
 
 /** With `some`, only this many checks are repeated that are stopped again. */
@@ -70,9 +73,10 @@ class Supervisor {
     job: Job,
     options: SupervisorOptions,
     nextId?: () => string | undefined,
+    kept?: KeptJudge,
   ): ReturnType<typeof runJudgeProcess> {
-    this.#starts++;
-    const result = await runJudgeProcess(job, options, options.guardMs, nextId);
+    if (kept?.hasProcess !== true) this.#starts++;
+    const result = await runJudgeProcess(job, options, options.guardMs, nextId, kept);
     this.#declared ??= result.declared;
     for (const outcome of result.outcomes) this.#outcomes.set(outcome.id, outcome);
     return result;
@@ -106,6 +110,7 @@ class Supervisor {
           { ...job, ids: [...taken] },
           this.#options,
           takesMore ? take : undefined,
+          worker === 0 ? this.#options.kept : undefined,
         );
         if (result.breakdown === undefined) continue;
         problem = result.breakdown.message;

@@ -1,6 +1,6 @@
 /**
  * The judge process: reads a job from the first line of standard input. Further lines are ids of checks, which the parent process hands out
- * one at a time.
+ * one at a time. An empty line ends them, and a job that `isKept` can be followed by another.
  */
 
 import { judge } from '../judge/judge.ts';
@@ -9,4 +9,12 @@ import { lineReader } from '../system/json-lines.ts';
 import * as author from './author.ts';
 
 const nextLine = lineReader(0);
-void judge(Job.parse(JSON.parse(nextLine() ?? '')), author, nextLine);
+const parseJob = (line: string): Job => Job.parse(JSON.parse(line));
+
+void judge(parseJob(nextLine() ?? ''), author, {
+  nextId: () => nextLine() || undefined,
+  nextJob: () => {
+    const line = nextLine();
+    return line === undefined ? undefined : parseJob(line);
+  },
+});

@@ -1,5 +1,12 @@
 /** Runs the checks that earn points, so that `--check` and official grading agree, and no search is made that the score doesn't need. */
-import { hasFinding, type Judgement, type Outcome, runChecks, type SupervisorOptions } from 'harness/runtime';
+import {
+  hasFinding,
+  type Judgement,
+  KeptJudge,
+  type Outcome,
+  runChecks,
+  type SupervisorOptions,
+} from 'harness/runtime';
 import type { ExpectedCheck, JudgedLab } from '../../course/catalogue.ts';
 import type { ScoredRuns } from '../plan/plan.ts';
 import { canLimit, isGrave, isLimiting } from '../points/limit.ts';
@@ -16,11 +23,13 @@ export function runScored(lab: JudgedLab, team: Team, runs: ScoredRuns): Promise
   const job = { ...team.job, extraRounds, defersShrinking };
   if (phases === undefined) return runChecks(job, supervisor);
 
+  const kept = new KeptJudge();
   const run: Run = (changes, amend = (outcome) => outcome) =>
     runChecks(
       { ...job, ...changes },
       {
         ...supervisor,
+        kept,
         ...(Object.keys(changes.stopAt ?? {}).length > 0 && { workers: 1 }),
         ...(phases.isPublicFirst
           ? amending(supervisor, amend)
@@ -30,7 +39,10 @@ export function runScored(lab: JudgedLab, team: Team, runs: ScoredRuns): Promise
   const usual = phases.isThrifty ? searchingWhereNeeded(lab, checks, run) : run;
   // With some checks only, the search would find a limit that the whole lab doesn't have.
   const goesLonger = phases.mayGoLonger && checks.length === lab.expected.length;
-  const search = goesLonger ? searchingLonger(lab, checks, usual, run) : usual;
+  const searching = goesLonger ? searchingLonger(lab, checks, usual, run) : usual;
+  // The searches go on in the process that made the usual runs. Each phase of official grading has its own.
+  const search: Run = (changes, amend) =>
+    searching(changes, amend).finally(() => kept.close(supervisor.guardMs));
   if (!phases.isPublicFirst) return search({});
   const ordered = job.ids.flatMap((id) => checks.find((check) => check.id === id) ?? []);
   return publicFirst(ordered, job.seeds, ({ ids, seeds, seedsOf, amend }) =>
