@@ -95,6 +95,8 @@ async function recordCheck(
   trials: Trials,
 ): Promise<Facts | undefined> {
   if (typeof check === 'object' && replay === undefined) return undefined;
+  // Recording it up to the limit would take hundreds of MB, for nothing.
+  if ((ending?.steps ?? 0) > MAX_COST) return undefined;
   const { values = [], lost = [], stopAtViolation = false, rule } = replay ?? {};
   let log: CallLog | undefined;
   let compared: FailedExpectation | undefined;
