@@ -21,7 +21,7 @@ export { listener, type ObservedCall } from './checks/listener.ts';
 export { defineLab, type LabManifest as CurrentLabManifest, type PartInput } from './checks/manifest.ts';
 export { optionalFeature } from './checks/optional-feature.ts';
 export { adversaryOf, scenariosOf } from './checks/own-scenario.ts';
-export { property } from './checks/property.ts';
+export { property, series } from './checks/property.ts';
 export { requirement } from './checks/requirement.ts';
 export { type ScenarioOptions, simulate } from './checks/simulate.ts';
 export type { Students } from './checks/students.ts';

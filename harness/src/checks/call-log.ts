@@ -58,6 +58,8 @@ export class CallLog {
   readonly rejections: unknown[] = [];
   /** The last call into the submission, such as `MonLeaderDetector.suspect`. */
   lastCall: string | undefined;
+  /** The run will ask `blame`, so its simulations need their `explainers` even if they pass. */
+  needsAllRules = false;
   /** How the run ended, once it was reported. */
   ending: Ending = {};
 

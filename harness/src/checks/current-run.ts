@@ -19,6 +19,8 @@ export interface RunOptions {
   readonly rule?: string | undefined;
   /** It only matters whether the run fails: nodes may share their modules, and calls aren't logged. */
   readonly isTrial?: boolean;
+  /** If this trial fails, it is repeated, so it needs to explain nothing. */
+  readonly isFirstTry?: boolean;
   /** End a simulation after this step. A longer run is of no interest. */
   readonly lastStep?: number | undefined;
   /** Only harm matters, so a wait ends early if it gets no closer to its goal. */

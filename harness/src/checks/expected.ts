@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { kindOf } from './lab-test.ts';
 import { type BundledFile, type LoadedChecks, loadChecks } from './load-checks.ts';
 import type { LabManifest } from './manifest.ts';
 
@@ -53,7 +54,7 @@ export function expectedChecks(
       const invalid = (message: string) => new Error(message, { cause: declarations.get(spec.id) });
       const body = bodies.get(spec.id);
       if (body === undefined) throw invalid(`${at} is in the manifest, but no check file declares it`);
-      const kind = typeof body === 'object' ? body.kind : undefined;
+      const kind = kindOf(body);
       const parsed = ExpectedCheck.safeParse({ ...spec, hidden: file.hidden, kind });
       if (!parsed.success) throw invalid(`${at}: ${z.prettifyError(parsed.error)}`);
       const { id } = parsed.data;

@@ -7,6 +7,12 @@ import type { Property } from './property.ts';
  */
 export type Body<S> = ((student: S) => void | Promise<void>) | Property<S> | Exploration<S>;
 
+/** Only a `property` depends on seeds. A `series` doesn't, so it counts as an example. */
+export function kindOf(body: Body<unknown> | undefined): 'example' | 'property' | 'exploration' {
+  if (typeof body !== 'object') return 'example';
+  return body.kind === 'property' && body.fixedValues !== undefined ? 'example' : body.kind;
+}
+
 /** What a check file states about a scored check. */
 export interface CheckText {
   /** One sentence that states the property. */

@@ -45,6 +45,7 @@ export function scenariosOf<S>(
 function requiring<S>(body: Body<S>, requirements: readonly string[]): Body<S> {
   if (requirements.length === 0 || (typeof body === 'object' && body.kind === 'exploration')) return body;
   const run: Property<S>['run'] = (student, ...values) => {
+    currentRun().log.needsAllRules = true;
     const result = typeof body === 'object' ? body.run(student, ...values) : body(student);
     if (currentRun().log.blame(requirements))
       throw new PropertyViolation(`Every step follows ${requirements.join(', ')}`, '');

@@ -1,4 +1,4 @@
-import type { Arbitrary } from 'fast-check';
+import fc, { type Arbitrary } from 'fast-check';
 
 /** A check with random values. */
 export interface Property<S> {
@@ -10,6 +10,8 @@ export interface Property<S> {
   readonly runs: number;
   /** Replaces the seeds of the job, in a student's test. */
   readonly seed?: number | undefined;
+  /** The values of each run of a `series`, which draws none. */
+  readonly fixedValues?: readonly (readonly unknown[])[];
 }
 
 export type Arbitraries<T extends readonly unknown[]> = {
@@ -30,5 +32,24 @@ export function property<S, T extends readonly [unknown, ...unknown[]]>(
     arbitraries: arbitraries as unknown as readonly Arbitrary<unknown>[],
     run: run as unknown as Property<S>['run'],
     runs: options.runs ?? 100,
+  };
+}
+
+/**
+ * Creates a body that plays these scripts in order, until one fails. Its failure is then shrunk, recorded and replayed without the
+ * others, which takes less time and memory than with one function that calls them all. It depends on no seed.
+ */
+export function series<S>(scripts: readonly ((student: S) => void)[]): Property<S> {
+  if (scripts.length === 0) throw new Error('series() requires at least one script');
+  return {
+    kind: 'property',
+    arbitraries: [fc.nat(scripts.length - 1)],
+    run(student, index) {
+      const script = typeof index === 'number' ? scripts[index] : undefined;
+      // A failure that was saved before the check changed may name no script.
+      for (const one of script === undefined ? scripts : [script]) one(student);
+    },
+    runs: scripts.length,
+    fixedValues: scripts.map((_, index) => [index]),
   };
 }

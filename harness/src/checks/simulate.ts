@@ -23,6 +23,8 @@ export interface ScenarioOptions<S> {
   /** Those about safety are checked after each step. Wait for the others with `expectReached`. */
   readonly guarantees?: readonly CheckedGuarantee[];
   readonly monitors?: readonly Monitor[];
+  /** Monitors whose rules have no `explains`. They only explain a failure, so a first try without an adversary leaves them out. */
+  readonly explainers?: readonly Monitor[];
   /** What the runs of the lab should reach. Only the audit calls this, once for each run. */
   readonly situations?: () => readonly Situation[];
   /**
@@ -64,9 +66,12 @@ export interface ScenarioOptions<S> {
  * ```
  */
 export function simulate<S>(options: ScenarioOptions<S>): Scenario {
-  const { schedule, guarantees = [], monitors = [], maxSteps } = options;
+  const { schedule, guarantees = [], explainers = [], maxSteps } = options;
   const watcher = new GuaranteeMonitor(guarantees);
   const run = currentRun();
+  // An adversary goes on from wrong steps, even in a run that passes.
+  const isExplained = run.isFirstTry !== true || run.log.needsAllRules || schedule?.adversary !== undefined;
+  const monitors = (options.monitors ?? []).concat(isExplained ? explainers : []);
   const situations =
     run.countsSituations && options.situations ? new SituationWatch(options.situations()) : undefined;
   const watching = guarantees.length === 0 ? monitors : [watcher, ...monitors];

@@ -163,7 +163,7 @@ export async function judgeTask(
       runs++;
       await runner.run((students) => body(students));
     } else if (body.kind === 'property') {
-      const replays = job.replays?.[task.check];
+      const replays = job.replays?.[task.check] ?? body.fixedValues?.map((values) => ({ values }));
       for (const { values } of replays ?? []) {
         runs++;
         await runner.run((students) => body.run(students, ...values), values);

@@ -53,6 +53,7 @@ function inputsOf(id: string, body: Body<unknown>, failure: Failure | undefined,
   if (failure?.replay !== undefined) return [failure.replay];
   if (typeof body !== 'object' || body.kind !== 'property') return [whole([])];
   if (failure !== undefined) return [];
+  if (body.fixedValues !== undefined) return job.replays?.[id] ?? body.fixedValues.map(whole);
   const seed = body.seed ?? (job.seedsOf?.[id] ?? job.seeds)[0] ?? 0;
   const numRuns = Math.min(body.runs, job.maxRuns ?? body.runs);
   return job.replays?.[id] ?? fc.sample(fc.tuple(...body.arbitraries), { seed, numRuns }).map(whole);

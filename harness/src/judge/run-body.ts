@@ -48,6 +48,12 @@ export async function runBody(
   if (replays !== undefined && usage.isOutdated !== true) {
     for (const replay of replays)
       await (options.runsOnce === true ? runOnce(runs, replay) : runReplay(runs, replay, options));
+  } else if (typeof body === 'object' && body.fixedValues !== undefined) {
+    for (const values of body.fixedValues) {
+      const { failure } = await runs.attempt(values);
+      if (failure !== undefined)
+        throw new RunFailed(await explained(runs.repeat, { values, failure }, options));
+    }
   } else if (typeof body === 'object') {
     const seeds = body.seed === undefined ? options.seeds : [body.seed];
     const failure = await runProperty(body, runs, options, seeds);

@@ -1,6 +1,7 @@
 /** Used by the build and by `--test`: reads the checks that a lab's files declare. */
 
 import type { ExpectedCheck } from '../checks/expected.ts';
+import { kindOf } from '../checks/lab-test.ts';
 import { type BundledFile, loadChecks } from '../checks/load-checks.ts';
 import * as author from './author.ts';
 
@@ -12,8 +13,7 @@ export { author };
 export function declaredIn(file: BundledFile): readonly ExpectedCheck[] {
   const { specs, bodies } = loadChecks([file], author);
   return specs.map(({ id, part, title, points, requires = [] }) => {
-    const body = bodies.get(id);
-    const kind = typeof body === 'object' ? body.kind : 'example';
+    const kind = kindOf(bodies.get(id));
     return { id, part, title, points, requires: [...requires], hint: '', hidden: false, kind };
   });
 }
