@@ -1,16 +1,24 @@
-import { checksOf } from 'harness/author';
+import { checksOf, series } from 'harness/author';
 import type { Lab7 } from './interface.ts';
-import { Bank } from './runs.ts';
-import { attacked, drawn, randomRuns } from './support/random-runs.ts';
-import { read, transfer } from './support/requests.ts';
+import { PAUSE } from './runs.ts';
+import { OUTAGES, sweepOutages } from './support/outages.ts';
 import {
-  annPaysBob,
-  finishWithCopies,
-  restartAll,
-  sweepLosses,
-  sweepRestarts,
-  tempt,
-} from './support/stories.ts';
+  ALL_PLOTS,
+  atBothCoordinators,
+  CONFLICT,
+  onOneServer,
+  PAYMENT,
+  READ,
+  REFUSALS,
+  TRANSFERS,
+  TWO_PAYMENTS,
+  WITHOUT_AMY_AND_BEN,
+} from './support/plots.ts';
+import { attacked, drawn, randomRuns } from './support/random-runs.ts';
+import { sweepRareWrites } from './support/rare-writes.ts';
+import { read, transfer } from './support/requests.ts';
+import { Story } from './support/story.ts';
+import { ALL_LINKS, ONE_LINK, sweepLosses, sweepRestarts } from './support/sweeps.ts';
 
 const check = checksOf<Lab7>('bank');
 const stage = 'crashes';
@@ -25,24 +33,24 @@ check(
     isBasic: true,
   },
   () => {
-    const bank = new Bank();
-    bank.ask(2, transfer('ann', 'bob', 30));
-    restartAll(bank);
-    bank.expectProgress();
+    const story = new Story(PAYMENT);
+    story.begin();
+    story.restart();
+    story.expectProgress();
   },
 );
 
 check(
   'cr-power-cut',
-  { title: 'A transfer stays whole, whenever the power fails', points: 3, requires: ['7.12', '7.13'], stage },
-  () =>
-    sweepLosses('network', annPaysBob, (bank) => {
-      restartAll(bank);
-      for (const server of [0, 1]) tempt(bank, server);
-      restartAll(bank);
-      bank.run.dropNothing();
-      finishWithCopies(bank);
+  { title: 'The power can fail at any point of any request', points: 2, requires: ['7.12', '7.13'], stage },
+  series(
+    sweepLosses(ALL_LINKS, [...ALL_PLOTS, CONFLICT], (story) => {
+      story.restart();
+      story.tempt();
+      story.restart();
+      story.finishWithRestart();
     }),
+  ),
 );
 
 check(
@@ -53,54 +61,100 @@ check(
     requires: ['7.12'],
     stage,
   },
-  () =>
-    sweepLosses('network', annPaysBob, (bank) => {
-      restartAll(bank);
-      bank.run.crash(2);
-      bank.run.dropNothing();
-      bank.serve(transfer('amy', 'ben', 5), read('amy', 'ben'));
+  series(
+    sweepLosses(ALL_LINKS, WITHOUT_AMY_AND_BEN, (story) => {
+      story.restart();
+      story.run.crash(2);
+      story.run.dropNothing();
+      story.serve(transfer('amy', 'ben', 5), read('amy', 'ben'));
     }),
+  ),
 );
 
 check(
   'cr-transfer',
-  { title: 'A server can crash at any point of a transfer', points: 3, requires: ['7.12', '7.13'], stage },
-  () => {
-    for (const coordinator of [2, 0])
-      sweepRestarts([(bank) => bank.ask(coordinator, transfer('ann', 'bob', 30))], tempt);
-  },
+  { title: 'A server can crash at any point of a transfer', points: 2, requires: ['7.12', '7.13'], stage },
+  series(sweepRestarts([...atBothCoordinators(TRANSFERS), onOneServer(PAYMENT), TWO_PAYMENTS, CONFLICT])),
 );
 
 check(
   'cr-read',
-  { title: 'A server can crash at any point of a read', points: 2, requires: ['7.12'], stage },
-  () =>
-    sweepRestarts(
-      [
-        (bank) => {
-          bank.run.drop('messages from node 2 to node 1', (from, to) => from === 2 && to === 1);
-          bank.ask(2, read('ann', 'bob'));
-        },
-        (bank) => {
-          bank.ask(0, transfer('ann', 'bob', 30));
-          bank.run.dropNothing();
-        },
-      ],
-      () => undefined,
-    ),
+  { title: 'A server can crash at any point of a read', points: 1, requires: ['7.12'], stage },
+  series(sweepRestarts([...atBothCoordinators([READ]), onOneServer(READ)])),
+);
+
+check(
+  'cr-refusal',
+  {
+    title: 'A server can crash at any point of a refused transfer',
+    points: 1,
+    requires: ['7.12', '7.13'],
+    stage,
+  },
+  series(sweepRestarts(atBothCoordinators(REFUSALS))),
+);
+
+/** A coordinator that still waits for a vote stays up. Its restart would abort the transaction, and leave nothing at stake. */
+function restartInDoubt(story: Story): void {
+  const isDecided = story.isAnswered && !story.plot.isRepeated;
+  story.restart(isDecided ? story.run.ids : story.owners);
+}
+
+check(
+  'cr-failed-link',
+  { title: 'Servers can restart while a link is down', points: 1, requires: ['7.12', '7.13'], stage },
+  series(
+    sweepLosses(ONE_LINK, ALL_PLOTS, (story) => {
+      restartInDoubt(story);
+      story.tempt();
+      story.finishWithRestart();
+    }),
+  ),
+);
+
+check(
+  'cr-outage',
+  {
+    title: 'Restarted servers keep their promises during a long outage',
+    points: 1,
+    requires: ['7.12', '7.13'],
+    stage,
+  },
+  series(
+    sweepOutages(OUTAGES, {
+      atStart: restartInDoubt,
+      finish(story) {
+        restartInDoubt(story);
+        story.tempt();
+        story.finishWithRestart();
+      },
+    }),
+  ),
 );
 
 check(
   'cr-next-transaction',
-  { title: 'A restarted coordinator keeps its transactions apart', points: 3, requires: ['7.14'], stage },
-  () =>
-    sweepRestarts([annPaysBob], (bank, victim) => {
-      bank.run.heal();
-      bank.ask(victim, transfer('amy', 'ben', 5), 0);
-      bank.run.crash(victim);
-      bank.run.restart(victim);
-      bank.ask(victim, transfer('cat', 'bob', 7));
+  { title: 'A restarted coordinator keeps its transactions apart', points: 2, requires: ['7.14'], stage },
+  series(
+    Array.from({ length: 12 }, (_, earlierCount) => () => {
+      const story = new Story({ ...PAYMENT, earlierCount });
+      // In two lives in a row, the coordinator's last transaction gets no vote.
+      for (const amount of [30, 5]) {
+        story.run.drop('messages to node 2', (_from, to) => to === 2);
+        story.ask(2, transfer('ann', 'bob', amount));
+        story.restart([2]);
+        story.run.dropNothing();
+        story.run.runFor(PAUSE);
+      }
+      story.finishWithRestart();
     }),
+  ),
+);
+
+check(
+  'cr-long-history',
+  { title: 'A long history survives a crash', points: 1, requires: ['7.12'], stage },
+  sweepRareWrites,
 );
 
 check(

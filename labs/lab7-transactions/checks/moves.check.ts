@@ -1,19 +1,39 @@
-import { checksOf } from 'harness/author';
+import { checksOf, type NodeId, series, sweepCrashes } from 'harness/author';
 import { type Lab7, MS } from './interface.ts';
 import { Bank } from './runs.ts';
+import { MOVE_OUTAGES, sweepOutages } from './support/outages.ts';
+import { ALL_PLOTS, MAIN_PLOTS, MOVE, PAYMENT } from './support/plots.ts';
 import { attacked, randomRunsWithMoves } from './support/random-runs.ts';
 import { move, read, transfer } from './support/requests.ts';
-import {
-  annPaysBob,
-  finishWithCopies,
-  restartAll,
-  sweepLosses,
-  sweepRestarts,
-  tempt,
-} from './support/stories.ts';
+import { Story, serveCrowd } from './support/story.ts';
+import { ONE_LINK, sweepLosses } from './support/sweeps.ts';
 
 const check = checksOf<Lab7>('moves');
 const stage = 'moves';
+
+/** Moves Ann's shard along these servers. It stops at a move without an answer, which may be waiting for a lock. */
+function moveAlong(story: Story, servers: readonly NodeId[], firstEpoch = 1): void {
+  const mover = story.scriptedClient();
+  for (const [index, to] of servers.entries()) {
+    mover.ask(story.owners[0], move(0, to, firstEpoch + index));
+    story.owners[0] = to;
+    if (mover.openRequest) return;
+  }
+}
+
+function moveAndFinish(story: Story, servers: readonly NodeId[]): void {
+  moveAlong(story, servers);
+  story.tempt();
+  story.finish();
+}
+
+/** The usual ending, with a search for a second owner before and after it. */
+function finishWithOneOwner(story: Story): void {
+  story.temptEachAlone();
+  story.finishWithRestart();
+  story.temptEachAlone();
+  story.expectProgress();
+}
 
 check(
   'mv-new-owner',
@@ -47,18 +67,24 @@ check(
     requires: ['7.15', '7.16', '7.17'],
     stage,
   },
-  () =>
-    sweepLosses(
-      'link',
-      (bank) => bank.ask(0, move(0, 2, 1)),
-      (bank) => {
-        bank.repeatRequests(0);
-        bank.run.dropNothing();
-        bank.expectAnswers();
-        bank.run.crash(0);
-        bank.serve(read('ann'));
-      },
-    ),
+  series(
+    sweepLosses(ONE_LINK, [MOVE], (story) => {
+      story.repeatRequests(0);
+      story.run.dropNothing();
+      story.expectAnswers();
+      story.run.crash(0);
+      story.serve(read('ann'));
+    }),
+  ),
+);
+
+check(
+  'mv-outage',
+  { title: 'A shard has one owner after a long outage', points: 1, requires: ['7.15', '7.19'], stage },
+  series([
+    ...sweepOutages(MOVE_OUTAGES, { finish: finishWithOneOwner }),
+    ...sweepOutages(MOVE_OUTAGES, { atStart: (story) => story.restart(), finish: finishWithOneOwner }),
+  ]),
 );
 
 check(
@@ -78,57 +104,75 @@ check(
 
 check(
   'mv-locked',
-  { title: 'A shard can move at any point of a transfer', points: 1, requires: ['7.15', '7.18'], stage },
-  () =>
-    sweepLosses('link', annPaysBob, (bank) => {
-      bank.ask(0, move(0, 1, 1));
-      tempt(bank, 1, 0);
-      bank.run.dropNothing();
-      finishWithCopies(bank);
-    }),
+  { title: 'A shard can move at any point of any request', points: 1, requires: ['7.15', '7.18'], stage },
+  series([
+    ...sweepLosses(ONE_LINK, ALL_PLOTS, (story) => moveAndFinish(story, [1])),
+    ...sweepLosses(ONE_LINK, MAIN_PLOTS, (story) => moveAndFinish(story, [1, 0])),
+  ]),
 );
 
 check(
   'mv-receipts',
   {
-    title: 'Requests arrive again after their shard has moved',
+    title: 'Requests and messages arrive again after many moves',
     points: 1,
     requires: ['7.15', '7.16'],
     stage,
   },
-  () => {
-    const inputs = [transfer('ann', 'amy', 30), move(0, 1, 1), transfer('ann', 'amy', 5), move(0, 0, 2)];
-    for (const count of [2, 4]) {
-      const bank = new Bank();
-      bank.serve(...inputs.slice(0, count));
-      finishWithCopies(bank);
-    }
-  },
+  series([
+    () => {
+      const story = new Story(PAYMENT);
+      const mover = story.scriptedClient();
+      for (let epoch = 1; epoch <= 11; epoch++) {
+        story.client.ask(2, transfer('ann', 'amy', 1));
+        mover.ask((epoch - 1) % 3, move(0, epoch % 3, epoch));
+        story.expectAnswers();
+      }
+      story.owners[0] = 2;
+      finishWithOneOwner(story);
+    },
+    () => {
+      const story = new Story(PAYMENT);
+      serveCrowd(story);
+      moveAndFinish(story, [1]);
+    },
+    // The shard comes back while its first move may still be unconfirmed.
+    ...sweepLosses(ONE_LINK, [MOVE], (story) => {
+      story.client.repeat(1);
+      story.tempt();
+      if (story.isAnswered) moveAlong(story, [2, 0], 2);
+      story.tempt();
+      story.finish();
+    }),
+  ]),
 );
 
 check(
   'mv-back-and-forth',
   {
     title: 'A shard moves back and forth, and old messages arrive',
-    points: 2,
+    points: 1,
     requires: ['7.15', '7.16', '7.17', '7.19'],
     stage,
   },
   () => {
     for (const restarts of [false, true]) {
-      const bank = new Bank();
+      const bank = new Story(PAYMENT);
       for (const [index, to] of [1, 0, 1].entries()) {
         bank.serve(transfer('ann', 'amy', 10 + index));
         // The shard's first trip is lost, while copies of earlier messages arrive.
-        const earlier = [...bank.sent];
+        const earlier = bank.oldMessages();
         bank.run.cut(1 - to, to);
         bank.ask(1 - to, move(0, to, index + 1));
         bank.repeatMessages(earlier.filter((message) => message.to !== to));
         bank.run.heal();
         bank.expectAnswers();
-        if (restarts) restartAll(bank);
-        for (const server of [0, 1]) tempt(bank, server, 0);
-        finishWithCopies(bank);
+        if (restarts) bank.restart();
+        bank.expectProgress();
+        bank.repeatMessages(bank.oldMessages());
+        bank.repeatRequests(1);
+        bank.temptEachAlone();
+        bank.expectProgress();
       }
       // Old requests haven't moved the shard away from node 1.
       bank.run.runFor(5 * MS);
@@ -141,15 +185,28 @@ check(
 check(
   'mv-crashes',
   { title: 'A server can crash at any point of a move', points: 2, requires: ['7.19'], stage },
-  () =>
-    sweepRestarts(
-      [
-        (bank) => bank.ask(0, transfer('ann', 'amy', 30)),
-        (bank) => bank.ask(0, move(0, 1, 1)),
-        (bank) => tempt(bank, 1, 0),
-      ],
-      (bank, victim) => tempt(bank, victim, 0),
-    ),
+  series(
+    MAIN_PLOTS.map((plot) => () => {
+      sweepCrashes({
+        start() {
+          const story = new Story(plot);
+          // A request for two shards stays open, so its lock moves. One for Ann's shard leaves its receipt.
+          story.run.cut(2, 1);
+          story.begin();
+          return story;
+        },
+        steps: [(story) => moveAlong(story, [1])],
+        victims: [0, 1],
+        finish(story) {
+          story.temptEachAlone();
+          story.tempt();
+          story.run.heal();
+          story.finishWithRestart();
+        },
+        crashesBeforeSends: true,
+      });
+    }),
+  ),
 );
 
 check(

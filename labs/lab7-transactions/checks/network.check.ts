@@ -1,9 +1,12 @@
-import { checksOf } from 'harness/author';
+import { checksOf, series } from 'harness/author';
 import { type Lab7, MS } from './interface.ts';
 import { Bank } from './runs.ts';
+import { OPEN_TRANSFER, OUTAGES, sweepOutages } from './support/outages.ts';
+import { ALL_PLOTS, CONFLICT, MAIN_PLOTS, PAYMENT, WITHOUT_AMY_AND_BEN } from './support/plots.ts';
 import { attacked, drawn, randomRuns } from './support/random-runs.ts';
 import { read, transfer } from './support/requests.ts';
-import { annPaysBob, sweepLosses, tempt } from './support/stories.ts';
+import { Story, serveCrowd } from './support/story.ts';
+import { ALL_LINKS, ONE_LINK, ONE_MESSAGE, sweepLosses } from './support/sweeps.ts';
 
 const check = checksOf<Lab7>('bank');
 const stage = 'network';
@@ -17,24 +20,36 @@ check(
     stage,
     isBasic: true,
   },
-  () => sweepLosses('message', annPaysBob, (bank) => bank.expectProgress()),
+  series(sweepLosses(ONE_MESSAGE, [PAYMENT], (story) => story.expectProgress())),
+);
+
+check(
+  'net-failed-link',
+  { title: 'A link can fail at any point of any request', points: 2, requires: ['7.7', '7.8'], stage },
+  series([
+    ...sweepLosses(ONE_LINK, [...ALL_PLOTS, CONFLICT], (story) => {
+      story.tempt();
+      story.finish();
+    }),
+    // Here, copies arrive while the transaction is still in doubt.
+    ...sweepLosses(ONE_LINK, MAIN_PLOTS, (story, failed) => {
+      const copies = story.oldMessages().filter(({ from, to }) => from !== failed?.[0] || to !== failed[1]);
+      story.repeatMessages(copies);
+      story.client.repeat(0);
+      story.finish();
+    }),
+  ]),
 );
 
 check(
   'net-outage',
   {
-    title: 'A transfer stays whole while a link is down for half a minute',
-    points: 3,
-    requires: ['7.7', '7.8'],
+    title: 'Servers keep their promises during a long outage',
+    points: 1,
+    requires: ['7.6', '7.7', '7.8'],
     stage,
   },
-  () =>
-    sweepLosses('link', annPaysBob, (bank) => {
-      bank.run.runFor(300 * MS);
-      for (const server of [0, 1]) tempt(bank, server);
-      bank.run.dropNothing();
-      bank.expectProgress();
-    }),
+  series(sweepOutages([...OUTAGES, OPEN_TRANSFER], { finish: (story) => story.finish() })),
 );
 
 check(
@@ -45,8 +60,8 @@ check(
     requires: ['7.2', '7.8'],
     stage,
   },
-  () =>
-    sweepLosses('network', annPaysBob, (bank) => {
+  series(
+    sweepLosses(ALL_LINKS, WITHOUT_AMY_AND_BEN, (bank) => {
       bank.run.crash(2);
       bank.run.dropNothing();
       bank.serve(transfer('amy', 'ben', 5), read('amy', 'ben'));
@@ -55,19 +70,36 @@ check(
       bank.ask(0, read('ann'));
       bank.ask(1, read('bob'));
     }),
+  ),
 );
 
 check(
   'net-late-messages',
-  { title: 'Late copies of messages change nothing', points: 3, requires: ['7.5', '7.9'], stage },
+  { title: 'Late copies of messages change nothing', points: 2, requires: ['7.5', '7.9'], stage },
+  series(
+    [0, 11, 25].map((earlierCount) => () => {
+      const story = new Story({ ...PAYMENT, earlierCount });
+      story.begin();
+      story.finish();
+    }),
+  ),
+);
+
+check(
+  'net-many-clients',
+  {
+    title: 'The requests of many clients arrive again much later',
+    points: 1,
+    requires: ['7.9', '7.10', '7.11'],
+    stage,
+  },
   () => {
-    for (const count of [1, 25]) {
-      const bank = new Bank();
-      annPaysBob(bank);
-      for (let i = 0; i < count; i++) bank.ask(2, transfer('bob', 'ann', 1));
-      bank.repeatMessages();
-      bank.expectProgress();
-    }
+    const story = new Story(PAYMENT);
+    // Without a separator, 100/11 and 1001/1 are the same text.
+    for (let i = 0; i < 11; i++) story.client.ask(2, transfer('ann', 'bob', 1));
+    story.scriptedClient(1001).ask(2, transfer('bob', 'ann', 11));
+    serveCrowd(story);
+    story.finish();
   },
 );
 

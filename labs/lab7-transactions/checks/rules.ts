@@ -35,13 +35,19 @@ function findEarlyPromise({ effects, done }: ObservedStep): Violation | undefine
 }
 
 function findUnreadableReply({ effects }: ObservedStep): Violation | undefined {
-  for (const [effect, one] of effects.entries()) {
-    if (one.type !== 'emit' || one.indication.type !== 'reply' || answerOf(one.indication)) continue;
+  for (let effect = 0; effect < effects.length; effect++) {
+    const one = effects[effect];
+    if (one?.type !== 'emit' || one.indication.type !== 'reply' || answerOf(one.indication)) continue;
     const text = `emitted ${formatValue(one.indication)}, which no client can read`;
     const hint = 'Compare it with the type Reply in messages.ts.';
     return { rule: 'reply-form', requirement: '7.3', text, hint, handlers, effect };
   }
   return undefined;
+}
+
+/** Most steps of a long run are timers that only set the next one. */
+function isIdle({ event, effects }: ObservedStep): boolean {
+  return event.type === 'timer' && effects.length === 1 && effects[0]?.type === 'setTimer';
 }
 
 /** Each run needs a new monitor. */
@@ -51,6 +57,7 @@ export function bankRules(): Monitor {
   const clientOf = (indication: unknown): number | undefined => answerOf(indication as Message)?.clientId;
   return {
     step(step) {
+      if (isIdle(step)) return undefined;
       let violation = findEarlyPromise(step) ?? findUnreadableReply(step);
       history.add(step, (sent, effect) => {
         const transaction = 'tx' in sent.message && history.transactions.get(sent.message.tx);

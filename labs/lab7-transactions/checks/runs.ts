@@ -1,22 +1,24 @@
 import {
   type Clients,
   type NodeId,
-  recordSent,
   type Scenario,
   type Schedule,
   type SentMessage,
   simulate,
 } from 'harness/author';
 import { PROGRESS, SAFETY } from '../guarantees.ts';
-import { formatId, formatInput } from '../labels.ts';
+import { formatInput } from '../labels.ts';
 import { accountsOf, type Lab7, MS, type Request } from './interface.ts';
 import { bankRules } from './rules.ts';
 import { answerOf, type Input, type Output, read } from './support/requests.ts';
+import { ROUND, ScriptedClient } from './support/scripted-client.ts';
+import { Tally } from './support/tally.ts';
 
 export type BankClients = Clients<Input, Output>;
 
-/** Enough for a whole transaction, even if servers react as late as the handout allows. */
-export const ROUND = 2 * MS;
+/** In this time, servers finish what a fault has interrupted. A client's next attempt could otherwise repair the damage unseen. */
+export const PAUSE = 3 * MS;
+export const MAX_STEPS = 200_000;
 const PATIENCE = 100 * MS;
 /** A design with numbered heartbeats has many different messages. */
 const MAX_COPIES = 200;
@@ -24,21 +26,20 @@ const MAX_COPIES = 200;
 /** A simulated bank and its clients. The run fails at the first reply that breaks a safety guarantee. */
 export class Bank {
   readonly run: Scenario;
-  /** Each message so far, also the lost ones. */
-  readonly sent: SentMessage[] = [];
-  readonly #requests = new Map<string, Request>();
+  readonly tally = new Tally();
   readonly #clients: BankClients[] = [];
-  readonly #askedOnce: Request[] = [];
+  readonly #scriptedClients: ScriptedClient[] = [];
   #nextId = 100;
 
-  constructor(nodes: number | Schedule = 3) {
+  constructor(nodes: number | Schedule = 3, maxSteps: number = MAX_STEPS) {
     this.run = simulate<Lab7>({
       ...(typeof nodes === 'number' ? { nodes } : { schedule: nodes }),
       node: (student, env) => new student.Server(env, MS),
       guarantees: SAFETY,
-      monitors: [bankRules(), recordSent(this.sent)],
+      monitors: [this.tally],
+      explainers: [bankRules()],
       shownSteps: 40,
-      maxSteps: 200_000,
+      maxSteps,
     });
     this.run.start();
   }
@@ -55,26 +56,39 @@ export class Bank {
     this.run.runFor(MS / 2);
   }
 
-  /** Delivers a new client's request to one server, and runs for `ms`. The client doesn't repeat it before `expectAnswers`. */
-  ask(server: NodeId, input: Input, ms: number = ROUND): void {
-    const request = this.#request(input, this.#nextId++, 1);
-    this.#askedOnce.push(request);
-    this.run.request(request.clientId, server, request);
-    this.run.runFor(ms);
+  /** A client that sends only when the check says so. From `expectAnswers` on, it repeats its open request by itself. */
+  scriptedClient(id: number = this.#nextId++): ScriptedClient {
+    const client = new ScriptedClient(id, this.run, this.tally);
+    this.#scriptedClients.push(client);
+    return client;
   }
 
-  /** Delivers a late copy of each request so far. */
-  repeatRequests(server: NodeId): void {
-    for (const request of [...this.#requests.values()]) {
+  /** Delivers the request of a new scripted client to one server, and runs for `ms`. */
+  ask(server: NodeId, input: Input, ms: number = ROUND): void {
+    this.scriptedClient().ask(server, input, ms);
+  }
+
+  /** Delivers a late copy of each request. */
+  repeatRequests(server: NodeId, requests: readonly Request[] = this.tally.requests): void {
+    for (const request of requests) {
       this.run.request(request.clientId, server, request);
       this.run.runFor(ROUND);
     }
   }
 
-  /** Delivers a late copy of each different message, the oldest last: it can undo the most. */
-  repeatMessages(sent: readonly SentMessage[] = this.sent): void {
-    const different = new Map(sent.map((one) => [JSON.stringify(one), one]));
-    for (const { from, to, message } of [...different.values()].slice(0, MAX_COPIES).reverse()) {
+  /** The first of the different messages so far, the oldest last: a late copy of it can undo the most. */
+  oldMessages(): SentMessage[] {
+    const different = new Map<string, SentMessage>();
+    for (const one of this.tally.sent) {
+      if (different.size === MAX_COPIES) break;
+      different.set(JSON.stringify(one), one);
+    }
+    return [...different.values()].reverse();
+  }
+
+  /** Delivers a late copy of each message. */
+  repeatMessages(messages: readonly SentMessage[]): void {
+    for (const { from, to, message } of messages) {
       this.run.redeliver(from, to, message);
       this.run.runFor(MS / 4);
     }
@@ -82,24 +96,18 @@ export class Bank {
 
   /** Runs until all requests are answered. */
   expectAnswers(): void {
-    for (const request of this.#askedOnce.splice(0))
-      if (!this.#isAnswered(request.clientId)) this.#startClients([[request]], request.clientId);
+    for (const { openRequest } of this.#scriptedClients)
+      if (openRequest) this.#startClients([[openRequest]], openRequest.clientId, openRequest.clientSeq - 1);
     for (const clients of this.#clients) this.#waitFor(clients);
   }
 
-  /** Like `expectAnswers`. Then it reads the requests' accounts, so that the guarantees see what became of them. */
+  /** Like `expectAnswers`, after a pause if a scripted client waits. Then it reads the requests' accounts, so that the guarantees see what became of them. */
   expectProgress(): void {
+    if (this.#scriptedClients.some(({ openRequest }) => openRequest)) this.run.runFor(PAUSE);
     this.expectAnswers();
-    const accounts = [...this.#requests.values()].flatMap((one) =>
-      one.type === 'move' ? [] : accountsOf(one),
-    );
+    const accounts = this.tally.requests.flatMap((one) => (one.type === 'move' ? [] : accountsOf(one)));
     this.run.runFor(MS / 2);
     if (accounts.length > 0) this.serve(read(...new Set(accounts)));
-  }
-
-  #isAnswered(clientId: number): boolean {
-    const { run } = this;
-    return run.ids.some((id) => run.emitted(id).some((reply) => answerOf(reply)?.clientId === clientId));
   }
 
   /** Each answer renews the time limit. It also grows with the run, for servers that back off during a long outage. */
@@ -113,22 +121,21 @@ export class Bank {
     });
   }
 
-  #startClients(operations: readonly (readonly Input[])[], firstId: number): BankClients {
+  /** The clients' numbering continues after `earlierCount` requests. */
+  #startClients(operations: readonly (readonly Input[])[], firstId: number, earlierCount = 0): BankClients {
     const clients = this.run.clients<Input, Output>({
       operations,
       firstId,
-      request: (input, clientId, clientSeq) => this.#request(input, clientId, clientSeq),
+      request: (input, clientId, count) =>
+        this.tally.addRequest({ clientId, clientSeq: earlierCount + count, ...input }),
       format: formatInput,
-      answer: answerOf,
+      answer(indication) {
+        const answer = answerOf(indication);
+        return answer && { ...answer, clientSeq: answer.clientSeq - earlierCount };
+      },
       retryAfter: { min: ROUND, max: 2 * ROUND },
     });
     this.#clients.push(clients);
     return clients;
-  }
-
-  #request(input: Input, clientId: number, clientSeq: number): Request {
-    const request = { clientId, clientSeq, ...input };
-    this.#requests.set(formatId(request), request);
-    return request;
   }
 }

@@ -3,6 +3,7 @@ import { SAFETY } from '../guarantees.ts';
 import { type Lab7, MS } from './interface.ts';
 import { bankRules } from './rules.ts';
 import { Bank } from './runs.ts';
+import { atBothCoordinators, READ, REFUSALS, TRANSFERS } from './support/plots.ts';
 import { drawn, randomRuns } from './support/random-runs.ts';
 import { read, transfer } from './support/requests.ts';
 
@@ -115,8 +116,20 @@ check(
 );
 
 check(
+  'tx-each-kind',
+  { title: 'Each kind of request is answered', points: 1, requires: ['7.2', '7.3', '7.5'], stage },
+  () => {
+    for (const { serverCount, coordinator, input } of atBothCoordinators([...TRANSFERS, READ, ...REFUSALS])) {
+      const bank = new Bank(serverCount);
+      bank.ask(coordinator, input);
+      bank.expectProgress();
+    }
+  },
+);
+
+check(
   'tx-random',
-  { title: 'Several clients see one bank', points: 4, requires: ['7.2', '7.3', '7.4', '7.5', '7.6'], stage },
+  { title: 'Several clients see one bank', points: 3, requires: ['7.2', '7.3', '7.4', '7.5', '7.6'], stage },
   randomRuns(drawn(), 60),
 );
 

@@ -22,8 +22,8 @@ function payWithoutBob(bank: Bank, ms: number): void {
   bank.run.dropNothing();
 }
 
-function repeatFirst({ run, sent }: Bank, type: string): void {
-  const first = sent.find(({ message }) => message.type === type);
+function repeatFirst({ run, tally }: Bank, type: string): void {
+  const first = tally.sent.find(({ message }) => message.type === type);
   if (first === undefined) throw new Error(`the run has no ${type}`);
   run.redeliver(first.from, first.to, first.message);
   run.runFor(SHORT);

@@ -7,11 +7,6 @@ import {
   randomRunsWithMoves,
 } from '../../../labs/lab7-transactions/checks/support/random-runs.ts';
 import { read, transfer } from '../../../labs/lab7-transactions/checks/support/requests.ts';
-import {
-  finishWithCopies,
-  sweepRestarts,
-  tempt,
-} from '../../../labs/lab7-transactions/checks/support/stories.ts';
 
 checksOf<Lab7>('bank')(
   'tx-circle',
@@ -42,7 +37,7 @@ checksOf<Lab7>('bank')(
   'net-uneven-links',
   {
     title: 'The bank works on links that are slow or carry only one way',
-    points: 4,
+    points: 6,
     requires: ['7.7', '7.8', '7.9'],
     stage: 'network',
     hint: 'A vote or a decision can take very long, and its copy even longer.',
@@ -51,42 +46,10 @@ checksOf<Lab7>('bank')(
 );
 
 checksOf<Lab7>('bank')(
-  'net-many-clients',
-  {
-    title: 'The requests of many clients arrive again much later',
-    points: 2,
-    requires: ['7.10', '7.11'],
-    stage: 'network',
-    hint: 'A shard needs the latest receipt of every client that it has ever served.',
-  },
-  () => {
-    const bank = new Bank();
-    for (let i = 0; i < 40; i++) bank.ask(i % 3, transfer('ben', i % 2 === 0 ? 'cid' : 'bob', 1));
-    finishWithCopies(bank);
-  },
-);
-
-checksOf<Lab7>('bank')(
-  'cr-refusal',
-  {
-    title: 'A refusal and a transfer within one shard survive any crash',
-    points: 3,
-    requires: ['7.12', '7.13'],
-    stage: 'crashes',
-    hint: 'A transaction must be stored even if it changes no balance, or has only one shard.',
-  },
-  () =>
-    sweepRestarts(
-      [(bank) => bank.ask(2, transfer('bob', 'ann', 120)), (bank) => bank.ask(1, transfer('ben', 'bob', 50))],
-      tempt,
-    ),
-);
-
-checksOf<Lab7>('bank')(
   'cr-slow-links',
   {
     title: 'Servers restart while their old messages are still on the way',
-    points: 3,
+    points: 6,
     requires: ['7.12', '7.13', '7.14'],
     stage: 'crashes',
     hint: 'What does a restarted server do with a message that was meant for it before the crash?',

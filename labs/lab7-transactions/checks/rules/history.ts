@@ -137,7 +137,7 @@ export class History {
     const transaction = this.transactions.get(message.tx);
     if (transaction === undefined) return;
     if (type === 'prepare') transaction.asked.add(shard);
-    if (type === 'yes') this.#lock({ ...sent, message });
+    if (type === 'yes') this.#lock(sent as Sent<Yes>);
     if (type === 'commit' && transaction.decision === undefined)
       this.#commit({ ...sent, message }, transaction);
     if (type === 'commit' || type === 'abort') transaction.decision ??= sent;

@@ -47,6 +47,7 @@ export class Silence {
     if (event.type === 'crash') this.#since.clear();
     const received = event.type === 'request' ? event.request : event.type === 'deliver' && event.message;
     const duty = received ? dutyOf(received, node, history) : undefined;
+    if (!duty && this.#since.size === 0) return undefined;
     const key = `${node} ${duty?.subject}`;
     if (duty && !this.#since.has(key)) this.#since.set(key, step);
     for (const effect of effects) {
