@@ -63,6 +63,27 @@ describe('a replay', () => {
     expect(memory.failures).toEqual({ type: 'replayed', failure });
   });
 
+  it('runs the whole check that has replaced that of the failure, unless the lab still has the old one', () => {
+    const labWith = (...ids) => ({
+      ...lab,
+      manifest: { ...lab.manifest, id: 'lab5' },
+      expected: ids.map((id) => ({ id, title: id, part: 'all', kind: 'property' })),
+    });
+    const old = { lab: 'lab5', check: 'rp-power-cut', failure: { replay: { values: [] } } };
+    expect(plan({ type: 'replay', failure: old }, labWith('rp-durable')).runs).toEqual({
+      type: 'saved',
+      failure: { lab: 'lab5', check: 'rp-durable', failure: {}, isOutdated: true },
+    });
+    expect(plan({ type: 'replay', failure: old }, labWith('rp-durable', 'rp-power-cut')).runs.failure).toBe(
+      old,
+    );
+    const { checks } = plan(
+      { type: 'check', only: 'rp-power-cut' },
+      labWith('rp-durable', 'rp-lost'),
+    ).scoring;
+    expect(checks).toMatchObject([{ id: 'rp-durable' }]);
+  });
+
   it.each([
     [{ lab: 'lab5' }, /failure of lab5/],
     [{ check: 'gone' }, /not in this repository/],

@@ -1,5 +1,6 @@
 import type { ExpectedCheck, JudgedLab } from '../../course/catalogue.ts';
 import { commandLine } from '../../course/command-line.ts';
+import { successorOf } from '../../files/formats/replaced-checks.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { SavedFailure } from '../result/saved-failures.ts';
 
@@ -15,8 +16,19 @@ export function chooseChecks(lab: JudgedLab, only: string | undefined): readonly
     stage === undefined ? [check.id, check.title, check.part].some(matches) : check.stage === stage.id,
   );
   if (chosen.length > 0) return chosen;
+  const successor = lab.expected.find(({ id }) => id === successorOf(lab.manifest.id, wanted));
+  if (successor !== undefined) return [successor];
   const list = lab.expected.map((check) => check.id).join('\n  ');
   throw new UsageError(`--only ${only} matches no check of this lab. The checks are:\n  ${list}`);
+}
+
+/** If another check has replaced that of a saved failure, the failure becomes an outdated one of that check, which then runs whole. */
+export function withCurrentCheck({ expected }: JudgedLab, saved: SavedFailure): SavedFailure {
+  const has = (check: string): boolean => expected.some(({ id }) => id === check);
+  const successor = successorOf(saved.lab, saved.check);
+  if (has(saved.check) || successor === undefined || !has(successor)) return saved;
+  const { replay: _, ...failure } = saved.failure;
+  return { ...saved, check: successor, failure, isOutdated: true };
 }
 
 /** The check that found a saved failure. Throws `UsageError` if this lab doesn't have it. */

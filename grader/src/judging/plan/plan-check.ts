@@ -4,7 +4,7 @@ import type { Course } from '../../course/policy/course.ts';
 import { DEFAULT_SEARCH_FACTOR, searchFactorOf } from '../../course/policy/search-factor.ts';
 import { hasGuarantees } from '../points/score.ts';
 import { shownReplay } from '../result/saved-runs.ts';
-import { checkOfFailure, chooseChecks } from './choose-checks.ts';
+import { checkOfFailure, chooseChecks, withCurrentCheck } from './choose-checks.ts';
 import type { Plan, Runs, ScoredRuns } from './plan.ts';
 import type {
   Asked,
@@ -114,7 +114,7 @@ function planFind(lab: JudgedLab, rules: Rules, purpose: FindFailure): Draft {
 }
 
 function planReplay(lab: JudgedLab, rules: Rules, purpose: ReplayFailure): Draft<Runs> {
-  const { failure } = purpose;
+  const failure = withCurrentCheck(lab, purpose.failure);
   const plan = usualPlan(lab, rules, [checkOfFailure(lab, failure)]);
   serveStudent(plan, purpose);
   plan.memory.failures = { type: 'replayed', failure };
