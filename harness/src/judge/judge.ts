@@ -133,7 +133,7 @@ async function judgeLaterJobs(declared: readonly string[], shared: Shared, input
     write({ type: 'waiting' });
     const job = input.nextJob();
     if (job === undefined) return;
-    // A new process would not know them.
+    // Loops that an earlier job stopped get their full budget again, as in a new process.
     forgetLoops();
     write({ type: 'declared', checks: declared });
     await judgeChecks(job, shared, input);

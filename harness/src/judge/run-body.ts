@@ -6,6 +6,7 @@ import { type Failure, mayLackMessages, type Replay } from '../run/failure.ts';
 import { RunFailed, type Subject } from '../run/subject.ts';
 import { Reigns } from '../sim/faults/reigns.ts';
 import { addTrace, explained } from './explain-failure.ts';
+import { findHarm } from './find-harm.ts';
 import type { Job } from './records.ts';
 import { Inconclusive, runExploration } from './run-exploration.ts';
 import { type PropertyOptions, runProperty } from './run-property.ts';
@@ -49,11 +50,8 @@ export async function runBody(
     for (const replay of replays)
       await (options.runsOnce === true ? runOnce(runs, replay) : runReplay(runs, replay, options));
   } else if (typeof body === 'object' && body.fixedValues !== undefined) {
-    for (const values of body.fixedValues) {
-      const { failure } = await runs.attempt(values);
-      if (failure !== undefined)
-        throw new RunFailed(await explained(runs.repeat, { values, failure }, options));
-    }
+    const failed = await findHarm(runs, body.fixedValues, undefined, options.defersSearch === true);
+    if (failed !== undefined) throw new RunFailed(await explained(runs.repeat, failed, options));
   } else if (typeof body === 'object') {
     const seeds = body.seed === undefined ? options.seeds : [body.seed];
     const failure = await runProperty(body, runs, options, seeds);

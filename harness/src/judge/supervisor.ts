@@ -183,6 +183,8 @@ class Supervisor {
   /** Runs one check in its own judge process, which finds the line that uses up the memory. Undefined if no file declares it. */
   async #runAlone(id: string): Promise<Outcome | undefined> {
     const { onProgress: _, ...options } = this.#options;
+    // The memory of a process that waits would add to that of the new one.
+    await options.kept?.close(options.guardMs);
     const alone: Job = { ...this.#job, ids: [id], locate: { heapMiB: options.heapMiB } };
     const { outcomes, stoppedChecks, breakdown } = await this.run(alone, options);
     const [stopped] = stoppedChecks;

@@ -35,3 +35,15 @@ it.each([
 ])('replays the script that $values names, or else all', async ({ values, verdict }) => {
   expect((await judgeTexts(WRONG_AT_2, CHECKS, replaying(values))).verdicts).toEqual({ doubles: verdict });
 });
+
+it('reports an unsafe script instead of an earlier one that only stalls', async () => {
+  const checks = `import { labTest, series, simulate } from 'harness/author';
+    const failing = (kind) => () => {
+      const run = simulate({ nodes: 1, node: () => ({}) });
+      run.start();
+      run.expectNow({ id: kind, title: kind, kind }, () => 'it is broken');
+    };
+    labTest('stories', series([failing('progress'), failing('safety')]));`;
+  const failure = (await judgeTexts(RIGHT, checks)).outcome('stories')?.failure;
+  expect(failure).toMatchObject({ guarantee: { kind: 'safety' }, replay: { values: [1] } });
+});

@@ -63,7 +63,7 @@ export interface ScoredRuns {
   readonly phases: Phases | undefined;
 }
 
-/** How a lab with guarantees divides its runs among phases, each with new processes. */
+/** How a lab with guarantees divides its runs among phases. */
 export interface Phases {
   /** Search for harm only after all checks have run, and only where that can still change the score. */
   readonly isThrifty: boolean;

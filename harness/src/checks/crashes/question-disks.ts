@@ -57,7 +57,7 @@ const SPACING = 100;
 export function questionDisks<T extends { readonly run: Scenario }, C>(
   story: DiskStory<T, C>,
 ): Doubt<T, C>[] {
-  // Shrinking ends a simulation that gets longer than the failing one. Here, longer ones may have to come first.
+  // Shrinking ends each simulation that gets longer than the failing one. But the run without a crash, and earlier replays, can be longer.
   enterRun({ ...currentRun(), lastStep: undefined });
   const doubts: Doubt<T, C>[] = [];
   const watch = new DiskWatch();
