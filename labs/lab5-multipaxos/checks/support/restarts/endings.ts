@@ -37,9 +37,9 @@ export function questionPast(all: readonly PastReign[]): void {
   const dice = diceOf(all[0]?.seed ?? 0, 'doubts');
   for (const [subject, moves] of Object.entries(ENDINGS)) {
     const own = doubts.filter(({ contradiction }) => (contradiction?.subject ?? subject) === subject);
-    const [first] = own;
+    const first = own.find(({ contradiction }) => contradiction?.question !== undefined);
     const question = first?.contradiction?.question;
-    // The rules see this answer, and charge it as a dangerous step if no ending shows harm.
+    // The rules see this answer, and charge it as a dangerous step if no ending shows harm. A made-up message breaks no guarantee.
     if (first !== undefined && question !== undefined) {
       isForged = true;
       const past = first.replay();

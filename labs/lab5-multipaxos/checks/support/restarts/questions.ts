@@ -37,17 +37,16 @@ class Word {
   /** The other replicas whose promises (`rnd`) and learns (`rnd/slot`) it has received. */
   readonly heard = new Map<string, Set<NodeId>>();
 
-  /** Like `vote`, it returns whether this is new. */
-  promise(rnd: number): boolean {
-    const isNew = rnd > this.promised;
-    if (isNew) this.promised = rnd;
-    return isNew;
-  }
-
-  vote(slot: number, rnd: number, val: unknown): boolean {
-    const isNew = rnd > (this.votes.get(slot)?.rnd ?? NO_ROUND);
-    if (isNew) this.votes.set(slot, { rnd, val });
-    return this.promise(rnd) || isNew;
+  /** Returns whether the message says something new. With the promise of only one other replica, an accept relies on its own. */
+  add({ type, slot, rnd, crnd, val }: Message): boolean {
+    const { promised, prepared } = this;
+    const round = Number(rnd);
+    const isNewVote = type === 'learn' && round > (this.votes.get(Number(slot))?.rnd ?? NO_ROUND);
+    if (isNewVote) this.votes.set(Number(slot), { rnd: round, val });
+    if (type === 'promise' || type === 'learn' || (type === 'accept' && this.heard.get(`${rnd}`)?.size === 1))
+      this.promised = Math.max(promised, round);
+    if (type === 'prepare') this.prepared = Math.max(prepared, Number(crnd));
+    return isNewVote || this.promised > promised || this.prepared > prepared;
   }
 }
 
@@ -82,21 +81,13 @@ export class Questions implements Questioner<Contradiction> {
     }
   }
 
-  /** What a replica tells itself counts once it acts on it: with the answer of only one other replica, it has counted its own. */
+  /** What a replica tells itself counts once it acts on it. */
   hear({ node }: ObservedStep, effect: Effect): boolean {
     const word = this.wordOf(node);
-    const { deciding } = this;
-    const isPublic = effect.type === 'emit' || (effect.type === 'send' && effect.to !== node);
-    if (isPublic && deciding && word.vote(Number(deciding.slot), Number(deciding.rnd), deciding.val))
-      return true;
-    if (effect.type !== 'send' || effect.to === node) return false;
-    const { type, slot, rnd, crnd, val } = effect.message;
-    if (type === 'learn') return word.vote(Number(slot), Number(rnd), val);
-    if (type === 'promise' || (type === 'accept' && word.heard.get(`${rnd}`)?.size === 1))
-      return word.promise(Number(rnd));
-    if (type !== 'prepare' || Number(crnd) <= word.prepared) return false;
-    word.prepared = Number(crnd);
-    return true;
+    const message = effect.type === 'send' && effect.to !== node ? effect.message : undefined;
+    if (message === undefined && effect.type !== 'emit') return false;
+    const isNewVote = this.deciding !== undefined && word.add(this.deciding);
+    return (message !== undefined && word.add(message)) || isNewVote;
   }
 
   question(disk: Disk): readonly Contradiction[] {
