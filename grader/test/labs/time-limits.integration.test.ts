@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { audit } from '../../../grader/src/authoring/audit/audit.ts';
-import { readLab } from '../../../grader/src/course/catalogue.ts';
+import { audit } from '../../src/authoring/audit/audit.ts';
+import { readLab } from '../../src/course/catalogue.ts';
 
 /** The guarantee whose limit each bug misses, and its points. Code that is only slow still passes the lab. */
 const EXPECTED = {
@@ -12,7 +12,7 @@ const EXPECTED = {
   'starts-with-longer-delay': { guarantee: undefined, points: 95 },
 };
 
-it('counts a missed time limit as a broken guarantee, which fails no basic scenario', async () => {
+it('counts a missed time limit of Lab 3 as a broken guarantee, which fails no basic scenario', async () => {
   const audited = await audit(readLab(3), 60, {
     full: true,
     isPointsOnly: true,
