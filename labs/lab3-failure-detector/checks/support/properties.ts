@@ -49,7 +49,7 @@ export function expectReplacement(run: Run, within = timeLimit(run)): number {
 }
 
 /** For failure detectors that run alone: in the end, each suspects exactly the nodes that are down. */
-export function expectRightSuspicions(run: Run, stays = 3 * DELTA): void {
+export function expectRightSuspicions(run: Run, stays = 3 * DELTA, limitOf = timeLimit): void {
   const areRight = (ids: readonly NodeId[], isDown: boolean): true | string => {
     for (const by of run.up) {
       const id = ids.find((other) => run.outputs.of(by).suspected.has(other) !== isDown);
@@ -62,8 +62,8 @@ export function expectRightSuspicions(run: Run, stays = 3 * DELTA): void {
   };
   const { up } = run;
   const down = run.ids.filter((id) => !up.includes(id));
-  run.expectEventually(ACCURACY, () => areRight(up, false), { within: timeLimit(run), stays });
-  run.expectEventually(COMPLETENESS, () => areRight(down, true), { within: timeLimit(run), stays });
+  run.expectEventually(ACCURACY, () => areRight(up, false), { within: limitOf(run), stays });
+  run.expectEventually(COMPLETENESS, () => areRight(down, true), { within: limitOf(run), stays });
 }
 
 /** Adds the situation to a mistake, which is also shown without its check. */

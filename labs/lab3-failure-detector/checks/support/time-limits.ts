@@ -4,8 +4,8 @@
  */
 import type { Guarantee, NodeId } from 'harness/author';
 import { AGREEMENT, FAILOVER } from '../../guarantees.ts';
-import { DELTA, type Run, runLeaders } from '../runs.ts';
-import { allTrust, during } from './properties.ts';
+import { DELTA, type Run, runDetectors, runLeaders } from '../runs.ts';
+import { allTrust, during, expectRightSuspicions } from './properties.ts';
 
 /** A cluster that runs without faults for `calmDeltas` × `delta`. */
 interface CalmStart {
@@ -24,13 +24,16 @@ const CALM_STARTS: readonly CalmStart[] = [
 
 const FIRST_FAILOVER: Guarantee = { ...FAILOVER, title: 'Failover within 3 × delta' };
 
+/** Twenty times the steps that the handout's algorithm needs in the longest run. */
+const MAX_STEPS = 200_000;
+
 /** A request and its reply take at most this long without faults. */
 const ROUND_TRIP_MS = 20;
 
 /** In each run, the leader crashes, restarts, is cut off, and comes back. */
 export function expectTimeLimits(): void {
   for (const { nodes, delta, calmDeltas } of CALM_STARTS) {
-    const run = runLeaders({ nodes, delta });
+    const run = runLeaders({ nodes, delta, maxSteps: MAX_STEPS });
     const leader = Math.max(...nodes);
     const others = nodes.filter((id) => id !== leader);
     const expectLeader = (guarantee: Guarantee, when: string, ids: readonly NodeId[], within: number): void =>
@@ -38,7 +41,6 @@ export function expectTimeLimits(): void {
         within,
         stays: 3 * delta,
       });
-    const laterLimit = (): number => Math.max(20 * delta, 8 * run.outputs.maxTimer);
 
     run.start();
     run.runFor(calmDeltas * delta);
@@ -46,12 +48,29 @@ export function expectTimeLimits(): void {
     run.crash(leader);
     expectLeader(FIRST_FAILOVER, `after node ${leader} crashed`, others, 3 * delta);
     run.restart(leader);
-    expectLeader(AGREEMENT, `after node ${leader} restarted`, nodes, laterLimit());
+    expectLeader(AGREEMENT, `after node ${leader} restarted`, nodes, laterLimit(run, delta));
     run.isolate(leader);
-    expectLeader(FAILOVER, 'in a partition', others, laterLimit());
+    expectLeader(FAILOVER, 'in a partition', others, laterLimit(run, delta));
     run.heal();
-    expectLeader(AGREEMENT, 'after a partition healed', nodes, laterLimit());
+    expectLeader(AGREEMENT, 'after a partition healed', nodes, laterLimit(run, delta));
   }
+  expectTimelySuspicions();
+}
+
+/** The crash of a lower node changes no leader, so only the detectors show how soon it is noticed. */
+function expectTimelySuspicions(): void {
+  const run = runDetectors({ nodes: [0, 1, 2] });
+  const limitOf = (): number => laterLimit(run, DELTA);
+  run.start();
+  run.runFor(20 * DELTA);
+  run.crash(0);
+  expectRightSuspicions(run, 0, limitOf);
+  run.restart(0);
+  expectRightSuspicions(run, 0, limitOf);
+}
+
+function laterLimit(run: Run, delta: number): number {
+  return Math.max(20 * delta, 8 * run.outputs.maxTimer);
 }
 
 /** Runs until the requests of the node's next timeout are answered. A crash at that moment takes longest to notice. */

@@ -2,8 +2,8 @@
  * No old message may take a follower back, even just after a restart or an installed snapshot.
  *
  * A leader commits entries with the follower, and crashes. The follower gets old messages again. Then nodes that lack those entries
- * ask for its vote, and clients use the bank, so a step back breaks a safety guarantee. No message is forged, and the run waits for no
- * progress, so it suits every design.
+ * ask for its vote, and clients use the bank, so a step back breaks a safety guarantee. No message is forged, and no election has to
+ * succeed, so it suits every design.
  */
 import { formatNodes, type Message, type NodeId, requirement, type SentMessage } from 'harness/author';
 import { toRaftMessage } from '../interface.ts';
