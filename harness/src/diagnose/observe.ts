@@ -93,7 +93,7 @@ export class Observer {
     for (const values of [replay?.values, replay?.drawn])
       if (values !== undefined) yield { values, body: (student) => body.run(student, ...values) };
     const options = { seed: seed ?? defaultSeed, numRuns: Math.min(count, body.runs) };
-    for (const values of fc.sample(fc.tuple(...body.arbitraries), options))
-      yield { values, body: (student) => body.run(student, ...values) };
+    const samples = body.fixedValues?.slice(0, count) ?? fc.sample(fc.tuple(...body.arbitraries), options);
+    for (const values of samples) yield { values, body: (student) => body.run(student, ...values) };
   }
 }

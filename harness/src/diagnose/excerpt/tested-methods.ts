@@ -87,7 +87,7 @@ function calledMethods(
 function oneRunOf(body: Body<unknown>): readonly SubjectBody[] {
   if (typeof body === 'function') return [body];
   if (body.kind === 'exploration') return [];
-  const [values = []] = fc.sample(fc.tuple(...body.arbitraries), { seed: 0, numRuns: 1 });
+  const [values = []] = body.fixedValues ?? fc.sample(fc.tuple(...body.arbitraries), { seed: 0, numRuns: 1 });
   return [(student) => body.run(student, ...values)];
 }
 
