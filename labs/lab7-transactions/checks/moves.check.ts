@@ -1,7 +1,7 @@
 import { checksOf, type NodeId, series, sweepCrashes } from 'harness/author';
 import { type Lab7, MS } from './interface.ts';
-import { Bank } from './runs.ts';
-import { MOVE_OUTAGES, sweepOutages } from './support/outages.ts';
+import { Bank, PATIENCE } from './runs.ts';
+import { MOVE_OUTAGES, OPEN_TRANSFER, sweepOutages } from './support/outages.ts';
 import { ALL_PLOTS, MAIN_PLOTS, MOVE, PAYMENT } from './support/plots.ts';
 import { attacked, randomRunsWithMoves } from './support/random-runs.ts';
 import { move, read, transfer } from './support/requests.ts';
@@ -15,7 +15,7 @@ const stage = 'moves';
 function moveAlong(story: Story, servers: readonly NodeId[], firstEpoch = 1): void {
   const mover = story.scriptedClient();
   for (const [index, to] of servers.entries()) {
-    mover.ask(story.owners[0], move(0, to, firstEpoch + index));
+    mover.askAndWait(story.owners[0], move(0, to, firstEpoch + index));
     story.owners[0] = to;
     if (mover.openRequest) return;
   }
@@ -46,10 +46,10 @@ check(
   },
   () => {
     const bank = new Bank();
-    bank.ask(1, transfer('ann', 'bob', 30));
+    bank.scriptedClient().askAndWait(1, transfer('ann', 'bob', 30));
     const sentCount = bank.run.sent();
     bank.clients([move(0, 2, 1)]);
-    bank.run.runFor(10 * MS);
+    for (let ms = 0; ms < PATIENCE && bank.run.sent() === sentCount; ms += MS) bank.run.runFor(MS);
     // With an error of this name, the result lists the stage as something to do.
     if (bank.run.sent() === sentCount)
       throw Object.assign(new Error('moving a shard (7.15)'), { name: 'NotImplemented' });
@@ -84,6 +84,11 @@ check(
   series([
     ...sweepOutages(MOVE_OUTAGES, { finish: finishWithOneOwner }),
     ...sweepOutages(MOVE_OUTAGES, { atStart: (story) => story.restart(), finish: finishWithOneOwner }),
+    // A lock moves to the server that can't reach its coordinator.
+    ...sweepOutages([OPEN_TRANSFER], {
+      atStart: (story) => moveAlong(story, [1]),
+      finish: finishWithOneOwner,
+    }),
   ]),
 );
 
@@ -124,8 +129,8 @@ check(
       const story = new Story(PAYMENT);
       const mover = story.scriptedClient();
       for (let epoch = 1; epoch <= 11; epoch++) {
-        story.client.ask(2, transfer('ann', 'amy', 1));
-        mover.ask((epoch - 1) % 3, move(0, epoch % 3, epoch));
+        story.client.askAndWait(2, transfer('ann', 'amy', 1));
+        mover.askAndWait((epoch - 1) % 3, move(0, epoch % 3, epoch));
         story.expectAnswers();
       }
       story.owners[0] = 2;
@@ -157,27 +162,28 @@ check(
   },
   () => {
     for (const restarts of [false, true]) {
-      const bank = new Story(PAYMENT);
+      const story = new Story(PAYMENT);
       for (const [index, to] of [1, 0, 1].entries()) {
-        bank.serve(transfer('ann', 'amy', 10 + index));
+        story.serve(transfer('ann', 'amy', 10 + index));
         // The shard's first trip is lost, while copies of earlier messages arrive.
-        const earlier = bank.oldMessages();
-        bank.run.cut(1 - to, to);
-        bank.ask(1 - to, move(0, to, index + 1));
-        bank.repeatMessages(earlier.filter((message) => message.to !== to));
-        bank.run.heal();
-        bank.expectAnswers();
-        if (restarts) bank.restart();
-        bank.expectProgress();
-        bank.repeatMessages(bank.oldMessages());
-        bank.repeatRequests(1);
-        bank.temptEachAlone();
-        bank.expectProgress();
+        const earlier = story.oldMessages();
+        story.run.cut(1 - to, to);
+        story.ask(1 - to, move(0, to, index + 1));
+        story.repeatMessages(earlier.filter((message) => message.to !== to));
+        story.run.heal();
+        story.expectAnswers();
+        if (restarts) story.restart();
+        story.expectProgress();
+        story.repeatMessages(story.oldMessages());
+        story.repeatRequests(1);
+        story.temptEachAlone();
+        story.expectProgress();
       }
+      // Node 0 finishes its transactions, which its crash would block.
+      story.run.runFor(PATIENCE);
       // Old requests haven't moved the shard away from node 1.
-      bank.run.runFor(5 * MS);
-      bank.run.crash(0);
-      bank.serve(read('ann'));
+      story.run.crash(0);
+      story.serve(read('ann'));
     }
   },
 );

@@ -61,14 +61,14 @@ check(
     stage,
   },
   series(
-    sweepLosses(ALL_LINKS, WITHOUT_AMY_AND_BEN, (bank) => {
-      bank.run.crash(2);
-      bank.run.dropNothing();
-      bank.serve(transfer('amy', 'ben', 5), read('amy', 'ben'));
+    sweepLosses(ALL_LINKS, WITHOUT_AMY_AND_BEN, (story) => {
+      story.run.crash(2);
+      story.run.dropNothing();
+      story.serve(transfer('amy', 'ben', 5), read('amy', 'ben'));
       // These reads may block. If they are answered, they must be right.
-      bank.run.runFor(30 * MS);
-      bank.ask(0, read('ann'));
-      bank.ask(1, read('bob'));
+      story.run.runFor(30 * MS);
+      story.ask(0, read('ann'));
+      story.ask(1, read('bob'));
     }),
   ),
 );
@@ -96,8 +96,8 @@ check(
   () => {
     const story = new Story(PAYMENT);
     // Without a separator, 100/11 and 1001/1 are the same text.
-    for (let i = 0; i < 11; i++) story.client.ask(2, transfer('ann', 'bob', 1));
-    story.scriptedClient(1001).ask(2, transfer('bob', 'ann', 11));
+    for (let i = 0; i < 11; i++) story.client.askAndWait(2, transfer('ann', 'bob', 1));
+    story.scriptedClient(1001).askAndWait(2, transfer('bob', 'ann', 11));
     serveCrowd(story);
     story.finish();
   },

@@ -19,7 +19,8 @@ export type BankClients = Clients<Input, Output>;
 /** In this time, servers finish what a fault has interrupted. A client's next attempt could otherwise repair the damage unseen. */
 export const PAUSE = 3 * MS;
 export const MAX_STEPS = 200_000;
-const PATIENCE = 100 * MS;
+/** The handout's limit for the next answer. */
+export const PATIENCE = 100 * MS;
 /** A design with numbered heartbeats has many different messages. */
 const MAX_COPIES = 200;
 
@@ -94,16 +95,16 @@ export class Bank {
     }
   }
 
-  /** Runs until all requests are answered. */
+  /** Runs until all requests are answered. A scripted client that still waits pauses before it tries again. */
   expectAnswers(): void {
+    if (this.#scriptedClients.some(({ openRequest }) => openRequest)) this.run.runFor(PAUSE);
     for (const { openRequest } of this.#scriptedClients)
       if (openRequest) this.#startClients([[openRequest]], openRequest.clientId, openRequest.clientSeq - 1);
     for (const clients of this.#clients) this.#waitFor(clients);
   }
 
-  /** Like `expectAnswers`, after a pause if a scripted client waits. Then it reads the requests' accounts, so that the guarantees see what became of them. */
+  /** Like `expectAnswers`. Then it reads the requests' accounts, so that the guarantees see what became of them. */
   expectProgress(): void {
-    if (this.#scriptedClients.some(({ openRequest }) => openRequest)) this.run.runFor(PAUSE);
     this.expectAnswers();
     const accounts = this.tally.requests.flatMap((one) => (one.type === 'move' ? [] : accountsOf(one)));
     this.run.runFor(MS / 2);

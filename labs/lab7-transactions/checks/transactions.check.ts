@@ -119,9 +119,11 @@ check(
   'tx-each-kind',
   { title: 'Each kind of request is answered', points: 1, requires: ['7.2', '7.3', '7.5'], stage },
   () => {
-    for (const { serverCount, coordinator, input } of atBothCoordinators([...TRANSFERS, READ, ...REFUSALS])) {
-      const bank = new Bank(serverCount);
-      bank.ask(coordinator, input);
+    for (const plot of atBothCoordinators([...TRANSFERS, READ, ...REFUSALS])) {
+      // Receipts, which a repeated request needs, belong to the next stage.
+      if (plot.isRepeated) continue;
+      const bank = new Bank(plot.serverCount);
+      bank.ask(plot.coordinator, plot.input);
       bank.expectProgress();
     }
   },

@@ -3,29 +3,26 @@ import type { NodeId } from 'harness/author';
 import { firstOwner, MS, shardsOf } from '../interface.ts';
 import { MAX_STEPS } from '../runs.ts';
 import { LOCAL_REFUSAL, MOVE, PAYMENT, type Plot, READ, SELF_PAYMENT } from './plots.ts';
-import { nthTransfer, Story } from './story.ts';
-import { beginWithLoss, type Loss, type Script } from './sweeps.ts';
+import { BETWEEN_AMY_AND_BEN, nthTransfer, Story, type Traffic } from './story.ts';
+import { ANSWER_LOST, BOTH_WAYS, beginWithLoss, DECISION_LOST, REQUEST_LOST, type Script } from './sweeps.ts';
 
 const MINUTE = 60_000;
 const DAY = 24 * 60 * MINUTE;
-/** The time between two requests for other accounts. The longest outage has more than 128 of them. */
+/** The time between two transfers of one `Traffic`. The longest outage has more than 128 of them. */
 const BUSY_INTERVAL = 45 * MS;
 /** An outage ends early after so many steps, which its run gets in addition. So very short timers cost no points. */
 const MAX_OUTAGE_STEPS = 100_000;
 
-/** Where an outage begins, among the messages from and to the last server that a request needs. */
-const REQUEST_LOST = 0;
-const ANSWER_LOST = 1;
-const DECISION_LOST = 2;
 /** Another design may need one message more. */
 const ALL_POSITIONS = [REQUEST_LOST, ANSWER_LOST, DECISION_LOST, DECISION_LOST + 1];
 
 export interface Outage {
   readonly plot: Plot;
+  /** Where the outage begins, among the messages from and to the last server that the request needs. */
   readonly positions: readonly number[];
   readonly ms: number;
-  /** The accounts that pay each other meanwhile. By default, those of the shard that no plot uses. */
-  readonly busyAccounts?: readonly [string, string];
+  /** What clients ask for meanwhile. By default, the coordinator gets transfers within the shard that no plot uses. */
+  readonly traffic?: readonly Traffic[];
 }
 
 /** Each is a little longer than a round number, which a server would choose for its timeout. */
@@ -33,9 +30,14 @@ const OVER_1_MINUTE = 1.05 * MINUTE;
 const OVER_5_MINUTES = 5.1 * MINUTE;
 const OVER_10_MINUTES = 10.2 * MINUTE;
 
-/** The shard that holds the lock stays busy too. */
+/** The coordinator waits for Bob's shard. Ann's shard holds a lock, and commits other transfers meanwhile. */
 function whileLocked(plot: Plot): Outage {
-  return { plot, positions: [REQUEST_LOST], ms: OVER_5_MINUTES, busyAccounts: ['cat', 'amy'] };
+  return {
+    plot,
+    positions: [REQUEST_LOST],
+    ms: OVER_5_MINUTES,
+    traffic: [{ server: 2, accounts: ['cat', 'amy'] }],
+  };
 }
 
 /** Each minute takes 2,000 steps or more, so the longer outages begin only where most is at stake. */
@@ -44,19 +46,20 @@ export const OUTAGES: readonly Outage[] = [
   // With one shard, nothing is at stake before the decision.
   ...[LOCAL_REFUSAL, SELF_PAYMENT].map((plot) => ({ plot, positions: [DECISION_LOST], ms: OVER_1_MINUTE })),
   whileLocked(READ),
-  { plot: { ...PAYMENT, earlierCount: 10 }, positions: [DECISION_LOST], ms: OVER_10_MINUTES },
+  // Both the coordinator and the shard that has missed its decision commit many later transfers.
+  {
+    plot: { ...PAYMENT, earlierCount: 10 },
+    positions: [DECISION_LOST],
+    ms: OVER_10_MINUTES,
+    traffic: [{ server: 2, accounts: ['cat', 'cid'] }, BETWEEN_AMY_AND_BEN],
+  },
 ];
-/** A coordinator may lose patience with a transfer. A restart of the shards would add nothing to this outage. */
+/** A transfer stays open, so its coordinator could give up, or Ann's shard could drop its lock. */
 export const OPEN_TRANSFER: Outage = whileLocked(PAYMENT);
 export const MOVE_OUTAGES: readonly Outage[] = [
   { plot: MOVE, positions: ALL_POSITIONS, ms: OVER_1_MINUTE },
   { plot: MOVE, positions: [ANSWER_LOST], ms: OVER_5_MINUTES },
 ];
-
-const BOTH_WAYS: Loss = {
-  text: 'one link will fail both ways',
-  isLost: ([from, to], failed) => failed.includes(from) && failed.includes(to),
-};
 
 /** What a check does when the link has just failed, and when the outage is over. */
 interface OutageSteps {
@@ -81,14 +84,22 @@ function lastServerOf({ plot: { input }, run }: Story): NodeId {
   return input.type === 'move' ? input.to : firstOwner(Math.max(...shardsOf(input)), run.ids);
 }
 
-/** The coordinator serves other accounts, for the story's own client if that has its answer. Rivals keep asking for the locked ones. */
-function stayBusy(story: Story, { ms, busyAccounts = ['cat', 'cid'] }: Outage): void {
+/** Lets the outage pass. Clients pay between other accounts, and rivals keep asking for the locked ones. */
+function stayBusy(
+  story: Story,
+  { plot, ms, traffic = [{ server: plot.coordinator, accounts: ['cat', 'cid'] }] }: Outage,
+): void {
   const { run, tally } = story;
   const end = run.time + ms;
-  const client = story.isAnswered ? story.client : story.scriptedClient();
+  // If the story's client has its answer, it goes on. A server could take its next request as proof that the first one is finished.
+  const payers = traffic.map((one, index) => ({
+    ...one,
+    client: index === 0 && story.isAnswered ? story.client : story.scriptedClient(),
+  }));
   story.tempt();
   for (let i = 0; run.time < end && tally.stepCount < MAX_OUTAGE_STEPS; i++) {
-    client.ask(story.plot.coordinator, nthTransfer(i, ...busyAccounts), BUSY_INTERVAL);
+    for (const { client, server, accounts } of payers)
+      client.ask(server, nthTransfer(i, ...accounts), BUSY_INTERVAL / payers.length);
     story.repeatRivals();
   }
   // For a server that reads its clock instead of counting timers, a much longer outage takes no steps.

@@ -7,7 +7,17 @@ import { ACCOUNTS, firstOwner, type Shard, type Transfer } from '../interface.ts
 import { Bank, PAUSE } from '../runs.ts';
 import type { Plot } from './plots.ts';
 import { transfer } from './requests.ts';
-import type { ScriptedClient } from './scripted-client.ts';
+import { ROUND, type ScriptedClient } from './scripted-client.ts';
+
+/** Transfers between two accounts, which clients send to one server. */
+export interface Traffic {
+  readonly server: NodeId;
+  readonly accounts: readonly [string, string];
+}
+
+const WITHIN_ANNS_SHARD: Traffic = { server: 2, accounts: ['ann', 'amy'] };
+/** It keeps the shards of Ann and Bob busy, and needs neither their accounts nor node 2. */
+export const BETWEEN_AMY_AND_BEN: Traffic = { server: 0, accounts: ['amy', 'ben'] };
 
 /** Two accounts pay each other in turn. The amounts differ, so that no balance is the same for long. */
 export function nthTransfer(index: number, first: string, second: string): Transfer {
@@ -29,8 +39,8 @@ export class Story extends Bank {
     this.owners = [firstOwner(0, this.run.ids), firstOwner(1, this.run.ids)];
     const { coordinator, earlierCount = 0 } = plot;
     const regular = this.scriptedClient();
-    for (let i = 0; i < earlierCount; i++) regular.ask(coordinator, nthTransfer(i, 'ann', 'bob'));
-    if (plot.isRepeated) this.client.ask(0, plot.input);
+    for (let i = 0; i < earlierCount; i++) regular.askAndWait(coordinator, nthTransfer(i, 'ann', 'bob'));
+    if (plot.isRepeated) this.client.askAndWait(0, plot.input);
   }
 
   /** Whether the plot's request has an answer. It is the first one of its client. */
@@ -38,13 +48,15 @@ export class Story extends Bank {
     return this.client.openRequest?.clientSeq !== 1;
   }
 
-  /** Delivers the plot's request. */
-  begin(): void {
+  /** Delivers the plot's request. Runs until its answer or a fault, and then one more round for the messages that follow. */
+  begin(hasLoss?: () => boolean): void {
     const { coordinator, input, isRepeated, companion } = this.plot;
     if (input.type === 'move') this.owners[0] = input.to;
     if (companion) this.ask(coordinator, companion, 0);
-    if (isRepeated) this.client.repeat(coordinator);
-    else this.client.ask(coordinator, input);
+    if (isRepeated) this.client.repeat(coordinator, 0);
+    else this.client.ask(coordinator, input, 0);
+    this.client.waitForAnswer(hasLoss);
+    this.run.runFor(ROUND);
   }
 
   /**
@@ -128,9 +140,12 @@ function paymentIn(shard: Shard): Transfer {
 /** More than a server would keep if it remembered only the last 100 or 128. */
 const CROWD_SIZE = 130;
 
-/** Many clients each pay once within Ann's shard, until a server is down. */
-export function serveCrowd(story: Story): void {
+/** One client after the other pays once, until a server is down. A client without an answer tries again before the next one begins. */
+export function serveCrowd(story: Story, { server, accounts }: Traffic = WITHIN_ANNS_SHARD): void {
   const { run } = story;
-  for (let i = 0; i < CROWD_SIZE && run.up.length === run.ids.length; i++)
-    story.ask(story.plot.coordinator, nthTransfer(i, 'ann', 'amy'));
+  let client = story.scriptedClient();
+  for (let i = 0; i < CROWD_SIZE && run.up.length === run.ids.length; i++) {
+    if (i > 0 && !client.openRequest) client = story.scriptedClient();
+    client.askAndWait(server, nthTransfer(i, ...accounts));
+  }
 }

@@ -19,25 +19,35 @@ export const ONE_LINK: Loss = {
   isLost: ([from, to], [failedFrom, failedTo]) => from === failedFrom && to === failedTo,
 };
 export const ALL_LINKS: Loss = { text: 'all links will fail', isLost: () => true };
+export const BOTH_WAYS: Loss = {
+  text: 'one link will fail both ways',
+  isLost: ([from, to], failed) => failed.includes(from) && failed.includes(to),
+};
+
+/** Positions among the messages from and to one shard's owner. */
+export const REQUEST_LOST = 0;
+export const ANSWER_LOST = 1;
+export const DECISION_LOST = 2;
 
 const MAX_POSITIONS = 20;
 
 /**
  * Delivers the story's request, and lets the loss begin at the message with this position. Only messages between servers count,
- * and with `server` only its own. Returns the link of that message. If there are too few messages, nothing is lost.
+ * and with `server` only its own. Repeats don't count. Returns the link of that message. If there are too few messages, nothing is lost.
  */
 export function beginWithLoss(story: Story, loss: Loss, position: number, server?: NodeId): Link | undefined {
-  let count = 0;
+  const counted = new Set<string>();
   let failed: Link | undefined;
-  story.run.route(loss.text, (from, to) => {
+  story.run.route(loss.text, (from, to, message) => {
     if (from === to) return undefined;
     if (failed !== undefined) return loss.isLost([from, to], failed) ? [] : undefined;
-    const isCounted = server === undefined || from === server || to === server;
-    if (!isCounted || count++ < position) return undefined;
+    if (server !== undefined && from !== server && to !== server) return undefined;
+    counted.add(JSON.stringify([from, to, message]));
+    if (counted.size <= position) return undefined;
     failed = [from, to];
     return [];
   });
-  story.begin();
+  story.begin(() => failed !== undefined);
   if (failed === undefined) story.run.dropNothing();
   return failed;
 }
@@ -71,7 +81,8 @@ export function sweepRestarts(plots: readonly Plot[]): Script[] {
         story.run.heal();
       },
       finish: (story) => story.finishWithRestart(),
-      // Between servers, such a crash is a loss and a restart, which `sweepLosses` tries. It loses no message of a server to itself.
+      // A crash before a send loses that message. `sweepLosses` already tries that for messages between servers.
+      // So these crashes are needed only if the coordinator owns a shard, and sends messages to itself.
       crashesBeforeSends: plot.coordinator === 0,
     });
   });

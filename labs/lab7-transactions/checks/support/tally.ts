@@ -6,13 +6,13 @@ import { answerOf } from './requests.ts';
 /** A long run mostly repeats its first messages. */
 const MAX_SENT = 500;
 
-/** Keeps the requests and messages of a run, notes which requests are answered, and counts the steps. */
+/** Keeps the requests and messages of a run, and counts its answers and steps. */
 export class Tally implements Monitor {
   stepCount = 0;
   /** The first messages, also the lost ones. */
   readonly sent: SentMessage[] = [];
   readonly #requestsById = new Map<string, Request>();
-  readonly #answeredIds = new Set<string>();
+  readonly #answerCountsById = new Map<string, number>();
 
   /** Each request so far, once. */
   get requests(): Request[] {
@@ -24,8 +24,9 @@ export class Tally implements Monitor {
     return request;
   }
 
-  isAnswered(request: Request): boolean {
-    return this.#answeredIds.has(formatId(request));
+  /** Each copy of a request can get its own answer. */
+  countAnswers(request: Request): number {
+    return this.#answerCountsById.get(formatId(request)) ?? 0;
   }
 
   step({ node, effects, done }: ObservedStep): undefined {
@@ -35,7 +36,9 @@ export class Tally implements Monitor {
       if (effect?.type === 'send' && this.sent.length < MAX_SENT)
         this.sent.push({ from: node, to: effect.to, message: effect.message });
       const answer = effect?.type === 'emit' ? answerOf(effect.indication) : undefined;
-      if (answer !== undefined) this.#answeredIds.add(formatId(answer));
+      if (answer === undefined) continue;
+      const id = formatId(answer);
+      this.#answerCountsById.set(id, (this.#answerCountsById.get(id) ?? 0) + 1);
     }
     return undefined;
   }
