@@ -14,6 +14,7 @@ import type { Failure } from '../run/failure.ts';
 import { RunFailed, Subject } from '../run/subject.ts';
 import { RECORD_FD, writeRecord } from '../system/json-lines.ts';
 import { narrowCalls } from './narrow-calls.ts';
+import { withSmallYoungSpace } from './node-options.ts';
 import { withPrints } from './record-prints.ts';
 import type { Job, JudgeRecord, Outcome } from './records.ts';
 import { runBody } from './run-body.ts';
@@ -96,7 +97,9 @@ async function diagnoseFailure(
 ): Promise<void> {
   const { diagnose } = await import('../diagnose/excerpt/diagnose.ts');
   await watch(job);
-  const diagnosis = await diagnose(request, job.submission, bodies, job.seeds[0] ?? 0, loaderFor(job));
+  const diagnosis = await withSmallYoungSpace(() =>
+    diagnose(request, job.submission, bodies, job.seeds[0] ?? 0, loaderFor(job)),
+  );
   if (diagnosis !== undefined) write({ type: 'diagnosed', diagnosis });
 }
 

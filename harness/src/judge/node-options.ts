@@ -1,3 +1,5 @@
+import { setFlagsFromString } from 'node:v8';
+
 /** The memory limit of a judge process in `--check` and in grading. */
 export const JUDGE_HEAP_MIB = 512;
 
@@ -21,4 +23,19 @@ export function nodeOptions(heapMiB: number): string[] {
     '--no-warnings',
     ...SHORT_RUN,
   ];
+}
+
+/**
+ * For work that keeps most of what it allocates, such as a recording. V8 would react by growing its space for young objects to the
+ * maximum, which takes memory and saves no time. Other versions of Node may not know the option.
+ */
+export async function withSmallYoungSpace<T>(work: () => Promise<T>): Promise<T> {
+  if (!process.version.startsWith('v20.')) return work();
+  setFlagsFromString('--semi-space-growth-factor=1');
+  try {
+    return await work();
+  } finally {
+    // The code cache is valid only for the options that the process started with.
+    setFlagsFromString('--semi-space-growth-factor=2');
+  }
 }

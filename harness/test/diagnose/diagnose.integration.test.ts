@@ -26,6 +26,17 @@ describe('a diagnosis', () => {
     expect(await diagnoseText(TALLY, THREE)).toBeUndefined();
   });
 
+  it('is missing if a run of few steps evaluates too much to record', async () => {
+    const text = nodeWith(`onRequest(client, { n }) {
+      let total = 0;
+      for (let i = 0; i < 1000; i++) total += n * i;
+      this.env.emit({ type: 'is', value: total });
+    }`);
+    const requests = (count: number) => answers(Array(count).fill(1), 0);
+    expect(await diagnoseText(text, requests(10))).toBeDefined();
+    expect(await diagnoseText(text, requests(80))).toBeUndefined();
+  });
+
   it('lists the lines that ran in the failing run', async () => {
     const { ran } = await diagnoseText(TALLY.replace('===', '>='), THREE);
     expect(ran['a.ts']).toEqual(expect.arrayContaining([2, 4, 7, 8]));

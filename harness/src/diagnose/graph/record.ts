@@ -95,7 +95,7 @@ async function recordCheck(
   trials: Trials,
 ): Promise<Facts | undefined> {
   if (typeof check === 'object' && replay === undefined) return undefined;
-  // Recording it up to the limit would take hundreds of MB, for nothing.
+  // Its recording would only stop at a limit.
   if ((ending?.steps ?? 0) > MAX_COST) return undefined;
   const { values = [], lost = [], stopAtViolation = false, rule } = replay ?? {};
   let log: CallLog | undefined;

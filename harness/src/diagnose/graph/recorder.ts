@@ -73,8 +73,9 @@ interface Wrapper {
 
 type Insert = (at: number, text: string) => void;
 
-/** A longer recording would fill the heap of a judge process. */
-const MAX_EVALUATIONS = 1_000_000;
+/** Each takes about 300 bytes with its part of the graph, so a recording adds at most 75 MB to its process. */
+const MAX_EVALUATIONS = 250_000;
+const MAX_COPIED_ITEMS = 8;
 const TOO_LONG = Object.freeze(new Error('the run is too long to record'));
 const COMMENT = /\/\/.*|\/\*[\s\S]*?\*\//g;
 const CAN_CALL = /^(Call|New|Member|Chain)Expression$/;
@@ -95,6 +96,7 @@ export class Recorder {
   /** All recorded sites by id: those of `#sites`, followed by those that `#holderSite` adds. */
   readonly #recorded: Site[];
   readonly #now: () => Moment;
+  readonly #texts = new Map<string, string>();
   #clock = 0;
   #callNumber = 0;
 
@@ -150,7 +152,7 @@ export class Recorder {
     end: (one: Evaluation, value: unknown): unknown => {
       one.end = this.#clock++;
       one.value = value;
-      if (isData(value) && !Object.isFrozen(value)) one.text = brief(value);
+      if (isData(value) && !Object.isFrozen(value)) one.text = this.#shared(brief(value));
       this.evaluations.push(one);
       this.open = one.parent ?? one.call.caller;
       return value;
@@ -177,6 +179,13 @@ export class Recorder {
   readonly noteRead = (key: string): void => {
     this.storageUses.push({ type: 'get', key, ...this.#now() });
   };
+
+  /** A long run describes the same values again and again, so equal texts are stored once. */
+  #shared(text: string): string {
+    const known = this.#texts.get(text);
+    if (known === undefined) this.#texts.set(text, text);
+    return known ?? text;
+  }
 
   #noteCopy(copy: unknown, original: unknown, by: Evaluation): void {
     if (!isData(copy) || !isData(original) || this.copies.has(copy)) return;
@@ -281,8 +290,10 @@ function isAround({ site: outer, end }: Evaluation, site: Site): boolean {
   return end === Number.POSITIVE_INFINITY && outer !== site && isInside(site.node, outer.node);
 }
 
+/** `push` reserves room for 16 more items, and most of these lists end with two or three. */
 function appended<T>(list: T[] | undefined, item: T): T[] {
   if (list === undefined) return [item];
+  if (list.length < MAX_COPIED_ITEMS) return list.concat([item]);
   list.push(item);
   return list;
 }
