@@ -24,7 +24,7 @@ import type { FailedCheck } from '../records.ts';
 import type { Sites } from '../sites.ts';
 import { isStall, type Load, Trials } from '../trials.ts';
 import { Graph } from './graph.ts';
-import { type Moment, Recorder } from './recorder.ts';
+import { ASIDE, type Moment, Recorder } from './recorder.ts';
 import { Restarts } from './restarts.ts';
 
 export interface RecordedRun {
@@ -60,18 +60,25 @@ export async function record(
     const run =
       typeof body === 'object' && body.kind === 'exploration'
         ? await recordPath(target, body, subject, clock)
-        : await recordCheck(target, body, subject, clock, trials);
+        : await recordCheck(target, body, { recorder, subject, trials, clock });
     return run && recorder.isComplete
       ? { ...run, graph: new Graph(recorder, sites, run.run, run.steps) }
       : undefined;
   });
 }
 
+interface Tools {
+  readonly recorder: Recorder;
+  readonly subject: Subject;
+  readonly trials: Trials;
+  readonly clock: Clock;
+}
+
 /** Records what `work` does with the subject. */
 export async function withRecorder<T>(
   sites: Sites,
   load: Load,
-  work: (tools: { recorder: Recorder; subject: Subject; trials: Trials; clock: Clock }) => Promise<T>,
+  work: (tools: Tools) => Promise<T>,
 ): Promise<T> {
   const clock = new Clock();
   const trials = new Trials();
@@ -90,9 +97,7 @@ type Facts = Omit<RecordedRun, 'graph'>;
 async function recordCheck(
   { replay, ending }: FailedCheck,
   check: Exclude<Body<unknown>, Exploration<unknown>>,
-  subject: Subject,
-  clock: Clock,
-  trials: Trials,
+  { recorder, subject, trials, clock }: Tools,
 ): Promise<Facts | undefined> {
   if (typeof check === 'object' && replay === undefined) return undefined;
   // Its recording would only stop at a limit.
@@ -119,6 +124,8 @@ async function recordCheck(
   };
   const restarts = new Map<Simulation | undefined, Restarts>();
   const onSimulation = (run: Simulation): void => {
+    // A check that plays many simulations fails in its last one.
+    recorder.makeRoom();
     const own = new Restarts();
     restarts.set(run, own);
     clock.follow(run);
@@ -215,6 +222,7 @@ class Clock {
     const host = this.#hosts.get(currentOutput());
     if (host !== undefined) this.watch?.(host.run, host.node);
     if (host !== undefined) return { run: host.run, node: host.node, step: host.run.steps };
+    if (this.#hosts.size > 0 && currentOutput() !== undefined) return { run: ASIDE, step: 0 };
     if (!this.#calls.has(callNumber())) this.beforeCall?.();
     const step = this.#calls.get(callNumber()) ?? this.#calls.size + 1;
     this.#calls.set(callNumber(), step);

@@ -16,6 +16,9 @@ export interface Moment {
   readonly step: number;
 }
 
+/** The `run` of a copy that a check restarts beside its simulation. No report shows it, so it isn't recorded. */
+export const ASIDE: object = Object.freeze({});
+
 /** One execution of a function. */
 export interface Call extends Moment {
   readonly routine: AnyNode;
@@ -113,6 +116,13 @@ export class Recorder {
     return this.evaluations.length <= MAX_EVALUATIONS;
   }
 
+  /** Drops what is recorded so far, unless it takes little room. */
+  makeRoom(): void {
+    if (this.evaluations.length < MAX_EVALUATIONS / 10) return;
+    for (const list of [this.calls, this.evaluations, this.effects, this.storageUses]) list.length = 0;
+    this.copies.clear();
+  }
+
   readonly hooks = {
     frame: (id: number, outer: Call | undefined, self: unknown): Call => {
       if (!this.isComplete) throw TOO_LONG;
@@ -126,7 +136,7 @@ export class Recorder {
       if (caller !== undefined) caller.callees = appended(caller.callees, call);
       this.open = caller;
       this.#callNumber = callNumber();
-      this.calls.push(call);
+      if (run !== ASIDE) this.calls.push(call);
       return call;
     },
     begin: (call: Call, id: number): Evaluation => {
@@ -152,8 +162,10 @@ export class Recorder {
     end: (one: Evaluation, value: unknown): unknown => {
       one.end = this.#clock++;
       one.value = value;
-      if (isData(value) && !Object.isFrozen(value)) one.text = this.#shared(brief(value));
-      this.evaluations.push(one);
+      if (one.call.run !== ASIDE) {
+        if (isData(value) && !Object.isFrozen(value)) one.text = this.#shared(brief(value));
+        this.evaluations.push(one);
+      }
       this.open = one.parent ?? one.call.caller;
       return value;
     },
@@ -171,13 +183,15 @@ export class Recorder {
     const { open } = this;
     const by = open !== undefined && asksFor(open, effect) ? open : undefined;
     const moment = this.#now();
+    if (moment.run === ASIDE) return;
     this.effects.push({ ...moment, effect, by, during: open });
     if (effect.type === 'put') this.storageUses.push({ type: 'put', key: effect.key, ...moment });
     if (by !== undefined) this.#noteCopy(payloadOf(effect), by.parts?.at(-1)?.value, by);
   };
 
   readonly noteRead = (key: string): void => {
-    this.storageUses.push({ type: 'get', key, ...this.#now() });
+    const moment = this.#now();
+    if (moment.run !== ASIDE) this.storageUses.push({ type: 'get', key, ...moment });
   };
 
   /** A long run describes the same values again and again, so equal texts are stored once. */
