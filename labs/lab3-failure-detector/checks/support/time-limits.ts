@@ -12,6 +12,8 @@ interface CalmStart {
   readonly nodes: readonly NodeId[];
   readonly delta: number;
   readonly calmDeltas: number;
+  /** For a long run: twenty times the steps that the handout's algorithm needs. */
+  readonly maxSteps?: number;
 }
 
 /** The limits hold for each `delta`, however late the first fault comes. The shortest run is first, because it is the easiest to read. */
@@ -19,21 +21,19 @@ const CALM_STARTS: readonly CalmStart[] = [
   { nodes: [0, 1, 2], delta: DELTA, calmDeltas: 2 },
   { nodes: [0, 1, 2, 3, 4], delta: 50, calmDeltas: 20 },
   { nodes: [0, 1, 2], delta: 1000, calmDeltas: 20 },
-  { nodes: [0, 1], delta: DELTA, calmDeltas: 1000 },
+  { nodes: [0, 1], delta: DELTA, calmDeltas: 1000, maxSteps: 200_000 },
 ];
 
 const FIRST_FAILOVER: Guarantee = { ...FAILOVER, title: 'Failover within 3 × delta' };
-
-/** Twenty times the steps that the handout's algorithm needs in the longest run. */
-const MAX_STEPS = 200_000;
 
 /** A request and its reply take at most this long without faults. */
 const ROUND_TRIP_MS = 20;
 
 /** In each run, the leader crashes, restarts, is cut off, and comes back. */
 export function expectTimeLimits(): void {
-  for (const { nodes, delta, calmDeltas } of CALM_STARTS) {
-    const run = runLeaders({ nodes, delta, maxSteps: MAX_STEPS });
+  for (const { calmDeltas, ...setting } of CALM_STARTS) {
+    const { nodes, delta } = setting;
+    const run = runLeaders(setting);
     const leader = Math.max(...nodes);
     const others = nodes.filter((id) => id !== leader);
     const expectLeader = (guarantee: Guarantee, when: string, ids: readonly NodeId[], within: number): void =>
