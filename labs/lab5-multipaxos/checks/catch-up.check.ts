@@ -3,7 +3,7 @@ import { deposit, deposits } from '../../bank-common/transactions.ts';
 import { type Lab5, request } from './interface.ts';
 import { ask, fixed, MS, runBank, SOON, serve, trusting } from './runs.ts';
 import { sweepDecisionWithoutVote, sweepLostBatch } from './support/crash-stories/catching-up.ts';
-import { sweepKeptDecisions } from './support/crash-stories/forgetting.ts';
+import { sweepKeptDecisions, sweepKeptVotes } from './support/crash-stories/forgetting.ts';
 import {
   expectAnswer,
   expectBounded,
@@ -144,6 +144,7 @@ check(
     hint: 'Store the state, and free slots with put(key, undefined). Keep and load the votes and decisions of all later slots.',
   },
   () => {
+    sweepKeptVotes();
     sweepKeptDecisions();
     expectBounded('storage');
   },
