@@ -12,7 +12,9 @@ const STUCK = { guarantee: { kind: 'progress' } };
 it.each([
   ['own-promise-unsynced', 'rp-durable', unsafe({ firstViolation: { rule: 'keeps-own-promise' } })],
   ['prepare-leaves-unsynced', 'rp-new-round', unsafe()],
-  ['votes-loaded-after-state', 'rp-checkpoints', unsafe({ laterStage: 'forgetting' })],
+  ['votes-loaded-after-state', 'rp-forgets', unsafe({ laterStage: 'forgetting' })],
+  ['votes-freed-up-to-state', 'rp-forgets', unsafe()],
+  ['votes-loaded-after-state', 'rp-checkpoints', unsafe()],
   ['votes-freed-up-to-state', 'rp-checkpoints', unsafe()],
   ['checkpoint-omits-promise', 'rp-checkpoints', unsafe({ firstViolation: { rule: 'remembers' } })],
   ['checkpoint-omits-own-round', 'rp-checkpoints', unsafe({ firstViolation: { rule: 'own-round' } })],
