@@ -59,6 +59,7 @@ function keysOf(steps: readonly TraceStep[], topic: Topic, wrong: FirstViolation
   const isOverdue = liveness || (cause !== undefined && due !== undefined);
   if (wrong !== undefined && !isOverdue)
     keys.push({ step: wrong.step, role: 'wrong', ...(cause === undefined && about) });
+  if (wrong?.contradicted !== undefined) keys.push({ ...wrong.contradicted, role: 'contradicted' });
   if (topic.type === 'thrown') keys.push({ step: lastAnswerOn(topic.loop, steps) ?? last, role: 'threw' });
   const events = eventsOf(topic, steps);
   // A crash within the harmful handler is a later step.

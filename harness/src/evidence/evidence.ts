@@ -5,6 +5,7 @@ import { JsonValue, TraceStep } from '../sim/traces/trace.ts';
 /**
  * Why a step is shown.
  * - `wrong`: it broke a rule first. `cause`: the earlier step that the rule blames, or the one that should have made progress.
+ * - `contradicted`: the earlier step that the wrong one contradicts. `write`: it last wrote a value that the wrong one read.
  * - `conflict`: an event that a broken guarantee is about. `harm`: the last of these.
  * - `progress`: the last one before a stall. `unanswered`: a request that waits. `repeated`: it begins a turn that repeats. `last-timer`: a timer
  *   that was never set again.
@@ -13,6 +14,8 @@ import { JsonValue, TraceStep } from '../sim/traces/trace.ts';
 const Role = z.enum([
   'wrong',
   'cause',
+  'contradicted',
+  'write',
   'conflict',
   'harm',
   'progress',

@@ -252,8 +252,12 @@ function relevantTrace(simulation: Simulation, focus: Focus): Trace | undefined 
   // A step that the rule names may be a heartbeat, or unknown to the node.
   const withNamed = (trace: Trace): Trace => {
     if (!simulation.details) return trace;
-    const { causeStep, namedSteps = [] } = firstViolation;
-    const kept = new Set([causeStep, ...[...namedSteps, ...trace.steps].map(({ step }) => step)]);
+    const { causeStep, contradicted, namedSteps = [] } = firstViolation;
+    const kept = new Set([
+      causeStep,
+      contradicted?.step,
+      ...[...namedSteps, ...trace.steps].map(({ step }) => step),
+    ]);
     return { ...whole, steps: whole.steps.filter(({ step }) => kept.has(step)) };
   };
   const past = causalPast(whole, firstViolation.step);

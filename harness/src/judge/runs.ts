@@ -202,7 +202,13 @@ export class Runs {
 /** A violation can name other steps, which would keep the nodes of their run in memory. */
 function withoutNodes(summary: RunSummary): RunSummary {
   const bare = (step: FirstViolation): FirstViolation => {
-    const { named: _named, cause: _cause, alsoBroken: _alsoBroken, ...violation } = step.violation;
+    const {
+      named: _named,
+      cause: _cause,
+      contradicts: _other,
+      alsoBroken: _also,
+      ...violation
+    } = step.violation;
     return { ...step, violation };
   };
   return { ...summary, wrongSteps: summary.wrongSteps.map((all) => all.map(bare)) };

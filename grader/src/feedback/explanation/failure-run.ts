@@ -38,7 +38,7 @@ export function keysOf(failure: CheckFailure, { hasMarks = true } = {}): readonl
     const { role, effect } = key;
     const step = trace?.steps.find((one) => one.step === key.step);
     if (step === undefined || (role === 'context' && i > 0 && isSetUp(step))) return [];
-    const isBlamed = role === 'wrong' || role === 'cause' || role === 'threw';
+    const isBlamed = ['wrong', 'cause', 'contradicted', 'threw'].includes(role);
     // A missed duty has only a cause, which can be a correct step.
     const isOmission = role === 'cause' && i === 0 && effect === undefined;
     const shownRole = role === 'cause' && i === 0 ? 'wrong' : role;
@@ -50,7 +50,7 @@ export function keysOf(failure: CheckFailure, { hasMarks = true } = {}): readonl
         note: [...(hasMarks ? marksOf(key) : []), note].filter(Boolean).join(', '),
         ...(key.marks && { isOfClient: true }),
         isBlamed,
-        isWrong: ['wrong', 'threw', 'harm', 'excess'].includes(shownRole),
+        isWrong: ['wrong', 'contradicted', 'threw', 'harm', 'excess'].includes(shownRole),
         isUnfinished: role === 'threw',
       },
     ];
@@ -97,6 +97,10 @@ function noteOf({ role, count = 1 }: KeyStep, { guarantee }: CheckFailure): stri
       return 'wrong step';
     case 'cause':
       return 'leads to the wrong step';
+    case 'contradicted':
+      return 'the wrong step contradicts this';
+    case 'write':
+      return 'last write';
     case 'harm':
       return guarantee === undefined ? 'the check fails' : 'breaks the guarantee';
     case 'progress':

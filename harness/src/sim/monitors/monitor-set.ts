@@ -17,6 +17,8 @@ export interface FirstViolation {
   readonly causeStep?: number | undefined;
   /** Likewise, those of its `named` steps. */
   readonly namedSteps?: readonly ConflictEvent[] | undefined;
+  /** Likewise, the effect that it `contradicts`. */
+  readonly contradicted?: ConflictEvent | undefined;
 }
 
 /** The monitors of one run, and the violations that they found. */
@@ -57,8 +59,19 @@ export class MonitorSet {
     const namedSteps = violation.named?.flatMap((one) =>
       one ? this.#eventsOf('step' in one ? one : { step: one }) : [],
     );
+    const [contradicted] = violation.contradicts ? this.#eventsOf(violation.contradicts) : [];
     const isLater = this.first !== undefined && this.first.step < number;
-    this.violations.push({ step: number, time, node, violation, isLater, stack, causeStep, namedSteps });
+    this.violations.push({
+      step: number,
+      time,
+      node,
+      violation,
+      isLater,
+      stack,
+      causeStep,
+      namedSteps,
+      contradicted,
+    });
   }
 
   /** The events that broke a guarantee, by the numbers of their steps. Empty unless a trace is recorded. */

@@ -47,6 +47,8 @@ export interface Violation {
   readonly isUnstored?: boolean;
   /** Further steps that `text` names, such as the earlier vote. Reports show them, with a witness's effect, and skip `undefined`. */
   readonly named?: readonly (ObservedStep | Witness | undefined)[] | undefined;
+  /** An earlier effect that `effect` contradicts. Either can be the mistake, so reports mark both, and quote the line of each. */
+  readonly contradicts?: Witness | undefined;
   /** The earlier step with the mistake. `effect` is about it. */
   readonly cause?: ObservedStep;
   /** @deprecated Ignored: reports follow the values themselves. */
