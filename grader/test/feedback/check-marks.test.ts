@@ -54,3 +54,25 @@ it('shows no tick and no points for a stage that only hidden checks grade', () =
   const result = { ...scored([{ points: 15 }, { points: 0, stage: 'second' }]), hiddenNotRun: 10 };
   expect(stageList(result, terminal)).toMatch(/· 2\. second +graded later$/);
 });
+
+it('joins the stages with the same result, but only above a failure', () => {
+  const listOf = (failure) => {
+    const result = scored(
+      [1, 2, 3, 4, 5].map((points) => ({ points, ...(points % 2 === 0 && { failure }) })),
+    );
+    const stages = result.checks.map(({ id, earned, points }) => ({
+      id,
+      title: id,
+      points: earned,
+      of: points,
+    }));
+    const checks = result.checks.map((check) => ({ ...check, stage: check.id }));
+    return stageList({ ...result, stages, checks }, terminal).split('\n');
+  };
+  expect(listOf(broken(undefined, { kind: 'thrown' }))).toEqual([
+    '  ✓ Stages 1, 3 and 5   9 of  9',
+    '  ✗ 2. c1               0 of  2  ← fix this first',
+    '  ✗ 4. c3               0 of  4',
+  ]);
+  expect(listOf(undefined)).toHaveLength(5);
+});

@@ -36,7 +36,7 @@ export interface Explanation {
   readonly tables?: readonly StateTable[] | undefined;
   /** After a stall of nodes without fields: what they have shown to others. */
   readonly ending?: string | undefined;
-  /** The calls down to the wrong effect or the exception, unless `chain` has them. */
+  /** The calls down to the wrong effect or the exception, unless `chain` quotes one of them. */
   readonly callers?: string | undefined;
   /** The excerpt of the code. */
   readonly chain: Chain;
@@ -77,7 +77,10 @@ export function explain(
   const chain = (failure.chain ?? []).map(printable);
   const { run, counterexample, callers = [] } = failure;
   const stack = chain[0]?.lines.filter(({ fn }) => fn !== undefined) ?? [];
-  const isStackShown = marks.length === 0 && stack.length >= callers.length;
+  const isQuoted = callers.some((call) =>
+    chain[0]?.lines.some(({ path, line }) => path === call.path && line === call.line),
+  );
+  const isStackShown = marks.length === 0 && (stack.length > 0 ? stack.length >= callers.length : isQuoted);
   const requirement = requirementOf(failure);
   const needsPlace = callers.length === 0 && (run === undefined || failure.place !== undefined);
   const { text, values } = comparisonOf(failure) ?? {};

@@ -1,5 +1,5 @@
 /** Puts the evidence of a run into words: why each key step matters, and how a stall ends. */
-import { failingNode, groupBy, type KeyStep, type TraceStep } from 'harness/trace';
+import { failingNode, groupBy, type KeyStep, MAX_STORY_ROWS, type TraceStep } from 'harness/trace';
 import { harmOf } from '../../judging/result/failure-text.ts';
 import type { CheckFailure } from '../../judging/result/schema.ts';
 import { counted, label } from '../../plain-text.ts';
@@ -10,12 +10,23 @@ import { type Format, isOutput, type Key, type Run } from '../picture/run.ts';
 
 const LAST_STEPS = 6;
 const MAX_STATUS = 120;
+/** The code of such a step is quoted, so its note is never left out. */
+const QUOTED_ROLES: readonly KeyStep['role'][] = ['contradicted', 'write'];
 
+/** A long picture tells the story up to the wrong step. After it, only the harm, its events, and crashes and restarts are left. */
 export function failurePicture(failure: CheckFailure, format: Format): Picture | undefined {
   const { trace, evidence } = failure.run ?? {};
   const keys = keysOf(failure);
   if (trace === undefined || keys.length === 0) return undefined;
-  return keyPicture({ trace, format, keys, background: evidence?.background, inbox: inboxIn(failure) });
+  const run = { trace, format, keys, background: evidence?.background, inbox: inboxIn(failure) };
+  const picture = keyPicture(run);
+  const wrong = evidence?.steps.find(({ role }) => role === 'wrong')?.step;
+  if (wrong === undefined || picture.rows.length <= MAX_STORY_ROWS) return picture;
+  const named = evidence?.steps.filter(({ role }) => role !== 'context') ?? [];
+  const crashes = trace.steps.filter(({ event }) => event.type === 'crash' || event.type === 'start');
+  const kept = new Set([...named, ...crashes].map(({ step }) => step));
+  const fewer = keys.filter(({ step }) => step <= wrong || kept.has(step));
+  return keyPicture({ ...run, keys: fewer, storyEnd: wrong });
 }
 
 /** A whole run needs no stored counts. Of a shortened run that an earlier version stored, the inputs are unknown. */
@@ -43,13 +54,17 @@ export function keysOf(failure: CheckFailure, { hasMarks = true } = {}): readonl
     const isOmission = role === 'cause' && i === 0 && effect === undefined;
     const shownRole = role === 'cause' && i === 0 ? 'wrong' : role;
     const note = isOmission ? 'progress was due here' : noteOf({ ...key, role: shownRole }, failure);
+    const quoted = all.filter((one) => one.step === key.step && QUOTED_ROLES.includes(one.role));
+    const isWrite = ['write', 'context'].includes(role) && quoted.some((one) => one.role === 'write');
+    const notes = new Set([note, ...quoted.map((one) => noteOf(one, failure))]);
     return [
       {
         step: key.step,
         effect,
-        note: [...(hasMarks ? marksOf(key) : []), note].filter(Boolean).join(', '),
+        note: [...(hasMarks ? marksOf(key) : []), ...notes].filter(Boolean).join(', '),
         ...(key.marks && { isOfClient: true }),
         isBlamed,
+        ...(isWrite && { isWrite }),
         isWrong: ['wrong', 'contradicted', 'threw', 'harm', 'excess'].includes(shownRole),
         isUnfinished: role === 'threw',
       },
@@ -98,7 +113,7 @@ function noteOf({ role, count = 1 }: KeyStep, { guarantee }: CheckFailure): stri
     case 'cause':
       return 'leads to the wrong step';
     case 'contradicted':
-      return 'the wrong step contradicts this';
+      return 'contradicted below';
     case 'write':
       return 'last write';
     case 'harm':

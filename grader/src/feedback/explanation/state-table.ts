@@ -10,7 +10,7 @@ export interface StateTable {
   /** The fields that differ. */
   readonly rows: readonly (readonly string[])[];
   readonly timers?: readonly string[];
-  /** The other fields, such as `term = 3`. */
+  /** The fields that have only one value, such as `term = 3`. */
   readonly equal: readonly string[];
   /** Lines below the rows. */
   readonly notes?: readonly string[];
@@ -20,20 +20,36 @@ const MAX_CELL = 60;
 const MAX_DISK_CELL = 120;
 
 export function stateTables({ run, restart }: CheckFailure): readonly StateTable[] {
-  const { nodes = [], fields } = run?.evidence ?? {};
-  const live = nodes.filter(({ isUp }) => isUp);
-  const tables: StateTable[] = [];
-  if (live.length > 0 && fields !== undefined)
-    tables.push({
-      ...tableOf(['At the end', ...live.map(({ node }) => `node ${node}`)], fields),
-      timers: ['pending timers', ...live.map(({ timers }) => cell(timers.join(', ') || 'none'))],
-    });
+  const tables = endTables(run);
   if (restart !== undefined)
     tables.push(
       tableOf([`Node ${restart.node} read`, 'before the crash', 'after the restart'], restart.fields),
     );
   if (restart?.disk !== undefined) tables.push(diskTable(restart.disk));
   return tables;
+}
+
+/** A step depends only on its own node. So if one is blamed, the other nodes are left out. */
+function endTables(run: CheckFailure['run']): StateTable[] {
+  const { nodes = [], fields, steps: [first] = [] } = run?.evidence ?? {};
+  const live = nodes.filter(({ isUp }) => isUp);
+  if (live.length === 0 || fields === undefined) return [];
+  const isBlamed = first?.role === 'wrong' || first?.role === 'cause';
+  const blamed = run?.trace?.steps.find(({ step }) => isBlamed && step === first.step);
+  const own = live.findIndex(({ node }) => node === blamed?.node);
+  const shown = <T>(columns: readonly T[]): readonly T[] =>
+    own < 0 || columns.length === 1 ? columns : columns.slice(own, own + 1);
+  const table = tableOf(
+    ['At the end', ...shown(live).map(({ node }) => `node ${node}`)],
+    fields.map(({ name, values }) => ({ name, values: shown(values) })),
+  );
+  const timers = shown(live).map((one) => cell(one.timers.join(', ') || 'none'));
+  return [{ ...table, timers: ['pending timers', ...timers] }];
+}
+
+/** What stands before the list `equal`. A single node has nothing to be equal to. */
+export function listLabel({ head }: StateTable): string {
+  return head.length > 2 ? 'equal:' : 'fields:';
 }
 
 function diskTable({ rows, otherCount, missing, missingCount }: Disk): StateTable {
@@ -65,7 +81,7 @@ function diskCells({ key, similarCount, value, isRead, event, calls }: Disk['row
 }
 
 function tableOf(head: readonly string[], fields: readonly FieldRow[]): StateTable {
-  const hasColumns = ({ values }: FieldRow): boolean => values.length === head.length - 1;
+  const hasColumns = ({ values }: FieldRow): boolean => values.length > 1;
   const cellsOf = ({ name, values }: FieldRow): string[] => [name, ...values].map(cell);
   return {
     head,

@@ -11,6 +11,8 @@
  *   request or an answer that the failure names.
  * - Puts and syncs, if a crash can lose them.
  * - Timers, if the step's note can be about them: nothing is chosen, and a timer fired or the step is silent.
+ *
+ * A step that is marked for a write tells no timers, and no messages but a chosen one.
  */
 import { groupBy, isLost, nameOf, type TraceEffect, type TraceStep } from 'harness/trace';
 import type { Facts, Sent } from './facts.ts';
@@ -22,7 +24,7 @@ export function effectsToTell(
   isDrawn: (message: Sent) => boolean,
   facts: Facts,
 ): readonly TraceEffect[] {
-  const { note, isBlamed = false, isOfClient = false } = facts.keyOf(step) ?? {};
+  const { note, isBlamed = false, isOfClient = false, isWrite = false } = facts.keyOf(step) ?? {};
   const chosen = chosenEffect(step, facts);
   const all = step.effects.filter(({ type }) => type !== 'log');
   const front = all.filter((one) => (chosen && nameOf(one) === nameOf(chosen)) || !isBackground(one, facts));
@@ -40,7 +42,8 @@ export function effectsToTell(
   const isShown = (one: Sent): boolean => isDrawn(one) || (isFollowed && !isCutOff(one));
   const messages = newsOf(step, facts).filter((one) => isQuestion || isBlamed || !isShown(one));
   const tellsStorage = needsStorage(step, facts);
-  const tellsTimers = Boolean(note) && chosen === undefined && (step.event.type === 'timer' || isSilent);
+  const tellsTimers =
+    Boolean(note) && !isWrite && chosen === undefined && (step.event.type === 'timer' || isSilent);
   return front.filter((one) => {
     if (one.type === 'send') return messages.some(({ copies }) => copies.includes(one));
     if (one === chosen) return true;
@@ -69,6 +72,7 @@ function newsOf(step: TraceStep, facts: Facts): readonly Sent[] {
   const chosen = chosenEffect(step, facts);
   const all = facts.sentBy(step);
   if (chosen && isOutput(chosen)) return all.filter(({ copies }) => copies.some((one) => one === chosen));
+  if (facts.detail === 'brief' && facts.keyOf(step)?.isWrite) return [];
   const skipsRoutine = facts.detail === 'brief' && !facts.keyOf(step)?.isBlamed;
   return all.filter((one) => !isBackground(one.copies[0], facts) && !(skipsRoutine && isRoutine(one, facts)));
 }

@@ -52,7 +52,7 @@ function isSibling(earlier: TraceStep, step: TraceStep, facts: Facts): boolean {
   const keys = [earlier, step].map(facts.keyOf);
   const notes = new Set(keys.map((key) => key?.note).filter(Boolean));
   if (facts.detail !== 'question') {
-    if (keys.some((key) => key?.isBlamed)) return false;
+    if (keys.some((key) => key?.isBlamed || key?.isWrite)) return false;
     if (notes.size === 0) return true;
   }
   return notes.size <= 1 && outputsOf(earlier, facts) === outputsOf(step, facts);

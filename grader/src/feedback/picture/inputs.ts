@@ -1,6 +1,6 @@
 /**
  * Between a picture's first and last row, every message and request that the failing node received is drawn, except those of the
- * background. More than three in a row are counted by type.
+ * background. More than three in a row are counted by type, and so are all after the `storyEnd`.
  */
 import { groupBy, inputOf, type JsonValue, MAX_DRAWN_INPUTS, type TraceStep, typeOf } from 'harness/trace';
 import type { Facts } from './facts.ts';
@@ -23,8 +23,9 @@ interface Stretch {
 
 /** The inputs that these rows lack, and that are too few to be counted. */
 export function inputsToDraw(rows: readonly Row[], facts: Facts): readonly TraceStep[] {
-  return stretchesOf(rows, facts).flatMap(({ steps, counts }) =>
-    sumOf(counts) <= MAX_DRAWN_INPUTS ? steps : [],
+  const { storyEnd = Number.POSITIVE_INFINITY } = facts;
+  return stretchesOf(rows, facts).flatMap(({ from, steps, counts }) =>
+    from < storyEnd && sumOf(counts) <= MAX_DRAWN_INPUTS ? steps : [],
   );
 }
 

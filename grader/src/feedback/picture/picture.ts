@@ -19,6 +19,8 @@ import { eventText, oneLine } from './step-text.ts';
 
 /** With more nodes, only those that take part get a lane. */
 const MAX_LANES = 7;
+/** In ms. */
+const LONG_TIME = 1000;
 const KINDS: Partial<Record<TraceStep['event']['type'], Row['kind']>> = {
   deliver: 'message',
   lose: 'message',
@@ -31,13 +33,18 @@ const KINDS: Partial<Record<TraceStep['event']['type'], Row['kind']>> = {
 export function keyPicture(run: Run): Picture {
   const facts = factsOf(run, 'brief');
   const keys = run.keys.flatMap(({ step }) => facts.numbered(step) ?? []);
-  const shown = stepsToShow(keys, run.trace, {
-    background: run.background ?? [],
-    rowCount: (steps) => rowCountOf(groupsOf(steps, facts), facts),
-    hasNote: (step) => Boolean(facts.keyOf(step)?.note),
-    isLate: (arrival, among) => isLate(arrival, among, facts),
-    standsOut: (step) => facts.lanes.turns.has(step) || isMadeUp(step, facts),
-  });
+  const story = run.trace.steps.filter(({ step }) => step <= (run.storyEnd ?? step));
+  const shown = stepsToShow(
+    keys,
+    { ...run.trace, steps: story },
+    {
+      background: run.background ?? [],
+      rowCount: (steps) => rowCountOf(groupsOf(steps, facts), facts),
+      hasNote: (step) => Boolean(facts.keyOf(step)?.note),
+      isLate: (arrival, among) => isLate(arrival, among, facts),
+      standsOut: (step) => facts.lanes.turns.has(step) || isMadeUp(step, facts),
+    },
+  );
   const { rows } = pictureOf(shown, facts);
   const indexes = rowsByStep(rows);
   const drawn = [...shown].filter(({ step }) => indexes.has(step));
@@ -131,12 +138,19 @@ function pictureOf(shown: ReadonlySet<TraceStep>, facts: Facts, groups = groupsO
   return {
     nodes: trace.nodes,
     unit: trace.untimed ? 'step' : 'ms',
-    needsTimes: rows.filter(({ kind }) => kind === 'timer').length > 1,
+    needsTimes: needsTimes(rows, facts),
     slot: hasValues ? lanes.slot : undefined,
     ...(hasValues && { words: trace.logWords }),
     values: lanes.values,
     rows: facts.detail === 'brief' ? rows.filter((row) => !isIdleCut(row, cuts, facts)) : rows,
   };
+}
+
+/** Times matter if a timer is marked, or if the rows span a long time. */
+function needsTimes(rows: readonly Row[], { numbered }: Facts): boolean {
+  const times = rows.flatMap(({ steps }) => numbered(steps[0]?.step)?.time ?? []);
+  const span = (times.at(-1) ?? 0) - (times[0] ?? 0);
+  return span >= LONG_TIME || rows.some(({ kind, note }) => kind === 'timer' && note !== '');
 }
 
 /** The cuts behind the losses that a group shows: in its words, as crosses, or in the rows of its `lost` messages. */

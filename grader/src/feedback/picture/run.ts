@@ -15,6 +15,8 @@ export interface Key {
   readonly effect?: number | undefined;
   /** It has the mistake, so its row says what it did. */
   readonly isBlamed?: boolean | undefined;
+  /** It matters for a value that it wrote, and not for its messages or timers. */
+  readonly isWrite?: boolean | undefined;
   /** It broke a rule or a guarantee. */
   readonly isWrong?: boolean | undefined;
   /** It has a request or an answer that the failure names. Then all requests say which client sent them. */
@@ -29,6 +31,8 @@ export interface Run {
   readonly format: Format;
   /** The most important first. */
   readonly keys: readonly Key[];
+  /** After this step, only key steps are drawn. */
+  readonly storyEnd?: number | undefined;
   /** The messages and timers that don't matter. */
   readonly background?: readonly string[] | undefined;
   /** The failing node, and the counts of its inputs that `trace` lacks. Here, steps have their numbers in `trace`. */

@@ -32,7 +32,10 @@ export function failureText(
 ): string[] {
   const verdict = verdictText(`${label}  `, explanation, options).trimStart();
   // A command that we wrap can't be pasted.
-  return [...evidenceText(explanation, options), command ? `${verdict}\n${INDENT}${command}` : verdict];
+  const next = [options.hints && `Hints: ${options.hints}`, command].flatMap((line) =>
+    line ? INDENT + line : [],
+  );
+  return [...evidenceText(explanation, options), [verdict, ...next].join('\n')];
 }
 
 function verdictText(
@@ -52,12 +55,11 @@ function verdictText(
 }
 
 function evidenceText(explanation: Explanation, options: Options): string[] {
-  const { terminal, hints } = options;
+  const { terminal } = options;
   const { where, callers } = explanation;
   const pointers = [
     where && paragraph(terminal, where, INDENT),
     callers && paragraph(terminal, `Calls: ${callers}`, INDENT.repeat(2), INDENT),
-    hints && `${INDENT}Hints: ${hints}`,
   ];
   return [
     ...runText(explanation, options),

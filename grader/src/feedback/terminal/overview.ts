@@ -1,10 +1,12 @@
 /** The top of a result: how far a student is. */
+import { groupBy } from 'harness/trace';
 import stringWidth from 'string-width';
 import { isNotBegun, isUnfinished } from '../../judging/points/limit.ts';
 import { nextFailure } from '../../judging/points/next-failure.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
 import { paragraph, row, type Terminal, table } from '../../terminal-text.ts';
 import { CHECK_MARKS, type CheckMark, markBeside } from '../check-marks.ts';
+import { formatIds } from '../picture/node-ids.ts';
 
 const GRADED_LATER = 'graded later';
 
@@ -31,6 +33,8 @@ export function verdictOf(checks: readonly CheckResult[]): CheckResult['verdict'
 }
 
 interface StageLine {
+  /** A part without a stage has none. */
+  readonly number?: number;
   readonly title: string;
   readonly points: number;
   readonly of: number;
@@ -62,6 +66,7 @@ function stagesOf({ stages = [], parts, checks: all }: Result): readonly StageLi
   return [
     ...stages.map((stage, i) => ({
       ...stage,
+      number: i + 1,
       title: `${i + 1}. ${stage.title}`,
       checks: staged.filter((check) => check.stage === stage.id),
     })),
@@ -77,10 +82,32 @@ export function stageLine(result: Result, terminal: Terminal): string {
   return paragraph(terminal, `${marks}${next ? `  ${next.title}: ${next.points} of ${next.of}` : ''}`, '  ');
 }
 
+interface StageRow extends StageLine {
+  readonly mark: CheckMark;
+  readonly note: string;
+}
+
+/** Stages with the same mark and the same note share a row. */
+function joinedStages(stages: readonly StageRow[]): readonly StageRow[] {
+  const kindOf = ({ number, title, mark, note }: StageRow): string =>
+    number === undefined ? title : `${mark} ${note}`;
+  return groupBy(stages, kindOf).map((same) => {
+    if (same.length === 1) return same[0];
+    const numbers = same.flatMap(({ number }) => number ?? []);
+    return {
+      ...same[0],
+      title: `Stages ${formatIds(numbers, [])}`,
+      points: same.reduce((sum, { points }) => sum + points, 0),
+      of: same.reduce((sum, { of }) => sum + of, 0),
+    };
+  });
+}
+
+/** A row for each stage. Above a failure, the room goes to its explanation, and only the stages that stand out keep their own. */
 export function stageList(result: Result, terminal: Terminal): string {
   const forfeits = new Map(result.parts.map(({ id, forfeited }) => [id, forfeited]));
   const next = nextFailure(result);
-  const rows = stagesOf(result).map((stage) => {
+  const stages = stagesOf(result).map((stage): StageRow => {
     const { checks } = stage;
     const mark = markOf(stage, result);
     const [forfeit] = checks.every(({ part }) => forfeits.get(part))
@@ -96,11 +123,14 @@ export function stageList(result: Result, terminal: Terminal): string {
       mark === 'warning' && stage.points < stage.of ? 'deduction' : '',
       mark === 'warning' ? 'fails, but costs no more points' : '',
     ];
+    return { ...stage, mark: isToDo ? 'not-run' : mark, note: notes.find((note) => note !== '') ?? '' };
+  });
+  const rows = (next === undefined || next.isWarning ? stages : joinedStages(stages)).map((stage) => {
     const points = `${String(stage.points).padStart(2)} of ${String(stage.of).padStart(2)}`;
     return [
-      `  ${colouredMark(terminal, isToDo ? 'not-run' : mark)} ${stage.title}`,
+      `  ${colouredMark(terminal, stage.mark)} ${stage.title}`,
       isGradedLater(stage, result) ? GRADED_LATER : points,
-      terminal.colour.dim(notes.find((note) => note !== '') ?? ''),
+      terminal.colour.dim(stage.note),
     ];
   });
   const lines = table(rows).split('\n');

@@ -63,7 +63,7 @@ export interface ResultOptions extends Pick<TextOptions, 'terminal' | 'source'> 
 }
 
 const MAX_IN_REPORT = 6;
-const MAX_NAMED = 3;
+const MAX_NAMED = 2;
 const MAX_TO_DO = 4;
 /** With a longer list, the stages stand for the checks. */
 const MAX_LIST_ROWS = { alone: 30, aboveFailure: 13 };

@@ -2,7 +2,7 @@
 import stringWidth from 'string-width';
 import { counted } from '../../plain-text.ts';
 import { type Terminal, table, wrappedLines } from '../../terminal-text.ts';
-import type { StateTable } from '../explanation/state-table.ts';
+import { listLabel, type StateTable } from '../explanation/state-table.ts';
 
 const INDENT = '  ';
 /** Further fields that differ are counted. */
@@ -10,14 +10,16 @@ const MAX_ROWS = 12;
 const MIN_CELL = 4;
 const GAP = 2;
 
-export function stateText({ head, rows, timers, equal, notes = [] }: StateTable, terminal: Terminal): string {
+export function stateText(state: StateTable, terminal: Terminal): string {
+  const { head, rows, timers, equal, notes = [] } = state;
+  const label = listLabel(state);
   const { dim } = terminal.colour;
   const cells = [head, ...rows.slice(0, MAX_ROWS), ...(timers ? [timers] : [])];
   const [title = '', ...body] = tableLines(cells, terminal.width - INDENT.length);
-  const width = terminal.width - `${INDENT}equal: `.length;
+  const width = terminal.width - `${INDENT}${label} `.length;
   const list = packed(equal, width - 1)
     .flatMap((items, i, all) => wrappedLines(items.join(', ') + (i < all.length - 1 ? ',' : ''), width))
-    .map((line, i) => `${i === 0 ? 'equal:' : '      '} ${line}`);
+    .map((line, i) => `${i === 0 ? label : ' '.repeat(label.length)} ${line}`);
   const rest = rows.length > MAX_ROWS ? [dim(`… and ${counted(rows.length - MAX_ROWS, 'more field')}`)] : [];
   const below = notes.flatMap((note) => wrappedLines(note, terminal.width - INDENT.length));
   return [dim(title), ...body, ...rest, ...list, ...below].map((line) => INDENT + line).join('\n');

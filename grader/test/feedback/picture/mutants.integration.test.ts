@@ -54,12 +54,14 @@ it.each([
       )
       .filter(({ event }) => !evidence.background?.includes(nameOf(event)));
     const sumOf = (numbers) => numbers.reduce((sum, one) => sum + Number(one), 0);
-    const counts = rows
-      .filter(({ text }) => text.includes('also got'))
-      .map(({ text }) => sumOf(text.match(/(?<=got |, )\d+/g)));
-    expect(sumOf(counts), outcome.id).toBe(undrawn.length);
+    const countsIn = (some) =>
+      some
+        .filter(({ text }) => text.includes('also got'))
+        .map(({ text }) => sumOf(text.match(/(?<=got |, )\d+/g)));
+    expect(sumOf(countsIn(rows)), outcome.id).toBe(undrawn.length);
+    const wrong = rows.findIndex(({ note }) => /(^|, )wrong step/.test(note));
     expect(
-      counts.filter((count) => count <= 3),
+      countsIn(wrong < 0 ? rows : rows.slice(0, wrong)).filter((count) => count <= 3),
       outcome.id,
     ).toEqual([]);
 

@@ -6,11 +6,12 @@ import { readLab } from '../../../src/course/catalogue.ts';
 import { hintsOfStage } from '../../../src/course/stage-hints.ts';
 import { explain } from '../../../src/feedback/explanation/explanation.ts';
 import { explanationText } from '../../../src/feedback/terminal/explanation-text.ts';
+import { run } from '../viewer/runs.ts';
 
-function textOf(facts, width = 80) {
+function textOf(facts, width = 80, index = 1) {
   const failure = { kind: 'property', message: 'wrong', counterexample: [], ...facts };
   const terminal = { width, colour: new Chalk({ level: 0 }) };
-  return explanationText(explain(failure, undefined, { lab: { id: 'lab99' } }), { terminal })[1];
+  return explanationText(explain(failure, undefined, { lab: { id: 'lab99' } }), { terminal })[index];
 }
 
 const NODES = [
@@ -31,6 +32,33 @@ it('sets the live nodes side by side', () => {
     '  pending timers  election  none',
     '  equal: term = 45',
   ]);
+});
+
+it.each(['wrong', 'cause'])('has only the node of a step with the role %s', (role) => {
+  const fields = [
+    { name: 'vote', values: ['0', 'null'] },
+    { name: 'term', values: ['45'] },
+  ];
+  const trace = run([{ node: 2, event: { type: 'timer', name: 'beat' } }], { nodes: [0, 1, 2] });
+  const evidence = { steps: [{ step: 1, role }], nodes: NODES, fields };
+  expect(textOf({ run: { trace, evidence } }, 80, 2).split('\n')).toEqual([
+    '  At the end      node 2',
+    '  pending timers  none',
+    '  fields: vote = null, term = 45',
+  ]);
+});
+
+it.each([
+  [9, undefined],
+  [8, 'onTimer:9 → prepare (a.ts:20)'],
+])('gives the calls only if the excerpt quotes none: line %i', (line, text) => {
+  const callers = [
+    { path: 'a.ts', line: 20, fn: 'A.prepare' },
+    { path: 'a.ts', line: 9, fn: 'A.onTimer' },
+  ];
+  const chain = [{ text: '', lines: [{ path: 'a.ts', line, code: 'f();', values: [], rank: 0 }] }];
+  const failure = { kind: 'property', message: 'wrong', counterexample: [], callers, chain };
+  expect(explain(failure, undefined, { lab: { id: 'lab99' } }).callers).toBe(text);
 });
 
 it('shows or counts each field, within the terminal', () => {

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { RANKS, rankOf } from '../../../judging/result/warning-rank.ts';
 import { label } from '../../../plain-text.ts';
 import type { Explanation } from '../../explanation/explanation.ts';
-import type { StateTable } from '../../explanation/state-table.ts';
+import { listLabel, type StateTable } from '../../explanation/state-table.ts';
 import { layOut } from '../../picture/draw/layout.ts';
 import { PictureView } from '../../picture/draw/picture-view.tsx';
 import { CodeView, type StudentFiles } from '../code/code-view.tsx';
@@ -89,14 +89,11 @@ export function ExplanationView(props: ExplanationProps): JSX.Element {
   );
 }
 
-export function Fields({
-  table: { head, rows, timers, equal, notes = [] },
-}: {
-  readonly table: StateTable;
-}): JSX.Element {
+export function Fields({ table }: { readonly table: StateTable }): JSX.Element {
+  const { head, rows, timers, equal, notes = [] } = table;
   return (
     <table class="field-table">
-      {equal.length > 0 && <caption>equal: {equal.join(', ')}</caption>}
+      {equal.length > 0 && <caption>{`${listLabel(table)} ${equal.join(', ')}`}</caption>}
       <tbody>
         {[head, ...rows, ...(timers ? [timers] : [])].map((row, i) => (
           <tr key={i}>
