@@ -26,7 +26,7 @@ const MAX_WHOLE = 10;
 const MAX_HOPS = 4;
 /** What fits on a slide. */
 export const MAX_ROWS = 15;
-export const MAX_STORY_ROWS = 12;
+const MAX_STORY_ROWS = 12;
 /** Each try draws the picture, so a long run offers only so many steps of a kind. */
 const MAX_TRIES = 30;
 

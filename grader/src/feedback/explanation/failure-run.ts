@@ -1,5 +1,5 @@
 /** Puts the evidence of a run into words: why each key step matters, and how a stall ends. */
-import { failingNode, groupBy, type KeyStep, MAX_STORY_ROWS, type TraceStep } from 'harness/trace';
+import { failingNode, groupBy, type KeyStep, type TraceStep } from 'harness/trace';
 import { harmOf } from '../../judging/result/failure-text.ts';
 import type { CheckFailure } from '../../judging/result/schema.ts';
 import { counted, label } from '../../plain-text.ts';
@@ -10,6 +10,7 @@ import { type Format, isOutput, type Key, type Run } from '../picture/run.ts';
 
 const LAST_STEPS = 6;
 const MAX_STATUS = 120;
+const MAX_SHORT_ROWS = 10;
 /** The code of such a step is quoted, so its note is never left out. */
 const QUOTED_ROLES: readonly KeyStep['role'][] = ['contradicted', 'write'];
 
@@ -21,7 +22,7 @@ export function failurePicture(failure: CheckFailure, format: Format): Picture |
   const run = { trace, format, keys, background: evidence?.background, inbox: inboxIn(failure) };
   const picture = keyPicture(run);
   const wrong = evidence?.steps.find(({ role }) => role === 'wrong')?.step;
-  if (wrong === undefined || picture.rows.length <= MAX_STORY_ROWS) return picture;
+  if (wrong === undefined || picture.rows.length <= MAX_SHORT_ROWS) return picture;
   const named = evidence?.steps.filter(({ role }) => role !== 'context') ?? [];
   const crashes = trace.steps.filter(({ event }) => event.type === 'crash' || event.type === 'start');
   const kept = new Set([...named, ...crashes].map(({ step }) => step));

@@ -77,12 +77,16 @@ function newsOf(step: TraceStep, facts: Facts): readonly Sent[] {
   return all.filter((one) => !isBackground(one.copies[0], facts) && !(skipsRoutine && isRoutine(one, facts)));
 }
 
-/** A routine message announces its step's indication or vote, or is a plain reply. One that a key step lost to a cut never is. */
+/**
+ * A routine message announces its step's indication or vote, passes an unmarked request on, or is a plain reply. One that a key step
+ * lost to a cut never is.
+ */
 function isRoutine(message: Sent, { keyOf }: Facts): boolean {
   const { step, copies } = message;
   const key = keyOf(step);
   if (key && isCutOff(message)) return false;
   if (step.effects.some(({ type }) => type === 'emit')) return true;
+  if (step.event.type === 'request') return !key?.note && !copies.every(isLost);
   if (step.event.type !== 'deliver') return false;
   const hasVoted = step.logRange?.[0] !== step.logRange?.[1];
   const isPlainReply = key === undefined || (!key.note && copies.length === 1 && !isLost(copies[0]));

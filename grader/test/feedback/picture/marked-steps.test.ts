@@ -84,6 +84,16 @@ it('leaves out the way from the wrong step to the harm, if the picture is long',
     const { rows } = pictureOf(run(drafts, { nodes }), [...keys, ...others]);
     return rows.map(({ steps, text }) => steps[0]?.step ?? text);
   };
-  expect(stepsOf(12)).toHaveLength(12);
-  expect(stepsOf(13)).toEqual([1, 2, 5, 6, 8, '… node 0 also got 1 ask', 13]);
+  expect(stepsOf(10)).toHaveLength(10);
+  expect(stepsOf(11)).toEqual([1, 2, 5, 6, 8, '… node 0 also got 1 ask', 11]);
+});
+
+it('tells what a request sent only if it is marked, or if the message was lost', () => {
+  const textOf = (role, fate) => {
+    const trace = run([{ node: 0, event: REQUEST, effects: [send(1, { type: 'tell' }, fate)] }], { nodes });
+    return linesOf(pictureOf(trace, [{ step: 1, role }])).join('\n');
+  };
+  expect(textOf('context', 'sent')).not.toContain('tell');
+  expect(textOf('context', 'lost')).toContain('tell');
+  expect(textOf('unanswered', 'sent')).toContain('tell');
 });
