@@ -290,11 +290,22 @@ describe('a sentence about what a node received', () => {
     run.learn(2, 0, 0);
     run.learn(3, 0, 2, { type: 'emit', indication: { type: 'decide', value: 'b' } });
     expect(run.violations[0]).toMatchObject({
-      text: 'decided "b" after learns for "b" from node 1 in round 1, and for "a" from nodes 0 and 2 in round 2; expected "a"',
+      text: 'decided "b" after a quorum of learns for "a" in round 2',
+      named: [{ time: 3 }, { time: 2 }],
       requirement: '4.8',
       quotes: '4.20',
       field: 'value',
     });
+  });
+
+  it('has all learns if none is in a quorum, and their value once', () => {
+    const run = new Run();
+    run.start(0, 0);
+    run.step(1, 0, deliver(1, { type: 'learn', from: 1, rnd: 1, val: 'a' }));
+    run.learn(2, 0, 2, decide);
+    expect(run.violations[0]?.text).toBe(
+      'decided "a" after learns for "a" from node 1 in round 1, and from node 2 in round 2; expected 2 for its value in one round',
+    );
   });
 
   it('has the promises for other rounds', () => {
@@ -310,5 +321,32 @@ describe('a sentence about what a node received', () => {
       ...[0, 1, 2].map((to) => send(to, { type: 'accept', from: 2, rnd: 5, val: 'a' })),
     );
     expect(run.violations[0]?.text).toContain('round 5 after promises from nodes 0 and 1 for round 2;');
+  });
+});
+
+describe('a second value in a round', () => {
+  const accept = (val: string) => send(1, { type: 'accept', from: 0, rnd: 0, val });
+  const prepare = send(1, { type: 'prepare', from: 0, crnd: 0 });
+
+  function violationAfter(...events: NodeEvent[]): Violation | undefined {
+    const rules = safetyRules([0, 1, 2]);
+    const step = (event: NodeEvent, ...effects: Effect[]) =>
+      rules.step({ time: 0, node: 0, event, effects, done: effects.length });
+    step(timer('first'), prepare, accept('a'));
+    for (const event of events) step(event);
+    return step(timer('second'), accept('b'));
+  }
+
+  it('contradicts the first accept', () => {
+    expect(violationAfter()).toMatchObject({
+      rule: 'one-value-per-round',
+      contradicts: { effect: accept('a') },
+    });
+  });
+
+  it('is the only mistake after a crash', () => {
+    const violation = violationAfter({ type: 'crash' });
+    expect(violation).toMatchObject({ rule: 'leave-old-rounds', named: [{}, { effect: accept('a') }, {}] });
+    expect(violation?.contradicts).toBeUndefined();
   });
 });

@@ -472,3 +472,51 @@ it.each([
   const effects = [put('vote'), SYNC, send(1, { type: 'learn', from: 2, ...vote })];
   expect(run.step(2, deliver(1, { type: 'accept', from: 1, ...vote }), effects)).toBe(rule);
 });
+
+describe('a verdict', () => {
+  const accept = (val: Message[string], rnd = 2): Message => ({ type: 'accept', from: 2, slot: 1, rnd, val });
+  const learn = (from: NodeId, rnd = 2): Message => ({ type: 'learn', from, slot: 1, rnd, val: first });
+
+  function leading(): Run {
+    const run = new Run();
+    run.lead();
+    for (const from of [0, 1])
+      run.step(2, deliver(from, { type: 'promise', from, to: 2, rnd: 2, slots: [] }));
+    const event = { type: 'request', client: 100, request: { type: 'request', ...first } } as const;
+    run.step(2, event, [put('vote'), send(0, accept(first))]);
+    return run;
+  }
+
+  it('has the accept that a second value contradicts', () => {
+    const run = leading();
+    run.step(2, TICK, [send(0, accept(other))]);
+    expect(run.violations).toMatchObject([
+      { rule: 'one-value', effect: 0, contradicts: { effect: send(0, accept(first)) } },
+    ]);
+  });
+
+  it('does not blame the apply for a missing reply', () => {
+    const run = leading();
+    for (const id of [0, 1]) run.step(id, deliver(2, accept(first)), [put('vote'), SYNC, send(2, learn(id))]);
+    run.step(2, deliver(0, learn(0)));
+    run.step(2, deliver(1, learn(1)), [apply(1, first, 1)]);
+    expect(run.wait(2)).toEqual(['answers-executed']);
+    expect(run.violations[0]?.due).toBe('reply');
+    expect(run.violations[0]?.effect).toBeUndefined();
+  });
+
+  it('names no value if only the round of a report is wrong', () => {
+    const run = new Run();
+    for (const rnd of [2, 5])
+      run.step(0, deliver(2, accept(first, rnd)), [put('vote'), SYNC, send(2, learn(0, rnd))]);
+    const promise = { type: 'promise', from: 0, to: 2, rnd: 8, slots: [{ slot: 1, vrnd: 2, vval: first }] };
+    run.step(0, deliver(2, { type: 'prepare', from: 2, slot: 1, crnd: 8 }), [
+      put('rnd'),
+      SYNC,
+      send(2, promise),
+    ]);
+    expect(run.violations).toMatchObject([
+      { text: 'reported round 2 for slot 1, but had voted there in round 5' },
+    ]);
+  });
+});

@@ -46,12 +46,19 @@ describe('the rules', () => {
   });
 
   it('name the field of a second vote, the first vote, and a crash between them', () => {
-    const vote = { event: { from: 0 } };
+    const contradicts = { effect: send(0, grant(1)) };
     const crash = { type: 'crash' };
-    expect(violations(...voteTwice([]))).toMatchObject([{ effect: 1, field: 'voteGranted', named: [vote] }]);
+    expect(violations(...voteTwice([]))).toMatchObject([{ effect: 1, field: 'voteGranted', contradicts }]);
     expect(violations(...voteTwice([[2, crash]]))).toMatchObject([
-      { effect: 1, field: 'voteGranted', named: [vote, { event: crash }] },
+      { effect: 1, field: 'voteGranted', contradicts, named: [{ event: crash }] },
     ]);
+  });
+
+  it('name the message that had another command in the same entry', () => {
+    const first = send(1, append(1, 1, 100));
+    expect(
+      violations([0, deliver(1, grant(1)), first], [0, TIMER, send(2, append(1, 1, 101))]),
+    ).toMatchObject([{ rule: 'log-matching', field: 'entries', contradicts: { effect: first } }]);
   });
 
   it('show a result of the wrong shape', () => {
@@ -130,6 +137,82 @@ describe('an election', () => {
     expect(missed(1000, ...ticks(8, 100))).toEqual(['starts-election']);
     expect(missed(1000, ...ticks(7, 5000))).toEqual([]);
     expect(missed(1000, ...ticks(20, 1))).toEqual([]);
+  });
+});
+
+describe('a missed duty', () => {
+  const setTimer = (name, ms) => ({ type: 'setTimer', name, ms });
+  const fire = (name) => ({ type: 'timer', name });
+  const start = [0, { type: 'start' }, setTimer('election', 500)];
+
+  /** Each step of node 0 is `[time, event, ...effects]`. */
+  function firstViolation(...steps) {
+    const rules = new RaftRules([0, 1, 2], undefined, [1000]);
+    return steps
+      .map(([time, event, ...effects]) => rules.step({ node: 0, time, event, effects, done: effects.length }))
+      .find(Boolean);
+  }
+
+  it('names the first request that is not applied, and quotes the rule for applying', () => {
+    const entries = [command(100), null, command(101), command(102)].map((one) => ({
+      term: 1,
+      command: one,
+    }));
+    const message = { ...append(1, 1, 100), entries, leaderCommit: 4 };
+    const rules = new RaftRules([0, 1, 2], undefined, [1000]);
+    const violations = watch(
+      rules,
+      [0, { type: 'start' }, setTimer('election', 500)],
+      [1, deliver(2, grant(1)), setTimer('heartbeat', 100), send(0, message)],
+      [0, deliver(1, message), SYNC, send(1, confirm(1, 4)), apply(1, 100)],
+    );
+    const text = 'didn’t apply entry 3, although it learned that entries up to 4 are committed';
+    expect(violations.at(-1)).toMatchObject({ text, requirement: '6.17', quotes: '6.18', due: 'apply' });
+  });
+
+  it('blames the step in which a leader steps down without a timer, not its last heartbeat timer', () => {
+    const heartbeats = [1, 2].map((to) => send(to, { ...append(1, 1, 100), entries: [] }));
+    const violation = firstViolation(
+      start,
+      [500, fire('election'), SYNC, send(1, ask(1)), setTimer('heartbeat', 100)],
+      [510, deliver(1, grant(1)), ...heartbeats],
+      [520, deliver(1, grant(2, { voteGranted: false }))],
+      [600, fire('heartbeat')],
+    );
+    expect(violation).toMatchObject({ rule: 'starts-election', cause: { time: 520 }, due: 'request-vote' });
+  });
+
+  it('blames a timeout that is too long', () => {
+    expect(firstViolation([0, { type: 'start' }, setTimer('election', 5000)])).toMatchObject({
+      effect: 0,
+      field: 'ms',
+    });
+  });
+
+  it('blames the timer that a message should not have set', () => {
+    const violation = firstViolation(start, [400, deliver(1, grant(0)), SYNC, setTimer('election', 500)]);
+    expect(violation).toMatchObject({ rule: 'starts-election', effect: 1, named: [{ time: 0 }] });
+  });
+
+  it('blames a timer that fires and starts no election', () => {
+    expect(firstViolation(start, [500, fire('election')])).toMatchObject({
+      cause: { time: 500 },
+      due: 'request-vote',
+    });
+  });
+
+  it('blames a refusal, even if it waited for a sync', () => {
+    const violation = firstViolation(
+      start,
+      [10, deliver(1, ask(1)), setTimer('flush', 5), send(1, { ...confirm(1, 0), success: false })],
+      [15, fire('flush'), SYNC, send(1, grant(1, { voteGranted: false }))],
+    );
+    expect(violation).toMatchObject({
+      rule: 'grants-vote',
+      cause: { time: 15 },
+      effect: 1,
+      field: 'voteGranted',
+    });
   });
 });
 

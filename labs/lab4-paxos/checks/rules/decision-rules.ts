@@ -30,24 +30,22 @@ export const DECISION_RULES: readonly Rule<History>[] = [
         const tallies = talliesOf(step, Number(learn.rnd), history);
         const quorums = tallies.filter(({ senders }) => senders.length >= history.quorum);
         if (quorums.some(({ val }) => val === value) || history.mayBeChosen(value, step)) return undefined;
-        const text = `decided ${formatValue(value)} after learns ${tallies.map(formatTally).join(', and ')}`;
-        const named = tallies.flatMap(({ steps }) => steps);
         const chosen = quorums.at(-1);
         if (chosen === undefined)
           return {
-            text: `${text}; expected at least ${history.quorum} for its value in one round`,
+            text: `decided ${formatValue(value)} after learns ${formatTallies(tallies)}; expected ${history.quorum} for its value in one round`,
             handlers: [LEARN],
             effect,
-            named,
+            named: tallies.flatMap(({ steps }) => steps),
             field: tallies.some(({ val }) => val === value) ? undefined : 'value',
           };
         // The node had a quorum, so its learner may have counted correctly.
         return {
-          text: `${text}; expected ${formatValue(chosen.val)}`,
+          text: `decided ${formatValue(value)} after a quorum of learns for ${formatValue(chosen.val)} in round ${chosen.rnd}`,
           quotes: '4.20',
           handlers: [],
           effect,
-          named,
+          named: chosen.steps,
           field: 'value',
         };
       }),
@@ -199,8 +197,13 @@ function talliesOf(step: ObservedStep, lastRound: number, history: History): rea
   });
 }
 
-function formatTally({ rnd, val, senders }: Tally): string {
-  return `for ${formatValue(val)} from ${formatNodes(senders)} in round ${rnd}`;
+/** The node may have counted the wrong learns, so none is left out. A value that stays the same is named once. */
+function formatTallies(tallies: readonly Tally[]): string {
+  const parts = tallies.map(({ rnd, val, senders }, i) => {
+    const source = `from ${formatNodes(senders)} in round ${rnd}`;
+    return val === tallies[i - 1]?.val ? source : `for ${formatValue(val)} ${source}`;
+  });
+  return parts.join(', and ');
 }
 
 function eachDecision(

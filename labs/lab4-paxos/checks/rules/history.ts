@@ -1,4 +1,4 @@
-import type { Effect, Message, NodeId, ObservedStep } from 'harness/author';
+import type { Effect, Message, NodeId, ObservedStep, Witness } from 'harness/author';
 import type { OpenDuties } from '../../../paxos-common/duties.ts';
 import { NO_ROUND, quorumOf } from '../interface.ts';
 import { isHeartbeat, isOfRoles, keyOf, received, roundOf, sentIn } from '../support/messages.ts';
@@ -122,7 +122,8 @@ export class History {
   readonly sources = new Map<Message, Source>();
   /** The value that was proposed in a round. */
   readonly proposed = new Map<number, string>();
-  readonly proposedIn = new Map<number, ObservedStep>();
+  /** The first accept of a round. */
+  readonly firstAccepts = new Map<number, Witness>();
   /** The types of messages that nodes have sent to themselves. */
   private readonly looped = new Set<string>();
   readonly clientValues = new Set<string>();
@@ -257,7 +258,7 @@ export class History {
           this.owners.set(node.crnd, { node: step.node, life: node.life, cause: step, effect: index });
       } else if (!this.proposed.has(Number(message.rnd))) {
         this.proposed.set(Number(message.rnd), String(message.val));
-        this.proposedIn.set(Number(message.rnd), step);
+        this.firstAccepts.set(Number(message.rnd), { step, effect: effects[index] });
         this.addOwnPromise(node, Number(message.rnd), step);
       }
     }

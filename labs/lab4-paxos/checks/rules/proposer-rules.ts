@@ -119,12 +119,10 @@ export const ROUND_STORAGE_RULES: readonly Rule<History>[] = [
     check: (step, history) => {
       const prepared = preparedBeforeCrash(step, history);
       const mistake = prepared && secondValue(step, history);
-      return (
-        mistake && {
-          ...mistake,
-          named: [prepared, ...(mistake.named ?? []), history.of(step.node).crashedIn],
-        }
-      );
+      if (mistake === undefined) return undefined;
+      // The round ended with the crash, so only the later accept can be the mistake.
+      const { contradicts: firstAccept, ...later } = mistake;
+      return { ...later, named: [prepared, firstAccept, history.of(step.node).crashedIn] };
     },
   },
 ];
@@ -134,7 +132,7 @@ function secondValue(step: ObservedStep, history: History): Mistake | undefined 
     const other = history.proposed.get(rnd);
     if (other === undefined || other === val) return undefined;
     const text = `proposed ${formatValue(val)} in round ${rnd}, which already had the value ${formatValue(other)}`;
-    return { text, named: [history.proposedIn.get(rnd)] };
+    return { text, contradicts: history.firstAccepts.get(rnd) };
   });
 }
 

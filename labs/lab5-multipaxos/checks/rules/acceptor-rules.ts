@@ -259,6 +259,13 @@ function isRepeated(learn: Message, { votes }: Step['node']): boolean {
   return vote !== undefined && vote.vrnd === learn.rnd && isSameValue(vote.val, learn.val);
 }
 
+/** Names the values only if they differ. */
+function formatOldReport(slot: number, report: Pick<Vote, 'vrnd' | 'val'>, last: Vote): string {
+  return isSameValue(report.val, last.val)
+    ? `reported round ${report.vrnd} for slot ${slot}, but had voted there in round ${last.vrnd}`
+    : `reported ${formatRequest(report.val)} of round ${report.vrnd} for slot ${slot}, but had voted for ${formatRequest(last.val)} in round ${last.vrnd}`;
+}
+
 /** The first wrong report in a promise, and the life in which the node sent the vote that it should report. */
 function wrongReport(
   promise: Message,
@@ -291,10 +298,9 @@ function wrongReport(
       (vrnd === vote.vrnd && isSameValue(vval, vote.val));
     const isOwn = vrnd % nodeCount === step.id && !node.accepts.has(placeIn(slot, vrnd));
     if (isLast && (isOwn || isSameValue(node.accepts.get(placeIn(slot, vrnd)), vval))) continue;
-    const known = isLast
-      ? 'it had received no such accept'
-      : `the last vote that it sent there was for ${formatRequest(vote.val)} in round ${vote.vrnd}`;
-    const text = `reported ${formatRequest(vval)} of round ${vrnd} for slot ${slot}, but ${known}`;
+    const text = isLast
+      ? `reported ${formatRequest(vval)} of round ${vrnd} for slot ${slot}, but it had received no such accept`
+      : formatOldReport(slot, { vrnd, val: vval }, vote);
     return { text, life: vote?.life ?? node.life, vote };
   }
   for (const [slot, vote] of node.votes) {

@@ -234,7 +234,7 @@ export const LEADER_DUTIES: readonly Rule<RunHistory>[] = [
     check: inTime((_, history) => {
       const { id, node, leader, emitted } = history.now;
       if (leader !== id) return undefined;
-      for (const { indication, effect } of emitted) {
+      for (const { indication } of emitted) {
         const { type, val, slot, result } = indication;
         if (type !== 'apply' || !isValue(val) || result === undefined) continue;
         // A read may have been answered without its slot.
@@ -251,7 +251,6 @@ export const LEADER_DUTIES: readonly Rule<RunHistory>[] = [
           text,
           isEndedBy: () => history.now.leader !== id || isServed(history, clientId, clientSeq),
           handlers: [],
-          effect,
           due: 'reply',
           named: [node.requestedIn.get(`${clientId}/${clientSeq}`)],
         };

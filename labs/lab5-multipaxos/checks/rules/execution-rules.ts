@@ -262,7 +262,7 @@ function lostLog(_: Message, history: RunHistory): Partial<Mistake> {
   const sender = history.node(event.from);
   const own = node.executedIn.get(slot);
   const cause = own ?? sender.executedIn.get(slot);
-  const effect = cause?.effects.findIndex(({ type }) => type === 'emit') ?? -1;
+  const effect = cause?.effects.findIndex((one) => one.type === 'emit' && one.indication.slot === slot) ?? -1;
   const handlers = ['CatchUp.sendMissing'];
   return cause === undefined ? { handlers } : { handlers, cause, effect };
 }

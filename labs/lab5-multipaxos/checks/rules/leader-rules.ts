@@ -1,4 +1,4 @@
-import { formatValue, type Message, type Mistake, type Rule } from 'harness/author';
+import { formatValue, type Message, type Mistake, type Rule, type Witness } from 'harness/author';
 import { formatRequest } from '../../../bank-common/format-order.ts';
 import { isSameValue, isValue } from '../../../bank-common/values.ts';
 import { formatPromises } from '../../../paxos-common/format-promises.ts';
@@ -6,6 +6,7 @@ import { LINEARIZABILITY, NO_PROGRESS, VALIDITY, WRONG_LOG } from '../../guarant
 import { ALPHA, quorumOf } from '../interface.ts';
 import { placeOf, type RunHistory, type Sent } from '../support/history.ts';
 import { MAX_DELAY } from './duty.ts';
+import type { Proposal } from './node-history.ts';
 
 /** Returns the first mistake among the new proposals of a step. */
 function eachProposal(
@@ -103,7 +104,7 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
         if (replicas.includes(to)) continue;
         const sent = `sent a message ${message.type} for slot ${String(message.slot)}`;
         if (Number(message.slot) < 1)
-          return { text: `${sent}; the first slot is 1`, handlers: [], effect, field: 'slot' };
+          return { text: `${sent}; the first slot is 1`, quotes: null, handlers: [], effect, field: 'slot' };
         const text = `${sent} to node ${to}; the replicas of this slot are ${replicas.join(', ')}`;
         return { text, handlers: [], effect };
       }
@@ -141,7 +142,7 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
       if (other === undefined || isSameValue(other, accept.val)) return undefined;
       const text = `proposed ${formatRequest(accept.val)} for slot ${String(accept.slot)} in round ${String(accept.rnd)}, where it had proposed ${formatRequest(other)}`;
       const first = now.node.proposals.find(({ slot, rnd }) => slot === accept.slot && rnd === accept.rnd);
-      return { text, handlers: proposerHandlers, named: [first?.step] };
+      return { text, handlers: proposerHandlers, contradicts: first && acceptOf(first) };
     }),
   },
   {
@@ -218,6 +219,13 @@ export const LEADER_RULES: readonly Rule<RunHistory>[] = [
 ];
 
 const proposerHandlers = ['Proposer.handlePromise', 'Proposer.propose'];
+
+/** The first accept that a proposal was sent in. */
+function acceptOf({ step, slot, rnd }: Proposal): Witness {
+  const isAccept = (message: Message): boolean =>
+    message.type === 'accept' && message.slot === slot && message.rnd === rnd;
+  return { step, effect: step.effects.find((one) => one.type === 'send' && isAccept(one.message)) };
+}
 
 /**
  * What the promises of a new proposal's round say about its slot. The leader may use any quorum among them. Undefined for a

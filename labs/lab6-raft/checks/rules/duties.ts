@@ -5,7 +5,6 @@
 import type { Message, NodeId, ObservedStep, Violation } from 'harness/author';
 import { MS } from '../../../bank-common/clients.ts';
 import type { Duty } from '../../../paxos-common/duties.ts';
-import { PROGRESS } from '../../guarantees.ts';
 import {
   type AppendEntries,
   isCount,
@@ -19,49 +18,17 @@ import {
 } from '../interface.ts';
 import { isAhead, START } from '../support/entries.ts';
 import type { History, NodeFacts } from './history.ts';
+import { blameTimer, type DutyId, missed, type Omission } from './missed-duty.ts';
 import { OwnTime } from './own-time.ts';
-import { handlerOf } from './rule.ts';
 import { formatAnswers } from './vote-answers.ts';
 
 const MAX_SILENCE = MAX_TIMEOUT + MAX_LATENESS;
 
-/** The requirement, the missing message or indication, and the hint of each rule. */
-const RULES = {
-  'starts-election': [
-    '6.2',
-    undefined,
-    'Each follower and candidate needs a running election timer, which counts from its last reset. Refusing a vote or an old leader must not reset it.',
-  ],
-  'grants-vote': ['6.3', undefined, 'A new term frees the vote, and an equal log is up-to-date enough.'],
-  'takes-lead': ['6.4', 'leader', 'The candidate’s own vote counts too.'],
-  'sends-heartbeats': ['6.5', undefined, 'Send to all followers at once, and set the timer again each time.'],
-  'answers-leader': ['6.5', 'append-reply', 'Answer even if nothing is new: the last reply may be lost.'],
-  'answers-old-term': ['6.7', undefined, 'The rejection tells the sender that its term is over.'],
-  redirects: ['6.10', 'redirect', 'A candidate redirects clients too.'],
-  applies: ['6.17', 'apply', 'Each accepted message can commit several entries, even a heartbeat.'],
-  'answers-snapshot': ['6.33', 'append-reply', 'Answer even if nothing is new: the last reply may be lost.'],
-} as const;
-
 interface Owed extends Pick<Duty, 'isEndedBy'> {
-  readonly rule: keyof typeof RULES;
-  readonly text: () => string;
+  readonly rule: DutyId;
+  readonly describe: () => Omission;
   readonly cause: ObservedStep;
   readonly deadline: number;
-}
-
-function missed(id: Owed['rule'], text: string, cause: ObservedStep, earlier?: ObservedStep): Violation {
-  const [requirement, due, hint] = RULES[id];
-  return {
-    rule: id,
-    requirement,
-    due,
-    hint,
-    text,
-    cause,
-    named: [earlier],
-    handlers: [handlerOf(cause)],
-    explains: [PROGRESS.id],
-  };
 }
 
 function sentTo({ effects }: ObservedStep, to: NodeId): Message | undefined {
@@ -89,6 +56,10 @@ export class Duties {
   private sentAt: number[] | undefined;
   private ledAt = Number.NEGATIVE_INFINITY;
   private isBeating = false;
+  /** The step in which it stopped leading, until it sets a timer. */
+  private deposedIn: ObservedStep | undefined;
+  /** The last step in which it refused each candidate. */
+  private readonly refusedIn: ObservedStep[] = [];
 
   constructor(
     private readonly history: History,
@@ -152,6 +123,7 @@ export class Duties {
       this.reset(step);
     } else {
       if (message.type === 'vote' && message.voteGranted) this.hear(step);
+      else if (message.type === 'vote') this.refusedIn[to] = step;
       if (message.term > this.campaignTerm) this.mayBeCandidateOrLeader = false;
     }
   }
@@ -159,6 +131,8 @@ export class Duties {
   /** The history includes this step. */
   check(step: ObservedStep): Violation | undefined {
     if (step.done < step.effects.length) return undefined;
+    if (!this.node.isLeader && this.sentAt !== undefined) this.deposedIn = step;
+    if (this.deposedIn && step.effects.some(({ type }) => type === 'setTimer')) this.deposedIn = undefined;
     if (!this.node.isLeader) this.sentAt = undefined;
     else if (this.sentAt === undefined) this.addLead(step);
     if (this.owed.length === 0) return this.checkTimers(step);
@@ -166,7 +140,7 @@ export class Duties {
     const late = this.owed.find(({ deadline }) => deadline < this.time.next);
     if (late === undefined) return this.checkTimers(step);
     this.owed = [];
-    return missed(late.rule, late.text(), late.cause);
+    return missed(late.rule, step, { cause: late.cause, ...late.describe() });
   }
 
   private checkTimers(step: ObservedStep): Violation | undefined {
@@ -176,32 +150,35 @@ export class Duties {
       this.heardAt = sentAt[step.node] = now;
       // A leader may step down without a sign. Only its next message shows that it has not.
       const id = this.isBeating ? sentAt.findIndex((at) => now - at > MS + MAX_LATENESS) : -1;
-      if (id >= 0)
-        return missed(
-          'sends-heartbeats',
-          `leads, but has sent node ${id} nothing for ${Math.round(now - (sentAt[id] ?? 0))} ms`,
-          step,
-        );
+      if (id >= 0) {
+        const text = `leads, but has sent node ${id} nothing for ${Math.round(now - (sentAt[id] ?? 0))} ms`;
+        return missed('sends-heartbeats', step, { text, cause: step, due: 'append-entries' });
+      }
       if (next - resetAt <= MS + MAX_LATENESS + MAX_SILENCE) return undefined;
-      return missed(
-        'sends-heartbeats',
-        'has stopped its heartbeats, and no timer starts an election in time',
-        step,
-        resetIn,
-      );
+      const text = 'has stopped its heartbeats, and no timer starts an election in time';
+      return missed('sends-heartbeats', step, { text, ...blameTimer(step, resetIn, 'append-entries') });
     }
-    if (next - resetAt <= MAX_SILENCE) return undefined;
-    if (!Number.isFinite(next))
-      return missed(
-        'starts-election',
-        'doesn’t lead and has no timer running, so it can’t start an election',
-        resetIn,
-        step,
-      );
-    const reason =
-      step.event.type === 'deliver' && step !== resetIn ? ` because of this ${step.event.message.type}` : '';
-    const text = `puts off its election${reason}: it waits at least ${Math.round(next - resetAt)} ms without a leader, but the longest timeout is ${MAX_TIMEOUT} ms`;
-    return missed('starts-election', text, step, resetIn);
+    return next - resetAt <= MAX_SILENCE
+      ? undefined
+      : missed('starts-election', step, this.lateElection(step));
+  }
+
+  private lateElection(step: ObservedStep): Omission {
+    const { resetAt, resetIn, deposedIn } = this;
+    const { next } = this.time;
+    const due = 'request-vote';
+    const blame = blameTimer(step, resetIn, due);
+    if (Number.isFinite(next)) {
+      const { event } = step;
+      const reason =
+        event.type === 'deliver' && step !== resetIn ? ` because of this ${event.message.type}` : '';
+      const text = `puts off its election${reason}: it waits at least ${Math.round(next - resetAt)} ms without a leader, but the longest timeout is ${MAX_TIMEOUT} ms`;
+      return { text, ...blame };
+    }
+    if (deposedIn === undefined)
+      return { text: 'doesn’t lead and has no timer running, so it can’t start an election', ...blame };
+    // Its last timer as a leader may run out much later, and that step is right.
+    return { text: 'stopped leading, but set no timer for its next election', cause: deposedIn, due };
   }
 
   private addCandidate(step: ObservedStep, from: NodeId, term: number, end: Position): void {
@@ -214,13 +191,30 @@ export class Duties {
     this.owe(
       'grants-vote',
       step,
-      () =>
-        `didn’t vote for node ${from} in term ${term}, although it has not voted in that term, and its log is not ahead`,
+      () => ({
+        text: `didn’t vote for node ${from} in term ${term}, although its vote is free and its log is not ahead`,
+        due: 'vote',
+        ...this.refusalSince(step, from, term),
+      }),
       () =>
         this.node.votes.has(term) ||
         isAhead(this.maxEnd, end) ||
         this.history.inTerm(term).leader !== undefined,
     );
+  }
+
+  /** The refusal that answered the request of a step. It may have waited for a sync. */
+  private refusalSince(asked: ObservedStep, candidate: NodeId, term: number): Partial<Omission> {
+    const cause = this.refusedIn[candidate];
+    if (cause === undefined || cause.time < asked.time) return {};
+    const effect = cause.effects.findLastIndex(
+      (one) =>
+        one.type === 'send' &&
+        one.to === candidate &&
+        one.message.type === 'vote' &&
+        one.message.term === term,
+    );
+    return effect < 0 ? {} : { cause, effect, field: 'voteGranted', named: [asked] };
   }
 
   private addVote(step: ObservedStep, from: NodeId, term: number): void {
@@ -233,8 +227,10 @@ export class Duties {
     this.owe(
       'takes-lead',
       step,
-      () =>
-        `has a majority in term ${term} with its own vote, but didn’t become the leader; it got ${formatAnswers(node.answers)}`,
+      () => ({
+        text: `has a majority in term ${term} with its own vote, but didn’t become the leader; it got ${formatAnswers(node.answers)}`,
+        due: 'leader',
+      }),
       () => node.isLeader || this.votes === undefined,
     );
   }
@@ -248,7 +244,10 @@ export class Duties {
         this.owe(
           'sends-heartbeats',
           step,
-          () => `won term ${term}, but didn’t send append-entries to node ${to} at once`,
+          () => ({
+            text: `won term ${term}, but didn’t send append-entries to node ${to} at once`,
+            due: 'append-entries',
+          }),
           (next) => sentTo(next, to) !== undefined,
         );
   }
@@ -264,15 +263,18 @@ export class Duties {
     if (index < leaderCommit) this.owed = this.owed.filter(({ rule }) => rule !== 'applies');
     const reply = index > node.applied ? sentTo(step, from) : undefined;
     if (reply?.success !== true || reply.matchIndex !== end.index || reply.term !== term) return;
-    this.owe(
-      'applies',
-      step,
-      () => `confirmed entry ${index} and learned that it is committed, but didn’t apply it`,
-      () =>
-        node.applied >= index ||
-        history.entries.get(history.entries.at(end, index) ?? START)?.val.noop !== false,
-      MAX_LATENESS,
-    );
+    // A no-op needs no `apply`.
+    const isRequest = (at: number): boolean =>
+      history.entries.get(history.entries.at(end, at) ?? START)?.val.noop === false;
+    const describe = (): Omission => {
+      let missing = node.applied + 1;
+      while (missing < index && !isRequest(missing)) missing++;
+      const committed = missing === index ? 'it is' : `entries up to ${index} are`;
+      const text = `didn’t apply entry ${missing}, although it learned that ${committed} committed`;
+      // Its commit index may be right: only the missing `apply` shows.
+      return { text, due: 'apply', quotes: '6.18' };
+    };
+    this.owe('applies', step, describe, () => node.applied >= index || !isRequest(index), MAX_LATENESS);
   }
 
   private addRequest(step: ObservedStep, { clientId, clientSeq }: Message): void {
@@ -284,7 +286,7 @@ export class Duties {
     this.owe(
       'redirects',
       step,
-      () => `doesn’t lead, but didn’t redirect client ${clientId}`,
+      () => ({ text: `doesn’t lead, but didn’t redirect client ${clientId}`, due: 'redirect' }),
       ({ effects }) =>
         node.isLeader || effects.some((one) => one.type === 'emit' && one.indication.clientId === clientId),
     );
@@ -297,7 +299,10 @@ export class Duties {
     this.owe(
       term < this.node.term ? 'answers-old-term' : rule,
       step,
-      () => `didn’t answer the ${type} of node ${to} in term ${term}`,
+      () => ({
+        text: `didn’t answer the ${type} of node ${to} in term ${term}`,
+        due: type === 'request-vote' ? 'vote' : 'append-reply',
+      }),
       (next) => sentTo(next, to) !== undefined,
     );
   }
@@ -305,11 +310,11 @@ export class Duties {
   private owe(
     rule: Owed['rule'],
     cause: ObservedStep,
-    text: Owed['text'],
+    describe: Owed['describe'],
     isEndedBy: Owed['isEndedBy'],
     within = MAX_REACTION,
   ): void {
-    this.owed.push({ rule, cause, text, isEndedBy, deadline: this.time.now + within });
+    this.owed.push({ rule, cause, describe, isEndedBy, deadline: this.time.now + within });
   }
 
   /** A new term makes the steps that a node has put off pointless. */

@@ -16,7 +16,7 @@ function otherVote({ node, message, to }: Act) {
   if (vote === undefined || vote.candidate === candidate) return undefined;
   const text = `voted for node ${candidate} in term ${message.term}, but had voted for node ${vote.candidate}`;
   const field = message.type === 'vote' ? 'voteGranted' : undefined;
-  return { mistake: { text, field, named: [vote.step] }, hasCrashed: vote.crashCount < node.crashCount };
+  return { mistake: { text, field, contradicts: vote.sent }, hasCrashed: vote.crashCount < node.crashCount };
 }
 
 export const ELECTION_RULES: readonly RaftRule[] = [
@@ -148,7 +148,7 @@ export const ELECTION_RULES: readonly RaftRule[] = [
       if (!isCount(term)) return undefined;
       if (history.inTerm(term).leader === node.id) return undefined;
       if (history.voteCount(term, node.id) >= history.majority) return undefined;
-      const text = `leads term ${term} after it got ${formatAnswers(node.answers)}; it needs the votes of ${history.majority} nodes in term ${term}, including its own`;
+      const text = `leads term ${term} after it got ${formatAnswers(node.answers)}; it needs ${history.majority} votes in term ${term}, with its own`;
       return { text, named: [...(history.inTerm(term).voters.get(node.id)?.values() ?? [])] };
     }),
   },

@@ -2,7 +2,7 @@
  * What the messages of a run prove about its nodes. A replica may ignore a message, answer it later, or lose what it has not
  * confirmed, so these facts are bounds: what a node surely has, and what it can't have.
  */
-import type { Effect, Message, NodeId, ObservedStep } from 'harness/author';
+import type { Effect, Message, NodeId, ObservedStep, Witness } from 'harness/author';
 import { isCount, majorityOf, type Position, type RaftMessage, toValue } from '../interface.ts';
 import { Entries, isAhead, keyOf, positionsIn, START } from '../support/entries.ts';
 import type { VoteAnswer } from './vote-answers.ts';
@@ -38,7 +38,7 @@ export class NodeFacts {
   readonly waiting = { votes: 0, appends: 0 };
   readonly votes = new Map<
     number,
-    { readonly candidate: NodeId; readonly step: ObservedStep; readonly crashCount: number }
+    { readonly candidate: NodeId; readonly sent: Witness; readonly crashCount: number }
   >();
   /** Names of the entries, requests for votes and commands that have reached it, and of those that came after its last sync. */
   readonly received = new Set<number | string>();
@@ -164,7 +164,8 @@ export class History {
     const node = this.of(step.node);
     if (effect.type === 'sync') node.unsynced.clear();
     if (effect.type === 'sync' || effect.type === 'put') node.hasUnsyncedPut = effect.type === 'put';
-    if (effect.type === 'send' && message !== undefined) this.addSend(node, effect.to, message, step);
+    if (effect.type === 'send' && message !== undefined)
+      this.addSend(node, effect.to, message, { step, effect });
     if (effect.type === 'emit') this.addIndication(node, effect.indication, step);
   }
 
@@ -218,26 +219,27 @@ export class History {
     return overlap.findLast((position) => this.entries.contains(end, position)) ?? START;
   }
 
-  private addSend(node: NodeFacts, to: NodeId, message: RaftMessage, step: ObservedStep): void {
+  private addSend(node: NodeFacts, to: NodeId, message: RaftMessage, sent: Witness): void {
+    const { step } = sent;
     const { term } = message;
     const facts = this.inTerm(term);
     this.learnTerm(node, term, step);
     if (message.type === 'request-vote' && !node.votes.has(term)) {
-      this.addVote(node, term, node.id, step);
+      this.addVote(node, term, node.id, sent);
       // A sync earlier in this step has stored the vote.
       if (!step.effects.slice(0, step.done).some(({ type }) => type === 'sync'))
         node.unsynced.add(voteName(term, node.id));
     } else if (message.type === 'vote') {
       node.waiting.votes = 0;
       if (!message.voteGranted) return;
-      this.addVote(node, term, to, step);
+      this.addVote(node, term, to, sent);
       node.promise(term, step);
     } else if (message.type === 'append-reply') {
       node.waiting.appends = 0;
       if (message.success) this.addConfirmation(node, term, message.matchIndex, step);
     } else if (message.type !== 'request-vote') {
       this.addLeader(node, term, step);
-      if (message.type === 'append-entries') this.entries.add(message);
+      if (message.type === 'append-entries') this.entries.add(message, sent);
       const end = positionsIn(message).at(-1) ?? START;
       if (end.index > facts.end.index) facts.end = end;
     }
@@ -281,8 +283,8 @@ export class History {
     node.storedAtCrashCount = node.crashCount;
   }
 
-  private addVote(node: NodeFacts, term: number, candidate: NodeId, step: ObservedStep): void {
-    if (!node.votes.has(term)) node.votes.set(term, { candidate, step, crashCount: node.crashCount });
+  private addVote(node: NodeFacts, term: number, candidate: NodeId, sent: Witness): void {
+    if (!node.votes.has(term)) node.votes.set(term, { candidate, sent, crashCount: node.crashCount });
   }
 
   private addLeader(node: NodeFacts, term: number, step: ObservedStep): void {

@@ -58,12 +58,14 @@ export const LOG_RULES: readonly RaftRule[] = [
           return {
             text: `sent ${formatPosition(position)} after an entry of term ${previous.term}, but it follows one of term ${known.previous.term}`,
             field: fieldAt(offset - 1),
+            contradicts: known.sent,
           };
         const val = toValue(message.entries[offset - 1]?.command);
         if (!isSameValue(known.val, val))
           return {
             text: `sent ${formatRequest(val)} as ${formatPosition(position)}, which is ${formatRequest(known.val)}`,
             field: 'entries',
+            contradicts: known.sent,
           };
       }
       return undefined;

@@ -54,11 +54,15 @@ export function checkOf(check: ActCheck, source = ''): RaftRule['check'] {
 }
 
 /** A node contradicts what it sent before a crash. The report shows the crash, but doesn't claim that it is the cause. */
-export function forgotten({ crashedIn }: NodeFacts, { text, field, named = [] }: Details): Details {
+export function forgotten(
+  { crashedIn }: NodeFacts,
+  { text, field, contradicts, named = [] }: Details,
+): Details {
   return {
     text,
     handlers: ['Replica.onStart'],
     field,
+    contradicts,
     named: [...named, crashedIn],
     isAcrossCrash: true,
   };

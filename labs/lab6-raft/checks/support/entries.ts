@@ -1,3 +1,4 @@
+import type { Witness } from 'harness/author';
 import type { Value } from '../../../bank-common/types.ts';
 import { type AppendEntries, type InstallSnapshot, type Position, toValue } from '../interface.ts';
 
@@ -6,6 +7,8 @@ export const START: Position = { index: 0, term: 0 };
 export interface KnownEntry extends Position {
   readonly val: Value;
   readonly previous: Position;
+  /** The first message that had it. */
+  readonly sent: Witness;
 }
 
 export function keyOf({ index, term }: Position): number {
@@ -39,13 +42,13 @@ export class Entries {
     return this.known.get(keyOf(position));
   }
 
-  add(message: AppendEntries): void {
+  add(message: AppendEntries, sent: Witness): void {
     let previous = { index: message.prevLogIndex, term: message.prevLogTerm };
     for (const { term, command } of message.entries) {
       const index = previous.index + 1;
       const position = { index, term };
       if (this.get(position) === undefined)
-        this.known.set(keyOf(position), { index, term, previous, val: toValue(command) });
+        this.known.set(keyOf(position), { index, term, previous, val: toValue(command), sent });
       previous = position;
     }
   }
