@@ -166,7 +166,7 @@ describe('a missed duty', () => {
       [1, deliver(2, grant(1)), setTimer('heartbeat', 100), send(0, message)],
       [0, deliver(1, message), SYNC, send(1, confirm(1, 4)), apply(1, 100)],
     );
-    const text = 'didn’t apply entry 3, although it learned that entries up to 4 are committed';
+    const text = 'didn’t apply entry 3, although it knows that entries up to 4 are committed';
     expect(violations.at(-1)).toMatchObject({ text, requirement: '6.17', quotes: '6.18', due: 'apply' });
   });
 
@@ -179,7 +179,12 @@ describe('a missed duty', () => {
       [520, deliver(1, grant(2, { voteGranted: false }))],
       [600, fire('heartbeat')],
     );
-    expect(violation).toMatchObject({ rule: 'starts-election', cause: { time: 520 }, due: 'request-vote' });
+    expect(violation).toMatchObject({
+      rule: 'starts-election',
+      cause: { time: 520 },
+      named: [{ time: 510 }],
+      due: 'request-vote',
+    });
   });
 
   it('blames a timeout that is too long', () => {

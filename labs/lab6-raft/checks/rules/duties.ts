@@ -56,6 +56,7 @@ export class Duties {
   private sentAt: number[] | undefined;
   private ledAt = Number.NEGATIVE_INFINITY;
   private isBeating = false;
+  private electedIn: ObservedStep | undefined;
   /** The step in which it stopped leading, until it sets a timer. */
   private deposedIn: ObservedStep | undefined;
   /** The last step in which it refused each candidate. */
@@ -178,7 +179,8 @@ export class Duties {
     if (deposedIn === undefined)
       return { text: 'doesn’t lead and has no timer running, so it can’t start an election', ...blame };
     // Its last timer as a leader may run out much later, and that step is right.
-    return { text: 'stopped leading, but set no timer for its next election', cause: deposedIn, due };
+    const text = 'stopped leading, but set no timer for its next election';
+    return { text, cause: deposedIn, due, named: [this.electedIn] };
   }
 
   private addCandidate(step: ObservedStep, from: NodeId, term: number, end: Position): void {
@@ -237,6 +239,7 @@ export class Duties {
 
   private addLead(step: ObservedStep): void {
     const { id, term } = this.node;
+    this.electedIn = step;
     this.sentAt = this.history.ids.map(() => this.time.now);
     this.reset(step);
     for (const to of this.history.ids)
@@ -270,7 +273,7 @@ export class Duties {
       let missing = node.applied + 1;
       while (missing < index && !isRequest(missing)) missing++;
       const committed = missing === index ? 'it is' : `entries up to ${index} are`;
-      const text = `didn’t apply entry ${missing}, although it learned that ${committed} committed`;
+      const text = `didn’t apply entry ${missing}, although it knows that ${committed} committed`;
       // Its commit index may be right: only the missing `apply` shows.
       return { text, due: 'apply', quotes: '6.18' };
     };
