@@ -79,6 +79,15 @@ describe('the rules', () => {
     ]);
   });
 
+  it('quote the rule for restarts if a node applies an open entry when it starts', () => {
+    expect(violations([0, { type: 'start', again: true }, apply(1, 100)])).toMatchObject([
+      { requirement: '6.17', quotes: '6.27', text: expect.not.stringContaining('AppendEntries') },
+    ]);
+    expect(violations([0, deliver(1, append(1, 1, 100)), apply(1, 100)])).toMatchObject([
+      { requirement: '6.17', quotes: undefined, text: expect.stringContaining('AppendEntries') },
+    ]);
+  });
+
   it('tell all answers that a leader without a majority got', () => {
     const [{ text }] = watch(
       new RaftRules([0, 1, 2, 3, 4]),

@@ -114,13 +114,17 @@ export const COMMIT_RULES: readonly RaftRule[] = [
     explains: WRONG_LOG,
     hint: 'A follower commits up to leaderCommit, but not beyond the last entry that this message has confirmed.',
     check: figure2('AppendEntries, rule 5', (act) => {
-      const { node, history, indication } = act;
+      const { node, history, indication, step } = act;
       const index = appliedIndex(act);
       if (index === undefined || node.isLeader || index === node.applied || history.majority === 1)
         return undefined;
       const end = history.committed;
       const val = toValue(indication?.command);
-      if (index > end.index) return `applied ${formatRequest(val)} in entry ${index}, which is not committed`;
+      if (index > end.index) {
+        const text = `applied ${formatRequest(val)} in entry ${index}, which is not committed`;
+        // At a restart, no `leaderCommit` has arrived that it could have misread.
+        return { text, quotes: step.event.type === 'start' ? '6.27' : undefined };
+      }
       const known = history.entries.get(history.entries.at(end, index) ?? START);
       if (known === undefined || known.val.noop || isSameValue(known.val, val)) return undefined;
       const text = `applied ${formatRequest(val)} in entry ${index}, but the committed one is ${formatRequest(known.val)}`;

@@ -48,7 +48,8 @@ export function checkOf(check: ActCheck, source = ''): RaftRule['check'] {
     if (found === undefined) return undefined;
     const handlers = [handlerOf(step)];
     const mistake: Details = typeof found === 'string' ? { text: found } : found;
-    const text = mistake.quotes === null ? mistake.text : mistake.text + source;
+    // The source belongs to the rule's own requirement.
+    const text = mistake.quotes === undefined ? mistake.text + source : mistake.text;
     return { handlers, effect: act.effect, ...mistake, text };
   };
 }
