@@ -2,9 +2,11 @@
  * Rules name the first wrong step of a run that has failed. None has `explains`, so they cost no points and give no warning.
  * That is why they can assume the handout's design, and need few exceptions.
  */
-import { formatValue, type Message, type Monitor, type ObservedStep, type Violation } from 'harness/author';
-import { History } from './rules/history.ts';
-import { MESSAGE_RULES } from './rules/message-rules.ts';
+import type { Message, Monitor, NodeId, ObservedStep, Violation } from 'harness/author';
+import { History, type Sent } from './rules/history.ts';
+import { MESSAGE_RULES, type MessageRule, VALUE_RULES } from './rules/message-rules.ts';
+import { Repeats } from './rules/repeats.ts';
+import { findUnreadableReply, Replies } from './rules/replies.ts';
 import { Silence } from './rules/silence.ts';
 import { answerOf } from './support/requests.ts';
 
@@ -34,13 +36,19 @@ function findEarlyPromise({ effects, done }: ObservedStep): Violation | undefine
   return undefined;
 }
 
-function findUnreadableReply({ effects }: ObservedStep): Violation | undefined {
-  for (let effect = 0; effect < effects.length; effect++) {
-    const one = effects[effect];
-    if (one?.type !== 'emit' || one.indication.type !== 'reply' || answerOf(one.indication)) continue;
-    const text = `emitted ${formatValue(one.indication)}, which no client can read`;
-    const hint = 'Compare it with the type Reply in messages.ts.';
-    return { rule: 'reply-form', requirement: '7.3', text, hint, handlers, effect };
+function findWrongMessage(
+  rules: readonly MessageRule[],
+  sent: Sent,
+  effect: number,
+  history: History,
+): Violation | undefined {
+  const transaction = 'tx' in sent.message && history.transactions.get(sent.message.tx);
+  if (!transaction) return undefined;
+  for (const { rule, requirement, hint, check } of rules) {
+    const finding = check(sent, transaction, history);
+    if (finding === undefined) continue;
+    // If something is `due`, the message only shows that it is missing.
+    return { rule, requirement, hint, handlers, ...(!finding.due && { effect }), ...finding };
   }
   return undefined;
 }
@@ -51,24 +59,34 @@ function isIdle({ event, effects }: ObservedStep): boolean {
 }
 
 /** Each run needs a new monitor. */
-export function bankRules(): Monitor {
+export function bankRules(serverCount: number): Monitor {
+  const nodes: readonly NodeId[] = Array.from({ length: serverCount }, (_, id) => id);
   const history = new History();
-  const silence = new Silence();
+  const silence = new Silence(history, nodes);
+  const repeats = new Repeats(history, nodes);
+  const replies = new Replies(history);
   const clientOf = (indication: unknown): number | undefined => answerOf(indication as Message)?.clientId;
+  let hasWrongStep = false;
   return {
     step(step) {
+      if (step.event.type === 'timer') history.timers.set(step.node, step);
       if (isIdle(step)) return undefined;
       let violation = findEarlyPromise(step) ?? findUnreadableReply(step);
+      let wrongValue = replies.findWrong(step);
       history.add(step, (sent, effect) => {
-        const transaction = 'tx' in sent.message && history.transactions.get(sent.message.tx);
-        if (!transaction) return;
-        for (const { rule, requirement, hint, check } of MESSAGE_RULES) {
-          const finding = check(sent, transaction, history);
-          if (finding !== undefined) violation ??= { rule, requirement, hint, handlers, effect, ...finding };
-        }
+        violation ??= findWrongMessage(MESSAGE_RULES, sent, effect, history);
+        wrongValue ??= findWrongMessage(VALUE_RULES, sent, effect, history);
       });
-      const silent = silence.check(step, history);
-      return violation ?? silent;
+      if (!hasWrongStep) violation ??= wrongValue;
+      hasWrongStep ||= violation !== undefined && !violation.liveness;
+      // Each of these must see every step.
+      const stalls = [
+        silence.check(step),
+        repeats.check(step),
+        replies.findMissing(step),
+        replies.findEarly(step),
+      ];
+      return violation ?? stalls.find((one) => one !== undefined);
     },
     view: {
       clientOf,

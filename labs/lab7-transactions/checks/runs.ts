@@ -38,7 +38,7 @@ export class Bank {
       node: (student, env) => new student.Server(env, MS),
       guarantees: SAFETY,
       monitors: [this.tally],
-      explainers: [bankRules()],
+      explainers: [bankRules(typeof nodes === 'number' ? nodes : nodes.nodes)],
       shownSteps: 40,
       maxSteps,
     });

@@ -159,6 +159,6 @@ check(
         limit: { worlds: 5000 },
         ...depth.within(16),
       }),
-    () => [bankRules()],
+    () => [bankRules(2)],
   ),
 );

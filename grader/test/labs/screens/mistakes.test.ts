@@ -5,7 +5,7 @@ import { mutated } from '../../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../../src/course/catalogue.ts';
 import { reportFaults } from './report-faults.ts';
 
-test.each([3, 4, 5, 6])('the mistakes of Lab %i apply, at the lines that they name', (number) => {
+test.each([3, 4, 5, 6, 7])('the mistakes of Lab %i apply, at the lines that they name', (number) => {
   const lab = readLab(number);
   const mistakes = readMistakes(lab);
   expect(mistakes.filter(({ kind, reported }) => kind === 'slip' && reported === undefined)).not.toEqual([]);

@@ -1,72 +1,79 @@
-/** Explains a stuck run: a server gets the same message or request again and again, and never reacts. */
+/** Explains a stuck run: a server gets a message or a request, and never reacts. */
 import type { Message, NodeId, ObservedStep, Violation } from 'harness/author';
-import labelOf, { formatId } from '../../labels.ts';
+import { formatId } from '../../labels.ts';
 import { MS } from '../interface.ts';
-import { type History, parse } from './history.ts';
-
-/** What a server owes: a message of the type `due` about a `subject`, such as a transaction. */
-interface Duty {
-  readonly subject: string;
-  readonly due: string;
-  readonly requirement: string;
-  /** An earlier step that created the duty. */
-  readonly reason?: ObservedStep;
-}
+import { dutyOf, subjectOf, type Unanswered } from './duties.ts';
+import type { History } from './history.ts';
 
 const MAX_SILENCE = 3 * MS;
 
-function dutyOf(received: Message, node: NodeId, history: History): Duty | undefined {
-  if (received.type === 'transfer' || received.type === 'read')
-    return { subject: formatId(received), due: 'prepare', requirement: '7.1' };
-  const message = parse(received);
-  if (message?.type === 'install')
-    return { subject: `epoch ${message.epoch}`, due: 'installed', requirement: '7.16' };
-  if (message?.type !== 'yes') return undefined;
-  const { prepare, decision, refused } = history.transactions.get(message.tx) ?? {};
-  const subject = message.tx;
-  if (decision) return { subject, due: decision.message.type, requirement: '7.6', reason: decision.step };
-  if (prepare && prepare.step.time < (history.crashes.get(node)?.time ?? 0))
-    return { subject, due: 'abort', requirement: '7.13' };
-  return refused && { subject, due: 'abort', requirement: '7.4', reason: refused };
-}
-
-/** The subject of the duty that a message fulfills, if any. */
-function subjectOf({ type, tx, epoch, request }: Message): unknown {
-  if (type === 'prepare') return formatId(request);
-  if (type === 'installed') return `epoch ${epoch}`;
-  return type === 'commit' || type === 'abort' ? tx : undefined;
-}
-
 export class Silence {
-  /** By node and subject: the first step without a reaction. */
-  readonly #since = new Map<string, ObservedStep>();
+  readonly #history: History;
+  readonly #nodes: readonly NodeId[];
+  /** By node and subject. */
+  readonly #unanswered = new Map<string, Unanswered>();
 
-  /** `history` already has this step. */
-  check(step: ObservedStep, history: History): Violation | undefined {
-    const { node, event, effects, time } = step;
-    if (event.type === 'crash') this.#since.clear();
-    const received = event.type === 'request' ? event.request : event.type === 'deliver' && event.message;
-    const duty = received ? dutyOf(received, node, history) : undefined;
-    if (!duty && this.#since.size === 0) return undefined;
-    const key = `${node} ${duty?.subject}`;
-    if (duty && !this.#since.has(key)) this.#since.set(key, step);
+  constructor(history: History, nodes: readonly NodeId[]) {
+    this.#history = history;
+    this.#nodes = nodes;
+  }
+
+  /** The history already has this step. */
+  check(step: ObservedStep): Violation | undefined {
+    const { node, event, effects } = step;
+    if (event.type === 'crash') this.#unanswered.clear();
+    if (event.type === 'deliver') this.#receive(event.message, event.from, step);
+    if (event.type === 'request') this.#receive(event.request, event.client, step);
     for (const effect of effects) {
-      if (effect.type === 'send') this.#since.delete(`${node} ${subjectOf(effect.message)}`);
-      if (effect.type === 'emit') this.#since.delete(`${node} ${formatId(effect.indication)}`);
+      if (effect.type === 'send')
+        this.#unanswered.delete(`${node} ${subjectOf(effect.message, effect.to, true)}`);
+      if (effect.type === 'emit') this.#forgetRequest(node, formatId(effect.indication));
     }
-    const first = this.#since.get(key);
-    if (!received || !duty || !first || time - first.time <= MAX_SILENCE) return undefined;
-    const { due, requirement } = duty;
-    return {
-      rule: 'reacts',
-      requirement,
-      text: `got ${labelOf(received)} again, and has sent no ${due} for it in ${time - first.time} ms`,
-      hint: 'Which condition makes the server ignore it? If it waits for an answer, does it ask again?',
-      handlers: [event.type === 'request' ? 'Server.onRequest' : 'Server.onMessage'],
-      cause: step,
-      named: [duty.reason, first],
-      due,
-      liveness: true,
-    };
+    for (const [key, unanswered] of this.#unanswered) {
+      const { message, first, last } = unanswered;
+      if (last.node !== node || step.time - first.time <= MAX_SILENCE) continue;
+      // A copy shows that its sender still waits. In stage 1, only the clients repeat anything.
+      const isWaiting = last === step || (event.type === 'request' && last.event.type === 'deliver');
+      if (!isWaiting) continue;
+      const duty = dutyOf(unanswered, this.#history, this.#nodes);
+      if (duty === undefined) {
+        // A duty can still arise in an open transaction.
+        if (!this.#isOpen(message)) this.#unanswered.delete(key);
+        continue;
+      }
+      const { since = 0, named = [], ...rest } = duty;
+      if (step.time - since <= MAX_SILENCE) continue;
+      return {
+        rule: 'reacts',
+        hint: 'Which condition makes the server ignore it? If it waits for an answer, does it ask again?',
+        handlers: [last.event.type === 'request' ? 'Server.onRequest' : 'Server.onMessage'],
+        liveness: true,
+        named: [...named, first],
+        ...(duty.due && { cause: last }),
+        ...rest,
+      };
+    }
+    return undefined;
+  }
+
+  #receive(message: Message, peer: NodeId, step: ObservedStep): void {
+    const subject = subjectOf(message, peer, false);
+    if (subject === undefined) return;
+    const key = `${step.node} ${subject}`;
+    const known = this.#unanswered.get(key);
+    const { first = step, wasOpen = this.#isOpen(message, step) } = known ?? {};
+    this.#unanswered.set(key, { message, first, last: step, wasOpen });
+  }
+
+  /** Whether the message's transaction is open, or was so until `step`. */
+  #isOpen({ tx }: Message, step?: ObservedStep): boolean {
+    const transaction = this.#history.transactions.get(String(tx));
+    return transaction !== undefined && (this.#history.endOf(transaction) ?? step) === step;
+  }
+
+  #forgetRequest(node: NodeId, id: string): void {
+    for (const [key, { message, last }] of this.#unanswered)
+      if (last.node === node && last.event.type === 'request' && formatId(message) === id)
+        this.#unanswered.delete(key);
   }
 }

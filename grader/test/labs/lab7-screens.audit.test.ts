@@ -1,0 +1,3 @@
+import { testScreens } from './screens/screen-tests.ts';
+
+testScreens(7);
