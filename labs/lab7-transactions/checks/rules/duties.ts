@@ -60,9 +60,11 @@ function missing(due: string, received: Message, requirement: string): Duty {
 /** A server may ignore the copies of a request while its transaction is open. */
 function dutyOfRequest(request: Message, last: ObservedStep, history: History): Duty | undefined {
   const attempt = history.lastAttempt(last.node, request);
-  if (attempt === undefined || history.endOf(attempt)) {
-    const isUndecided = attempt?.completed && !attempt.decision && !attempt.crash;
-    return isUndecided ? undefined : missing('prepare', request, '7.1');
+  if (attempt === undefined) return missing('prepare', request, '7.1');
+  const end = history.endOf(attempt);
+  if (end !== undefined) {
+    const isUndecided = attempt.completed && !attempt.decision && !attempt.crash;
+    return isUndecided ? undefined : { since: end.time, ...missing('prepare', request, '7.1') };
   }
   const { prepare, asked, agreed, silent } = attempt;
   const { tx, request: opened } = prepare.message;
@@ -86,13 +88,16 @@ function dutyOfMove(
   isOwner: boolean,
   history: History,
 ): Duty | undefined {
+  const since = history.lastReturn;
   const epoch = history.epochOf(last.node, move.shard);
   if (move.epoch <= epoch) {
     const text = `got shard ${move.shard} in epoch ${epoch}, but does not reply to ${labelOf(move)}`;
-    return { text, requirement: '7.17', due: 'reply' };
+    return { text, requirement: '7.17', due: 'reply', since };
   }
   // In some designs, a move waits for the shard's locks.
-  return isOwner && history.holdersIn(move.shard).length === 0 ? missing('install', move, '7.15') : undefined;
+  return isOwner && history.holdersIn(move.shard).length === 0
+    ? { since, ...missing('install', move, '7.15') }
+    : undefined;
 }
 
 function dutyOfOwner(prepare: Prepare, last: ObservedStep, history: History): Duty | undefined {
@@ -112,7 +117,13 @@ function dutyOfOwner(prepare: Prepare, last: ObservedStep, history: History): Du
   if (holder !== undefined) {
     if (!waitsFor(holder.tx, tx, history)) return undefined;
     const text = `does not vote on ${labelOf(prepare)}, so ${tx} and ${holder.tx} wait for each other`;
-    return { text, requirement: '7.2', due: 'no', since };
+    // Wound-wait has such a cycle until its wound arrives.
+    return {
+      text,
+      requirement: '7.2',
+      due: 'no',
+      since: Math.max(since, transaction.prepare.step.time) + LONG,
+    };
   }
   // In some designs, a shard takes no new lock while its move waits for the others.
   const isAsking = ({ vote, released, repeatedAt }: Lock): boolean =>
@@ -129,7 +140,7 @@ function dutyOfOwner(prepare: Prepare, last: ObservedStep, history: History): Du
   return { text, requirement: '7.16', quotes: null, due: 'yes', since, named };
 }
 
-/** Whether a transaction waits for a lock of `other`, directly or through further ones. Only such a cycle is wrong in every design. */
+/** Whether a transaction waits for a lock of `other`, directly or through further ones. Other designs may wait, but not in a cycle. */
 function waitsFor(tx: string, other: string, history: History, seen: readonly string[] = []): boolean {
   const transaction = history.transactions.get(tx);
   if (transaction === undefined || history.endOf(transaction) || seen.includes(tx)) return false;

@@ -108,6 +108,7 @@ export class Replies {
     if (message === undefined || !('tx' in message)) return;
     const transaction = this.#history.transactions.get(message.tx);
     if (transaction?.decision?.step !== step || transaction.completed !== step) return;
+    if (transaction.refused || transaction.crash) return;
     const { request } = transaction.prepare.message;
     const latest = Math.max(
       ...[...transaction.agreed.values()].map(({ receipt }) => receipt?.clientSeq ?? 0),

@@ -42,6 +42,11 @@ export class Silence {
         continue;
       }
       const { since = 0, named = [], ...rest } = duty;
+      if (last.event.type === 'request' && first.time < since) {
+        // The server could ignore the earlier copies, and may need some time for this one.
+        this.#unanswered.set(key, { message, first: last, last, wasOpen: false });
+        continue;
+      }
       if (step.time - since <= MAX_SILENCE) continue;
       return {
         rule: 'reacts',
