@@ -23,6 +23,7 @@ const CASES = [
   ['ignores-late-yes', 'net-one-loss', 'reacts 7.6'],
   ['prepares-only-once', 'net-one-loss', 'reacts 7.7'],
   ['votes-only-once', 'net-one-loss', 'reacts 7.8'],
+  ['votes-only-once', 'cr-next-transaction', 'repeats-votes 7.8'],
   ['applies-copied-commit', 'net-late-messages', 'latest-balance 7.5'],
   ['late-prepare-locks-again', 'net-late-messages', 'votes-once 7.9'],
   ['older-receipt-wins', 'net-overtaken', 'latest-receipt 7.10'],

@@ -106,9 +106,10 @@ function dutyOfOwner(prepare: Prepare, last: ObservedStep, history: History): Du
   if (transaction === undefined || history.endOf(transaction) || transaction.agreed.has(shard))
     return undefined;
   // The shard may have arrived after the prepare.
-  const since = history.lastReturn;
-  if (last.time < since) return undefined;
+  if (last.time < history.lastReturn) return undefined;
   const accounts = accountsOf(request, shard);
+  const releases = accounts.map((account) => history.locks.get(account)?.released?.time ?? 0);
+  const since = Math.max(history.lastReturn, ...releases);
   const holder = history.holdersIn(shard).find(({ balances }) => accounts.some((one) => one in balances));
   if (holder?.tx === tx) {
     const text = `has locked ${accounts.join(' and ')} for ${tx}, but does not repeat its yes`;
