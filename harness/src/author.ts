@@ -59,6 +59,7 @@ export { IMPOSSIBLE, type Model } from './linearizability/model.ts';
 export type { History, Operation } from './linearizability/operation.ts';
 export { casRegister, register } from './linearizability/register.ts';
 export type { Effect } from './node/effect.ts';
+export { formatCount } from './node/format-count.ts';
 export type { Claim, Guarantee } from './node/guarantee.ts';
 export type { NodeEvent } from './node/handlers.ts';
 export { facade, hardenClass } from './node/harden.ts';

@@ -81,7 +81,7 @@ export { checkTypes, GUARD_MS as TYPES_GUARD_MS, STUDENT_COMPILER_OPTIONS } from
 export { CPU_LIMIT_MS, formatStall } from './load/watchdog.ts';
 export { BrokenGuarantee, Guarantee } from './node/guarantee.ts';
 export type { Value } from './node/node.ts';
-export { type Failure, isUnsafe, Replay, StopCause } from './run/failure.ts';
+export { Difference, type Failure, isUnsafe, Replay, StopCause } from './run/failure.ts';
 export { type SituationCount, sumSituations } from './sim/monitors/situations.ts';
 export { fromJson, Trace, TraceStep } from './sim/traces/trace.ts';
 export { StallSchema } from './sockets/reply-schema.ts';

@@ -54,16 +54,13 @@ export const bankByAccount: Model<Order, Result, Balances> = {
   partition: ({ account, transaction }) => (transaction.type === 'transfer' ? undefined : account),
 };
 
-/** Of a larger bank, a report lists only the accounts of the operation. */
-const MAX_ACCOUNTS = 4;
-
 export const bankFormat: HistoryFormat<Order, Result, Balances> = {
   operation: (order, result) =>
     `${formatOrder(order)}${result === undefined ? ', unanswered' : `, answer ${formatResult(result)}`}`,
   state(balances, order) {
     if (balances.size === 0) return 'all accounts are empty';
-    const accounts = order && balances.size > MAX_ACCOUNTS ? accountsOf(order) : [...balances.keys()];
-    return `balances: ${accounts.map((account) => `${account} ${balances.get(account) ?? 0}`).join(', ')}`;
+    const accounts = order ? accountsOf(order) : [...balances.keys()];
+    return accounts.map((account) => `account ${account} has ${balances.get(account) ?? 0}`).join(' and ');
   },
 };
 

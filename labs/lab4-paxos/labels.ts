@@ -6,6 +6,14 @@ type Labeled =
   | ({ readonly type: 'accept' | 'learn' } & Accept)
   | { readonly type: 'propose' | 'decide'; readonly value: string };
 
+/** The messages in direct calls of the roles, where they have no `type`. */
+export const CALLS = new Map([
+  ['handlePrepare', { takes: 'prepare', returns: 'promise' }],
+  ['handlePromise', { takes: 'promise', returns: 'accept' }],
+  ['handleAccept', { takes: 'accept', returns: 'learn' }],
+  ['handleLearn', { takes: 'learn', returns: 'decide' }],
+]);
+
 /** Labels of messages, requests and indications in diagrams. */
 export default function labelOf(message: Labeled): string | undefined {
   switch (message.type) {

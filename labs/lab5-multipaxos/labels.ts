@@ -1,11 +1,12 @@
 import { formatEntry, formatRequestId } from '../bank-common/format-order.ts';
+import { isValue } from '../bank-common/values.ts';
 import type { Accept, Decision, Prepare, PromiseReport, Result, Value } from './checks/interface.ts';
 
 type Labeled =
   | ({ readonly type: 'prepare' } & Prepare)
   | ({ readonly type: 'promise' } & PromiseReport)
   | ({ readonly type: 'accept' | 'learn' } & Accept)
-  | ({ readonly type: 'apply' } & Decision)
+  | ({ readonly type: 'apply' | 'decision' } & Decision)
   | ({ readonly type: 'request' } & Value)
   | { readonly type: 'reply'; readonly clientId: number; readonly clientSeq: number; readonly result: Result }
   | {
@@ -14,6 +15,15 @@ type Labeled =
       readonly clientSeq: number;
       readonly leader: number;
     };
+
+/** The messages in direct calls of the roles, where they have no `type`. */
+export const CALLS = new Map([
+  ['handlePrepare', { takes: 'prepare', returns: 'promise' }],
+  ['handlePromise', { takes: 'promise', returns: 'accept' }],
+  ['handleAccept', { takes: 'accept', returns: 'learn' }],
+  ['handleLearn', { takes: 'learn', returns: 'decision' }],
+  ['propose', { returns: 'accept' }],
+]);
 
 /** Labels of messages, requests and indications in diagrams. A question about a run needs the details. */
 export default function labelOf(message: Labeled, isDetailed = false): string | undefined {
@@ -31,7 +41,8 @@ export default function labelOf(message: Labeled, isDetailed = false): string | 
     case 'learn':
       return `${message.type}(round ${message.rnd}, slot ${message.slot}, ${formatEntry(message.val)})`;
     case 'apply':
-      return `apply(slot ${message.slot}, ${formatEntry(message.val)})`;
+    case 'decision':
+      return `${message.type}(slot ${message.slot}, ${formatEntry(message.val)})`;
     case 'request':
       return formatEntry({ ...message, noop: false });
     case 'reply':
@@ -39,6 +50,7 @@ export default function labelOf(message: Labeled, isDetailed = false): string | 
     case 'redirect':
       return `redirect ${formatRequestId(message.clientId, message.clientSeq)} to ${message.leader}`;
     default:
-      return undefined;
+      // A value in a direct call.
+      return isValue(message) && !('type' in message) ? formatEntry(message) : undefined;
   }
 }

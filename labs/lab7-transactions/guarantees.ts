@@ -103,8 +103,16 @@ const SERIALIZABILITY = linearizabilityOfEvents<Operation, Output, Balances>({
   },
   answer: answerOf,
   format: {
-    operation: (operation, output) => `${formatInput(operation)} → ${output ? formatOutput(output) : '?'}`,
-    state: (balances) => `the bank has ${formatOutput(balances)}`,
+    operation(operation, output) {
+      // Balances name their accounts.
+      const input = operation.type === 'read' && typeof output === 'object' ? 'read' : formatInput(operation);
+      return `${input} → ${output ? formatOutput(output) : '?'}`;
+    },
+    state(balances, operation) {
+      if (operation === undefined) return `the bank has ${formatOutput(balances)}`;
+      const touched = operation.type === 'read' ? operation.accounts : [operation.from, operation.to];
+      return `the bank has ${touched.map((account) => `${account} ${balances[account]}`).join(', ')}`;
+    },
   },
 });
 

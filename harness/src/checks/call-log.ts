@@ -6,7 +6,7 @@ import type { Ending, Findings, Lead } from '../sim/findings.ts';
 import type { FirstViolation } from '../sim/monitors/monitor-set.ts';
 import type { SituationCount, SituationWatch } from '../sim/monitors/situations.ts';
 import { CalledObjects } from './called-objects.ts';
-import { formatValue, truncate } from './format-value.ts';
+import { formatLoggedValue, MAX_VALUE_CHARS, truncate } from './format-value.ts';
 import { type Involved, involvedCalls } from './involved-calls.ts';
 import { Mismatches } from './mismatches.ts';
 
@@ -108,7 +108,7 @@ export class CallLog {
       this.mismatches.contract.checkResult(name, result);
       if (types.isPromise(result)) this.#logPromise(name, result, line, at);
       else if (result !== undefined && at >= 0 && !this.#lines[at]?.trimStart().startsWith('const '))
-        this.#append(at, ` // → ${formatValue(result)}`);
+        this.#append(at, ` // → ${formatLoggedValue(result)}`);
       return result;
     } catch (error) {
       if (at >= 0) this.#append(at, ' // threw');
@@ -156,7 +156,8 @@ export class CallLog {
 
   lines(ending: Ending = {}): readonly string[] {
     const own = this.#dropped === 0 ? this.#lines : [...this.#lines, `… and ${this.#dropped} more`];
-    return [...own, ...(this.reported?.lines(ending).map(truncate) ?? [])];
+    const steps = this.reported?.lines(ending) ?? [];
+    return [...own, ...steps.map((line) => truncate(line, MAX_VALUE_CHARS))];
   }
 
   /** What a failure at this point involves. Unknown if the last lines are missing. */
@@ -181,7 +182,7 @@ export class CallLog {
 
   /** Calls whose promise is pending, oldest first: `p2 = channel.receive()`. */
   pending(): readonly string[] {
-    return [...this.#pending].map(([name, line]) => `${name} = ${truncate(line())}`);
+    return [...this.#pending].map(([name, line]) => `${name} = ${truncate(line(), MAX_VALUE_CHARS)}`);
   }
 
   /** Names the promise of a call, and adds another line when it settles: other calls may come between the two. */
@@ -202,11 +203,11 @@ export class CallLog {
       promise,
       (value) => {
         this.mismatches.contract.checkFulfilled(call, value);
-        settle(() => (value === undefined ? 'is fulfilled' : `is fulfilled: ${formatValue(value)}`));
+        settle(() => (value === undefined ? 'is fulfilled' : `is fulfilled: ${formatLoggedValue(value)}`));
       },
       (error) => {
         this.rejections.push(error);
-        settle(() => `is rejected: ${formatValue(error)}`);
+        settle(() => `is rejected: ${formatLoggedValue(error)}`);
       },
     );
   }

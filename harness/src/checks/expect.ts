@@ -18,6 +18,8 @@ export interface FailedExpectation {
   readonly note: string;
   /** Such as `at least `; empty for equality. */
   readonly relation: string;
+  /** Whether the two values had to be equal. `toContain`, for example, has no relation either. */
+  readonly isEquality: boolean;
   readonly expected: unknown;
   readonly received: unknown;
 }
@@ -28,6 +30,8 @@ const RELATIONS: Readonly<Record<string, string>> = {
   toBeLessThan: 'less than ',
   toBeLessThanOrEqual: 'at most ',
 };
+
+const EQUALITIES: readonly string[] = ['toBe', 'toEqual', 'toStrictEqual', 'toMatchObject'];
 
 const failed = new WeakMap<object, FailedExpectation>();
 
@@ -53,9 +57,11 @@ chai.use(({ Assertion }, { flag }) => {
       const hasExpected = args.length > 3;
       if (error instanceof chai.AssertionError && hasExpected && typeof note === 'string') {
         const isNegated = flag(this, 'negate') === true;
-        const relation = isNegated ? 'not ' : (RELATIONS[String(flag(this, '_name'))] ?? '');
+        const matcher = String(flag(this, '_name'));
+        const relation = isNegated ? 'not ' : (RELATIONS[matcher] ?? '');
+        const isEquality = !isNegated && EQUALITIES.includes(matcher);
         const { expected, actual: received } = Object(error);
-        failed.set(error, { note, relation, expected, received });
+        failed.set(error, { note, relation, isEquality, expected, received });
       }
       throw error;
     }

@@ -1,6 +1,6 @@
 import type { Exports } from '../load/realm.ts';
 import type { CallLog } from './call-log.ts';
-import { formatValue, nameInLog } from './format-value.ts';
+import { formatLoggedValue, nameInLog } from './format-value.ts';
 
 /** Thrown when a check uses a name that the submission does not export. */
 export class MissingExport extends Error {
@@ -98,7 +98,7 @@ function loggedInstance(instance: object, className: string, label: string, log:
         );
     },
     set(_target, key, value) {
-      if (typeof key === 'string') log.add(() => `${label}.${key} = ${formatValue(value)}`);
+      if (typeof key === 'string') log.add(() => `${label}.${key} = ${formatLoggedValue(value)}`);
       return Reflect.set(instance, key, value);
     },
   });
@@ -109,7 +109,7 @@ function loggedInstance(instance: object, className: string, label: string, log:
 }
 
 function formatArguments(args: readonly unknown[]): string {
-  return args.map(formatValue).join(', ');
+  return args.map(formatLoggedValue).join(', ');
 }
 
 /** The submission gets its own objects back, not the proxies. */

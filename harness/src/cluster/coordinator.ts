@@ -6,9 +6,11 @@
  * `node-processes.ts` starts a `node-process.ts` for each node. These talk to each other through `mesh.ts`, store
  * with `file-store.ts`, and report their steps, which `merged-run.ts` puts into one order.
  */
+
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { formatCount } from '../node/format-count.ts';
 import type { Message, NodeId } from '../node/node.ts';
 import { formatMessage, formatPrint } from '../sim/traces/format-trace.ts';
 import { fromJson, type JsonValue, toJson } from '../sim/traces/trace.ts';
@@ -179,7 +181,7 @@ class Coordinator {
     };
     writeFileSync(this.#job.output, `${JSON.stringify(recording)}\n`);
     const kept = trace.steps.length < trace.length ? ` (only the first ${trace.steps.length} are kept)` : '';
-    this.#print(`${trace.length} steps${kept} in ${this.#job.output}`);
+    this.#print(`${formatCount(trace.length, 'step')}${kept} in ${this.#job.output}`);
     return first === undefined && !this.#hasFailed;
   }
 

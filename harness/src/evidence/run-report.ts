@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { submissionFrames } from '../load/stack.ts';
+import { formatCount } from '../node/format-count.ts';
 import type { Simulation } from '../sim/engine/simulation.ts';
 import type { Topic } from '../sim/engine/topic.ts';
 import { Move } from '../sim/faults/adversary-plan.ts';
@@ -117,14 +118,20 @@ const MAX_LINES = 200;
 export function formatRun(simulation: Simulation, focus: Focus): readonly string[] {
   const shown = relevantTrace(simulation, focus);
   if (shown === undefined) {
-    return [`… a run of ${simulation.ids.length} nodes: ${simulation.steps} steps in ${simulation.time} ms`];
+    return [
+      `… a run of ${formatCount(simulation.ids.length, 'node')}: ${formatCount(simulation.steps, 'step')} in ${simulation.time} ms`,
+    ];
   }
   const trace = renumber(shown);
   const { steps } = trace;
   if (steps.length <= MAX_REPORTED_STEPS) return formatTrace(trace);
   const half = MAX_LINES >> 1;
   const lines = formatTrace({ ...trace, steps: [...steps.slice(0, half), ...steps.slice(-half)] });
-  return [...lines.slice(0, half), `… ${steps.length - 2 * half} more steps …`, ...lines.slice(half)];
+  return [
+    ...lines.slice(0, half),
+    `… ${formatCount(steps.length - 2 * half, 'more step')} …`,
+    ...lines.slice(half),
+  ];
 }
 
 /** Reports the steps that led to the failure. */

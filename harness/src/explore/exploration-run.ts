@@ -1,4 +1,5 @@
-import { formatCount, formatSearched, formatWalked } from './format-summary.ts';
+import { formatCount } from '../node/format-count.ts';
+import { formatSearched, formatWalked } from './format-summary.ts';
 import { FreshNodes } from './fresh/fresh-nodes.ts';
 import { type Found, type FreshRun, repeat, type Task } from './fresh/fresh-run.ts';
 import { RandomWalks, type WalkOptions } from './fresh/random-walks.ts';

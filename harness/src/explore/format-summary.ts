@@ -1,3 +1,4 @@
+import { formatCount } from '../node/format-count.ts';
 import type { RandomWalks } from './fresh/random-walks.ts';
 import { findGrowth } from './growth.ts';
 import type { Ended } from './result.ts';
@@ -71,10 +72,4 @@ export function formatGrowth({ nodes, steps }: NodeSystem, path: readonly Int32A
     if (growth === undefined) return [];
     return `Node ${node} may grow without bound: ${growth.path} goes from ${growth.from} to ${growth.to} on a path of ${formatCount(path.length - 1, 'step')}.`;
   });
-}
-
-export function formatCount(count: number, noun: string): string {
-  // `toLocaleString` takes 20 ms to load.
-  const digits = String(count).replace(/\B(?=(\d{3})+$)/g, ',');
-  return `${digits} ${noun}${count === 1 ? '' : 's'}`;
 }

@@ -15,6 +15,7 @@ import { FIRST_EVENT } from '../explore/worlds/event-budget.ts';
 import { isUp } from '../explore/worlds/node-state.ts';
 import type { NetworkStep, Step } from '../explore/worlds/step.ts';
 import { forNextStage, type SentEnvelope, type World } from '../explore/worlds/world.ts';
+import { formatCount } from '../node/format-count.ts';
 import type { Snapshot } from '../node/state/snapshot.ts';
 import { type JsonValue, toJson } from '../sim/traces/trace.ts';
 import { type SearchReport, ViolationSearch } from './violation-search.ts';
@@ -82,7 +83,8 @@ export class InteractiveRun {
   after({ world, steps }: Position, choice: Choice): Position {
     const crashAfter = 'crashAfter' in choice ? choice.crashAfter : undefined;
     const impossible = (): never => {
-      const crash = crashAfter === undefined ? '' : ` with a crash after ${crashAfter} effects`;
+      const crash =
+        crashAfter === undefined ? '' : ` with a crash after ${formatCount(crashAfter, 'effect')}`;
       throw new ImpossibleChoice(`${formatChoice(choice)} is not possible here${crash}`);
     };
     if (choice.type === 'duplicate') {

@@ -34,15 +34,16 @@ export async function explainFailure(
   const shrunk = await shrink(run, input, first.failure.isLossy === true);
   const traced = await addTrace(run, shrunk.input, shrunk.failure ?? smallest.failure, drawn);
   if (traced.run === undefined) return traced;
-  const { kind, message, property, expected, received, call, guarantee, requirement } = hasViolation
-    ? first.failure
-    : traced;
+  const { kind, message, property, expected, received, difference, call, guarantee, requirement } =
+    hasViolation ? first.failure : traced;
   return {
     ...traced,
     ...(traced.kind === 'check' ? {} : { kind, message }),
     ...(property === undefined ? {} : { property }),
     ...(expected === undefined ? {} : { expected }),
     ...(received === undefined ? {} : { received }),
+    // It belongs to the two values, also if they have none.
+    ...(expected === undefined ? {} : { difference }),
     ...(guarantee === undefined ? {} : { guarantee }),
     ...(requirement === undefined ? {} : { requirement }),
     ...(call === undefined ? {} : { call }),

@@ -5,7 +5,7 @@ import type { Answered } from './repeated-answers.ts';
 export interface HistoryFormat<Input, Output, State> {
   /** Such as `deposit 5 to "a" → 12`. */
   readonly operation: (input: Input, output: Output | undefined) => string;
-  /** Such as `the balances are a: 12`. Of a large state, the part that `input` is about is enough. */
+  /** Such as `the balances are a: 12`. With `input`, only the part that this operation touches. */
   readonly state: (state: State, input?: Input) => string;
 }
 
@@ -38,20 +38,20 @@ export function formatConflict<Input, Output, State>(
   const name = stuck && named.includes(stuck.blocked) ? nameAmong(named, stuck.blocked) : undefined;
   const state =
     stuck && name !== undefined
-      ? `. In one possible order before ${name || 'it'}, ${format.state(stuck.state, stuck.blocked.input)}`
+      ? `. In one order before ${name || 'it'}, ${format.state(stuck.state, stuck.blocked.input)}`
       : '';
   const [first] = named;
   if (first !== undefined && named.every(({ id }) => id === first.id)) {
     return named.length === 1
-      ? `no order of all operations explains the answer to client ${first.client}: ${textOf(first)}${state}`
+      ? `no order explains the answer to client ${first.client}: ${textOf(first)}${state}`
       : `one request of client ${first.client} has answers that contradict each other: first ${named.map(textOf).join(', and then ')}`;
   }
   const listed = named.filter((one) => nameAmong(named, one) !== undefined);
   const items = listed.map((one, i) => {
     const end = listed[i - 1]?.return;
     const when = end === undefined ? '' : end < one.call ? 'then ' : 'meanwhile ';
-    return `${when}(${nameAmong(named, one)}) client ${one.client}: ${textOf(one)}`;
+    return `${when}(${nameAmong(named, one)}) ${textOf(one)}`;
   });
-  const more = named.length > listed.length ? ` with ${named.length - listed.length} more before them` : '';
-  return `no order of all operations explains these answers together${more}: ${items.join('; ')}${state}`;
+  const more = named.length > listed.length ? ` and ${named.length - listed.length} earlier` : '';
+  return `no order explains these answers${more}: ${items.join('; ')}${state}`;
 }

@@ -23,6 +23,7 @@ import {
   WaitTimeout,
 } from '../sockets/errors.ts';
 import type { RemoteError } from '../sockets/protocol.ts';
+import { differenceOf, formatBoth } from './difference.ts';
 import { claimsAbout, type Failure } from './failure.ts';
 import { withMismatch } from './with-mismatch.ts';
 
@@ -252,15 +253,12 @@ function throwingFrames(error: Error): Frame[] {
 function describeExpectation(error: Error): Description {
   const failed = failedExpectation(error);
   if (failed === undefined) return { kind: 'expectation', message: error.message, frames: [] };
-  const { note, relation, expected, received } = failed;
-  return {
-    kind: 'expectation',
-    message: note,
-    property: note,
-    expected: relation + formatValue(expected),
-    received: formatValue(received),
-    frames: [],
-  };
+  const { note, relation, isEquality, expected, received } = failed;
+  const common: Description = { kind: 'expectation', message: note, property: note, frames: [] };
+  if (!isEquality)
+    return { ...common, expected: relation + formatValue(expected), received: formatValue(received) };
+  const difference = differenceOf(expected, received);
+  return { ...common, ...formatBoth(expected, received, difference), difference };
 }
 
 function readText(error: Error, field: 'name' | 'message' | 'stack'): string {

@@ -30,6 +30,25 @@ export type Replay = z.infer<typeof Replay>;
 export const StopCause = z.enum(['loop', 'memory', 'crash']);
 export type StopCause = z.infer<typeof StopCause>;
 
+/** The first place where a value differs from the expected one. */
+export const Difference = z.object({
+  /**
+   * `changed`: `received` stands in the place of `expected`. `missing`: a collection lacks `expected`. `extra`: it also has
+   * `received`. `order`: a list has the right items, but `received` comes before `expected`. `lookalike`: `received` is formatted
+   * like the expected value, but is another object.
+   */
+  kind: z.enum(['changed', 'missing', 'extra', 'order', 'lookalike']),
+  /** If two lists were compared: the item that differs, such as `item 2` or `the one with slot 5`. */
+  item: z.string().optional(),
+  /** The field of the value or item, such as `slots[0].vrnd`. Empty for all of it. */
+  path: z.string(),
+  expected: z.string().optional(),
+  received: z.string().optional(),
+  /** How many items are missing or extra. */
+  count: z.int().optional(),
+});
+export type Difference = z.infer<typeof Difference>;
+
 /** Why a run failed, as plain data. */
 export const Failure = z.object({
   /**
@@ -60,6 +79,8 @@ export const Failure = z.object({
   stack: z.string().optional(),
   expected: z.string().optional(),
   received: z.string().optional(),
+  /** Of two values that had to be equal. `expected` and `received` may be shortened before that place. */
+  difference: Difference.optional(),
   /** Stack frames in the bundled submission, innermost first. */
   frames: z.array(Frame).readonly(),
   /** The network of the run loses messages, so shrinking may remove more. */

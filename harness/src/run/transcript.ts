@@ -1,3 +1,4 @@
+import { formatCount } from '../node/format-count.ts';
 import type { Origin } from '../node/output.ts';
 
 /** The prints of some runs as text, each with its time and node. */
@@ -16,7 +17,7 @@ export class Transcript {
 
   get text(): string {
     if (!this.isFull) return this.#text;
-    const more = this.#droppedCount === 0 ? '' : `, before ${this.#droppedCount} more prints`;
+    const more = this.#droppedCount === 0 ? '' : `, before ${formatCount(this.#droppedCount, 'more print')}`;
     return `${this.#text.trimEnd()}\n… cut at ${this.maxCharacters} characters${more}\n`;
   }
 

@@ -15,7 +15,7 @@ export function withMismatch(failure: Failure, mismatches: Mismatches): Failure 
     if (mismatch === undefined) return failure;
     if (mismatches.hasMissedMethod && failure.frames.length === 0 && !isThrownInCheck(failure)) {
       // The check caught the error of that call, so what followed would only mislead.
-      const { expected: _, received: __, property: ___, ...rest } = failure;
+      const { expected: _, received: __, property: ___, difference: ____, ...rest } = failure;
       return { ...rest, mismatch, message: mismatch.text, quotes: null };
     }
     // Other errors, such as a scenario that crashes an unknown node, don't come from a missing method or a wrong value.

@@ -99,7 +99,7 @@ describe('linearizability', () => {
     expect(verdictOf(guarantee, [request(100, write), ...read(null), answer('done', 100)])).toBe(true);
     const retried = [request(100, write), answer('done', 100), request(100, write)];
     expect(verdictOf(guarantee, [...retried, ...read(null), answer('done', 100)])).toMatch(
-      /^no order of all operations explains the answer to client 101/,
+      /^no order explains the answer to client 101/,
     );
   });
 

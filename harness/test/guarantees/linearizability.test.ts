@@ -62,9 +62,7 @@ describe.each([
   it('lets a repeated read have the old or a newer value, but no other', () => {
     const steps = [ask(1, 0), reply(1, 0), ...deposit, reply(1, 1), reply(1, 0)];
     expect(textOf(...steps)).toBeUndefined();
-    expect(textOf(...steps, reply(1, 999))).toBe(
-      'no order of all operations explains the answer to client 1: read → 999',
-    );
+    expect(textOf(...steps, reply(1, 999))).toBe('no order explains the answer to client 1: read → 999');
   });
 
   it.each(['refused', 'failed'])('refuses a write that is both ok and %s', (no) => {
@@ -88,7 +86,7 @@ describe.each([
 
   it('names no harmless read', () => {
     expect(textOf(...deposit, ask(1, 0), reply(1, 1), ask(2, 0), reply(2, 0))).toBe(
-      'no order of all operations explains these answers together: (A) client 9: 1 → ok; then (B) client 2: read → 0. In one possible order before B, it is 1',
+      'no order explains these answers: (A) 1 → ok; then (B) read → 0. In one order before B, it is 1',
     );
   });
 

@@ -44,20 +44,18 @@ describe('the explanation of an illegal history', () => {
 
   it('has the answers that contradict each other, and the state', () => {
     expect(explain([deposit(1), deposit(2), balance(26, 28, 3), balance(30, 41, 1)])).toBe(
-      'no order of all operations explains these answers together: (A) client 1: deposit a 2; then (B) client 2: balance a → 1. In one possible order before B, balances are [["a",3]]',
+      'no order explains these answers: (A) deposit a 2; then (B) balance a → 1. In one order before B, balances are [["a",3]]',
     );
   });
 
   it('has one answer if that is wrong whatever the others did', () => {
     expect(explain([balance(0, 3, 5)])).toBe(
-      'no order of all operations explains the answer to client 2: balance a → 5. In one possible order before it, balances are []',
+      'no order explains the answer to client 2: balance a → 5. In one order before it, balances are []',
     );
   });
 
   it('lists only the last of many answers', () => {
     const ones = Array.from({ length: 9 }, (_, i) => ({ ...deposit(i), input: deposit(1).input }));
-    expect(explain([...ones, balance(100, 110, 8)])).toMatch(
-      /with 2 more before them: \(A\) .* then \(H\) client 2/,
-    );
+    expect(explain([...ones, balance(100, 110, 8)])).toMatch(/and 2 earlier: \(A\) .* then \(H\) balance a/);
   });
 });

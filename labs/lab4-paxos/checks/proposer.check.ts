@@ -1,4 +1,4 @@
-import { checksOf, expect, fc, property } from 'harness/author';
+import { checksOf, expect, fc, formatCount, property } from 'harness/author';
 import { expectFields } from '../../paxos-common/expect-fields.ts';
 import { formatNodeCount } from '../../paxos-common/node-count.ts';
 import { withSetup } from '../../paxos-common/setup-calls.ts';
@@ -28,9 +28,10 @@ check(
     ] as const) {
       const proposer = new student.Proposer(id, nodeCount);
       for (let k = 0; k < 4; k++) {
-        expect(proposer.crnd, `crnd of node ${id} of ${nodeCount} after ${k} calls of increaseCrnd`).toBe(
-          id + k * nodeCount,
-        );
+        expect(
+          proposer.crnd,
+          `the crnd of node ${id} of ${nodeCount} after ${formatCount(k, 'call')} of increaseCrnd`,
+        ).toBe(id + k * nodeCount);
         proposer.increaseCrnd();
       }
     }

@@ -1,4 +1,4 @@
-import { checksOf, expect, requirement } from 'harness/author';
+import { checksOf, expect, formatCount, requirement } from 'harness/author';
 import { deposit, deposits, overdrafts, refused } from '../../bank-common/transactions.ts';
 import type { Lab5 } from './interface.ts';
 import { answers, ask, fixed, MS, runBank, serve, trusting, waitFor } from './runs.ts';
@@ -98,7 +98,7 @@ check(
       expectServed(bank, `While node ${next} leads`, clients, 100 * MS);
       run.runFor(20 * MS);
       requirement('5.48', () =>
-        run.expectSent(`the number of prepares to 3 replicas after ${i + 1} leaders`, {
+        run.expectSent(`the number of prepares to 3 replicas after ${formatCount(i + 1, 'leader')}`, {
           type: 'prepare',
           atMost: 3 * (i + 1),
         }),

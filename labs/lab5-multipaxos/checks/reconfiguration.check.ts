@@ -3,6 +3,7 @@ import {
   checksOf,
   expect,
   fc,
+  formatCount,
   type NodeId,
   optionalFeature,
   property,
@@ -156,9 +157,10 @@ check(
       waitFor(bank, () => !isDue() || eligible.nodes.includes(3), MAX_REACTION);
       const slot = bank.outcomes.executed(2);
       requirement('5.45', () =>
-        expect(eligible.nodes, `the last argument of election.among after ${slot} slots`).toEqual(
-          bank.facts.replicasOf(slot + 1),
-        ),
+        expect(
+          eligible.nodes,
+          `the last argument of election.among after ${formatCount(slot, 'slot')}`,
+        ).toEqual(bank.facts.replicasOf(slot + 1)),
       );
     };
     bank.run.start();

@@ -1,4 +1,13 @@
-import { adversaries, checksOf, expect, fc, nodeCountOf, property, requirement } from 'harness/author';
+import {
+  adversaries,
+  checksOf,
+  expect,
+  fc,
+  formatCount,
+  nodeCountOf,
+  property,
+  requirement,
+} from 'harness/author';
 import { MS } from '../../bank-common/clients.ts';
 import type { Lab6 } from './interface.ts';
 import { Raft } from './runs.ts';
@@ -168,7 +177,8 @@ check(
     hint: 'A single replica gets no reply: it is a majority by itself.',
   },
   () => {
-    for (const nodes of [1, 2, 7]) expectAgreement(new Raft({ nodes }), `With ${nodes} of ${nodes} replicas`);
+    for (const nodes of [1, 2, 7])
+      expectAgreement(new Raft({ nodes }), `With ${nodes} of ${formatCount(nodes, 'replica')}`);
   },
 );
 

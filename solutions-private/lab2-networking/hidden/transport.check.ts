@@ -1,4 +1,4 @@
-import { checksOf, expect, RELIABLE } from 'harness/author';
+import { checksOf, expect, formatCount, RELIABLE } from 'harness/author';
 import type {
   Lab2Check,
   Lab2Process,
@@ -202,7 +202,9 @@ function nextProgress(sender: Lab2Process): Promise<Progress> {
 async function receiveNumbers(node: Lab2Process | undefined, count: number): Promise<number[]> {
   const numbers: number[] = [];
   while (numbers.at(-1) !== count - 1) {
-    const received = await node?.next(`only ${numbers.length} messages arrived, and no other one`);
+    const received = await node?.next(
+      `only ${formatCount(numbers.length, 'message')} arrived, and no other one`,
+    );
     numbers.push(Number(Reflect.get(Object(Reflect.get(Object(received), 'message')), 'number')));
   }
   return numbers;

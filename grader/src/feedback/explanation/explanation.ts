@@ -2,7 +2,7 @@
  * A failure as plain data. The terminal, CI feedback and all pages render this, and add nothing of their own.
  *
  * `explain` puts it together. `failure-run.ts` prepares the run for its picture, `message-labels.ts` names the messages in
- * the lab's words, and `comparison.ts` says how a value differs from the expected one.
+ * the lab's words, `direct-calls.ts` uses those names in calls, and `comparison.ts` says how a value differs from the expected one.
  */
 
 import { type Chain, formatMessage, formatValue, type JsonValue, type Wire } from 'harness/trace';
@@ -12,7 +12,8 @@ import { type Mark, marksOf } from '../../judging/result/marks.ts';
 import type { CheckFailure, CheckResult, Result, ResultProblem } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import type { Picture } from '../picture/row.ts';
-import { type Compared, describeComparison, withBareKeys } from './comparison.ts';
+import { type Compared, describeComparison } from './comparison.ts';
+import { comparisonLabeler, directCalls } from './direct-calls.ts';
 import { endingOf, failurePicture } from './failure-run.ts';
 import { labelIn } from './message-labels.ts';
 import { type StateTable, stateTables } from './state-table.ts';
@@ -23,6 +24,8 @@ type PathOf = (path: string) => string;
 export interface Explanation {
   /** What went wrong. */
   readonly sentence: string;
+  /** The sentence quotes an error, which can have any length. */
+  readonly isError?: boolean | undefined;
   /** The values of a comparison, if they are too long for the sentence. */
   readonly values?: Compared | undefined;
   /** The line below the sentence: the wrong step that led to the harm, or else what should have held. */
@@ -75,7 +78,7 @@ export function explain(
   const format = (message: JsonValue): string => labelIn(lab.id, message) ?? formatBriefly(message);
   const marks = marksOf(failure, hints);
   const chain = (failure.chain ?? []).map(printable);
-  const { run, counterexample, callers = [] } = failure;
+  const { run, callers = [] } = failure;
   const stack = chain[0]?.lines.filter(({ fn }) => fn !== undefined) ?? [];
   const isQuoted = callers.some((call) =>
     chain[0]?.lines.some(({ path, line }) => path === call.path && line === call.line),
@@ -83,7 +86,7 @@ export function explain(
   const isStackShown = marks.length === 0 && (stack.length > 0 ? stack.length >= callers.length : isQuoted);
   const requirement = requirementOf(failure);
   const needsPlace = callers.length === 0 && (run === undefined || failure.place !== undefined);
-  const { text, values } = comparisonOf(failure) ?? {};
+  const { text, values } = comparisonOf(failure, lab.id) ?? {};
   const gravity = failure.isWithoutPart
     ? " This run doesn't use the optional part."
     : failure.isDangerous && limit === undefined
@@ -92,12 +95,13 @@ export function explain(
   return {
     sentence: plainText(
       mismatchOf(failure) +
-        (text && values ? `${capitalized(text)}:` : problemOf(failure, check?.title) + gravity),
+        (text && values ? `${capitalized(text)}:` : problemOf(failure, check?.title, lab.id) + gravity),
     ),
     ...(values && { values: { expected: plainText(values.expected), received: plainText(values.received) } }),
-    rule: ruleOf(failure, check?.title),
+    ...(failure.kind !== 'expectation' && failure.kind !== 'property' && { isError: true }),
+    rule: ruleOf(failure),
     picture: failurePicture(failure, format),
-    calls: run?.trace === undefined ? counterexample.map(plainText).map(withBareKeys) : [],
+    calls: run?.trace === undefined ? directCalls(lab.id, failure) : [],
     ...(failure.wire && { wire: failure.wire.map(printableRow) }),
     tables: stateTables(failure),
     ending: run?.evidence?.fields?.length ? undefined : endingOf(failure, format),
@@ -133,30 +137,33 @@ function isAboutWrongStep({ run, guarantee, kind }: CheckFailure): boolean {
   return run?.firstViolation !== undefined && guarantee?.kind !== 'safety' && kind !== 'thrown';
 }
 
-function problemOf(failure: CheckFailure, title?: string): string {
+function problemOf(failure: CheckFailure, title?: string, lab?: string): string {
   const { run, guarantee, history, message } = failure;
   const wrong = run?.firstViolation;
   if (wrong !== undefined && isAboutWrongStep(failure)) return sentence(`node ${wrong.node} ${wrong.text}`);
   if (history?.conflict !== undefined) return sentence(history.conflict);
   const blocked = history?.operations.find(({ id }) => id === history.blocked);
   if (blocked !== undefined) {
-    const text = `no order of all operations explains what client ${blocked.client} got: ${blocked.text}`;
+    const text = `no order explains what client ${blocked.client} got: ${blocked.text}`;
     return `${sentence(text)} ${sentence(`before it, ${history?.state}`)}`;
   }
   if (guarantee !== undefined && guarantee.text !== '') return sentence(guarantee.text);
-  const comparison = comparisonOf(failure);
-  if (comparison !== undefined && comparison.values === undefined) return sentence(comparison.text);
+  const comparison = comparisonOf(failure, lab);
+  if (comparison !== undefined) {
+    const { text, values } = comparison;
+    return sentence(values ? `${text}: expected ${values.expected}, was ${values.received}` : text);
+  }
   // The message starts with the property, which is often the title of the check.
   const own =
     title !== undefined && message.startsWith(`${title}: `) ? message.slice(title.length + 2) : message;
   return sentence(formatFailure({ ...failure, message: own }));
 }
 
-function ruleOf(failure: CheckFailure, title: string | undefined): string | undefined {
+function ruleOf(failure: CheckFailure): string | undefined {
   const { run, guarantee, property } = failure;
   const [wrong, requirement] = [run?.firstViolation, requirementOf(failure)];
   const isHarm = wrong !== undefined && guarantee?.kind === 'safety';
-  const tested = guarantee && property !== title ? property : undefined;
+  const tested = guarantee && property;
   const text = isHarm
     ? `node ${wrong.node} ${wrong.text}`
     : (requirement?.text ?? (tested && `This breaks “${tested}”`));
@@ -196,10 +203,15 @@ function formatBriefly(message: JsonValue): string {
   return 'type' in message ? `${message.type}(${fields.join(', ')})` : text;
 }
 
-function comparisonOf(failure: CheckFailure): ReturnType<typeof describeComparison> | undefined {
-  const { kind, message, expected, received = '', run } = failure;
+function comparisonOf(
+  failure: CheckFailure,
+  lab?: string,
+): ReturnType<typeof describeComparison> | undefined {
+  const { kind, message, expected, received = '', difference, run } = failure;
   const isComparison = kind === 'expectation' && expected !== undefined && run?.firstViolation === undefined;
-  return isComparison ? describeComparison(message, { expected, received }) : undefined;
+  if (!isComparison) return undefined;
+  const labeler = lab === undefined ? undefined : comparisonLabeler(lab, failure);
+  return describeComparison(message, { expected, received }, difference, labeler);
 }
 
 /** Such as `onMessage:88 → prepare (replica.ts:160)`. The last call in each file names that file. */
@@ -240,7 +252,7 @@ function isWhatCheckTests({ kind, guarantee, run }: CheckFailure): boolean {
   return (kind === 'expectation' || kind === 'property') && !guarantee && !run?.firstViolation;
 }
 
-/** Names from the code, such as `leader()` or `onTimer`, keep their case. */
+/** Names from the code keep their case: `leader()`, `onTimer`, and any name in backticks. */
 function capitalized(text: string): string {
   return text.replace(/^[a-z](?=[a-z]* )/, (first) => first.toUpperCase());
 }

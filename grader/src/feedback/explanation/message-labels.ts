@@ -4,21 +4,40 @@ import { builtFile, fromJson, type LabManifest, type Trace, type Value } from 'h
 import type { JsonValue, TraceEffect, TraceEvent } from 'harness/trace';
 import { builtPart, labFolders } from '../../course/built-labs.ts';
 
-/** What `labels.ts` of a lab exports. */
 type LabelOf = (message: Value, isDetailed: boolean) => string | undefined;
 
+/** The types of the messages that a method of a role takes and returns. */
+export interface CallTypes {
+  readonly takes?: string;
+  readonly returns: string;
+}
+
+/** What `labels.ts` of a lab exports. */
+interface Labels {
+  readonly default: LabelOf;
+  readonly CALLS?: ReadonlyMap<string, CallTypes>;
+}
+
 /** By lab. */
-const loaded = new Map<string, LabelOf | undefined>();
+const loaded = new Map<string, Labels | undefined>();
 
 /** The label of a message, request or indication, from the lab's `labels.ts`. */
 export function labelIn(lab: string, message: JsonValue, isDetailed = false): string | undefined {
+  const labelOf = labelsOf(lab)?.default;
+  return labelOf && tryLabel(labelOf, message, isDetailed);
+}
+
+export function callTypesIn(lab: string, method: string): CallTypes | undefined {
+  return labelsOf(lab)?.CALLS?.get(method);
+}
+
+function labelsOf(lab: string): Labels | undefined {
   if (!loaded.has(lab)) {
     const folder = labFolders().find((name) => name.startsWith(`${lab}-`));
     const code = folder === undefined ? undefined : builtPart(folder, 'labels');
     loaded.set(lab, code === undefined ? undefined : loadLabels(code));
   }
-  const labelOf = loaded.get(lab);
-  return labelOf && tryLabel(labelOf, message, isDetailed);
+  return loaded.get(lab);
 }
 
 /** The labels of messages, by their JSON. */
@@ -34,13 +53,13 @@ export function messageLabels(
   return labels;
 }
 
-function loadLabels(code: string): LabelOf {
+function loadLabels(code: string): Labels {
   const load = createRequire(import.meta.url);
   const imported = (name: string): unknown =>
     name === 'harness/author' ? load(builtFile('describe-checks.cjs')).author : load(name);
-  const module = { exports: {} as { readonly default: LabelOf } };
+  const module = { exports: {} as Labels };
   compileFunction(code, ['require', 'module'])(imported, module);
-  return module.exports.default;
+  return module.exports;
 }
 
 /** All messages, requests and indications of a run. */

@@ -130,7 +130,9 @@ function formatHeader(result: Result, hasTitle: boolean): string {
 
 function formatCheck(check: CheckResult, result: Result): string {
   const symbol = CHECK_MARKS[markBeside(check.verdict, check.earned, check.points)];
-  const title = `${symbol} ${escapeInline(check.title)} (${check.earned} of ${check.points})`;
+  // Above an explanation, the title could blame code that is right.
+  const name = check.hidden ? check.title : `Check ${check.id}`;
+  const title = `${symbol} ${escapeInline(name)} (${check.earned} of ${check.points})`;
   const details = formatDetails(check, result);
   // Students see only a hint.
   return check.hidden

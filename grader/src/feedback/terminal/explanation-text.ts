@@ -16,8 +16,10 @@ interface Options extends TextOptions {
 }
 
 const INDENT = '  ';
-/** In characters. A sentence can quote any value or error of a submission. */
-const MAX_SENTENCE = { brief: 400, full: 1200 };
+/** An error of a submission is shortened to stay in view. Checks keep their own sentences short, so no list or value in them is cut. */
+const MAX_ERROR_CHARS = { brief: 400, full: 1200 };
+/** Only a sentence that quotes a huge text of the submission has more. */
+const MAX_SENTENCE_CHARS = 2000;
 
 /** The paragraphs for a document, which is read from the top. */
 export function explanationText(explanation: Explanation, options: Options): string[] {
@@ -40,10 +42,11 @@ export function failureText(
 
 function verdictText(
   start: string,
-  { sentence, values, rule }: Explanation,
+  { sentence, isError, values, rule }: Explanation,
   { terminal, isBrief }: Options,
 ): string {
-  const text = abridged(sentence.replace(/\s*\n\s*/g, ' '), MAX_SENTENCE[isBrief ? 'brief' : 'full']);
+  const maxChars = isError ? MAX_ERROR_CHARS[isBrief ? 'brief' : 'full'] : MAX_SENTENCE_CHARS;
+  const text = abridged(sentence.replace(/\s*\n\s*/g, ' '), maxChars);
   return [
     ...wrappedLines(start + text, terminal.width - INDENT.length).map((row) => INDENT + row),
     values && labelled(terminal, 'expected', values.expected),

@@ -243,15 +243,17 @@ function findingBlocks(finding: ReportItem, result: Result, options: ResultOptio
   const label = isWarning
     ? `${colouredMark(terminal, 'warning')} ${bold(name)} (warning)`
     : `${colouredMark(terminal, checks[0]?.verdict ?? 'fail')} ${bold(name)}`;
+  // A check can fail for any reason, so its title could blame code that is right.
   const title = isWrongStep
     ? `A wrong step in ${check.id}`
-    : `Expected: ${check.title}${checks[0]?.hidden ? dim(' (hidden)') : ''}`;
+    : `A failure in ${check.id}${checks[0]?.hidden ? dim(' (hidden)') : ''}`;
   const right = isWarning
     ? 'costs no points'
     : checks.length > 1
       ? `${counted(checks.length, 'check')}  ${cost}`.trimEnd()
       : cost;
-  if (failure === undefined) return [row(terminal, `${label}  ${title}`, right, '  ')];
+  if (failure === undefined)
+    return [row(terminal, `${label}  ${isWrongStep ? title : check.title}`, right, '  ')];
   const others = verbose || isReport ? checks.slice(1).map(({ id }) => id) : [];
   const heading = [
     row(terminal, bold(title), right, '  '),

@@ -79,6 +79,7 @@ function locatedFailure(
     cause: failure.cause,
     expected: failure.expected,
     received: failure.received,
+    difference: failure.difference,
     seed: failure.seed,
     replay: failure.replay,
     place,

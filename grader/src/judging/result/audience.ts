@@ -121,6 +121,7 @@ export const SECRET_FAILURE = {
   cause: 'no',
   expected: 'no',
   received: 'no',
+  difference: 'no',
   place: 'no',
   lastCall: 'no',
   mismatch: 'no',

@@ -3,6 +3,7 @@ import {
   Budgets,
   CallPlace,
   Chain,
+  Difference,
   Evidence,
   HistoryReport,
   InconclusiveCause,
@@ -94,6 +95,8 @@ export const CheckFailure = z.object({
   cause: StopCause.optional(),
   expected: z.string().optional(),
   received: z.string().optional(),
+  /** Where the two differ. It was found before they were shortened. */
+  difference: Difference.optional(),
   place: Place.optional(),
   /** The check's last call of the submission, if nothing was thrown. */
   lastCall: Place.optional(),

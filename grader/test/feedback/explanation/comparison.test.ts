@@ -1,15 +1,73 @@
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { differenceOf, formatBoth } from '../../../../harness/src/run/difference.ts';
 import { describeComparison, withBareKeys } from '../../../src/feedback/explanation/comparison.ts';
 
+function describe(expected: unknown, received: unknown, labeler?: (text: string) => string) {
+  const difference = differenceOf(expected, received);
+  return describeComparison('it', formatBoth(expected, received, difference), difference, labeler);
+}
+
+const votes = (...slots: number[]) => slots.map((slot) => ({ slot }));
+const many = Array.from({ length: 300 }, (_, i) => i);
+
 it.each([
-  ['{"rnd": 8, "vrnd": 4}', '{"rnd": 8, "vrnd": 5}', 'vrnd is 5; expected 4'],
-  ['{"votes": [{"slot": 1}]}', '{"votes": [{"slot": 2}]}', 'votes[0].slot is 2; expected 1'],
-  ['{"ids": [1, 2]}', '{"ids": [1, 3]}', 'ids is [1, 3]; expected [1, 2]'],
-  ['{"a": 1, "b": 1}', '{"a": 2, "b": 2}', 'expected {a: 1, b: 1}, was {a: 2, b: 2}'],
-  ['{"a": 1}', '{"a": 2, "b": 1}', 'expected {a: 1}, was {a: 2, b: 1}'],
-  ['undefined', '{"a": 1}', 'expected undefined, was {a: 1}'],
-])('compares %s with %s', (expected, received, text) => {
-  expect(describeComparison('it', { expected, received })).toEqual({ text: `it: ${text}` });
+  [{ rnd: 8, vrnd: 4 }, { rnd: 8, vrnd: 5 }, 'vrnd is 5; expected 4'],
+  [{ votes: votes(1) }, { votes: votes(2) }, 'votes[0].slot is 2; expected 1'],
+  [{ a: 1, b: 1 }, { a: 2, b: 2 }, 'expected {a: 1, b: 1}, was {a: 2, b: 2}'],
+  [undefined, { a: 1 }, 'expected undefined, was {a: 1}'],
+  [[1], [], 'expected [1], was []'],
+  [votes(1, 2, 3), votes(1, 3), '{slot: 2} is missing'],
+  [votes(1, 2, 3), votes(2), '{slot: 1} and 1 more are missing'],
+  [{ votes: votes(1) }, { votes: votes(1, 1) }, 'in votes, {slot: 1} is extra'],
+  [votes(1, 2, 10), votes(1, 10, 2), 'the order is wrong: {slot: 10} comes before {slot: 2}'],
+  [
+    [{ slot: 1 }, { slot: 2, vrnd: 4 }],
+    [{ slot: 1 }, { slot: 2, vrnd: 5 }],
+    'the one with slot 2 has vrnd 5; expected 4',
+  ],
+  [many, many.with(250, 7), 'item 251 is 7; expected 250'],
+  [new Set(many), new Set(many.slice(0, -1)), '299 is missing'],
+  [{ a: 1 }, { a: 1 }, '{a: 1} looks like the expected value, but is another one'],
+])('says how two values differ: %#', (expected, received, text) => {
+  expect(describe(expected, received)).toEqual({ text: `it: ${text}` });
+});
+
+it('uses no labels that hide the difference', () => {
+  expect(describe({ a: 1, b: 1 }, { a: 2, b: 2 }, () => 'label').text).toBe(
+    'it: expected {a: 1, b: 1}, was {a: 2, b: 2}',
+  );
+});
+
+it('never shows the same text for both values, however late and deep they differ', () => {
+  const padding = 'x'.repeat(400);
+  const wrappers: readonly ((value: unknown) => unknown)[] = [
+    (value) => [...many, value],
+    (value) => ({ a: padding, z: value }),
+    (value) => ({ a: { b: { c: { d: value } } } }),
+    (value) =>
+      new Map<unknown, unknown>([
+        [1, padding],
+        [2, value],
+      ]),
+    (value) => padding + JSON.stringify(value),
+  ];
+  const wrapping = fc.array(fc.constantFrom(...wrappers), { maxLength: 3 });
+  const value = fc.jsonValue({ maxDepth: 2 });
+  fc.assert(
+    fc.property(value, value, wrapping, (a, b, wraps) => {
+      fc.pre(JSON.stringify(a) !== JSON.stringify(b));
+      const [expected, received] = [a, b].map((one) => wraps.reduce<unknown>((all, wrap) => wrap(all), one));
+      const difference = differenceOf(expected, received);
+      const stored = formatBoth(expected, received, difference);
+      expect(stored.expected).not.toBe(stored.received);
+      expect(difference.expected).not.toBe(difference.received);
+      const { text, values } = describe(expected, received);
+      expect(text).not.toMatch(/expected (.*), was \1$| (?:is|has \S+) (.*); expected \2$/);
+      if (values !== undefined) expect(values.expected).not.toBe(values.received);
+    }),
+    { seed: 1, numRuns: 300 },
+  );
 });
 
 it('leaves strings as they are', () => {

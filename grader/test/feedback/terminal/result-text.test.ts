@@ -66,7 +66,7 @@ describe('the output of --check', () => {
         '',
         '  ✗ Part   0 of  7  ← fix this first',
         '',
-        'Expected: Subscribers are notified once for each change                       −7',
+        'A failure in notified-once                                                    −7',
         '',
         '  const detector = new MonLeaderDetector([0, 1, 2])',
         '  detector.suspect(2)',
@@ -85,6 +85,14 @@ describe('the output of --check', () => {
     const [expected, received] = ['2, 10]', '10, 2]'].map((end) => `[${'1, '.repeat(200)}${end}`);
     const text = print({ checks: [check({ failure: { ...failing.failure, expected, received } })] });
     expect(text).toMatch(/expected {2}…( 1,)+ 2, 10\]\n +was +…( 1,)+ 10, 2\]\n/);
+  });
+
+  it('shows a long list in a verdict whole, and shortens only an error', () => {
+    const message = Array.from({ length: 60 }, (_, i) => `account${i}`).join(', ');
+    const textOf = (kind: 'property' | 'thrown') =>
+      print({ checks: [check({ failure: { kind, message, counterexample: [] } })] });
+    expect(textOf('property').match(/account\d+/g)).toHaveLength(60);
+    expect(textOf('thrown')).toContain('…');
   });
 
   it('fits a narrow terminal', () => {
@@ -254,7 +262,7 @@ describe('the output of --check', () => {
       failures: [{ id: 'a', title: 'A property', saved: false, failure }],
     };
     const text = print({ extra });
-    expect(text).toMatch(/A property +not scored.*✗ a /s);
+    expect(text).toMatch(/A failure in a +not scored.*✗ a /s);
     expect(text).toContain('--replay a');
     expect(text).toContain('100 new seeds, for no points: 1 new failure, 2 checks unfinished.');
   });

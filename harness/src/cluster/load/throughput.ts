@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as z from 'zod';
+import { formatCount } from '../../node/format-count.ts';
 import type { NodeId } from '../../node/node.ts';
 import type { LoadDefinition } from '../definition.ts';
 import type { NodeProcesses } from '../node-processes.ts';
@@ -46,7 +47,9 @@ export async function measureThroughput(
       for (const clients of CLIENTS) {
         const one = await measure(job, load, { replicas, clients, fault });
         if (one === undefined)
-          throw new MeasurementError(`No answers with ${replicas} replicas and ${clients} clients.`);
+          throw new MeasurementError(
+            `No answers with ${formatCount(replicas, 'replica')} and ${formatCount(clients, 'client')}.`,
+          );
         measurements.push(one);
         console.log(formatMeasurement(one));
       }

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { formatCount } from '../../node/format-count.ts';
 import type { Message, NodeId } from '../../node/node.ts';
 import { TooManySteps } from './errors.ts';
 
@@ -67,7 +68,7 @@ export class StepLimit {
     if (++this.#messageCount <= MAX_MESSAGES && this.#repeatCount <= MAX_REPEATS) return;
     const texts = [hop, ...earlier.slice(0, period < 0 ? 1 : period)]
       .reverse()
-      .map((one) => `${kindOf(one)} ${this.#looping.get(kindOf(one)) ?? 1} times`);
+      .map((one) => `${kindOf(one)} ${formatCount(this.#looping.get(kindOf(one)) ?? 1, 'time')}`);
     throw new TooManySteps(
       hop.to,
       call,

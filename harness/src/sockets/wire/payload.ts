@@ -32,7 +32,7 @@ export function takeFrames(stream: Buffer): {
 
 export function formatIncomplete(rest: Buffer): string {
   if (rest.length < HEADER_BYTES) return formatBytes(rest);
-  return `an incomplete frame: ${rest.length - HEADER_BYTES} of ${rest.readUInt32BE()} bytes`;
+  return `an incomplete frame: ${rest.length - HEADER_BYTES} of ${rest.readUInt32BE()} ${rest.readUInt32BE() === 1 ? 'byte' : 'bytes'}`;
 }
 
 export function formatBytes(bytes: Buffer): string {

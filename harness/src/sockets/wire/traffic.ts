@@ -1,5 +1,7 @@
 /** Merges what each process saw into one conversation. */
+
 import { submissionFrames } from '../../load/stack.ts';
+import { formatCount } from '../../node/format-count.ts';
 import { connectionKey, type WireEvent, type WireLog } from './log.ts';
 import { cut, formatBytes, formatIncomplete, takeFrames } from './payload.ts';
 import type { Wire } from './records.ts';
@@ -198,7 +200,9 @@ function foldRepeats(rows: readonly Row[]): readonly Row[] {
       const turns = turnsAt(at, period);
       const subject = period === 1 ? 'this repeats' : `the last ${period} lines repeat`;
       at += turns * period;
-      folded.push(...rows.slice(at - period, at), { text: `${subject} ${turns - 1} more times` });
+      folded.push(...rows.slice(at - period, at), {
+        text: `${subject} ${formatCount(turns - 1, 'more time')}`,
+      });
     }
   }
   return folded;

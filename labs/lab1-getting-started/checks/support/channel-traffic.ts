@@ -1,4 +1,4 @@
-import { type Choices, expect, Interleaving } from 'harness/author';
+import { type Choices, expect, formatCount, Interleaving } from 'harness/author';
 import type { Lab1Async } from '../interface.ts';
 import { errorName } from './promise-states.ts';
 
@@ -47,7 +47,7 @@ export async function traffic(
       }
       expect(
         accepted,
-        `the number of accepted values, with capacity ${capacity} and after ${receiveCalls} calls of receive`,
+        `the number of accepted values, with capacity ${capacity} and after ${formatCount(receiveCalls, 'call')} of receive`,
       ).toBeLessThanOrEqual(receiveCalls + capacity);
     }
     activeSenders--;

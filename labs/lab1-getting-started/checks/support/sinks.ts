@@ -1,4 +1,4 @@
-import { nameInLog, note } from 'harness/author';
+import { formatCount, nameInLog, note } from 'harness/author';
 import type { Sink } from '../interface.ts';
 
 /** What a sink does with its bytes: it takes at most `max`, or throws an error with this message. */
@@ -17,7 +17,7 @@ export function createSink(name: string, behavior: Behavior, { overwrites = fals
       }
       const accepted = [...bytes].slice(0, behavior.max);
       taken.push(...accepted);
-      note(`sink ${name} takes ${accepted.length} of ${bytes.length} bytes`);
+      note(`sink ${name} takes ${accepted.length} of ${formatCount(bytes.length, 'byte')}`);
       if (overwrites) bytes.fill(0);
       return accepted.length;
     },

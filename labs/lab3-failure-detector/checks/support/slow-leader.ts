@@ -1,5 +1,7 @@
 /** Adaptive timeouts: the leader is slow again and again, until the others have stopped suspecting it. */
+
 import type { NodeId } from 'harness/author';
+import { formatCount } from 'harness/author';
 import { ADAPTIVE_TIMEOUTS } from '../../guarantees.ts';
 import { DELTA, type Run, runLeaders } from '../runs.ts';
 import { expectAgreement, expectReplacement, GENEROUS_MS } from './properties.ts';
@@ -66,7 +68,7 @@ export function expectPatience(run: Run, ...levels: readonly Slowness[]): void {
           ADAPTIVE_TIMEOUTS,
           () =>
             patience.isGrowing(level.minSuspicions) ||
-            `node ${id} keeps suspecting node ${leader}, which is only slow, for ${ms} ms at a time: in ${patience.suspicionCount} suspicions, it never waited longer than ${patience.maxWait} ms`,
+            `node ${id} keeps suspecting node ${leader}, which is only slow, for ${ms} ms at a time: in ${formatCount(patience.suspicionCount, 'suspicion')}, it never waited longer than ${patience.maxWait} ms`,
         );
       }
     }

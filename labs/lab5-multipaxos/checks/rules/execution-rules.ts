@@ -44,7 +44,7 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
           };
         if (slot > log.last)
           return {
-            text: `continued from a state after slot ${slot}, but only ${log.last} slots are decided`,
+            text: `continued from a state after slot ${slot}, but only ${log.last} ${log.last === 1 ? 'slot is' : 'slots are'} decided`,
             field: 'slot',
           };
         if (slot < executed)

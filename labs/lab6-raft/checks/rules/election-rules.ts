@@ -1,4 +1,4 @@
-import { formatValue } from 'harness/author';
+import { formatCount, formatValue } from 'harness/author';
 import { MS } from '../../../bank-common/clients.ts';
 import { TWO_LEADERS, WRONG_LOG } from '../../guarantees.ts';
 import { invalidField, isCount, isFromLeader, RAFT_TYPES } from '../interface.ts';
@@ -148,7 +148,7 @@ export const ELECTION_RULES: readonly RaftRule[] = [
       if (!isCount(term)) return undefined;
       if (history.inTerm(term).leader === node.id) return undefined;
       if (history.voteCount(term, node.id) >= history.majority) return undefined;
-      const text = `leads term ${term} after it got ${formatAnswers(node.answers)}; it needs ${history.majority} votes in term ${term}, with its own`;
+      const text = `leads term ${term} after it got ${formatAnswers(node.answers)}; it needs ${formatCount(history.majority, 'vote')} in term ${term}, with its own`;
       return { text, named: [...(history.inTerm(term).voters.get(node.id)?.values() ?? [])] };
     }),
   },

@@ -22,7 +22,7 @@ interface ExplanationProps extends StudentFiles {
 }
 
 /** In characters. A submission can send and throw texts of any length. */
-export const MAX_SENTENCE = 800;
+export const MAX_SENTENCE = 2000;
 const MAX_ROW = 300;
 /** In px. A narrower page scales the picture down. */
 const PICTURE_WIDTH = 1100;

@@ -93,7 +93,7 @@ function partsOf({ trace, explanation, history }: PageData): readonly (readonly 
 }
 
 function Heading({
-  data: { lab, check, title, explanation, description, lesson },
+  data: { lab, check, title, explanation, description },
 }: {
   readonly data: PageData;
 }): JSX.Element {
@@ -102,7 +102,6 @@ function Heading({
       <p class="crumbs">
         {`${label(lab, 100)} · `}
         <code>{label(check, 100)}</code>
-        {explanation && !lesson && ` · Expected: ${label(title, 200)}`}
       </p>
       <h1>{label(explanation?.sentence ?? title, MAX_SENTENCE)}</h1>
       {description && (
