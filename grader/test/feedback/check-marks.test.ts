@@ -34,7 +34,7 @@ describe.each([
   });
 
   it('has a warning in the summary for CI', () => {
-    expect(markdown([{ ...result, checks: result.checks.slice(2) }])).toContain(`### ! Check 3 (${full})`);
+    expect(markdown([{ ...result, checks: result.checks.slice(2) }])).toContain(`### ! Check c3 (${full})`);
   });
 });
 

@@ -17,12 +17,15 @@ function withoutExtraFields(value: unknown, expected: unknown): unknown {
     return value;
   // An answer of another kind, such as an error, is shown whole.
   if (Object.entries(expected).some(([name, field]) => field !== undefined && !(name in value))) return value;
-  return Object.fromEntries(
+  const fields = Object.fromEntries(
     Object.entries(expected).map(([name, field]) => [
       name,
       withoutExtraFields(Reflect.get(value, name), field),
     ]),
   );
+  // Another `type` has other fields, which a report needs.
+  const type: unknown = Reflect.get(expected, 'type');
+  return typeof type === 'string' && fields.type !== type ? value : fields;
 }
 
 function isObject(value: unknown): value is object {

@@ -9,8 +9,12 @@ const MAX_CHARACTERS = { earlier: 400, last: 1200 };
 export function callLines(calls: readonly string[], terminal: Terminal): readonly string[] {
   return calls.flatMap((call, i) => {
     const text = abridged(call, MAX_CHARACTERS[i < calls.length - 1 ? 'earlier' : 'last']);
-    return wrappedLines(text.replace(/[\n\t]/g, ' '), terminal.width - 2 * INDENT.length).map(
-      (line, j) => INDENT.repeat(j === 0 ? 1 : 2) + line,
-    );
+    const width = terminal.width - 2 * INDENT.length;
+    const flat = text.replace(/[\n\t]/g, ' ');
+    // A result that doesn't fit beside its call starts a row.
+    const parts = flat.length > width ? flat.split(/ {2}(?=→ {2})/) : [flat];
+    return parts
+      .flatMap((part) => wrappedLines(part, width))
+      .map((line, j) => INDENT.repeat(j === 0 ? 1 : 2) + line);
   });
 }

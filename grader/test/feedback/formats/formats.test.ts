@@ -269,10 +269,10 @@ describe('annotations', () => {
     const lines = of([one, other]);
     expect(lines.filter((line) => line.startsWith('::error '))).toHaveLength(10);
     expect(lines[0]).toMatch(
-      /^::error file=skeletons\/lab3-x\/a\.ts,line=21,col=2,title=Check 20 .*::Wrong 20\.%0A/,
+      /^::error file=skeletons\/lab3-x\/a\.ts,line=21,col=2,title=Check check-20 .*::Wrong 20\.%0A/,
     );
-    expect(lines[1]).toContain('Check 11 ');
-    expect(lines.at(-1)).toMatch(/^::warning title=Check 21 /);
+    expect(lines[1]).toContain('Check check-11 ');
+    expect(lines.at(-1)).toMatch(/^::warning title=Check check-21 /);
   });
 
   it('list missing code and errors in files once, not for each check', () => {
@@ -307,7 +307,7 @@ describe('the step summary', () => {
     expect(text).toContain('| Part first-part | 2 | 5 |');
     expect(text).toContain('Submitting now would be 2 days late');
     expect(text).toContain(
-      '### ✗ Check 0 (0 of 3)\n\n```text\nWrong 0.\n\na\nb\n\nIt stopped in A.b (a.ts:1).\n```',
+      '### ✗ Check check-0 (0 of 3)\n\n```text\nWrong 0.\n\na\nb\n\nIt stopped in A.b (a.ts:1).\n```',
     );
   });
 
@@ -335,8 +335,8 @@ describe('the step summary', () => {
     const text = markdown([resultOf(Array.from({ length: 450 }, (_, i) => failed(i, i, { failure })))]);
     expect(Buffer.byteLength(text)).toBeLessThan(MAX_BYTES);
     expect(Buffer.byteLength(text)).toBeGreaterThan(MAX_BYTES * 0.8);
-    expect(text).toContain('### ✗ Check 449 ');
-    expect(text).not.toContain('### ✗ Check 0 ');
+    expect(text).toContain('### ✗ Check check-449 ');
+    expect(text).not.toContain('### ✗ Check check-0 ');
     expect(text).toMatch(/… and \d+ more .*\n$/);
   });
 });

@@ -53,7 +53,7 @@ describe('a limited result', () => {
   );
 
   it.each(['markdown', 'annotations'] as const)('explains the limiting run first in %s', (format) => {
-    expect(print(format).match(/Check \d/g)).toEqual(['Check 2', 'Check 4', 'Check 1']);
+    expect(print(format).match(/Check c\d/g)).toEqual(['Check c2', 'Check c4', 'Check c1']);
   });
 
   it('adds up to the limit on all platforms', () => {

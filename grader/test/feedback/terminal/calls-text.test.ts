@@ -11,3 +11,10 @@ it('wraps a long call, and keeps the result of one that is too long for that', (
   expect(lines.filter((line) => line.includes('…'))).toHaveLength(2);
   expect(lines.filter((line) => line.length > 60)).toEqual([]);
 });
+
+it('starts a row with a result that is too long to stand beside its call', () => {
+  expect(callLines(['prepare(round 8) from 2  →  promise(round 8, "a" in round 5)'], terminal(50))).toEqual([
+    '  prepare(round 8) from 2',
+    '    →  promise(round 8, "a" in round 5)',
+  ]);
+});
