@@ -16,10 +16,11 @@ interface Options extends TextOptions {
 }
 
 const INDENT = '  ';
-/** An error of a submission is shortened to stay in view. Checks keep their own sentences short, so no list or value in them is cut. */
-const MAX_ERROR_CHARS = { brief: 400, full: 1200 };
-/** Only a sentence that quotes a huge text of the submission has more. */
+/** A long error or running text is shortened to stay in view. */
+const MAX_TEXT_CHARS = { brief: 400, full: 1200 };
+/** A verdict with a list or a value is shown whole. Only one that quotes a huge text of the submission is longer than this. */
 const MAX_SENTENCE_CHARS = 2000;
+const LIST_OR_VALUE = /[,;"([{]/;
 
 /** The paragraphs for a document, which is read from the top. */
 export function explanationText(explanation: Explanation, options: Options): string[] {
@@ -45,7 +46,8 @@ function verdictText(
   { sentence, isError, values, rule }: Explanation,
   { terminal, isBrief }: Options,
 ): string {
-  const maxChars = isError ? MAX_ERROR_CHARS[isBrief ? 'brief' : 'full'] : MAX_SENTENCE_CHARS;
+  const isWhole = !isError && LIST_OR_VALUE.test(sentence);
+  const maxChars = isWhole ? MAX_SENTENCE_CHARS : MAX_TEXT_CHARS[isBrief ? 'brief' : 'full'];
   const text = abridged(sentence.replace(/\s*\n\s*/g, ' '), maxChars);
   return [
     ...wrappedLines(start + text, terminal.width - INDENT.length).map((row) => INDENT + row),
