@@ -77,7 +77,7 @@ export class Repeats {
       return {
         rule: 'repeats-installs',
         requirement: '7.15',
-        text: `no longer repeats its install of epoch ${move.message.epoch} to node ${move.to}, so shard ${shard} has no owner`,
+        text: `no longer repeats its install of epoch ${move.message.epoch}, so shard ${shard} has no owner`,
         hint: 'What ends the repeats? Do they go on after a restart?',
         handlers,
         named: [move, ...this.#history.changesSince(move, move)],
@@ -107,7 +107,7 @@ export class Repeats {
     return {
       rule: 'asks-owner',
       requirement: move ? '7.18' : '7.1',
-      text: `repeats ${labelOf(prepare)}, but never to node ${owner}, which owns shard ${shard}`,
+      text: `repeats ${labelOf(prepare)}, but never to the shard's ${move ? 'new ' : ''}owner`,
       hint: 'Which servers get a repeated prepare?',
       handlers,
       effect: step.effects.findIndex((one) => one.type === 'send' && one.message === prepare),

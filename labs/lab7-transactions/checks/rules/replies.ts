@@ -87,7 +87,7 @@ export class Replies {
       const move = one?.type === 'emit' ? this.#moves.get(formatId(one.indication)) : undefined;
       if (move === undefined || move.to === node) continue;
       if (this.#history.unconfirmedMove(move.shard)?.message.epoch !== move.epoch) continue;
-      const text = `replied moved before node ${move.to} has confirmed that it has shard ${move.shard}`;
+      const text = `replied moved before the new owner has confirmed that it has shard ${move.shard}`;
       const hint = 'Only an installed for this shard and epoch confirms the move.';
       return {
         rule: 'confirms-first',
