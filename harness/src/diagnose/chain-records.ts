@@ -13,7 +13,7 @@ const ChainLine = z.object({
   values: z.array(z.string()).readonly(),
   /** 0 for the deciding line, 1 for the write behind it, and more for the lines around them. */
   rank: z.int(),
-  /** Only in a call stack. */
+  /** Only in a call stack, and for the line that called the function of the others. */
   fn: z.string().optional(),
 });
 
@@ -23,11 +23,11 @@ const Link = z.object({
   step: z.int().optional(),
   /** A condition in it kept something from happening. */
   isStop: z.literal(true).optional(),
-  /** Consecutive lines of one function, without empty lines and comments. Or a call stack, the innermost call first. */
+  /** Consecutive lines of one function, without empty lines and comments, perhaps after the line that called it. Or a call stack, the innermost call first. */
   lines: z.array(ChainLine).readonly(),
 });
 
-/** The excerpt: the code that decided, and perhaps the write that made a wrong value. Stored results can have more links. */
+/** The excerpt: the code that decided, and perhaps the last write behind it and the line that it contradicts. Stored results can have more links. */
 export const Chain = z.array(Link).readonly();
 export type Chain = z.infer<typeof Chain>;
 

@@ -57,6 +57,8 @@ export type DiagnosisRequest = z.infer<typeof DiagnosisRequest>;
 
 export const Diagnosis = z.object({
   chain: Chain,
+  /** The step of the last write that the excerpt quotes. */
+  writeStep: z.int().optional(),
   /** The stack at the wrong effect, the innermost call first. */
   callers: z.array(CallPlace).optional(),
   restart: Restart.optional(),

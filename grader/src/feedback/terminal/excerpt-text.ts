@@ -1,4 +1,4 @@
-/** Renders the student's code behind a failure: a few lines with their values, from at most two places. */
+/** Renders the student's code behind a failure: a few lines with their values, from at most three places. */
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
 import { abridged, plainText } from '../../plain-text.ts';
@@ -23,7 +23,7 @@ type Mark = Explanation['marks'][number];
 const INDENT = '  ';
 const GAP = 3;
 const MIN_CODE = 20;
-const MAX_PLACES = 2;
+const MAX_PLACES = 3;
 const MAX_VALUE_CHARACTERS = 300;
 
 /** A paragraph for each place. The one that matters most comes last, next to the sentence. */
@@ -67,14 +67,19 @@ function placeText(
     ...(stringWidth(heading) <= terminal.width
       ? [heading]
       : [dim(paragraph(terminal, captionOf(place), INDENT)), location]),
-    ...codeRows(lines, mark, terminal),
+    ...codeRows(lines, main.path, mark, terminal),
     ...(mark ? [yellow(paragraph(terminal, mark.note, INDENT))] : []),
   ].join('\n');
 }
 
 /** The values line up beside the code, or stand below a line that leaves no room. */
-function codeRows(lines: readonly Line[], mark: Mark | undefined, { width, colour }: Terminal): string[] {
-  const labelOf = (line: Line): string => lineLabel(line, lines[0]?.path);
+function codeRows(
+  lines: readonly Line[],
+  path: string,
+  mark: Mark | undefined,
+  { width, colour }: Terminal,
+): string[] {
+  const labelOf = (line: Line): string => lineLabel(line, path);
   const labelWidth = Math.max(0, ...lines.map((line) => labelOf(line).length));
   const blank = ' '.repeat(INDENT.length + labelWidth + ' │ '.length);
   const room = Math.max(MIN_CODE, width - blank.length);

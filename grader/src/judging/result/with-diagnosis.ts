@@ -25,7 +25,7 @@ function decidingLines(chain: Chain): Chain[number]['lines'] {
 /** A repair often gives the solution away, so it needs `suggestEdits`. */
 export function addDiagnosis(
   failure: CheckFailure,
-  { chain, callers, restart, steps, inbox, repair, isPlaceTested }: Diagnosis,
+  { chain, writeStep, callers, restart, steps, inbox, repair, isPlaceTested }: Diagnosis,
   outline: Outline,
   { changed = {}, suggestEdits }: Options,
 ): void {
@@ -49,7 +49,7 @@ export function addDiagnosis(
     failure.ignored = { step, text: `${lines[0].path}:${lines[0].line} stopped it` };
   if (failure.run !== undefined && isPlaceTested) failure.run = placedAtHandler(failure.run);
   if (failure.run !== undefined)
-    failure.run = withKeys(withInbox(withSteps(failure.run, steps), inbox), steps);
+    failure.run = withKeys(withInbox(withSteps(failure.run, steps), inbox), steps, writeStep);
 }
 
 /** Editors and pages point to the place of the wrong step, so it moves out of a method that is right. */
@@ -65,13 +65,20 @@ function placedAtHandler(run: Run): Run {
 }
 
 /** Makes key steps of the excerpt's steps. They rank after the steps that the failure consists of. */
-function withKeys(run: Run, added: readonly TraceStep[]): Run {
+function withKeys(run: Run, added: readonly TraceStep[], writeStep: number | undefined): Run {
   const { evidence, shownSteps } = run;
   if (evidence === undefined) return run;
   const known = new Map(evidence.steps.map((key) => [key.step, key]));
+  const numberOf = ({ step }: TraceStep): number => (shownSteps ? shownSteps.indexOf(step) + 1 : step);
+  // The first start of a node needs no row.
+  const write = added.find(
+    ({ step, event }) => step === writeStep && (event.type !== 'start' || event.again),
+  );
+  if (write !== undefined && BACKGROUND.includes(known.get(numberOf(write))?.role ?? 'context'))
+    known.set(numberOf(write), { step: numberOf(write), role: 'write' });
   const ranked = new Set([
     ...evidence.steps.filter(({ role }) => !BACKGROUND.includes(role)).map(({ step }) => step),
-    ...added.map(({ step }) => (shownSteps ? shownSteps.indexOf(step) + 1 : step)),
+    ...added.map(numberOf),
     ...known.keys(),
   ]);
   const steps = [...ranked].map((step): KeyStep => known.get(step) ?? { step, role: 'context' });

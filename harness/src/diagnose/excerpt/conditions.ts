@@ -14,20 +14,39 @@ export function guardOf(one: Evaluation, run: RecordedRun): Evaluation | undefin
     .find((test) => test.site.parent.type === 'IfStatement' && isDecision(test, run));
 }
 
-/** Whether a condition chose what to do. Those that only ask which message or timer this is, or read a constant, did not. */
-export function isDecision(test: Evaluation, { graph, steps }: RecordedRun): boolean {
-  const { site, call } = test;
-  if (!/^(If|While)Statement$/.test(site.parent.type) || Reflect.get(site.parent, 'test') !== site.node)
-    return false;
+/** The conditions and loops in its own call that let an expression run, the innermost first. */
+export function decisionsOf(one: Evaluation, run: RecordedRun): readonly Evaluation[] {
+  return run.graph
+    .conditionsOf(one)
+    .filter(
+      (test) => isDecision(test, run) && (test.site.parent.type === 'IfStatement' || encloses(test, one)),
+    );
+}
+
+/** Whether an expression is in a branch or in the loop of a condition, and not just after it. */
+export function encloses(test: Evaluation, one: Evaluation): boolean {
+  return isInside(one.site.node, test.site.parent);
+}
+
+/** Whether a value is the message or the request of its step, or the name of that or of its timer. */
+export function isEvent({ value, call }: Evaluation, { steps }: RecordedRun): boolean {
   const event = call.run && steps[call.step - 1]?.event;
-  const isEvent = ({ value }: Evaluation): boolean =>
-    event !== undefined && [value, ownValue(value, 'type')].includes(nameOf(event));
+  return event !== undefined && [value, ownValue(value, 'type')].includes(nameOf(event));
+}
+
+/** Whether a condition chose what to do. Those that only ask which message or timer this is, or read a constant, did not. */
+export function isDecision(test: Evaluation, run: RecordedRun): boolean {
+  const { graph } = run;
+  const { site } = test;
+  if (!/^(If|While|For)Statement$/.test(site.parent.type) || Reflect.get(site.parent, 'test') !== site.node)
+    return false;
+  const isOfEvent = (one: Evaluation): boolean => isEvent(one, run);
   const reads = graph.readsOf(test).filter((read) => !isConstant(read, graph));
   // Given code, such as a failure detector, says whether an event was its own.
   const isHandedOver = reads.some(
-    (read) => read.site.node.type === 'CallExpression' && !read.callees && read.parts?.some(isEvent),
+    (read) => read.site.node.type === 'CallExpression' && !read.callees && read.parts?.some(isOfEvent),
   );
-  return !isHandedOver && !reads.every(isEvent);
+  return !isHandedOver && !reads.every(isOfEvent);
 }
 
 /** Whether a read is of a variable of a module. */

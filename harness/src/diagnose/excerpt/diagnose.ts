@@ -1,8 +1,8 @@
 /**
  * Repeats the run of a failure, and reports what the student's code did in it.
  *
- * `../graph/` records what each value depends on. `focus.ts` picks the expression to quote, and `origin.ts` the write behind
- * its value; both follow values with `trail.ts`. `quote.ts` shows them with their values. `recording.ts` keeps the code that
+ * `../graph/` records what each value depends on. `focus.ts` picks the expression to quote, and `origin.ts` the last write behind
+ * it; both follow values with `trail.ts` and `state-reads.ts`. `quote.ts` shows them with their values. `recording.ts` keeps the code that
  * ran for the failure page.
  */
 import type { Body } from '../../checks/lab-test.ts';
@@ -60,6 +60,7 @@ export async function diagnose(
   const hasAllSteps = shownSteps.every((step) => step <= run.steps.length);
   return {
     chain,
+    writeStep: quotes.find(({ isWrite }) => isWrite)?.link.step,
     isPlaceTested,
     callers: effect && stackOf(effect).map((one) => words.placeOf(one)),
     restart: wrongStep && restartBefore(wrongStep.step, run),

@@ -3,32 +3,38 @@
  *
  * - An exception: the expression that threw.
  * - A wrong value: the expression that computed it.
- * - Any other wrong effect: the last condition before it, in the function that made the message.
- * - A missing effect that a rule names: the condition that skipped it.
- * - Messages that go back and forth: the lines that send them.
+ * - A wrong field of an object: its last write.
+ * - Any other wrong effect: the condition that let it happen. See `action.ts`.
+ * - A missing effect that a rule names, or a timer that is never set again: the condition that skipped it.
+ * - Messages that go back and forth, or that contradict each other: the lines that send them.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { KeyStep } from '../../evidence/evidence.ts';
 import { ownValue } from '../../sim/engine/own-value.ts';
 import { isData } from '../graph/brief.ts';
 import type { RecordedRun } from '../graph/record.ts';
-import { type Asked, type Evaluation, payloadOf } from '../graph/recorder.ts';
+import { type Asked, type Evaluation, labelOf, payloadOf } from '../graph/recorder.ts';
 import { lastName, nameOfRoutine } from '../graph/syntax.ts';
-import { isInside } from '../sites.ts';
-import { guardOf, isConstant } from './conditions.ts';
+import { atAction } from './action.ts';
+import { decisionsOf, guardOf, isConstant } from './conditions.ts';
 import { exchangeAt } from './exchange.ts';
 import { makerOf } from './maker.ts';
 import { stopOf, stopsIn } from './stop.ts';
-import { causesOf, stackOf, trailOf } from './trail.ts';
+import { causesOf, trailOf } from './trail.ts';
 
 export interface Focus {
   readonly at: Evaluation;
-  /** `value`: it had a wrong one. `action`: it should not have run, or not like this. `stop`: it kept something from happening. */
-  readonly kind: 'value' | 'action' | 'stop' | 'thrown';
+  /**
+   * `value`: it had a wrong one. `action`: its condition should not have let it run. `sent`: it had a wrong effect, and no condition is
+   * known to matter. `stop`: it kept something from happening.
+   */
+  readonly kind: 'value' | 'action' | 'sent' | 'stop' | 'thrown';
   /** The condition in the same call that let it run. */
   readonly guard?: Evaluation | undefined;
   /** If messages go back and forth: the answer of the other side. */
   readonly answer?: Evaluation;
+  /** The line that had the earlier effect which this one contradicts, and the type of that effect. */
+  readonly contradicted?: { readonly at: Evaluation; readonly type: string } | undefined;
 }
 
 /** The step in which a run goes wrong, and its wrong effect if it has one. */
@@ -37,35 +43,51 @@ export interface WrongStep extends Pick<KeyStep, 'step' | 'role'> {
 }
 
 /** The most telling first. */
-const BLAMED: readonly KeyStep['role'][] = ['cause', 'wrong', 'harm', 'excess', 'threw'];
+const BLAMED: readonly KeyStep['role'][] = ['cause', 'wrong', 'harm', 'excess', 'threw', 'last-timer'];
 const END = Number.POSITIVE_INFINITY;
 
-/** A stall has none, unless a rule names it. */
+/** A stall has none, unless a rule names it or a timer is never set again. */
 export function wrongStepOf({ graph, keys, wrong, isStall, hasThrown }: RecordedRun): WrongStep | undefined {
-  if (isStall && wrong === undefined) return undefined;
-  const [key] = (hasThrown ? ['threw'] : BLAMED).flatMap((role) => keys.filter((one) => one.role === role));
+  const roles = isStall && wrong === undefined ? ['last-timer'] : hasThrown ? ['threw'] : BLAMED;
+  const [key] = roles.flatMap((role) => keys.filter((one) => one.role === role));
   if (key === undefined) return undefined;
-  const effects = key.role === 'threw' ? [] : graph.effectsIn(key.step);
+  const effects = key.role === 'threw' || key.role === 'last-timer' ? [] : graph.effectsIn(key.step);
   const outputs = wrong === undefined ? effects.filter(isOutput) : [];
   return { ...key, asked: effects[key.effect ?? -1] ?? (outputs.length === 1 ? outputs[0] : undefined) };
 }
 
 export function focusOf(wrongStep: WrongStep | undefined, run: RecordedRun): Focus | undefined {
   if (run.hasThrown) return atException(run);
-  if (run.run === undefined) return atResult(run.graph.recorder.calls.at(-1)?.step ?? 0, run);
-  return wrongStep && inStep(wrongStep, run);
+  if (run.run === undefined)
+    return atComparedField(run) ?? atResult(run.graph.recorder.calls.at(-1)?.step ?? 0, run);
+  const contradicted = contradictedIn(run);
+  const focus = wrongStep && inStep(wrongStep, run, contradicted?.at);
+  return focus && { ...focus, contradicted };
 }
 
-function inStep({ step, role, asked }: WrongStep, run: RecordedRun): Focus | undefined {
+function contradictedIn(run: RecordedRun): Focus['contradicted'] {
+  const { step = 0, effect = -1 } = run.wrong?.contradicted ?? {};
+  const asked = run.graph.effectsIn(step)[effect];
+  if (asked?.during === undefined) return undefined;
+  return {
+    at: makerOf(payloadOf(asked.effect), asked.during, run),
+    type: labelOf(asked) ?? asked.effect.type,
+  };
+}
+
+function inStep({ step, role, asked }: WrongStep, run: RecordedRun, other?: Evaluation): Focus | undefined {
   const { due, field, isUnstored } = run.wrong?.violation ?? {};
+  const { event } = run.steps[step - 1] ?? {};
+  if (role === 'last-timer')
+    return event?.type === 'timer' ? atStop(stopOf(step, event.name, run)) : undefined;
   if (role === 'threw') {
     const answers = exchangeAt(step, run);
     return answers && { at: answers[0], kind: 'action', answer: answers[1] };
   }
   // Without a rule, harm can come from any earlier step, unless this one answered a request by itself.
-  if (role === 'harm' && run.steps[step - 1]?.event.type !== 'request') return undefined;
-  // The effect itself is right, and a missing put or sync has no line.
-  if (isUnstored) return undefined;
+  if (role === 'harm' && event?.type !== 'request') return undefined;
+  // The effect itself is right, but no put or sync came before it.
+  if (isUnstored) return asked?.during && { at: asked.during, kind: 'sent' };
   if (asked === undefined) {
     if (field !== undefined) return atState(step, field, run);
     return due === undefined ? undefined : atStop(stopOf(step, due, run));
@@ -74,10 +96,10 @@ function inStep({ step, role, asked }: WrongStep, run: RecordedRun): Focus | und
   if (asked.during === undefined) return atResult(step, run, field);
   const payload = payloadOf(asked.effect);
   const value = atField(payload, field, run) ?? atArgument(asked, field, run);
-  return value ?? atAction(makerOf(payload, asked.during, run), run);
+  return value ?? atAction(makerOf(payload, asked.during, run), run, other);
 }
 
-/** For a wrong field of a node: the last write to it in the step, or to what its getter read. */
+/** For a wrong field of a node: the last write to it, or to what its getter read in this step. */
 function atState(step: number, field: string, run: RecordedRun): Focus | undefined {
   const { graph } = run;
   const begin = graph.callsIn(step)[0]?.begin ?? END;
@@ -89,14 +111,35 @@ function atState(step: number, field: string, run: RecordedRun): Focus | undefin
     graph,
   );
   const writes = graph.evaluationsIn(step).filter((one) => graph.writes.ofState.has(one));
+  const { node } = graph.callsIn(step)[0] ?? {};
+  const isOwn = ({ call }: Evaluation): boolean =>
+    call.run === run.run && call.node === node && call.step <= step;
   const at =
     behind.find((one) => writes.includes(one)) ??
-    writes.findLast(
-      (one) =>
-        graph.writes.ofState.get(one)?.key === field ||
-        one.parts?.some(({ site }) => lastName(site.node) === field),
-    );
-  return at && { at, kind: 'value', guard: guardOf(at, run) };
+    [...graph.writes.ofState.values()].findLast(
+      ({ by, key }) =>
+        isOwn(by) && (key === field || by.parts?.some(({ site }) => lastName(site.node) === field)),
+    )?.by;
+  return at && atWrite(at, run);
+}
+
+/** For a field that the check read and named: its last write. */
+function atComparedField(run: RecordedRun): Focus | undefined {
+  const { writes } = run.graph;
+  const { note = '', received } = run.compared ?? {};
+  const words = note.split(/[^\w$]+/);
+  const write = [...writes.ofState.values()].findLast(
+    ({ holder, key }) =>
+      typeof key === 'string' &&
+      words.includes(key) &&
+      !isData(holder) &&
+      Object.is(ownValue(holder, key), received),
+  );
+  return write && atWrite(write.by, run);
+}
+
+function atWrite(at: Evaluation, run: RecordedRun): Focus {
+  return { at, kind: 'value', guard: decisionsOf(at, run)[0] };
 }
 
 function isOutput({ effect, by }: Asked): boolean {
@@ -187,13 +230,7 @@ function atValue(start: Evaluation, run: RecordedRun): Focus {
   const at =
     trail.slice(0, end < 0 ? undefined : end).findLast(({ call }) => call.step === start.call.step) ?? start;
   const isFixed = graph.readsOf(at).every((read) => isConstant(read, graph));
-  return { at, kind: isFixed ? 'action' : 'value', guard: guardOf(at, run) };
-}
-
-/** Some code, if a condition in its function let it run. A callback belongs to the function around it. */
-function atAction(action: Evaluation, run: RecordedRun): Focus | undefined {
-  const at = stackOf(action).find((one) => isInside(action.site.node, one.site.node) && guardOf(one, run));
-  return at && { at, kind: 'action', guard: guardOf(at, run) };
+  return isFixed ? { at, kind: 'action', guard: guardOf(at, run) } : atWrite(at, run);
 }
 
 function atStop(test: Evaluation | undefined): Focus | undefined {

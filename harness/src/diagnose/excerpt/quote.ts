@@ -2,15 +2,16 @@
  * Quotes the code of a focus, with the values that it read.
  *
  * A place has its main line, and the related lines that fit: the rest of its expression, its condition, and the code that it
- * skipped. Lines that ran next to them fill it up. An exception has one line for each call.
+ * skipped. Lines that ran next to them fill it up, and the line that called its function precedes them. An exception has one line for
+ * each call.
  */
 import type { Chain } from '../chain-records.ts';
 import type { RecordedRun } from '../graph/record.ts';
 import type { Evaluation } from '../graph/recorder.ts';
 import { GONE } from '../graph/writes.ts';
-import { isConstant, skippedBy } from './conditions.ts';
+import { decisionsOf, encloses, isConstant, isEvent, skippedBy } from './conditions.ts';
 import type { Focus } from './focus.ts';
-import { type Origin, originOf } from './origin.ts';
+import { type Origin, originsOf } from './origin.ts';
 import { isWriteOf, stackOf } from './trail.ts';
 import type { Words } from './words.ts';
 
@@ -19,13 +20,28 @@ type Link = Chain[number];
 /** One place of an excerpt. */
 export interface Quote {
   readonly link: Link;
+  /** The expression of its main line. */
+  readonly at: Evaluation;
   /** For each line: what the debugger opens. */
   readonly evaluations: readonly (Evaluation | undefined)[];
+  /** It is the last write behind the first place. */
+  readonly isWrite?: boolean;
+  /** The calls that led to that write, the innermost first. One of them can stand for it. */
+  readonly callers?: readonly Quote[];
 }
 
-const USUAL_LINES = 3;
+/** The number of lines of a place, and the rank of its main line. */
+interface Size {
+  readonly usual: number;
+  readonly max: number;
+  readonly rank: number;
+}
+
 const MAX_CALLS = 5;
-const MAX_LINES = 4;
+/** An excerpt has at most 10 lines, with those that called its places. */
+const FIRST: Size = { usual: 3, max: 4, rank: 0 };
+const SECOND: Size = { usual: 2, max: 3, rank: 1 };
+const ONE_OF_THREE: Size = { usual: 1, max: 1, rank: 1 };
 const MAX_VALUES = 3;
 /** In characters. */
 const MAX_CODE = 200;
@@ -42,16 +58,26 @@ export class Quoter {
     this.#words = words;
   }
 
-  /** The focus, and the origin of its value unless that is among its lines. */
+  /** The focus, the last write behind it unless that is among its lines, and the line of the other side. */
   excerptOf(focus: Focus): readonly Quote[] {
+    const { at, answer, contradicted } = focus;
     const first = focus.kind === 'thrown' ? this.#stack(focus) : this.#place(focus);
-    if (focus.answer) return [first, this.#second(focus.answer, focus.at, 'answered')];
-    const origin = originOf(focus, this.#run.graph);
-    const isQuoted = ({ call, site }: Evaluation): boolean =>
-      call.step === focus.at.call.step &&
-      first.link.lines.some(({ path, line }) => path === site.path && line === site.line);
-    if (origin === undefined || isQuoted(origin.at)) return [first];
-    return [first, this.#second(origin.at, origin.read, this.#deedOf(origin))];
+    if (answer) return [first, this.#earlier(answer, at, 'answered')];
+    const isNew = ({ site }: Evaluation, ...quotes: readonly Quote[]): boolean =>
+      quotes.every(
+        ({ link }) => !link.lines.some(({ path, line }) => path === site.path && line === site.line),
+      );
+    const otherLine = (size: Size): readonly Quote[] =>
+      contradicted && isNew(contradicted.at, first)
+        ? [this.#earlier(contradicted.at, at, `made the ${contradicted.type}`, size)]
+        : [];
+    const other = otherLine(SECOND);
+    const origin = originsOf(focus, this.#run).find((one) => isNew(one.at, first, ...other));
+    if (origin === undefined) return [first, ...other];
+    const size = other.length > 0 ? ONE_OF_THREE : SECOND;
+    const quoteAt = (one: Evaluation): Quote => this.#earlier(one, at, this.#deedOf(origin), size);
+    const callers = stackOf(origin.at).slice(1, MAX_CALLS).map(quoteAt);
+    return [first, { ...quoteAt(origin.at), callers, isWrite: true }, ...otherLine(size)];
   }
 
   #stack({ at, guard }: Focus): Quote {
@@ -61,59 +87,86 @@ export class Quoter {
         (line) => ({ ...line, fn: this.#words.placeOf(one).fn }),
       ),
     );
-    return { evaluations, link: { ...this.#caption(at, ', which threw'), lines } };
+    return { at, evaluations, link: { ...this.#caption(at, ', which threw'), lines } };
   }
 
-  #place({ at, kind, guard }: Focus): Quote {
+  #place({ at, kind, guard }: Pick<Focus, 'at' | 'kind' | 'guard'>, size = FIRST, fact = ''): Quote {
     const { graph } = this.#run;
     const main = kind === 'action' ? (guard ?? at) : at;
     const [skipped] = kind === 'stop' ? skippedBy(at, graph) : [];
     const skippedLine = skipped && graph.sites.placeOf(skipped)?.line;
     const lastLine = graph.sites.placeOf(main.site.node, 'end')?.line;
-    const numbers = this.#around(main, [lastLine, skippedLine, guard?.site.line, at.site.line]);
+    const numbers = this.#around(main, [lastLine, skippedLine, guard?.site.line, at.site.line], size);
     const evaluations = numbers.map((line) => (line === main.site.line ? main : this.#ranAt(line, main)));
-    const lines = this.#lines(guard ? [main, guard] : [main], numbers, 0).map((one, i) =>
+    const lines = this.#lines(guard ? [main, guard] : [main], numbers, size.rank).map((one, i) =>
       one.line === skippedLine && !evaluations[i] ? { ...one, values: ['not reached'] } : one,
     );
-    return { evaluations, link: { ...this.#caption(main), ...(kind === 'stop' && { isStop: true }), lines } };
+    const caller = this.#callerOf(main);
+    const before = (caller ? this.#lines([caller], [caller.site.line], LOWEST_RANK) : []).map((line) => ({
+      ...line,
+      fn: caller && this.#words.placeOf(caller).fn,
+    }));
+    return {
+      at: main,
+      evaluations: [...(caller ? [caller] : []), ...evaluations],
+      link: {
+        ...this.#caption(main, fact),
+        ...(kind === 'stop' && { isStop: true }),
+        lines: [...before, ...lines],
+      },
+    };
+  }
+
+  /** Why a function ran: the condition around its call, or else the call. A call that only hands on the step's message says nothing. */
+  #callerOf(one: Evaluation): Evaluation | undefined {
+    const call = stackOf(one).find(({ site }) => site.fn !== one.site.fn);
+    if (call === undefined || one.site.fn === undefined) return undefined;
+    const guard = decisionsOf(call, this.#run).find((test) => encloses(test, call));
+    return guard ?? (call.parts?.some((part) => isEvent(part, this.#run)) ? undefined : call);
   }
 
   /** The numbers of consecutive lines. */
-  #around(main: Evaluation, related: readonly (number | undefined)[]): readonly number[] {
+  #around(
+    main: Evaluation,
+    related: readonly (number | undefined)[],
+    { usual, max }: Size,
+  ): readonly number[] {
     const all = this.#linesOfFunction(main);
     let lines = [main.site.line];
     const extendTo = (end: number, maxCount: number): void => {
       const more = all.filter((line) => Math.min(end, ...lines) <= line && line <= Math.max(end, ...lines));
       if (more.length <= maxCount) lines = more;
     };
-    for (const line of related) if (line !== undefined) extendTo(line, MAX_LINES);
+    for (const line of related) if (line !== undefined) extendTo(line, max);
     const before = all.filter((line) => line < Math.min(...lines)).reverse();
     const after = all.filter((line) => line > Math.max(...lines));
     for (const side of [before, after])
       for (const line of side) {
         if (!this.#ranAt(line, main)) break;
-        extendTo(line, USUAL_LINES);
+        extendTo(line, usual);
       }
     return lines;
   }
 
-  #deedOf({ at, read }: Origin): string {
+  #deedOf({ at, read, isLost }: Origin): string {
     const { graph } = this.#run;
     const name = this.#words.nameOf(read.site);
+    if (isLost) return `wrote ${name} before the crash`;
     if (read.value === undefined && at.site.node.type === 'ObjectExpression')
       return 'made the object that lacks the field';
-    if (graph.originsOf(read)[0] !== at || !isWriteOf(at, read, graph)) return `supplied ${name}`;
-    return `${graph.writes.ofState.get(at)?.value === GONE ? 'changed' : 'wrote'} ${name}`;
+    if (!isWriteOf(at, read, graph)) return `supplied ${name}`;
+    const { holder, value } = graph.writes.ofState.get(at) ?? {};
+    return `${value === GONE || holder === read.value ? 'changed' : 'wrote'} ${name}`;
   }
 
-  /** One line. Its caption has the node and the time, if they are not those of `first`. */
-  #second(at: Evaluation, first: Evaluation, deed: string): Quote {
+  /** A further place. Its caption has the node and the time, if they are not those of `first`. */
+  #earlier(at: Evaluation, first: Evaluation, deed: string, size = SECOND): Quote {
     const { run, steps, isTimed } = this.#run;
     const step = at.call.run === run ? steps[at.call.step - 1] : undefined;
     const where = step === undefined || step.node === first.call.node ? '' : ` on node ${step.node}`;
     const when = step !== undefined && isTimed && step.step !== first.call.step ? ` at ${step.time} ms` : '';
-    const lines = this.#lines([at], [at.site.line], 1);
-    return { evaluations: [at], link: { ...this.#caption(at, `, which ${deed}${where}${when}`), lines } };
+    const [guard] = decisionsOf(at, this.#run);
+    return this.#place({ at, kind: 'sent', guard }, size, `, which ${deed}${where}${when}`);
   }
 
   #caption(at: Evaluation, fact = ''): Pick<Link, 'text' | 'step'> {

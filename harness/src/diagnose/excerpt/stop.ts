@@ -5,15 +5,23 @@ import type { RecordedRun } from '../graph/record.ts';
 import { type Evaluation, labelOf } from '../graph/recorder.ts';
 import { lastName, nameOfRoutine } from '../graph/syntax.ts';
 import { isInside, type Site } from '../sites.ts';
-import { isDecision, skippedBy } from './conditions.ts';
+import { decisionsOf, encloses, isDecision, skippedBy } from './conditions.ts';
 import { stackOf } from './trail.ts';
 
-/** The last condition of the step that skipped code which leads to a message or an indication of the type `due`. */
+/**
+ * The last condition of the step that skipped code which leads to a message, an indication or a timer of the type `due`. If none did,
+ * but the step had such an effect, it had too few: then it is the condition around the last one.
+ */
 export function stopOf(step: number, due: string, run: RecordedRun): Evaluation | undefined {
   const { graph } = run;
   const ways = waysTo(due, graph);
   const leadsThere = (code: AnyNode): boolean => ways.some(({ node }) => isInside(node, code));
-  return stopsIn(graph.evaluationsIn(step), run).findLast((test) => skippedBy(test, graph).some(leadsThere));
+  const last = graph.effectsIn(step).findLast((one) => labelOf(one) === due)?.during;
+  const around = (last ? stackOf(last) : []).flatMap((one) =>
+    decisionsOf(one, run).filter((test) => encloses(test, one)),
+  );
+  const stops = stopsIn(graph.evaluationsIn(step), run);
+  return stops.findLast((test) => skippedBy(test, graph).some(leadsThere)) ?? around[0];
 }
 
 /** The conditions that skipped code in their last turn, in the order of the run. */

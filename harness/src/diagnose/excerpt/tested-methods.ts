@@ -1,6 +1,6 @@
 /**
  * Leaves out of an excerpt the methods that checks of earlier stages called directly and found right. Such a method usually only works on
- * what its caller gave it. No manifest says what a check calls, so those checks are repeated with a recorder.
+ * what its caller gave it, so the call stands for a write in it. No manifest says what a check calls, so those checks are repeated with a recorder.
  */
 import type { AnyNode } from 'acorn';
 import fc from 'fast-check';
@@ -38,8 +38,7 @@ export async function withoutTestedMethods(
   const underTest = classesUnderTest(run);
   const mayBeTested = ({ owner, path }: Site): boolean =>
     owner !== undefined && !underTest.has(owner) && !editedFiles.includes(path);
-  const methodsOf = ({ evaluations }: Quote): readonly AnyNode[] =>
-    evaluations.flatMap((one) => (one && mayBeTested(one.site) ? functionsAround(one) : []));
+  const methodsOf = ({ at }: Quote): readonly AnyNode[] => (mayBeTested(at.site) ? functionsAround(at) : []);
   const atPlace = sites.all.find((site) => {
     if (!site.isEntry || site.path !== place?.path || !mayBeTested(site)) return false;
     const { line, endLine } = sites.linesAround(site);
@@ -47,8 +46,12 @@ export async function withoutTestedMethods(
   })?.fn;
   if (atPlace === undefined && quotes.flatMap(methodsOf).length === 0) return unchanged;
   const tested = await calledMethods(passed, underTest, sites, load);
+  const isUntested = (quote: Quote): boolean => !methodsOf(quote).some((method) => tested.has(method));
   return {
-    quotes: quotes.filter((quote) => !methodsOf(quote).some((method) => tested.has(method))),
+    quotes: quotes.flatMap((quote) => {
+      const shown = [quote, ...(quote.callers ?? [])].find(isUntested);
+      return shown ? { ...quote, ...shown } : [];
+    }),
     isPlaceTested: atPlace !== undefined && tested.has(atPlace),
   };
 }

@@ -48,9 +48,6 @@ export class Restarts {
   /** The fields that a restart changed, that no step has written since, and that this step read. */
   readIn(step: number, graph: Graph, steps: readonly TraceStep[]): readonly Field[] {
     const evaluations = graph.evaluationsIn(step);
-    // A handler that a crash cuts short still runs to its end. Only its writes up to its last effect count as before the crash.
-    const isAfterCrash = ({ call, end }: Evaluation): boolean =>
-      Boolean(steps[call.step - 1]?.undone) && end > (graph.effectsIn(call.step).at(-1)?.during?.end ?? 0);
     const read = this.#changes.filter(({ values, restartStep, accesses }) => {
       const own = accesses.at(-1);
       if (own === undefined || !evaluations.some((one) => isReadOf(own, one, graph))) return false;
@@ -60,12 +57,49 @@ export class Restarts {
       .slice(0, MAX_ROWS)
       .map(({ path, values, accesses, oldAccesses }) => {
         const old = oldAccesses.at(-1);
-        const isUnknown = old !== undefined && writesTo(old, values, graph).some(isAfterCrash);
+        const isUnknown =
+          old !== undefined && writesTo(old, values, graph).some((one) => isAfterCrash(one, graph, steps));
         // A check can wrap the student's node in an object of its own.
         const start = accesses.findIndex(({ holder }) => graph.writes.instances.has(holder));
         return { path: path.slice(Math.max(0, start)), values: isUnknown ? values.with(0, UNKNOWN) : values };
       });
   }
+
+  /** If `write` is part of a restart that changed what `read` read: the last write to that before the crash. */
+  lostWrite(
+    write: Evaluation,
+    read: Evaluation,
+    graph: Graph,
+    steps: readonly TraceStep[],
+  ): Evaluation | undefined {
+    const own = graph.writes.ofState.get(write);
+    const objects = [read.value, read.parts?.[0]?.value];
+    const change = this.#changes.find(({ restartStep, accesses }) => {
+      const field = accesses.at(-1);
+      if (field === undefined || restartStep !== write.call.step) return false;
+      const isWritten = own !== undefined && field.holder === own.holder && field.key === own.key;
+      const isRead = read.parts?.some((part) => isReadOf(field, part, graph));
+      return isWritten || isRead || [...objectsIn(field.value)].some((one) => objects.includes(one));
+    });
+    const old = change?.oldAccesses.at(-1);
+    if (change === undefined || old === undefined) return undefined;
+    return writesTo(old, change.values, graph).findLast(
+      (one) => one.call.step < change.restartStep && !isAfterCrash(one, graph, steps),
+    );
+  }
+}
+
+/** A handler that a crash cuts short still runs to its end. Only its writes up to its last effect count as before the crash. */
+function isAfterCrash({ call, end }: Evaluation, graph: Graph, steps: readonly TraceStep[]): boolean {
+  return Boolean(steps[call.step - 1]?.undone) && end > (graph.effectsIn(call.step).at(-1)?.during?.end ?? 0);
+}
+
+/** A collection or a plain object, and those in it. */
+function objectsIn(value: unknown): ReadonlySet<unknown> {
+  const objects = new Set([value].filter(isData));
+  for (const one of objects)
+    for (const [, part] of partsOf(one, () => false)) if (isData(part)) objects.add(part);
+  return objects;
 }
 
 /** Several roles can share an object. Only the shortest path to it stays. */
@@ -99,10 +133,11 @@ function writesTo(
     one.holder === value &&
     one.key !== ALL &&
     !differs(entriesAt(values, keyText(value, one.key)));
-  const inner = new Set([value]);
-  for (const one of inner) if (isData(one)) for (const [, part] of partsOf(one, () => false)) inner.add(part);
+  const inner = objectsIn(value);
   return [...writes.ofState.values()]
-    .filter((one) => inner.has(one.holder) || (one.holder === holder && one.key === key))
+    .filter(
+      (one) => one.holder === value || inner.has(one.holder) || (one.holder === holder && one.key === key),
+    )
     .filter((one) => !isKeptEntry(one))
     .map(({ by }) => by);
 }

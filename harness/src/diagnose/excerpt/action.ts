@@ -1,0 +1,32 @@
+/**
+ * Chooses the condition to quote for an effect that should not have happened.
+ *
+ * If the broken rule names earlier steps, it is the condition that read what they wrote, above all if that has been undone since.
+ * Otherwise it is the last one in the function that made the effect. Without such a condition, the effect's own line is quoted.
+ */
+import type { RecordedRun } from '../graph/record.ts';
+import type { Evaluation } from '../graph/recorder.ts';
+import { isInside } from '../sites.ts';
+import { decisionsOf, encloses, guardOf } from './conditions.ts';
+import type { Focus } from './focus.ts';
+import { namedSteps, stateBehind } from './state-reads.ts';
+import { stackOf } from './trail.ts';
+
+/** `contradicted` made the earlier effect that this one contradicts. */
+export function atAction(action: Evaluation, run: RecordedRun, contradicted?: Evaluation): Focus {
+  const named = namedSteps(run);
+  const tests = (named.length === 0 ? [] : stackOf(action)).flatMap((at) =>
+    decisionsOf(at, run).map((guard) => ({ at, guard, state: stateBehind(guard, run) })),
+  );
+  const undone = tests.find(({ state }) => state.some(({ isUndoing }) => isUndoing));
+  if (undone !== undefined) return { at: undone.at, kind: 'action', guard: undone.guard };
+  const guard = decisionsOf(action, run).find((test) => encloses(test, action));
+  const sent: Focus = { at: action, kind: 'sent', guard };
+  // If two lines contradict each other, either can be the mistake.
+  if (contradicted !== undefined && contradicted.site.line !== action.site.line) return sent;
+  const related = tests.find(({ state }) => state.some(({ write }) => named.includes(write.call.step)));
+  if (related !== undefined) return { at: related.at, kind: 'action', guard: related.guard };
+  // A callback belongs to the function around it.
+  const at = stackOf(action).find((one) => isInside(action.site.node, one.site.node) && guardOf(one, run));
+  return at === undefined ? sent : { at, kind: 'action', guard: guardOf(at, run) };
+}

@@ -1,0 +1,92 @@
+/**
+ * Finds the state that an expression depends on, and the lines that last wrote it.
+ *
+ * The search follows variables, arguments and results within the step. It ends at fields, entries and stored values of earlier steps.
+ */
+import { sendOf } from '../../evidence/steps.ts';
+import { isData } from '../graph/brief.ts';
+import type { Graph } from '../graph/graph.ts';
+import type { RecordedRun } from '../graph/record.ts';
+import type { Evaluation } from '../graph/recorder.ts';
+import { lastName } from '../graph/syntax.ts';
+import { ALL, partAt, type Write } from '../graph/writes.ts';
+import { guardOf } from './conditions.ts';
+
+export interface StateRead {
+  readonly read: Evaluation;
+  readonly write: Evaluation;
+  /** A step that the broken rule names had written this value, and `write` replaced it. */
+  readonly isUndoing: boolean;
+}
+
+/** Further expressions rarely matter, and a loop has very many. */
+const MAX_EXPRESSIONS = 200;
+
+/** Writes that undo a named step come first, and then the latest. */
+export function stateBehind(start: Evaluation, run: RecordedRun): readonly StateRead[] {
+  const { graph } = run;
+  const found: StateRead[] = [];
+  const expressions = new Set([start]);
+  for (const expression of expressions) {
+    if (expressions.size > MAX_EXPRESSIONS) break;
+    for (const read of graph.readsOf(expression)) {
+      for (const call of read.callees ?? []) expressions.add(graph.resultOf(call) ?? start);
+      for (const write of lastWritesOf(read, run)) {
+        const isInStep = write.call.step === start.call.step;
+        if (isInStep) expressions.add(write).add(guardOf(write, run) ?? start);
+        if (!isInStep || graph.writes.ofState.has(write))
+          found.push({ read, write, isUndoing: isUndoing(write, run) });
+      }
+    }
+  }
+  return found.sort((a, b) => Number(b.isUndoing) - Number(a.isUndoing) || b.write.end - a.write.end);
+}
+
+/** The earlier steps that the broken rule speaks of. */
+export function namedSteps({ wrong }: RecordedRun): readonly number[] {
+  return [wrong?.contradicted ?? [], wrong?.namedSteps ?? []].flat().map(({ step }) => step);
+}
+
+/** A collection that is read as a whole has several: its last change, and those that undo a named step. */
+function lastWritesOf(read: Evaluation, run: RecordedRun): readonly Evaluation[] {
+  const { graph, steps } = run;
+  const changes = changesSeenBy(read, graph).map(({ by }) => by);
+  if (changes.length > 0) return changes.filter((one, i) => i === changes.length - 1 || isUndoing(one, run));
+  // What the message of the step contains is no state of its node.
+  const step = steps[read.call.step - 1];
+  const sender = step && sendOf(step);
+  const origin = graph
+    .originsOf(read)
+    .find(
+      (one) =>
+        one.call.node === read.call.node && (one.call.step !== sender || graph.writes.ofState.has(one)),
+    );
+  return origin === undefined ? [] : [origin];
+}
+
+/** For `key in object`: the last write of that key. For a whole collection or its size: that of each key, the oldest first. */
+function changesSeenBy(read: Evaluation, { writes }: Graph): readonly Write[] {
+  const { parent, site, end } = read;
+  if (parent && site.parent.type === 'BinaryExpression' && site.parent.operator === 'in') {
+    const key = partAt(parent, site.parent.left)?.value;
+    const write = Object(key) === key ? undefined : writes.last(read.value, String(key), end);
+    return write === undefined ? [] : [write];
+  }
+  const holder = /^(size|length)$/.test(lastName(site.node) ?? '') ? read.parts?.[0]?.value : read.value;
+  if (!isData(holder)) return [];
+  const byKey = new Map(writes.before(holder, end).map((one) => [one.key, one]));
+  return [...byKey.values()].sort((a, b) => a.by.end - b.by.end);
+}
+
+function isUndoing(by: Evaluation, run: RecordedRun): boolean {
+  const { writes } = run.graph;
+  const named = namedSteps(run);
+  const write = writes.ofState.get(by);
+  if (write === undefined || named.length === 0 || named.includes(by.call.step)) return false;
+  const isNamed = (one: Write): boolean => named.includes(one.by.call.step);
+  if (write.key === ALL) return writes.before(write.holder, by.begin).some(isNamed);
+  const old = writes.last(write.holder, write.key, by.begin);
+  if (old === undefined || Object.is(old.value, write.value)) return false;
+  // Replacing an object also undoes the writes into it.
+  return isNamed(old) || writes.before(old.value, by.begin).some(isNamed);
+}
