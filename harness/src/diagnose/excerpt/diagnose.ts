@@ -17,9 +17,10 @@ import { type Site, Sites } from '../sites.ts';
 import type { Load } from '../trials.ts';
 import { diskAt } from './disk.ts';
 import { focusOf, wrongStepOf } from './focus.ts';
+import { originsOf } from './origin.ts';
 import { Quoter } from './quote.ts';
 import { recordingOf } from './recording.ts';
-import { withoutTestedMethods } from './tested-methods.ts';
+import { testedMethods } from './tested-methods.ts';
 import { causesOf, stackOf } from './trail.ts';
 import { Words } from './words.ts';
 
@@ -50,9 +51,11 @@ export async function diagnose(
   const repair = canRepair
     ? await findRepair([...suspected, ...ran], request, sites, bodies, seed, load)
     : undefined;
-  const excerpt = focus === undefined ? [] : new Quoter(run, words).excerptOf(focus);
+  const origins = focus === undefined ? [] : originsOf(focus, run);
+  const quoted = [focus, focus?.contradicted, ...origins].flatMap((one) => one?.at ?? []);
   const earlier = passedEarlier.flatMap((id) => bodies.get(id) ?? []);
-  const { quotes, isPlaceTested } = await withoutTestedMethods(excerpt, request, run, earlier, load);
+  const { isRight, isPlaceTested } = await testedMethods(quoted, request, run, earlier, load);
+  const quotes = focus === undefined ? [] : new Quoter(run, words).excerptOf(focus, origins, isRight);
   const chain = quotes.map(({ link }) => link);
   const evaluations = quotes.map((one) => one.evaluations);
   const steps = run.steps.filter(({ step }) => chain.some((link) => link.step === step));

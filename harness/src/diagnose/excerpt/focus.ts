@@ -18,7 +18,7 @@ import { lastName, nameOfRoutine } from '../graph/syntax.ts';
 import { atAction } from './action.ts';
 import { decisionsOf, guardOf, isConstant } from './conditions.ts';
 import { exchangeAt } from './exchange.ts';
-import { makerOf } from './maker.ts';
+import { senderOf } from './maker.ts';
 import { stopOf, stopsIn } from './stop.ts';
 import { causesOf, trailOf } from './trail.ts';
 
@@ -26,9 +26,9 @@ export interface Focus {
   readonly at: Evaluation;
   /**
    * `value`: it had a wrong one. `action`: its condition should not have let it run. `sent`: it had a wrong effect, and no condition is
-   * known to matter. `stop`: it kept something from happening.
+   * known to matter. `unstored`: its effect is right, but no put or sync came first. `stop`: it kept something from happening.
    */
-  readonly kind: 'value' | 'action' | 'sent' | 'stop' | 'thrown';
+  readonly kind: 'value' | 'action' | 'sent' | 'unstored' | 'stop' | 'thrown';
   /** The condition in the same call that let it run. */
   readonly guard?: Evaluation | undefined;
   /** If messages go back and forth: the answer of the other side. */
@@ -70,7 +70,7 @@ function contradictedIn(run: RecordedRun): Focus['contradicted'] {
   const asked = run.graph.effectsIn(step)[effect];
   if (asked?.during === undefined) return undefined;
   return {
-    at: makerOf(payloadOf(asked.effect), asked.during, run),
+    at: senderOf(asked.effect, asked.during, run),
     type: labelOf(asked) ?? asked.effect.type,
   };
 }
@@ -84,19 +84,17 @@ function inStep({ step, role, asked }: WrongStep, run: RecordedRun, other?: Eval
     const answers = exchangeAt(step, run);
     return answers && { at: answers[0], kind: 'action', answer: answers[1] };
   }
-  // Without a rule, harm can come from any earlier step, unless this one answered a request by itself.
-  if (role === 'harm' && event?.type !== 'request') return undefined;
-  // The effect itself is right, but no put or sync came before it.
-  if (isUnstored) return asked?.during && { at: asked.during, kind: 'sent' };
+  // Without a rule, harm can come from any earlier step, unless this one answered a request by itself, or read what a restart changed.
+  if (role === 'harm' && event?.type !== 'request') return atChangedField(step, run);
+  if (isUnstored) return asked?.during && { at: senderOf(asked.effect, asked.during, run), kind: 'unstored' };
   if (asked === undefined) {
     if (field !== undefined) return atState(step, field, run);
     return due === undefined ? undefined : atStop(stopOf(step, due, run));
   }
   // The check itself sent what a function returned.
   if (asked.during === undefined) return atResult(step, run, field);
-  const payload = payloadOf(asked.effect);
-  const value = atField(payload, field, run) ?? atArgument(asked, field, run);
-  return value ?? atAction(makerOf(payload, asked.during, run), run, other);
+  const value = atField(payloadOf(asked.effect), field, run) ?? atArgument(asked, field, run);
+  return value ?? atAction(senderOf(asked.effect, asked.during, run), run, other);
 }
 
 /** For a wrong field of a node: the last write to it, or to what its getter read in this step. */
@@ -121,6 +119,12 @@ function atState(step: number, field: string, run: RecordedRun): Focus | undefin
         isOwn(by) && (key === field || by.parts?.some(({ site }) => lastName(site.node) === field)),
     )?.by;
   return at && atWrite(at, run);
+}
+
+/** The read of the only field that a restart changed and this step read. */
+function atChangedField(step: number, run: RecordedRun): Focus | undefined {
+  const [field, other] = run.restarts?.readIn(step, run.graph, run.steps) ?? [];
+  return field === undefined || other !== undefined ? undefined : { at: field.read, kind: 'value' };
 }
 
 /** For a field that the check read and named: its last write. */

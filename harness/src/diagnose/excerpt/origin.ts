@@ -1,36 +1,55 @@
 /**
  * Finds the last write behind a focus: the line that last wrote or deleted a field, an entry or a stored value that it read.
  *
- * If that line only passed on a wrong value, the line that computed the value counts instead. If a restart changed the field, it is the
- * last write or put before the crash.
+ * If that line only passed on a wrong value, the line that computed the value counts instead. If a restart only loaded the value or left
+ * it out, the last write or put before the crash counts.
  */
 import type { Graph } from '../graph/graph.ts';
 import type { RecordedRun } from '../graph/record.ts';
 import type { Evaluation } from '../graph/recorder.ts';
+import { decisionsOf, encloses } from './conditions.ts';
 import type { Focus } from './focus.ts';
 import { stateBehind } from './state-reads.ts';
-import { isComputation, passedRead, trailOf } from './trail.ts';
+import { isComputation, passedRead, stackOf, trailOf } from './trail.ts';
 
 export interface Origin {
   readonly at: Evaluation;
   /** The value as the focus read it. */
   readonly read: Evaluation;
-  /** `at` wrote a value that a crash then lost. */
-  readonly isLost?: true;
+  /** The value was lost or replaced since a step that needed it. */
+  readonly isSuspect?: boolean;
+  readonly isBeforeCrash?: boolean;
 }
 
-/** The most telling first. */
+/** First the origin of a value that is known to be wrong, then writes of values that were lost or replaced, and then the latest. */
 export function originsOf(focus: Focus, run: RecordedRun): readonly Origin[] {
-  const { at, kind, guard } = focus;
-  const readers = { value: [at, guard], action: [guard], stop: [at], sent: [], thrown: [] }[kind];
-  const state = readers.flatMap((one) => (one === undefined ? [] : stateBehind(one, run)));
   const passed = passedOrigin(focus, run.graph);
-  const all = [...(passed ? [passed] : []), ...state.map(({ read, write }) => ({ read, at: write }))].map(
-    (one) => beforeCrash(one, run),
-  );
-  const isTelling = (one: Origin): boolean =>
-    one.isLost === true || state.some(({ write, isUndoing }) => isUndoing && write === one.at);
-  return passed ? all : [...all.filter(isTelling), ...all.filter((one) => !isTelling(one))];
+  const writes = readersOf(focus, run)
+    .flatMap((one) => stateBehind(one, run))
+    .map(({ read, write, isUndoing }) => beforeCrash({ read, at: write, isSuspect: isUndoing }, run))
+    .sort((a, b) => Number(b.isSuspect) - Number(a.isSuspect) || b.at.end - a.at.end);
+  return passed === undefined ? writes : [beforeCrash(passed, run), ...writes];
+}
+
+/** The expressions whose values led to a focus. */
+function readersOf({ at, kind, guard, contradicted }: Focus, run: RecordedRun): readonly Evaluation[] {
+  switch (kind) {
+    case 'value':
+      return guard && encloses(guard, at) ? [at, guard] : [at];
+    case 'action':
+      return guard ? [guard] : [];
+    case 'sent':
+      return contradicted
+        ? []
+        : stackOf(at)
+            .flatMap((one) => decisionsOf(one, run))
+            .slice(0, 1);
+    case 'stop':
+      return [at];
+    case 'unstored':
+    case 'thrown':
+      return [];
+  }
 }
 
 function passedOrigin(focus: Focus, graph: Graph): Origin | undefined {
@@ -52,13 +71,15 @@ function wrongRead({ at, kind }: Focus, graph: Graph): Evaluation | undefined {
   return first?.value === undefined || first.value === null ? first : undefined;
 }
 
-/** A restart that computes the value is its origin. One that loads it, or leaves it out, is not. */
-function beforeCrash(origin: Origin, { graph, restarts, steps }: RecordedRun): Origin {
+function beforeCrash(origin: Origin, run: RecordedRun): Origin {
+  const { graph, restarts, steps } = run;
   const { at, read } = origin;
-  const lost = isComputation(at) ? undefined : restarts?.lostWrite(at, read, graph, steps);
-  if (lost === undefined) return origin;
+  const old = isComputation(at) ? undefined : restarts?.beforeCrash(at, read, graph, steps);
+  if (old === undefined) return origin;
+  // A put after the last write should have had its value.
   const stored = trailOf(read, graph).find(({ call }) => call.step < at.call.step);
-  return stored !== undefined && stored.end > lost.end
-    ? { at: stored, read }
-    : { at: lost, read, isLost: true };
+  if (old.isLost && stored !== undefined && stored.end > old.at.end)
+    return { at: stored, read, isSuspect: true };
+  const isSuspect = old.isLost || origin.isSuspect === true;
+  return beforeCrash({ at: old.at, read, isSuspect, isBeforeCrash: true }, run);
 }

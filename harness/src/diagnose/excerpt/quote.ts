@@ -9,10 +9,11 @@ import type { Chain } from '../chain-records.ts';
 import type { RecordedRun } from '../graph/record.ts';
 import type { Evaluation } from '../graph/recorder.ts';
 import { GONE } from '../graph/writes.ts';
+import type { Site } from '../sites.ts';
 import { decisionsOf, encloses, isConstant, isEvent, skippedBy } from './conditions.ts';
 import type { Focus } from './focus.ts';
-import { type Origin, originsOf } from './origin.ts';
-import { isWriteOf, stackOf } from './trail.ts';
+import type { Origin } from './origin.ts';
+import { isSize, isWriteOf, stackOf } from './trail.ts';
 import type { Words } from './words.ts';
 
 type Link = Chain[number];
@@ -20,14 +21,10 @@ type Link = Chain[number];
 /** One place of an excerpt. */
 export interface Quote {
   readonly link: Link;
-  /** The expression of its main line. */
-  readonly at: Evaluation;
   /** For each line: what the debugger opens. */
   readonly evaluations: readonly (Evaluation | undefined)[];
   /** It is the last write behind the first place. */
   readonly isWrite?: boolean;
-  /** The calls that led to that write, the innermost first. One of them can stand for it. */
-  readonly callers?: readonly Quote[];
 }
 
 /** The number of lines of a place, and the rank of its main line. */
@@ -58,26 +55,32 @@ export class Quoter {
     this.#words = words;
   }
 
-  /** The focus, the last write behind it unless that is among its lines, and the line of the other side. */
-  excerptOf(focus: Focus): readonly Quote[] {
-    const { at, answer, contradicted } = focus;
-    const first = focus.kind === 'thrown' ? this.#stack(focus) : this.#place(focus);
-    if (answer) return [first, this.#earlier(answer, at, 'answered')];
-    const isNew = ({ site }: Evaluation, ...quotes: readonly Quote[]): boolean =>
-      quotes.every(
-        ({ link }) => !link.lines.some(({ path, line }) => path === site.path && line === site.line),
-      );
+  /** The focus, the first of its `origins` that adds a line, and the line of the other side. Code that `isRight` is left out. */
+  excerptOf(
+    focus: Focus,
+    origins: readonly Origin[],
+    isRight: (one: Evaluation) => boolean,
+  ): readonly Quote[] {
+    const { at, kind, answer, contradicted } = focus;
+    const first = kind === 'thrown' ? this.#stack(focus) : this.#place(focus);
+    const shown = isRight(at) ? [] : [first];
+    const further = (one: Evaluation, deed: string, size: Size): readonly Quote[] => {
+      // The call stands for what happened in a method that is right.
+      const place = stackOf(one).find((call) => !isRight(call));
+      const isNew = place !== undefined && !shown.some((quote) => hasLine(quote, place.site));
+      return isNew ? [withoutLinesOf(shown, this.#earlier(place, at, deed, size))] : [];
+    };
+    if (answer) return [...shown, ...further(answer, 'answered', SECOND)];
     const otherLine = (size: Size): readonly Quote[] =>
-      contradicted && isNew(contradicted.at, first)
-        ? [this.#earlier(contradicted.at, at, `made the ${contradicted.type}`, size)]
-        : [];
+      contradicted ? further(contradicted.at, `made the ${contradicted.type}`, size) : [];
     const other = otherLine(SECOND);
-    const origin = originsOf(focus, this.#run).find((one) => isNew(one.at, first, ...other));
-    if (origin === undefined) return [first, ...other];
     const size = other.length > 0 ? ONE_OF_THREE : SECOND;
-    const quoteAt = (one: Evaluation): Quote => this.#earlier(one, at, this.#deedOf(origin), size);
-    const callers = stackOf(origin.at).slice(1, MAX_CALLS).map(quoteAt);
-    return [first, { ...quoteAt(origin.at), callers, isWrite: true }, ...otherLine(size)];
+    for (const origin of origins) {
+      const [write] = further(origin.at, this.#deedOf(origin), size);
+      if (write && !other.some((quote) => hasLine(quote, origin.at.site)))
+        return [...shown, { ...write, isWrite: true }, ...otherLine(size)];
+    }
+    return [...shown, ...other];
   }
 
   #stack({ at, guard }: Focus): Quote {
@@ -87,7 +90,7 @@ export class Quoter {
         (line) => ({ ...line, fn: this.#words.placeOf(one).fn }),
       ),
     );
-    return { at, evaluations, link: { ...this.#caption(at, ', which threw'), lines } };
+    return { evaluations, link: { ...this.#caption(at, ', which threw'), lines } };
   }
 
   #place({ at, kind, guard }: Pick<Focus, 'at' | 'kind' | 'guard'>, size = FIRST, fact = ''): Quote {
@@ -107,7 +110,6 @@ export class Quoter {
       fn: caller && this.#words.placeOf(caller).fn,
     }));
     return {
-      at: main,
       evaluations: [...(caller ? [caller] : []), ...evaluations],
       link: {
         ...this.#caption(main, fact),
@@ -117,12 +119,15 @@ export class Quoter {
     };
   }
 
-  /** Why a function ran: the condition around its call, or else the call. A call that only hands on the step's message says nothing. */
+  /** Why a function ran: its call, or the condition right before that. A call that only hands on the step's message says nothing. */
   #callerOf(one: Evaluation): Evaluation | undefined {
     const call = stackOf(one).find(({ site }) => site.fn !== one.site.fn);
     if (call === undefined || one.site.fn === undefined) return undefined;
-    const guard = decisionsOf(call, this.#run).find((test) => encloses(test, call));
-    return guard ?? (call.parts?.some((part) => isEvent(part, this.#run)) ? undefined : call);
+    // A callback already has the lines of the function around it.
+    if (stackOf(call).some(({ site }) => site.fn === one.site.fn)) return undefined;
+    const [guard] = decisionsOf(call, this.#run);
+    if (guard?.value && encloses(guard, call) && call.site.line <= guard.site.line + 1) return guard;
+    return call.parts?.some((part) => isEvent(part, this.#run)) ? undefined : call;
   }
 
   /** The numbers of consecutive lines. */
@@ -148,15 +153,16 @@ export class Quoter {
     return lines;
   }
 
-  #deedOf({ at, read, isLost }: Origin): string {
+  #deedOf({ at, read, isBeforeCrash }: Origin): string {
     const { graph } = this.#run;
-    const name = this.#words.nameOf(read.site);
-    if (isLost) return `wrote ${name} before the crash`;
+    const { holder, value } = graph.writes.ofState.get(at) ?? {};
+    const whole = [read, ...(isSize(read) ? (read.parts ?? []) : [])].find((one) => one.value === holder);
+    const name = this.#words.nameOf((holder && whole ? whole : read).site);
+    if (isBeforeCrash) return `wrote ${name} before the crash`;
     if (read.value === undefined && at.site.node.type === 'ObjectExpression')
       return 'made the object that lacks the field';
     if (!isWriteOf(at, read, graph)) return `supplied ${name}`;
-    const { holder, value } = graph.writes.ofState.get(at) ?? {};
-    return `${value === GONE || holder === read.value ? 'changed' : 'wrote'} ${name}`;
+    return `${value === GONE || whole ? 'changed' : 'wrote'} ${name}`;
   }
 
   /** A further place. Its caption has the node and the time, if they are not those of `first`. */
@@ -223,4 +229,16 @@ export class Quoter {
         : own.find(({ begin }) => begin > near.begin);
     return sameTurn ?? own.at(-1);
   }
+}
+
+function hasLine({ link }: Quote, place: Pick<Site, 'path' | 'line'>): boolean {
+  return link.lines.some(({ path, line }) => path === place.path && line === place.line);
+}
+
+function withoutLinesOf(others: readonly Quote[], { link, evaluations }: Quote): Quote {
+  const isNew = link.lines.map((line) => !others.some((other) => hasLine(other, line)));
+  return {
+    link: { ...link, lines: link.lines.filter((_, i) => isNew[i]) },
+    evaluations: evaluations.filter((_, i) => isNew[i]),
+  };
 }

@@ -8,9 +8,9 @@ import { isData } from '../graph/brief.ts';
 import type { Graph } from '../graph/graph.ts';
 import type { RecordedRun } from '../graph/record.ts';
 import type { Evaluation } from '../graph/recorder.ts';
-import { lastName } from '../graph/syntax.ts';
 import { ALL, partAt, type Write } from '../graph/writes.ts';
 import { guardOf } from './conditions.ts';
+import { isSize } from './trail.ts';
 
 export interface StateRead {
   readonly read: Evaluation;
@@ -22,7 +22,6 @@ export interface StateRead {
 /** Further expressions rarely matter, and a loop has very many. */
 const MAX_EXPRESSIONS = 200;
 
-/** Writes that undo a named step come first, and then the latest. */
 export function stateBehind(start: Evaluation, run: RecordedRun): readonly StateRead[] {
   const { graph } = run;
   const found: StateRead[] = [];
@@ -33,13 +32,16 @@ export function stateBehind(start: Evaluation, run: RecordedRun): readonly State
       for (const call of read.callees ?? []) expressions.add(graph.resultOf(call) ?? start);
       for (const write of lastWritesOf(read, run)) {
         const isInStep = write.call.step === start.call.step;
-        if (isInStep) expressions.add(write).add(guardOf(write, run) ?? start);
+        if (isInStep) expressions.add(write);
+        // A condition chose which result its function returned.
+        if (isInStep && write.site.parent.type === 'ReturnStatement')
+          expressions.add(guardOf(write, run) ?? start);
         if (!isInStep || graph.writes.ofState.has(write))
           found.push({ read, write, isUndoing: isUndoing(write, run) });
       }
     }
   }
-  return found.sort((a, b) => Number(b.isUndoing) - Number(a.isUndoing) || b.write.end - a.write.end);
+  return found;
 }
 
 /** The earlier steps that the broken rule speaks of. */
@@ -72,7 +74,7 @@ function changesSeenBy(read: Evaluation, { writes }: Graph): readonly Write[] {
     const write = Object(key) === key ? undefined : writes.last(read.value, String(key), end);
     return write === undefined ? [] : [write];
   }
-  const holder = /^(size|length)$/.test(lastName(site.node) ?? '') ? read.parts?.[0]?.value : read.value;
+  const holder = isSize(read) ? read.parts?.[0]?.value : read.value;
   if (!isData(holder)) return [];
   const byKey = new Map(writes.before(holder, end).map((one) => [one.key, one]));
   return [...byKey.values()].sort((a, b) => a.by.end - b.by.end);

@@ -1,6 +1,6 @@
 /**
- * Leaves out of an excerpt the methods that checks of earlier stages called directly and found right. Such a method usually only works on
- * what its caller gave it, so the call stands for a write in it. No manifest says what a check calls, so those checks are repeated with a recorder.
+ * Finds the methods that checks of earlier stages called directly and found right. An excerpt leaves them out: such a method usually only
+ * works on what its caller gave it. No manifest says what a check calls, so those checks are repeated with a recorder.
  */
 import type { AnyNode } from 'acorn';
 import fc from 'fast-check';
@@ -12,46 +12,46 @@ import type { Call, Evaluation } from '../graph/recorder.ts';
 import type { DiagnosisRequest } from '../records.ts';
 import { isInside, type Site, type Sites } from '../sites.ts';
 import type { Load } from '../trials.ts';
-import type { Quote } from './quote.ts';
 import { stackOf } from './trail.ts';
 
 /** In steps, for each check. Later steps rarely call another method. */
 const MAX_COST = 100;
 
-interface Shown {
-  readonly quotes: readonly Quote[];
+interface Tested {
+  /** Whether an expression ran in such a method. */
+  readonly isRight: (one: Evaluation) => boolean;
   /** Whether the place that a rule gave for its wrong step is in such a method. */
   readonly isPlaceTested: boolean;
 }
 
-/** `passed` are the checks of those stages. The class that the failing check itself tests always stays, because each stage adds to it. */
-export async function withoutTestedMethods(
-  quotes: readonly Quote[],
+/**
+ * `quoted` is the code that the excerpt may show, and `passed` are the checks of those stages. The class that the failing check itself
+ * tests never counts, because each stage adds to it.
+ */
+export async function testedMethods(
+  quoted: readonly Evaluation[],
   { place, editedFiles = [] }: DiagnosisRequest,
   run: RecordedRun,
   passed: readonly Body<unknown>[],
   load: Load,
-): Promise<Shown> {
-  const unchanged = { quotes, isPlaceTested: false };
+): Promise<Tested> {
+  const unchanged = { isRight: () => false, isPlaceTested: false };
   if (run.hasThrown || passed.length === 0) return unchanged;
   const { sites } = run.graph;
   const underTest = classesUnderTest(run);
   const mayBeTested = ({ owner, path }: Site): boolean =>
     owner !== undefined && !underTest.has(owner) && !editedFiles.includes(path);
-  const methodsOf = ({ at }: Quote): readonly AnyNode[] => (mayBeTested(at.site) ? functionsAround(at) : []);
+  const methodsOf = (one: Evaluation): readonly AnyNode[] =>
+    mayBeTested(one.site) ? functionsAround(one) : [];
   const atPlace = sites.all.find((site) => {
     if (!site.isEntry || site.path !== place?.path || !mayBeTested(site)) return false;
     const { line, endLine } = sites.linesAround(site);
     return line <= place.line && place.line <= endLine;
   })?.fn;
-  if (atPlace === undefined && quotes.flatMap(methodsOf).length === 0) return unchanged;
+  if (atPlace === undefined && quoted.flatMap(methodsOf).length === 0) return unchanged;
   const tested = await calledMethods(passed, underTest, sites, load);
-  const isUntested = (quote: Quote): boolean => !methodsOf(quote).some((method) => tested.has(method));
   return {
-    quotes: quotes.flatMap((quote) => {
-      const shown = [quote, ...(quote.callers ?? [])].find(isUntested);
-      return shown ? { ...quote, ...shown } : [];
-    }),
+    isRight: (one) => methodsOf(one).some((method) => tested.has(method)),
     isPlaceTested: atPlace !== undefined && tested.has(atPlace),
   };
 }

@@ -28,11 +28,14 @@ function hasMade(origin: Evaluation, read: Evaluation, graph: Graph): boolean {
 export function isWriteOf(origin: Evaluation, read: Evaluation, { writes }: Graph): boolean {
   const { holder } = writes.ofState.get(origin) ?? {};
   if (holder === undefined) return false;
-  const isSize = /^(size|length)$/.test(lastName(read.site.node) ?? '');
-  if (holder === (isSize ? read.parts?.[0] : read)?.value) return true;
+  if (holder === (isSize(read) ? read.parts?.[0] : read)?.value) return true;
   return writes
     .before(holder, read.end)
     .some(({ by, value }) => by === origin && Object.is(value === GONE ? undefined : value, read.value));
+}
+
+export function isSize({ site }: Evaluation): boolean {
+  return /^(size|length)$/.test(lastName(site.node) ?? '');
 }
 
 /** The variable, field, entry or result whose value an expression passed on unchanged. */

@@ -14,7 +14,7 @@ interface Access {
   readonly value: unknown;
 }
 
-/** A field with its two values, and the accesses that lead to it from the restarted node. */
+/** A field with its values before and after a restart, and the accesses that lead to it from the restarted node. */
 interface Change extends Field {
   readonly restartStep: number;
   readonly accesses: readonly Access[];
@@ -27,6 +27,7 @@ const UNKNOWN = '(not recorded)';
 
 export class Restarts {
   readonly #instances = new Map<number, object>();
+  /** Also the fields that stayed the same. */
   readonly #changes: Change[] = [];
 
   /** Call this after each step. Only a restart gives a node another object. */
@@ -36,42 +37,52 @@ export class Restarts {
     this.#instances.set(node, instance);
     if (crashed === undefined) return;
     for (const field of fieldsOf([crashed, instance].map((one) => treeOf(one, undefined, WHOLE))))
-      if (differs(field.values))
-        this.#changes.push({
-          ...field,
-          restartStep: step,
-          accesses: accessesTo(field.path, instance),
-          oldAccesses: accessesTo(field.path, crashed),
-        });
+      this.#changes.push({
+        ...field,
+        restartStep: step,
+        accesses: accessesTo(field.path, instance),
+        oldAccesses: accessesTo(field.path, crashed),
+      });
   }
 
   /** The fields that a restart changed, that no step has written since, and that this step read. */
-  readIn(step: number, graph: Graph, steps: readonly TraceStep[]): readonly Field[] {
+  readIn(
+    step: number,
+    graph: Graph,
+    steps: readonly TraceStep[],
+  ): readonly (Field & { readonly read: Evaluation })[] {
     const evaluations = graph.evaluationsIn(step);
-    const read = this.#changes.filter(({ values, restartStep, accesses }) => {
-      const own = accesses.at(-1);
-      if (own === undefined || !evaluations.some((one) => isReadOf(own, one, graph))) return false;
-      return !writesTo(own, values, graph).some(({ call }) => restartStep < call.step && call.step < step);
+    const changes = this.#changes.flatMap((change) => {
+      const { values, restartStep, accesses } = change;
+      const own = differs(values) ? accesses.at(-1) : undefined;
+      const holder = own && evaluations.findLast((one) => isReadOf(own, one, graph));
+      if (own === undefined || holder === undefined) return [];
+      const isSince = ({ call }: Evaluation): boolean => restartStep < call.step && call.step < step;
+      return writesTo(own, values, graph).some(isSince) ? [] : { ...change, read: holder.parent ?? holder };
     });
-    return withoutAliases(read)
+    return withoutAliases(changes)
       .slice(0, MAX_ROWS)
-      .map(({ path, values, accesses, oldAccesses }) => {
+      .map(({ path, values, accesses, oldAccesses, read }) => {
         const old = oldAccesses.at(-1);
         const isUnknown =
           old !== undefined && writesTo(old, values, graph).some((one) => isAfterCrash(one, graph, steps));
         // A check can wrap the student's node in an object of its own.
         const start = accesses.findIndex(({ holder }) => graph.writes.instances.has(holder));
-        return { path: path.slice(Math.max(0, start)), values: isUnknown ? values.with(0, UNKNOWN) : values };
+        return {
+          read,
+          path: path.slice(Math.max(0, start)),
+          values: isUnknown ? values.with(0, UNKNOWN) : values,
+        };
       });
   }
 
-  /** If `write` is part of a restart that changed what `read` read: the last write to that before the crash. */
-  lostWrite(
+  /** If a restart made `write`: the last write before the crash to the field that `read` read, and whether its value was lost. */
+  beforeCrash(
     write: Evaluation,
     read: Evaluation,
     graph: Graph,
     steps: readonly TraceStep[],
-  ): Evaluation | undefined {
+  ): { readonly at: Evaluation; readonly isLost: boolean } | undefined {
     const own = graph.writes.ofState.get(write);
     const objects = [read.value, read.parts?.[0]?.value];
     const change = this.#changes.find(({ restartStep, accesses }) => {
@@ -83,9 +94,10 @@ export class Restarts {
     });
     const old = change?.oldAccesses.at(-1);
     if (change === undefined || old === undefined) return undefined;
-    return writesTo(old, change.values, graph).findLast(
+    const at = writesTo(old, change.values, graph).findLast(
       (one) => one.call.step < change.restartStep && !isAfterCrash(one, graph, steps),
     );
+    return at && { at, isLost: differs(change.values) };
   }
 }
 
@@ -103,11 +115,11 @@ function objectsIn(value: unknown): ReadonlySet<unknown> {
 }
 
 /** Several roles can share an object. Only the shortest path to it stays. */
-function withoutAliases(changes: readonly Change[]): readonly Change[] {
+function withoutAliases<C extends Change>(changes: readonly C[]): readonly C[] {
   // Two fields that only start with the same constant were different objects before the crash.
   const covers = (one: Change, other: Change): boolean =>
     reachesEndOf(one.accesses, other.accesses) && reachesEndOf(one.oldAccesses, other.oldAccesses);
-  let kept: readonly Change[] = [];
+  let kept: readonly C[] = [];
   for (const change of changes.toSorted((a, b) => a.path.length - b.path.length))
     if (!kept.some((one) => covers(one, change)))
       kept = kept.filter((one) => !covers(change, one)).concat(change);
@@ -130,6 +142,7 @@ function writesTo(
   const hasKeys = isData(value) && kindOf(value) !== 'set';
   const isKeptEntry = (one: Access): boolean =>
     hasKeys &&
+    differs(values) &&
     one.holder === value &&
     one.key !== ALL &&
     !differs(entriesAt(values, keyText(value, one.key)));

@@ -104,7 +104,10 @@ export const EXECUTION_RULES: readonly Rule<RunHistory>[] = [
         const decided = log.at(Number(slot));
         if (decided !== undefined && isSameValue(decided.val, val)) return undefined;
         return decided === undefined
-          ? `executed ${formatRequest(val)} in slot ${formatValue(slot)} before a quorum of the replicas ${log.replicasOf(log.last + 1).join(', ')} had sent learns of one round for slot ${log.last + 1}`
+          ? {
+              text: `executed ${formatRequest(val)} in slot ${formatValue(slot)} before a quorum of the replicas ${log.replicasOf(log.last + 1).join(', ')} had sent learns of one round for slot ${log.last + 1}`,
+              field: 'val',
+            }
           : {
               text: `executed ${formatRequest(val)} in slot ${formatValue(slot)}, where ${formatRequest(decided.val)} was decided`,
               field: 'val',

@@ -23,9 +23,9 @@ function earlyCommit(
   return { index, term, isOnMajority: index <= history.replicated(term, history.majority) };
 }
 
-/** An early `apply` has no wrong field: it should not have happened. */
-function commitField({ message }: Act): string | undefined {
-  return message && 'leaderCommit';
+/** The field that shows how far the node has committed. */
+function commitField({ message }: Act): string {
+  return message ? 'leaderCommit' : 'index';
 }
 
 export const COMMIT_RULES: readonly RaftRule[] = [
