@@ -9,22 +9,19 @@ import type { Evaluation } from '../graph/recorder.ts';
 import { isInside } from '../sites.ts';
 import { decisionsOf, encloses, guardOf } from './conditions.ts';
 import type { Focus } from './focus.ts';
-import { namedSteps, stateBehind } from './state-reads.ts';
+import { readsNamedWrite, stateBehind } from './state-reads.ts';
 import { stackOf } from './trail.ts';
 
 /** `contradicted` made the earlier effect that this one contradicts. */
 export function atAction(action: Evaluation, run: RecordedRun, contradicted?: Evaluation): Focus {
-  const named = namedSteps(run);
-  const tests = (named.length === 0 ? [] : stackOf(action)).flatMap((at) =>
-    decisionsOf(at, run).map((guard) => ({ at, guard, state: stateBehind(guard, run) })),
-  );
-  const undone = tests.find(({ state }) => state.some(({ isUndoing }) => isUndoing));
+  const tests = stackOf(action).flatMap((at) => decisionsOf(at, run).map((guard) => ({ at, guard })));
+  const undone = tests.find(({ guard }) => stateBehind(guard, run).some(({ isUndoing }) => isUndoing));
   if (undone !== undefined) return { at: undone.at, kind: 'action', guard: undone.guard };
   const guard = decisionsOf(action, run).find((test) => encloses(test, action));
   const sent: Focus = { at: action, kind: 'sent', guard };
   // If two lines contradict each other, either can be the mistake.
   if (contradicted !== undefined && contradicted.site.line !== action.site.line) return sent;
-  const related = tests.find(({ state }) => state.some(({ write }) => named.includes(write.call.step)));
+  const related = tests.find((test) => readsNamedWrite(test.guard, run));
   if (related !== undefined) return { at: related.at, kind: 'action', guard: related.guard };
   // A callback belongs to the function around it.
   const at = stackOf(action).find((one) => isInside(action.site.node, one.site.node) && guardOf(one, run));

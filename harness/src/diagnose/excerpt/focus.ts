@@ -5,7 +5,7 @@
  * - A wrong value: the expression that computed it.
  * - A wrong field of an object: its last write.
  * - Any other wrong effect: the condition that let it happen. See `action.ts`.
- * - A missing effect that a rule names, or a timer that is never set again: the condition that skipped it.
+ * - A missing effect that a rule names, an ignored message, or a timer that is never set again: the condition that skipped it.
  * - Messages that go back and forth, or that contradict each other: the lines that send them.
  */
 import { isDeepStrictEqual } from 'node:util';
@@ -20,7 +20,7 @@ import { decisionsOf, guardOf, isConstant } from './conditions.ts';
 import { exchangeAt } from './exchange.ts';
 import { senderOf } from './maker.ts';
 import { stopOf, stopsIn } from './stop.ts';
-import { causesOf, trailOf } from './trail.ts';
+import { causesOf, isComputation, trailOf } from './trail.ts';
 
 export interface Focus {
   readonly at: Evaluation;
@@ -89,12 +89,16 @@ function inStep({ step, role, asked }: WrongStep, run: RecordedRun, other?: Eval
   if (isUnstored) return asked?.during && { at: senderOf(asked.effect, asked.during, run), kind: 'unstored' };
   if (asked === undefined) {
     if (field !== undefined) return atState(step, field, run);
-    return due === undefined ? undefined : atStop(stopOf(step, due, run));
+    if (due !== undefined) return atStop(stopOf(step, due, run));
+    const isIgnored = run.graph.effectsIn(step).length === 0;
+    return isIgnored ? atStop(stopsIn(run.graph.evaluationsIn(step), run).at(-1)) : undefined;
   }
   // The check itself sent what a function returned.
   if (asked.during === undefined) return atResult(step, run, field);
   const value = atField(payloadOf(asked.effect), field, run) ?? atArgument(asked, field, run);
-  return value ?? atAction(senderOf(asked.effect, asked.during, run), run, other);
+  if (value !== undefined) return value;
+  const sender = senderOf(asked.effect, asked.during, run);
+  return field === undefined ? atAction(sender, run, other) : { at: sender, kind: 'value' };
 }
 
 /** For a wrong field of a node: the last write to it, or to what its getter read in this step. */
@@ -233,7 +237,7 @@ function atValue(start: Evaluation, run: RecordedRun): Focus {
   );
   const at =
     trail.slice(0, end < 0 ? undefined : end).findLast(({ call }) => call.step === start.call.step) ?? start;
-  const isFixed = graph.readsOf(at).every((read) => isConstant(read, graph));
+  const isFixed = !isComputation(at) && graph.readsOf(at).every((read) => isConstant(read, graph));
   return isFixed ? { at, kind: 'action', guard: guardOf(at, run) } : atWrite(at, run);
 }
 

@@ -44,8 +44,14 @@ export function stateBehind(start: Evaluation, run: RecordedRun): readonly State
   return found;
 }
 
+/** Whether an expression depends on a value that a step of the broken rule wrote. */
+export function readsNamedWrite(one: Evaluation, run: RecordedRun): boolean {
+  const named = namedSteps(run);
+  return named.length > 0 && stateBehind(one, run).some(({ write }) => named.includes(write.call.step));
+}
+
 /** The earlier steps that the broken rule speaks of. */
-export function namedSteps({ wrong }: RecordedRun): readonly number[] {
+function namedSteps({ wrong }: RecordedRun): readonly number[] {
   return [wrong?.contradicted ?? [], wrong?.namedSteps ?? []].flat().map(({ step }) => step);
 }
 
@@ -63,7 +69,18 @@ function lastWritesOf(read: Evaluation, run: RecordedRun): readonly Evaluation[]
       (one) =>
         one.call.node === read.call.node && (one.call.step !== sender || graph.writes.ofState.has(one)),
     );
-  return origin === undefined ? [] : [origin];
+  return origin === undefined ? [] : [lastChange(origin, graph)];
+}
+
+/** A write that kept the value doesn't count. */
+function lastChange(by: Evaluation, { writes }: Graph): Evaluation {
+  let write = writes.ofState.get(by);
+  while (write !== undefined) {
+    const old = writes.last(write.holder, write.key, write.by.end);
+    if (old === undefined || old.key === ALL || !Object.is(old.value, write.value)) break;
+    write = old;
+  }
+  return write?.by ?? by;
 }
 
 /** For `key in object`: the last write of that key. For a whole collection or its size: that of each key, the oldest first. */

@@ -6,7 +6,10 @@ import { type Evaluation, labelOf } from '../graph/recorder.ts';
 import { lastName, nameOfRoutine } from '../graph/syntax.ts';
 import { isInside, type Site } from '../sites.ts';
 import { decisionsOf, encloses, isDecision, skippedBy } from './conditions.ts';
+import { readsNamedWrite } from './state-reads.ts';
 import { stackOf } from './trail.ts';
+
+const MAX_TURNS = 20;
 
 /**
  * The last condition of the step that skipped code which leads to a message, an indication or a timer of the type `due`. If none did,
@@ -21,7 +24,16 @@ export function stopOf(step: number, due: string, run: RecordedRun): Evaluation 
     decisionsOf(one, run).filter((test) => encloses(test, one)),
   );
   const stops = stopsIn(graph.evaluationsIn(step), run);
-  return stops.findLast((test) => skippedBy(test, graph).some(leadsThere)) ?? around[0];
+  const stop = stops.findLast((test) => skippedBy(test, graph).some(leadsThere));
+  return stop === undefined ? around[0] : namedTurnOf(stop, run);
+}
+
+/** In a loop: the turn with the same outcome that read what a step of the broken rule wrote. */
+function namedTurnOf(stop: Evaluation, run: RecordedRun): Evaluation {
+  const turns = run.graph
+    .evaluationsIn(stop.call.step)
+    .filter(({ site, value }) => site === stop.site && !value === !stop.value);
+  return turns.slice(-MAX_TURNS).findLast((one) => readsNamedWrite(one, run)) ?? stop;
 }
 
 /** The conditions that skipped code in their last turn, in the order of the run. */
