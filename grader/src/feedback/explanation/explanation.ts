@@ -79,11 +79,8 @@ export function explain(
   const marks = marksOf(failure, hints);
   const chain = (failure.chain ?? []).map(printable);
   const { run, callers = [] } = failure;
-  const stack = chain[0]?.lines.filter(({ fn }) => fn !== undefined) ?? [];
-  const isQuoted = callers.some((call) =>
-    chain[0]?.lines.some(({ path, line }) => path === call.path && line === call.line),
-  );
-  const isStackShown = marks.length === 0 && (stack.length > 0 ? stack.length >= callers.length : isQuoted);
+  // The stack of an exception can be longer than its excerpt.
+  const isStackCut = failure.kind === 'thrown' && callers.length > (chain[0]?.lines.length ?? 0);
   const requirement = requirementOf(failure);
   const needsPlace = callers.length === 0 && (run === undefined || failure.place !== undefined);
   const { text, values } = comparisonOf(failure, lab.id) ?? {};

@@ -2,6 +2,8 @@
 import {
   type Diagnosis,
   type DiagnosisRequest,
+  isUnsafe,
+  type Replay,
   runJudgeProcess,
   type SupervisorOptions,
 } from 'harness/runtime';
@@ -45,6 +47,7 @@ export async function addSuspects(
   const diagnose: DiagnosisRequest = {
     target: {
       ...failedCheck(next),
+      replay: reportedReplay(failure),
       path,
       ending: { hasThrown: failure.kind === 'thrown', steps: failure.run?.steps },
     },
@@ -110,6 +113,14 @@ function checksToCompare(
       .map(failedCheck),
     passed: ids.filter((id) => result.checks.some((one) => one.id === id && one.verdict === 'pass')),
   };
+}
+
+/** A scripted check stores no replay. Its reported run still ends at the wrong step, unless that breaks a safety guarantee. */
+function reportedReplay(failure: NextFailure['failure']): Replay | undefined {
+  const { replay, seed, run } = failure;
+  if (replay !== undefined || seed !== undefined) return replay;
+  const isStopped = run?.shrunkFrom !== undefined && run.firstViolation !== undefined && !isUnsafe(failure);
+  return isStopped ? { values: [], lost: [], stopAtViolation: true } : undefined;
 }
 
 function failedCheck({ check, failure: { seed, replay, run } }: NextFailure): DiagnosisRequest['target'] {

@@ -14,15 +14,17 @@ import { stackOf } from './trail.ts';
 
 /** `contradicted` made the earlier effect that this one contradicts. */
 export function atAction(action: Evaluation, run: RecordedRun, contradicted?: Evaluation): Focus {
-  const tests = stackOf(action).flatMap((at) => decisionsOf(at, run).map((guard) => ({ at, guard })));
-  const undone = tests.find(({ guard }) => stateBehind(guard, run).some(({ isUndoing }) => isUndoing));
-  if (undone !== undefined) return { at: undone.at, kind: 'action', guard: undone.guard };
   const guard = decisionsOf(action, run).find((test) => encloses(test, action));
   const sent: Focus = { at: action, kind: 'sent', guard };
   // If two lines contradict each other, either can be the mistake.
   if (contradicted !== undefined && contradicted.site.line !== action.site.line) return sent;
-  const related = tests.find((test) => readsNamedWrite(test.guard, run));
-  if (related !== undefined) return { at: related.at, kind: 'action', guard: related.guard };
+  const tests = stackOf(action).flatMap((at) =>
+    decisionsOf(at, run).map((test): Focus & { guard: Evaluation } => ({ at, kind: 'action', guard: test })),
+  );
+  const related =
+    tests.find((test) => stateBehind(test.guard, run).some(({ isUndoing }) => isUndoing)) ??
+    tests.find((test) => readsNamedWrite(test.guard, run));
+  if (related !== undefined) return related;
   // A callback belongs to the function around it.
   const at = stackOf(action).find((one) => isInside(action.site.node, one.site.node) && guardOf(one, run));
   return at === undefined ? sent : { at, kind: 'action', guard: guardOf(at, run) };

@@ -4,6 +4,7 @@
  * If that line only passed on a wrong value, the line that computed the value counts instead. If a restart only loaded the value or left
  * it out, the last write or put before the crash counts.
  */
+import { isData } from '../graph/brief.ts';
 import type { Graph } from '../graph/graph.ts';
 import type { RecordedRun } from '../graph/record.ts';
 import type { Evaluation } from '../graph/recorder.ts';
@@ -28,26 +29,28 @@ export function originsOf(focus: Focus, run: RecordedRun): readonly Origin[] {
     .flatMap((one) => stateBehind(one, run))
     .map(({ read, write, isUndoing }) => beforeCrash({ read, at: write, isSuspect: isUndoing }, run))
     .sort((a, b) => Number(b.isSuspect) - Number(a.isSuspect) || b.at.end - a.at.end);
-  return passed === undefined ? writes : [beforeCrash(passed, run), ...writes];
+  if (passed !== undefined) return [focus.kind === 'thrown' ? passed : beforeCrash(passed, run), ...writes];
+  // The lines of two effects that contradict each other already say enough, unless a value was lost between them.
+  return focus.kind === 'sent' && focus.contradicted ? writes.filter(({ isSuspect }) => isSuspect) : writes;
 }
 
 /** The expressions whose values led to a focus. */
-function readersOf({ at, kind, guard, contradicted }: Focus, run: RecordedRun): readonly Evaluation[] {
+function readersOf(focus: Focus, run: RecordedRun): readonly Evaluation[] {
+  const { at, kind, guard, contradicted } = focus;
   switch (kind) {
     case 'value':
       return guard && encloses(guard, at) ? [at, guard] : [at];
     case 'action':
       return guard ? [guard] : [];
     case 'sent':
-      return contradicted
-        ? []
-        : stackOf(at)
-            .flatMap((one) => decisionsOf(one, run))
-            .slice(0, 1);
+      return stackOf(at)
+        .flatMap((one) => decisionsOf(one, run))
+        .slice(0, contradicted ? undefined : 1);
     case 'stop':
       return [at];
-    case 'unstored':
     case 'thrown':
+      return wrongRead(focus, run.graph) ? [at] : [];
+    case 'unstored':
       return [];
   }
 }
@@ -64,10 +67,14 @@ function passedOrigin(focus: Focus, graph: Graph): Origin | undefined {
   return at && { at, read };
 }
 
-/** In an exception, only a missing object is known to be wrong. */
+/** In an exception, only a missing or frozen object is known to be wrong. */
 function wrongRead({ at, kind }: Focus, graph: Graph): Evaluation | undefined {
   if (kind === 'value') return passedRead(at, graph);
-  const [first] = kind === 'thrown' ? graph.readsOf(at) : [];
+  if (kind !== 'thrown') return undefined;
+  const [holder] = at.parts ?? [];
+  const isChange = /^(Assignment|Update|Unary|Call)Expression$/.test(at.site.node.type);
+  if (isChange && isData(holder?.value) && Object.isFrozen(holder.value)) return holder;
+  const [first] = graph.readsOf(at);
   return first?.value === undefined || first.value === null ? first : undefined;
 }
 

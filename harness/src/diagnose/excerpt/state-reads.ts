@@ -92,16 +92,19 @@ function changesSeenBy(read: Evaluation, { writes }: Graph): readonly Write[] {
     return write === undefined ? [] : [write];
   }
   const holder = isSize(read) ? read.parts?.[0]?.value : read.value;
-  if (!isData(holder)) return [];
+  const isOnlyTested = !isSize(read) && /^(Unary|Logical|Binary|Conditional|If)/.test(site.parent.type);
+  if (!isData(holder) || isOnlyTested) return [];
   const byKey = new Map(writes.before(holder, end).map((one) => [one.key, one]));
   return [...byKey.values()].sort((a, b) => a.by.end - b.by.end);
 }
 
+/** An update such as `x += 1` builds on the old value, so it undoes nothing. */
 function isUndoing(by: Evaluation, run: RecordedRun): boolean {
   const { writes } = run.graph;
   const named = namedSteps(run);
+  if (named.length === 0) return false;
   const write = writes.ofState.get(by);
-  if (write === undefined || named.length === 0 || named.includes(by.call.step)) return false;
+  if (write === undefined || run.graph.updatedBy(by) || named.includes(by.call.step)) return false;
   const isNamed = (one: Write): boolean => named.includes(one.by.call.step);
   if (write.key === ALL) return writes.before(write.holder, by.begin).some(isNamed);
   const old = writes.last(write.holder, write.key, by.begin);
