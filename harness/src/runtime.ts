@@ -1,6 +1,7 @@
 /** Everything that the grader may import: loading and judging submissions. */
 
 export { ExpectedCheck, Requirement } from './checks/expected.ts';
+export { formatLoggedValue } from './checks/format-value.ts';
 export { Mode } from './checks/manifest.ts';
 export { COMMANDS as CLUSTER_COMMANDS } from './cluster/command.ts';
 export { CostReport } from './cluster/load/cost-report.ts';
@@ -81,6 +82,7 @@ export { checkTypes, GUARD_MS as TYPES_GUARD_MS, STUDENT_COMPILER_OPTIONS } from
 export { CPU_LIMIT_MS, formatStall } from './load/watchdog.ts';
 export { BrokenGuarantee, Guarantee } from './node/guarantee.ts';
 export type { Value } from './node/node.ts';
+export { differenceOf, formatBoth } from './run/difference.ts';
 export { Difference, type Failure, isUnsafe, Replay, StopCause } from './run/failure.ts';
 export { type SituationCount, sumSituations } from './sim/monitors/situations.ts';
 export { fromJson, Trace, TraceStep } from './sim/traces/trace.ts';

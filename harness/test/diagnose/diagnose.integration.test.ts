@@ -73,7 +73,10 @@ describe('a repair', () => {
       'note(id) { if (id > 0) this.voters.add(id); }\nreset()',
     );
     const plain = await diagnoseText(text, THREE, { passing });
-    expect(plain).toMatchObject({ repair: undefined, chain: [{ text: 'in vote' }] });
+    expect(plain).toMatchObject({
+      repair: undefined,
+      chain: [{ text: 'in vote' }, { text: 'in note, which changed this.voters' }],
+    });
     const asked = await diagnoseText(text, THREE, { passing, suggestEdits: true });
     expect(asked).toMatchObject({ repair: { line: 10 }, chain: plain.chain });
   });

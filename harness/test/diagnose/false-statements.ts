@@ -19,8 +19,14 @@ interface Context extends Truth {
 /** Each kind of caption, without its function and time, and what makes it true. */
 const SENTENCES: Record<string, [RegExp, (context: Context, ...words: string[]) => boolean]> = {
   ran: [/^$/, ({ own }) => own.length > 0],
+  lost: [
+    /^, which (?:wrote|stored) (.*) before the crash$/,
+    ({ steps, step, own }) =>
+      own.length > 0 &&
+      steps.slice(step.step).some(({ node, event }) => node === step.node && event.type === 'crash'),
+  ],
   wrote: [
-    /^, which (?:wrote|changed) (.*)$/,
+    /^, which (?:wrote|changed|deleted) (.*)$/,
     ({ seen, own, link }, name) =>
       seen.some((one) => isNamed(one, name) && one.writes?.at(-1).step === link.step) ||
       own.some(({ changed }) => changed !== undefined && name.includes(changed)),

@@ -39,7 +39,7 @@ export interface Explanation {
   readonly tables?: readonly StateTable[] | undefined;
   /** After a stall of nodes without fields: what they have shown to others. */
   readonly ending?: string | undefined;
-  /** The calls down to the wrong effect or the exception, unless `chain` quotes one of them. */
+  /** The calls down to the wrong effect or the exception, if no excerpt stands for them. */
   readonly callers?: string | undefined;
   /** The excerpt of the code. */
   readonly chain: Chain;
@@ -102,7 +102,7 @@ export function explain(
     ...(failure.wire && { wire: failure.wire.map(printableRow) }),
     tables: stateTables(failure),
     ending: run?.evidence?.fields?.length ? undefined : endingOf(failure, format),
-    callers: isStackShown ? undefined : callersOf(failure, pathOf),
+    callers: chain.length === 0 || isStackCut ? callersOf(failure, pathOf) : undefined,
     chain,
     marks: marks.map((mark) => ({ ...mark, fn: plainText(mark.fn), note: plainText(mark.note) })),
     ...(marks.length + chain.length === 0 && needsPlace && whereOf(failure, pathOf)),

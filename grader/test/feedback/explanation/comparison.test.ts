@@ -1,6 +1,6 @@
 import fc from 'fast-check';
+import { differenceOf, formatBoth } from 'harness/runtime';
 import { expect, it } from 'vitest';
-import { differenceOf, formatBoth } from '../../../../harness/src/run/difference.ts';
 import { describeComparison, withBareKeys } from '../../../src/feedback/explanation/comparison.ts';
 
 function describe(expected: unknown, received: unknown, labeler?: (text: string) => string) {

@@ -1,6 +1,5 @@
+import { differenceOf, formatBoth, formatLoggedValue } from 'harness/runtime';
 import { expect, it } from 'vitest';
-import { formatLoggedValue } from '../../../../harness/src/checks/format-value.ts';
-import { differenceOf, formatBoth } from '../../../../harness/src/run/difference.ts';
 import { explain } from '../../../src/feedback/explanation/explanation.ts';
 
 const val = (clientSeq: number) => ({

@@ -39,10 +39,10 @@ it('sets them below it in a narrow terminal', () => {
   ]);
 });
 
-it('shows two places of a longer chain that an earlier version stored', () => {
-  expect(rowsOf([...CHAIN, { text: 'It ran:', lines: [lineOf(1, 3, 'run();')] }], 60)).toEqual(
-    rowsOf(CHAIN, 60),
-  );
+it('shows three places of a longer chain that an earlier version stored', () => {
+  const [third, fourth] = [1, 2].map((line) => ({ text: 'It ran:', lines: [lineOf(line, 3, 'run();')] }));
+  expect(rowsOf([...CHAIN, third], 60)).toContain('  1 │ run();');
+  expect(rowsOf([...CHAIN, third, fourth], 60)).toEqual(rowsOf([...CHAIN, third], 60));
 });
 
 it('shows only the place of a mark', () => {

@@ -49,14 +49,17 @@ it.each(['wrong', 'cause'])('has only the node of a step with the role %s', (rol
 });
 
 it.each([
-  [9, undefined],
-  [8, 'onTimer:9 → prepare (a.ts:20)'],
-])('gives the calls only if the excerpt quotes none: line %i', (line, text) => {
+  [[9], undefined],
+  [[], 'onTimer:9 → prepare (a.ts:20)'],
+])('gives the calls only without an excerpt: lines %j', (lines, text) => {
   const callers = [
     { path: 'a.ts', line: 20, fn: 'A.prepare' },
     { path: 'a.ts', line: 9, fn: 'A.onTimer' },
   ];
-  const chain = [{ text: '', lines: [{ path: 'a.ts', line, code: 'f();', values: [], rank: 0 }] }];
+  const chain = lines.map((line) => ({
+    text: '',
+    lines: [{ path: 'a.ts', line, code: 'f();', values: [], rank: 0 }],
+  }));
   const failure = { kind: 'property', message: 'wrong', counterexample: [], callers, chain };
   expect(explain(failure, undefined, { lab: { id: 'lab99' } }).callers).toBe(text);
 });

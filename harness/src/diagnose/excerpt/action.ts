@@ -8,23 +8,27 @@ import type { RecordedRun } from '../graph/record.ts';
 import type { Evaluation } from '../graph/recorder.ts';
 import { isInside } from '../sites.ts';
 import { decisionsOf, encloses, guardOf } from './conditions.ts';
-import type { Focus } from './focus.ts';
 import { readsNamedWrite, stateBehind } from './state-reads.ts';
 import { stackOf } from './trail.ts';
 
+interface Action {
+  readonly at: Evaluation;
+  /** `sent`: no condition is known to matter. */
+  readonly kind: 'action' | 'sent';
+  readonly guard: Evaluation | undefined;
+}
+
 /** `contradicted` made the earlier effect that this one contradicts. */
-export function atAction(action: Evaluation, run: RecordedRun, contradicted?: Evaluation): Focus {
+export function atAction(action: Evaluation, run: RecordedRun, contradicted?: Evaluation): Action {
   const guard = decisionsOf(action, run).find((test) => encloses(test, action));
-  const sent: Focus = { at: action, kind: 'sent', guard };
+  const sent: Action = { at: action, kind: 'sent', guard };
   // If two lines contradict each other, either can be the mistake.
   if (contradicted !== undefined && contradicted.site.line !== action.site.line) return sent;
-  const tests = stackOf(action).flatMap((at) =>
-    decisionsOf(at, run).map((test): Focus & { guard: Evaluation } => ({ at, kind: 'action', guard: test })),
-  );
+  const tests = stackOf(action).flatMap((at) => decisionsOf(at, run).map((test) => ({ at, guard: test })));
   const related =
     tests.find((test) => stateBehind(test.guard, run).some(({ isUndoing }) => isUndoing)) ??
     tests.find((test) => readsNamedWrite(test.guard, run));
-  if (related !== undefined) return related;
+  if (related !== undefined) return { ...related, kind: 'action' };
   // A callback belongs to the function around it.
   const at = stackOf(action).find((one) => isInside(action.site.node, one.site.node) && guardOf(one, run));
   return at === undefined ? sent : { at, kind: 'action', guard: guardOf(at, run) };

@@ -89,9 +89,9 @@ function inStep({ step, role, asked }: WrongStep, run: RecordedRun, other?: Eval
   if (isUnstored) return asked?.during && { at: senderOf(asked.effect, asked.during, run), kind: 'unstored' };
   if (asked === undefined) {
     if (field !== undefined) return atState(step, field, run);
-    if (due !== undefined) return atStop(stopOf(step, due, run));
-    const isIgnored = run.graph.effectsIn(step).length === 0;
-    return isIgnored ? atStop(stopsIn(run.graph.evaluationsIn(step), run).at(-1)) : undefined;
+    const isIgnored = event?.type !== 'timer' && run.graph.effectsIn(step).length === 0;
+    const last = isIgnored ? stopsIn(run.graph.evaluationsIn(step), run).at(-1) : undefined;
+    return atStop((due === undefined ? undefined : stopOf(step, due, run)) ?? last);
   }
   // The check itself sent what a function returned.
   if (asked.during === undefined) return atResult(step, run, field);
@@ -237,7 +237,8 @@ function atValue(start: Evaluation, run: RecordedRun): Focus {
   );
   const at =
     trail.slice(0, end < 0 ? undefined : end).findLast(({ call }) => call.step === start.call.step) ?? start;
-  const isFixed = !isComputation(at) && graph.readsOf(at).every((read) => isConstant(read, graph));
+  const isPlain = !isComputation(at) && !isData(at.value);
+  const isFixed = isPlain && graph.readsOf(at).every((read) => isConstant(read, graph));
   return isFixed ? { at, kind: 'action', guard: guardOf(at, run) } : atWrite(at, run);
 }
 

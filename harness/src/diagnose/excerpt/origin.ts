@@ -1,8 +1,7 @@
 /**
  * Finds the last write behind a focus: the line that last wrote or deleted a field, an entry or a stored value that it read.
  *
- * If that line only passed on a wrong value, the line that computed the value counts instead. If a restart only loaded the value or left
- * it out, the last write or put before the crash counts.
+ * If that line only passed on a wrong value, the line that computed the value counts instead.
  */
 import { isData } from '../graph/brief.ts';
 import type { Graph } from '../graph/graph.ts';
@@ -10,28 +9,18 @@ import type { RecordedRun } from '../graph/record.ts';
 import type { Evaluation } from '../graph/recorder.ts';
 import { decisionsOf, encloses } from './conditions.ts';
 import type { Focus } from './focus.ts';
-import { stateBehind } from './state-reads.ts';
+import { beforeCrash, type Origin, stateBehind } from './state-reads.ts';
 import { isComputation, passedRead, stackOf, trailOf } from './trail.ts';
-
-export interface Origin {
-  readonly at: Evaluation;
-  /** The value as the focus read it. */
-  readonly read: Evaluation;
-  /** The value was lost or replaced since a step that needed it. */
-  readonly isSuspect?: boolean;
-  readonly isBeforeCrash?: boolean;
-}
 
 /** First the origin of a value that is known to be wrong, then writes of values that were lost or replaced, and then the latest. */
 export function originsOf(focus: Focus, run: RecordedRun): readonly Origin[] {
   const passed = passedOrigin(focus, run.graph);
   const writes = readersOf(focus, run)
     .flatMap((one) => stateBehind(one, run))
-    .map(({ read, write, isUndoing }) => beforeCrash({ read, at: write, isSuspect: isUndoing }, run))
-    .sort((a, b) => Number(b.isSuspect) - Number(a.isSuspect) || b.at.end - a.at.end);
+    .sort((a, b) => Number(isSuspect(b)) - Number(isSuspect(a)) || b.at.end - a.at.end);
   if (passed !== undefined) return [focus.kind === 'thrown' ? passed : beforeCrash(passed, run), ...writes];
   // The lines of two effects that contradict each other already say enough, unless a value was lost between them.
-  return focus.kind === 'sent' && focus.contradicted ? writes.filter(({ isSuspect }) => isSuspect) : writes;
+  return focus.kind === 'sent' && focus.contradicted ? writes.filter(isSuspect) : writes;
 }
 
 /** The expressions whose values led to a focus. */
@@ -78,15 +67,6 @@ function wrongRead({ at, kind }: Focus, graph: Graph): Evaluation | undefined {
   return first?.value === undefined || first.value === null ? first : undefined;
 }
 
-function beforeCrash(origin: Origin, run: RecordedRun): Origin {
-  const { graph, restarts, steps } = run;
-  const { at, read } = origin;
-  const old = isComputation(at) ? undefined : restarts?.beforeCrash(at, read, graph, steps);
-  if (old === undefined) return origin;
-  // A put after the last write should have had its value.
-  const stored = trailOf(read, graph).find(({ call }) => call.step < at.call.step);
-  if (old.isLost && stored !== undefined && stored.end > old.at.end)
-    return { at: stored, read, isSuspect: true };
-  const isSuspect = old.isLost || origin.isSuspect === true;
-  return beforeCrash({ at: old.at, read, isSuspect, isBeforeCrash: true }, run);
+function isSuspect({ isUndoing = false, isLost = false }: Origin): boolean {
+  return isUndoing || isLost;
 }

@@ -8,11 +8,12 @@
 import type { Chain } from '../chain-records.ts';
 import type { RecordedRun } from '../graph/record.ts';
 import type { Evaluation } from '../graph/recorder.ts';
+import { withoutChain } from '../graph/syntax.ts';
 import { GONE } from '../graph/writes.ts';
 import type { Site } from '../sites.ts';
 import { decisionsOf, encloses, isConstant, isEvent, skippedBy } from './conditions.ts';
 import type { Focus } from './focus.ts';
-import type { Origin } from './origin.ts';
+import type { Origin } from './state-reads.ts';
 import { isSize, isWriteOf, stackOf } from './trail.ts';
 import type { Words } from './words.ts';
 
@@ -67,8 +68,8 @@ export class Quoter {
     const further = (one: Evaluation, deed: string, size: Size): readonly Quote[] => {
       // The call stands for what happened in a method that is right.
       const place = stackOf(one).find((call) => !isRight(call));
-      const isNew = place !== undefined && !shown.some((quote) => hasLine(quote, place.site));
-      return isNew ? [withoutLinesOf(shown, this.#earlier(place, at, deed, size))] : [];
+      if (place === undefined || shown.some((quote) => isQuoted(place, quote))) return [];
+      return [withoutLinesOf(shown, this.#earlier(place, at, deed, size))];
     };
     if (answer) return [...shown, ...further(answer, 'answered', SECOND)];
     const otherLine = (size: Size): readonly Quote[] =>
@@ -99,7 +100,12 @@ export class Quoter {
     const [skipped] = kind === 'stop' ? skippedBy(at, graph) : [];
     const skippedLine = skipped && graph.sites.placeOf(skipped)?.line;
     const lastLine = graph.sites.placeOf(main.site.node, 'end')?.line;
-    const numbers = this.#around(main, [lastLine, skippedLine, guard?.site.line, at.site.line], size);
+    const numbers = this.#around(
+      main,
+      [lastLine, skippedLine, guard?.site.line, at.site.line],
+      size,
+      kind === 'stop',
+    );
     const evaluations = numbers.map((line) => (line === main.site.line ? main : this.#ranAt(line, main)));
     const lines = this.#lines(guard ? [main, guard] : [main], numbers, size.rank).map((one, i) =>
       one.line === skippedLine && !evaluations[i] ? { ...one, values: ['not reached'] } : one,
@@ -107,6 +113,7 @@ export class Quoter {
     const caller = this.#callerOf(main);
     const before = (caller ? this.#lines([caller], [caller.site.line], LOWEST_RANK) : []).map((line) => ({
       ...line,
+      values: line.values.filter((text) => !text.endsWith(') = undefined')),
       fn: caller && this.#words.placeOf(caller).fn,
     }));
     return {
@@ -135,6 +142,7 @@ export class Quoter {
     main: Evaluation,
     related: readonly (number | undefined)[],
     { usual, max }: Size,
+    isStop: boolean,
   ): readonly number[] {
     const all = this.#linesOfFunction(main);
     let lines = [main.site.line];
@@ -145,7 +153,8 @@ export class Quoter {
     for (const line of related) if (line !== undefined) extendTo(line, max);
     const before = all.filter((line) => line < Math.min(...lines)).reverse();
     const after = all.filter((line) => line > Math.max(...lines));
-    for (const side of [before, after])
+    // The branch that a stop took shows what it did instead.
+    for (const side of isStop ? [after, before] : [before, after])
       for (const line of side) {
         if (!this.#ranAt(line, main)) break;
         extendTo(line, usual);
@@ -153,16 +162,20 @@ export class Quoter {
     return lines;
   }
 
-  #deedOf({ at, read, isBeforeCrash }: Origin): string {
+  #deedOf({ at, read, isLost }: Origin): string {
     const { graph } = this.#run;
-    const { holder, value } = graph.writes.ofState.get(at) ?? {};
-    const whole = [read, ...(isSize(read) ? (read.parts ?? []) : [])].find((one) => one.value === holder);
-    const name = this.#words.nameOf((holder && whole ? whole : read).site);
-    if (isBeforeCrash) return `wrote ${name} before the crash`;
+    const write = graph.writes.ofState.get(at);
+    const isLookup = isSize(read) || withoutChain(read.site.node).type === 'CallExpression';
+    const collection = [read, ...(isLookup ? (read.parts ?? []) : [])].find(
+      ({ value }) => write !== undefined && value === write.holder,
+    );
+    const name = this.#words.nameOf((collection ?? read).site);
     if (read.value === undefined && at.site.node.type === 'ObjectExpression')
       return 'made the object that lacks the field';
-    if (!isWriteOf(at, read, graph)) return `supplied ${name}`;
-    return `${value === GONE || whole ? 'changed' : 'wrote'} ${name}`;
+    if (isLost) return `${write === undefined ? 'stored' : 'wrote'} ${name} before the crash`;
+    if (collection !== undefined) return `changed ${name}`;
+    if (graph.originsOf(read)[0] !== at || !isWriteOf(at, read, graph)) return `supplied ${name}`;
+    return `${write?.value === GONE ? 'deleted' : 'wrote'} ${name}`;
   }
 
   /** A further place. Its caption has the node and the time, if they are not those of `first`. */
@@ -235,8 +248,17 @@ function hasLine({ link }: Quote, place: Pick<Site, 'path' | 'line'>): boolean {
   return link.lines.some(({ path, line }) => path === place.path && line === place.line);
 }
 
+/** Whether a place already shows an expression: in its own step, or as its main line. */
+function isQuoted({ site, call }: Evaluation, { link }: Quote): boolean {
+  const line = link.lines.find(({ path, line }) => path === site.path && line === site.line);
+  return line !== undefined && (link.step === call.step || line.rank < LOWEST_RANK);
+}
+
+/** Its main line stays. */
 function withoutLinesOf(others: readonly Quote[], { link, evaluations }: Quote): Quote {
-  const isNew = link.lines.map((line) => !others.some((other) => hasLine(other, line)));
+  const isNew = link.lines.map(
+    (line) => line.rank < LOWEST_RANK || !others.some((other) => hasLine(other, line)),
+  );
   return {
     link: { ...link, lines: link.lines.filter((_, i) => isNew[i]) },
     evaluations: evaluations.filter((_, i) => isNew[i]),

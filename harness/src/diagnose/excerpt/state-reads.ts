@@ -2,6 +2,7 @@
  * Finds the state that an expression depends on, and the lines that last wrote it.
  *
  * The search follows variables, arguments and results within the step. It ends at fields, entries and stored values of earlier steps.
+ * If a restart only loaded a value or left it out, the last write or put before the crash counts.
  */
 import { sendOf } from '../../evidence/steps.ts';
 import { isData } from '../graph/brief.ts';
@@ -10,21 +11,25 @@ import type { RecordedRun } from '../graph/record.ts';
 import type { Evaluation } from '../graph/recorder.ts';
 import { ALL, partAt, type Write } from '../graph/writes.ts';
 import { guardOf } from './conditions.ts';
-import { isSize } from './trail.ts';
+import { isComputation, isSize, trailOf } from './trail.ts';
 
-export interface StateRead {
+/** A line that wrote a value. */
+export interface Origin {
+  readonly at: Evaluation;
+  /** The value as the quoted code read it. */
   readonly read: Evaluation;
-  readonly write: Evaluation;
-  /** A step that the broken rule names had written this value, and `write` replaced it. */
-  readonly isUndoing: boolean;
+  /** A step that the broken rule names had written this value, and `at` replaced it. */
+  readonly isUndoing?: boolean;
+  /** A crash lost the value that `at` wrote or should have stored. */
+  readonly isLost?: boolean;
 }
 
 /** Further expressions rarely matter, and a loop has very many. */
 const MAX_EXPRESSIONS = 200;
 
-export function stateBehind(start: Evaluation, run: RecordedRun): readonly StateRead[] {
+export function stateBehind(start: Evaluation, run: RecordedRun): readonly Origin[] {
   const { graph } = run;
-  const found: StateRead[] = [];
+  const found: Origin[] = [];
   const expressions = new Set([start]);
   for (const expression of expressions) {
     if (expressions.size > MAX_EXPRESSIONS) break;
@@ -37,17 +42,30 @@ export function stateBehind(start: Evaluation, run: RecordedRun): readonly State
         if (isInStep && write.site.parent.type === 'ReturnStatement')
           expressions.add(guardOf(write, run) ?? start);
         if (!isInStep || graph.writes.ofState.has(write))
-          found.push({ read, write, isUndoing: isUndoing(write, run) });
+          found.push(beforeCrash({ read, at: write, isUndoing: isUndoing(write, run) }, run));
       }
     }
   }
   return found;
 }
 
+export function beforeCrash(origin: Origin, run: RecordedRun): Origin {
+  const { graph, restarts, steps } = run;
+  const { at, read } = origin;
+  const old = isComputation(at) ? undefined : restarts?.beforeCrash(at, read, graph, steps);
+  if (old === undefined) return origin;
+  // A put after the last write should have had its value.
+  const stored = trailOf(read, graph).find(({ call }) => call.step < at.call.step);
+  if (old.isLost && stored !== undefined && stored.end > old.at.end)
+    return { at: stored, read, isLost: true };
+  const isLost = old.isLost || origin.isLost === true;
+  return beforeCrash({ at: old.at, read, isLost, isUndoing: isUndoing(old.at, run) }, run);
+}
+
 /** Whether an expression depends on a value that a step of the broken rule wrote. */
 export function readsNamedWrite(one: Evaluation, run: RecordedRun): boolean {
   const named = namedSteps(run);
-  return named.length > 0 && stateBehind(one, run).some(({ write }) => named.includes(write.call.step));
+  return named.length > 0 && stateBehind(one, run).some(({ at }) => named.includes(at.call.step));
 }
 
 /** The earlier steps that the broken rule speaks of. */

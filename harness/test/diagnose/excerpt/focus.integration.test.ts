@@ -28,13 +28,13 @@ describe('a wrong indication', () => {
   });
 });
 
-it('an effect without a condition in its function has its calls, but no excerpt', async () => {
+it('an effect without a condition in its function shows its line, and the condition of its call', async () => {
   const text = nodeWith(`onRequest(client, { n }) {
       if (n > 0) this.answer();
     }
     answer() { this.env.emit({ type: 'is' }); }`);
   expect(await diagnoseText(text, answers([7], 'none', {}))).toMatchObject({
-    chain: [],
+    chain: [{ lines: [{ line: 3, fn: 'onRequest', values: ['n = 7'] }, { line: 5 }] }],
     callers: [
       { fn: 'answer', line: 5 },
       { fn: 'onRequest', line: 3 },
@@ -87,7 +87,7 @@ it('a wrong field of a node shows its write', async () => {
   }
   grow(n) { this.delay = 2 * n; }`);
   expect(await chainOf(text, answers([7], 'none', { effect: undefined, field: 'delay' }))).toMatch(
-    /^in grow\n6 │/,
+    /^in grow\n3 │ this.grow\(n\); │ n = 7\n6 │/,
   );
   expect(await chainOf(text, answers([7], 'none', { effect: undefined }))).toBe('');
 });
@@ -129,8 +129,10 @@ describe('a direct call', () => {
     if (tally.vote(0) || !tally.vote(1)) throw new Error('wrong');
   };
 
-  it('shows the result of the last call, with its operands', async () => {
-    expect(await chainOf(text, votes)).toMatch(/^in vote.*8 │ return .*this.needed = 2.5$/s);
+  it('shows the result of the last call, with its operands and their last write', async () => {
+    expect(await chainOf(text, votes)).toMatch(
+      /^in vote.*8 │ return .*this.needed = 2.5\nin constructor, which wrote this.needed\n4 │/s,
+    );
   });
 
   it('shows the field of its result that is not as expected', async () => {

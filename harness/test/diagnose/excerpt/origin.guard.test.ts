@@ -11,9 +11,9 @@ describe('after a crash', () => {
     }`);
   const keeps = answers([20, 30, 'restart', 0], 'none');
 
-  it('a value that was not stored shows the line that restored it', async () => {
+  it('a value that was not stored shows its last write before the crash', async () => {
     expect(await chainOf(text.replace(/this.env.storage.put.*/, ''), keeps)).toMatch(
-      /in onStart, which wrote this.total at 30 ms\n2 │ .* = undefined$/,
+      /which wrote this.total before the crash at 20 ms\n5 │ this.total \+= n; │ n = 30$/,
     );
   });
 
@@ -90,8 +90,10 @@ it('a crash within a handler shows only the writes before it', async () => {
   ]);
 });
 
-it('a missing put has no excerpt', async () => {
+it('a missing put shows the line that sent too early, and no condition', async () => {
   const text = nodeWith(`onRequest(client, { n }) { if (n > 0) this.env.emit({ type: 'is' }); }`);
   expect(await chainOf(text, answers([1], 'none', {}))).toContain('n = 1');
-  expect(await chainOf(text, answers([1], 'none', { isUnstored: true }))).toBe('');
+  expect(await chainOf(text, answers([1], 'none', { isUnstored: true }))).toMatch(
+    /^in onRequest\n2 │ [^│]*$/,
+  );
 });

@@ -46,8 +46,16 @@ it.each([
     answers([1, 3, 0], 'none'),
     ['in answer', '4 total = 3', '5 total = 3', 'in note, which wrote total at 20 ms', '8 n = 3'],
   ],
-  ['a wrong indication', answers([1, 3, 0], 'none', {}), ['in answer', '4 total = 3', '5 ']],
-  ['a missing indication', answers([1, 7, 0], 'none'), ['in answer', '4 total = 7', '5 not reached']],
+  [
+    'a wrong indication',
+    answers([1, 3, 0], 'none', {}),
+    ['in answer', '4 total = 3', '5 ', 'in note, which wrote total at 20 ms', '8 n = 3'],
+  ],
+  [
+    'a missing indication',
+    answers([1, 7, 0], 'none'),
+    ['in answer', '4 total = 7', '5 not reached', 'in note, which wrote total at 20 ms', '8 n = 7'],
+  ],
 ])('%s has the same excerpt in every spelling', async (_, check, expected) => {
   const parts = Object.entries(SPELLINGS).map(([part, all]) => [part, fc.constantFrom(...all)]);
   await fc.assert(
@@ -55,7 +63,7 @@ it.each([
       const { chain } = await diagnoseText(nodeIn(spelling), check);
       const rows = chain.flatMap(({ text, lines }) => [
         text,
-        ...lines.map(({ line, values }) => `${line} ${values}`),
+        ...lines.filter(({ fn }) => fn === undefined).map(({ line, values }) => `${line} ${values}`),
       ]);
       expect(rows.map((row) => row.replace(/this[\w.?#]*total/, 'total'))).toEqual(expected);
     }),
@@ -68,7 +76,7 @@ it.each([
     'r = { votes: new Set() };',
     'this.r?.votes.add(n);',
     'this.r.votes.size',
-    'wrote this.r.votes.size at 20 ms',
+    'changed this.r.votes at 20 ms',
   ],
   ['x = 0;', 'Object.assign(this, { x: n, y: 0 });', 'this.x', 'wrote this.x at 20 ms'],
   ['x = 0;', 'this.x = 1 - 1e-4;', 'this.x', 'this.x = 0.99…'],
