@@ -20,7 +20,7 @@ interface Context extends Truth {
 const SENTENCES: Record<string, [RegExp, (context: Context, ...words: string[]) => boolean]> = {
   ran: [/^$/, ({ own }) => own.length > 0],
   lost: [
-    /^, which (?:wrote|stored) (.*) before the crash$/,
+    /^, which (?:wrote|changed|stored) (.*) before the crash$/,
     ({ steps, step, own }) =>
       own.length > 0 &&
       steps.slice(step.step).some(({ node, event }) => node === step.node && event.type === 'crash'),

@@ -21,7 +21,8 @@ it.each(subjects)('names answers that contradict each other, and needs each of t
       const ids = named.map(({ id }) => id);
       expect(isLegal(only(history, ids))).toBe(false);
       for (const i of ids.keys()) expect(isLegal(only(history, ids.toSpliced(i, 1)))).toBe(true);
-      expect(text.match(/client \d+/g)).toEqual(named.map(({ client }) => `client ${client}`));
+      const labels = named.map(({ name, client }) => (named.length === 1 ? `client ${client}` : `(${name})`));
+      expect(text.match(/client \d+|\([A-Z]\)/g)).toEqual(labels);
       expect(text.match(/then|meanwhile/g) ?? []).toEqual(
         named.slice(1).map(({ call }, i) => (named[i].return < call ? 'then' : 'meanwhile')),
       );

@@ -68,14 +68,14 @@ describe('the rules', () => {
     ]);
   });
 
-  it('name leaderCommit for an early commit, but no field of an early apply', () => {
+  it('name leaderCommit for an early commit, and the index of an early apply', () => {
     const elected = deliver(1, grant(1));
     const entry = append(1, 1, 100);
     expect(violations([0, elected, send(1, { ...entry, leaderCommit: 1 })])).toMatchObject([
       { field: 'leaderCommit' },
     ]);
     expect(violations([0, elected, send(1, entry), apply(1, 100)])).toMatchObject([
-      { effect: 1, field: undefined },
+      { effect: 1, field: 'index' },
     ]);
   });
 
@@ -336,8 +336,8 @@ it('the witnesses of a lost transaction include its answer and the crash', () =>
   expect(outcomes.witnesses().map(({ step }) => step.event)).toEqual(steps.map(([, event]) => event));
 });
 
-it('lists only the accounts of an operation if the bank is large', () => {
+it('lists only the accounts of an operation', () => {
   const balances = new Map(Array.from({ length: 400 }, (_, i) => [`a${i}`, i]));
   const order = { account: 'a7', transaction: { type: 'transfer', to: 'b', amount: 1 } };
-  expect(bankFormat.state(balances, order)).toBe('balances: a7 7, b 0');
+  expect(bankFormat.state(balances, order)).toBe('account a7 has 7 and account b has 0');
 });

@@ -79,8 +79,9 @@ export function explain(
   const marks = marksOf(failure, hints);
   const chain = (failure.chain ?? []).map(printable);
   const { run, callers = [] } = failure;
-  // The stack of an exception can be longer than its excerpt.
-  const isStackCut = failure.kind === 'thrown' && callers.length > (chain[0]?.lines.length ?? 0);
+  // The stack of an exception can be longer than its excerpt, and a mark replaces that.
+  const isStackCut =
+    failure.kind === 'thrown' && (marks.length > 0 || callers.length > (chain[0]?.lines.length ?? 0));
   const requirement = requirementOf(failure);
   const needsPlace = callers.length === 0 && (run === undefined || failure.place !== undefined);
   const { text, values } = comparisonOf(failure, lab.id) ?? {};

@@ -45,7 +45,9 @@ export function inboxIn({ run }: CheckFailure): Run['inbox'] {
 /** A question has no marks: its wrong step has no note, and a missing mark would give it away. */
 export function keysOf(failure: CheckFailure, { hasMarks = true } = {}): readonly Key[] {
   const { trace, evidence } = failure.run ?? {};
-  const all = evidence?.steps ?? lastSteps(failure, trace?.steps ?? []);
+  const all = (evidence?.steps ?? lastSteps(failure, trace?.steps ?? [])).map(
+    (key): KeyStep => (hasMarks || !QUOTED_ROLES.includes(key.role) ? key : { ...key, role: 'conflict' }),
+  );
   return all.flatMap((key, i): Key[] => {
     const { role, effect } = key;
     const step = trace?.steps.find((one) => one.step === key.step);

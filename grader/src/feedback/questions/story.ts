@@ -33,7 +33,7 @@ export function storyOfFailure(failure: CheckFailure, lab: Lab): Story | undefin
   const keys = keysOf(failure, { hasMarks: false });
   if (trace === undefined || evidence === undefined || keys.length === 0) return undefined;
   const blamed = evidence.steps
-    .filter(({ role }) => role === 'wrong' || role === 'cause')
+    .filter(({ role }) => ['wrong', 'cause', 'contradicted'].includes(role))
     .map(({ step }) => step);
   const run = {
     trace,

@@ -37,7 +37,8 @@ export function excerptText(
       .reverse()
       .map((place) => placeText(place, mark, options));
   // A mark has better evidence than any other place.
-  const around = chain.find(({ lines }) => lines.some((line) => isAt(line, mark)));
+  const isOwn = (line: Line): boolean => isAt(line, mark) && (line.fn === undefined || line.rank === 0);
+  const around = chain.find(({ lines }) => lines.some(isOwn));
   return [placeText(around ?? placeOf(mark, options), mark, options)];
 }
 

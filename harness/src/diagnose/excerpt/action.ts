@@ -23,7 +23,8 @@ export function atAction(action: Evaluation, run: RecordedRun, contradicted?: Ev
   const guard = decisionsOf(action, run).find((test) => encloses(test, action));
   const sent: Action = { at: action, kind: 'sent', guard };
   // If two lines contradict each other, either can be the mistake.
-  if (contradicted !== undefined && contradicted.site.line !== action.site.line) return sent;
+  const { path, line } = (contradicted ?? action).site;
+  if (path !== action.site.path || line !== action.site.line) return sent;
   const tests = stackOf(action).flatMap((at) => decisionsOf(at, run).map((test) => ({ at, guard: test })));
   const related =
     tests.find((test) => stateBehind(test.guard, run).some(({ isUndoing }) => isUndoing)) ??

@@ -31,6 +31,8 @@ export interface Focus {
   readonly kind: 'value' | 'action' | 'sent' | 'unstored' | 'stop' | 'thrown';
   /** The condition in the same call that let it run. */
   readonly guard?: Evaluation | undefined;
+  /** It is itself the last write of a wrong field. */
+  readonly isWrite?: boolean;
   /** If messages go back and forth: the answer of the other side. */
   readonly answer?: Evaluation;
   /** The line that had the earlier effect which this one contradicts, and the type of that effect. */
@@ -89,9 +91,9 @@ function inStep({ step, role, asked }: WrongStep, run: RecordedRun, other?: Eval
   if (isUnstored) return asked?.during && { at: senderOf(asked.effect, asked.during, run), kind: 'unstored' };
   if (asked === undefined) {
     if (field !== undefined) return atState(step, field, run);
+    if (due !== undefined) return atStop(stopOf(step, due, run));
     const isIgnored = event?.type !== 'timer' && run.graph.effectsIn(step).length === 0;
-    const last = isIgnored ? stopsIn(run.graph.evaluationsIn(step), run).at(-1) : undefined;
-    return atStop((due === undefined ? undefined : stopOf(step, due, run)) ?? last);
+    return isIgnored ? atStop(stopsIn(run.graph.evaluationsIn(step), run).at(-1)) : undefined;
   }
   // The check itself sent what a function returned.
   if (asked.during === undefined) return atResult(step, run, field);
@@ -119,10 +121,12 @@ function atState(step: number, field: string, run: RecordedRun): Focus | undefin
   const at =
     behind.find((one) => writes.includes(one)) ??
     [...graph.writes.ofState.values()].findLast(
-      ({ by, key }) =>
-        isOwn(by) && (key === field || by.parts?.some(({ site }) => lastName(site.node) === field)),
+      ({ by, holder, key }) =>
+        isOwn(by) &&
+        (key === field ||
+          by.parts?.some(({ site, value }) => value === holder && lastName(site.node) === field)),
     )?.by;
-  return at && atWrite(at, run);
+  return at && { ...atWrite(at, run), isWrite: true };
 }
 
 /** The read of the only field that a restart changed and this step read. */
@@ -131,19 +135,26 @@ function atChangedField(step: number, run: RecordedRun): Focus | undefined {
   return field === undefined || other !== undefined ? undefined : { at: field.read, kind: 'value' };
 }
 
-/** For a field that the check read and named: its last write. */
+/** For a field that the check read itself and named: its last write. */
 function atComparedField(run: RecordedRun): Focus | undefined {
-  const { writes } = run.graph;
+  const { graph } = run;
   const { note = '', received } = run.compared ?? {};
+  const lastCall = graph.recorder.calls.findLast(({ caller }) => caller === undefined);
+  const result = lastCall && graph.resultOf(lastCall);
+  if (result?.site.parent.type === 'ReturnStatement' && Object.is(result.value, received)) return undefined;
   const words = note.split(/[^\w$]+/);
-  const write = [...writes.ofState.values()].findLast(
+  const writes = [...graph.writes.ofState.values()].filter(
     ({ holder, key }) =>
       typeof key === 'string' &&
       words.includes(key) &&
       !isData(holder) &&
       Object.is(ownValue(holder, key), received),
   );
-  return write && atWrite(write.by, run);
+  const last = writes.at(-1);
+  // Of several objects, a check usually looks at the one that it has just made or called.
+  const isKnown =
+    writes.every(({ holder }) => holder === last?.holder) || last?.by.call.step === lastCall?.step;
+  return last && isKnown ? atWrite(last.by, run) : undefined;
 }
 
 function atWrite(at: Evaluation, run: RecordedRun): Focus {

@@ -24,7 +24,7 @@ export interface Quote {
   readonly link: Link;
   /** For each line: what the debugger opens. */
   readonly evaluations: readonly (Evaluation | undefined)[];
-  /** It is the last write behind the first place. */
+  /** It is the last write of a wrong value. */
   readonly isWrite?: boolean;
 }
 
@@ -64,7 +64,7 @@ export class Quoter {
   ): readonly Quote[] {
     const { at, kind, answer, contradicted } = focus;
     const first = kind === 'thrown' ? this.#stack(focus) : this.#place(focus);
-    const shown = isRight(at) ? [] : [first];
+    const shown = isRight(at) ? [] : [{ ...first, isWrite: focus.isWrite === true }];
     const further = (one: Evaluation, deed: string, size: Size): readonly Quote[] => {
       // The call stands for what happened in a method that is right.
       const place = stackOf(one).find((call) => !isRight(call));
@@ -77,9 +77,9 @@ export class Quoter {
     const other = otherLine(SECOND);
     const size = other.length > 0 ? ONE_OF_THREE : SECOND;
     for (const origin of origins) {
+      if (other.some((quote) => isQuoted(origin.at, quote))) break;
       const [write] = further(origin.at, this.#deedOf(origin), size);
-      if (write && !other.some((quote) => hasLine(quote, origin.at.site)))
-        return [...shown, { ...write, isWrite: true }, ...otherLine(size)];
+      if (write !== undefined) return [...shown, { ...write, isWrite: true }, ...otherLine(size)];
     }
     return [...shown, ...other];
   }
@@ -94,7 +94,11 @@ export class Quoter {
     return { evaluations, link: { ...this.#caption(at, ', which threw'), lines } };
   }
 
-  #place({ at, kind, guard }: Pick<Focus, 'at' | 'kind' | 'guard'>, size = FIRST, fact = ''): Quote {
+  #place(
+    { at, kind, guard }: Pick<Focus, 'at' | 'guard'> & Partial<Pick<Focus, 'kind'>>,
+    size = FIRST,
+    fact = '',
+  ): Quote {
     const { graph } = this.#run;
     const main = kind === 'action' ? (guard ?? at) : at;
     const [skipped] = kind === 'stop' ? skippedBy(at, graph) : [];
@@ -113,6 +117,7 @@ export class Quoter {
     const caller = this.#callerOf(main);
     const before = (caller ? this.#lines([caller], [caller.site.line], LOWEST_RANK) : []).map((line) => ({
       ...line,
+      // Most calls have no result.
       values: line.values.filter((text) => !text.endsWith(') = undefined')),
       fn: caller && this.#words.placeOf(caller).fn,
     }));
@@ -172,20 +177,21 @@ export class Quoter {
     const name = this.#words.nameOf((collection ?? read).site);
     if (read.value === undefined && at.site.node.type === 'ObjectExpression')
       return 'made the object that lacks the field';
-    if (isLost) return `${write === undefined ? 'stored' : 'wrote'} ${name} before the crash`;
+    if (isLost)
+      return `${write === undefined ? 'stored' : collection ? 'changed' : 'wrote'} ${name} before the crash`;
     if (collection !== undefined) return `changed ${name}`;
     if (graph.originsOf(read)[0] !== at || !isWriteOf(at, read, graph)) return `supplied ${name}`;
     return `${write?.value === GONE ? 'deleted' : 'wrote'} ${name}`;
   }
 
   /** A further place. Its caption has the node and the time, if they are not those of `first`. */
-  #earlier(at: Evaluation, first: Evaluation, deed: string, size = SECOND): Quote {
+  #earlier(at: Evaluation, first: Evaluation, deed: string, size: Size): Quote {
     const { run, steps, isTimed } = this.#run;
     const step = at.call.run === run ? steps[at.call.step - 1] : undefined;
     const where = step === undefined || step.node === first.call.node ? '' : ` on node ${step.node}`;
     const when = step !== undefined && isTimed && step.step !== first.call.step ? ` at ${step.time} ms` : '';
     const [guard] = decisionsOf(at, this.#run);
-    return this.#place({ at, kind: 'sent', guard }, size, `, which ${deed}${where}${when}`);
+    return this.#place({ at, guard }, size, `, which ${deed}${where}${when}`);
   }
 
   #caption(at: Evaluation, fact = ''): Pick<Link, 'text' | 'step'> {

@@ -31,16 +31,18 @@ export function stateBehind(start: Evaluation, run: RecordedRun): readonly Origi
   const { graph } = run;
   const found: Origin[] = [];
   const expressions = new Set([start]);
+  const follow = (one: Evaluation | undefined): void => {
+    if (one !== undefined) expressions.add(one);
+  };
   for (const expression of expressions) {
     if (expressions.size > MAX_EXPRESSIONS) break;
     for (const read of graph.readsOf(expression)) {
-      for (const call of read.callees ?? []) expressions.add(graph.resultOf(call) ?? start);
+      for (const call of read.callees ?? []) follow(graph.resultOf(call));
       for (const write of lastWritesOf(read, run)) {
         const isInStep = write.call.step === start.call.step;
-        if (isInStep) expressions.add(write);
+        if (isInStep) follow(write);
         // A condition chose which result its function returned.
-        if (isInStep && write.site.parent.type === 'ReturnStatement')
-          expressions.add(guardOf(write, run) ?? start);
+        if (isInStep && write.site.parent.type === 'ReturnStatement') follow(guardOf(write, run));
         if (!isInStep || graph.writes.ofState.has(write))
           found.push(beforeCrash({ read, at: write, isUndoing: isUndoing(write, run) }, run));
       }
@@ -76,7 +78,7 @@ function namedSteps({ wrong }: RecordedRun): readonly number[] {
 /** A collection that is read as a whole has several: its last change, and those that undo a named step. */
 function lastWritesOf(read: Evaluation, run: RecordedRun): readonly Evaluation[] {
   const { graph, steps } = run;
-  const changes = changesSeenBy(read, graph).map(({ by }) => by);
+  const changes = changesSeenBy(read, graph).flatMap(({ by }) => (by.call.node === read.call.node ? by : []));
   if (changes.length > 0) return changes.filter((one, i) => i === changes.length - 1 || isUndoing(one, run));
   // What the message of the step contains is no state of its node.
   const step = steps[read.call.step - 1];
@@ -92,13 +94,11 @@ function lastWritesOf(read: Evaluation, run: RecordedRun): readonly Evaluation[]
 
 /** A write that kept the value doesn't count. */
 function lastChange(by: Evaluation, { writes }: Graph): Evaluation {
-  let write = writes.ofState.get(by);
-  while (write !== undefined) {
-    const old = writes.last(write.holder, write.key, write.by.end);
-    if (old === undefined || old.key === ALL || !Object.is(old.value, write.value)) break;
-    write = old;
-  }
-  return write?.by ?? by;
+  const write = writes.ofState.get(by);
+  if (write === undefined || write.key === ALL) return by;
+  const own = writes.before(write.holder, by.end + 1).filter(({ key }) => key === write.key || key === ALL);
+  const other = own.findLastIndex(({ key, value }) => key === ALL || !Object.is(value, write.value));
+  return own[other + 1]?.by ?? by;
 }
 
 /** For `key in object`: the last write of that key. For a whole collection or its size: that of each key, the oldest first. */

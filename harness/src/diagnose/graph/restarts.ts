@@ -5,7 +5,7 @@ import type { TraceStep } from '../../sim/traces/trace.ts';
 import { isData } from './brief.ts';
 import type { Graph } from './graph.ts';
 import type { Evaluation } from './recorder.ts';
-import { lastName } from './syntax.ts';
+import { lastName, withoutChain } from './syntax.ts';
 import { ALL } from './writes.ts';
 
 interface Access {
@@ -94,11 +94,27 @@ export class Restarts {
     });
     const old = change?.oldAccesses.at(-1);
     if (change === undefined || old === undefined) return undefined;
-    const at = writesTo(old, change.values, graph).findLast(
+    const earlier = writesTo(old, change.values, graph).filter(
       (one) => one.call.step < change.restartStep && !isAfterCrash(one, graph, steps),
     );
+    // Of a collection, only the entry that was read counts, or a write of the whole.
+    const key = entryKeyOf(read);
+    const at = earlier.findLast((one) => {
+      const { holder, key: written } = graph.writes.ofState.get(one) ?? {};
+      const isEntry = Object(written) !== written && String(written) === key;
+      return key === undefined || holder === old.holder || written === ALL || isEntry;
+    });
     return at && { at, isLost: differs(change.values) };
   }
+}
+
+/** For `map.get(key)`, `set.has(key)` and `object[key]`. */
+function entryKeyOf({ site, parts = [] }: Evaluation): string | undefined {
+  const node = withoutChain(site.node);
+  const isLookup =
+    node.type === 'CallExpression' ? /^(get|has)$/.test(lastName(node) ?? '') : lastName(node) === undefined;
+  const key = parts[1]?.value;
+  return isLookup && key !== undefined && Object(key) !== key ? String(key) : undefined;
 }
 
 /** A handler that a crash cuts short still runs to its end. Only its writes up to its last effect count as before the crash. */

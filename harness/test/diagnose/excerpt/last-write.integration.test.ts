@@ -76,8 +76,17 @@ describe('a wrong effect', () => {
     const text = lockWith(SPELLINGS[0]).replace('this.locks.add(key)', 'this.take(key)');
     const withTake = text.replace('isOpen = true;', '$& take(key) { this.locks.add(key); }');
     expect(await chainOf(withTake, emitsTwice([['take', 'a'], 'restart', ['take', 'a']]))).toMatch(
-      /in take, which wrote this.locks.* before the crash at 10 ms\n(.*\n)?3 │/,
+      /in take, which (wrote|changed) this.locks.* before the crash at 10 ms\n(.*\n)?3 │/,
     );
+  });
+
+  it('shows the write of the entry that was read, although a crash lost others too', async () => {
+    const text = nodeWith(`all = new Map();
+      onRequest(client, { n }) {
+        if (n > 0) return this.all.set(n, true);
+        this.env.emit({ type: 'is', value: this.all.get(1) });
+      }`);
+    expect(await chainOf(text, answers([1, 2, 'restart', 0], true))).toContain('before the crash at 10 ms');
   });
 
   it('passes over a write that kept the value', async () => {
@@ -132,6 +141,18 @@ it('a failed check of one field shows the last write of that field', async () =>
     checkThat(proposer.round, 'the round after one call').toBe(3);
   };
   expect(await chainOf(text, check)).toBe('in next\n4 │ this.round++;');
+});
+
+it('a wrong field of a node shows its last write in an earlier step, and no later read', async () => {
+  const text = nodeWith(`onRequest(client, { n }) {
+    if (n === 1) this.delay = 7;
+    if (n === 2) this.copy = this.delay;
+    if (n === 2) this.env.emit({ type: 'is' });
+  }`);
+  const check = answers([1, 2], 'none', { effect: undefined, field: 'delay' });
+  const { chain, writeStep, steps } = await diagnoseText(text, check);
+  expect(chain[0].lines.find(({ rank }) => rank === 0).line).toBe(3);
+  expect(steps.find(({ step }) => step === writeStep).time).toBe(10);
 });
 
 it('a change of a frozen object shows the line that kept that object', async () => {
