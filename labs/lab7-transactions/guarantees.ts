@@ -84,6 +84,14 @@ function isSameOutput(a: Output, b: Output): boolean {
   return Object.keys({ ...a, ...b }).every((account) => a[account] === b[account]);
 }
 
+/** Whether the output of a read has exactly the accounts that it asked for. */
+function namesItsAccounts(operation: Operation, output: Output | undefined): boolean {
+  if (operation.type !== 'read' || typeof output !== 'object') return false;
+  const asked = new Set<string>(operation.accounts);
+  const found = Object.keys(output);
+  return found.length === asked.size && found.every((account) => asked.has(account));
+}
+
 /** Strict serializability is linearizability of the whole bank, with each transaction as one operation. */
 const SERIALIZABILITY = linearizabilityOfEvents<Operation, Output, Balances>({
   id: 'strict-serializability',
@@ -104,8 +112,7 @@ const SERIALIZABILITY = linearizabilityOfEvents<Operation, Output, Balances>({
   answer: answerOf,
   format: {
     operation(operation, output) {
-      // Balances name their accounts.
-      const input = operation.type === 'read' && typeof output === 'object' ? 'read' : formatInput(operation);
+      const input = namesItsAccounts(operation, output) ? 'read' : formatInput(operation);
       return `${input} → ${output ? formatOutput(output) : '?'}`;
     },
     state(balances, operation) {

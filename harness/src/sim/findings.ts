@@ -76,6 +76,7 @@ export class Findings {
   }
 
   #isDangerous(step: FirstViolation): boolean {
+    if (step.violation.isPassive) return false;
     return !isOnlyLate(step) && [...this.guarded].some((id) => canBreak(step, id));
   }
 }

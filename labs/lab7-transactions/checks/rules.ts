@@ -1,6 +1,7 @@
 /**
  * Rules name the first wrong step of a run that has failed. None has `explains`, so they cost no points and give no warning.
  * That is why they can assume the handout's design, and need few exceptions.
+ * An adversary searches on from a wrong step, and so may find a failure sooner, unless its rule is about progress or `isPassive`.
  */
 import type { Message, Monitor, NodeId, ObservedStep, Violation } from 'harness/author';
 import { History, type Sent } from './rules/history.ts';
@@ -77,7 +78,7 @@ export function bankRules(serverCount: number): Monitor {
         violation ??= findWrongMessage(MESSAGE_RULES, sent, effect, history);
         wrongValue ??= findWrongMessage(VALUE_RULES, sent, effect, history);
       });
-      if (!hasWrongStep) violation ??= wrongValue;
+      if (!hasWrongStep && wrongValue) violation ??= { ...wrongValue, isPassive: true };
       hasWrongStep ||= violation !== undefined && !violation.liveness;
       // Each of these must see every step.
       const stalls = [

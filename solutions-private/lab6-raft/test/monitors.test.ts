@@ -196,6 +196,21 @@ describe('a missed duty', () => {
     });
   });
 
+  it('blames an election without a timer, not the earlier step down with a running one', () => {
+    const heartbeats = [1, 2].map((to) => send(to, { ...append(1, 1, 100), entries: [] }));
+    const violation = firstViolation(
+      start,
+      [500, fire('election'), SYNC, send(1, ask(1)), setTimer('election', 500)],
+      [510, deliver(1, grant(1)), ...heartbeats],
+      [520, deliver(1, grant(2, { voteGranted: false }))],
+      [1000, fire('election'), SYNC, send(1, ask(3))],
+    );
+    expect(violation).toMatchObject({
+      rule: 'starts-election',
+      text: expect.stringContaining('has no timer running'),
+    });
+  });
+
   it('blames a timeout that is too long', () => {
     expect(firstViolation([0, { type: 'start' }, setTimer('election', 5000)])).toMatchObject({
       effect: 0,

@@ -35,6 +35,8 @@ export interface Violation {
   readonly isAcrossCrash?: true;
   /** The ids of the guarantees that this step can lead to break. See `Rule`. */
   readonly explains?: readonly string[];
+  /** For a rule without `explains`: it only names the wrong step of a failure. No adversary searches on from that step. */
+  readonly isPassive?: true;
   /** A dangerous rule that the same step breaks. If this violation is only a warning, it would otherwise hide that one. */
   readonly alsoBroken?: Violation | undefined;
   /** Index of the wrong effect, if there is one. */

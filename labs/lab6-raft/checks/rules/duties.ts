@@ -57,7 +57,7 @@ export class Duties {
   private ledAt = Number.NEGATIVE_INFINITY;
   private isBeating = false;
   private electedIn: ObservedStep | undefined;
-  /** The step in which it stopped leading, until it sets a timer. */
+  /** The step in which it stopped leading, until it sets a timer or starts an election. */
   private deposedIn: ObservedStep | undefined;
   /** The last step in which it refused each candidate. */
   private readonly refusedIn: ObservedStep[] = [];
@@ -114,6 +114,7 @@ export class Duties {
         this.excuse();
         this.reset(step);
         this.campaignTerm = message.term;
+        this.deposedIn = undefined;
         this.maxTerm = Math.max(this.maxTerm, message.term);
         this.votes = new Set([step.node]);
         this.mayBeCandidateOrLeader = true;

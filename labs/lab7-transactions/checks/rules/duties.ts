@@ -19,6 +19,8 @@ export interface Duty extends Pick<Violation, 'text' | 'quotes' | 'due' | 'cause
   readonly requirement: string;
   /** When it arose, if that was after the first arrival. */
   readonly since?: number;
+  /** A timer fulfills it. */
+  readonly isRepeat?: boolean;
 }
 
 /** A message that a server gets from `peer`, and its reaction to `peer`, have the same subject. */
@@ -79,7 +81,13 @@ function dutyOfRequest(request: Message, last: ObservedStep, history: History): 
   if (history.down.size > 0 || (arrival && arrival.time > history.lastReturn && !history.moves.has(shard)))
     return undefined;
   const text = `has no vote of shard ${shard} for ${tx}, but does not repeat its prepare`;
-  return { text, requirement: '7.7', named: [prepare], ...missedRepeat('prepare', last, history) };
+  return {
+    text,
+    requirement: '7.7',
+    named: [prepare],
+    isRepeat: true,
+    ...missedRepeat('prepare', last, history),
+  };
 }
 
 function dutyOfMove(
@@ -113,12 +121,13 @@ function dutyOfOwner(prepare: Prepare, last: ObservedStep, history: History): Du
   const holder = history.holdersIn(shard).find(({ balances }) => accounts.some((one) => one in balances));
   if (holder?.tx === tx) {
     const text = `has locked ${accounts.join(' and ')} for ${tx}, but does not repeat its yes`;
-    return { text, requirement: '7.8', since, ...missedRepeat('yes', last, history) };
+    return { text, requirement: '7.8', since, isRepeat: true, ...missedRepeat('yes', last, history) };
   }
   if (holder !== undefined) {
-    if (!waitsFor(holder.tx, tx, history)) return undefined;
+    // Wound-wait has a cycle until its wound arrives, and only one shard of the cycle sends that.
+    if (history.hasOwnMessages || !waitsFor(holder.tx, tx, history)) return undefined;
     const text = `does not vote on ${labelOf(prepare)}, so ${tx} and ${holder.tx} wait for each other`;
-    // Wound-wait has such a cycle until its wound arrives.
+    // A timeout may still break the cycle.
     return {
       text,
       requirement: '7.2',

@@ -48,6 +48,8 @@ export interface Lock {
   released?: ObservedStep;
 }
 
+const MESSAGE_TYPES = new Set(['prepare', 'yes', 'no', 'commit', 'abort', 'install', 'installed']);
+
 /** A message of messages.ts, unless it lacks a field that the rules read. */
 export function parse(message: Message): BankMessage | undefined {
   const { type, tx, shard, request, balances, writes, epoch } = message;
@@ -85,6 +87,8 @@ export class History {
   readonly down = new Set<NodeId>();
   /** When a node last started, or a shard arrived. Until then, it could repeat nothing. */
   lastReturn = 0;
+  /** A server has sent a message of a type that is not in messages.ts. */
+  hasOwnMessages = false;
   /** The last step in which each node handled a timer. The monitor sets it, since it adds no idle step. */
   readonly timers = new Map<NodeId, ObservedStep>();
 
@@ -98,7 +102,9 @@ export class History {
     if (received !== undefined) this.#receive(received, step);
     for (let index = 0; index < done; index++) {
       const effect = effects[index];
-      const message = effect?.type === 'send' && parse(effect.message);
+      if (effect?.type !== 'send') continue;
+      this.hasOwnMessages ||= !MESSAGE_TYPES.has(effect.message.type);
+      const message = parse(effect.message);
       if (!message) continue;
       const sent = { step, effect, message, to: effect.to };
       inspect?.(sent, index);

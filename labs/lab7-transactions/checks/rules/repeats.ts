@@ -48,7 +48,7 @@ export class Repeats {
         message.epoch === this.#history.moves.get(message.shard)?.message.epoch
       )
         this.#installs.set(message.shard, step);
-      if (message?.type === 'prepare') violation ??= this.#findMisdirected(message, effect.to, step);
+      if (message?.type === 'prepare') violation ??= this.#findMisdirected(message, step);
       if (message?.type === 'yes') violation ??= this.#findKeptLock(message, step);
     }
     return violation ?? this.#findLostShard(step);
@@ -87,22 +87,22 @@ export class Repeats {
     return undefined;
   }
 
-  #findMisdirected(prepare: Prepare, to: NodeId, step: ObservedStep): Violation | undefined {
+  #findMisdirected(prepare: Prepare, step: ObservedStep): Violation | undefined {
     const { tx, shard } = prepare;
     const key = `${tx} ${shard}`;
     const owner = this.#history.ownerOf(shard, this.#nodes);
-    if (to === owner || this.#history.unconfirmedMove(shard)) {
+    // A broadcast can reach the owner in another effect.
+    const reachesOwner = step.effects.some(
+      (one) =>
+        one.type === 'send' && one.to === owner && one.message.tx === tx && one.message.shard === shard,
+    );
+    if (reachesOwner || this.#history.unconfirmedMove(shard)) {
       this.#misdirected.delete(key);
       return undefined;
     }
     const first = this.#misdirected.get(key) ?? step;
     this.#misdirected.set(key, first);
-    // A broadcast can reach the owner in a later effect.
-    const reachesOwner = step.effects.some(
-      (one) =>
-        one.type === 'send' && one.to === owner && one.message.tx === tx && one.message.shard === shard,
-    );
-    if (reachesOwner || step.time < first.time + LONG) return undefined;
+    if (step.time < first.time + LONG) return undefined;
     const move = this.#history.moves.get(shard);
     return {
       rule: 'asks-owner',

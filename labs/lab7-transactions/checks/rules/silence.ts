@@ -4,6 +4,7 @@ import { formatId } from '../../labels.ts';
 import { MS } from '../interface.ts';
 import { dutyOf, subjectOf, type Unanswered } from './duties.ts';
 import type { History } from './history.ts';
+import { LONG } from './repeats.ts';
 
 const MAX_SILENCE = 3 * MS;
 
@@ -41,13 +42,14 @@ export class Silence {
         if (!this.#isOpen(message)) this.#unanswered.delete(key);
         continue;
       }
-      const { since = 0, named = [], ...rest } = duty;
-      if (last.event.type === 'request' && first.time < since) {
+      const { since = 0, named = [], isRepeat, ...rest } = duty;
+      if (last === step && message.type !== 'yes' && first.time < since) {
         // The server could ignore the earlier copies, and may need some time for this one.
         this.#unanswered.set(key, { message, first: last, last, wasOpen: false });
         continue;
       }
       if (step.time - since <= MAX_SILENCE) continue;
+      if (isRepeat && this.#mayHavePaused(step, Math.max(first.time, since))) continue;
       return {
         rule: 'reacts',
         hint: 'Which condition makes the server ignore it? If it waits for an answer, does it ask again?',
@@ -66,6 +68,7 @@ export class Silence {
     if (subject === undefined) return;
     const key = `${step.node} ${subject}`;
     const known = this.#unanswered.get(key);
+    if (message.type === 'yes') this.#forgetVotes(step.node, message, key);
     const { first = step, wasOpen = this.#isOpen(message, step) } = known ?? {};
     this.#unanswered.set(key, { message, first, last: step, wasOpen });
   }
@@ -74,6 +77,19 @@ export class Silence {
   #isOpen({ tx }: Message, step?: ObservedStep): boolean {
     const transaction = this.#history.transactions.get(String(tx));
     return transaction !== undefined && (this.#history.endOf(transaction) ?? step) === step;
+  }
+
+  /** After a pause, a node can get messages before its timer fires. */
+  #mayHavePaused({ node, time }: ObservedStep, since: number): boolean {
+    return (this.#history.timers.get(node)?.time ?? 0) <= since && time < since + LONG;
+  }
+
+  /** A shard can move with its lock, so only its last voter is owed the decision. */
+  #forgetVotes(node: NodeId, { tx, shard }: Message, keptKey: string): void {
+    for (const [key, { message, last }] of this.#unanswered) {
+      const isSameVote = message.type === 'yes' && message.tx === tx && message.shard === shard;
+      if (isSameVote && last.node === node && key !== keptKey) this.#unanswered.delete(key);
+    }
   }
 
   #forgetRequest(node: NodeId, id: string): void {
