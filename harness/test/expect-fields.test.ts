@@ -12,3 +12,15 @@ it('reports all fields of an answer of another type', () => {
   }
   expect(received).toEqual(answer);
 });
+
+it.each([{ type: 'none' }, { type: 'withdraw', amount: 3 }])(
+  'blames the type and not its getter: %j',
+  (expected) => {
+    const answer = {
+      get type(): string {
+        return 'deposit';
+      },
+    };
+    expect(() => expectFields(answer, 'the transaction').toEqual(expected)).toThrow(/deposit/);
+  },
+);

@@ -1,4 +1,5 @@
 import { expect } from './expect.ts';
+import { whyNotComparable } from './plain-actual.ts';
 
 /**
  * Like `expect`, for a submission's answer. It reads the expected fields as a caller would, once each and at any depth. So the answer can
@@ -16,7 +17,10 @@ function withoutExtraFields(value: unknown, expected: unknown): unknown {
   if (!isObject(value) || !isObject(expected) || Object.getPrototypeOf(expected) !== Object.prototype)
     return value;
   // An answer of another kind, such as an error, is shown whole.
-  if (Object.entries(expected).some(([name, field]) => field !== undefined && !(name in value))) return value;
+  const lacksField = Object.entries(expected).some(
+    ([name, field]) => field !== undefined && !(name in value),
+  );
+  if (lacksField && isComparable(value)) return value;
   const fields = Object.fromEntries(
     Object.entries(expected).map(([name, field]) => [
       name,
@@ -25,7 +29,11 @@ function withoutExtraFields(value: unknown, expected: unknown): unknown {
   );
   // Another `type` has other fields, which a report needs.
   const type: unknown = Reflect.get(expected, 'type');
-  return typeof type === 'string' && fields.type !== type ? value : fields;
+  return typeof type === 'string' && fields.type !== type && isComparable(value) ? value : fields;
+}
+
+function isComparable(value: unknown): boolean {
+  return whyNotComparable(value) === undefined;
 }
 
 function isObject(value: unknown): value is object {

@@ -31,7 +31,7 @@ const RELATIONS: Readonly<Record<string, string>> = {
   toBeLessThanOrEqual: 'at most ',
 };
 
-const EQUALITIES: readonly string[] = ['toBe', 'toEqual', 'toStrictEqual', 'toMatchObject'];
+const EQUALITIES: readonly string[] = ['toBe', 'toEqual'];
 
 const failed = new WeakMap<object, FailedExpectation>();
 

@@ -64,9 +64,12 @@ function formatWithin(value: unknown, room: number, outer: readonly unknown[]): 
   }
   const options = { min: true, maxDepth: 2, maxWidth: 50, callToJSON: false, escapeString: true };
   const maxChars = Math.max(room, MAX_VALUE_CHARS);
-  return typeof value === 'string'
-    ? format(truncate(value, maxChars), options)
-    : truncate(format(value, options), maxChars);
+  const text =
+    typeof value === 'string'
+      ? format(truncate(value, maxChars), options)
+      : truncate(format(value, options), maxChars);
+  // In a sentence, these would look like spaces.
+  return text.replaceAll('\n', '\\n').replaceAll('\t', '\\t');
 }
 
 function listed<T>(parts: Iterable<T>, room: number, formatPart: (part: T, left: number) => string): string {

@@ -1,7 +1,5 @@
 /** Explains a failed run with sockets: its traffic, and the lines of code behind its end. */
-
 import { type Frame, submissionFrames } from '../load/stack.ts';
-import { formatCount } from '../node/format-count.ts';
 import { ProcessDied, StudentError, WaitTimeout } from '../sockets/errors.ts';
 import { ERROR_MEANINGS } from '../sockets/wire/error-codes.ts';
 import type { WireEvent, WireLog } from '../sockets/wire/log.ts';
@@ -40,7 +38,7 @@ export function explainRun(
     message: facts.length === 0 ? message : [message.replace(/\.?$/, '.'), ...facts].join(' '),
     wire:
       omittedCount > 1
-        ? wire.toSpliced(FIRST_ROWS, omittedCount, { text: `${formatCount(omittedCount, 'more line')}` })
+        ? wire.toSpliced(FIRST_ROWS, omittedCount, { text: `${omittedCount} more lines` })
         : wire,
     sites: thrown
       ? [site('which threw', thrown), site(`which opened the ${source}`, unhandled)]

@@ -9,6 +9,8 @@ type Place = Pick<Difference, 'item' | 'path'>;
 const MAX_DEPTH = 100;
 /** Matching the items of two lists takes quadratic time. */
 const MAX_MATCHED_ITEMS = 200;
+/** A sparse array can be far too long to copy. */
+const MAX_EXTRA_ITEMS = 10_000;
 const CONTEXT_CHARS = 20;
 
 /** The first difference between two values that a check didn't accept as equal. Its two texts are never the same. */
@@ -26,6 +28,8 @@ export function formatBoth(
   if (texts.expected !== texts.received) return texts;
   if (difference.kind === 'lookalike') return { ...texts, received: `${texts.received} (another one)` };
   const place = [difference.item, difference.path].filter(Boolean).join(', ');
+  if (difference.kind === 'changed' && place === '')
+    return { expected: difference.expected ?? '', received: difference.received ?? '' };
   const side = (text: string = 'nothing'): string => ` (with ${text}${place && ` at ${place}`})`;
   return {
     expected: texts.expected + side(difference.expected),
@@ -41,9 +45,31 @@ function differenceAt(place: Place, expected: unknown, received: unknown, depth:
   const inner = depth < MAX_DEPTH ? differenceInside(place, expected, received, depth + 1) : undefined;
   if (inner !== undefined) return inner;
   const texts = { expected: formatValue(expected), received: formatValue(received) };
-  return texts.expected === texts.received
-    ? { kind: 'lookalike', ...place, received: texts.received }
-    : { kind: 'changed', ...place, ...texts };
+  if (texts.expected !== texts.received) return { kind: 'changed', ...place, ...texts };
+  if (
+    depth < MAX_DEPTH &&
+    expected instanceof Error &&
+    received instanceof Error &&
+    expected.message !== received.message
+  )
+    return differenceAt(
+      { ...place, path: pathTo(place, 'message') },
+      expected.message,
+      received.message,
+      depth + 1,
+    );
+  if (typeOf(expected) === typeOf(received)) return { kind: 'lookalike', ...place, received: texts.received };
+  return {
+    kind: 'changed',
+    ...place,
+    expected: `${typeOf(expected)} ${texts.expected}`,
+    received: `${typeOf(received)} ${texts.received}`,
+  };
+}
+
+/** Such as `Array` or `Uint8Array`. */
+function typeOf(value: unknown): string {
+  return Object.prototype.toString.call(value).slice('[object '.length, -1);
 }
 
 /** Returns `undefined` if the values are best shown as they are. */
@@ -56,11 +82,14 @@ function differenceInside(
   if (typeof expected === 'string' && typeof received === 'string')
     return inStrings(place, expected, received);
   if (isRecord(expected) && isRecord(received)) return inRecords(place, expected, received, depth);
-  if (isList(expected) && isList(received)) return inLists(place, [...expected], [...received], depth);
+  if (isList(expected) && isList(received))
+    return received.length > expected.length + MAX_EXTRA_ITEMS
+      ? differenceAt({ ...place, path: pathTo(place, 'length') }, expected.length, received.length, depth)
+      : inLists(place, itemsOf(expected), itemsOf(received), depth);
   const areMaps = expected instanceof Map && received instanceof Map;
   if (areMaps || (expected instanceof Set && received instanceof Set)) {
-    const missing = unmatched([...expected], [...received]);
-    const extra = unmatched([...received], [...expected]);
+    const missing = unmatched(itemsOf(expected), itemsOf(received));
+    const extra = unmatched(itemsOf(received), itemsOf(expected));
     if (missing.length > 0 && extra.length > 0 && isShort(expected) && isShort(received)) return undefined;
     return missingOrExtra(place, missing, extra);
   }
@@ -69,6 +98,15 @@ function differenceInside(
 
 function isList(value: unknown): value is readonly unknown[] | Uint8Array {
   return Array.isArray(value) || value instanceof Uint8Array;
+}
+
+/** A copy that doesn't use the collection's own iterator, which may never end. */
+function itemsOf(
+  collection: readonly unknown[] | Uint8Array | Map<unknown, unknown> | Set<unknown>,
+): readonly unknown[] {
+  if (collection instanceof Map) return [...Map.prototype.entries.call(collection)];
+  if (collection instanceof Set) return [...Set.prototype.values.call(collection)];
+  return Array.from({ length: collection.length }, (_, i) => collection[i]);
 }
 
 function isShort(value: unknown): boolean {

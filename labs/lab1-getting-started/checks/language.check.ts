@@ -279,7 +279,7 @@ check(
       const result = student.parseEndpoint(text);
       if (result.ok) {
         const { host, port } = result.value;
-        expect(`${host}:${port}`, 'host and port of the result').toBe(text);
+        expect(`${host}:${port}`, 'the host and port of the result').toBe(text);
         expect(/^[-.0-9a-z]+$/.test(host), `whether the accepted host ${formatValue(host)} is valid`).toBe(
           true,
         );

@@ -53,20 +53,36 @@ function formatInput(args: string, { takes }: CallTypes, labelOf: LabelOf): stri
 function isCompared(result: string = 'undefined', { received }: CheckFailure): boolean {
   if (received === undefined) return false;
   const [beginning = ''] = received.split('…');
-  return received.includes('…') ? result.startsWith(beginning) : result === received;
+  if (received.includes('…')) return result.startsWith(beginning);
+  return result === received || matches(parsedValue(result), parsedValue(received));
 }
 
-/** An object gets no label if it has the wrong field, and its label would be the same with the right value. */
+/** Whether `value` is `compared`, apart from further fields, which a check leaves out. */
+function matches(value: JsonValue | undefined, compared: JsonValue | undefined): boolean {
+  if (Array.isArray(value) && Array.isArray(compared))
+    return value.length === compared.length && compared.every((item, i) => matches(value[i], item));
+  if (isFields(value) && isFields(compared))
+    return Object.entries(compared).every(([name, field]) => matches(value[name], field));
+  return compared !== undefined && value === compared;
+}
+
+function isFields(value: JsonValue | undefined): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/** An object gets no label if it is or has the wrong value, and its label would be the same with the right value. */
 function showingDifference(labelOf: LabelOf, { difference }: CheckFailure): LabelOf {
-  const key = difference?.path.split('.').at(-1);
-  if (!key || difference?.kind !== 'changed') return labelOf;
-  const wrong = JSON.stringify(parsedValue(difference.received));
+  if (difference?.kind !== 'changed') return labelOf;
+  const key = difference.path.split('.').at(-1);
+  const wrong = parsedValue(difference.received);
   const right = parsedValue(difference.expected) ?? null;
   return (fields) => {
     const label = labelOf(fields);
-    const repaired = JSON.stringify(fields, (name, value) =>
-      name === key && JSON.stringify(value) === wrong ? right : value,
-    );
+    const repaired = JSON.stringify(fields, (name, value) => {
+      if (!matches(value, wrong)) return value;
+      if (isFields(wrong) && isFields(right)) return { ...value, ...right };
+      return name === key && name !== '' ? right : value;
+    });
     const isHidden = repaired !== JSON.stringify(fields) && labelOf(JSON.parse(repaired)) === label;
     return isHidden ? undefined : label;
   };

@@ -29,14 +29,15 @@ export function stateTables({ run, restart }: CheckFailure): readonly StateTable
   return tables;
 }
 
-/** A step depends only on its own node. So if one is blamed, the other nodes are left out. */
+/** A step depends only on its own node. So if one is blamed, the other nodes are left out, unless one of them broke the rule. */
 function endTables(run: CheckFailure['run']): StateTable[] {
   const { nodes = [], fields, steps: [first] = [] } = run?.evidence ?? {};
   const live = nodes.filter(({ isUp }) => isUp);
   if (live.length === 0 || fields === undefined) return [];
   const isBlamed = first?.role === 'wrong' || first?.role === 'cause';
   const blamed = run?.trace?.steps.find(({ step }) => isBlamed && step === first.step);
-  const own = live.findIndex(({ node }) => node === blamed?.node);
+  const violator = run?.firstViolation?.node ?? blamed?.node;
+  const own = live.findIndex(({ node }) => node === blamed?.node && node === violator);
   const shown = <T>(columns: readonly T[]): readonly T[] =>
     own < 0 || columns.length === 1 ? columns : columns.slice(own, own + 1);
   const table = tableOf(

@@ -10,7 +10,7 @@ import { hintsOfStage } from '../../course/stage-hints.ts';
 import { isUnfinished } from '../../judging/points/limit.ts';
 import { nextFailure } from '../../judging/points/next-failure.ts';
 import { wasJudged } from '../../judging/result/final.ts';
-import type { CheckResult, Result } from '../../judging/result/schema.ts';
+import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { shownPath } from '../../submissions/shown-path.ts';
 import { heightOf, labelled, paragraph, row, type Terminal, table, WIDEST } from '../../terminal-text.ts';
@@ -270,7 +270,14 @@ function findingBlocks(finding: ReportItem, result: Result, options: ResultOptio
     place && (options.links ? `${place.path}, under “${stage?.title}”` : `${place.path}:${place.line}`);
   const command = nextAction(finding, options);
   const view = { terminal, source, pathOf, hints, isBrief: !verbose && !isReport, hasAllTraffic: verbose };
-  return [heading, ...failureText(explanation, { label, command }, view)];
+  const rule = explanation.rule ?? situationOf(failure, check.title);
+  return [heading, ...failureText({ ...explanation, rule }, { label, command }, view)];
+}
+
+/** The title of its check says what a run was about. Direct calls and a wrong step speak for themselves. */
+function situationOf({ run, wire }: CheckFailure, title: string): string | undefined {
+  const isRun = run !== undefined || wire !== undefined;
+  return isRun && run?.firstViolation === undefined ? `The check: ${plainText(title)}.` : undefined;
 }
 
 function nextAction(

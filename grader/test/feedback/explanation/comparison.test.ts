@@ -28,6 +28,9 @@ it.each([
   ],
   [many, many.with(250, 7), 'item 251 is 7; expected 250'],
   [new Set(many), new Set(many.slice(0, -1)), '299 is missing'],
+  ['a b c', 'a\nb\tc', 'expected "a b c", was "a\\nb\\tc"'],
+  [Uint8Array.of(1), [1], 'expected Uint8Array [1], was Array [1]'],
+  [votes(1), new Array(1e9), 'length is 1000000000; expected 1'],
   [{ a: 1 }, { a: 1 }, '{a: 1} looks like the expected value, but is another one'],
 ])('says how two values differ: %#', (expected, received, text) => {
   expect(describe(expected, received)).toEqual({ text: `it: ${text}` });
@@ -73,4 +76,20 @@ it('never shows the same text for both values, however late and deep they differ
 it('leaves strings as they are', () => {
   const string = JSON.stringify('{"a": 1, "b": 2}');
   expect(withBareKeys(`{"text": ${string}, "a b": 1}`)).toBe(`{text: ${string}, "a b": 1}`);
+});
+
+it('finds a late difference in the messages of two errors', () => {
+  const [expected, received] = ['a', 'b'].map((end) => new Error('x'.repeat(400) + end));
+  expect(differenceOf(expected, received)).toMatchObject({
+    kind: 'changed',
+    path: 'message.slice(380, 420)',
+  });
+});
+
+it.each([
+  [[1], [1, 2]],
+  [new Set([1]), new Set([1, 2])],
+])("doesn't run the iterator of a collection: %#", (expected, received) => {
+  Reflect.set(received, Symbol.iterator, () => expect.fail('ran the iterator'));
+  expect(differenceOf(expected, received)).toMatchObject({ kind: 'extra', received: '2' });
 });

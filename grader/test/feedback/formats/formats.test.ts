@@ -249,6 +249,10 @@ describe('annotations', () => {
     /^::(error|warning|notice) ((?:file|line|col|title)=[^,:\r\n]*(?:,(?:file|line|col|title)=[^,:\r\n]*)*)::([^\r\n]*)$/;
   const of = (results: Parameters<typeof annotations>[0]) => annotations(results, () => 'skeletons/lab3-x');
 
+  it('names a hidden check by its title', () => {
+    expect(of([resultOf([failed(0, 3, { hidden: true })])])[0]).toContain('title=Check 0 (');
+  });
+
   it('are one valid workflow command per line for every result', () => {
     fc.assert(
       fc.property(anyResult, (result) => {

@@ -48,6 +48,14 @@ it.each(['wrong', 'cause'])('has only the node of a step with the role %s', (rol
   ]);
 });
 
+it('keeps the node that broke a rule if the cause is a step of another node', () => {
+  const trace = run([{ node: 2, event: { type: 'timer', name: 'beat' } }], { nodes: [0, 1, 2] });
+  const fields = [{ name: 'vote', values: ['0', 'null'] }];
+  const evidence = { steps: [{ step: 1, role: 'cause' }], nodes: NODES, fields };
+  const firstViolation = { step: 1, node: 0, rule: 'a', text: 'slept', places: [] };
+  expect(textOf({ run: { trace, evidence, firstViolation } }, 80, 2)).toMatch(/At the end +node 0 +node 2/);
+});
+
 it.each([
   [[9], undefined],
   [[], 'onTimer:9 → prepare (a.ts:20)'],

@@ -324,3 +324,15 @@ describe('plainText', () => {
     expect(plainText('\u0007\r\u200b\u2066\u009b')).toBe('\\u{7}\\u{d}\\u{200b}\\u{2066}\\u{9b}');
   });
 });
+
+it.each([
+  [{ wire: [] }, true],
+  [{}, false],
+])('says what the check does below a run without a rule: %j', (facts, isShown) => {
+  const failure = { kind: 'property' as const, message: 'wrong', counterexample: [], ...facts };
+  const text = resultText(result({ checks: [check({ failure })] }), {
+    terminal: terminal(100),
+    source: () => undefined,
+  });
+  expect(text.includes('The check: Subscribers are notified once for each change.')).toBe(isShown);
+});

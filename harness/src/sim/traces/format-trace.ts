@@ -28,7 +28,7 @@ const SHOWN_KEYS = 3;
 export function formatKeys(keys: readonly string[]): string {
   const moreCount = keys.length - SHOWN_KEYS;
   return moreCount > 1
-    ? `${keys.slice(0, SHOWN_KEYS).join(', ')} and ${moreCount} more ${moreCount === 1 ? 'key' : 'keys'}`
+    ? `${keys.slice(0, SHOWN_KEYS).join(', ')} and ${moreCount} more keys`
     : keys.join(', ');
 }
 

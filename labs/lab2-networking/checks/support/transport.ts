@@ -99,7 +99,7 @@ export async function send(
       for (const message of given.messages) await state.transport.send(given.to, copyForLab(message));
     },
     { to, messages },
-    `send to node ${to} did not resolve`,
+    `send() to node ${to} did not resolve`,
   );
   student.tell(`${from.name} sends ${format(messages)} to node ${to}`);
 }

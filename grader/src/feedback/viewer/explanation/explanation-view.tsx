@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { RANKS, rankOf } from '../../../judging/result/warning-rank.ts';
-import { label } from '../../../plain-text.ts';
+import { abridged, label, plainText } from '../../../plain-text.ts';
 import type { Explanation } from '../../explanation/explanation.ts';
 import { listLabel, type StateTable } from '../../explanation/state-table.ts';
 import { layOut } from '../../picture/draw/layout.ts';
@@ -37,7 +37,9 @@ export function ExplanationView(props: ExplanationProps): JSX.Element {
   const isTypo = warning !== undefined && rankOf(warning) === RANKS.typo;
   return (
     <div class="explanation">
-      {sentence && <p class="sentence">{label(sentence, MAX_SENTENCE)}</p>}
+      {sentence && (
+        <p class="sentence">{abridged(plainText(sentence).replace(/\s*\n\s*/g, ' '), MAX_SENTENCE)}</p>
+      )}
       {values && (
         <dl class="values">
           <dt>expected</dt>
