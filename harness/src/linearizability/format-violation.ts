@@ -16,7 +16,7 @@ export const DEFAULT_FORMAT: HistoryFormat<unknown, unknown, unknown> = {
 };
 
 /** Of more answers than these, only the last ones are listed and marked. */
-const NAMES = 'ABCDEFGH';
+const NAMES = 'ABC';
 
 /** The letter of an answer in the sentence and the picture. It is empty if all answer one request, and absent if it isn't listed. */
 export function nameAmong<One extends { readonly id: string | number }>(

@@ -56,6 +56,6 @@ describe('the explanation of an illegal history', () => {
 
   it('lists only the last of many answers', () => {
     const ones = Array.from({ length: 9 }, (_, i) => ({ ...deposit(i), input: deposit(1).input }));
-    expect(explain([...ones, balance(100, 110, 8)])).toMatch(/and 2 earlier: \(A\) .* then \(H\) balance a/);
+    expect(explain([...ones, balance(100, 110, 8)])).toMatch(/and 7 earlier: \(A\) .* then \(C\) balance a/);
   });
 });

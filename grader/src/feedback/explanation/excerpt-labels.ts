@@ -2,7 +2,7 @@
 import type { Chain } from 'harness/trace';
 
 export function captionOf({ text, lines }: Chain[number]): string {
-  return lines[1]?.fn ? `${text}; its callers follow` : text;
+  return lines.length > 1 && lines.at(-1)?.fn ? `${text}; its callers follow` : text;
 }
 
 /** Its number, with its file if that isn't `mainPath`, or else with its function in a call stack. */

@@ -16,19 +16,20 @@ import type { RecordedRun } from '../graph/record.ts';
 import { type Asked, type Evaluation, labelOf, payloadOf } from '../graph/recorder.ts';
 import { lastName, nameOfRoutine } from '../graph/syntax.ts';
 import { atAction } from './action.ts';
-import { decisionsOf, guardOf, isConstant } from './conditions.ts';
+import { decisionsOf, guardOf, isConstant, isEvent } from './conditions.ts';
 import { exchangeAt } from './exchange.ts';
 import { senderOf } from './maker.ts';
 import { stopOf, stopsIn } from './stop.ts';
-import { causesOf, isComputation, trailOf } from './trail.ts';
+import { causesOf, isComputation, stackOf, trailOf } from './trail.ts';
 
 export interface Focus {
   readonly at: Evaluation;
   /**
    * `value`: it had a wrong one. `action`: its condition should not have let it run. `sent`: it had a wrong effect, and no condition is
-   * known to matter. `unstored`: its effect is right, but no put or sync came first. `stop`: it kept something from happening.
+   * known to matter. `unstored`: its effect is right, but no put or sync came first. `end`: it was the last effect of
+   * a timer that is never set again. `stop`: it kept something from happening.
    */
-  readonly kind: 'value' | 'action' | 'sent' | 'unstored' | 'stop' | 'thrown';
+  readonly kind: 'value' | 'action' | 'sent' | 'unstored' | 'end' | 'stop' | 'thrown';
   /** The condition in the same call that let it run. */
   readonly guard?: Evaluation | undefined;
   /** It is itself the last write of a wrong field. */
@@ -80,8 +81,7 @@ function contradictedIn(run: RecordedRun): Focus['contradicted'] {
 function inStep({ step, role, asked }: WrongStep, run: RecordedRun, other?: Evaluation): Focus | undefined {
   const { due, field, isUnstored } = run.wrong?.violation ?? {};
   const { event } = run.steps[step - 1] ?? {};
-  if (role === 'last-timer')
-    return event?.type === 'timer' ? atStop(stopOf(step, event.name, run)) : undefined;
+  if (role === 'last-timer') return event?.type === 'timer' ? atLastTimer(step, event.name, run) : undefined;
   if (role === 'threw') {
     const answers = exchangeAt(step, run);
     return answers && { at: answers[0], kind: 'action', answer: answers[1] };
@@ -101,6 +101,13 @@ function inStep({ step, role, asked }: WrongStep, run: RecordedRun, other?: Eval
   if (value !== undefined) return value;
   const sender = senderOf(asked.effect, asked.during, run);
   return field === undefined ? atAction(sender, run, other) : { at: sender, kind: 'value' };
+}
+
+/** The condition that skipped setting a timer again, or else the last thing that its handler did. */
+function atLastTimer(step: number, name: string, run: RecordedRun): Focus | undefined {
+  const last = run.graph.effectsIn(step).at(-1)?.during;
+  const end = last && stackOf(last).findLast((one) => !one.parts?.some((part) => isEvent(part, run)));
+  return atStop(stopOf(step, name, run)) ?? (end && { at: end, kind: 'end' });
 }
 
 /** For a wrong field of a node: the last write to it, or to what its getter read in this step. */

@@ -7,7 +7,7 @@ import { isData } from '../graph/brief.ts';
 import type { Graph } from '../graph/graph.ts';
 import type { RecordedRun } from '../graph/record.ts';
 import type { Evaluation } from '../graph/recorder.ts';
-import { decisionsOf, encloses } from './conditions.ts';
+import { decisionsOf, encloses, isConstant } from './conditions.ts';
 import type { Focus } from './focus.ts';
 import { beforeCrash, type Origin, stateBehind } from './state-reads.ts';
 import { isComputation, passedRead, stackOf, trailOf } from './trail.ts';
@@ -17,7 +17,8 @@ export function originsOf(focus: Focus, run: RecordedRun): readonly Origin[] {
   const passed = passedOrigin(focus, run.graph);
   const writes = readersOf(focus, run)
     .flatMap((one) => stateBehind(one, run))
-    .sort((a, b) => Number(isSuspect(b)) - Number(isSuspect(a)) || b.at.end - a.at.end);
+    .filter((one) => !isInitial(one, run))
+    .sort((a, b) => weightOf(b) - weightOf(a) || b.at.end - a.at.end);
   if (passed !== undefined) return [focus.kind === 'thrown' ? passed : beforeCrash(passed, run), ...writes];
   // The lines of two effects that contradict each other already say enough, unless a value was lost between them.
   return focus.kind === 'sent' && focus.contradicted ? writes.filter(isSuspect) : writes;
@@ -40,6 +41,7 @@ function readersOf(focus: Focus, run: RecordedRun): readonly Evaluation[] {
     case 'thrown':
       return wrongRead(focus, run.graph) ? [at] : [];
     case 'unstored':
+    case 'end':
       return [];
   }
 }
@@ -52,7 +54,10 @@ function passedOrigin(focus: Focus, graph: Graph): Origin | undefined {
   const write = trail.find((one) => graph.writes.ofState.has(one));
   // The rules have seen the messages that a node got, and found nothing wrong.
   const isOwn = trail.every(({ call }) => call.node === read.call.node);
-  const at = end && isOwn && isComputation(end) ? end : (write ?? end);
+  if (end && isOwn && isComputation(end)) return { at: end, read };
+  // A line that only took the value from an earlier request or message says nothing.
+  const isInput = focus.kind === 'value' && isOwn && end?.site.parent.type === 'VariableDeclarator';
+  const at = write ?? (isInput ? undefined : end);
   return at && { at, read };
 }
 
@@ -65,6 +70,19 @@ function wrongRead({ at, kind }: Focus, graph: Graph): Evaluation | undefined {
   if (isChange && isData(holder?.value) && Object.isFrozen(holder.value)) return holder;
   const [first] = graph.readsOf(at);
   return first?.value === undefined || first.value === null ? first : undefined;
+}
+
+/** The value with which a field begins says nothing, unless it was computed. */
+function isInitial({ at }: Origin, run: RecordedRun): boolean {
+  const { event } = run.steps[at.call.step - 1] ?? {};
+  const isOfStart = at.site.parent.type === 'PropertyDefinition' || (event?.type === 'start' && !event.again);
+  return (
+    isOfStart && !isComputation(at) && run.graph.readsOf(at).every((read) => isConstant(read, run.graph))
+  );
+}
+
+function weightOf(origin: Origin): number {
+  return isSuspect(origin) ? 1 : origin.isOtherEntry ? -1 : 0;
 }
 
 function isSuspect({ isUndoing = false, isLost = false }: Origin): boolean {

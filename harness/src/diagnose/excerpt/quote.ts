@@ -106,7 +106,7 @@ export class Quoter {
     const lastLine = graph.sites.placeOf(main.site.node, 'end')?.line;
     const numbers = this.#around(
       main,
-      [lastLine, skippedLine, guard?.site.line, at.site.line],
+      [lastLine, skippedLine, guard?.site.line, at.site.line, ...this.#localLinesOf(main)],
       size,
       kind === 'stop',
     );
@@ -114,15 +114,15 @@ export class Quoter {
     const lines = this.#lines(guard ? [main, guard] : [main], numbers, size.rank).map((one, i) =>
       one.line === skippedLine && !evaluations[i] ? { ...one, values: ['not reached'] } : one,
     );
-    const caller = this.#callerOf(main);
-    const before = (caller ? this.#lines([caller], [caller.site.line], LOWEST_RANK) : []).map((line) => ({
-      ...line,
-      // Most calls have no result.
-      values: line.values.filter((text) => !text.endsWith(') = undefined')),
-      fn: caller && this.#words.placeOf(caller).fn,
-    }));
+    const callers = this.#callersOf(main, kind === 'sent' && guard === undefined);
+    const before = callers.flatMap((one) =>
+      this.#lines([one], [one.site.line], LOWEST_RANK).map((line) => ({
+        ...line,
+        fn: this.#words.placeOf(one).fn,
+      })),
+    );
     return {
-      evaluations: [...(caller ? [caller] : []), ...evaluations],
+      evaluations: [...callers, ...evaluations],
       link: {
         ...this.#caption(main, fact),
         ...(kind === 'stop' && { isStop: true }),
@@ -131,15 +131,28 @@ export class Quoter {
     };
   }
 
-  /** Why a function ran: its call, or the condition right before that. A call that only hands on the step's message says nothing. */
-  #callerOf(one: Evaluation): Evaluation | undefined {
+  /**
+   * Why a function ran: its call, or the condition right before that. A call that only hands on the step's message says nothing.
+   * `needsCondition`: the function has none of its own, so the last one before the call is shown however far away it is.
+   */
+  #callersOf(one: Evaluation, needsCondition: boolean): readonly Evaluation[] {
     const call = stackOf(one).find(({ site }) => site.fn !== one.site.fn);
-    if (call === undefined || one.site.fn === undefined) return undefined;
+    if (call === undefined || one.site.fn === undefined) return [];
     // A callback already has the lines of the function around it.
-    if (stackOf(call).some(({ site }) => site.fn === one.site.fn)) return undefined;
+    if (stackOf(call).some(({ site }) => site.fn === one.site.fn)) return [];
     const [guard] = decisionsOf(call, this.#run);
-    if (guard?.value && encloses(guard, call) && call.site.line <= guard.site.line + 1) return guard;
-    return call.parts?.some((part) => isEvent(part, this.#run)) ? undefined : call;
+    if (guard?.value && encloses(guard, call) && call.site.line <= guard.site.line + 1) return [guard];
+    const own = call.parts?.some((part) => isEvent(part, this.#run)) ? [] : [call];
+    if (!needsCondition) return own;
+    const [last] = stackOf(call).flatMap((outer) => decisionsOf(outer, this.#run));
+    return last === undefined ? own : [last, ...own.filter(({ site }) => site.line !== last.site.line)];
+  }
+
+  /** The lines of its own call that gave an expression its variables. */
+  #localLinesOf(one: Evaluation): readonly number[] {
+    const { graph } = this.#run;
+    const origins = graph.readsOf(one).flatMap((read) => graph.originsOf(read).slice(0, 1));
+    return origins.flatMap(({ call, site }) => (call === one.call ? site.line : []));
   }
 
   /** The numbers of consecutive lines. */
@@ -225,7 +238,12 @@ export class Quoter {
   #valuesOf(one: Evaluation): readonly { readonly line: number; readonly text: string }[] {
     // The picture shows the messages that a call sent.
     const isCall = one.site.node.type === 'CallExpression';
-    const all = this.#words.valuesOf(one).filter(({ read }) => !isConstant(read, this.#run.graph));
+    const hasNoResult = isCall && one.value === undefined && one.site.parent.type !== 'IfStatement';
+    const all = this.#words
+      .valuesOf(one)
+      .filter(
+        ({ read }) => !isConstant(read, this.#run.graph) && !(hasNoResult && read === one && one.callees),
+      );
     return all
       .filter(({ text }) => text.length <= MAX_OBJECT || (all.length === 1 && !isCall))
       .map(({ read, name, text }) => ({ line: read.site.line, text: `${name} = ${text}` }));

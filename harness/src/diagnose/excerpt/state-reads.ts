@@ -4,12 +4,11 @@
  * The search follows variables, arguments and results within the step. It ends at fields, entries and stored values of earlier steps.
  * If a restart only loaded a value or left it out, the last write or put before the crash counts.
  */
-import { sendOf } from '../../evidence/steps.ts';
 import { isData } from '../graph/brief.ts';
 import type { Graph } from '../graph/graph.ts';
 import type { RecordedRun } from '../graph/record.ts';
 import type { Evaluation } from '../graph/recorder.ts';
-import { ALL, partAt, type Write } from '../graph/writes.ts';
+import { ALL, entryKeyOf, partAt, type Write } from '../graph/writes.ts';
 import { guardOf } from './conditions.ts';
 import { isComputation, isSize, trailOf } from './trail.ts';
 
@@ -22,6 +21,8 @@ export interface Origin {
   readonly isUndoing?: boolean;
   /** A crash lost the value that `at` wrote or should have stored. */
   readonly isLost?: boolean;
+  /** The entry that was looked up has never been written, and `at` wrote another one. */
+  readonly isOtherEntry?: boolean;
 }
 
 /** Further expressions rarely matter, and a loop has very many. */
@@ -38,13 +39,20 @@ export function stateBehind(start: Evaluation, run: RecordedRun): readonly Origi
     if (expressions.size > MAX_EXPRESSIONS) break;
     for (const read of graph.readsOf(expression)) {
       for (const call of read.callees ?? []) follow(graph.resultOf(call));
-      for (const write of lastWritesOf(read, run)) {
+      const writes = lastWritesOf(read, run);
+      // A part of a call's result, or one without a write of its own, came with the object around it.
+      const [holder] = read.parts ?? [];
+      if (writes.length === 0 || holder?.site.node.type === 'CallExpression') follow(holder);
+      for (const write of writes) {
         const isInStep = write.call.step === start.call.step;
         if (isInStep) follow(write);
         // A condition chose which result its function returned.
         if (isInStep && write.site.parent.type === 'ReturnStatement') follow(guardOf(write, run));
-        if (!isInStep || graph.writes.ofState.has(write))
-          found.push(beforeCrash({ read, at: write, isUndoing: isUndoing(write, run) }, run));
+        if (isInStep && !graph.writes.ofState.has(write)) continue;
+        const origin = isOtherEntry(write, read, graph)
+          ? { isOtherEntry: true }
+          : { isUndoing: isUndoing(write, run) };
+        found.push(beforeCrash({ ...origin, read, at: write }, run));
       }
     }
   }
@@ -67,7 +75,10 @@ export function beforeCrash(origin: Origin, run: RecordedRun): Origin {
 /** Whether an expression depends on a value that a step of the broken rule wrote. */
 export function readsNamedWrite(one: Evaluation, run: RecordedRun): boolean {
   const named = namedSteps(run);
-  return named.length > 0 && stateBehind(one, run).some(({ at }) => named.includes(at.call.step));
+  return (
+    named.length > 0 &&
+    stateBehind(one, run).some((one) => !one.isOtherEntry && named.includes(one.at.call.step))
+  );
 }
 
 /** The earlier steps that the broken rule speaks of. */
@@ -77,19 +88,33 @@ function namedSteps({ wrong }: RecordedRun): readonly number[] {
 
 /** A collection that is read as a whole has several: its last change, and those that undo a named step. */
 function lastWritesOf(read: Evaluation, run: RecordedRun): readonly Evaluation[] {
-  const { graph, steps } = run;
+  const { graph } = run;
   const changes = changesSeenBy(read, graph).flatMap(({ by }) => (by.call.node === read.call.node ? by : []));
   if (changes.length > 0) return changes.filter((one, i) => i === changes.length - 1 || isUndoing(one, run));
-  // What the message of the step contains is no state of its node.
-  const step = steps[read.call.step - 1];
-  const sender = step && sendOf(step);
+  const isPut = (one: Evaluation): boolean =>
+    graph.effectsIn(one.call.step).some(({ effect, by }) => effect.type === 'put' && by === one);
+  const isLocal = (one: Evaluation): boolean => one.call.step === read.call.step;
   const origin = graph
     .originsOf(read)
     .find(
       (one) =>
-        one.call.node === read.call.node && (one.call.step !== sender || graph.writes.ofState.has(one)),
+        one.call.node === read.call.node && (graph.writes.ofState.has(one) || isLocal(one) || isPut(one)),
     );
   return origin === undefined ? [] : [lastChange(origin, graph)];
+}
+
+/** `read` is the lookup, or the collection in it. */
+function isOtherEntry(by: Evaluation, read: Evaluation, { writes }: Graph): boolean {
+  const write = writes.ofState.get(by);
+  const lookup = [read, read.parent].find(
+    (one) => write !== undefined && one?.parts?.[0]?.value === write.holder,
+  );
+  const key = lookup && entryKeyOf(lookup);
+  return (
+    key !== undefined &&
+    write?.key !== ALL &&
+    (Object(write?.key) === write?.key || String(write?.key) !== key)
+  );
 }
 
 /** A write that kept the value doesn't count. */

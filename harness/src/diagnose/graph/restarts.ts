@@ -5,8 +5,8 @@ import type { TraceStep } from '../../sim/traces/trace.ts';
 import { isData } from './brief.ts';
 import type { Graph } from './graph.ts';
 import type { Evaluation } from './recorder.ts';
-import { lastName, withoutChain } from './syntax.ts';
-import { ALL } from './writes.ts';
+import { lastName } from './syntax.ts';
+import { ALL, entryKeyOf } from './writes.ts';
 
 interface Access {
   readonly holder: unknown;
@@ -106,15 +106,6 @@ export class Restarts {
     });
     return at && { at, isLost: differs(change.values) };
   }
-}
-
-/** For `map.get(key)`, `set.has(key)` and `object[key]`. */
-function entryKeyOf({ site, parts = [] }: Evaluation): string | undefined {
-  const node = withoutChain(site.node);
-  const isLookup =
-    node.type === 'CallExpression' ? /^(get|has)$/.test(lastName(node) ?? '') : lastName(node) === undefined;
-  const key = parts[1]?.value;
-  return isLookup && key !== undefined && Object(key) !== key ? String(key) : undefined;
 }
 
 /** A handler that a crash cuts short still runs to its end. Only its writes up to its last effect count as before the crash. */

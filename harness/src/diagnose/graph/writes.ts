@@ -196,6 +196,15 @@ export function keyOf(
   return Object(key) === key ? undefined : String(key);
 }
 
+/** For `map.get(key)`, `set.has(key)` and `object[key]`. */
+export function entryKeyOf({ site, parts = [] }: Evaluation): string | undefined {
+  const node = withoutChain(site.node);
+  const isLookup =
+    node.type === 'CallExpression' ? /^(get|has)$/.test(lastName(node) ?? '') : lastName(node) === undefined;
+  const key = parts[1]?.value;
+  return isLookup && key !== undefined && Object(key) !== key ? String(key) : undefined;
+}
+
 export function append<K, V>(lists: Map<K, V[]>, key: K, item: V): void {
   const list = lists.get(key);
   if (list === undefined) lists.set(key, [item]);

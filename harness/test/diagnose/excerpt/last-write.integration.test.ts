@@ -89,6 +89,26 @@ describe('a wrong effect', () => {
     expect(await chainOf(text, answers([1, 2, 'restart', 0], true))).toContain('before the crash at 10 ms');
   });
 
+  it('does not take the lookup of another entry for the test of the named one', async () => {
+    const text = nodeWith(`locks = {};
+      onRequest(client, { key }) {
+        if (this.locks[key]) return;
+        const isBusy = Object.keys(this.locks).length > 1;
+        if (isBusy) return;
+        this.locks[key] = true;
+        if (this.locks[client]) return;
+        this.env.emit({ type: 'granted' });
+      }`);
+    const { chain } = await diagnoseText(
+      text,
+      emitsTwice([
+        ['take', 'a'],
+        ['take', 'b'],
+      ]),
+    );
+    expect(chain[0].lines.find(({ rank }) => rank === 0).code).toBe('if (isBusy) return;');
+  });
+
   it('passes over a write that kept the value', async () => {
     const text = nodeWith(`onRequest(client, { n }) {
       if (n === 1) this.limit = 9;

@@ -74,9 +74,9 @@ describe('a stall', () => {
     expect(await chainOf(text, reads(1))).toBe('');
   });
 
-  it('shows no code for a timer that is not set again', async () => {
+  it('shows the last effect of a timer that is not set again', async () => {
     const text = LIBRARY.replace(/.*\/\/ again/, '').replace("'poll', 10", "'poll', 20");
-    expect(await chainOf(text, reads(2))).toBe('');
+    expect(await chainOf(text, reads(2))).toMatch(/^in onTimer\n11 │ .*type: 'ask'/);
   });
 
   it('gets no search for a repair', async () => {
