@@ -18,13 +18,12 @@ interface Action {
   readonly guard: Evaluation | undefined;
 }
 
-/** `contradicted` made the earlier effect that this one contradicts. */
-export function atAction(action: Evaluation, run: RecordedRun, contradicted?: Evaluation): Action {
+/** `hasOtherLine`: the effect contradicts that of another line. */
+export function atAction(action: Evaluation, run: RecordedRun, hasOtherLine = false): Action {
   const guard = decisionsOf(action, run).find((test) => encloses(test, action));
   const sent: Action = { at: action, kind: 'sent', guard };
   // If two lines contradict each other, either can be the mistake.
-  const { path, line } = (contradicted ?? action).site;
-  if (path !== action.site.path || line !== action.site.line) return sent;
+  if (hasOtherLine) return sent;
   const tests = stackOf(action).flatMap((at) => decisionsOf(at, run).map((test) => ({ at, guard: test })));
   const related =
     tests.find((test) => stateBehind(test.guard, run).some(({ isUndoing }) => isUndoing)) ??

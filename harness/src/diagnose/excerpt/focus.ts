@@ -63,22 +63,26 @@ export function focusOf(wrongStep: WrongStep | undefined, run: RecordedRun): Foc
   if (run.hasThrown) return atException(run);
   if (run.run === undefined)
     return atComparedField(run) ?? atResult(run.graph.recorder.calls.at(-1)?.step ?? 0, run);
-  const contradicted = contradictedIn(run);
-  const focus = wrongStep && inStep(wrongStep, run, contradicted?.at);
+  const contradicted = contradictedIn(wrongStep?.asked, run);
+  const focus = wrongStep && inStep(wrongStep, run, contradicted !== undefined);
   return focus && { ...focus, contradicted };
 }
 
-function contradictedIn(run: RecordedRun): Focus['contradicted'] {
+/** There is no other line if one line had both effects. */
+function contradictedIn(wrong: Asked | undefined, run: RecordedRun): Focus['contradicted'] {
   const { step = 0, effect = -1 } = run.wrong?.contradicted ?? {};
-  const asked = run.graph.effectsIn(step)[effect];
-  if (asked?.during === undefined) return undefined;
-  return {
-    at: senderOf(asked.effect, asked.during, run),
-    type: labelOf(asked) ?? asked.effect.type,
-  };
+  const earlier = run.graph.effectsIn(step)[effect];
+  const [at, own] = [earlier, wrong].map((one) => one?.during && senderOf(one.effect, one.during, run));
+  if (earlier === undefined || at === undefined) return undefined;
+  const isSameLine = at.site.path === own?.site.path && at.site.line === own.site.line;
+  return isSameLine ? undefined : { at, type: labelOf(earlier) ?? earlier.effect.type };
 }
 
-function inStep({ step, role, asked }: WrongStep, run: RecordedRun, other?: Evaluation): Focus | undefined {
+function inStep(
+  { step, role, asked }: WrongStep,
+  run: RecordedRun,
+  hasOtherLine: boolean,
+): Focus | undefined {
   const { due, field, isUnstored } = run.wrong?.violation ?? {};
   const { event } = run.steps[step - 1] ?? {};
   if (role === 'last-timer') return event?.type === 'timer' ? atLastTimer(step, event.name, run) : undefined;
@@ -100,7 +104,7 @@ function inStep({ step, role, asked }: WrongStep, run: RecordedRun, other?: Eval
   const value = atField(payloadOf(asked.effect), field, run) ?? atArgument(asked, field, run);
   if (value !== undefined) return value;
   const sender = senderOf(asked.effect, asked.during, run);
-  return field === undefined ? atAction(sender, run, other) : { at: sender, kind: 'value' };
+  return field === undefined ? atAction(sender, run, hasOtherLine) : { at: sender, kind: 'value' };
 }
 
 /** The condition that skipped setting a timer again, or else the last thing that its handler did. */

@@ -64,10 +64,10 @@ export function beforeCrash(origin: Origin, run: RecordedRun): Origin {
   const { at, read } = origin;
   const old = isComputation(at) ? undefined : restarts?.beforeCrash(at, read, graph, steps);
   if (old === undefined) return origin;
-  // A put after the last write should have had its value.
+  // After a put that followed the last write, either that put left the field out, or the restart loaded something else.
   const stored = trailOf(read, graph).find(({ call }) => call.step < at.call.step);
   if (old.isLost && stored !== undefined && stored.end > old.at.end)
-    return { at: stored, read, isLost: true };
+    return stored.site.node.type === 'ObjectExpression' ? { at: stored, read, isLost: true } : origin;
   const isLost = old.isLost || origin.isLost === true;
   return beforeCrash({ at: old.at, read, isLost, isUndoing: isUndoing(old.at, run) }, run);
 }

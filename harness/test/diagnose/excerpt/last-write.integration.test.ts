@@ -152,6 +152,42 @@ it('two effects that contradict each other show the line of each, and no other t
   expect(chain).not.toContain('isRepeated');
 });
 
+it('two effects of one line that contradict each other show its condition instead', async () => {
+  const check = emitsTwice(
+    [
+      ['take', 'a'],
+      ['free', 'a'],
+      ['take', 'a'],
+    ],
+    (first) => ({ contradicts: first }),
+  );
+  const chain = await chainOf(lockWith(SPELLINGS[0]), check);
+  expect(chain.match(/^in .*/gm)).toEqual(['in onRequest', 'in free, which changed this.locks at 20 ms']);
+});
+
+it.each([
+  [
+    'loads another field',
+    '{ total: this.total, n }',
+    'saved.n',
+    /in onStart, which wrote this.total at 30 ms\n/,
+  ],
+  ['left the field out', '{ n }', 'saved.total', /which made the object that lacks the field at 20 ms\n/],
+])('a value that a restart changed shows the line that %s', async (_, stored, loaded, caption) => {
+  const text = nodeWith(`total = 0;
+    onStart() {
+      const saved = this.env.storage.get('state');
+      if (saved) this.total = ${loaded};
+    }
+    onRequest(client, { n }) {
+      if (n === 0) return this.env.emit({ type: 'is', value: this.total });
+      this.total += n;
+      this.env.storage.put('state', ${stored});
+      this.env.storage.sync();
+    }`);
+  expect(await chainOf(text, answers([1, 2, 'restart', 0], 3))).toMatch(caption);
+});
+
 it('a failed check of one field shows the last write of that field', async () => {
   const text = 'export class A {\nround = 0;\nnext() {\nthis.round++;\n}\nclear() { this.votes = 1; }\n}';
   const check = ({ A }) => {
