@@ -35,10 +35,7 @@ export function failureText(
 ): string[] {
   const verdict = verdictText(`${label}  `, explanation, options).trimStart();
   // A command that we wrap can't be pasted.
-  const next = [options.hints && `Hints: ${options.hints}`, command].flatMap((line) =>
-    line ? INDENT + line : [],
-  );
-  return [...evidenceText(explanation, options), [verdict, ...next].join('\n')];
+  return [...evidenceText(explanation, options), command ? `${verdict}\n${INDENT}${command}` : verdict];
 }
 
 function verdictText(
@@ -60,17 +57,20 @@ function verdictText(
 }
 
 function evidenceText(explanation: Explanation, options: Options): string[] {
-  const { terminal } = options;
+  const { terminal, hints } = options;
   const { where, callers } = explanation;
   const pointers = [
     where && paragraph(terminal, where, INDENT),
     callers && paragraph(terminal, `Calls: ${callers}`, INDENT.repeat(2), INDENT),
   ];
-  return [
+  const texts = [
     ...runText(explanation, options),
     ...excerptText(explanation, options),
     pointers.filter(Boolean).join('\n'),
   ].filter((text) => text !== '');
+  // Below the verdict, this row could push it out of a small terminal.
+  if (hints) texts.push([...texts.splice(-1), `${INDENT}Hints: ${hints}`].join('\n'));
+  return texts;
 }
 
 function runText(explanation: Explanation, { terminal, hasAllTraffic }: Options): string[] {

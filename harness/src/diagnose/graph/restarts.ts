@@ -55,7 +55,7 @@ export class Restarts {
     const changes = this.#changes.flatMap((change) => {
       const { values, restartStep, accesses } = change;
       const own = differs(values) ? accesses.at(-1) : undefined;
-      const holder = own && evaluations.findLast((one) => isReadOf(own, one, graph));
+      const holder = own && evaluations.find((one) => isReadOf(own, one, graph));
       if (own === undefined || holder === undefined) return [];
       const isSince = ({ call }: Evaluation): boolean => restartStep < call.step && call.step < step;
       return writesTo(own, values, graph).some(isSince) ? [] : { ...change, read: holder.parent ?? holder };
