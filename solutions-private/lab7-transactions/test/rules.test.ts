@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { Findings } from '../../../harness/src/sim/findings.ts';
 import { bankRules } from '../../../labs/lab7-transactions/checks/rules.ts';
 
 const TIMER = { type: 'timer', name: 'tick' };
@@ -101,11 +100,5 @@ it('names a wrong value, but leads no adversary to it', () => {
     [20, 2, deliver(0, yes(0))],
     [20, 2, deliver(1, yes(1)), send(0, commit(0, { ann: 7 }))],
   );
-  const findings = new Findings({ violations: found.map((violation) => ({ violation, step: 3, time: 20 })) });
-  findings.guarded.add('atomicity');
-  findings.reignStarts.push(0);
-  const cause = findings.causeOf({ guarantee: { id: 'atomicity', kind: 'safety' } });
-  expect(cause?.violation.rule).toBe('executes-votes');
-  expect(findings.leads).toEqual([]);
-  expect(findings.isEndangered).toBe(false);
+  expect(found).toMatchObject([{ rule: 'executes-votes', isPassive: true }]);
 });
