@@ -1,7 +1,7 @@
 /** The tool that created a result. Each release needs a new version, also in package.json: npm doesn't install the same one twice. */
 export const TOOL = {
   name: 'distributed-systems-labs',
-  version: '10.0.0',
+  version: '11.0.0',
   node: process.version,
 } as const;
 
