@@ -215,6 +215,7 @@ async function explore(lab: Lab, course: Course, folder: string, options: LabOpt
   const { serveStepper } = await import('../../feedback/viewer/stepper/command.ts');
   return serveStepper(lab, {
     folder,
+    isSolution: options.solution === true,
     only,
     watch,
     from: from === undefined ? undefined : await requireShrunk(lab, course, folder, options, from),

@@ -100,7 +100,12 @@ function Texts({ layout, placed, selected, onSelect }: RowProps & Selection): JS
           role: 'button',
           tabindex: 0,
           onClick: () => onSelect(next),
-          onKeyDown: ({ key }) => (key === 'Enter' || key === ' ') && onSelect(next),
+          onKeyDown: (event) => {
+            if (event.key !== 'Enter' && event.key !== ' ') return;
+            // Space would also scroll the row out of view.
+            event.preventDefault();
+            onSelect(next);
+          },
         };
   return (
     <g

@@ -15,6 +15,8 @@ import { type Beginning, Stepping } from './stepping.ts';
 
 interface StepperOptions {
   readonly folder: string;
+  /** Whether `folder` has the reference solution, which a class must not see by accident. */
+  readonly isSolution: boolean;
   /** A saved run; the stepper starts at its end. */
   readonly from: SavedFailure | undefined;
   /** Part of the id or title of an exploration. */
@@ -34,7 +36,7 @@ export async function serveStepper(lab: Lab, options: StepperOptions): Promise<n
   const loaded = await loadForStepping(lab, folder);
   if (!('job' in loaded))
     throw new UsageError(`Fix these errors first:\n${loaded.map((line) => plainText(line)).join('\n')}`);
-  const stepping = new Stepping(lab, loaded, options.again);
+  const stepping = new Stepping(lab, loaded, options.again, options.isSolution);
   const first = await stepping.begin(beginning);
   if (first.run === undefined) {
     stepping.stop();

@@ -23,6 +23,8 @@ export interface PageRun {
   readonly page: PageData & { readonly trace: Trace };
   readonly view: Omit<SessionView, 'report'>;
   readonly explorations: readonly { readonly id: string; readonly title: string }[];
+  /** The page hides the code of the reference solution until a button is pressed. */
+  readonly isSolution: boolean;
 }
 
 /** A message to the page. An answer has the id of its request; an update has none. */

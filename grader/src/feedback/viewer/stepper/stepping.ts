@@ -23,16 +23,18 @@ export interface Beginning {
 export class Stepping {
   readonly #lab: Lab;
   readonly #again: (file: string) => string;
+  readonly #isSolution: boolean;
   #loaded: Loaded;
   #process = new StepperProcess();
   #explorations: PageRun['explorations'] = [];
   /** The exploration, and the run up to the current position. */
   #current: { readonly check: string; readonly failure: CheckFailure; readonly run: PageRun } | undefined;
 
-  constructor(lab: Lab, loaded: Loaded, again: (file: string) => string) {
+  constructor(lab: Lab, loaded: Loaded, again: (file: string) => string, isSolution: boolean) {
     this.#lab = lab;
     this.#loaded = loaded;
     this.#again = again;
+    this.#isSolution = isSolution;
   }
 
   /** The run to send to a newly opened page. */
@@ -110,7 +112,12 @@ export class Stepping {
     );
     const labels = { ...page.labels, ...messageLabels(this.#lab.manifest, requests) };
     const states = report.run?.states;
-    const run = { page: { ...page, trace, labels, states }, view: shown, explorations: this.#explorations };
+    const run = {
+      page: { ...page, trace, labels, states },
+      view: shown,
+      explorations: this.#explorations,
+      isSolution: this.#isSolution,
+    };
     this.#current = { check, failure, run };
     return { run, search, stopped, error };
   }
@@ -123,7 +130,9 @@ export class Stepping {
     const command = this.#again(saved.fileOf(check));
     saved.save(check, true, failure);
     const picture = saved.pictureOf(check);
-    const page = pageOf(this.#lab, check, failure, { replay: command, code: this.#loaded.code });
+    // A saved page has no button that hides the code.
+    const code = this.#isSolution ? undefined : this.#loaded.code;
+    const page = pageOf(this.#lab, check, failure, { replay: command, code });
     writePicturePage(picture, { ...page, states: run.page.states });
     return { saved: { picture, command } };
   }

@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { applyMutant, readMutants } from '../../../../src/authoring/lab/mutants.ts';
+import { applyMutant, readMutants, readReference } from '../../../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../../../src/course/catalogue.ts';
 import { runCommand } from '../../../run-command.ts';
 import { scratchFolder } from '../../../scratch-folder.ts';
@@ -217,6 +217,115 @@ describe('--explore', () => {
     const { stderr, exitCode } = await lab4('--explore', '--only', 'ac-random');
     expect(stderr).toContain('ac-random');
     expect(exitCode).toBe(2);
+  });
+});
+
+describe('the keyboard', () => {
+  /** The name of the control that has the focus. */
+  const focus = (page: Page) =>
+    page.evaluate(() => {
+      const control = document.querySelector(':focus:enabled');
+      return control?.getAttribute('aria-label') ?? control?.textContent;
+    });
+
+  it('keeps its focus after each step, and after going back', async () => {
+    const address = await explore('lab4', '--impl', impl, '--only', 'ex-node-crash');
+    const { page, complaints } = await open(browser, address);
+    const press = async (key: string, step: number) => {
+      await page.keyboard.press(key);
+      await poll(() => steps(page)).toBe(step);
+    };
+    await sendPrepares(page);
+    await button(page, 'Lose prepare(round 3) from 0 to 1').focus();
+    await press('Space', 6);
+    expect(await focus(page)).toBe('Deliver prepare(round 3) from 0 to 2');
+    await press('Enter', 7);
+    expect(await focus(page)).toMatch(/^Deliver promise.* from 2 to 0/);
+    expect(await violationsOf(page)).toEqual([]);
+
+    await page.locator('.event[data-step="5"]').press('Space');
+    expect(await page.locator('.event:focus').getAttribute('aria-current')).toBe('step');
+    await button(page, 'Go back to this step').focus();
+    await press('Enter', 5);
+    expect(await focus(page)).toBe('Deliver prepare(round 3) from 0 to 0');
+    await press('Space', 6);
+    await page.getByLabel('Crash node 0 during this step').press('ArrowDown');
+    await poll(() => page.locator('.event-crash').count()).toBe(1);
+    await poll(() => focus(page)).toMatch(/^Deliver prepare/);
+
+    await button(page, 'Undo').focus();
+    await press('Enter', 5);
+    await press('Enter', 4);
+    expect(await focus(page)).toBe('← Undo');
+    await press('Enter', 3);
+    expect(await focus(page)).toBe(await page.locator('.next .request').first().textContent());
+    await press('Enter', 4);
+    expect(complaints).toEqual([]);
+    await page.close();
+  });
+
+  it('moves to Undo after a step that ends the run', async () => {
+    const file = join(impl, 'paxos-node.ts');
+    const handler = /\n {2}(?:override )?onMessage\([^)]*\)[^{]*\{/;
+    writeFileSync(file, readFileSync(file, 'utf8').replace(handler, "$&\n    throw new Error('no');"));
+    const { page } = await open(browser, await explore('lab4', '--impl', impl, '--only', 'ex-node-crash'));
+    await sendPrepares(page);
+    await button(page, 'Deliver prepare').press('Enter');
+    await poll(() => page.locator('.next').count()).toBe(0);
+    expect(await focus(page)).toBe('← Undo');
+    await page.close();
+  });
+});
+
+describe('the code in the stepper', () => {
+  it("shows at once if it is a student's", async () => {
+    const { page } = await open(browser, await explore('lab4', '--impl', impl, '--only', 'ex-node-crash'));
+    await sendPrepares(page);
+    await poll(() => page.locator('.code .line').count()).toBeGreaterThan(0);
+    expect(await button(page, 'the code').count()).toBe(0);
+    await page.close();
+  });
+
+  it('is hidden until a button is pressed if it is the solution', async () => {
+    const lines = readReference(readLab(4))
+      .flatMap(({ text }) => text.split('\n'))
+      .map((line) => line.trim())
+      .filter((line) => line.length > 20);
+    const linesIn = (text: string) => lines.filter((line) => text.includes(line));
+    const address = await explore('lab4', '--solution', '--only', 'ex-node-crash');
+    const { page, complaints } = await open(browser, address);
+    const shown = async () =>
+      linesIn(
+        await page.$$eval('main, [title]', (all) =>
+          all.map((one) => `${one.textContent} ${one.getAttribute('title')}`).join('\n'),
+        ),
+      );
+    await sendPrepares(page);
+    await button(page, 'Deliver prepare(round 3) from 0 to 1').click();
+    await poll(() => steps(page)).toBe(6);
+    for (const step of [6, 5, 4]) {
+      await page.locator(`.event[data-step="${step}"]`).click();
+      expect(await shown()).toEqual([]);
+    }
+    await page.locator('.event[data-step="5"]').click();
+    expect(await page.textContent('.effects')).toContain('sends prepare(round 3)');
+    expect(await violationsOf(page)).toEqual([]);
+    await button(page, 'Save').click();
+    await poll(() => status(page)).toContain('lab4-ex-node-crash.html');
+    expect(linesIn(readFileSync(join(home, '.lab', 'lab4-ex-node-crash.html'), 'utf8'))).toEqual([]);
+
+    await button(page, 'Show the code').press('Enter');
+    await poll(shown).not.toEqual([]);
+    expect(await page.textContent('.step-title small')).toBe('step 5');
+    expect(await violationsOf(page)).toEqual([]);
+    await page.keyboard.press('Enter');
+    await poll(shown).toEqual([]);
+    await button(page, 'Show the code').click();
+    await page.reload();
+    await poll(() => steps(page)).toBe(6);
+    expect(await shown()).toEqual([]);
+    expect(complaints).toEqual([]);
+    await page.close();
   });
 });
 

@@ -1,5 +1,5 @@
 import { type Choice, formatEffect, type TraceStep } from 'harness/trace';
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { label, plainText } from '../../../../plain-text.ts';
 import { wholePicture } from '../../../picture/picture.ts';
@@ -14,6 +14,7 @@ import { LogTable } from '../../logs/log-table.tsx';
 import { StateTable } from '../../states/state-table.tsx';
 import type { PageRun } from '../messages.ts';
 import { formatSearch } from '../search-text.ts';
+import { useFocusInView, useKeptFocus } from './kept-focus.ts';
 import { NextEvents } from './next-events.tsx';
 import { type Asked, useConnection } from './socket.ts';
 
@@ -21,6 +22,8 @@ import { type Asked, useConnection } from './socket.ts';
 export function Stepper(): JSX.Element {
   const { run, news, isBusy, isLost, ask } = useConnection();
   const [isSearching, setSearching] = useState(false);
+  const [isCodeShown, setCodeShown] = useState(false);
+  useKeptFocus();
   const at = run?.view.at;
   useEffect(() => {
     if (!isSearching || at === undefined) return;
@@ -36,7 +39,13 @@ export function Stepper(): JSX.Element {
   const { search, saved, error, stopped } = news;
   return (
     <main class="page stepper" aria-busy={isBusy}>
-      <Header run={run} isSearching={isSearching} onStop={() => setSearching(false)} act={act} />
+      <Header run={run} isSearching={isSearching} onStop={() => setSearching(false)} act={act}>
+        {run.isSolution ? (
+          <button type="button" onClick={() => setCodeShown(!isCodeShown)}>
+            {isCodeShown ? 'Hide the code' : 'Show the code'}
+          </button>
+        ) : null}
+      </Header>
       <p class={`status${error === undefined && !isLost ? '' : ' bad'}`} role="status">
         {isLost
           ? LOST
@@ -56,7 +65,7 @@ export function Stepper(): JSX.Element {
           </>
         )}
       </p>
-      <Run run={run} act={act} />
+      <Run run={run} act={act} hasCode={isCodeShown || !run.isSolution} />
     </main>
   );
 }
@@ -68,17 +77,26 @@ interface PartProps {
   readonly act: (asked: Asked) => void;
 }
 
+interface HeaderProps extends PartProps {
+  readonly isSearching: boolean;
+  readonly onStop: () => void;
+  /** More buttons, after those that change the run. */
+  readonly children: ComponentChildren;
+}
+
 function Header({
   run: { page, view, explorations },
   isSearching,
   onStop,
   act,
-}: PartProps & { readonly isSearching: boolean; readonly onStop: () => void }): JSX.Element {
+  children,
+}: HeaderProps): JSX.Element {
   const { at, next, positions, isViolated, hasThrown } = view;
   const isTimed = view.after !== undefined;
-  const goTo = (target: number | undefined, text: string) => (
+  const goTo = (target: number | undefined, text: string, className?: string) => (
     <button
       type="button"
+      class={className}
       disabled={target === undefined}
       onClick={() => act({ type: 'view', at: target ?? at })}
     >
@@ -91,7 +109,7 @@ function Header({
     <header>
       <nav aria-label="Run">
         {isTimed ? goTo(positions.length > 1 ? positions[0]?.at : undefined, 'Start') : null}
-        {goTo(positions.at(-2)?.at, isTimed ? '← Back' : '← Undo')}
+        {goTo(positions.at(-2)?.at, isTimed ? '← Back' : '← Undo', 'back')}
         {goTo(next, isTimed ? 'Next step →' : 'Redo →')}
         {isTimed ? null : (
           <button type="button" onClick={() => act({ type: 'save' })}>
@@ -112,6 +130,7 @@ function Header({
             Find a violation from here
           </button>
         )}
+        {children}
       </nav>
       <p class="crumbs">
         {label(page.lab, 100)}
@@ -144,8 +163,10 @@ function Header({
 }
 
 /** The run so far with everything that can happen next, and the code and state of the selected step. */
-function Run({ run, act }: PartProps): JSX.Element {
-  const { page, view } = run;
+function Run({ run, act, hasCode }: PartProps & { readonly hasCode: boolean }): JSX.Element {
+  const { view } = run;
+  // Each excerpt is cut from `files`.
+  const page = hasCode ? run.page : { ...run.page, files: undefined };
   const { trace, wrong, labels, states } = page;
   const { steps } = trace;
   const last = steps.at(-1)?.step;
@@ -155,9 +176,12 @@ function Run({ run, act }: PartProps): JSX.Element {
     setSelected(isNew ? wrong.step : last);
   }, [view, wrong, last]);
   const bug = page.place && { ...page.place, isWrong: true };
-  const picture = useMemo(() => wholePicture(runOf(page)), [page]);
+  const picture = useMemo(() => wholePicture(runOf(run.page)), [run.page]);
   const chosen = steps.find(({ step }) => step === selected);
   useStepKeys(chosen, steps, wrong?.step, setSelected);
+  // Selecting a step replaces controls too, and renders only this component.
+  useKeptFocus();
+  useFocusInView(view);
   return (
     <div class="panes">
       <section class="pane" aria-label="Run">
