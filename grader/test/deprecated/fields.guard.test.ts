@@ -11,7 +11,7 @@ import { runCommand } from '../run-command.ts';
 
 const readJson = (...path) => JSON.parse(readFileSync(join(...path), 'utf8'));
 
-const RELEASES = [1, 2, 4, 5, 6, 7, 8, 9];
+const RELEASES = [1, 2, 4, 5, 6, 7, 8, 9, 10];
 
 it('keeps all fields of the results of each release, which can be read again', () => {
   // Later releases carried on the term of earlier ones, so many results are the same.

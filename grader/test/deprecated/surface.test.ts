@@ -23,7 +23,7 @@ function exportedNames(path) {
   });
 }
 
-describe.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('release %i', (release) => {
+describe.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])('release %i', (release) => {
   const surface = readJson(import.meta.dirname, `release-${release}.json`);
 
   it('keeps its scripts', () => {

@@ -382,7 +382,17 @@ it.each(['our clone', 'a copy without history', 'the fork, reset to our files'])
 );
 
 it('knows the files of each release with `init`, and the private ones only with a staff checkout', () => {
-  for (const version of ['0.1.0', '4.0.0', '5.0.0', '6.0.0', '7.0.0', '8.0.0', '9.0.0', TOOL.version]) {
+  for (const version of [
+    '0.1.0',
+    '4.0.0',
+    '5.0.0',
+    '6.0.0',
+    '7.0.0',
+    '8.0.0',
+    '9.0.0',
+    '10.0.0',
+    TOOL.version,
+  ]) {
     const has = (staff) =>
       [HANDOUT, SOLUTION].map((path) => releasedIds(version, staff, new Map(), new Map()).has(path));
     expect([has(undefined), has(toolRoot())], version).toEqual([
