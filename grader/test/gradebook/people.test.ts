@@ -209,6 +209,9 @@ describe('a change to the roster', () => {
   it('refuses an answer that names a third student', () => {
     const folder = changed([ANN, BOB], [...SWAPPED, 'Cat,3,cat,,']);
     expect(() => take(folder, rename('ann', 'cat'))).toThrow('--new must be ann or bob');
+    expect(() => take(folder, rename('marks.csv, row 9', 'bob'))).toThrow(
+      '`npm run deadline` lists the open',
+    );
     expect(questionsIn(folder)).toHaveLength(1);
   });
 
