@@ -1,4 +1,4 @@
-// Your own tests, which aren't graded. Run them with:  npm run lab7 -- --test
+// Your own tests, which cost no points. Run them with:  npm run lab7 -- --test
 // docs/for-students/own-tests.md lists what a scenario can do.
 import {
   expect,

@@ -6,6 +6,7 @@ import yargs from 'yargs';
 import { requireNamedTool } from '../authoring/course/installed-tool.ts';
 import { missingPackage } from '../course/broken-installation.ts';
 import { STAFF_SCRIPTS } from '../course/command-list.ts';
+import { isSelfStudy, SELF_STUDY_COMMANDS } from '../course/self-study.ts';
 import { exitIfOutOfDescriptors, systemFault } from '../files/system-fault.ts';
 import { UsageError } from '../usage-error.ts';
 import { generalCommands } from './commands.ts';
@@ -25,14 +26,17 @@ export async function execute(
   };
   // pnpm passes on the separator that npm removes.
   const args = given[1] === '--' ? given.toSpliced(1, 1) : given;
-  const answer = aboutTool(args);
+  const isAlone = hasCourse() && isSelfStudy(courseRoot());
+  const answer = aboutTool(args, isAlone ? ['labN', ...SELF_STUDY_COMMANDS] : undefined);
   if (answer !== undefined) {
     console.log(answer);
     return 0;
   }
   const [name = ''] = args;
   const commands = [...(hasCourse() ? labCommands() : []), ...generalCommands(execute)];
-  const names = [...new Set([...commands.map(nameOf), ...STAFF_SCRIPTS])];
+  const names = isAlone
+    ? [...labCommands().map(nameOf), ...SELF_STUDY_COMMANDS]
+    : [...new Set([...commands.map(nameOf), ...STAFF_SCRIPTS])];
   requireCommand(args[0], names);
   if (STAFF_SCRIPTS.includes(name) && hasCourse() && !args.includes('--help')) requireNamedTool(courseRoot());
   // Students don't wait for the code of these.
@@ -138,7 +142,7 @@ export async function runInWorkingDirectory(args: readonly string[]): Promise<nu
 
 function needsCourse(args: readonly string[]): boolean {
   const [name = 'help'] = args;
-  if (name === 'init' || name === 'help' || args.includes('--version')) return false;
+  if (['init', 'learn', 'help'].includes(name) || args.includes('--version')) return false;
   // The options of a lab depend on its manifest.
   return !args.includes('--help') || /^lab\d/.test(name);
 }

@@ -20,6 +20,22 @@ export const generalCommands = (
   execute: (args: readonly string[]) => Promise<number>,
 ): readonly Command[] => [
   command({
+    name: 'learn <folder>',
+    purpose:
+      'Creates a git repository with all labs, for learning alone. On a folder that it made, it updates the tool and the labs, and leaves your files alone.',
+    example: '../my-labs',
+    options: () => ({ folder: { ...text('A new or empty folder, or one to update'), demandOption: true } }),
+    run: async ({ folder }) => (await import('./staff/authoring/learn.ts')).learnCommand(folder),
+  }),
+  command({
+    name: 'start',
+    purpose:
+      'Shows each lab with the points of its last check, and the command to run next. It runs no check.',
+    example: '',
+    options: () => ({}),
+    run: async () => (await import('./student/start.ts')).start(courseRoot()),
+  }),
+  command({
     name: 'init <folder>',
     purpose: 'Staff: creates a course with all labs.',
     example: 'my-course --staff ../distributed-systems-labs',

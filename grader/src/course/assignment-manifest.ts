@@ -12,6 +12,8 @@ export const MANIFEST = 'handout.json';
 export const HandoutManifest = z.strictObject({
   schema: z.literal('lab-handout/1'),
   tool: z.strictObject({ name: z.string(), version: z.string() }),
+  /** `learn` made this repository, and it belongs to no course. */
+  isSelfStudy: z.literal(true).optional(),
   labs: z.array(z.string().regex(LAB_ID)),
   /** The student's folders. Updates don't change files in them. */
   student: z.array(z.string()),

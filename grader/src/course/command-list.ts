@@ -5,6 +5,10 @@ export const COMMAND_GROUPS: Readonly<Record<string, Readonly<Record<string, str
     feedback: 'Check the labs that you have begun',
     test: 'Run your own tests of the labs that you changed',
   },
+  'Learning alone': {
+    learn: 'Create a repository with all labs for yourself, or update it',
+    start: 'Show your points there, and what to do next',
+  },
   'Setting up a course': {
     init: 'Create a course',
     update: 'Take over a new version of the tool and its labs',
@@ -66,5 +70,5 @@ export const COMMAND_NAMES: readonly string[] = Object.values(COMMAND_GROUPS).fl
 
 /** The commands that need the tool that the course names. */
 export const STAFF_SCRIPTS: readonly string[] = COMMAND_NAMES.filter(
-  (name) => !['labN', 'feedback', 'test', 'init', 'update', 'bench'].includes(name),
+  (name) => !['labN', 'feedback', 'test', 'learn', 'start', 'init', 'update', 'bench'].includes(name),
 );

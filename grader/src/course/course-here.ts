@@ -7,12 +7,14 @@ import { courseRoot } from 'harness/runtime';
 import { readText } from '../files/text.ts';
 import { BrokenLab, builtPart, canBuild, labFolders } from './built-labs.ts';
 import { type Course, readCourse } from './policy/course.ts';
+import { isSelfStudy, SELF_STUDY } from './self-study.ts';
 import { withStages } from './stages.ts';
 
 export const FILE = 'labs/course.json';
 
 /** The course of this repository. Its dates may not be known yet. Throws `UsageError` if it is invalid, or doesn't fit its labs. */
 export function readCourseHere(): Course {
+  if (isSelfStudy(courseRoot())) return SELF_STUDY;
   const course = readCourse(textHere(), FILE);
   // Students get labs that already have the course's stages.
   if (canBuild()) for (const lab of course.labs) requireValidStages(lab);

@@ -12,7 +12,7 @@ interface Scored {
 const TOTAL = 100;
 
 /** Scales `weights` to whole numbers that add up to `total`. The largest remainders are rounded up. */
-function apportion(weights: readonly number[], total: number): number[] {
+export function apportion(weights: readonly number[], total: number): number[] {
   const all = sum(weights);
   const exact = weights.map((weight) => (all === 0 ? total / weights.length : (weight * total) / all));
   const order = [...exact.entries()].sort(([, a], [, b]) => (b % 1) - (a % 1)).map(([i]) => i);

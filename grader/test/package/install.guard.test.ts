@@ -133,6 +133,13 @@ describe('the tool, installed from a git URL', () => {
     expect((await dsLabs('lab3 --check', 2, home)).stderr).toContain('ds-labs init');
   });
 
+  it('makes a repository for learning alone, outside a course', async () => {
+    await npx('learn my-labs', 0, home);
+    await run(join(home, 'my-labs'), ['npm', 'ci']);
+    const { stdout } = await run(join(home, 'my-labs'), ['npm', 'start']);
+    expect(stdout).toMatch(/Lab 7.*npm run lab1 -- --check/s);
+  });
+
   it('has entry points that Node imports, with types', async () => {
     const code = `
       import { Node } from '${TOOL.name}/student';

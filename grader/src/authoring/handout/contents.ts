@@ -16,6 +16,7 @@ import { listFiles } from '../../files/list.ts';
 import { readText } from '../../files/text.ts';
 import { plainText } from '../../plain-text.ts';
 import { keepHandedOut } from '../../submissions/starter-history.ts';
+import { withCoursePassages } from './course-passages.ts';
 import { editorSettings } from './editor-settings.ts';
 import { folderFiles } from './folder-files.ts';
 import { importedPackages } from './imports.ts';
@@ -25,18 +26,47 @@ import { droppedPictures, stagedText } from './staged-text.ts';
 import { toolFiles } from './tool-files.ts';
 
 const GUIDES = 'docs/for-students';
+const PAGE = /^(docs\/.*|labs\/[^/]+\/README)\.md$/;
+
+/** How the repository of a course's student differs from that of a person who learns alone. */
+export interface Edition {
+  /** These are added to the files of the tool and the labs, or replace them. */
+  readonly ownFiles: Tree;
+  readonly leftOut?: RegExp;
+  /** The scripts beside those of the labs. */
+  readonly commands: readonly string[];
+  /** Gets the text of each handout and guide. */
+  readonly editPage: (text: string) => string;
+  readonly isSelfStudy?: true;
+}
 
 /** Creates the files of the assignment repository for `labs` of the course `root`. The same input gives the same bytes. */
 export async function handoutTree(root: string, labs: readonly Lab[]): Promise<Tree> {
+  const rules = rulesPage(readAnnouncedCourse(readText(join(root, COURSE), 'json'), COURSE));
+  const tree = repositoryTree(root, labs, {
+    ownFiles: new Map([
+      [COURSE, readFileSync(join(root, COURSE))],
+      ['RULES.md', Buffer.from(rules)],
+    ]),
+    commands: ['feedback', 'test'],
+    editPage: withCoursePassages,
+  });
+  keepHandedOut(root, labs);
+  return tree;
+}
+
+export function repositoryTree(root: string, labs: readonly Lab[], edition: Edition): Tree {
   for (const lab of labs) requireValidPoints(lab);
   const manifests = labs.map(({ manifest }) => manifest);
   const ofLabs = labFiles(root, manifests);
   const tool = toolFiles();
-  const tree = new Map([...ofLabs, ...tool.files, ...guides(root, labs)]);
+  const tree = new Map([...ofLabs, ...tool.files, ...guides(root, labs), ...edition.ownFiles]);
   const text = (path: string) => tree.get(path)?.toString('utf8') ?? '';
   const set = (path: string, content: string) => tree.set(path, Buffer.from(content));
-  tree.set(COURSE, readFileSync(join(root, COURSE)));
-  set('RULES.md', rulesPage(readAnnouncedCourse(readText(join(root, COURSE), 'json'), COURSE)));
+  for (const path of tree.keys()) {
+    if (edition.leftOut?.test(path)) tree.delete(path);
+    else if (PAGE.test(path)) set(path, edition.editPage(text(path)));
+  }
   for (const [name, content] of prebuiltFiles(labs)) set(`dist/${name}`, content);
   for (const lab of labs) {
     const [path, whole] = [
@@ -50,7 +80,7 @@ export async function handoutTree(root: string, labs: readonly Lab[]): Promise<T
       set(ruleExamplesPath(lab), formatRuleExamples(readRuleExamples(lab, root)));
   }
 
-  const commands = [...manifests.map(({ id }) => id), 'feedback', 'test'];
+  const commands = [...manifests.map(({ id }) => id), ...edition.commands];
   const packages = handoutPackages(
     tool.versions,
     [...tool.packages, ...importedPackages(ofLabs)],
@@ -78,13 +108,13 @@ export async function handoutTree(root: string, labs: readonly Lab[]): Promise<T
   const manifest: HandoutManifest = {
     schema: 'lab-handout/1',
     tool: { name: TOOL.name, version: TOOL.version },
+    ...(edition.isSelfStudy && { isSelfStudy: true }),
     labs: labs.map(({ manifest: { id } }) => id),
     student: ['skeletons'],
     given,
     files: hashesOf(tree),
   };
   set(MANIFEST, formatJson(HandoutManifest.parse(manifest)));
-  keepHandedOut(root, labs);
   return new Map([...tree].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 

@@ -5,13 +5,14 @@ import { UsageError } from '../../usage-error.ts';
 
 const INDENT = 14;
 
-/** The answer to `ds-labs --version` or `ds-labs --help`. Undefined for other arguments. */
-export function aboutTool(args: readonly string[]): string | undefined {
+/** The answer to `ds-labs --version` or `ds-labs --help`. Undefined for other arguments. `only`: the commands to list, if not all. */
+export function aboutTool(args: readonly string[], only?: readonly string[]): string | undefined {
   if (args[0] === '--version') return TOOL.version;
   if (args.length !== 1 || (args[0] !== '--help' && args[0] !== 'help')) return undefined;
   const purposes = new Map(Object.values(COMMAND_GROUPS).flatMap((commands) => Object.entries(commands)));
   const format = (title: string, names: readonly string[]): string =>
     [`${title}:`, ...names.map((name) => `  ${name.padEnd(INDENT)}${purposes.get(name)}`)].join('\n');
+  if (only !== undefined) return format('Commands', only);
   const groups = Object.entries(COMMAND_GROUPS).map(([title, commands]) =>
     format(
       title,

@@ -1,7 +1,7 @@
 /** `--check` and `--replay`: runs the checks, and shows their result. */
 import { existsSync } from 'node:fs';
-import { editorDebuggerEnv } from 'harness/runtime';
-import type { Lab } from '../../course/catalogue.ts';
+import { courseRoot, editorDebuggerEnv } from 'harness/runtime';
+import { type Lab, skeletonFolder } from '../../course/catalogue.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { currentFinding } from '../../feedback/terminal/findings.ts';
 import { ProgressLine } from '../../feedback/terminal/progress.ts';
@@ -17,6 +17,7 @@ import { type CheckFlags, formatOf } from './check-flags.ts';
 import { CheckScreen } from './check-screen.ts';
 import { findNamed, type NamedFailure } from './failure-names.ts';
 import { printNote } from './notes.ts';
+import { recordProgress } from './progress-record.ts';
 import { purposeOf } from './purpose-of.ts';
 
 /** Checks the files as they are now. `--watch` calls it after each change. */
@@ -47,6 +48,8 @@ export function checkOf(lab: Lab, course: Course, folder: string, flags: CheckFl
     };
     const checked = await checkSubmission(lab, course, folder, purpose, { report, signal });
 
+    if (course.isSelfStudy && folder === skeletonFolder(lab))
+      recordProgress(courseRoot(), lab, checked.result);
     if (checked.isDrawn) drawFailures(lab, checked, (check) => screen.again(check));
     return { result: checked.result, view: screen.whole(checked, ms), belowHead: screen.body(checked, ms) };
   };

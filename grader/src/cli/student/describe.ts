@@ -18,9 +18,17 @@ export function describeLab(lab: Lab, course: Course, terminal: Terminal): strin
     const bonus = part.bonus === true ? ' (bonus, not counted)' : '';
     return row(terminal, `  ${part.title}${bonus}`, `${points} points`, '    ');
   });
-  const hidden = lab.staff
-    ? []
-    : [row(terminal, '  Hidden checks, run when your work is graded', `${lab.hiddenPoints} points`, '    ')];
+  const hidden =
+    lab.staff || course.isSelfStudy
+      ? []
+      : [
+          row(
+            terminal,
+            '  Hidden checks, run when your work is graded',
+            `${lab.hiddenPoints} points`,
+            '    ',
+          ),
+        ];
   const commands = [
     ...(manifest.example === undefined
       ? []

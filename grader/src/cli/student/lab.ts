@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { courseRoot } from 'harness/runtime';
 import type { ArgumentsCamelCase, InferredOptionTypes } from 'yargs';
 import * as z from 'zod';
 import { builtPart } from '../../course/built-labs.ts';
@@ -7,6 +8,7 @@ import { type Lab, labNumbers, privateFolder, readLab, skeletonFolder } from '..
 import { readCourseHere } from '../../course/course-here.ts';
 import { pointsProblem } from '../../course/points.ts';
 import type { Course } from '../../course/policy/course.ts';
+import { isSelfStudy, SELF_STUDY } from '../../course/self-study.ts';
 import { quote } from '../../course/shell-text.ts';
 import { FORMATS as RESULT_FORMATS } from '../../feedback/formats/index.ts';
 import { formatRun, FORMATS as RUN_FORMATS } from '../../feedback/viewer/export/export.ts';
@@ -47,18 +49,18 @@ const OPTIONS = {
   },
   verbose: { ...flag('show all checks, failures and prints'), needs: CHECK_OR_TEST },
   seed: {
-    ...integer('seed', 0, 'use this seed for the random checks (unofficial result)'),
+    ...integer('seed', 0, 'use this seed for the random checks (not your score)'),
     needs: [...CHECK_OR_TEST, 'quiz'],
   },
   deep: {
-    ...flag('make the public half of grading’s longer search, which can take minutes (unofficial result)'),
+    ...flag('search much longer for rare bugs, which can take minutes (not your score)'),
     needs: CHECK,
   },
   open: {
     ...flag('show the failure or the run in your browser'),
     needs: [...CHECK_OR_REPLAY, 'test', 'cluster'],
   },
-  debug: { ...flag('wait for a debugger (unofficial result)'), needs: CHECK_OR_REPLAY },
+  debug: { ...flag('wait for a debugger (not your score)'), needs: CHECK_OR_REPLAY },
   json: { ...flag('print the result as JSON'), needs: CHECK_OR_REPLAY },
   format: {
     type: 'string',
@@ -84,6 +86,12 @@ const OPTIONS = {
   impl: text('Use the files in this folder instead of your folder in skeletons/'),
   solution: flag('Staff: use the reference solution'),
 } as const;
+/** Without a course, the help leaves out the options for staff and their platforms. */
+const SELF_STUDY_OPTIONS = {
+  ...OPTIONS,
+  format: { ...OPTIONS.format, hidden: true },
+  solution: { ...OPTIONS.solution, hidden: true },
+} as const;
 /** The options that say what the command does. Only one of them can be given. */
 const MODES = ['example', 'check', 'replay', 'explore', 'cluster', 'serve', 'test', 'quiz'] as const;
 /** These options exclude `--open`, because they leave no page to open. */
@@ -103,13 +111,14 @@ export function labCommands(): Command[] {
       shouldRecoverOptions: true,
       options: () => {
         const earlier = readLab(number).manifest.builtOn?.lab;
-        if (earlier === undefined) return OPTIONS;
+        const options: typeof OPTIONS = isSelfStudy(courseRoot()) ? SELF_STUDY_OPTIONS : OPTIONS;
+        if (earlier === undefined) return options;
         const own = {
           ...text(`use your own ${earlier}, from skeletons/ or from this folder`),
           mayBeEmpty: true as const,
           needs: CHECK_OR_REPLAY,
         };
-        return { ...OPTIONS, [`own-${earlier}`]: own };
+        return { ...options, [`own-${earlier}`]: own };
       },
       run: (args) => {
         // Compiling a schema takes longer than parsing the few values of a check with it.
@@ -118,7 +127,7 @@ export function labCommands(): Command[] {
         // Otherwise, broken labels would be reported only once a check fails.
         builtPart(lab.manifest.folder, 'labels');
         const own: unknown = { ...args }[`own-${lab.manifest.builtOn?.lab}`];
-        return labCommand(lab, readCourseHere(), {
+        return labCommand(lab, courseOf(args.impl), {
           ...args,
           own: typeof own === 'string' ? own : undefined,
           // The editor's tasks of earlier versions pass an empty text.
@@ -127,6 +136,11 @@ export function labCommands(): Command[] {
       },
     }),
   );
+}
+
+/** A learner's files keep her rules when a clone checks them. They are in `skeletons/LAB` of her repository. */
+function courseOf(impl: string | undefined): Course {
+  return impl !== undefined && isSelfStudy(resolve(impl, '..', '..')) ? SELF_STUDY : readCourseHere();
 }
 
 /** Returns the exit code. */
@@ -227,7 +241,7 @@ function submissionFolder(lab: Lab, options: LabOptions): string {
   if (!options.solution) return options.impl === undefined ? skeletonFolder(lab) : resolve(options.impl);
   if (options.impl !== undefined) throw new UsageError('--solution and --impl exclude each other.');
   if (!existsSync(join(privateFolder(lab), 'solution')))
-    throw new UsageError('--solution is for staff. This repository has no solutions.');
+    throw new UsageError('--solution needs the solutions, which are not in this repository.');
   return join(privateFolder(lab), 'solution');
 }
 

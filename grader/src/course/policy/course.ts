@@ -30,6 +30,8 @@ export type Course<Date extends string | undefined = string | undefined> = Omit<
   readonly lastDay: Date;
   readonly oralExam?: Date;
   readonly slipDays: SlipDays;
+  /** Only the rules of a person who learns alone have this. They come from no file. */
+  readonly isSelfStudy?: true;
 };
 
 /** A course in which all dates are known. */

@@ -23,10 +23,15 @@ export function passMarkOf(course: Pick<Course, 'passAbove' | 'passAt' | 'labs'>
 /** What a result says about passing. */
 export interface PassTerms extends PassMark {
   readonly needsApproval?: true | undefined;
+  readonly isSelfStudy?: true | undefined;
 }
 
 export function passTermsOf(course: Course, lab: string): PassTerms {
-  return { ...passMarkOf(course, lab), ...(needsApproval(course, lab) && { needsApproval: true }) };
+  return {
+    ...passMarkOf(course, lab),
+    ...(needsApproval(course, lab) && { needsApproval: true }),
+    ...(course.isSelfStudy && { isSelfStudy: true }),
+  };
 }
 
 export function passes(score: number | Rational, { passAbove, passAt }: PassMark): boolean {

@@ -8,8 +8,6 @@ import { paragraph, row, type Terminal, table } from '../../terminal-text.ts';
 import { CHECK_MARKS, type CheckMark, markBeside } from '../check-marks.ts';
 import { formatIds } from '../picture/node-ids.ts';
 
-const GRADED_LATER = 'graded later';
-
 export function isInScope({ verdict }: CheckResult): boolean {
   return verdict !== 'not-run';
 }
@@ -42,8 +40,15 @@ interface StageLine {
 }
 
 /** Whether only hidden checks give its points. A tick would suggest that the answers are right. */
-function isGradedLater({ of }: { readonly of: number }, { hiddenNotRun }: Result): boolean {
-  return of === 0 && hiddenNotRun > 0;
+function isGradedLater(
+  { of }: { readonly of: number },
+  { hiddenNotRun, isSelfStudy, scope }: Result,
+): boolean {
+  return of === 0 && (hiddenNotRun > 0 || (isSelfStudy === true && scope === 'public'));
+}
+
+function gradedLaterText({ isSelfStudy }: Result): string {
+  return isSelfStudy ? 'hidden checks only' : 'graded later';
 }
 
 function markOf(stage: StageLine, result: Result): CheckMark {
@@ -129,7 +134,7 @@ export function stageList(result: Result, terminal: Terminal): string {
     const points = `${String(stage.points).padStart(2)} of ${String(stage.of).padStart(2)}`;
     return [
       `  ${colouredMark(terminal, stage.mark)} ${stage.title}`,
-      isGradedLater(stage, result) ? GRADED_LATER : points,
+      isGradedLater(stage, result) ? gradedLaterText(result) : points,
       terminal.colour.dim(stage.note),
     ];
   });
@@ -157,7 +162,7 @@ export function checkList(result: Result, terminal: Terminal): string {
           row(
             terminal,
             terminal.colour.bold(part.title),
-            isGradedLater(part, result) ? GRADED_LATER : `${part.points} of ${part.of}`,
+            isGradedLater(part, result) ? gradedLaterText(result) : `${part.points} of ${part.of}`,
             '',
           ),
           ...checks.map((check) => {

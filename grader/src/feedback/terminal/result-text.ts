@@ -331,8 +331,9 @@ function notices({ flags }: Result): readonly string[] {
   return flags.map((flag) => `Note: ${plainText(flag)}`);
 }
 
-function unofficial({ unofficial }: Result): readonly string[] {
-  return unofficial.length === 0 ? [] : [`Unofficial result: ${unofficial.join('; ')}.`];
+function unofficial({ unofficial, isSelfStudy }: Result): readonly string[] {
+  const label = isSelfStudy ? "Not the lab's score" : 'Unofficial result';
+  return unofficial.length === 0 ? [] : [`${label}: ${unofficial.join('; ')}.`];
 }
 
 function notesOf(result: Result, { terminal, hasOtherRuns, verbose, isReport }: ResultOptions): string {

@@ -18,6 +18,7 @@ type Score = Pick<
   | 'passAbove'
   | 'passAt'
   | 'needsApproval'
+  | 'isSelfStudy'
   | 'hiddenNotRun'
 > &
   Partial<Pick<Result, 'checks' | 'parts'>>;
@@ -57,14 +58,19 @@ export function formatDeduction(deduction: Deduction, result: Pick<Result, 'chec
 }
 
 /** What must accompany a passing score if the result shows unsafe code; otherwise ''. */
-export function formatReview({ limit, parts = [], checks = [] }: Score): string {
-  return unlimitedHarm({ limit, parts, checks }) === undefined
-    ? ''
+export function formatReview({ limit, parts = [], checks = [], isSelfStudy }: Score): string {
+  if (unlimitedHarm({ limit, parts, checks }) === undefined) return '';
+  return isSelfStudy
+    ? 'A run broke a safety guarantee.'
     : 'A run broke a safety guarantee, so staff will review a passing score.';
 }
 
 /** What runs that don't count found out about guarantees. */
-export function formatSearches({ extra, checks }: Pick<Result, 'extra' | 'checks'>): string[] {
+export function formatSearches({
+  extra,
+  checks,
+  isSelfStudy,
+}: Pick<Result, 'extra' | 'checks' | 'isSelfStudy'>): string[] {
   const { searched = [], failures = [], unfinished = 0 } = extra ?? {};
   const again = searched.find((id) => failures.some((one) => one.id === id));
   const passes =
@@ -79,12 +85,10 @@ export function formatSearches({ extra, checks }: Pick<Result, 'extra' | 'checks
         : `Probably fixed: the ${passes}, and a longer search found nothing.`;
   const notes = searched.length === 0 ? [] : [note];
   const isBroken = newFailures({ extra, checks }).some(({ failure }) => failure.guarantee !== undefined);
-  return isBroken
-    ? [
-        ...notes,
-        'A guarantee broke in a run that is not scored. Grading searches longer than --check, and staff review unsafe code that passes.',
-      ]
-    : notes;
+  const review = isSelfStudy
+    ? ''
+    : ' Grading searches longer than --check, and staff review unsafe code that passes.';
+  return isBroken ? [...notes, `A guarantee broke in a run that is not scored.${review}`] : notes;
 }
 
 export function sentence(text: string): string {
@@ -102,6 +106,7 @@ export function formatScore(result: Score): string {
   const score = `${points} of ${of} points`;
   const hidden = hiddenNotRun === 0 ? '' : ` Hidden checks are worth ${hiddenNotRun} more.`;
   const review = ` ${formatReview(result)}`.trimEnd();
+  if (result.isSelfStudy) return `${score}.${review}`;
   if (result.needsApproval && (outlook === 'passed' || outlook === 'certain'))
     return `${score}: enough to pass (${mark}), if an assistant approves the lab.${review}${hidden}`;
   if (outlook === 'passed') return `${score}: passed (${mark}).${review}`;

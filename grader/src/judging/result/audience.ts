@@ -29,6 +29,7 @@ export const RESULT = {
   passAbove: 'yes',
   passAt: 'yes',
   needsApproval: 'yes',
+  isSelfStudy: 'yes',
   safetyLimit: 'yes',
   outlook: 'yes',
   provisional: 'yes',

@@ -317,6 +317,8 @@ export const Result = z.object({
   passAt: z.number().optional(),
   /** Points alone don't pass this lab. */
   needsApproval: z.literal(true).optional(),
+  /** There is no course, so reports say nothing about passing or grading. */
+  isSelfStudy: z.literal(true).optional(),
   /** `passed` or `failed` if all checks ran, otherwise an estimate from the public points. */
   outlook: z.enum(['passed', 'failed', 'certain', 'possible', 'out-of-reach']),
   /** A check is inconclusive, and could get a verdict if it ran again. */

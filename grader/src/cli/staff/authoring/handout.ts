@@ -68,7 +68,11 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
 /** `npm run handout -- --update DIR`: updates the labs that the clone has, and adds those in `--lab`. */
 async function updateCommand(root: string, folder: string, options: HandoutOptions): Promise<number> {
   if (options.out !== undefined) throw new UsageError('--out and --update exclude each other. Use only one.');
-  const present = readManifest(folder).labs;
+  const { labs: present, isSelfStudy } = readManifest(folder);
+  if (isSelfStudy)
+    throw new UsageError(
+      `${folder} belongs to no course, because \`learn\` made it. Run \`learn\` on it to update it.`,
+    );
   const requested = options.labs === undefined ? [] : requireListed(parseLabs(options.labs));
   const { labs, added, removed } = labsAfterUpdate(
     present,

@@ -1,0 +1,39 @@
+/** The files of a learner's repository: those of an assignment repository, without all that needs a course. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { toolRoot } from 'harness/runtime';
+import type { Tree } from '../../course/assignment-manifest.ts';
+import { type ExpectedCheck, FULL_POINTS, type Lab, readLabOf } from '../../course/catalogue.ts';
+import { SELF_STUDY_COMMANDS, SELF_STUDY_LABS } from '../../course/self-study.ts';
+import { quote } from '../../course/shell-text.ts';
+import { apportion } from '../../course/stages.ts';
+import { repositoryTree } from '../handout/contents.ts';
+import { withoutCoursePassages } from '../handout/course-passages.ts';
+
+const README = 'grader/handout/learner-readme.md';
+const NEEDS_COURSE = /^(\.github\/|labs\/course\.schema\.json$)/;
+
+/** `pathFromClone` leads from the clone `root` to the learner's folder. It is printed in her README. */
+export function learnerTree(root: string, pathFromClone: string): Tree {
+  const labs = SELF_STUDY_LABS.map((number) => withPublicPoints(readLabOf(undefined, number)));
+  const readme = readFileSync(join(toolRoot(), README), 'utf8').replace(/@FOLDER@(\S+)/, (_, below: string) =>
+    quote(pathFromClone + below),
+  );
+  return repositoryTree(root, labs, {
+    ownFiles: new Map([['README.md', Buffer.from(readme)]]),
+    leftOut: NEEDS_COURSE,
+    commands: SELF_STUDY_COMMANDS,
+    editPage: withoutCoursePassages,
+    isSelfStudy: true,
+  });
+}
+
+/** Scales the public checks to all points. Hidden ones stay with no points, so that the handout keeps the requirements that they test. */
+export function withPublicPoints(lab: Lab): Lab {
+  const weightOf = ({ hidden, bonus, points }: ExpectedCheck): number => (hidden || bonus ? 0 : points);
+  const shares = apportion(lab.expected.map(weightOf), FULL_POINTS);
+  const expected = lab.expected.map((check, i) =>
+    check.bonus ? check : { ...check, points: shares[i] ?? 0 },
+  );
+  return { ...lab, expected, hiddenPoints: 0 };
+}

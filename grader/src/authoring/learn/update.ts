@@ -1,0 +1,76 @@
+/**
+ * Updates a learner's repository. A file is hers if it is starter code, or if she has changed or added it. An update writes
+ * only the other files, and commits only those. So her work may be uncommitted.
+ */
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { HandoutManifest, MANIFEST, type Tree } from '../../course/assignment-manifest.ts';
+import { TOOL } from '../../course/tool.ts';
+import { sha256 } from '../../files/hash.ts';
+import { parseJson, readJson } from '../../files/json.ts';
+import { withScratch } from '../../files/scratch.ts';
+import { writeTree } from '../../files/write.ts';
+import { GitError, git, line } from '../../git.ts';
+import { UsageError } from '../../usage-error.ts';
+import { isNewerThanRunning } from '../course/installed-tool.ts';
+import { isFile } from '../handout/folder-files.ts';
+import { storeCommit, storeTree, writeFiles } from '../handout/repository.ts';
+
+export interface LearnerUpdate {
+  /** Added, replaced and deleted files. */
+  readonly changed: readonly string[];
+  /** Her files of which the labs have a new version. */
+  readonly kept: readonly string[];
+}
+
+export function updateLearner(folder: string, tree: Tree, date: string): LearnerUpdate {
+  const old = readJson(join(folder, MANIFEST), HandoutManifest, { advice: 'Restore it with git.' });
+  if (isNewerThanRunning(old.tool.version))
+    throw new UsageError(
+      `${folder} has version ${old.tool.version} of the labs, and this is ${TOOL.version}. Get the newer version first.`,
+    );
+  const next = parseJson(String(tree.get(MANIFEST)), MANIFEST, HandoutManifest);
+  const present = (path: string): string | undefined =>
+    isFile(join(folder, path)) ? sha256(readFileSync(join(folder, path))) : undefined;
+  const isHers = (path: string): boolean => {
+    const isStarterCode =
+      old.student.some((under) => path.startsWith(`${under}/`)) && !old.given.includes(path);
+    if (isStarterCode && path in old.files) return true;
+    return existsSync(join(folder, path)) && (!(path in old.files) || present(path) !== old.files[path]);
+  };
+  const paths = Object.keys({ ...old.files, ...next.files });
+  const isNew = (path: string): boolean => old.files[path] !== next.files[path];
+  const isCurrent = (path: string): boolean => present(path) === next.files[path];
+  // After an interrupted update, a new file may be current, although the manifest is old.
+  const changed = paths.filter((path) => (isCurrent(path) ? isNew(path) : !isHers(path)));
+  const kept = paths.filter((path) => isNew(path) && !changed.includes(path));
+  if (changed.length + kept.length > 0) commitFiles(folder, tree, [...changed, MANIFEST], date);
+  return { changed, kept };
+}
+
+/** Gives `paths` the content that they have in `tree`, in one commit. Git goes first, so that its errors leave all files as they were. */
+function commitFiles(folder: string, tree: Tree, paths: readonly string[], date: string): void {
+  const written = new Map([...tree].filter(([path]) => paths.includes(path)));
+  const removed = paths.filter((path) => !tree.has(path));
+  try {
+    if (!existsSync(join(folder, '.git')))
+      throw new GitError('It has no .git. Run `git init` there, and commit.');
+    const head = line(git(folder, ['rev-parse', '--verify', 'HEAD^{commit}']));
+    const stored = withScratch('learn', (scratch) => {
+      writeFiles(scratch, written);
+      return storeTree(folder, [...written.keys()], scratch, { commit: head, removed });
+    });
+    const commit = storeCommit(folder, stored, [head], `Update the labs to version ${TOOL.version}`, date);
+    git(folder, ['reset', '--quiet', commit, '--pathspec-from-file=-'], { input: paths.join('\n') });
+    git(folder, ['update-ref', 'HEAD', commit, head]);
+  } catch (error) {
+    if (!(error instanceof GitError)) throw error;
+    throw new UsageError(`Git can't commit the update in ${folder}. No file was changed.\n${error.message}`);
+  }
+  for (const path of removed) rmSync(join(folder, path), { force: true });
+  // The manifest goes last, so that the next update finishes an interrupted one.
+  writeTree(
+    folder,
+    [...written].sort(([a], [b]) => Number(a === MANIFEST) - Number(b === MANIFEST)),
+  );
+}

@@ -1,0 +1,75 @@
+import { existsSync, lstatSync, readdirSync, statSync, symlinkSync, unlinkSync } from 'node:fs';
+import { basename, dirname, join, resolve, sep } from 'node:path';
+import { enterCourse, toolRoot } from 'harness/runtime';
+import { findLeaks } from '../../../authoring/handout/leak-scan.ts';
+import { writeRepository } from '../../../authoring/handout/repository.ts';
+import { rejectLeaks } from '../../../authoring/handout/safe-tree.ts';
+import { readSecrets } from '../../../authoring/handout/secrets.ts';
+import { learnerTree } from '../../../authoring/learn/contents.ts';
+import { updateLearner } from '../../../authoring/learn/update.ts';
+import { MANIFEST } from '../../../course/assignment-manifest.ts';
+import { isSelfStudy, SELF_STUDY_LABS } from '../../../course/self-study.ts';
+import { quote } from '../../../course/shell-text.ts';
+import { makeFolder, writeFolder } from '../../../files/write.ts';
+import { counted } from '../../../plain-text.ts';
+import { UsageError } from '../../../usage-error.ts';
+
+/** `npm run learn`: creates a learner's repository, or updates it. Returns the exit code. */
+export function learnCommand(named: string): number {
+  // The labs are those of the tool, whichever course the working directory is part of.
+  const root = toolRoot();
+  enterCourse(root);
+  const folder = resolve(named);
+  const isUpdate = isSelfStudy(folder);
+  if (!isUpdate) requireNewFolder(folder, root);
+
+  // Her README names the folder, and may get published. Any path but that of a neighbor would tell about her machine.
+  const hasHiddenChecks = existsSync(join(root, 'solutions-private'));
+  const needsLink = hasHiddenChecks && dirname(folder) !== dirname(root);
+  const pathFromClone = `${needsLink ? '.lab/learn' : '..'}/${basename(folder)}`;
+  const tree = learnerTree(root, pathFromClone);
+  rejectLeaks(findLeaks(tree, readSecrets(root, undefined)));
+  if (needsLink) link(join(root, pathFromClone), folder);
+
+  const now = new Date().toISOString();
+  const printNext = (...commands: readonly string[]): void =>
+    console.log(['\nNext:', `cd ${quote(named)}`, ...commands].join('\n  '));
+  if (!isUpdate) {
+    writeFolder(folder, (created) => writeRepository(created, tree, 'Add the labs', now), 0o755);
+    console.log(`Created ${named}, a git repository with ${SELF_STUDY_LABS.length} labs.`);
+    printNext('npm ci', 'npm start');
+    return 0;
+  }
+  const { changed, kept } = updateLearner(folder, tree, now);
+  for (const path of kept) console.log(`Not updated, because it is yours: ${path}`);
+  console.log(
+    changed.length === 0
+      ? `${named} is up to date.`
+      : `Updated ${counted(changed.length, 'file')} in ${named}.`,
+  );
+  const needsPackages = changed.includes('package-lock.json') || !existsSync(join(folder, 'node_modules'));
+  printNext(...(needsPackages ? ['npm ci'] : []), 'npm start');
+  return 0;
+}
+
+function requireNewFolder(folder: string, root: string): void {
+  if (`${folder}${sep}`.startsWith(`${root}${sep}`))
+    throw new UsageError(`${folder} is inside this repository. Choose a folder outside, such as ../my-labs.`);
+  if (!existsSync(folder)) return;
+  if (!statSync(folder).isDirectory()) throw new UsageError(`${folder} is a file. Choose a folder.`);
+  if (existsSync(join(folder, MANIFEST)))
+    throw new UsageError(
+      existsSync(join(folder, 'labs', 'course.json'))
+        ? `${folder} is the repository of a course, which \`handout --update\` updates. Choose a new folder.`
+        : `${join(folder, MANIFEST)} is damaged, or not from \`learn\`. Restore it with git, or choose a new folder.`,
+    );
+  if (readdirSync(folder).length > 0)
+    throw new UsageError(`${folder} has files that \`learn\` didn't make. Choose a new or empty folder.`);
+}
+
+/** On Windows, a junction needs no special rights. */
+function link(path: string, target: string): void {
+  makeFolder(dirname(path));
+  if (lstatSync(path, { throwIfNoEntry: false }) !== undefined) unlinkSync(path);
+  symlinkSync(target, path, 'junction');
+}

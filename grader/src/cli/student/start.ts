@@ -1,0 +1,64 @@
+/** `npm start` in a learner's repository: the points of each lab's last check, and the next command. It runs no check. */
+import { existsSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { FULL_POINTS, type Lab, labNumbers, readLab, skeletonFolder } from '../../course/catalogue.ts';
+import { commandLine } from '../../course/command-line.ts';
+import { labName } from '../../course/policy/lab-id.ts';
+import { isSelfStudy } from '../../course/self-study.ts';
+import { sha256 } from '../../files/hash.ts';
+import { readStudentFiles } from '../../submissions/student-files.ts';
+import { table } from '../../terminal-text.ts';
+import { UsageError } from '../../usage-error.ts';
+import { begunLabs } from './changed-labs.ts';
+import { readProgress, versionOf } from './progress-record.ts';
+
+export interface Standing {
+  readonly lab: Lab;
+  readonly text: string;
+  readonly isDone: boolean;
+  /** The time of the last check or edit, in ms since 1970; 0 if there was none. */
+  readonly workedAt: number;
+}
+
+export function start(root: string): number {
+  if (!isSelfStudy(root))
+    throw new UsageError('`start` works only in a folder that `learn` made:  npm run learn -- ../my-labs');
+  const labs = labNumbers().map(readLab);
+  const begun = begunLabs(root, labs);
+  const standings = labs.map((lab) => standingOf(root, lab, begun.includes(lab)));
+  const rows = standings.map(({ lab: { manifest }, text, isDone }) => [
+    `${isDone ? '✓' : ' '} ${labName(manifest.id)}: ${manifest.title}`,
+    text,
+  ]);
+  console.log(`${table(rows)}\n`);
+  const next = nextLab(standings)?.manifest;
+  if (next === undefined)
+    console.log('You have finished all labs. README.md says how to run the hidden checks.');
+  else console.log(`Handout:  labs/${next.folder}/README.md\nNext:     ${commandLine(next.id, '--check')}`);
+  return 0;
+}
+
+/** The lab that she last worked on, or else the first after it that isn't done. After the last lab comes the first. */
+export function nextLab(standings: readonly Standing[]): Lab | undefined {
+  const times = standings.map(({ workedAt }) => workedAt);
+  const last = times.indexOf(Math.max(...times));
+  return [...standings.slice(last), ...standings].find(({ isDone }) => !isDone)?.lab;
+}
+
+function standingOf(root: string, lab: Lab, isBegun: boolean): Standing {
+  const folder = skeletonFolder(lab);
+  if (!existsSync(folder))
+    return { lab, text: 'its folder in skeletons/ is missing', isDone: false, workedAt: 0 };
+  const { files } = readStudentFiles(folder, lab);
+  const edited = isBegun ? files.filter(({ path }) => !lab.manifest.given.includes(path)) : [];
+  const { checkedAt = 0, score, isDamaged } = readProgress(root, lab);
+  const workedAt = Math.max(checkedAt, ...edited.map(({ path }) => statSync(join(folder, path)).mtimeMs));
+  if (score === undefined) {
+    const text = workedAt === 0 ? 'not begun' : 'no full check yet';
+    return { lab, text: isDamaged ? 'damaged record; check again' : text, isDone: false, workedAt };
+  }
+  const hashes = files.map(({ path, text }) => ({ path, sha256: sha256(text) }));
+  const isCurrent = score.version === versionOf(lab, hashes);
+  const text = `${score.points} of ${FULL_POINTS} points${isCurrent ? '' : ', changed since'}`;
+  return { lab, text, isDone: isCurrent && score.points === FULL_POINTS, workedAt };
+}

@@ -1,0 +1,74 @@
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { DEFAULT_DATE, writeRepository } from '../../src/authoring/handout/repository.ts';
+import { updateLearner } from '../../src/authoring/learn/update.ts';
+import { hashesOf, MANIFEST } from '../../src/course/assignment-manifest.ts';
+import { git } from '../handout/handout.ts';
+import { scratchFolder } from '../scratch-folder.ts';
+
+const [CODE, GIVEN] = ['skeletons/a/code.ts', 'skeletons/a/given.ts'];
+const PATHS = ['README.md', 'guide.md', 'tool.js', CODE, GIVEN];
+
+function treeOf(text: string, paths = PATHS, version = '1.0.0') {
+  const tree = new Map(paths.map((path) => [path, Buffer.from(text)]));
+  const manifest = {
+    schema: 'lab-handout/1',
+    tool: { name: 'labs', version },
+    isSelfStudy: true,
+    labs: [],
+    student: ['skeletons'],
+    given: [GIVEN],
+    files: hashesOf(tree),
+  };
+  return tree.set(MANIFEST, Buffer.from(JSON.stringify(manifest)));
+}
+
+function learner(tree = treeOf('old')) {
+  const folder = scratchFolder();
+  writeRepository(folder, tree, 'Add the labs');
+  return {
+    folder,
+    read: (path: string) => readFileSync(join(folder, path), 'utf8'),
+    write: (path: string) => writeFileSync(join(folder, path), 'hers'),
+    update: (next = treeOf('new')) => updateLearner(folder, next, DEFAULT_DATE),
+  };
+}
+
+it('leaves her committed, staged, edited and new files as they are', async () => {
+  const { folder, read, write, update } = learner(treeOf('old', [...PATHS, 'gone.js']));
+  write('README.md');
+  await git(folder, 'commit', '-qam', 'My notes');
+  for (const path of [CODE, 'guide.md', 'added.md']) write(path);
+  await git(folder, 'add', CODE);
+  const status = await git(folder, 'status', '--porcelain');
+  const next = treeOf('new', [...PATHS, 'added.md', 'skeletons/a/more.ts']);
+
+  const { changed, kept } = update(next);
+
+  expect(kept.toSorted()).toEqual(['README.md', 'added.md', 'guide.md', CODE]);
+  expect(changed.toSorted()).toEqual(['gone.js', GIVEN, 'skeletons/a/more.ts', 'tool.js']);
+  expect(kept.map(read)).toEqual(['hers', 'hers', 'hers', 'hers']);
+  expect([read('tool.js'), read(GIVEN), existsSync(join(folder, 'gone.js'))]).toEqual(['new', 'new', false]);
+  expect(await git(folder, 'status', '--porcelain')).toBe(status);
+  expect(await git(folder, 'log', '--format=%s')).toMatch(/^Update the labs.*\nMy notes\nAdd the labs$/);
+  expect(update(next)).toEqual({ changed: [], kept: [] });
+});
+
+it('restores a deleted tool, but no starter code', () => {
+  const { folder, read, update } = learner();
+  for (const path of ['tool.js', CODE]) rmSync(join(folder, path));
+  expect(update(treeOf('old')).changed).toEqual(['tool.js']);
+  expect(read('tool.js')).toBe('old');
+});
+
+it('changes no file if git fails', () => {
+  const { read, write, update } = learner();
+  write('.git/index.lock');
+  expect(update).toThrow('No file was changed');
+  expect(read('tool.js')).toBe('old');
+});
+
+it('refuses to go back to an older version', () => {
+  expect(learner(treeOf('old', PATHS, '999.0.0')).update).toThrow('has version 999.0.0');
+});
