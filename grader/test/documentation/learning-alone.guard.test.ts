@@ -87,9 +87,9 @@ it('follows her from a finished lab to an unsafe one', async () => {
   expect(await screen('start', 0)).toMatch(/Lab 6[^\n]*no full check yet.*npm run lab6 -- --check/s);
 
   const lab = readLab(4);
-  const mutant = readMutants(lab).find(({ name }) => name === 'decides-on-own-accept');
-  for (const { path, text } of applyMutant(mutant, join(privateFolder(lab), 'solution')))
-    writeFile(join(folder, 'skeletons/lab4-paxos', path), text);
+  const demo = JSON.parse(readFileSync(join(privateFolder(lab), 'demo.json'), 'utf8'));
+  const mutant = readMutants(lab).find(({ name }) => name === demo.mutant);
+  applyMutant(lab, mutant, join(folder, 'skeletons/lab4-paxos'));
   expect(await screen('start', 0)).toContain('npm run lab4 -- --check');
   const [, points] = /^(\d+) of 100 points\. A run broke a safety/m.exec(await screen('lab4 --check', 1));
   await screen('lab4 --replay pn-races', 1);
