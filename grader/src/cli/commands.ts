@@ -195,6 +195,7 @@ export const generalCommands = (
     options: () => ({
       out: text('Create the repository in this new folder'),
       update: text('Update the repository in this folder; files that belong to students are not changed'),
+      site: text('Write web pages to this folder: the handouts, their examples and the manual'),
       message: {
         ...text('tell the students what has changed, in the message of the commit'),
         needs: ['update'],
@@ -212,12 +213,13 @@ export const generalCommands = (
       },
       ...OLD_OPTIONS.handout,
     }),
-    run: async ({ out, update, message, date, lab, private: folder, gradescope, hidden, timeout }) => {
+    run: async ({ out, update, site, message, date, lab, private: folder, gradescope, hidden, timeout }) => {
       const { handoutCommand } = await import('./staff/authoring/handout.ts');
       const { namedPrivateFolder } = await import('../term/gradebook/folder/location.ts');
       return handoutCommand(courseRoot(), {
         out,
         update,
+        site,
         message,
         gradescope,
         hidden,

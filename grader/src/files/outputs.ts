@@ -67,8 +67,9 @@ export function writeOutputFolder(
   folder: string,
   files: Iterable<readonly [string, string | Uint8Array]>,
   ourNames: RegExp,
+  mode?: number,
 ): void {
-  writeFolder(folder, (created) => {
+  const write = (created: string): void => {
     const record = Written.inFolder(created);
     const names = new Set<string>();
     for (const [path, content] of files) {
@@ -97,7 +98,8 @@ export function writeOutputFolder(
         preserveTimestamps: true,
         verbatimSymlinks: true,
       });
-  });
+  };
+  writeFolder(folder, write, mode);
 }
 
 /** Throws `WouldLoseWork` if someone has edited one of our files in `folder`. For a command that writes the folder last. */
@@ -142,7 +144,7 @@ function isForeign({ folder, written, isEarlierOutput }: Destination, { path, co
 }
 
 /** All files, links and empty folders below a folder, with forward slashes. */
-function entriesIn(folder: string): string[] {
+export function entriesIn(folder: string): string[] {
   if (!existsSync(folder)) return [];
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const inner = entry.isDirectory() ? entriesIn(join(folder, entry.name)) : [];

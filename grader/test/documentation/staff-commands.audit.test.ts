@@ -67,6 +67,7 @@ afterAll(() => github.stop());
 const forTeachers = [
   'running-a-term',
   'setting-up',
+  'lectures',
   'what-you-need',
   'deadline',
   'cron',

@@ -7,7 +7,7 @@ type Stages = NonNullable<Lab['manifest']['stages']>;
 const STAGE_HEADING = /^## Stage (\d+)\b/;
 const CITATION = / \((\d+\.\d+(?:, \d+\.\d+)*)\)/g;
 const PICTURE = /(?<=\]\()pictures\/[\w-]+\.svg/g;
-const REQUIREMENT = /^ *[-*] \*\*(\d{1,3}\.\d+)\*\* .*\n(?:(?! *[-*] |\s*\n).+\n)*/gm;
+export const REQUIREMENT = /^ *[-*] \*\*(\d{1,3}\.\d+)\*\* .*\n(?:(?! *[-*] |\s*\n).+\n)*/gm;
 
 /**
  * The handout of `whole`, for a course that uses it as `lab`. It gets the course's points. A stage's section stays or goes

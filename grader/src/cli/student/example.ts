@@ -1,17 +1,12 @@
-import { existsSync } from 'node:fs';
-import { Trace } from 'harness/runtime';
-import { exampleFile, type Lab, skeletonFolder } from '../../course/catalogue.ts';
+import { type Lab, skeletonFolder } from '../../course/catalogue.ts';
 import { commandLine } from '../../course/command-line.ts';
-import { exampleStates } from '../../course/example-states.ts';
-import { labName } from '../../course/policy/lab-id.ts';
 import { readRuleExamples } from '../../course/rule-examples.ts';
 import { examplePage } from '../../feedback/examples/example-page.ts';
 import { exampleText } from '../../feedback/examples/example-text.ts';
-import { messageLabels, messagesIn } from '../../feedback/explanation/message-labels.ts';
+import { correctRun, labExamples } from '../../feedback/examples/lab-examples.ts';
 import type { PageData } from '../../feedback/viewer/failure-page/page-data.ts';
 import { writePicturePage } from '../../feedback/viewer/failure-page/write.ts';
 import { openPage, shouldOpenUnasked } from '../../feedback/viewer/page/open-browser.ts';
-import { readJson } from '../../files/json.ts';
 import { SavedFailures } from '../../judging/result/saved-failures.ts';
 import { plainText } from '../../plain-text.ts';
 import { paragraph, table, terminalOf } from '../../terminal-text.ts';
@@ -55,10 +50,7 @@ export async function showExample(lab: Lab, requirement: string): Promise<number
 
 /** Writes the page of a plain `--example` if the lab has a correct run, and returns its path. */
 export function writeCorrectRun(lab: Lab): string | undefined {
-  const correct = correctRun(lab);
-  return (
-    correct && writeExamples(lab, [correct, ...readRuleExamples(lab).map((one) => examplePage(lab, one))])
-  );
+  return lab.manifest.example && writeExamples(lab, labExamples(lab));
 }
 
 function writeExamples(lab: Lab, pages: readonly PageData[], first = pages[0], requirement = ''): string {
@@ -69,22 +61,4 @@ function writeExamples(lab: Lab, pages: readonly PageData[], first = pages[0], r
   );
   writePicturePage(path, pages.length > 1 ? { ...first, examples: pages } : first);
   return path;
-}
-
-function correctRun(lab: Lab): PageData | undefined {
-  const { id, title, example } = lab.manifest;
-  if (example === undefined) return undefined;
-  if (!existsSync(exampleFile(lab)))
-    throw new UsageError(`${exampleFile(lab)} is missing. Staff record it with:  npm run skeletons`);
-  const trace = readJson(exampleFile(lab), Trace);
-  return {
-    lab: `${labName(id)}: ${title}`,
-    check: 'example',
-    title: example.title,
-    description: example.text,
-    message: '',
-    trace,
-    states: exampleStates(trace),
-    labels: messageLabels(lab.manifest, messagesIn(trace)),
-  };
 }

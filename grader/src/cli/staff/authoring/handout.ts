@@ -1,5 +1,5 @@
-import { readdirSync, statSync } from 'node:fs';
-import { relative, resolve } from 'node:path';
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
 import { handoutTree } from '../../../authoring/handout/contents.ts';
 import { findLeaksInRepository } from '../../../authoring/handout/leak-scan.ts';
 import { labsAfterUpdate, listedLabs, requireListed } from '../../../authoring/handout/listed-labs.ts';
@@ -7,9 +7,11 @@ import { writeRepository } from '../../../authoring/handout/repository.ts';
 import { rejectLeaks, safeHandoutTree } from '../../../authoring/handout/safe-tree.ts';
 import { readSecrets } from '../../../authoring/handout/secrets.ts';
 import { readManifest, updateHandout } from '../../../authoring/handout/update.ts';
+import { requireSiteFolder, writeSite } from '../../../authoring/site/site-folder.ts';
+import { INDEX, siteTree } from '../../../authoring/site/site-tree.tsx';
 import type { Tree } from '../../../course/assignment-manifest.ts';
-import { readLab } from '../../../course/catalogue.ts';
-import { FILE } from '../../../course/course-here.ts';
+import { type Lab, readLab } from '../../../course/catalogue.ts';
+import { FILE, readCourseHere } from '../../../course/course-here.ts';
 import { parseLabs } from '../../../course/parse-labs.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { sha256 } from '../../../files/hash.ts';
@@ -25,6 +27,8 @@ interface HandoutOptions extends GradescopeOptions {
   readonly out?: string | undefined;
   /** The clone of a student's repository to update. */
   readonly update?: string | undefined;
+  /** Where to write the course's site. */
+  readonly site?: string | undefined;
   readonly message?: string | undefined;
   /** Lab numbers such as `1,2`. Default: all that the course lists. */
   readonly labs?: string | undefined;
@@ -34,8 +38,11 @@ interface HandoutOptions extends GradescopeOptions {
   readonly date?: string | undefined;
 }
 
-/** `npm run handout`: writes the assignment repository, or updates a student's clone. Returns the exit code. */
+/** `npm run handout`: writes the assignment repository or the site, or updates a student's clone. Returns the exit code. */
 export async function handoutCommand(root: string, options: HandoutOptions): Promise<number> {
+  const other = (['out', 'update', 'gradescope'] as const).find((name) => options[name]);
+  if (options.site !== undefined && other !== undefined)
+    throw new UsageError(`--site and --${other} exclude each other. Use only one.`);
   if (options.gradescope === true) return gradescopeCommand(root, options);
   if (options.update !== undefined) return updateCommand(root, resolve(options.update), options);
   const { numbers, notes } =
@@ -43,9 +50,14 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
       ? listedLabs()
       : { numbers: requireListed(parseLabs(options.labs)), notes: [] };
   const labs = numbers.map(readLab);
+  if (options.site !== undefined) {
+    const summary = await createSite(root, resolve(options.site), labs, options.private);
+    console.log([...notes, summary].join('\n'));
+    return 0;
+  }
   if (options.out === undefined) {
     throw new UsageError(
-      'Choose one:\n  npm run handout -- --out DIR     write a new assignment repository\n  npm run handout -- --update DIR  update the clone of a student',
+      'Choose one:\n  npm run handout -- --out DIR     write a new assignment repository\n  npm run handout -- --update DIR  update the clone of a student\n  npm run handout -- --site DIR    write the handouts and examples as web pages',
     );
   }
   const out = resolve(options.out);
@@ -63,6 +75,22 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
     `${relative(process.cwd(), out) || '.'}: ${labs.map(({ manifest }) => manifest.id).join(', ')}, ${counted(tree.size, 'file')}, ${(size / 1e6).toFixed(1)} MB, commit ${line(git(out, ['rev-parse', '--short=12', 'HEAD']))}`,
   );
   return 0;
+}
+
+/** `npm run handout -- --site DIR`. Returns what to tell the user. */
+async function createSite(
+  root: string,
+  folder: string,
+  labs: readonly Lab[],
+  privateFolder: string | undefined,
+): Promise<string> {
+  requireFolderOutside(folder, root);
+  requireSiteFolder(folder);
+  const assignment = await handoutTree(root, labs);
+  const site = siteTree(readCourseHere().title, labs, assignment, readSecrets(root, privateFolder));
+  writeSite(folder, site);
+  const shown = relative(process.cwd(), folder) || '.';
+  return `${shown}: ${labs.map(({ manifest }) => manifest.id).join(', ')}, ${counted(site.size, 'page')}\nOpen this page in a browser:  ${join(shown, INDEX)}`;
 }
 
 /** `npm run handout -- --update DIR`: updates the labs that the clone has, and adds those in `--lab`. */
@@ -102,15 +130,18 @@ function commitMessage(tree: Tree, labs: readonly ReturnType<typeof readLab>[]):
   return `Add ${labs.map(({ manifest: { id } }) => labName(id)).join(', ')}\n\nContent ${content}`;
 }
 
-function checkOutputFolder(out: string, root: string): void {
+function requireFolderOutside(out: string, root: string): void {
   const inside = relative(root, out);
   if (inside === '' || !(inside.startsWith('..') || resolve(inside) === inside)) {
     throw new UsageError(`${out} is inside this repository. Choose a folder outside.`);
   }
-  const stat = statSync(out, { throwIfNoEntry: false });
-  if (stat === undefined) return;
-  if (!stat.isDirectory()) throw new UsageError(`${out} is a file. Choose a folder.`);
-  if (readdirSync(out).length > 0) {
+  if (existsSync(out) && !statSync(out).isDirectory())
+    throw new UsageError(`${out} is a file. Choose a folder.`);
+}
+
+function checkOutputFolder(out: string, root: string): void {
+  requireFolderOutside(out, root);
+  if (existsSync(out) && readdirSync(out).length > 0) {
     throw new UsageError(
       `${out} is not empty. Choose a new folder, or update an existing repository with --update DIR.`,
     );

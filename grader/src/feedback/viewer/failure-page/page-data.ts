@@ -22,6 +22,8 @@ export interface PageData extends StudentFiles {
   };
   /** All examples of the lab, including this one. */
   readonly examples?: readonly PageData[];
+  /** Set on a course's site. There, an example is large enough for a lecture hall, and opens at its start. */
+  readonly site?: { readonly handoutUrl: string };
   /** Its steps have the numbers of `trace`. */
   readonly explanation?: Explanation | undefined;
   /** The code that ran, for the debugger. Its steps have the numbers of `trace`. */

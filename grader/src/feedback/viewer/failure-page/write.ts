@@ -22,11 +22,14 @@ let template: string | undefined;
 
 /** Writes the page for a failure atomically: a single file that works offline. */
 export function writePicturePage(path: string, data: PageData): void {
+  writeFile(path, picturePage(data));
+}
+
+export function picturePage(data: PageData): string {
   template ??= readFileSync(builtFile(TEMPLATE), 'utf8');
   const title = textInPage(`${data.check} – ${data.lab}`);
   // Replacement functions, because a string could contain `$&`.
   const page = template.replace('{{title}}', () => title);
   const json = data.explanation ? jsonWithin(data, MAX_BYTES - Buffer.byteLength(page)) : jsonInPage(data);
-  const html = page.replace('{{data}}', () => json);
-  writeFile(path, html);
+  return page.replace('{{data}}', () => json);
 }

@@ -25,8 +25,9 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
   // An example has no code, so its picture gets all the room that it needs.
   const isDocked = explanation && !lesson && (debugging || (page && states));
   const hasColumns = Boolean(isDocked && (page || history));
+  const plainClass = data.site ? 'page lecture' : 'page';
   return (
-    <main class={isDocked ? 'page docked' : 'page'}>
+    <main class={isDocked ? 'page docked' : plainClass}>
       <header>
         <PartChoice data={data} selection={selection} />
         <Heading data={data} />
@@ -93,15 +94,17 @@ function partsOf({ trace, explanation, history }: PageData): readonly (readonly 
 }
 
 function Heading({
-  data: { lab, check, title, explanation, description },
+  data: { lab, check, title, explanation, description, site },
 }: {
   readonly data: PageData;
 }): JSX.Element {
   return (
     <>
       <p class="crumbs">
-        {`${label(lab, 100)} · `}
+        {site ? <a href={site.handoutUrl}>{label(lab, 100)}</a> : label(lab, 100)}
+        {' · '}
         <code>{label(check, 100)}</code>
+        {site && <span class="keys"> · Step with the arrow keys</span>}
       </p>
       <h1>{label(explanation?.sentence ?? title, MAX_SENTENCE)}</h1>
       {description && (

@@ -8,6 +8,7 @@ import LOG_STYLE from '../../logs/logs.css?inline';
 import THEME from '../../page/theme.css?inline';
 import STATE_STYLE from '../../states/states.css?inline';
 import DOCKED_STYLE from '../docked.css?inline';
+import LECTURE_STYLE from '../lecture.css?inline';
 import type { PageData } from '../page-data.ts';
 import PAGE_STYLE from '../run-page.css?inline';
 import { App } from './app.tsx';
@@ -25,7 +26,8 @@ style.textContent =
   STATE_STYLE +
   PAGE_STYLE +
   DEBUGGER_STYLE +
-  DOCKED_STYLE;
+  DOCKED_STYLE +
+  LECTURE_STYLE;
 document.head.append(style);
 const root = document.getElementById('root');
 let shownQuery: string | undefined;

@@ -81,10 +81,11 @@ function stepOfVisit(frames: Frames | undefined, visit: number | undefined): num
 
 /** The step that a page selects when it opens: the first of these candidates that exists. */
 function openingStepOf(
-  { trace, explanation, wrong, lesson }: PageData,
+  { trace, explanation, wrong, lesson, site }: PageData,
   keySteps: readonly number[],
   frames: Frames | undefined,
 ): number | undefined {
+  if (site && keySteps.length > 0) return Math.min(...keySteps);
   return (
     stepOfVisit(frames, frames?.leads[0]) ??
     keySteps.find((step) => step === wrong?.step && !lesson) ??
