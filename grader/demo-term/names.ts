@@ -4,9 +4,3 @@ export const FIRST_NAMES =
 export const LAST_NAMES =
   `Aasen Berg Dahl Eide Foss Gundersen Haugen Iversen Johansen Knutsen Lie Moe Nilsen Olsen
   Ruud Solberg Tangen Vik`.split(/\s+/);
-/** Names with a spreadsheet formula, HTML, and a character that reverses the direction of text. */
-export const HOSTILE_NAMES = [
-  '=HYPERLINK("http://example.org","Mallory")',
-  '<img src=x onerror=alert(1)>, Eve',
-  'Trudy \u202Egnp.exe',
-];

@@ -34,9 +34,7 @@ export function createPicturedTerm(folder: string, mutant: string): void {
     .map((one): Sample => ({ name: one.name, kind: 'flawed', files: mutated(readReference(lab), one) }));
   const good = sampled.samples.filter(({ kind }) => kind === 'good');
   const partial = sampled.samples.findLast(({ kind }) => kind === 'partial');
-  const { groups } = planTerm(course, [], SIZE);
-  // The last names of a class test how pages escape them, so these come from a larger one.
-  const students = planTerm(course, [], { ...SIZE, students: 20 }).students.slice(0, SIZE.students);
+  const { students, groups } = planTerm(course, [], SIZE);
   const push = (index: number, sample: Sample | undefined, time: string): PlannedPush => {
     const { group: owner, members: [by] = [] } = groups.get(sampled.id)?.[index] ?? {};
     if (!owner || !by || !sample) throw new Error(`Lab 4 has no submission for group ${index + 1}`);

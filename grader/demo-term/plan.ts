@@ -3,7 +3,7 @@ import type { DatedCourse } from '../src/course/policy/course.ts';
 import { labNumber } from '../src/course/policy/lab-id.ts';
 import type { TimeSource } from '../src/course/policy/submissions.ts';
 import { SeededRandom } from '../src/term/exam/seeded-random.ts';
-import { FIRST_NAMES, HOSTILE_NAMES, LAST_NAMES } from './names.ts';
+import { FIRST_NAMES, LAST_NAMES } from './names.ts';
 import type { Sample, TermLab } from './samples.ts';
 
 export interface TermSize {
@@ -217,11 +217,12 @@ function planStudents(count: number): PlannedStudent[] {
     const first = FIRST_NAMES[index % FIRST_NAMES.length] ?? 'Ada';
     const last =
       LAST_NAMES[(index * 7 + Math.floor(index / FIRST_NAMES.length)) % LAST_NAMES.length] ?? 'Moe';
+    // Names repeat only in a class that has used all combinations.
+    const round = Math.floor(index / (FIRST_NAMES.length * LAST_NAMES.length));
     // Logins can contain only ASCII letters.
-    const login = `${first}-${last}-${index + 1}`.toLowerCase().replaceAll('å', 'a');
-    const hostile = HOSTILE_NAMES[count - 1 - index];
+    const login = `${first}-${last}${round === 0 ? '' : round + 1}`.toLowerCase().replaceAll('å', 'a');
     return {
-      name: hostile ?? `${first} ${last}`,
+      name: `${first} ${last}`,
       studentId: String(240_001 + index * 13),
       login,
       email: `${login}@example.org`,

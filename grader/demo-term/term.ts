@@ -1,15 +1,20 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { oralCommand } from '../src/cli/staff/term/oral.ts';
+import { commandLine } from '../src/course/command-line.ts';
 import type { Course, DatedCourse } from '../src/course/policy/course.ts';
+import { quote } from '../src/course/shell-text.ts';
 import { demoFolder } from '../src/course-container.ts';
 import { TERM_FILES } from '../src/term/gradebook/actions/archive.ts';
 import { readBook } from '../src/term/gradebook/book/book.ts';
 import { outsideRepository } from '../src/term/gradebook/folder/location.ts';
 import { readPolicy } from '../src/term/gradebook/tables/policy.ts';
+import { termOf } from '../src/term/gradebook/term.ts';
 import { batch } from '../src/term/grading/batch.ts';
 import { writeTermReport } from '../src/term/report/report.ts';
 import { UsageError } from '../src/usage-error.ts';
 import { termCourse } from './course.ts';
+import { examinedStudent } from './exam.ts';
 import { planTerm, type TermPlan, type TermSize } from './plan.ts';
 import { type Pushed, writePrivateFolder } from './private-folder.ts';
 import { type TermLab, termLabs } from './samples.ts';
@@ -39,7 +44,7 @@ export function createTerm(
     );
   }
   mkdirSync(folder, { recursive: true });
-  const description = JSON.stringify(size);
+  const description = JSON.stringify({ ...size, logins: plan.students.map(({ login }) => login) });
   const isSame = existsSync(marker) && readFileSync(marker, 'utf8') === description;
   // The same term has the same commits, so their results are still valid.
   const kept = new Set(isSame ? ['results', 'seeds.json'] : []);
@@ -49,6 +54,15 @@ export function createTerm(
   }
   writeFileSync(marker, description);
   return writePrivateFolder(folder, course, labs, plan, size.seed);
+}
+
+/** Each submission takes time to grade, so a first look has a small class. */
+const DEFAULT_GROUPS = 2;
+
+/** Students work in pairs, unless both numbers are given. */
+export function termSize(students: number | undefined, groups: number | undefined, seed: number): TermSize {
+  const studentCount = students ?? 2 * (groups ?? DEFAULT_GROUPS);
+  return { students: studentCount, groups: groups ?? Math.ceil(studentCount / 2), seed };
 }
 
 /** `npm run demo -- term`. Returns the exit code. */
@@ -64,24 +78,32 @@ export async function demoTerm(
   const course = termCourse(ownCourse);
   const labs = termLabs(course, size.students);
   const missing = course.labs.filter(({ id }) => !labs.some((lab) => lab.id === id)).map(({ id }) => id);
-  const samples = labs.map(({ id, samples: list }) => `${id}: ${list.length}`).join(', ');
-  console.log(
-    `Creating a term with ${size.students} students and ${size.groups} groups. Distinct submissions: ${samples}.`,
-  );
+  console.log(`Creating a term with ${size.students} students and ${size.groups} groups.`);
   if (missing.length > 0)
     console.log(`Without submissions, because they are not in this repository: ${missing.join(', ')}.`);
   createTerm(folder, course, labs, size);
   await batch(course, { private: folder, sandbox, pseudonyms: false });
+  const book = readBook(folder, course);
+  const examined = examinedStudent(termOf(book));
+  if (examined !== undefined) {
+    console.log(`\nPreparing the oral exam of ${examined.name}.`);
+    await oralCommand({ book, student: examined.login, pdf: false, sandbox });
+  }
   const { folder: report, term } = writeTermReport(
     readBook(folder, course),
     readPolicy(folder).text,
     undefined,
   );
-  const passed = term.students.filter(({ grades }) => grades.labPartPassed === true).length;
-  console.log(`\n${passed} of ${term.students.length} students passed the lab part.`);
-  console.log(`Report: ${resolve(report, 'index.html')}`);
-  console.log(
-    `Slip days of a student: npm run slip -- --private ${folder} --student ${term.students[0]?.student.login ?? ''}`,
-  );
+  const inTerm = `--private ${quote(folder)}`;
+  const login = term.students[0]?.student.login ?? '';
+  console.log(`\nReport: ${resolve(report, 'index.html')}`);
+  console.log(`Slip days of a student: ${commandLine('slip', `${inTerm} --student ${login}`)}`);
+  if (examined === undefined)
+    console.log('No oral exam is prepared: no student has points in an examined lab.');
+  else {
+    // Without --by, the command needs a name in git's settings.
+    console.log(`\nTo try the oral exam, run:  ${commandLine('report', `--serve ${inTerm} --by teacher`)}`);
+    console.log(`Open the address that it prints, follow "Hold an exam", and choose ${examined.name}.`);
+  }
   return 0;
 }

@@ -1,3 +1,4 @@
+import { planTerm } from '../../demo-term/plan.ts';
 import type { Sample, TermLab } from '../../demo-term/samples.ts';
 import { createTerm } from '../../demo-term/term.ts';
 import { sha256 } from '../../src/files/hash.ts';
@@ -34,18 +35,26 @@ const TERM_LABS: readonly TermLab[] = course2020.labs.map(({ id }) => ({
   })),
 }));
 
-/** Creates a synthetic term with results. `checks`: those of each result. */
+/** Names with a spreadsheet formula, HTML, and a character that reverses the direction of text. */
+const HOSTILE_NAMES: readonly string[] = [
+  '=HYPERLINK("http://example.org","Mallory")',
+  '<img src=x onerror=alert(1)>, Eve',
+  'Trudy \u202Egnp.exe',
+];
+
+/** Creates a synthetic term with results, whose last students have hostile names. `checks`: those of each result. */
 export function gradedTerm(
   folder: string,
   size: Parameters<typeof createTerm>[3],
   checks?: CheckResult[],
 ): void {
-  for (const { lab, owner, commit, sample, at, timeSource } of createTerm(
-    folder,
-    course2020,
-    TERM_LABS,
-    size,
-  )) {
+  const plan = planTerm(course2020, TERM_LABS, size);
+  const students = plan.students.map((student, index) => ({
+    ...student,
+    name: HOSTILE_NAMES[size.students - 1 - index] ?? student.name,
+  }));
+  const pushes = createTerm(folder, course2020, TERM_LABS, size, { ...plan, students });
+  for (const { lab, owner, commit, sample, at, timeSource } of pushes) {
     const given = { lab, owner, commit, points: POINTS[sample.name] ?? 0, files: sha256(sample.name) };
     const more = {
       ...{ timeSource, code: sample.files.map(({ path, text }) => ({ path, text })) },

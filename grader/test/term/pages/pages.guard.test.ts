@@ -77,7 +77,7 @@ const PAGES = [
   'policy.html',
   'labs/lab4.html',
   'submissions/lab4-group-01.html',
-  'students/ada-aasen-1.html',
+  'students/ada-aasen.html',
 ];
 
 describe('the pages of a report, in a browser', () => {
@@ -124,7 +124,7 @@ describe('the pages of a report, in a browser', () => {
     }
     expect(dead).toEqual([]);
     const line = POLICY_2020.split('\n').findIndex((text) => text.includes('"free": 5')) + 1;
-    expect(texts.get('students/ada-aasen-1.html')).toContain(`href="../policy.html#L${line}"`);
+    expect(texts.get('students/ada-aasen.html')).toContain(`href="../policy.html#L${line}"`);
     expect(texts.get('policy.html')).toContain('You have 5 slip days');
   });
 
@@ -145,7 +145,7 @@ describe('the pages of a report, in a browser', () => {
   });
 
   it('find students by result, group and student id, from every page', async () => {
-    const page = await open('students/ada-aasen-1.html');
+    const page = await open('students/ada-aasen.html');
     await page.keyboard.press('/');
     await page.keyboard.type('group-02');
     await page.keyboard.press('Enter');
