@@ -18,7 +18,7 @@ describe('a program that compiled with a release', () => {
   };
 
   it('is tested for each release', () => {
-    const versions = Array.from({ length: 10 }, (_, i) => `${i + 1}.0.0`);
+    const versions = Array.from({ length: 11 }, (_, i) => `${i + 1}.0.0`);
     expect([...kept.keys()]).toEqual(expect.arrayContaining(versions));
   });
 
