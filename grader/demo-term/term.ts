@@ -59,12 +59,6 @@ export function createTerm(
 /** Each submission takes time to grade, so a first look has a small class. */
 const DEFAULT_GROUPS = 2;
 
-/** Students work in pairs, unless both numbers are given. */
-export function termSize(students: number | undefined, groups: number | undefined, seed: number): TermSize {
-  const studentCount = students ?? 2 * (groups ?? DEFAULT_GROUPS);
-  return { students: studentCount, groups: groups ?? Math.ceil(studentCount / 2), seed };
-}
-
 /** `npm run demo -- term`. Returns the exit code. */
 export async function demoTerm(
   ownCourse: Course,

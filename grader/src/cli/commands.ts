@@ -78,22 +78,15 @@ export const generalCommands = (
     options: () => ({
       what: { type: 'string', choices: ['term'] as const, describe: 'What to demonstrate' },
       out: text('term: the private folder to create; an earlier synthetic term there is discarded'),
-      students: {
-        ...integer('students', 2, 'term: the number of students (default: 4, or two for each group)'),
-      },
-      groups: integer('groups', 1, 'term: the number of groups (default: one for every two students)'),
+      students: { ...integer('students', 2, 'term: the number of students (default: 60)') },
+      groups: integer('groups', 1, 'term: the number of groups (default: 25)'),
       seed: integer('seed', 0, 'term: the seed that everything is drawn from (default: 0)'),
       ...OLD_OPTIONS.demo,
     }),
-    run: async ({ what, out, students, groups, seed = 0, direct }) => {
+    run: async ({ what, out, students = 60, groups = 25, seed = 0, direct }) => {
       if (what === 'term') {
-        const { demoTerm, termSize } = await import('../../demo-term/term.ts');
-        return demoTerm(
-          readCourseHere(),
-          out,
-          termSize(students, groups, seed),
-          direct ? 'none' : 'bubblewrap',
-        );
+        const { demoTerm } = await import('../../demo-term/term.ts');
+        return demoTerm(readCourseHere(), out, { students, groups, seed }, direct ? 'none' : 'bubblewrap');
       }
       const { demo } = await import('./staff/demo.ts');
       return demo(readCourseHere());

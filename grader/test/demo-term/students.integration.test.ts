@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { examinedStudent } from '../../demo-term/exam.ts';
 import { planTerm } from '../../demo-term/plan.ts';
-import { createTerm, termSize } from '../../demo-term/term.ts';
+import { createTerm } from '../../demo-term/term.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
 import { course2020 } from '../gradebook/records.ts';
@@ -16,15 +16,6 @@ it.each([2, 60, 400])('a class of %i has ordinary names and logins', (count) => 
     expect(name).toMatch(/^\p{Lu}\p{Ll}+ \p{Lu}\p{Ll}+$/u);
     expect(login).toMatch(/^[a-z]+-[a-z]+$/);
   }
-});
-
-it.each([
-  [undefined, undefined, 4, 2],
-  [9, undefined, 9, 5],
-  [undefined, 8, 16, 8],
-  [60, 25, 60, 25],
-])('--students %s and --groups %s give %i students in %i groups', (given, givenGroups, students, groups) => {
-  expect(termSize(given, givenGroups, 3)).toEqual({ students, groups, seed: 3 });
 });
 
 it('logins differ even if names repeat', () => {
