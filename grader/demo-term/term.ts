@@ -56,9 +56,6 @@ export function createTerm(
   return writePrivateFolder(folder, course, labs, plan, size.seed);
 }
 
-/** Each submission takes time to grade, so a first look has a small class. */
-const DEFAULT_GROUPS = 2;
-
 /** `npm run demo -- term`. Returns the exit code. */
 export async function demoTerm(
   ownCourse: Course,
