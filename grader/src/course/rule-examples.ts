@@ -10,7 +10,7 @@ import type { Lab } from './catalogue.ts';
 
 const FILE = 'examples.json';
 const ADVICE =
-  'This file is generated. Restore it with git. Staff can also delete it, and run `npm run skeletons`.';
+  'This file is generated. Restore it with git. Its authors can also delete it, and run `npm run skeletons`.';
 
 const RuleExample = z.object({
   /** Each with the first stage that tests it. */

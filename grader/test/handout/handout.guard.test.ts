@@ -113,6 +113,7 @@ describe('npm run handout', () => {
     });
     expect(tree.has('labs/paxos-common/quorum.ts')).toBe(false);
     expect(text('README.md')).toContain('npm run lab3 -- --check');
+    expect(text('labs/lab3-failure-detector/README.md')).toMatch(/\n\nIf your course uses .*\n\n/);
     expect(text('RULES.md')).toContain('week 8, Thursday 23:59');
     expect(JSON.parse(text('handout.json')).files).toHaveProperty(['RULES.md']);
   });

@@ -21,7 +21,9 @@ export function correctRun(lab: Lab): PageData | undefined {
   const { id, title, example } = lab.manifest;
   if (example === undefined) return undefined;
   if (!existsSync(exampleFile(lab)))
-    throw new UsageError(`${exampleFile(lab)} is missing. Staff record it with:  npm run skeletons`);
+    throw new UsageError(
+      `${exampleFile(lab)} is missing. Restore it with git. Its authors record it with:  npm run skeletons`,
+    );
   const trace = readJson(exampleFile(lab), Trace);
   return {
     lab: `${labName(id)}: ${title}`,

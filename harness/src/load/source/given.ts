@@ -23,7 +23,7 @@ export function readOriginals({ folder, given }: GivenPaths, root: string = cour
     const text = !existsSync(file) && existsSync(source) ? readFileSync(source, 'utf8') : texts?.[path];
     if (typeof text === 'string') return { path, text };
     throw new SubmissionError(
-      `Can't read the original of ${path} from ${originalsPath(folder)}. Restore that file with git (staff: \`npm run skeletons\`).`,
+      `Can't read the original of ${path} from ${originalsPath(folder)}. Restore that file with git (its authors: \`npm run skeletons\`).`,
     );
   });
 }
