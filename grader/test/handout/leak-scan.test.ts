@@ -112,3 +112,7 @@ describe('finds', () => {
     ]);
   });
 });
+
+it('reads an escape that a hexadecimal digit follows', () => {
+  expect(words('i \\u003cd.length \\u{3e}e')).toEqual(words('i <d.length >e'));
+});

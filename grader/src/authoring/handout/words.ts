@@ -9,8 +9,8 @@ const WORD = /[\w$]+|[=!]==|\.\.\.|=>|[=!<>+-]=|&&|\|\||\?\?|\?\.|\+\+|--|[^\s\w
  */
 export function words(text: string): string[] {
   const plain = text
-    .replace(/\\u\{?([0-9a-fA-F]{4,5})\}?/g, (_, code: string) =>
-      String.fromCodePoint(Number.parseInt(code, 16)),
+    .replace(/\\u([0-9a-fA-F]{4})|\\u\{([0-9a-fA-F]{1,5})\}/g, (_, short?: string, long?: string) =>
+      String.fromCodePoint(Number.parseInt(short ?? long ?? '', 16)),
     )
     .replace(/\\[nrt]/g, ' ');
   return plain.match(WORD) ?? [];
