@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { findLeaks } from '../../src/authoring/handout/leak-scan.ts';
 import { readSecrets } from '../../src/authoring/handout/secrets.ts';
-import { SEQUENCE_LENGTH } from '../../src/authoring/handout/words.ts';
+import { SEQUENCE_LENGTH, words } from '../../src/authoring/handout/words.ts';
 import { POLICY_2020 } from '../gradebook/records.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 

@@ -32,8 +32,8 @@ export interface Focus {
   readonly kind: 'value' | 'action' | 'sent' | 'unstored' | 'end' | 'stop' | 'thrown';
   /** The condition in the same call that let it run. */
   readonly guard?: Evaluation | undefined;
-  /** It is itself the last write of a wrong field. */
-  readonly isWrite?: boolean;
+  /** It is itself the last write of this wrong field. `isEarlier`: the wrong step left the field as it was. */
+  readonly written?: { readonly field: string; readonly isEarlier: boolean };
   /** If messages go back and forth: the answer of the other side. */
   readonly answer?: Evaluation;
   /** The line that had the earlier effect which this one contradicts, and the type of that effect. */
@@ -137,7 +137,7 @@ function atState(step: number, field: string, run: RecordedRun): Focus | undefin
         (key === field ||
           by.parts?.some(({ site, value }) => value === holder && lastName(site.node) === field)),
     )?.by;
-  return at && { ...atWrite(at, run), isWrite: true };
+  return at && { ...atWrite(at, run), written: { field, isEarlier: at.call.step < step } };
 }
 
 /** The read of the only field that a restart changed and this step read. */

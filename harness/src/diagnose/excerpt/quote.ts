@@ -62,9 +62,10 @@ export class Quoter {
     origins: readonly Origin[],
     isRight: (one: Evaluation) => boolean,
   ): readonly Quote[] {
-    const { at, kind, answer, contradicted } = focus;
-    const first = kind === 'thrown' ? this.#stack(focus) : this.#place(focus);
-    const shown = isRight(at) ? [] : [{ ...first, isWrite: focus.isWrite === true }];
+    const { at, kind, answer, contradicted, written } = focus;
+    const fact = written?.isEarlier ? `; the wrong step did not change ${written.field}` : '';
+    const first = kind === 'thrown' ? this.#stack(focus) : this.#place(focus, FIRST, fact);
+    const shown = isRight(at) ? [] : [{ ...first, isWrite: written !== undefined }];
     const further = (one: Evaluation, deed: string, size: Size): readonly Quote[] => {
       // The call stands for what happened in a method that is right.
       const place = stackOf(one).find((call) => !isRight(call));

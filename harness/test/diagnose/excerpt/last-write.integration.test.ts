@@ -207,6 +207,7 @@ it('a wrong field of a node shows its last write in an earlier step, and no late
   }`);
   const check = answers([1, 2], 'none', { effect: undefined, field: 'delay' });
   const { chain, writeStep, steps } = await diagnoseText(text, check);
+  expect(chain[0].text).toBe('in onRequest; the wrong step did not change delay');
   expect(chain[0].lines.find(({ rank }) => rank === 0).line).toBe(3);
   expect(steps.find(({ step }) => step === writeStep).time).toBe(10);
 });
