@@ -5,7 +5,8 @@ import { branchOf, type ShownState, type States, type Trace, type Tree } from 'h
 export function exampleStates({ nodes, steps }: Trace): States {
   const recorder = new StateRecorder();
   const fields = new Map<number | undefined, Tree>();
-  const up = new Set<number | undefined>();
+  // A node that is yet to start isn't down, but one that never starts is.
+  const up = new Set(steps.filter(({ event }) => event.type === 'start').map(({ node }) => node));
   const read = (id: number): ShownState => ({
     name: `node ${id}`,
     ...(up.has(id) ? { fields: fields.get(id) } : { status: 'down' }),

@@ -71,6 +71,13 @@ it('links each requirement that has an example to it', () => {
   expect(linked.map(([, id]) => id).sort()).toEqual(readRuleExamples(readLab(4)).flatMap(idsOf).sort());
 });
 
+it('lists the manual in the order of its table of contents', () => {
+  const pagesIn = (text: string): string[] => text.match(/for-students\/[\w-]+/g) ?? [];
+  const listed = pagesIn(read('index.html'));
+  expect(listed.length).toBeGreaterThan(10);
+  expect(listed).toEqual(pagesIn(readFileSync(join(root, 'docs/README.md'), 'utf8')));
+});
+
 it('scans the data of the examples for secrets', () => {
   const secrets = {
     ...readSecrets(scratchFolder(), undefined),
@@ -131,16 +138,16 @@ describe.each([
     expect(complaints).toEqual([]);
   });
 
-  it('a handout fits a phone, with readable pictures and code', async () => {
+  it('a handout fits a phone, with whole pictures and readable code', async () => {
     const { page, complaints } = await visit(addressOf('index.html'), 360, 740);
     expect(await violationsOf(page)).toEqual([]);
     await page.getByRole('link', { name: /^Lab 4/ }).click();
     await page.waitForURL(addressOf(HANDOUT));
     await page.getByText('Hint: two values are chosen').click();
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(360);
-    const scales = await page.$$eval('img', (all) => all.map((one) => one.width / one.naturalWidth));
-    expect(scales).toHaveLength(5);
-    expect(Math.min(...scales)).toBeGreaterThan(0.8);
+    const edges = await page.$$eval('img', (all) => all.map((one) => one.getBoundingClientRect().right));
+    expect(edges).toHaveLength(5);
+    expect(Math.max(...edges)).toBeLessThanOrEqual(360);
     const codeSize = await page.$eval('pre code', (code) =>
       Number.parseFloat(getComputedStyle(code).fontSize),
     );

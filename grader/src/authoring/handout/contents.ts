@@ -40,10 +40,17 @@ export interface Edition {
   readonly isSelfStudy?: true;
 }
 
-/** Creates the files of the assignment repository for `labs` of the course `root`. The same input gives the same bytes. */
+/** The files of an assignment repository that students will get. Their starter code is recorded as handed out. */
 export async function handoutTree(root: string, labs: readonly Lab[]): Promise<Tree> {
+  const tree = assignmentTree(root, labs);
+  keepHandedOut(root, labs);
+  return tree;
+}
+
+/** Creates the files of the assignment repository for `labs` of the course `root`. The same input gives the same bytes. */
+export function assignmentTree(root: string, labs: readonly Lab[]): Tree {
   const rules = rulesPage(readAnnouncedCourse(readText(join(root, COURSE), 'json'), COURSE));
-  const tree = repositoryTree(root, labs, {
+  return repositoryTree(root, labs, {
     ownFiles: new Map([
       [COURSE, readFileSync(join(root, COURSE))],
       ['RULES.md', Buffer.from(rules)],
@@ -51,8 +58,6 @@ export async function handoutTree(root: string, labs: readonly Lab[]): Promise<T
     commands: ['feedback', 'test'],
     editPage: withCoursePassages,
   });
-  keepHandedOut(root, labs);
-  return tree;
 }
 
 export function repositoryTree(root: string, labs: readonly Lab[], edition: Edition): Tree {

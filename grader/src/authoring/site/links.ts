@@ -54,8 +54,7 @@ export function withPictures(html: string, path: string, files: Tree): string {
     const type = PICTURE_TYPES[posix.extname(file).toLowerCase()];
     const content = files.get(file);
     if (type === undefined || content === undefined) return description;
-    const image = `<img src="data:${type};base64,${content.toString('base64')}" alt="${description}">`;
-    return `<span class="figure" tabindex="0">${image}</span>`;
+    return `<img src="data:${type};base64,${content.toString('base64')}" alt="${description}">`;
   });
 }
 

@@ -18,7 +18,21 @@ import STYLE from './site.css?inline';
 
 export const INDEX = 'index.html';
 const MANUAL = 'docs/for-students/';
-const FIRST_PAGE = `${MANUAL}getting-started.html`;
+/** As in `docs/README.md`. Pages that a course adds come last. */
+const READING_ORDER: readonly string[] = [
+  'getting-started',
+  'your-computer',
+  'typescript',
+  'primer',
+  'tutorial',
+  'env',
+  'reading-a-sheet',
+  'runs',
+  'points',
+  'cluster',
+  'own-tests',
+  'questions',
+];
 
 /** `assignment` has the files that students get for `labs`. Throws `UsageError` if the site would contain secrets. */
 export function siteTree(title: string, labs: readonly Lab[], assignment: Tree, secrets: Secrets): Tree {
@@ -98,9 +112,14 @@ function labSection(lab: Lab, runs: readonly PageData[]): string {
 function manualSection(texts: Pages): string {
   const items = [...texts]
     .filter(([path]) => path.startsWith(MANUAL))
-    .sort(([a], [b]) => Number(b === FIRST_PAGE) - Number(a === FIRST_PAGE))
+    .sort(([a], [b]) => placeInManual(a) - placeInManual(b))
     .map(([path, html]) => `- [${escapeInline(titleOf(html) ?? path)}](<${addressOf(path, INDEX)}>)`);
   return `## The manual\n\n${items.join('\n')}`;
+}
+
+function placeInManual(path: string): number {
+  const place = READING_ORDER.findIndex((name) => path === `${MANUAL}${name}.html`);
+  return place === -1 ? READING_ORDER.length : place;
 }
 
 function titleOf(html: string): string | undefined {

@@ -43,3 +43,12 @@ it('an example has only its published fields, and none while the node is down', 
     { name: 'node 1', status: 'down' },
   ]);
 });
+
+it('a node of an example is not down before it starts, unless it never starts', () => {
+  const states = unpackStates(exampleStates({ ...PINGED, nodes: [0, 1, 9] }));
+  expect(states.get(PINGED.steps[0].step).map(({ status }) => status)).toEqual([
+    undefined,
+    undefined,
+    'down',
+  ]);
+});

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { handoutTree } from '../../../authoring/handout/contents.ts';
+import { assignmentTree, handoutTree } from '../../../authoring/handout/contents.ts';
 import { findLeaksInRepository } from '../../../authoring/handout/leak-scan.ts';
 import { labsAfterUpdate, listedLabs, requireListed } from '../../../authoring/handout/listed-labs.ts';
 import { writeRepository } from '../../../authoring/handout/repository.ts';
@@ -51,7 +51,7 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
       : { numbers: requireListed(parseLabs(options.labs)), notes: [] };
   const labs = numbers.map(readLab);
   if (options.site !== undefined) {
-    const summary = await createSite(root, resolve(options.site), labs, options.private);
+    const summary = createSite(root, resolve(options.site), labs, options.private);
     console.log([...notes, summary].join('\n'));
     return 0;
   }
@@ -78,15 +78,15 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
 }
 
 /** `npm run handout -- --site DIR`. Returns what to tell the user. */
-async function createSite(
+function createSite(
   root: string,
   folder: string,
   labs: readonly Lab[],
   privateFolder: string | undefined,
-): Promise<string> {
+): string {
   requireFolderOutside(folder, root);
   requireSiteFolder(folder);
-  const assignment = await handoutTree(root, labs);
+  const assignment = assignmentTree(root, labs);
   const site = siteTree(readCourseHere().title, labs, assignment, readSecrets(root, privateFolder));
   writeSite(folder, site);
   const shown = relative(process.cwd(), folder) || '.';
