@@ -163,7 +163,7 @@ function placeOf(
   const rival = folders.find(({ work }) => work !== '' && work !== chosen.work);
   if (rival?.isNamed === chosen.isNamed)
     throw new UnreadableSubmission(
-      `There is different work in ${prefix || 'the top folder'} and ${rival.prefix || 'the top folder'}. Submit only the one that should count.`,
+      `There is different work in ${prefix || 'the top folder'} and ${rival.prefix || 'the top folder'}. Keep only the one that should count.`,
     );
   const other = rival ?? folders.find((one) => one !== chosen);
   return { prefix, ...(other && { other: other.prefix }), ...(rival && { hasOtherWork: true }) };

@@ -75,6 +75,13 @@ it('has seven labs whose public checks give 100 points', () => {
 
 it.each(['--help', 'lab4 --help', 'lab6', 'test'])('speaks of no course in %s', (words) => screen(words, 0));
 
+it('shows the other labs if one is unreadable', async () => {
+  const huge = join(folder, 'skeletons/lab6-raft/huge.ts');
+  writeFile(huge, '// filler\n'.repeat(2_000_000));
+  const text = await screen('start', 0).finally(() => rmSync(huge));
+  expect(text).toMatch(/Lab 6[^\n]*unreadable files.*lab3 -- --check --only stage1/s);
+});
+
 it('follows her from a finished lab to an unsafe one', async () => {
   const own = join(folder, 'skeletons/lab3-failure-detector');
   cpSync(solutionOf(3), own, { recursive: true });

@@ -210,7 +210,7 @@ describe('the folder with the work', () => {
 
   it('is not guessed if two have different work', () => {
     expect(() => select([work('one'), work('two', '2')], lab, true)).toThrow(
-      'different work in one/ and two/. Submit only the one',
+      'different work in one/ and two/. Keep only the one',
     );
     expect(select([work('lab4-paxos'), work('two', '2')], lab, true).hasOtherWork).toBe(true);
     expect(select([starter, work('skeletons/lab4-paxos/mine')], lab, true).hasOtherWork).toBe(true);

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, linkSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { DEFAULT_DATE, writeRepository } from '../../src/authoring/handout/repository.ts';
@@ -52,7 +52,25 @@ it('leaves her committed, staged, edited and new files as they are', async () =>
   expect([read('tool.js'), read(GIVEN), existsSync(join(folder, 'gone.js'))]).toEqual(['new', 'new', false]);
   expect(await git(folder, 'status', '--porcelain')).toBe(status);
   expect(await git(folder, 'log', '--format=%s')).toMatch(/^Update the labs.*\nMy notes\nAdd the labs$/);
-  expect(update(next)).toEqual({ changed: [], kept: [] });
+  const head = await git(folder, 'rev-parse', 'HEAD');
+  expect(update(next)).toEqual({ changed: [], kept: ['README.md', 'guide.md'] });
+  expect(await git(folder, 'rev-parse', 'HEAD')).toBe(head);
+});
+
+it('updates a kept file once she has undone her edit', async () => {
+  const { folder, read, write, update } = learner();
+  write('guide.md');
+  update();
+  await git(folder, 'checkout', 'guide.md');
+  expect(update()).toEqual({ changed: ['guide.md'], kept: [] });
+  expect(read('guide.md')).toBe('new');
+});
+
+it('replaces a file in one step, and never writes into it', () => {
+  const { folder, read, update } = learner();
+  linkSync(join(folder, 'tool.js'), join(folder, 'same-file'));
+  update();
+  expect([read('tool.js'), read('same-file')]).toEqual(['new', 'old']);
 });
 
 it('restores a deleted tool, but no starter code', () => {

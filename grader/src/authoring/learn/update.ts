@@ -9,7 +9,7 @@ import { TOOL } from '../../course/tool.ts';
 import { sha256 } from '../../files/hash.ts';
 import { parseJson, readJson } from '../../files/json.ts';
 import { withScratch } from '../../files/scratch.ts';
-import { writeTree } from '../../files/write.ts';
+import { writeFile } from '../../files/write.ts';
 import { GitError, git, line } from '../../git.ts';
 import { UsageError } from '../../usage-error.ts';
 import { isNewerThanRunning } from '../course/installed-tool.ts';
@@ -32,10 +32,12 @@ export function updateLearner(folder: string, tree: Tree, date: string): Learner
   const next = parseJson(String(tree.get(MANIFEST)), MANIFEST, HandoutManifest);
   const present = (path: string): string | undefined =>
     isFile(join(folder, path)) ? sha256(readFileSync(join(folder, path))) : undefined;
+  const isStarterCode = (path: string): boolean =>
+    path in old.files &&
+    old.student.some((under) => path.startsWith(`${under}/`)) &&
+    !old.given.includes(path);
   const isHers = (path: string): boolean => {
-    const isStarterCode =
-      old.student.some((under) => path.startsWith(`${under}/`)) && !old.given.includes(path);
-    if (isStarterCode && path in old.files) return true;
+    if (isStarterCode(path)) return true;
     return existsSync(join(folder, path)) && (!(path in old.files) || present(path) !== old.files[path]);
   };
   const paths = Object.keys({ ...old.files, ...next.files });
@@ -44,7 +46,13 @@ export function updateLearner(folder: string, tree: Tree, date: string): Learner
   // After an interrupted update, a new file may be current, although the manifest is old.
   const changed = paths.filter((path) => (isCurrent(path) ? isNew(path) : !isHers(path)));
   const kept = paths.filter((path) => isNew(path) && !changed.includes(path));
-  if (changed.length + kept.length > 0) commitFiles(folder, tree, [...changed, MANIFEST], date);
+  // These keep their old hash, so that they get updated once she has undone her edit.
+  const postponed = kept.filter((path) => path in old.files && !isStarterCode(path));
+  const files = { ...next.files, ...Object.fromEntries(postponed.map((path) => [path, old.files[path]])) };
+  const manifest = { ...JSON.parse(String(tree.get(MANIFEST))), files };
+  const updated = new Map(tree).set(MANIFEST, Buffer.from(`${JSON.stringify(manifest, null, 2)}\n`));
+  if (changed.length > 0 || kept.length > postponed.length)
+    commitFiles(folder, updated, [...changed, MANIFEST], date);
   return { changed, kept };
 }
 
@@ -69,8 +77,6 @@ function commitFiles(folder: string, tree: Tree, paths: readonly string[], date:
   }
   for (const path of removed) rmSync(join(folder, path), { force: true });
   // The manifest goes last, so that the next update finishes an interrupted one.
-  writeTree(
-    folder,
-    [...written].sort(([a], [b]) => Number(a === MANIFEST) - Number(b === MANIFEST)),
-  );
+  const ordered = [...written].sort(([a], [b]) => Number(a === MANIFEST) - Number(b === MANIFEST));
+  for (const [path, content] of ordered) writeFile(join(folder, path), content);
 }

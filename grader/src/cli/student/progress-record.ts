@@ -10,7 +10,9 @@ import type { Result } from '../../judging/result/schema.ts';
 const Stored = z.object({
   /** In ms since 1970. */
   checkedAt: z.number(),
-  score: z.object({ points: z.int().min(0).max(100), version: z.string() }).optional(),
+  score: z
+    .object({ points: z.int().min(0).max(100), version: z.string(), nextStage: z.string().optional() })
+    .optional(),
 });
 
 type Progress = Partial<z.infer<typeof Stored>> & { readonly isDamaged?: true };
@@ -21,10 +23,15 @@ export function readProgress(root: string, lab: Lab): Progress {
   return parseValidJson(readFileSync(path, 'utf8'), Stored) ?? { isDamaged: true };
 }
 
-export function recordProgress(root: string, lab: Lab, { points, submission, unofficial }: Result): void {
+export function recordProgress(
+  root: string,
+  lab: Lab,
+  { points, stages, submission, unofficial }: Result,
+): void {
+  const nextStage = stages?.find((stage) => stage.points < stage.of)?.id;
   const score =
     unofficial.length === 0
-      ? { points, version: versionOf(lab, submission.files) }
+      ? { points, version: versionOf(lab, submission.files), nextStage }
       : readProgress(root, lab).score;
   writeJson(pathOf(root, lab), { checkedAt: Date.now(), score });
 }

@@ -18,23 +18,34 @@ export interface Standing {
   readonly isDone: boolean;
   /** The time of the last check or edit, in ms since 1970; 0 if there was none. */
   readonly workedAt: number;
+  /** The first unfinished stage, if the last check is current. */
+  readonly nextStage?: string | undefined;
 }
 
 export function start(root: string): number {
   if (!isSelfStudy(root))
     throw new UsageError('`start` works only in a folder that `learn` made:  npm run learn -- ../my-labs');
   const labs = labNumbers().map(readLab);
-  const begun = begunLabs(root, labs);
-  const standings = labs.map((lab) => standingOf(root, lab, begun.includes(lab)));
+  const faults = new Map(labs.map((lab) => [lab, whyUnreadable(lab)]));
+  const readable = labs.filter((lab) => faults.get(lab) === undefined);
+  const begun = begunLabs(root, readable);
+  const standings = labs.map((lab): Standing => {
+    const text = faults.get(lab);
+    if (text === undefined) return standingOf(root, lab, begun.includes(lab));
+    return { lab, text, isDone: false, workedAt: readProgress(root, lab).checkedAt ?? 0 };
+  });
   const rows = standings.map(({ lab: { manifest }, text, isDone }) => [
     `${isDone ? '✓' : ' '} ${labName(manifest.id)}: ${manifest.title}`,
     text,
   ]);
   console.log(`${table(rows)}\n`);
-  const next = nextLab(standings)?.manifest;
+  const chosen = nextLab(standings);
+  const next = chosen?.manifest;
+  const stage = standings.find(({ lab }) => lab === chosen)?.nextStage;
+  const args = stage === undefined ? '--check' : `--check --only ${stage}`;
   if (next === undefined)
     console.log('You have finished all labs. README.md says how to run the hidden checks.');
-  else console.log(`Handout:  labs/${next.folder}/README.md\nNext:     ${commandLine(next.id, '--check')}`);
+  else console.log(`Handout:  labs/${next.folder}/README.md\nNext:     ${commandLine(next.id, args)}`);
   return 0;
 }
 
@@ -45,10 +56,21 @@ export function nextLab(standings: readonly Standing[]): Lab | undefined {
   return [...standings.slice(last), ...standings].find(({ isDone }) => !isDone)?.lab;
 }
 
+function whyUnreadable(lab: Lab): string | undefined {
+  const folder = skeletonFolder(lab);
+  if (!existsSync(folder)) return 'its folder in skeletons/ is missing';
+  try {
+    readStudentFiles(folder, lab);
+    return undefined;
+  } catch (error) {
+    const isSystemError = error instanceof Error && 'syscall' in error;
+    if (error instanceof UsageError || isSystemError) return 'unreadable files; --check says why';
+    throw error;
+  }
+}
+
 function standingOf(root: string, lab: Lab, isBegun: boolean): Standing {
   const folder = skeletonFolder(lab);
-  if (!existsSync(folder))
-    return { lab, text: 'its folder in skeletons/ is missing', isDone: false, workedAt: 0 };
   const { files } = readStudentFiles(folder, lab);
   const edited = isBegun ? files.filter(({ path }) => !lab.manifest.given.includes(path)) : [];
   const { checkedAt = 0, score, isDamaged } = readProgress(root, lab);
@@ -60,5 +82,6 @@ function standingOf(root: string, lab: Lab, isBegun: boolean): Standing {
   const hashes = files.map(({ path, text }) => ({ path, sha256: sha256(text) }));
   const isCurrent = score.version === versionOf(lab, hashes);
   const text = `${score.points} of ${FULL_POINTS} points${isCurrent ? '' : ', changed since'}`;
-  return { lab, text, isDone: isCurrent && score.points === FULL_POINTS, workedAt };
+  const nextStage = isCurrent ? score.nextStage : undefined;
+  return { lab, text, isDone: isCurrent && score.points === FULL_POINTS, workedAt, nextStage };
 }

@@ -327,8 +327,10 @@ function formatNewSeeds(result: Result): string {
   return `${counted(extra.seeds, 'new seed')}, for no points: ${counted(newFailures(result).length, 'new failure')}${unfinished}.`;
 }
 
-function notices({ flags }: Result): readonly string[] {
-  return flags.map((flag) => `Note: ${plainText(flag)}`);
+function notices({ flags, isSelfStudy }: Result): readonly string[] {
+  // Results store the flags in the words of a course.
+  const reworded = (flag: string): string => flag.replace(/^(changed, but|not) graded\b/, '$1 checked');
+  return flags.map((flag) => `Note: ${plainText(isSelfStudy ? reworded(flag) : flag)}`);
 }
 
 function unofficial({ unofficial, isSelfStudy }: Result): readonly string[] {
@@ -355,7 +357,9 @@ function notesOf(result: Result, { terminal, hasOtherRuns, verbose, isReport }: 
       : []),
     ...notices(result),
     ...unofficial(result),
-    ...(result.provisional ? ['Provisional: a check was inconclusive and needs attention.'] : []),
+    ...(result.provisional
+      ? [`Provisional: a check was inconclusive${result.isSelfStudy ? '' : ' and needs attention'}.`]
+      : []),
   ];
   const deadline = result.only === undefined ? formatDeadline(result) : '';
   return [formatNewSeeds(result), ...notes.map((note) => terminal.colour.yellow(note)), deadline]

@@ -15,6 +15,7 @@ import { FILE, readCourseHere } from '../../../course/course-here.ts';
 import { parseLabs } from '../../../course/parse-labs.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { sha256 } from '../../../files/hash.ts';
+import { isInside, realPath } from '../../../files/real-path.ts';
 import { writeFolder } from '../../../files/write.ts';
 import { git, line } from '../../../git.ts';
 import { counted } from '../../../plain-text.ts';
@@ -68,7 +69,7 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
     writeRepository(folder, tree, commitMessage(tree, labs), options.date);
     rejectLeaks(findLeaksInRepository(folder, secrets));
   };
-  writeFolder(out, write, 0o755);
+  writeFolder(realPath(out), write, 0o755);
   for (const note of notes) console.log(note);
   const size = [...tree.values()].reduce((sum, content) => sum + content.length, 0);
   console.log(
@@ -131,8 +132,7 @@ function commitMessage(tree: Tree, labs: readonly ReturnType<typeof readLab>[]):
 }
 
 function requireFolderOutside(out: string, root: string): void {
-  const inside = relative(root, out);
-  if (inside === '' || !(inside.startsWith('..') || resolve(inside) === inside)) {
+  if (isInside(out, root)) {
     throw new UsageError(`${out} is inside this repository. Choose a folder outside.`);
   }
   if (existsSync(out) && !statSync(out).isDirectory())

@@ -1,16 +1,18 @@
-import { existsSync, lstatSync, readdirSync, statSync, symlinkSync, unlinkSync } from 'node:fs';
-import { basename, dirname, join, resolve, sep } from 'node:path';
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { enterCourse, toolRoot } from 'harness/runtime';
 import { findLeaks } from '../../../authoring/handout/leak-scan.ts';
 import { writeRepository } from '../../../authoring/handout/repository.ts';
 import { rejectLeaks } from '../../../authoring/handout/safe-tree.ts';
 import { readSecrets } from '../../../authoring/handout/secrets.ts';
 import { learnerTree } from '../../../authoring/learn/contents.ts';
+import { linkPath, makeLink } from '../../../authoring/learn/link.ts';
 import { updateLearner } from '../../../authoring/learn/update.ts';
 import { MANIFEST } from '../../../course/assignment-manifest.ts';
 import { isSelfStudy, SELF_STUDY_LABS } from '../../../course/self-study.ts';
 import { quote } from '../../../course/shell-text.ts';
-import { makeFolder, writeFolder } from '../../../files/write.ts';
+import { isInside, realPath } from '../../../files/real-path.ts';
+import { writeFolder } from '../../../files/write.ts';
 import { counted } from '../../../plain-text.ts';
 import { UsageError } from '../../../usage-error.ts';
 
@@ -19,28 +21,29 @@ export function learnCommand(named: string): number {
   // The labs are those of the tool, whichever course the working directory is part of.
   const root = toolRoot();
   enterCourse(root);
-  const folder = resolve(named);
+  const folder = realPath(named);
   const isUpdate = isSelfStudy(folder);
   if (!isUpdate) requireNewFolder(folder, root);
 
   // Her README names the folder, and may get published. Any path but that of a neighbor would tell about her machine.
   const hasHiddenChecks = existsSync(join(root, 'solutions-private'));
-  const needsLink = hasHiddenChecks && dirname(folder) !== dirname(root);
-  const pathFromClone = `${needsLink ? '.lab/learn' : '..'}/${basename(folder)}`;
+  const needsLink = hasHiddenChecks && dirname(folder) !== dirname(realPath(root));
+  const pathFromClone = needsLink ? linkPath(root, folder) : `../${basename(folder)}`;
   const tree = learnerTree(root, pathFromClone);
   rejectLeaks(findLeaks(tree, readSecrets(root, undefined)));
-  if (needsLink) link(join(root, pathFromClone), folder);
 
   const now = new Date().toISOString();
   const printNext = (...commands: readonly string[]): void =>
     console.log(['\nNext:', `cd ${quote(named)}`, ...commands].join('\n  '));
-  if (!isUpdate) {
-    writeFolder(folder, (created) => writeRepository(created, tree, 'Add the labs', now), 0o755);
+  const update = isUpdate ? updateLearner(folder, tree, now) : undefined;
+  if (!isUpdate) writeFolder(folder, (created) => writeRepository(created, tree, 'Add the labs', now), 0o755);
+  if (needsLink) makeLink(join(root, pathFromClone), folder);
+  if (update === undefined) {
     console.log(`Created ${named}, a git repository with ${SELF_STUDY_LABS.length} labs.`);
     printNext('npm ci', 'npm start');
     return 0;
   }
-  const { changed, kept } = updateLearner(folder, tree, now);
+  const { changed, kept } = update;
   for (const path of kept) console.log(`Not updated, because it is yours: ${path}`);
   console.log(
     changed.length === 0
@@ -53,7 +56,7 @@ export function learnCommand(named: string): number {
 }
 
 function requireNewFolder(folder: string, root: string): void {
-  if (`${folder}${sep}`.startsWith(`${root}${sep}`))
+  if (isInside(folder, root))
     throw new UsageError(`${folder} is inside this repository. Choose a folder outside, such as ../my-labs.`);
   if (!existsSync(folder)) return;
   if (!statSync(folder).isDirectory()) throw new UsageError(`${folder} is a file. Choose a folder.`);
@@ -65,11 +68,4 @@ function requireNewFolder(folder: string, root: string): void {
     );
   if (readdirSync(folder).length > 0)
     throw new UsageError(`${folder} has files that \`learn\` didn't make. Choose a new or empty folder.`);
-}
-
-/** On Windows, a junction needs no special rights. */
-function link(path: string, target: string): void {
-  makeFolder(dirname(path));
-  if (lstatSync(path, { throwIfNoEntry: false }) !== undefined) unlinkSync(path);
-  symlinkSync(target, path, 'junction');
 }
