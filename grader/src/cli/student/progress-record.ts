@@ -28,7 +28,8 @@ export function recordProgress(
   lab: Lab,
   { points, stages, submission, unofficial }: Result,
 ): void {
-  const nextStage = stages?.find((stage) => stage.points < stage.of)?.id;
+  const index = stages?.findIndex((stage) => stage.points < stage.of) ?? -1;
+  const nextStage = index < 0 ? undefined : `stage${index + 1}`;
   const score =
     unofficial.length === 0
       ? { points, version: versionOf(lab, submission.files), nextStage }
