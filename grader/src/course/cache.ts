@@ -1,6 +1,6 @@
 /** Results that are slow to compute, in `.lab/built/` of the course. Only the owner can read them, since some have hidden checks. */
 import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
 import { courseRoot } from 'harness/runtime';
 import { writeFile } from '../files/write.ts';
 
@@ -22,6 +22,11 @@ export function readCached<T>(name: string, key: string): T | undefined {
 export function writeCached(name: string, key: string, value: unknown): void {
   const path = pathOf(`${name}.json`);
   const text = JSON.stringify({ key, value });
+  // `learn` takes its labs from the tool itself, and an installed package must stay as npm wrote it.
+  if (courseRoot().split(sep).includes('node_modules')) {
+    unsaved.set(path, text);
+    return;
+  }
   try {
     if (!existsSync(pathOf('.gitignore'))) writeFile(pathOf('.gitignore'), '*\n');
     writeFile(path, text);
