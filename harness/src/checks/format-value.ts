@@ -7,8 +7,11 @@ const MAX_LOGGED_CHARS = 1500;
 const MAX_LINE_CHARS = 2000;
 const MAX_DEPTH = 20;
 
-/** Truncates a line of a log. */
-export function truncate(text: string, maxChars: number = MAX_LINE_CHARS): string {
+/** Truncates a line of a log. Only one with an object can have a message, and gets more room. */
+export function truncate(
+  text: string,
+  maxChars: number = text.includes('{') ? MAX_LINE_CHARS : MAX_VALUE_CHARS,
+): string {
   return text.length > maxChars ? `${text.slice(0, maxChars)}…` : text;
 }
 
