@@ -1,9 +1,11 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Submission, SubmissionError, withOriginals } from 'harness/runtime';
+import { courseRoot, type Submission, SubmissionError, withOriginals } from 'harness/runtime';
 import type { Lab } from '../course/catalogue.ts';
+import { isSelfStudy } from '../course/self-study.ts';
 import { UsageError } from '../usage-error.ts';
 import { changedGivenFiles } from './changed-given.ts';
+import { fileNotice } from './file-notice.ts';
 import { fileFlags } from './overlay.ts';
 import { listFolder } from './read-folder.ts';
 import { type Entry, selectIn, UnreadableSubmission } from './selection.ts';
@@ -43,6 +45,6 @@ export function readStudentFiles(folder: string, { manifest }: Pick<Lab, 'manife
 /** The same for commands without a score sheet: prints the notices. */
 export function readWithNotices(folder: string, lab: Pick<Lab, 'manifest'>): Submission {
   const submission = readStudentFiles(folder, lab);
-  for (const flag of submission.flags) console.error(`Note: ${flag}`);
+  for (const flag of submission.flags) console.error(fileNotice(flag, isSelfStudy(courseRoot())));
   return submission;
 }

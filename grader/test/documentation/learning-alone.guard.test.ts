@@ -82,6 +82,17 @@ it('shows the other labs if one is unreadable', async () => {
   expect(text).toMatch(/Lab 6[^\n]*unreadable files.*lab3 -- --check --only stage1/s);
 });
 
+it.each([
+  ['--check --only stage1', 1],
+  ['--explore', 2],
+])('speaks of no course when %s finds a changed given file', async (option, exitCode) => {
+  const own = 'skeletons/lab5-multipaxos';
+  writeFile(join(folder, own, 'messages.ts'), 'export {};');
+  appendFileSync(join(folder, own, 'replica.ts'), 'const = {');
+  const text = await screen(`lab5 ${option}`, exitCode).finally(() => git(folder, 'checkout', '--', own));
+  expect(text).toContain('Note: changed, but checked with the original: messages.ts');
+});
+
 it('follows her from a finished lab to an unsafe one', async () => {
   const own = join(folder, 'skeletons/lab3-failure-detector');
   cpSync(solutionOf(3), own, { recursive: true });
