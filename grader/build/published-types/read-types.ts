@@ -53,6 +53,8 @@ function arityOf(parameters: readonly ts.TypeParameterDeclaration[] = []): Arity
   };
 }
 
+/** The compiler names a module by its path, which differs between checkouts. */
+const nameOf = ({ flags, name }: ts.Symbol): string => (flags & ts.SymbolFlags.Type ? name : 'module');
 const isForeign = (node: ts.Node): boolean => /node_modules/.test(node.getSourceFile().fileName);
 
 const isPrivate = (node: ts.Declaration): boolean =>
@@ -110,7 +112,7 @@ class ShapeReader {
       ((symbol?.flags ?? 0) & (ts.SymbolFlags.Class | ts.SymbolFlags.Interface | ts.SymbolFlags.Module)) !==
       0;
     if (symbol && isDeclared && symbol.declarations?.every(isForeign))
-      return foreign(symbol.flags & ts.SymbolFlags.Type ? symbol.name : 'module', typeArguments);
+      return foreign(nameOf(symbol), typeArguments);
     const properties = checker.getPropertiesOfType(type);
     const fields = properties
       .filter(({ name, declarations }) => !name.startsWith('__@') && !declarations?.some(isPrivate))
@@ -124,11 +126,12 @@ class ShapeReader {
     );
     return {
       kind: 'structure',
-      name: isDeclared
-        ? symbol?.name
-        : aliasSymbol?.declarations?.some(isForeign)
-          ? undefined
-          : aliasSymbol?.name,
+      name:
+        symbol && isDeclared
+          ? nameOf(symbol)
+          : aliasSymbol?.declarations?.some(isForeign)
+            ? undefined
+            : aliasSymbol?.name,
       isNominal: properties.some(({ declarations }) => declarations?.some(isPrivate)),
       fields: fields.concat(indexes),
       calls: type.getCallSignatures().map((one) => this.#signatureOf(one)),

@@ -30,6 +30,10 @@ describe('a program that compiled with a release', () => {
     expect(textsOf(breaks.filter(({ id }) => !past.includes(id)))).toEqual([]);
   });
 
+  it('is described without the path of a checkout', () => {
+    expect(JSON.stringify([now, ...kept.values()]).match(/[^"]*\/harness\/src\/[^"]*/g)).toBeNull();
+  });
+
   it('breaks at each exempt place', () => {
     const places = textsOf(breaksBetween(kept.get('9.0.0'), now)).map((text) => text.split(':')[0]);
     expect(places.sort()).toEqual(['ClientsOptions.retryAfter', 'Violation.named']);
