@@ -1,6 +1,6 @@
 /** A repository that `learn` made belongs to no course. It has no `labs/course.json`, and its manifest says so. */
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import * as z from 'zod';
 import { parseValidJson } from '../files/json.ts';
 import { MANIFEST } from './assignment-manifest.ts';
@@ -43,4 +43,9 @@ export function isSelfStudy(root: string): boolean {
   if (existsSync(join(root, 'labs', 'course.json')) || !existsSync(manifest)) return false;
   const marked = z.object({ isSelfStudy: z.literal(true) });
   return parseValidJson(readFileSync(manifest, 'utf8'), marked) !== undefined;
+}
+
+/** Whether `folder` is a learner's `skeletons/LAB`. Her files keep her rules when a clone runs them. */
+export function isLearnersLab(folder: string): boolean {
+  return isSelfStudy(resolve(folder, '..', '..'));
 }

@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { courseRoot, type Submission, SubmissionError, withOriginals } from 'harness/runtime';
 import type { Lab } from '../course/catalogue.ts';
-import { isSelfStudy } from '../course/self-study.ts';
+import { isLearnersLab, isSelfStudy } from '../course/self-study.ts';
 import { UsageError } from '../usage-error.ts';
 import { changedGivenFiles } from './changed-given.ts';
 import { fileNotice } from './file-notice.ts';
@@ -45,6 +45,7 @@ export function readStudentFiles(folder: string, { manifest }: Pick<Lab, 'manife
 /** The same for commands without a score sheet: prints the notices. */
 export function readWithNotices(folder: string, lab: Pick<Lab, 'manifest'>): Submission {
   const submission = readStudentFiles(folder, lab);
-  for (const flag of submission.flags) console.error(fileNotice(flag, isSelfStudy(courseRoot())));
+  const isLearner = isLearnersLab(folder) || isSelfStudy(courseRoot());
+  for (const flag of submission.flags) console.error(fileNotice(flag, isLearner));
   return submission;
 }

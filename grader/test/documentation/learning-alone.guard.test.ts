@@ -2,7 +2,7 @@
 import { appendFileSync, cpSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { applyMutant, readMutants } from '../../src/authoring/lab/mutants.ts';
 import { privateFolder, readLab } from '../../src/course/catalogue.ts';
 import { writeFile } from '../../src/files/write.ts';
@@ -89,8 +89,10 @@ it.each([
   const own = 'skeletons/lab5-multipaxos';
   writeFile(join(folder, own, 'messages.ts'), 'export {};');
   appendFileSync(join(folder, own, 'replica.ts'), 'const = {');
-  const text = await screen(`lab5 ${option}`, exitCode).finally(() => git(folder, 'checkout', '--', own));
-  expect(text).toContain('Note: changed, but checked with the original: messages.ts');
+  onTestFinished(() => git(folder, 'checkout', '--', own));
+  const notice = 'Note: changed, but checked with the original: messages.ts';
+  expect(await screen(`lab5 ${option}`, exitCode)).toContain(notice);
+  expect(await shell(`npm run lab5 -- ${option} --impl ${join(folder, own)}`, root)).toContain(notice);
 });
 
 it('follows her from a finished lab to an unsafe one', async () => {

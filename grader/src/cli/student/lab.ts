@@ -8,7 +8,7 @@ import { type Lab, labNumbers, privateFolder, readLab, skeletonFolder } from '..
 import { readCourseHere } from '../../course/course-here.ts';
 import { pointsProblem } from '../../course/points.ts';
 import type { Course } from '../../course/policy/course.ts';
-import { isSelfStudy, SELF_STUDY } from '../../course/self-study.ts';
+import { isLearnersLab, isSelfStudy, SELF_STUDY } from '../../course/self-study.ts';
 import { quote } from '../../course/shell-text.ts';
 import { FORMATS as RESULT_FORMATS } from '../../feedback/formats/index.ts';
 import { formatRun, FORMATS as RUN_FORMATS } from '../../feedback/viewer/export/export.ts';
@@ -138,9 +138,8 @@ export function labCommands(): Command[] {
   );
 }
 
-/** A learner's files keep her rules when a clone checks them. They are in `skeletons/LAB` of her repository. */
 function courseOf(impl: string | undefined): Course {
-  return impl !== undefined && isSelfStudy(resolve(impl, '..', '..')) ? SELF_STUDY : readCourseHere();
+  return impl !== undefined && isLearnersLab(impl) ? SELF_STUDY : readCourseHere();
 }
 
 /** Returns the exit code. */
