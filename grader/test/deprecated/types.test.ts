@@ -31,7 +31,7 @@ describe('a program that compiled with a release', () => {
   });
 
   it('is described without the path of a checkout', () => {
-    expect(JSON.stringify([now, ...kept.values()]).match(/[^"]*\/harness\/src\/[^"]*/g)).toBeNull();
+    expect(JSON.stringify([now, ...kept.values()]).match(/"name":"[^,]*\/[^,]*/g)).toBeNull();
   });
 
   it('breaks at each exempt place', () => {
