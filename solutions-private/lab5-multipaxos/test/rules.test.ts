@@ -1,10 +1,82 @@
-import type { Env, NodeId } from 'harness/author';
+import type { Effect, Env, Message, NodeEvent, NodeId, Violation } from 'harness/author';
 import { describe, expect, it } from 'vitest';
 import { deposit } from '../../../labs/bank-common/transactions.ts';
 import { request } from '../../../labs/lab5-multipaxos/checks/interface.ts';
 import { multiPaxosRules } from '../../../labs/lab5-multipaxos/checks/rules.ts';
+import { Leaders } from '../../../labs/lab5-multipaxos/checks/support/leaders.ts';
 import { ScriptedElection } from '../../../labs/paxos-common/scripted-elections.ts';
-import { apply, deliver, emit, first, other, put, Run, START, SYNC, second, send, TICK } from './steps.ts';
+
+const START = { type: 'start', again: false } as const;
+const TICK = { type: 'timer', name: 'tick' } as const;
+const SYNC: Effect = { type: 'sync' };
+const put = (key: string): Effect => ({ type: 'put', key, value: 1 });
+const send = (to: NodeId, message: Message): Effect => ({ type: 'send', to, message });
+const emit = (indication: Message): Effect => ({ type: 'emit', indication });
+const deliver = (from: NodeId, message: Message): NodeEvent => ({ type: 'deliver', from, message });
+const apply = (slot: number, val: Message[string], balance?: number): Effect =>
+  emit({
+    type: 'apply',
+    slot,
+    val,
+    ...(balance === undefined ? {} : { result: { ok: true, balance, reason: '' } }),
+  });
+const first = request(100, 1, 'a', deposit(1));
+const second = request(100, 2, 'a', deposit(1));
+const other = request(101, 1, 'a', deposit(1));
+
+/** Three replicas, of which node 2 leads. `step` returns the broken rule. */
+class Run {
+  time = 0;
+  readonly violations: Violation[] = [];
+  private leader = 2;
+  private readonly election = new ScriptedElection({ setTimer() {} } as unknown as Env, () => this.leader, 1);
+  private readonly leaders = new Leaders(this.election, { lastRequested: 0 });
+  private readonly rules = multiPaxosRules({
+    nodes: [0, 1, 2],
+    replicas: [0, 1, 2],
+    leadersOf: () => this.leaders,
+    ms: 100,
+  });
+
+  step(node: NodeId, event: NodeEvent, effects: readonly Effect[] = [], done = effects.length) {
+    const violation = this.rules.step({ node, time: this.time, event, effects, done });
+    if (violation !== undefined) this.violations.push(violation);
+    return violation?.rule;
+  }
+
+  /** Lets the time for a step pass, and returns the broken rules. */
+  wait(node: NodeId) {
+    return [1, 2, 3, 4].flatMap(() => {
+      this.time += 100;
+      return this.step(node, TICK) ?? [];
+    });
+  }
+
+  lead(): void {
+    this.step(2, START, [send(0, { type: 'prepare', from: 2, slot: 1, crnd: 2 })]);
+  }
+
+  trust(leader: NodeId): void {
+    this.leader = leader;
+    this.election.onTimer('timeout');
+  }
+
+  ask(clientSeq: number) {
+    const { clientId, account, transaction } = first;
+    const message = { type: 'request', clientId, clientSeq, account, transaction };
+    return this.step(2, { type: 'request', client: clientId, request: message });
+  }
+
+  /** Nodes 0 and 1 accept a value. */
+  decide(slot: number, val: typeof first): void {
+    const accept = { from: 2, slot, rnd: 2, val };
+    for (const from of [0, 1]) {
+      const learn = send(2, { type: 'learn', ...accept, from });
+      const broken = this.step(from, deliver(2, { type: 'accept', ...accept }), [put('slot'), SYNC, learn]);
+      expect(broken).toBeUndefined();
+    }
+  }
+}
 
 it('a scripted election trusts only eligible nodes', () => {
   const election = new ScriptedElection({ setTimer() {} } as unknown as Env, () => 0, 1);
@@ -267,6 +339,37 @@ it.each([
   expect(run.wait(2)).toEqual(broken);
 });
 
+describe('a violation', () => {
+  it('says that an apply is due, and names the learns of the slot', () => {
+    const run = new Run();
+    run.lead();
+    run.decide(1, first);
+    for (const from of [0, 1])
+      run.step(2, deliver(from, { type: 'learn', from, slot: 1, rnd: 2, val: first }));
+    run.wait(2);
+    const named = [{ event: { from: 0 } }, { event: { from: 1 } }];
+    expect(run.violations).toMatchObject([{ rule: 'executes-next', due: 'apply', cause: named[1], named }]);
+  });
+
+  it('names the slots of a promise, the vote that they lack and the crash', () => {
+    const run = new Run();
+    run.decide(1, first);
+    run.step(0, { type: 'crash' });
+    run.step(0, { type: 'start', again: true });
+    const promise = send(2, { type: 'promise', from: 0, to: 2, rnd: 5, slots: [] });
+    run.step(0, deliver(2, { type: 'prepare', from: 2, slot: 1, crnd: 5 }), [put('rnd'), SYNC, promise]);
+    const named = [{ event: { message: { type: 'accept' } } }, { event: { type: 'crash' } }];
+    expect(run.violations).toMatchObject([{ rule: 'remembers', effect: 2, field: 'slots', named }]);
+  });
+
+  it('names the wrong result of an execution', () => {
+    const run = new Run();
+    run.decide(1, first);
+    run.step(0, TICK, [apply(1, first, 7)]);
+    expect(run.violations).toMatchObject([{ rule: 'result', effect: 0, field: 'result' }]);
+  });
+});
+
 it.each([
   ['proposes it again', [first], []],
   ['has a full window', [other, other, other, other], []],
@@ -347,6 +450,13 @@ describe('a warning of Lab 5', () => {
   });
 });
 
+it('claims no earlier execution when the first apply has a wrong slot', () => {
+  const run = new Run();
+  run.step(2, START);
+  expect(run.step(2, TICK, [apply(0, first, 1)])).toBe('in-order');
+  expect(run.violations[0].text).toBe('emitted apply for slot 0, but slot 1 is next');
+});
+
 it.each([
   [[0], 'keeps-own-promise'],
   [[0, 1], undefined],
@@ -361,4 +471,52 @@ it.each([
   const vote = { slot: 1, rnd: 1, val: other };
   const effects = [put('vote'), SYNC, send(1, { type: 'learn', from: 2, ...vote })];
   expect(run.step(2, deliver(1, { type: 'accept', from: 1, ...vote }), effects)).toBe(rule);
+});
+
+describe('a verdict', () => {
+  const accept = (val: Message[string], rnd = 2): Message => ({ type: 'accept', from: 2, slot: 1, rnd, val });
+  const learn = (from: NodeId, rnd = 2): Message => ({ type: 'learn', from, slot: 1, rnd, val: first });
+
+  function leading(): Run {
+    const run = new Run();
+    run.lead();
+    for (const from of [0, 1])
+      run.step(2, deliver(from, { type: 'promise', from, to: 2, rnd: 2, slots: [] }));
+    const event = { type: 'request', client: 100, request: { type: 'request', ...first } } as const;
+    run.step(2, event, [put('vote'), send(0, accept(first))]);
+    return run;
+  }
+
+  it('has the accept that a second value contradicts', () => {
+    const run = leading();
+    run.step(2, TICK, [send(0, accept(other))]);
+    expect(run.violations).toMatchObject([
+      { rule: 'one-value', effect: 0, contradicts: { effect: send(0, accept(first)) } },
+    ]);
+  });
+
+  it('does not blame the apply for a missing reply', () => {
+    const run = leading();
+    for (const id of [0, 1]) run.step(id, deliver(2, accept(first)), [put('vote'), SYNC, send(2, learn(id))]);
+    run.step(2, deliver(0, learn(0)));
+    run.step(2, deliver(1, learn(1)), [apply(1, first, 1)]);
+    expect(run.wait(2)).toEqual(['answers-executed']);
+    expect(run.violations[0]?.due).toBe('reply');
+    expect(run.violations[0]?.effect).toBeUndefined();
+  });
+
+  it('names no value if only the round of a report is wrong', () => {
+    const run = new Run();
+    for (const rnd of [2, 5])
+      run.step(0, deliver(2, accept(first, rnd)), [put('vote'), SYNC, send(2, learn(0, rnd))]);
+    const promise = { type: 'promise', from: 0, to: 2, rnd: 8, slots: [{ slot: 1, vrnd: 2, vval: first }] };
+    run.step(0, deliver(2, { type: 'prepare', from: 2, slot: 1, crnd: 8 }), [
+      put('rnd'),
+      SYNC,
+      send(2, promise),
+    ]);
+    expect(run.violations).toMatchObject([
+      { text: 'reported round 2 for slot 1, but had voted there in round 5' },
+    ]);
+  });
 });
