@@ -11,7 +11,7 @@ type Kind = Question['kind'];
 const ORDER: readonly Kind[] = ['predict', 'failed-check', 'planted-bug', 'needed-line', 'theory'];
 /** An exam has one of each. A short one gives up the last first. */
 const CORE: readonly Kind[] = ['planted-bug', 'needed-line', 'predict'];
-/** An own bug is the last resort, because its key only repeats the failure. */
+/** An own bug comes last, because its key only repeats the failure. */
 const ABOUT_CODE: readonly Kind[] = [...CORE, 'failed-check'];
 /** The rest of the time goes to these. Each stands in when those before it run out or don't fit. */
 const REST: readonly Kind[] = ['needed-line', 'theory'];
@@ -72,23 +72,19 @@ function filled<T extends InLab>(
   return plan;
 }
 
-/** A spare question stays only if the exam would otherwise lack its kind, the node, or questions about code. */
+/** A partner may have the answer of a spare question, so it stays only if the exam would otherwise lack its kind, or questions about code. */
 function withoutSpares<T extends InLab>(all: readonly T[]): readonly T[] {
   const kept = all.filter(({ question }) => !question.isSpare && question.kind !== 'failed-check');
   const ensure = (count: number, among: readonly T[]): void => {
     for (const one of among)
       if (!kept.includes(one) && kept.filter((other) => among.includes(other)).length < count) kept.push(one);
   };
-  ensure(
-    1,
-    all.filter(({ question }) => question.isOfNode),
-  );
   for (const kind of CORE) ensure(1, ofKind(all, kind));
+  if (kept.length - ofKind(kept, 'theory').length < MIN_ABOUT_CODE) kept.push(...ofKind(all, 'failed-check'));
   ensure(
     MIN_ABOUT_CODE,
-    CORE.flatMap((kind) => ofKind(all, kind)),
+    ABOUT_CODE.flatMap((kind) => ofKind(all, kind)),
   );
-  if (kept.length - ofKind(kept, 'theory').length < MIN_ABOUT_CODE) kept.push(...ofKind(all, 'failed-check'));
   return all.filter((one) => kept.includes(one));
 }
 

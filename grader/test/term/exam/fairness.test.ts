@@ -146,6 +146,22 @@ it('plans different answers for partners, if each kind has two', () => {
   );
 });
 
+it.each([
+  ['needed-line', ['own', 'other']],
+  ['failed-check', ['other', 'own']],
+])("plans a %s rather than a partner's answer, even one about the node", (kind, rules) => {
+  const questions = [
+    answering('planted-bug', 'own', 0),
+    { ...answering('planted-bug', 'shared', 1, true), isSpare: true },
+    answering(kind, 'other', 2),
+  ];
+  const plan = planExam(
+    questions.map((question) => ({ lab: 'a', question })),
+    15,
+  );
+  expect(plan.map(({ question }) => question.rule)).toEqual(rules);
+});
+
 it('draws a question about the node, and leaves one to the partner', () => {
   const pool = [...'abcde'].map((rule, i) => answering('needed-line', rule, i, i > 2));
   expect(drawQuestions(pool, { taken: new Set(), waitingCount: 1 })).toEqual([pool[3], pool[0]]);
