@@ -149,9 +149,9 @@ it('a draft survives the server and other questions, and both windows say when i
   await page.getByRole('button', { name: /^Partly/ }).click();
   await page.locator('#list i').waitFor();
   await page.getByLabel('Private note').fill(NOTE);
-  // The server answers in order.
+  // The server answers in order, so the note is saved once the marked question is shown again.
   await page.locator('#list button').first().click();
-  await page.getByRole('button', { name: /^Partly/ }).waitFor();
+  await page.locator('#list [aria-current=true] i').waitFor();
   await student.getByText(await page.locator('h2').textContent()).waitFor();
   const shown = await student.locator('main').innerHTML();
   await click(page, 'button', 'Grade report');
