@@ -76,7 +76,8 @@ function filled<T extends InLab>(
 function withoutSpares<T extends InLab>(all: readonly T[]): readonly T[] {
   const kept = all.filter(({ question }) => !question.isSpare && question.kind !== 'failed-check');
   const ensure = (count: number, among: readonly T[]): void => {
-    for (const one of among)
+    const nodeFirst = [...among.filter(({ question }) => question.isOfNode), ...among];
+    for (const one of nodeFirst)
       if (!kept.includes(one) && kept.filter((other) => among.includes(other)).length < count) kept.push(one);
   };
   for (const kind of CORE) ensure(1, ofKind(all, kind));

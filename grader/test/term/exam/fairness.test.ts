@@ -162,6 +162,29 @@ it.each([
   expect(plan.map(({ question }) => question.rule)).toEqual(rules);
 });
 
+it("asks about the node if it must ask a partner's answer of that kind anyway", () => {
+  const entries = fc.array(
+    fc.record({
+      lab: fc.constantFrom(...'abc'),
+      question: fc.record({
+        kind: fc.constantFrom('planted-bug', 'needed-line', 'predict'),
+        isSpare: fc.boolean(),
+        isOfNode: fc.boolean(),
+      }),
+    }),
+  );
+  const kindsWith = (mark, some) =>
+    some.filter(({ question }) => question[mark]).map(({ question }) => question.kind);
+  fc.assert(
+    fc.property(entries, (all) => {
+      const plan = planExam(all, 15);
+      fc.pre(kindsWith('isSpare', plan).some((kind) => kindsWith('isOfNode', all).includes(kind)));
+      expect(kindsWith('isOfNode', plan)).not.toEqual([]);
+    }),
+    { seed: 1, numRuns: 500 },
+  );
+});
+
 it('draws a question about the node, and leaves one to the partner', () => {
   const pool = [...'abcde'].map((rule, i) => answering('needed-line', rule, i, i > 2));
   expect(drawQuestions(pool, { taken: new Set(), waitingCount: 1 })).toEqual([pool[3], pool[0]]);
