@@ -28,11 +28,11 @@ it.each([
 ])('reads %s/%d as its latest version, and refuses a newer one', (format, version, read, data) => {
   const named = (number) => ({ ...data, schema: `${format}/${number}` });
   expect(read(fileWith(named(version)))).toEqual(named(format === 'oral-draft' ? 8 : 10));
-  expect(() => read(fileWith(named(12)))).toThrow('update the tool');
+  expect(() => read(fileWith(named(13)))).toThrow('update the tool');
 });
 
-it.each([7, 9, 10])('upgrades a private folder of format %d', (version) => {
+it.each([7, 9, 10, 11])('upgrades a private folder of format %d', (version) => {
   const folder = folderWith({ 'format.json': `{"schema":"lab-private-folder/${version}"}` });
   upgradeFolder(folder);
-  expect(formatVersionOf(folder)).toBe(11);
+  expect(formatVersionOf(folder)).toBe(12);
 });
