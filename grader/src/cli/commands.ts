@@ -154,8 +154,8 @@ export const generalCommands = (
       'Staff: brings all grades up to date, on any day. Collects each lab that is due, grades what is new or whose checks changed, shows the changes, asks, releases and publishes.',
     example: '--canvas ../export.csv',
     options: () => ({
-      lab: text('Only these labs, such as 3 or 1,2, and without waiting for the free slip days'),
-      early: { ...flag('release even before the deadline'), needs: ['lab'] },
+      lab: text('Only these labs, such as 3 or 1,2'),
+      early: { ...flag("don't wait for the free slip days; before the deadline, it asks"), needs: ['lab'] },
       canvas: text('Also fill the scores into this gradebook, exported from Canvas'),
       column: COLUMN,
       yes: flag('Release, publish and withdraw access without asking, as under cron'),

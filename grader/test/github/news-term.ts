@@ -73,7 +73,7 @@ export class NewsTerm extends Uploads {
 
   release() {
     const book = this.book();
-    release(book, { lab: 'lab3', by: 'ta', at: book.now, reveal: false });
+    release(book, { lab: 'lab3', by: 'ta', at: book.now, reveal: false }, { early: true });
     return this;
   }
 }

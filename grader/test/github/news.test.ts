@@ -392,7 +392,8 @@ it.each([
   ['running', '26', true],
 ])('publishes the notices of version 8 again only in a running term (%s)', (_, day, isOutdated) => {
   const one = new NewsTerm().push('05', 90).on(day).collect().collect([], 'lab4').release();
-  if (!isOutdated) release(one.book(), { lab: 'lab4', by: 'ta', at: one.book().now, reveal: false });
+  if (!isOutdated)
+    release(one.book(), { lab: 'lab4', by: 'ta', at: one.book().now, reveal: false }, { early: true });
   run(one);
   recordSeen(one.folder, [{ lab: 'lab3', owner: 'ada', what: 'notices', at: one.book().now, hash: 'old' }]);
   upgradeFolder(one.write('format.json', '{"schema":"lab-private-folder/8","revision":1}').folder);

@@ -40,7 +40,8 @@ function term(files = {}) {
     ...files,
   });
 }
-const released = (folder) => release(readBook(folder, readPolicy(folder).course), ROW).release.scores.ada;
+const released = (folder) =>
+  release(readBook(folder, readPolicy(folder).course), ROW, { early: true }).release.scores.ada;
 
 it('a released term keeps its late days when the checkout moves to the next year', () => {
   const folder = term();

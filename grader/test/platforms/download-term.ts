@@ -92,7 +92,7 @@ export class DownloadTerm extends Uploads {
   }
 
   async publish() {
-    await this.run('release', '--lab', '3', '--by', 'ta');
+    await this.run('release', '--lab', '3', '--early', '--by', 'ta');
     return this.run('publish', '--lab', '3');
   }
 }

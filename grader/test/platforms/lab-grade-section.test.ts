@@ -57,7 +57,7 @@ it('warns of the deduction before any lab with points is released', () => {
 
 it('ignores drafts, and keeps its scores over time', () => {
   const term = new Uploads().upload('lab3', '2020-02-05T12:00', 80).at('2020-02-07T12:00');
-  release(term.book(), { lab: 'lab3', by: 'ta', at: '2020-02-07T11:00:00Z', reveal: false });
+  release(term.book(), { lab: 'lab3', by: 'ta', at: '2020-02-07T11:00:00Z', reveal: false }, { early: true });
   term.at('2020-02-26T12:00').upload('lab4', '2020-02-25T12:00', 90);
   const page = scoresPage(term.book(), term.ada());
   expect(page).toContain('## Lab grade so far: 80.00');

@@ -112,6 +112,8 @@ export class Staff {
           ...{ sandbox: 'bubblewrap', private: this.folder, canvas: join(this.folder, 'export.csv') },
         },
         { GITHUB_TOKEN: 'made-up' },
+        // Staff agree to release a lab that isn't due.
+        async () => true,
       );
       return { exitCode, printed: log.mock.calls.join('\n') };
     } finally {

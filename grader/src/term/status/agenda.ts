@@ -37,13 +37,16 @@ export class Agenda {
   readonly #named: readonly string[];
   readonly #inAllLabs: readonly Task[];
   readonly #begun: number;
+  readonly #early: boolean;
   readonly #leftOut: string[] = [];
 
-  constructor(course: DatedCourse, named: readonly string[] | undefined, begun: number) {
+  /** With `early`, the named labs are released without waiting. */
+  constructor(course: DatedCourse, named: readonly string[] | undefined, begun: number, early = false) {
     this.labs = named ?? course.labs.map(({ id }) => id).filter((id) => dueAt(course, id) < begun);
     this.#named = named ?? [];
     this.#inAllLabs = named ? IN_ALL_LABS.named : IN_ALL_LABS.term;
     this.#begun = begun;
+    this.#early = early;
   }
 
   /** The lab isn't collected, graded or released in this run. */
@@ -84,9 +87,10 @@ export class Agenda {
     const facts = factsOf(term);
     return facts.labs.flatMap((lab) => {
       const isNamed = this.#named.includes(lab.lab);
+      const skipsWait = isNamed && this.#early;
       // If the free slip days ended during this run, it hasn't collected their last pushes.
-      const canRelease = isNamed || !isEarlyIn({ now: this.#begun }, lab);
-      return labSteps(facts, lab, isNamed)
+      const canRelease = skipsWait || !isEarlyIn({ now: this.#begun }, lab);
+      return labSteps(facts, lab, { isNamed, skipsWait })
         .filter((step) => isForDeadline(step) && this.#includes(step))
         .filter(({ task }) => canRelease || task !== 'release');
     });

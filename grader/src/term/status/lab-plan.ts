@@ -1,5 +1,6 @@
 /** The steps that one lab still needs. */
 
+import { earlyUntil } from '../gradebook/age/early.ts';
 import type { Unseen } from '../gradebook/age/sources.ts';
 import { isUnconfirmed } from '../gradebook/age/sources.ts';
 import type { EntryFacts, LabFacts, TermFacts } from './facts.ts';
@@ -9,8 +10,12 @@ import { byUrgency, stepOf } from './step.ts';
 
 type Waiting = EntryFacts & { readonly awaited: Unseen };
 
-/** The most urgent first. A lab that `isNamed` with `--lab` is released without waiting, and all its pages are written again. */
-export function labSteps(term: TermFacts, lab: LabFacts, isNamed = false): Step[] {
+/** The most urgent first. All pages of a lab that `isNamed` with `--lab` are written again, and `--early` `skipsWait`. */
+export function labSteps(
+  term: TermFacts,
+  lab: LabFacts,
+  { isNamed = false, skipsWait = false } = {},
+): Step[] {
   const behind = behindIn(term, lab);
   const toUpdate = lab.dueAt < term.now ? [...toFetch(term, lab, behind), ...toGrade(term, lab)] : [];
   if (lab.waitsForRules) return toUpdate.sort(byUrgency);
@@ -19,7 +24,7 @@ export function labSteps(term: TermFacts, lab: LabFacts, isNamed = false): Step[
     (one) => one.awaited.source !== 'github' && !one.isReleased && !one.isHeldBack,
   );
   const isEarly = isEarlyIn(term, lab);
-  const canRelease = isNamed || !(isEarly || lacksWork);
+  const canRelease = skipsWait || !(isEarly || lacksWork);
   const canPagesWait = !lab.knowsPages || (lacksWork && !lab.isReleased);
   const pages = stepsFor('publish', lab, (one) => isNamed || one.isUnpublished);
   return [
@@ -65,7 +70,7 @@ function behindIn(term: TermFacts, lab: LabFacts): Waiting[] {
 
 /** The lab isn't due, or its first release waits for the free slip days. */
 export function isEarlyIn({ now }: Pick<TermFacts, 'now'>, lab: LabFacts): boolean {
-  return now <= (lab.isReleased ? lab.dueAt : lab.freeUntil);
+  return now <= earlyUntil(lab);
 }
 
 /** Whether the student learns pass or fail before the release. */

@@ -45,7 +45,7 @@ class Class extends Uploads {
   }
 
   release(lab = 'lab3') {
-    release(this.book(), { lab, by: 'ta', at: new Date().toISOString(), reveal: false });
+    release(this.book(), { lab, by: 'ta', at: new Date().toISOString(), reveal: false }, { early: true });
     return this;
   }
 

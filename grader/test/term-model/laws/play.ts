@@ -151,7 +151,7 @@ export class Play {
   }
 
   deadline(lab: LabId) {
-    return this.run('deadline', ...this.source(lab), '--yes', '--by', 'ta');
+    return this.run('deadline', ...this.source(lab), '--early', '--yes', '--by', 'ta');
   }
 
   /** Makes a fresh download, and returns the options that collect the lab. */

@@ -5,6 +5,7 @@ import { writeFile } from '../../../files/write.ts';
 import { counted, plainText } from '../../../plain-text.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { awaitedBy } from '../age/awaited.ts';
+import { requireWaitIsOver } from '../age/early.ts';
 import { requireDecidedRules, waitsForRules } from '../age/rules.ts';
 import { BLOCKING, findingsOf } from '../attention/holds/rules.ts';
 import { type ListedFinding, listFindings } from '../attention/list.ts';
@@ -31,14 +32,33 @@ interface Released {
   readonly heldBack: readonly { readonly login: string; readonly reasons: readonly string[] }[];
 }
 
+interface ReleaseOptions {
+  /** Staff have said not to wait for the free slip days. */
+  readonly early?: boolean | undefined;
+}
+
+/** Throws `UsageError` if the lab can't be released now, whatever its results. */
+export function requireReleasable(
+  book: Book,
+  { lab, reveal }: Pick<Release, 'lab' | 'reveal'>,
+  { early }: ReleaseOptions,
+): void {
+  if (!book.course.labs.some(({ id }) => id === lab)) throw new UsageError(`The course has no ${lab}.`);
+  requireDecidedRules(book, [lab]);
+  if (!early) requireWaitIsOver(book, lab, reveal);
+}
+
 /**
  * Releases the results of a lab and records them in `releases.jsonl`. Students with blockers are held back until the lab is released
  * again. Throws `UsageError` if there is nothing to release. Read `book` within the same `changeFolder`, so that it is current.
  */
-export function release(book: Book, row: Pick<Release, 'lab' | 'by' | 'at' | 'reveal'>): Released {
+export function release(
+  book: Book,
+  row: Pick<Release, 'lab' | 'by' | 'at' | 'reveal'>,
+  options: ReleaseOptions = {},
+): Released {
   const { lab } = row;
-  if (!book.course.labs.some(({ id }) => id === lab)) throw new UsageError(`The course has no ${lab}.`);
-  requireDecidedRules(book, [lab]);
+  requireReleasable(book, row, options);
   const own = book.students.map(({ login }) => {
     const one = studentLab(book, login, lab);
     const findings = findingsOf(book, one, BLOCKING);

@@ -2,14 +2,13 @@ import { commandLine } from '../../../course/command-line.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { counted } from '../../../plain-text.ts';
 import { needsRelease, unreleased } from '../../gradebook/actions/release.ts';
-import { dueAt, freeUntil } from '../../gradebook/age/moments.ts';
+import { waitText } from '../../gradebook/age/early.ts';
 import { waitsForRules } from '../../gradebook/age/rules.ts';
 import type { LabEntry } from '../../gradebook/term.ts';
 import type { View } from '../frame/site-view.tsx';
 
 /** Releases the results of a lab, or shows the command for it. */
 export function ReleaseForm({ view, lab }: { readonly view: View; readonly lab: LabEntry }) {
-  const { course, now } = view.term.book;
   if (waitsForRules(view.term.book, lab.id))
     return (
       <small class="warn">
@@ -17,7 +16,9 @@ export function ReleaseForm({ view, lab }: { readonly view: View; readonly lab: 
         that applies to this term.
       </small>
     );
-  if (Date.parse(now) <= dueAt(course, lab.id) || !needsRelease(view.term, lab.id)) return null;
+  if (!needsRelease(view.term, lab.id)) return null;
+  const wait = waitText(view.term.book, lab.id);
+  if (wait !== undefined) return <small class="soft">{wait}</small>;
   if (!view.isServed) return <code>{commandLine('deadline', `--lab ${labNumber(lab.id)}`)}</code>;
   return (
     <form method="post">
@@ -28,9 +29,6 @@ export function ReleaseForm({ view, lab }: { readonly view: View; readonly lab: 
       </button>{' '}
       <small class="soft">
         Students see them after <code>{commandLine('deadline')}</code>.
-        {lab.release === undefined &&
-          Date.parse(now) <= freeUntil(course, lab.id) &&
-          ' The free slip days are not over yet.'}
       </small>
     </form>
   );

@@ -5,6 +5,7 @@ import { dueDatesOf } from '../../../../course/policy/grades/due-dates.ts';
 import { scoreOf } from '../../../../course/policy/grades/grades.ts';
 import { Rational } from '../../../../course/policy/rational.ts';
 import { firstAttempt, isInWindow } from '../../../../course/policy/windows.ts';
+import { waitText } from '../../age/early.ts';
 import { runningUntil } from '../../age/moments.ts';
 import { hasLostByRegrade } from '../../age/results.ts';
 import { isComplete, seenIn } from '../../age/sources.ts';
@@ -30,11 +31,11 @@ export function runningAttempts(one: StudentLab, book: Book): Found[] {
   return [{ kind: 'running-attempt', subject: until, text, remedies }];
 }
 
-export function changedScores({ login, assessment, release }: StudentLab): Found[] {
+export function changedScores({ login, assessment, release }: StudentLab, book: Book): Found[] {
   return changesSince(release, login, assessment).map((text) => ({
     kind: 'changed-score',
     text,
-    remedies: [{ type: 'release' }],
+    remedies: waitText(book, assessment.lab) === undefined ? [{ type: 'release' }] : [],
   }));
 }
 
