@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { stringify } from 'csv-stringify/sync';
 import { UsageError } from '../usage-error.ts';
 import { damageFinder } from './damaged-rows.ts';
+import type { CsvRecord } from './header.ts';
 import { columnKey } from './headings.ts';
 import { MAX_TABLE_COLUMNS, readInput, requireSize, requireTableLines } from './limits.ts';
 import { parseDecimal } from './numbers.ts';
@@ -65,7 +66,10 @@ export interface Table {
   readonly source?: string;
   /** The name of the workbook that has this table, if any. */
   readonly workbook?: string | undefined;
-  readonly titles?: Csv['titles'];
+  /** The line of the header. */
+  readonly line?: number;
+  /** The rows above the header. */
+  readonly titles?: readonly Row[];
   readonly header: readonly string[];
   /** The columns of the header, by `columnKey`. */
   readonly columns: readonly string[];
@@ -173,21 +177,24 @@ export function readTable(bytes: Uint8Array, file: string, errors: ValidationErr
     if (!indexes.has(column)) indexes.set(column, columns.indexOf(columnKey(column)));
     return indexes.get(column) ?? -1;
   };
+  const rowOf = ({ cells, line }: CsvRecord): Row => ({
+    source: `${file}, row ${line}`,
+    cells,
+    cell: (column) => textOf(cells[indexOf(column)] ?? ''),
+  });
   const damageIn = damageFinder(csv);
   const rows = body.flatMap(({ cells, line }): Row[] => {
-    const source = `${file}, row ${line}`;
+    const row = rowOf({ cells, line });
     // Joined and merged files repeat their header.
     if (columns.length > 1 && header.cells.every((name, index) => name === cells[index])) return [];
     const damage = damageIn({ cells, line });
     if (damage !== undefined) {
-      errors.push(`${source}: ${damage}`);
+      errors.push(`${row.source}: ${damage}`);
       return [];
     }
-    const cell = (column: string) => textOf(cells[indexOf(column)] ?? '');
-    return [{ source, cells, cell }];
+    return [row];
   });
   const workbook = isWorkbook(bytes) ? file : undefined;
-  const { titles, style } = csv;
   const unreadColumns = (): string[] => {
     const read = new Set(indexes.values());
     return header.cells.filter(
@@ -197,12 +204,13 @@ export function readTable(bytes: Uint8Array, file: string, errors: ValidationErr
   return {
     unreadColumns,
     source: headerSource,
+    line: header.line,
     workbook,
-    titles,
+    titles: csv.titles.map(rowOf),
     header: header.cells,
     columns,
     rows,
-    style,
+    style: csv.style,
   };
 }
 
@@ -216,7 +224,10 @@ export function formatTable(
       `This command must change ${workbook}, which would lose its formulas and formatting. Save it as ${workbook.replace(/\.xlsx$/, '.csv')} ("CSV UTF-8"), move the workbook to another folder, and try again.`,
     );
   // Empty cells beyond the header would look like the effect of an unquoted delimiter beside rows that have none.
-  return formatCsv([...titles, header, ...rows.map(({ cells }) => cells.slice(0, header.length))], style);
+  return formatCsv(
+    [...titles.map(({ cells }) => cells), header, ...rows.map(({ cells }) => cells.slice(0, header.length))],
+    style,
+  );
 }
 
 /**

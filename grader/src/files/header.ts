@@ -12,7 +12,7 @@ export interface CsvRecord {
 
 export interface Headed {
   /** Titles, comments and other headings above the header. */
-  readonly titles: readonly (readonly string[])[];
+  readonly titles: readonly CsvRecord[];
   /** The header and the rows, without empty ones. */
   readonly records: readonly CsvRecord[];
 }
@@ -21,14 +21,14 @@ export interface Headed {
 export function findHeader(all: readonly CsvRecord[], file: string): Headed {
   const records = all.filter(({ cells }) => cells.some(isFilled));
   const start = headerIndex(records, file);
-  const titles = records.splice(0, start).map(({ cells }) => cells);
+  const titles = records.splice(0, start);
   const [first, second] = records;
   if (first === undefined || second === undefined || !continuesHeader(first.cells, second.cells))
     return { titles, records };
   const cells = Array.from({ length: Math.max(first.cells.length, second.cells.length) }, (_, index) =>
     isFilled(second.cells[index]) ? (second.cells[index] ?? '') : (first.cells[index] ?? ''),
   );
-  return { titles: [...titles, first.cells], records: [{ cells, line: second.line }, ...records.slice(2)] };
+  return { titles: [...titles, first], records: [{ cells, line: second.line }, ...records.slice(2)] };
 }
 
 export function isFilled(cell: string | undefined): boolean {
@@ -51,11 +51,12 @@ function headerIndex(records: readonly CsvRecord[], file: string): number {
   }
   const table = records.slice(index);
   const stray = records.slice(0, index).find(({ cells }) => !isTitle(cells) && !isCaption(cells, table));
-  if (stray !== undefined)
-    throw new UsageError(
-      `${file}, row ${stray.line}: is above the header in row ${header.line}; move it below the header, or delete it if it is a title`,
-    );
+  if (stray !== undefined) throw new UsageError(aboveHeaderError(`${file}, row ${stray.line}`, header.line));
   return index;
+}
+
+export function aboveHeaderError(source: string, headerLine: number): string {
+  return `${source}: is above the header in row ${headerLine}; move it below the header, or delete it if it is a title`;
 }
 
 function startsWithLetter(cell: string): boolean {

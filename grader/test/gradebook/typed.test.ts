@@ -178,10 +178,23 @@ it('asks about ids that an earlier version ignored, and keeps its grades', () =>
   }
 });
 
-it.each(['none', 'TBD', 'No group yet', 't.b.a.'])('warns of a group called %s', (name) => {
-  expect(warningsIn(bookOf({ ...CLASS, ...groups(`3,${name},ada`, `3,${name},bob`) }))).toContain(
-    'is read as a group',
+it.each(['none', 'TBD', 'No group yet', 't.b.a.'])('refuses a group called %s', (name) => {
+  expect(errorsOf({ ...CLASS, ...groups(`3,${name},ada`, `3,${name},bob`) })).toContain(
+    'seems to mean no group, but its members would share one score in lab3: ada, bob',
   );
+});
+
+it("refuses such a group in Moodle's list of participants", () => {
+  const text = 'First name,Last name,Email address,Groups\nAda,Alder,ada@example.org,None';
+  expect(errorsOf({ 'roster.csv': text })).toContain('"none" seems to mean no group');
+});
+
+it('accepts such a group only in the labs that are released to it', () => {
+  const release = { lab: 'lab3', by: 'ta', at: '2020-03-01T10:00:00Z', reveal: false, scores: { ada: {} } };
+  const term = { ...CLASS, 'releases.jsonl': JSON.stringify(release) };
+  expect(errorsOf({ ...term, ...groups('3,none,ada') })).toBe('');
+  expect(errorsOf({ ...term, ...groups('3,none,bob') })).toContain('one score in lab3');
+  expect(errorsOf({ ...term, ...groups('3,none,ada', '4,none,ada') })).toContain('one score in lab4:');
 });
 
 it("matches Canvas's translated export by name", () => {

@@ -31,7 +31,6 @@ import { type Book, openBook, readBook } from '../../../term/gradebook/book/book
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { changeFolder } from '../../../term/gradebook/tables/change.ts';
 import { type Member, storeCollected } from '../../../term/gradebook/tables/collected.ts';
-import { placeholderGroups } from '../../../term/gradebook/tables/groups.ts';
 import { recordSeen } from '../../../term/gradebook/tables/seen.ts';
 import {
   lacksGroups,
@@ -104,11 +103,6 @@ export async function repositoriesCommand(
       : current.searches.some((one) => one.lab === lab && one.repository);
   if (what === 'create') {
     printOnce(whyGroupsAreUnused(current, ids).map((note) => `Note: ${note}`));
-    printOnce(
-      placeholderGroups(current.groups.filter(({ lab }) => ids.includes(lab))).map(
-        ({ text }) => `Warning: ${text}`,
-      ),
-    );
     for (const lab of ids) if (!isHandedOut(lab)) await checkGroups(current, lab, isDryRun, ask);
   }
   if (checked !== undefined && targets.some(({ name }) => !existing.has(name)))

@@ -7,6 +7,7 @@ import { type Row, type Table, tableFiles, type ValidationErrors } from '../../.
 import { byOwner, once } from '../../lookup.ts';
 import { ownerName, sameName } from '../../names.ts';
 import { PrivateFolderError, requireValid } from '../folder/folder-errors.ts';
+import { isArchive } from '../folder/folder-format.ts';
 import { misnamedAdvice } from '../folder/misnamed-files.ts';
 import type { ListResults, ResultFolder } from '../results/results.ts';
 import { readAdjustments } from '../tables/adjustment-rows.ts';
@@ -22,11 +23,11 @@ import {
   readConfirmations,
 } from '../tables/decisions.ts';
 import { type Enrollment, loginIn, readEnrollment } from '../tables/enrollment.ts';
-import { readGroups } from '../tables/groups.ts';
+import { placeholderGroups, readGroups } from '../tables/groups.ts';
 import { type Marks, readMarks } from '../tables/marks.ts';
 import { type Owner, ownersOf, unknownOwner } from '../tables/owners.ts';
 import { withCells } from '../tables/people/student-column.ts';
-import { type Release, readReleases } from '../tables/releases.ts';
+import { forLogin, type Release, readReleases } from '../tables/releases.ts';
 import { currentName, withCurrentLogins } from '../tables/renames.ts';
 import { type Roster, readRoster } from '../tables/roster.ts';
 import { overruledGroups, rosterGroups } from '../tables/roster-groups.ts';
@@ -38,6 +39,7 @@ import {
   readExtensions,
 } from '../tables/rows.ts';
 import { readSubmissions, type SubmissionRow } from '../tables/submissions.ts';
+import { titlesOfStudents } from '../tables/title-rows.ts';
 
 /** Columns that the exports of GitHub Classroom always have. */
 const OF_CLASSROOM =
@@ -122,6 +124,7 @@ export function openFacts(
   type Parse<T> = (table: Table, names: KnownNames, errors: ValidationErrors) => T;
   const formerRows: Facts['formerRows'][number][] = [];
   const ofCurrentStudents = (file: string, typed: Table, found: ValidationErrors): Table => {
+    found.push(...titlesOfStudents(typed, (name) => enrollment.byLogin.has(ids.loginFor(name))));
     const table = ids.withLogins(enrollment.questions.asMeant(file, typed), found);
     for (const row of table.rows.filter((one) => isFormer(loginIn(one)))) {
       const group = ownerName(row.cell('group')).toLowerCase();
@@ -152,6 +155,13 @@ export function openFacts(
       return members.length === 0 ? [] : { ...group, members };
     }),
   );
+  const releasesNow = renames.size === 0 ? releases : releases.map((one) => withCurrentLogins(one, loginNow));
+  const isReleased = ({ lab, members }: Owner): boolean =>
+    releasesNow.some(
+      (one) => one.lab === lab && members.some((login) => !one.scores || forLogin(one.scores, login)),
+    );
+  // No one can correct an archive.
+  if (!isArchive(folder)) errors.push(...placeholderGroups(groups, isReleased));
   const areGroupsValid = errors.length === 0;
   const ownersNamed = once(() => byOwner(ownersOf(course, students, groups)));
   const isOwner = (lab: string, name: string): boolean => ownersNamed()(lab, name).length > 0;
@@ -211,7 +221,7 @@ export function openFacts(
     marksErrors,
     confirmations: readStudentRows('confirmations.csv', readConfirmations),
     assigned: readOwnerRows('repositories.csv', readAssignedRepositories).map(withOwnerNow).filter(hasOwner),
-    releases: renames.size === 0 ? releases : releases.map((one) => withCurrentLogins(one, loginNow)),
+    releases: releasesNow,
     enrollment,
     formerRows,
     collected,

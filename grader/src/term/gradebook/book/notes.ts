@@ -4,7 +4,6 @@ import { sameName } from '../../names.ts';
 import { misnamedFiles } from '../folder/misnamed-files.ts';
 import type { Graded } from '../results/results.ts';
 import { loginsOf } from '../tables/enrollment.ts';
-import { placeholderGroups } from '../tables/groups.ts';
 import { ignoredMarksNotes } from '../tables/marks.ts';
 import { type Owner, unknownOwner, withoutGroup } from '../tables/owners.ts';
 import { fitText } from '../tables/people/people.ts';
@@ -70,7 +69,6 @@ export function warningsOf(facts: Facts, unused: readonly SubmissionRow[]): Warn
       subject: cell('login'),
       text: `${source} is not used: "${cell('login')}" ${fitText(cell('login'), enrollment.ids.holdersOf(cell('login')))}; write the login if the student has left, or delete the row`,
     })),
-    ...placeholderGroups(facts.groups),
     ...misnamedFiles(folder).map(({ name, expected }) => ({
       subject: name,
       text: `${name} is not read; save its contents as ${expected} if they should count, and move it out of the private folder`,

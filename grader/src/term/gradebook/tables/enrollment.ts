@@ -14,6 +14,7 @@ import type { Release } from './releases.ts';
 import { currentName, provenRenames, type Renames, readRenames } from './renames.ts';
 import type { Roster, Student, Unlinked } from './roster.ts';
 import { hasColumns } from './rows.ts';
+import { titlesOfStudents } from './title-rows.ts';
 
 /** Who is in the course now, and who was. Logins are in lowercase. */
 export interface Enrollment {
@@ -74,6 +75,9 @@ export function readEnrollment(
     return login !== name && wasTypedBefore(name) ? name : login;
   };
   const written = readDecidedTable(folder, 'left.csv', errors);
+  const isStudent = (name: string): boolean =>
+    ids.holdersOf(name).length > 0 || ids.withLogin(name) !== undefined;
+  errors.push(...[written, renamed].flatMap((one) => titlesOfStudents(one, isStudent)));
   const leavers = questions.asMeant('left.csv', written);
   // A command writes an id only for a student without a login. If she gets one, she is back.
   const entered = new Set(written.decided.flatMap(({ added, source }) => (added ? source : [])));

@@ -27,13 +27,16 @@ const NO_TITLE = /^(\.\.[/\\].*|#[A-Z/0]+[!?]|#?n\/a|\(?no group\)?|\(none\)|[\p
 const PLACEHOLDER =
   /^(none|no|na|null|unknown|tb[acd]|pending|(un|not)(assigned|grouped)|no(group|team|partner)|alone|solo|individual)(yet)?$/;
 
-/** A text for each of these groups whose name seems to stand for no group. */
-export function placeholderGroups(groups: readonly Owner[]): { subject: string; text: string }[] {
-  const doubtful = groups.filter(({ owner }) => PLACEHOLDER.test(owner.toLowerCase().replace(/[\W_]/g, '')));
-  return [...groupBy(doubtful, ({ owner }) => owner)].map(([owner, all]) => ({
-    subject: owner,
-    text: `"${owner}" is read as a group, whose members share their work and its score: ${[...new Set(all.flatMap(({ members }) => members))].join(', ')}; take them out of it if they work alone, or else rename it`,
-  }));
+/** An error for each name that seems to stand for no group. A released score has settled what the name means in its lab. */
+export function placeholderGroups(groups: readonly Owner[], isReleased: (group: Owner) => boolean): string[] {
+  const doubtful = groups.filter(
+    (group) => PLACEHOLDER.test(group.owner.toLowerCase().replace(/[\W_]/g, '')) && !isReleased(group),
+  );
+  return [...groupBy(doubtful, ({ owner }) => owner)].map(([owner, all]) => {
+    const members = [...new Set(all.flatMap((one) => one.members))].join(', ');
+    const labs = all.map(({ lab }) => lab).join(', ');
+    return `groups.csv or the roster's column Groups: "${owner}" seems to mean no group, but its members would share one score in ${labs}: ${members}; take them out of it if they work alone, or else give it another name, and add both names to renames.csv if it has submitted work`;
+  });
 }
 
 export function readGroups(

@@ -2,6 +2,7 @@ import { columnKey, type Row, type Table, type ValidationErrors } from '../../..
 import { plainId } from '../../../files/numbers.ts';
 import { OWNER } from '../../names.ts';
 import { EMAIL_COLUMNS, NAME_COLUMNS, splitNameIn, studentIdIn } from './people/student-column.ts';
+import { titlesLikeStudents } from './title-rows.ts';
 
 /** A student in the roster. Unknown fields are empty. */
 export interface Student {
@@ -129,6 +130,7 @@ export function readRoster(table: Table, errors: ValidationErrors): Roster {
     }
     return { students: [], unlinked: [], groups: new Map(), staff: [], gitHubIds: new Map(), notes: [] };
   }
+  errors.push(...titlesLikeStudents(table));
   const hasRowPerAssignment = format.columns.includes('roster_identifier');
   const students: Student[] = [];
   const withoutLogin: UnlinkedRow[] = [];
