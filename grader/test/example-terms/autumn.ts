@@ -79,21 +79,47 @@ export const AUTUMN: ExampleTerm = {
     finn: {
       work: [61, 61, 61, 61, 61],
       scores: [61, 61, 61, 61, 61],
-      grades: { labGrade: '61.00', labPart: 'passed', finalGrade: '49.90', letter: 'F', all: 'not passed' },
+      failedWith: '49.90',
+      grades: {
+        labGrade: '61.00',
+        labPart: 'passed',
+        finalGrade: '',
+        outcome: 'not passed',
+        reason: 'too few final points for a passing letter',
+        letter: 'F',
+        all: 'not passed',
+      },
     },
     // 67 − 10 % = 60.3 is not passed. 75 + 15.075 = 90.075; 45.0375 + 50 = 95.0375.
     gus: {
       work: [100, 100, 100, [pushed(67, '2021-12-31T23:59+01:00')], 100],
       scores: [100, 100, 100, 60.3, 100],
       failed: [4],
-      grades: { labGrade: '90.07', labPart: 'not passed', finalGrade: '95.03', letter: 'F' },
+      failedWith: '95.03',
+      grades: {
+        labGrade: '90.07',
+        labPart: 'not passed',
+        finalGrade: '',
+        outcome: 'not passed',
+        reason: 'Lab 4 has too many late days',
+        letter: 'F',
+      },
     },
     // The only push is on day 4. 100 − 25 = 75; 37.5 + 50 = 87.5.
     hal: {
       work: [100, 100, 100, [pushed(100, '2022-01-03T00:00+01:00')], 100],
       scores: [100, 100, 100, undefined, 100],
       failed: [4],
-      grades: { extraDays: '0', labGrade: '75.00', labPart: 'not passed', finalGrade: '87.50', letter: 'F' },
+      failedWith: '87.50',
+      grades: {
+        extraDays: '0',
+        labGrade: '75.00',
+        labPart: 'not passed',
+        finalGrade: '',
+        outcome: 'not passed',
+        reason: 'Lab 4 has no submission that counts',
+        letter: 'F',
+      },
     },
     // A safe 70 beats a limited 95. Lab 5: 60 − 10 % = 54. 20 + 14 + 25 + 18.9 = 77.9; 38.95 + 50.
     ida: {
@@ -106,13 +132,30 @@ export const AUTUMN: ExampleTerm = {
       ],
       scores: [100, 100, 70, 100, 54],
       failed: [5],
-      grades: { labGrade: '77.90', labPart: 'not passed', finalGrade: '88.95', letter: 'F' },
+      failedWith: '88.95',
+      grades: {
+        labGrade: '77.90',
+        labPart: 'not passed',
+        finalGrade: '',
+        outcome: 'not passed',
+        reason: 'Lab 5 has 54.00 points, and needs at least 61',
+        letter: 'F',
+      },
     },
     // Day 3 after an extension. 75 + 17.5 = 92.5; 46.25 + 20 + 14.7 = 80.95, but the exam is not passed.
     jon: {
       work: [100, 100, 100, [pushed(100, '2022-01-03T23:59+01:00')], 100],
       scores: [100, 100, 100, 70, 100],
-      grades: { labGrade: '92.50', labPart: 'passed', finalGrade: '80.95', letter: 'F', all: 'not passed' },
+      failedWith: '80.95',
+      grades: {
+        labGrade: '92.50',
+        labPart: 'passed',
+        finalGrade: '',
+        outcome: 'not passed',
+        reason: 'the exam mark is 49.00%, and must be at least 50%',
+        letter: 'F',
+        all: 'not passed',
+      },
     },
     // 2 of 5 days are forgiven. 7 + 90 = 97. There is no letter before the exam.
     kim: {

@@ -88,6 +88,16 @@ describe.each([POINTS, APPROVAL, AUTUMN])('a term under the policy $policy', (te
       });
   });
 
+  it('has the final points of those who failed in report.json', () => {
+    const report = JSON.parse(readFileSync(join(folder, 'report/report.json'), 'utf8'));
+    expect(report.students).toMatchObject(
+      students.map(([login, { failedWith }]) => ({
+        login,
+        ...(failedWith && { final: { shown: failedWith } }),
+      })),
+    );
+  });
+
   it('has the expected scores and verdicts in labs.csv', () => {
     expect(table(folder, 'report/csv/labs.csv')).toMatchObject(
       labs.map(({ login, lab, cell, verdict }) => ({

@@ -28,11 +28,14 @@ export const POINTS: ExampleTerm = {
       work: [[pushed(100, '2020-01-26T12:00+01:00')], 100, 90, [], 70],
       commands: [ORAL],
       scores: [100, 100, 90, 80, 70],
+      failedWith: '63.93',
       grades: {
         extraDays: '1',
         labGrade: '72.77',
         labPart: 'passed',
-        finalGrade: '63.93',
+        finalGrade: '',
+        outcome: 'not passed',
+        reason: 'the exam mark is 60.00%, and must be more than 60%',
         all: 'not passed',
       },
     },
@@ -41,7 +44,15 @@ export const POINTS: ExampleTerm = {
       work: [[{ points: 100 }, { points: 60 }], 100, 100, 100, 100],
       scores: [60, 100, 100, 100, 100],
       failed: [1],
-      grades: { labGrade: '100.00', labPart: 'not passed', finalGrade: '100.00', all: 'not passed' },
+      failedWith: '100.00',
+      grades: {
+        labGrade: '100.00',
+        labPart: 'not passed',
+        finalGrade: '',
+        outcome: 'not passed',
+        reason: 'Lab 1 has 60.00 points, and needs more than 60',
+        all: 'not passed',
+      },
     },
     // Points don't lift the limit. (20 × 60 + 70 × 90) / 90 = 83.33.
     dan: {

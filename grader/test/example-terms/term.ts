@@ -31,6 +31,8 @@ export interface ExampleStudent {
   /** Labs, by number. All others are passed. */
   readonly failed?: readonly number[];
   readonly waiting?: readonly number[];
+  /** The final points of a student who has failed. Only `report.json` has them. */
+  readonly failedWith?: string;
   /** Cells of `grades.csv`. */
   readonly grades: Readonly<Record<string, string>>;
 }

@@ -38,8 +38,21 @@ describe('named parts of the final grade', () => {
     const { book, textOf, rows } = report('Quiz;Login;Mid-term\n15;ada;90\n100;bob;49,5\n;cleo;70\n');
     expect(rows).toMatchObject([
       { midterm: '90.00', quiz: '15.00', finalGrade: '70.00', letter: 'B', all: 'passed' },
-      { finalGrade: '74.85', letter: 'F', all: 'not passed' },
-      { quiz: '', finalGrade: '', letter: '', all: 'passed' },
+      {
+        finalGrade: '',
+        letter: 'F',
+        all: 'not passed',
+        outcome: 'not passed',
+        reason: 'the midterm mark is 49.50%, and must be at least 50%',
+      },
+      {
+        quiz: '',
+        finalGrade: '',
+        letter: '',
+        all: 'passed',
+        outcome: 'not final',
+        reason: 'waits for the quiz mark',
+      },
     ]);
     for (const page of ['index.html', 'students/ada.html']) expect(textOf(page)).toContain('70.00 (B)');
     expect(textOf('students/cleo.html')).toContain('quiz20%not in marks.csv');
@@ -61,11 +74,13 @@ describe('named parts of the final grade', () => {
     expect(book.notes()).toEqual([expect.stringContaining('"essay"')]);
   });
 
-  it('keep the columns project and exam in order, also without a share', () => {
+  it('have a column, also without a share', () => {
     const { rows } = report('login,project,exam\nada,1,2\n', {
       finalGrade: { exam: 50, project: 0, labs: 50 },
     });
-    expect(Object.keys(rows[0]).join()).toContain('labPart,project,exam,finalGrade');
+    expect(Object.keys(rows[0]).join()).toMatch(
+      /^login,name,studentId,outcome,reason,finalGrade,letter,.*,labPart,exam,project,all,/,
+    );
     expect(rows[0].project).toBe('1.00');
   });
 

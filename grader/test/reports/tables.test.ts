@@ -32,7 +32,13 @@ describe('the CSV files of a report', () => {
     const csv = tableOf('grades.csv', { 'roster.csv': roster });
     expect(csv.startsWith('\uFEFFlogin,name')).toBe(true);
     const [row = {}] = rowsOf(csv);
-    expect(Object.values(row).slice(0, 5)).toEqual(['ada', `'=HYPERLINK("http://x")`, `'+1`, `'@x`, `'-A`]);
+    expect(['login', 'name', 'studentId', 'email', 'section'].map((column) => row[column])).toEqual([
+      'ada',
+      `'=HYPERLINK("http://x")`,
+      `'+1`,
+      `'@x`,
+      `'-A`,
+    ]);
   });
 
   it('have no formulas for spreadsheets that split cells at semicolons, tabs and line ends', () => {

@@ -154,7 +154,7 @@ export function gradesOf(rules: Rules, student: Student) {
   );
   return {
     ...{ labGrade: Number(grade), labPart },
-    final: labPart === undefined ? undefined : worst.final,
+    final: worst.passed ? worst.final : undefined,
     letter: worst.letter === best.letter ? worst.letter : undefined,
   };
 }

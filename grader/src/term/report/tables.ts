@@ -1,5 +1,6 @@
 import { escapeFormula, FOR_EXCEL, formatCsv } from '../../files/csv.ts';
 import { plainText } from '../../plain-text.ts';
+import { outcomeOf } from '../gradebook/outcome.ts';
 import { describeLimit } from '../gradebook/scores/limit-text.ts';
 import { pointsOf } from '../gradebook/scores/score.ts';
 import { formatPassed, hasPassed } from '../gradebook/scores/verdict.ts';
@@ -30,7 +31,8 @@ function csv<T>(rows: readonly T[], columns: Columns<T>): string {
   return formatCsv([Object.keys(columns), ...cells], FOR_EXCEL);
 }
 
-function gradesCsv({ students, book: { course, marks } }: Term): string {
+function gradesCsv({ students, book }: Term): string {
+  const { course, marks } = book;
   const labOf = ({ labs }: StudentEntry, id: string) => labs.find(({ assessment }) => assessment.lab === id);
   const labColumns = course.labs.flatMap(({ id }): [string, Columns<StudentEntry>[string]][] => [
     [id, (entry) => formatScore(labOf(entry, id)?.score.current)],
@@ -45,6 +47,10 @@ function gradesCsv({ students, book: { course, marks } }: Term): string {
     login: ({ student }) => student.login,
     name: ({ student }) => student.name,
     studentId: ({ student }) => student.studentId,
+    outcome: (entry) => outcomeOf(book, entry).outcome,
+    reason: (entry) => outcomeOf(book, entry).reason,
+    finalGrade: ({ grades }) => (grades.finalPassed === false ? undefined : grades.final?.toFixed2()),
+    ...(course.letters && { letter: ({ grades }: StudentEntry) => grades.letter }),
     email: ({ student }) => student.email,
     section: ({ student }) => student.section,
     ...Object.fromEntries(labColumns),
@@ -54,8 +60,6 @@ function gradesCsv({ students, book: { course, marks } }: Term): string {
     labPart: ({ grades }) => formatPassed(grades.labPartPassed),
   };
   const after: Columns<StudentEntry> = {
-    finalGrade: ({ grades }) => grades.final?.toFixed2(),
-    ...(course.letters && { letter: ({ grades }: StudentEntry) => grades.letter }),
     all: ({ grades }) => formatPassed(grades.finalPassed),
     labGradeWithoutExemptions: ({ withoutExemptions }) => withoutExemptions?.grade.grade?.toFixed2(),
     labPartWithoutExemptions: ({ withoutExemptions }) =>

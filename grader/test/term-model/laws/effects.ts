@@ -23,7 +23,8 @@ const GRADE_COLUMNS = {
 
 /** The values of the report's tables, by keys such as `ada lab3 deadline`. */
 function reported({ office: { folder } }: Play): Row {
-  const files = csvFiles(termOf(readBook(folder, readPolicy(folder).course)));
+  const term = termOf(readBook(folder, readPolicy(folder).course));
+  const files = csvFiles(term);
   const rowsOf = (name: string) => parse<Row>(files.get(name), { bom: true, columns: true });
   return Object.fromEntries([
     ...rowsOf('labs.csv').flatMap(({ login, lab, due, score, charged }) => [
@@ -33,6 +34,11 @@ function reported({ office: { folder } }: Play): Row {
     ...rowsOf('grades.csv').flatMap((row) =>
       Object.entries(GRADE_COLUMNS).map(([name, column]) => [`${row.login} ${name}`, row[column] || 'none']),
     ),
+    // Unlike the pages, the table leaves out the final points of those who failed.
+    ...term.students.map(({ student, grades }) => [
+      `${student.login} final grade`,
+      grades.final?.toFixed2() ?? 'none',
+    ]),
   ]);
 }
 

@@ -37,6 +37,8 @@ function checkGrade(assistant: Assistant, who: Login, reach: Reach) {
     term: { labs, rules },
   } = assistant;
   const { labGrade, labPart, finalGrade, letter } = play.grade(who);
+  const { outcome, all } = play.grade(who);
+  expect(outcome, `${who}'s outcome`).toBe(all);
   const rows = labs.map((lab) => play.lab(who, lab));
   const shown = {
     ...{ labGrade, labPart, finalGrade, letter },
@@ -58,13 +60,19 @@ function checkGrade(assistant: Assistant, who: Login, reach: Reach) {
     const passed = labPartOf(assistant, who, isEnough);
     // No mark counts while the file has an error.
     const exam = [...play.faults].some(({ kind }) => kind === 'bad marks') ? '' : play.marks[who].exam;
-    const { final, letter } = naiveFinal(rules, passed, {
+    const {
+      final,
+      letter,
+      passed: hasPassed,
+    } = naiveFinal(rules, passed, {
       labs: points,
       exam: exam === 'absent' ? 0 : Number(exam),
     });
     // A student who has failed the labs needs no mark.
     const ending =
-      exam === '' ? { finalGrade: '', letter: passed ? '' : letter } : { finalGrade: final, letter };
+      exam === ''
+        ? { finalGrade: '', letter: passed ? '' : letter }
+        : { finalGrade: hasPassed ? final : '', letter };
     return {
       ...{
         labGrade: grade,

@@ -30,13 +30,10 @@ const ABOUT_STUDENT = [
 ];
 /** Points on any scale, such as `130`, `80 %` or `40/50`, a letter or a verdict. Ids and dates are longer. */
 const LIKE_MARK = /^(\+?\d{1,4}([.,]\d+)?\s*(%|\p{L}+|(\/|(out )?of)\s*\d+)?|[A-F][+-]?|(pass|fail)(ed)?)$/iu;
-/** Scripts may read these columns of `grades.csv` by position. */
-const FIRST_PARTS = ['project', 'exam'];
 
 /** The parts of the final grade other than the labs, including those without a share. */
 export function partNames(course: Course): string[] {
-  const names = finalParts(course).map(({ name }) => name);
-  return [...new Set([...FIRST_PARTS.filter((name) => names.includes(name)), ...names])];
+  return finalParts(course).map(({ name }) => name);
 }
 
 /** The column or field of a part in an output whose other ones are `taken`. */
