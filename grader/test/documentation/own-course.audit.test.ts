@@ -42,7 +42,7 @@ it('a lecturer creates a course, hands out two labs, changes the course and upda
   );
   expect(await run('npm run rules')).toContain('6. Raft');
   await run('npm run report');
-  expect.soft(read(`${PRIVATE}/report/csv/grades.csv`)).toMatch(/^ada,.*,82\.00,85\.00,/m);
+  expect.soft(read(`${PRIVATE}/report/csv/grades.csv`)).toMatch(/^ada,.*,85\.00,82\.00,/m);
 
   await run('git commit -am "Change the course"');
   await run('cd ../distributed-systems-labs');

@@ -47,7 +47,11 @@ export const APPROVAL: ExampleTerm = {
       refused: approve(1, 3),
       scores: [89.5, 90, 89, 100, 89],
       failed: [1, 3, 5],
-      grades: ending('not passed'),
+      grades: {
+        ...ending('not passed'),
+        reason:
+          'Lab 1 has 89.50 points, and needs at least 90; Lab 3 has 89.00 points, and needs at least 90; Lab 5 has 89.00 points, and needs at least 90',
+      },
     },
     // There is no third attempt.
     dan: {
@@ -57,7 +61,7 @@ export const APPROVAL: ExampleTerm = {
       scores: FULL,
       failed: [3],
       waiting: [1, 2, 4, 5],
-      grades: ending('not passed'),
+      grades: { ...ending('not passed'), reason: 'Lab 3 was not approved' },
     },
     // Labs 1 to 3 use all retries, so Lab 4 has one attempt. The first one of Lab 5 needs no retry.
     eve: {
@@ -66,7 +70,7 @@ export const APPROVAL: ExampleTerm = {
       refused: approve(4),
       scores: FULL,
       failed: [4],
-      grades: ending('not passed'),
+      grades: { ...ending('not passed'), reason: 'Lab 4 was not approved' },
     },
     // An exempt lab needs no approval. Lab 4 has one attempt left, and Lab 5 both.
     finn: {
@@ -74,7 +78,7 @@ export const APPROVAL: ExampleTerm = {
       commands: [...approve(2, 3), ...reject(4)],
       scores: ['EX', 100, 100, 100, 100],
       waiting: [4, 5],
-      grades: ending('open'),
+      grades: { ...ending('open'), outcome: 'not final', reason: 'waits for the approval of Labs 4, 5' },
     },
   },
 };

@@ -37,8 +37,7 @@ function checkGrade(assistant: Assistant, who: Login, reach: Reach) {
     term: { labs, rules },
   } = assistant;
   const { labGrade, labPart, finalGrade, letter } = play.grade(who);
-  const { outcome, all } = play.grade(who);
-  expect(outcome, `${who}'s outcome`).toBe(all);
+  expect(play.grade(who).outcome, `${who}'s outcome`).toBe(play.grade(who).all);
   const rows = labs.map((lab) => play.lab(who, lab));
   const shown = {
     ...{ labGrade, labPart, finalGrade, letter },
