@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { courseRoot } from 'harness/runtime';
 import { expect, it } from 'vitest';
+import { assignmentTree } from '../../src/authoring/handout/contents.ts';
 import { stagedText as adapt, droppedPictures } from '../../src/authoring/handout/staged-text.ts';
 import { prebuiltFiles } from '../../src/course/built-labs.ts';
 import { labNumbers, readLab, readLabOf } from '../../src/course/catalogue.ts';
@@ -137,4 +138,20 @@ it('a heading gets the points of its checks, or a warning if it names no part', 
   expect(adapted(translated, lab, lab).warnings).toEqual([
     expect.stringMatching(/UDP-Dienst.*UDP server has 8/),
   ]);
+});
+
+it("no assignment is made from a handout that can't get the course's points", () => {
+  const { manifest, ...ours } = readLab(2);
+  const parts = manifest.parts.map((part) => ({ ...part, title: part.id })).reverse();
+  expect(() => assignmentTree(courseRoot(), [{ ...ours, manifest: { ...manifest, parts } }])).toThrow(
+    /Fix labs\/lab2-networking\/README\.md first: can't fill in the points/,
+  );
+});
+
+it('a handout says so if its points lack the hidden checks', () => {
+  const lab = { ...lab5With({ reconfiguration: 0 }), staff: false };
+  expect(adapted(handoutOf(lab), readLab(5), lab)).toEqual({
+    text: expect.stringMatching(/^# .*\n\n.*only those of the public checks/),
+    warnings: [],
+  });
 });

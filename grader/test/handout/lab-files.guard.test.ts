@@ -1,6 +1,6 @@
 import { rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { labFiles } from '../../src/authoring/handout/lab-files.ts';
 import { listedLabs, requireListed } from '../../src/authoring/handout/listed-labs.ts';
 import { writeFiles } from '../../src/authoring/handout/repository.ts';
@@ -85,15 +85,14 @@ it('hands out only labs that the course lists', async () => {
   expect(() => requireListed([1, 12])).toThrow(/lab12.*labs\/course\.json/);
 });
 
-it('knows the solution of a broken lab as a secret, and warns', async () => {
+it('knows the solution of a broken lab as a secret, and refuses if the lab has hidden checks', async () => {
   const path = 'solutions-private/lab12-x/solution/a.ts';
   const root = await course({
     [path]: 'export function a() { return first(second, third) + fourth(fifth, sixth) - seventh(eighth); }',
   });
   vi.stubEnv('DS_LABS_COURSE', root);
-  const warn = vi.spyOn(console, 'error').mockReturnValue();
-  onTestFinished(() => warn.mockRestore());
   const { sequences } = readSecrets(root, undefined);
   expect([...sequences.values()].flatMap((sources) => [...sources.values()])).toContain(path);
-  expect(warn).toHaveBeenCalledWith(expect.stringContaining('lab12-x'));
+  write(root, { 'solutions-private/lab12-x/hidden/a.check.ts': '' });
+  expect(() => readSecrets(root, undefined)).toThrow(/hidden checks and mutants of labs\/lab12-x/);
 });

@@ -1,9 +1,11 @@
 import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { requirePlainClone } from '../../src/authoring/handout/plain-clone.ts';
 import { writeRepository } from '../../src/authoring/handout/repository.ts';
 import { updateHandout } from '../../src/authoring/handout/update.ts';
 import { hashesOf, MANIFEST, type Tree } from '../../src/course/assignment-manifest.ts';
+import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { git } from './handout.ts';
 
@@ -62,6 +64,17 @@ async function commit(path: string, content: string): Promise<void> {
 const update = (files: Readonly<Record<string, string>>) => updateHandout(clone, handout(files));
 
 describe('handout --update', () => {
+  it.each(['filter.x.clean', 'include.path', 'gpg.program', 'core.worktree', 'remote.origin.promisor'])(
+    'refuses a folder with the git setting %s, and accepts the clone that it advises',
+    async (name) => {
+      await git(clone, 'config', name, name === 'core.worktree' ? space : 'true');
+      const { stderr, exitCode } = await runCommand(space, 'handout', '--update', clone);
+      expect([exitCode, stderr]).toEqual([2, expect.stringContaining(`\n  ${name}\n`)]);
+      await git(space, ...stderr.split('instead:  git ')[1].split(' '));
+      expect(() => requirePlainClone(`${clone}-clone`)).not.toThrow();
+    },
+  );
+
   it("doesn't overwrite a file that git ignores", async () => {
     await commit('.gitignore', 'new.ts\n');
     writeFileSync(join(clone, 'labs/new.ts'), 'mine\n');

@@ -16,6 +16,7 @@ import { listFiles } from '../../files/list.ts';
 import { readText } from '../../files/text.ts';
 import { plainText } from '../../plain-text.ts';
 import { keepHandedOut } from '../../submissions/starter-history.ts';
+import { UsageError } from '../../usage-error.ts';
 import { withCoursePassages } from './course-passages.ts';
 import { editorSettings } from './editor-settings.ts';
 import { folderFiles } from './folder-files.ts';
@@ -79,8 +80,10 @@ export function repositoryTree(root: string, labs: readonly Lab[], edition: Edit
       readLabOf(undefined, labNumber(lab.manifest.id)),
     ];
     for (const picture of droppedPictures(text(path), whole, lab)) tree.delete(picture);
-    const warn = (problem: string): void => console.error(plainText(`Warning: ${path}: ${problem}`));
-    if (tree.has(path)) set(path, stagedText(text(path), whole, lab, warn));
+    const refuse = (problem: string): never => {
+      throw new UsageError(plainText(`Nothing was written. Fix ${path} first: ${problem}`));
+    };
+    if (tree.has(path)) set(path, stagedText(text(path), whole, lab, refuse));
     if (lab.manifest.stages !== undefined && tree.has(ruleExamplesPath(lab)))
       set(ruleExamplesPath(lab), formatRuleExamples(readRuleExamples(lab, root)));
   }

@@ -1,6 +1,6 @@
 /**
  * Writes a course's points into a handout: into its table of stages, and into headings such as `## RPC (37 points)`.
- * Staff edit and translate handouts, so points that can't be placed are a warning.
+ * Staff edit and translate handouts, so points that can't be placed are reported.
  */
 import { FULL_POINTS, type Lab } from '../../course/catalogue.ts';
 import { checksIn, sum } from '../../course/stages.ts';
@@ -9,18 +9,16 @@ export type Warn = (problem: string) => void;
 
 const TABLE = /^(\|.*\n\|[ :|-]+\n)((?:\|.*\n)+)/gm;
 const HEADING = /^(#+ (.+) \()(\d+)( \p{L}+\) *)$/gmu;
+const ONLY_PUBLIC = '**Note:** The points below are only those of the public checks.';
 
 /** `whole` is the lab as its authors wrote it, and `lab` has the course's stages. */
 export function withPoints(handout: string, whole: Lab, lab: Lab, warn: Warn): string {
   const isChanged = stagePoints(lab).join() !== stagePoints(whole).join();
   // Without the hidden checks, only the authors know all points.
-  if (!lab.staff && lab.hiddenPoints > 0) {
-    if (!isChanged) return handout;
-    warn(
-      'its points are only those of the public checks, because this course has no hidden ones. Say so in its text.',
-    );
-  }
-  const text = withHeadings(handout, lab, warn);
+  const lacksHidden = !lab.staff && lab.hiddenPoints > 0;
+  if (lacksHidden && !isChanged) return handout;
+  const noted = lacksHidden ? handout.replace(/^(# .*\n+)?/, `$1${ONLY_PUBLIC}\n\n`) : handout;
+  const text = withHeadings(noted, lab, warn);
   if (whole.manifest.stages === undefined) return text;
   const points = stagePoints(lab);
   const tables = pointTables(text);

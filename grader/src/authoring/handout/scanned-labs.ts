@@ -17,11 +17,11 @@ export interface ScannedLabs {
   readonly generated: ReadonlySet<string>;
 }
 
-/** A broken lab doesn't stop the others from being handed out. Its private files and its code are still searched for. */
+/** Throws `UsageError` if a lab with hidden checks or mutants is broken, because their names can't be searched for. */
 export function scannedLabs(root: string): ScannedLabs {
   const [labs, given, generated] = [[] as Lab[], new Set<string>(), new Set<string>()];
   for (const folder of existsSync(join(root, 'solutions-private')) ? labFolders() : []) {
-    const lab = readUnlessBroken(folder);
+    const lab = readUnlessBroken(root, folder);
     if (lab !== undefined) labs.push(lab);
     const starters = lab ? Object.values(lab.manifest.exports) : listFiles(join(root, 'skeletons', folder));
     for (const path of starters) generated.add(`${folder}/${path}`);
@@ -32,15 +32,17 @@ export function scannedLabs(root: string): ScannedLabs {
   return { labs, given, generated };
 }
 
-function readUnlessBroken(folder: string): Lab | undefined {
+function readUnlessBroken(root: string, folder: string): Lab | undefined {
   try {
     return readLabOf(undefined, numberOfFolder(folder));
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    console.error(
-      `labs/${folder} can't be built, so the search for secrets lacks the names and hints of its hidden checks and seeded bugs.`,
+    const has = (kind: string): boolean =>
+      listFiles(join(root, 'solutions-private', folder, kind)).length > 0;
+    if (!has('hidden') && !has('mutants')) return undefined;
+    throw new UsageError(
+      `Nothing was written, because the search for secrets needs the names of the hidden checks and mutants of labs/${folder}.\n${error.message}`,
     );
-    return undefined;
   }
 }
 

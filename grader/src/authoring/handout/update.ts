@@ -153,7 +153,9 @@ export function readManifest(folder: string): HandoutManifest {
 }
 
 function rejectUncommitted(folder: string): void {
-  const changes = git(folder, ['status', '--porcelain', '-z', '--untracked-files=normal']).toString('utf8');
+  // A submodule has settings of its own, which can name programs.
+  const options = ['--porcelain', '-z', '--untracked-files=normal', '--ignore-submodules=all'];
+  const changes = git(folder, ['status', ...options]).toString('utf8');
   const [first] = changes.split('\0');
   if (first !== undefined && first !== '') {
     throw new UsageError(

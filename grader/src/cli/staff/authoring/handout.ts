@@ -3,6 +3,7 @@ import { join, relative, resolve } from 'node:path';
 import { assignmentTree, handoutTree } from '../../../authoring/handout/contents.ts';
 import { findLeaksInRepository } from '../../../authoring/handout/leak-scan.ts';
 import { labsAfterUpdate, listedLabs, requireListed } from '../../../authoring/handout/listed-labs.ts';
+import { requirePlainClone } from '../../../authoring/handout/plain-clone.ts';
 import { writeRepository } from '../../../authoring/handout/repository.ts';
 import { rejectLeaks, safeHandoutTree } from '../../../authoring/handout/safe-tree.ts';
 import { readSecrets } from '../../../authoring/handout/secrets.ts';
@@ -97,6 +98,7 @@ function createSite(
 /** `npm run handout -- --update DIR`: updates the labs that the clone has, and adds those in `--lab`. */
 async function updateCommand(root: string, folder: string, options: HandoutOptions): Promise<number> {
   if (options.out !== undefined) throw new UsageError('--out and --update exclude each other. Use only one.');
+  requirePlainClone(folder);
   const { labs: present, isSelfStudy } = readManifest(folder);
   if (isSelfStudy)
     throw new UsageError(
