@@ -1,4 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
+import { termOf } from '../../src/term/gradebook/term.ts';
 import { writeInto } from '../gradebook/folders.ts';
 import { DownloadTerm, worksheet } from './download-term.ts';
 
@@ -76,3 +77,15 @@ it.each(['group-1', 'pair'])(
     ).toEqual(['4_b.ts', '5_b.ts', 'a.ts', 'a.ts']);
   },
 );
+
+it('holds back a student whom a new list of participants moves away from an earlier upload', async () => {
+  const term = termWith('A', 'B');
+  await term.collect({ 'A_1_assignsubmission_file/a.ts': '40', 'B_2_assignsubmission_file/a.ts': '90' });
+  writeInto(term.folder, {
+    'roster.csv': participants('A', 'B').replace('bo@example.org,"A"', 'bo@example.org,"B"'),
+  });
+  const moved = termOf(term.book()).students.map(({ labs }) =>
+    labs.some(({ blockers }) => blockers.some(({ kind }) => kind === 'group-changed')),
+  );
+  expect(moved).toEqual([false, true, false]);
+});

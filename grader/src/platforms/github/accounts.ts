@@ -4,6 +4,7 @@ import { wasEverMember } from '../../term/gradebook/book/membership.ts';
 import type { Account } from '../../term/gradebook/tables/collected.ts';
 import type { Owner } from '../../term/gradebook/tables/owners.ts';
 import { sameName } from '../../term/names.ts';
+import { UsageError } from '../../usage-error.ts';
 import { unless } from './api.ts';
 import type { GitHub, User } from './client.ts';
 
@@ -20,6 +21,20 @@ export async function findAccounts(github: GitHub, { students, collected }: Book
     accounts.push({ login, studentId, email, id: old?.id ?? user?.id, renamedTo });
   }
   return accounts;
+}
+
+/** Throws `UsageError` if a login belongs to another account than the roster's `github_id`. It may now be a stranger's. */
+export function requireListedAccounts({ roster }: Book, accounts: readonly Account[]): void {
+  const errors = accounts.flatMap(({ login, id }) => {
+    const listed = roster.gitHubIds.get(login);
+    return listed === undefined || id === undefined || listed === id
+      ? []
+      : `${login} has the github_id ${listed} in the roster, but ${id} on GitHub.`;
+  });
+  if (errors.length > 0)
+    throw new UsageError(
+      `${errors.join('\n')}\nA stranger may have taken over the login. Ask the student, and correct the login or the github_id in the roster.`,
+    );
 }
 
 /** The lowercase login that the roster has for an account, if any. */

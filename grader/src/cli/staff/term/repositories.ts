@@ -7,7 +7,7 @@ import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { withScratch } from '../../../files/scratch.ts';
 import { toUtc } from '../../../files/times.ts';
 import { counted, plainText } from '../../../plain-text.ts';
-import { findAccounts } from '../../../platforms/github/accounts.ts';
+import { findAccounts, requireListedAccounts } from '../../../platforms/github/accounts.ts';
 import { Refused } from '../../../platforms/github/api.ts';
 import type { Repository } from '../../../platforms/github/client.ts';
 import { currentTargets } from '../../../platforms/github/current-targets.ts';
@@ -81,6 +81,7 @@ export async function repositoriesCommand(
     return tree;
   };
   const accounts = await findAccounts(access.github, book);
+  if (what === 'create') requireListedAccounts(book, accounts);
   const students = new Set(accounts.map(({ login, renamedTo }) => renamedTo?.toLowerCase() ?? login));
   const checked = what === 'create' ? await preflight(access.github, org, [...students]) : undefined;
   const printed = new Set<string>();

@@ -53,8 +53,8 @@ export interface Facts {
   readonly groups: readonly Owner[];
   /** As `groups.csv` writes them. Platforms name uploads after these. */
   readonly groupTitles: readonly string[];
-  /** `groups.csv` has no column `lab`, so an edit of it also changes earlier labs. */
-  readonly hasGroupsForAllLabs: boolean;
+  /** The lab's groups come from a table without a column `lab`, so an edit for a later lab changes them too. */
+  readonly hasGroupsForAllLabs: (lab: string) => boolean;
   readonly extensions: ReturnType<typeof readExtensions>;
   readonly exemptions: ReturnType<typeof readExemptions>;
   readonly adjustments: readonly Adjustment[];
@@ -212,7 +212,8 @@ export function openFacts(
     roster: { ...roster, students },
     groups,
     groupTitles,
-    hasGroupsForAllLabs: listed.length > 0 && !written.columns.includes('lab'),
+    hasGroupsForAllLabs: (lab) =>
+      (written.columns.includes('lab') ? inRoster.groups : groups).some((one) => one.lab === lab),
     extensions: readStudentRows('extensions.csv', readExtensions),
     exemptions: readStudentRows('exemptions.csv', readExemptions),
     adjustments: readStudentRows('adjustments.csv', readAdjustments),

@@ -42,7 +42,8 @@ export function groupsLeft(book: Book, lab: string, owner: string, login: string
     .filter(({ search }) => id === undefined || search.repository?.id !== id)
     .map(({ search }) => search.owner);
   // A new export of groups moves students in earlier labs too, which staff may not intend.
-  if (book.hasGroupsForAllLabs) others.push(...uploadsByAuthor(book, lab)(login).map((one) => one.owner));
+  if (book.hasGroupsForAllLabs(lab))
+    others.push(...uploadsByAuthor(book, lab)(login).map((one) => one.owner));
   return [...new Set(others)].filter((other) => !sameName(other, owner));
 }
 
