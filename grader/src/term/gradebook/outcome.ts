@@ -20,8 +20,10 @@ export function outcomeOf({ course, marks }: Book, entry: StudentEntry): Outcome
   const { grades } = entry;
   const own = marks.find(({ login }) => login === entry.student.login);
   const isDecided = entry.isFinal || grades.final !== undefined || grades.letter !== undefined;
-  if (!isDecided || grades.finalPassed === undefined)
-    return { outcome: 'not final', reason: `waits for ${awaited(course, entry, own).join('; ')}` };
+  if (!isDecided || grades.finalPassed === undefined) {
+    const waits = grades.finalPassed === false ? 'can no longer pass, but waits' : 'waits';
+    return { outcome: 'not final', reason: `${waits} for ${awaited(course, entry, own).join('; ')}` };
+  }
   if (grades.finalPassed) return { outcome: 'passed', reason: 'meets all conditions' };
   const reasons = [...labPartFailures(course, grades), ...partFailures(course, own)];
   return { outcome: 'not passed', reason: reasons.join('; ') || 'too few final points for a passing letter' };
