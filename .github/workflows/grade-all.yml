@@ -1,5 +1,5 @@
 # Grades what `deadline` would, in shards on machines of their own. Collect, and push the private folder first.
-# Logs name no student. This repository must be private, because its artifacts have the results.
+# Logs name no student.
 # The secret LABS_PRIVATE_TOKEN is a token that may read the contents of private-repository.
 name: Grade all
 on:
@@ -25,11 +25,12 @@ jobs:
     outputs:
       shards: ${{ steps.plan.outputs.shards }}
     steps:
-      - name: Refuse where results could be seen by everybody
-        if: ${{ !github.event.repository.private }}
+      - name: Require a private repository
+        env:
+          # `private` is also true for an internal repository, which the whole enterprise can read.
+          VISIBILITY: ${{ github.event.repository.visibility }}
         run: |
-          echo "::error::This repository is public: results of students may not be artifacts of it."
-          exit 1
+          [ "$VISIBILITY" = private ] || { echo '::error::The artifacts have the results of students, and this repository is not private. Make it private in its settings.'; exit 1; }
       - id: plan
         env:
           SHARDS: ${{ inputs.shards }}
@@ -95,23 +96,27 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
+          path: staff
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
           node-version: 26
           cache: npm
+          cache-dependency-path: staff/package-lock.json
       - run: npm ci
+        working-directory: staff
       - uses: actions/download-artifact@v7
         with:
           pattern: results-*
           path: shards
       - run: |
-          mkdir -p results
+          mkdir -p ../results
           # A single artifact is unpacked without a folder of its own.
-          set -- shards/results-*
-          [ -d "$1" ] || set -- shards
-          npm run --silent grade -- merge "$@" --out results 2> results/errors.log ||
+          set -- ../shards/results-*
+          [ -d "$1" ] || set -- ../shards
+          npm run --silent grade -- merge "$@" --out ../results 2> ../results/errors.log ||
             { echo '::error::The results were not merged. The reason may name students, so it is in errors.log of the artifact "results".'; exit 1; }
+        working-directory: staff
       - uses: actions/upload-artifact@v6
         if: always()
         with:

@@ -1,5 +1,6 @@
-# Grades one commit of a student's repository officially, in the jail. For a private staff repository: its log and artifacts
-# are about people. Other workflows may call it.
+# Grades one commit of a student's repository officially, in the jail. Other repositories can't call it, because whoever
+# may push there could read its secrets.
+# The secret STUDENT_READ_TOKEN may read the contents of the students' repositories. LAB_SEEDS is the private folder's seeds.json.
 name: Official grading
 on:
   workflow_dispatch:
@@ -7,17 +8,6 @@ on:
       repository: { description: 'The repository, such as course/lab3-group7', type: string, required: true }
       commit: { description: Its commit in full, type: string, required: true }
       labs: { description: 'Labs, such as lab3,lab4', type: string, required: true }
-  workflow_call:
-    inputs:
-      repository: { type: string, required: true }
-      commit: { type: string, required: true }
-      labs: { type: string, required: true }
-      staff-repository: { description: 'The repository of this workflow, if another one calls it', type: string, default: '' }
-      staff-ref: { description: 'Its branch, tag or commit', type: string, default: '' }
-    secrets:
-      STAFF_READ_TOKEN: { description: May read contents of staff-repository, required: false }
-      STUDENT_READ_TOKEN: { description: May read contents of the students' repositories and nothing else, required: true }
-      LAB_SEEDS: { description: seeds.json of the private folder, required: true }
 permissions:
   contents: read
 jobs:
@@ -26,21 +16,18 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
-      - name: Refuse a public repository
-        if: ${{ !github.event.repository.private }}
+      - name: Require a private repository
+        env:
+          # `private` is also true for an internal repository, which the whole enterprise can read.
+          VISIBILITY: ${{ github.event.repository.visibility }}
         run: |
-          echo '::error::Official grading belongs in a private repository: its log and artifacts are about people.'
-          exit 1
-      # In a called workflow, github.repository is the caller's.
+          [ "$VISIBILITY" = private ] || { echo '::error::The log and the artifacts are about students, and this repository is not private. Make it private in its settings.'; exit 1; }
       - uses: actions/checkout@v7
         with:
-          repository: ${{ inputs.staff-repository || github.repository }}
-          ref: ${{ inputs.staff-ref }}
-          token: ${{ secrets.STAFF_READ_TOKEN || github.token }}
           persist-credentials: false
       - name: Require the staff repository
         run: |
-          [ -d solutions-private ] || { echo '::error::This is not the staff repository. Pass staff-repository and STAFF_READ_TOKEN.'; exit 1; }
+          [ -d solutions-private ] || { echo '::error::This repository has no solutions-private/. Start the workflow in the course.'; exit 1; }
       - uses: actions/setup-node@v7
         with:
           node-version: 26
@@ -92,4 +79,6 @@ jobs:
         with:
           name: official-${{ github.run_id }}-${{ github.run_attempt }}
           path: ${{ runner.temp }}/results
+          # A crash also exits with 1, but leaves no result.
+          if-no-files-found: error
           retention-days: 30

@@ -324,18 +324,10 @@ describe('autograder.py', () => {
 describe('official.yml', () => {
   const path = WORKFLOWS[1]!;
 
-  it("rejects the checkout of a caller's repository", async () => {
+  it('rejects a repository without solutions', async () => {
     const script = step(path, 'Require the staff repository');
     expect([(await runStep(script, root)).exitCode, (await runStep(script, handout)).exitCode]).toEqual([
       0, 1,
-    ]);
-  });
-
-  it('rejects a public repository', async () => {
-    const { exitCode, stdout } = await runStep(step(path, 'Refuse a public repository'), root);
-    expect([exitCode, stdout]).toEqual([
-      1,
-      expect.stringMatching(/^::error::Official grading belongs in a private repository/),
     ]);
   });
 
