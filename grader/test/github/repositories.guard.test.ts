@@ -49,6 +49,9 @@ describe('npm run repositories -- create', () => {
     [{ scopes: 'public_repo, workflow' }, /`repo`/],
     [{ basePermission: 'read', members: ['ANN'] }, /base permission.*ANN/],
     [{ basePermission: 'write', lacks: ['members'] }, /base permission/],
+    [{ lacks: ['settings'], members: ['ann'] }, /can't read the base permission.*ann.*`admin:org`/],
+    [{ lacks: ['settings', 'members'] }, /can't list the members.*Administration/],
+    [{ lacks: ['settings'], scopes: 'repo, workflow' }, /can't list the members/],
     [{ membership: { state: 'active', role: 'member' } }, /owner/],
     [{ membership: { state: 'pending', role: 'admin' }, scopes: 'repo' }, /workflow.*invitation/s],
   ])('changes nothing with %j', async (rules, message) => {
@@ -71,6 +74,13 @@ describe('npm run repositories -- create', () => {
     expect(await create()).toBe(0);
     expect(printed.filter((one) => message.test(one))).toHaveLength(1);
     expect(invited()).toEqual(['ann', 'bob_uni']);
+  });
+
+  it.each(['create', 'update'])('%s leaves an internal repository alone', async (what) => {
+    await create();
+    Object.assign(server.repository('lab1-ann').fields, { private: true, visibility: 'internal' });
+    expect(await create({ what })).toBe(1);
+    expect(printed.join()).toContain('lab1-ann: needs attention: it is internal');
   });
 
   it('creates nothing if the assignment cannot be made', async () => {

@@ -15,10 +15,12 @@ interface Preflight {
 const MINUTES = { free: 2000, team: 3000, enterprise: 50_000 } as const;
 
 const SET_BASE_PERMISSION = `Settings > Member privileges > Base permissions must be "No permission"`;
+const READ_SETTINGS =
+  "Use an owner's token with the scope `admin:org`, or with read access to the organization's Administration.";
 
 /**
  * Checks what GitHub shows of the token and the organization, without changing anything. Throws one `UsageError` with all reasons
- * why repositories for the students with `logins` can't be created, or wouldn't be private.
+ * why repositories for the students with `logins` can't be created, or aren't known to be private.
  */
 export async function preflight(github: GitHub, org: string, logins: readonly string[]): Promise<Preflight> {
   const { scopes, plan, default_repository_permission: base, ...settings } = await github.settings(org);
@@ -32,7 +34,9 @@ export async function preflight(github: GitHub, org: string, logins: readonly st
         `The token in $GITHUB_TOKEN lacks the scope \`${scope}\`. Add it in the token's settings.`,
       );
   // GitHub documents this need, but may not enforce it. The wider scopes include it.
-  if (scopes?.some((scope) => ['read:org', 'write:org', 'admin:org'].includes(scope)) === false)
+  const lacksReadOrg =
+    scopes?.some((scope) => ['read:org', 'write:org', 'admin:org'].includes(scope)) === false;
+  if (lacksReadOrg)
     notes.push(
       "The token lacks the scope `read:org`, so GitHub may not show who has access. Add it in the token's settings.",
     );
@@ -40,22 +44,19 @@ export async function preflight(github: GitHub, org: string, logins: readonly st
   if (membership?.role === 'member' && settings.members_can_create_private_repositories === false)
     problems.push(`Only owners of ${org} can create private repositories. Use an owner's token.`);
 
-  if (!base)
-    notes.push(
-      `The token can't read the base permission of ${org}. Check it yourself: ${SET_BASE_PERMISSION}.`,
-    );
-  else if (base !== 'none') {
-    // A token that can't read memberships gets only the public members, which proves nothing.
-    const members = membership && (await github.members(org));
+  if (base !== 'none') {
+    // Anyone else gets only the public members, which proves nothing.
+    const seesMembers = membership?.state === 'active' && !lacksReadOrg;
+    const members = seesMembers ? await github.members(org) : undefined;
     const isStudent = new Set(logins.map((login) => login.toLowerCase()));
-    const students = members?.filter(({ login }) => isStudent.has(login.toLowerCase()));
-    const risk = `The base permission of ${org} is "${base}", so its members can read all students' work and feedback.`;
-    if (students?.length === 0)
-      notes.push(`${risk} No student is a member. Before one joins, ${SET_BASE_PERMISSION}.`);
-    else
-      problems.push(
-        `${risk}${students?.[0] ? ` The student ${students[0].login} is a member.` : ''} ${SET_BASE_PERMISSION}.`,
-      );
+    const student = members?.find(({ login }) => isStudent.has(login.toLowerCase()));
+    const risk = base
+      ? `The base permission of ${org} is "${base}", so its members can read all students' work and feedback.`
+      : `The token can't read the base permission of ${org}, which may let its members read all students' work and feedback.`;
+    const fix = base ? `${SET_BASE_PERMISSION}.` : READ_SETTINGS;
+    if (members === undefined) problems.push(`${risk} The token can't list the members. ${fix}`);
+    else if (student) problems.push(`${risk} The student ${student.login} is a member. ${fix}`);
+    else notes.push(`${risk} No student is a member. Before one joins, ${SET_BASE_PERMISSION}.`);
   }
 
   const hasRulesets = plan && plan.name !== 'free';

@@ -26,7 +26,10 @@ import { visibilityOf } from './visibility.ts';
 
 const MAX_NAMED = 10;
 
-/** Publishes the pages of some labs, answers regrade requests, notifies students, and prints what happened. Returns the number of problems. */
+/**
+ * Publishes the pages of some labs, answers regrade requests, notifies students, and prints what happened. Returns the number of problems.
+ * `unread`: the repositories whose access GitHub didn't show.
+ */
 export async function publishLabs(
   { github, token }: Access,
   organization: Organization,
@@ -34,6 +37,7 @@ export async function publishLabs(
   term: Term,
   labs: readonly string[],
   isWanted: (owner: OwnerEntry) => boolean = () => true,
+  unread: readonly string[] = [],
 ): Promise<number> {
   requireUneditedPersonalFiles(term.book, term.students);
   const deliveries: Delivery[] = [];
@@ -41,7 +45,7 @@ export async function publishLabs(
   const homes = new Set(term.students.map((one) => homeOf(term.book, one)));
   const ready = labs.filter((lab) => !waitsForRules(term.book, lab));
   const stray = strayAccess(term.book);
-  let [answerCount, problemCount] = [0, 0];
+  let [answerCount, problemCount, unreadCount] = [0, 0, 0];
   const reportIn = ({ name }: Repository, cause: string, problem: string): void => {
     problemCount++;
     printNeed(`publish ${name} ${cause}`, `${name}: ${problem}`);
@@ -84,6 +88,11 @@ export async function publishLabs(
       );
       continue;
     }
+    if (unread.includes(repository.name) && owners.some(({ work }) => homes.has(work))) {
+      // The review of access has named the cause, once for all repositories.
+      unreadCount++;
+      continue;
+    }
     try {
       const own = owners.map(({ work }) => work.lab);
       const pushed = pushPages(repository, token, (published) =>
@@ -102,13 +111,18 @@ export async function publishLabs(
     deliveries.flatMap(({ owners }) => owners),
   );
   printUpdates(deliveries);
+  if (unreadCount > 0)
+    printNeed(
+      'publish unread',
+      `Nothing was published to ${counted(unreadCount, 'repository', 'repositories')}, because GitHub doesn't show who could read scores.md there.`,
+    );
   writeUnjoined(term);
   writeUnreached(term, [...found.values()].flat());
   const open = term.book.regradeRequests.filter(({ lab }) => labs.includes(lab));
   if (open.length > 0) console.log(`${answerCount} of ${counted(open.length, 'regrade request')} answered`);
   // GitHub's limits can delay these for an hour, so all pages come first.
   await notify(github, org, term, deliveries, reportIn);
-  return problemCount;
+  return problemCount + unreadCount;
 }
 
 function printUpdates(deliveries: readonly Delivery[]): void {

@@ -119,6 +119,16 @@ describe('access that no longer fits', () => {
     expect(printed).toMatch(/lab1-ann: not published, because bob .*\n0 repositories updated, 1 unchanged/);
   });
 
+  it('publishes no personal page while it is unknown', async () => {
+    await create(1);
+    const access = connect(variables());
+    const all = await access.github.repositories('course');
+    expect(
+      await publishLabs(access, ORGANIZATION, all, termOf(book()), ['lab1'], undefined, ['lab1-ann']),
+    ).toBe(1);
+    expect(printed).toMatch(/0 repositories updated, 1 unchanged\nNothing was published to 1 repository/);
+  });
+
   it.each(['login,name,email', 'username,first_name,last_name'])(
     'leaves out staff who were students (%s)',
     async (columns) => {

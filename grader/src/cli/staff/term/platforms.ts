@@ -148,7 +148,9 @@ export class Platforms {
       if (!pushed.includes(id) || sourcesOf(book, id).includes('download')) written.push(id);
     }
     const problemCount =
-      pushed.length === 0 ? 0 : await publishLabs(...(await this.#gitHub()), term, pushed, isWanted);
+      pushed.length === 0
+        ? 0
+        : await publishLabs(...(await this.#gitHub()), term, pushed, isWanted, this.#unread);
     publishToFolder(term, written);
     return problemCount;
   }

@@ -28,6 +28,7 @@ import { gitAccess } from '../git-access.ts';
 import type { Access, Target } from '../organization.ts';
 import { unprotected } from '../preflight.ts';
 import { findMembers } from '../tenure.ts';
+import { visibilityOf } from '../visibility.ts';
 import { withFirstAccess } from './starts.ts';
 
 /** What a command did with a repository, or would do. */
@@ -80,8 +81,7 @@ export async function createRepository(job: Job, target: Target): Promise<Reposi
   if (isDryRun && known === undefined)
     return { changes: ['create it', `invite ${members.join(', ')}`], problems: [] };
   const repository = known ?? (await createEmpty(job, name));
-  if (repository.private === false)
-    return { changes: [], problems: ['it is public: make it private in its settings'] };
+  if (visibilityOf(repository) !== 'private') return notPrivate(repository);
   if (!(await claim(job, target, repository))) return notTheirs(job, target, REUSED);
   const changes = known === undefined ? ['created'] : [];
   const problems: string[] = [];
@@ -150,6 +150,10 @@ async function claim(
     if (!isDryRun) record(work.lab, owner, repository, started);
   }
   return true;
+}
+
+function notPrivate(repository: Repository): RepositoryChanges {
+  return { changes: [], problems: [`it is ${visibilityOf(repository)}: make it private in its settings`] };
 }
 
 function notTheirs(
@@ -249,6 +253,7 @@ export async function updateRepository(job: Job, target: Target): Promise<Reposi
   if (repository === undefined)
     return { changes: [], problems: ['no such repository; create it with `npm run repositories -- create`'] };
   if (!job.current.has(target.name)) return notTheirs(job, target, EARLIER);
+  if (visibilityOf(repository) !== 'private') return notPrivate(repository);
   return pushUpdate(job, target, repository, () => true);
 }
 
