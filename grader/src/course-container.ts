@@ -7,6 +7,10 @@ export const COMPOSE_FILE = 'compose.yaml';
 export const SECOND_COMPOSE_FILE = 'compose.labs.yaml';
 /** Only our Compose file sets this variable. */
 export const PORTS_VARIABLE = 'LAB_CONTAINER_PORTS';
+/** Besides the course and the private folder, the container shares only this folder with its host. */
+export const EXCHANGE_FOLDER = '/teaching/exchange';
+/** Docker would create missing folders as root's. */
+export const MAKE_FOLDERS = 'mkdir -p ../distributed-systems-labs-private ../exchange';
 export const MAX_PORT = 65_535;
 
 export function isInCourseContainer(): boolean {
@@ -15,7 +19,7 @@ export function isInCourseContainer(): boolean {
 
 /** Where the demos write their pages. The host's browser can't open files in the container's `/tmp`. */
 export function demoFolder(): string {
-  return isInCourseContainer() ? '/teaching' : tmpdir();
+  return isInCourseContainer() ? EXCHANGE_FOLDER : tmpdir();
 }
 
 /** The ports that Docker publishes on the host's loopback, under the same numbers. Throws `UsageError`. */

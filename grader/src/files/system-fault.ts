@@ -1,3 +1,4 @@
+import { isInCourseContainer } from '../course-container.ts';
 import { plainText } from '../plain-text.ts';
 
 /** Verbs for error messages, by system call. */
@@ -48,7 +49,9 @@ export function systemFault(error: unknown): string | undefined {
   if (typeof path !== 'string' && REASONS[code] === undefined) return undefined;
   // The call that starts a program is followed by its path.
   const what = CALLS[call.replace(/ .*/s, '')] ?? call;
-  return `Can't ${what} ${typeof path === 'string' ? plainText(path) : 'a file'}: ${REASONS[code] ?? 'unknown system error'} (${code}).`;
+  const isUnshared = isInCourseContainer() && /^(\/teaching|\.\.)\/[^/]+$/.test(String(path));
+  const advice = isUnshared ? ' The container sees only the course, the private folder and ../exchange.' : '';
+  return `Can't ${what} ${typeof path === 'string' ? plainText(path) : 'a file'}: ${REASONS[code] ?? 'unknown system error'} (${code}).${advice}`;
 }
 
 /** Without free file descriptors, esbuild and execa leave the error of a new process unhandled. */

@@ -4,7 +4,7 @@ import { release } from 'node:os';
 import { join } from 'node:path';
 import { courseRoot } from 'harness/runtime';
 import { manualPage } from '../course/command-line.ts';
-import { COMPOSE_FILE, isInCourseContainer, SECOND_COMPOSE_FILE } from '../course-container.ts';
+import { COMPOSE_FILE, isInCourseContainer, MAKE_FOLDERS, SECOND_COMPOSE_FILE } from '../course-container.ts';
 
 /** The Debian packages of the programs that the jail requires. */
 const PACKAGES: Readonly<Record<string, string>> = {
@@ -55,9 +55,10 @@ function useCourseContainer(): string {
     [COMPOSE_FILE, SECOND_COMPOSE_FILE].some(has)
       ? "On macOS and Windows, work in the course's container:"
       : 'On macOS and Windows, create a course with `npx ds-labs init`, and work in its container:',
+    `  ${MAKE_FOLDERS}`,
     `  ${compose} up -d`,
     `  ${compose} exec labs bash`,
-    `It can change everything beside the course, so first read ${manualPage('for-teachers/what-you-need.md')}.`,
+    `The next steps are in ${manualPage('for-teachers/what-you-need.md')}.`,
   ].join('\n');
 }
 

@@ -50,7 +50,7 @@ const NOT_RUN: readonly (readonly [RegExp, string])[] = [
   [/ --from |--dismiss | resit | approve /, 'needs a term of its own, and the tests of that command run it'],
   [/ --impl tutorial\b/, 'needs the edits between the commands, and tutorial.guard.test.ts runs it'],
   [/^npm (start$|run learn )/, 'is for a learner’s folder, and learning-alone.guard.test.ts runs it'],
-  [/^git config /, 'is for the container, and .ci/container runs it'],
+  [/^git config | \.\.\/exchange\//, 'is for the container, and .ci/container runs it'],
   [/^npm run demo$/, 'demo.guard.test.ts runs it'],
   [/--cluster --load$/, 'takes up to a minute, and load.audit.test.ts and costs.guard.test.ts run it'],
   [/ bench -- check --against /, 'needs a second checkout'],

@@ -5,6 +5,8 @@ import { expect, it, vi } from 'vitest';
 import { parse } from 'yaml';
 import { courseFiles } from '../../src/authoring/course/course-files.ts';
 import { planUpdate } from '../../src/authoring/course/update.ts';
+import { demoFolder, MAKE_FOLDERS } from '../../src/course-container.ts';
+import { systemFault } from '../../src/files/system-fault.ts';
 import { git } from '../../src/git.ts';
 import { codeIn, readPages } from '../documentation/pages.ts';
 import { writeInto } from '../gradebook/folders.ts';
@@ -17,6 +19,25 @@ const { labs } = parse(ours.get('compose.yaml')).services;
 it("publishes the tool's ports only on the host's loopback", () => {
   const range = labs.environment.LAB_CONTAINER_PORTS;
   expect(labs.ports).toEqual([`127.0.0.1:${range}:${range}`]);
+});
+
+it('sees only the course, the private folder and the folder for exchange', () => {
+  const sources = labs.volumes.map((volume) =>
+    volume.split(':/teaching/')[0].replace(/^\$\{LABS_PRIVATE:-|\}$/g, ''),
+  );
+  expect(sources).toEqual(['.', '../distributed-systems-labs-private', '../exchange', 'modules']);
+  expect(MAKE_FOLDERS).toBe(`mkdir -p ${sources[1]} ${sources[2]}`);
+  vi.stubEnv('LAB_CONTAINER_PORTS', labs.environment.LAB_CONTAINER_PORTS);
+  expect(labs.volumes).toContain(`../exchange:${demoFolder()}`);
+});
+
+it('names the shared folders if a path beside the course fails', () => {
+  const faultAt = (path) =>
+    systemFault(Object.assign(new Error(), { code: 'EACCES', syscall: 'mkdtemp', path }));
+  expect(faultAt('/teaching/labs-template-a1')).not.toContain('../exchange');
+  vi.stubEnv('LAB_CONTAINER_PORTS', labs.environment.LAB_CONTAINER_PORTS);
+  expect(faultAt('/teaching/labs-template-a1')).toContain('../exchange');
+  expect(faultAt('/teaching/exchange/labs-template-a1')).not.toContain('../exchange');
 });
 
 it('runs as an ordinary user without capabilities', () => {
@@ -40,6 +61,7 @@ it("is tried in CI with the manual's commands", () => {
   const commands = codeIn({ text: text.slice(text.indexOf('**2. '), text.indexOf('To stop the container')) });
   const script = readFileSync(join(toolRoot(), '.ci/container'), 'utf8').replace(' -T', '');
   expect(commands).toContain('docker compose up -d');
+  for (const place of [text, script]) expect(place).toContain(MAKE_FOLDERS);
   for (const command of commands) expect(script).toContain(command);
 });
 

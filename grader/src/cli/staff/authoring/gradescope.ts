@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { requireListed } from '../../../authoring/handout/listed-labs.ts';
 import { readSecrets } from '../../../authoring/handout/secrets.ts';
@@ -10,10 +9,11 @@ import { outputFile } from '../../../course/output-file.ts';
 import { parseLabs } from '../../../course/parse-labs.ts';
 import { requireValidPoints } from '../../../course/points.ts';
 import { passTermsOf } from '../../../course/policy/pass-mark.ts';
+import { EXCHANGE_FOLDER, isInCourseContainer } from '../../../course-container.ts';
 import { sha256 } from '../../../files/hash.ts';
 import type { Round } from '../../../platforms/gradescope/settings.ts';
 import { autograderZip, isAutograderZip } from '../../../platforms/gradescope/zip.ts';
-import { outsideRepository, privateFolderPath } from '../../../term/gradebook/folder/location.ts';
+import { outsideRepository, privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { drawSeeds } from '../../../term/gradebook/tables/seeds.ts';
 import { toolHash } from '../../../term/grading/tool-hash.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -42,7 +42,8 @@ export function gradescopeCommand(root: string, options: GradescopeOptions): num
     throw new UsageError(`--timeout is in minutes, and Gradescope allows at most ${MAX_MINUTES}.`);
   const lab = chooseLab(options.labs);
   const { id } = lab.manifest;
-  const out = outsideRepository(options.out ?? join(root, '..', `${id}-autograder.zip`));
+  const parent = isInCourseContainer() ? EXCHANGE_FOLDER : join(root, '..');
+  const out = outsideRepository(options.out ?? join(parent, `${id}-autograder.zip`));
   if (!/\.zip$/i.test(out))
     throw new UsageError(`With --gradescope, --out names a zip file, such as ../${id}-autograder.zip.`);
   if (hidden && !lab.staff)
@@ -82,7 +83,6 @@ export function gradescopeCommand(root: string, options: GradescopeOptions): num
     console.log(
       `It has no hidden checks. The ${publicPoints} points of the public checks are scaled to ${FULL_POINTS}.`,
     );
-  if (full?.seeds.length === 1) console.log('It has no secret seeds, because the private folder is missing.');
   return 0;
 }
 
@@ -114,7 +114,6 @@ function publicRound({ manifest, expected, hiddenPoints }: Lab): Round {
 
 function fullRound(lab: Lab, privateFolder: string | undefined): Round {
   const { id, seed } = lab.manifest;
-  const folder = privateFolderPath(privateFolder);
-  const secret = existsSync(folder) ? drawSeeds(folder, [id])[id] : undefined;
+  const secret = drawSeeds(privateFolderAt(privateFolder), [id])[id];
   return { lab, seeds: [seed, ...(secret ?? [])] };
 }

@@ -143,7 +143,7 @@ function describeContainer(updates: readonly FileUpdate[]): string[] {
     updates.some(({ how, path }) => how === 'added' && path === name);
   if (![COMPOSE_FILE, SECOND_COMPOSE_FILE].some(isAdded)) return [];
   return [
-    'The course gets a container for macOS and Windows. It can change everything beside the course, so use it in a folder that is only for teaching.',
+    'The course gets a container for macOS and Windows.',
     ...(isAdded(SECOND_COMPOSE_FILE)
       ? [`Your own Docker files stay. Start ours with:  docker compose -f ${SECOND_COMPOSE_FILE} up -d`]
       : []),
