@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { findLeaks } from '../../src/authoring/handout/leak-scan.ts';
 import { readSecrets } from '../../src/authoring/handout/secrets.ts';
 import { SEQUENCE_LENGTH, words } from '../../src/authoring/handout/words.ts';
@@ -21,6 +21,12 @@ const line =
   '    if (this.env.nodes.some((id) => this.alive.has(id) && this.suspected.has(id))) this.delay += this.delta;';
 const scan = (path: string, content: string) =>
   findLeaks(new Map([[path, Buffer.from(content)]]), secrets).map(({ what }) => what);
+
+it('reads the same private folder as all other commands', () => {
+  vi.stubEnv('LABS_PRIVATE', people);
+  expect([...readSecrets(scratchFolder(), undefined).phrases.values()]).toContain('name in roster.csv');
+  expect(() => readSecrets(scratchFolder(), join(people, 'typo'))).toThrow(/does not exist/);
+});
 
 it('knows the secrets of every lab', () => {
   const solutions = readdirSync(join(root, 'solutions-private')).filter((name) => name.startsWith('lab'));

@@ -90,8 +90,8 @@ it.each([
   expect([exitCode, stderr, files]).toEqual([2, expect.stringMatching(message), {}]);
 });
 
-it('writes beside the private folder by default', async () => {
+it('writes into the private folder by default', async () => {
   const { folder, out, files } = await moodle([]);
   await runCommand(out, 'report', 'moodle', '--private', folder);
-  expect(readFileSync(`${folder}-moodle.csv`, 'utf8')).toBe(files['m.csv']);
+  expect(readFileSync(`${folder}/exports/moodle.csv`, 'utf8')).toBe(files['m.csv']);
 });

@@ -8,6 +8,7 @@ import { sha256 } from '../../files/hash.ts';
 import { parseJson } from '../../files/json.ts';
 import { listFiles } from '../../files/list.ts';
 import { blobIds } from '../../submissions/overlay.ts';
+import { privateFolderPath } from '../../term/gradebook/folder/location.ts';
 import { generateSkeleton, solutionParts } from '../lab/generate-skeleton.ts';
 import { readMutants } from '../lab/mutants.ts';
 import { isCommonCode } from './common-code.ts';
@@ -35,8 +36,9 @@ export interface Secrets {
 const PublishedCode = z.array(z.strictObject({ words: z.string().min(1), why: z.string().min(1) }));
 const PUBLISHED_CODE = 'handed-out.json';
 
-/** Reads the secrets of the course `root`, and of the private folder `people` if it exists. */
-export function readSecrets(root: string, people: string | undefined): Secrets {
+/** Reads the secrets of the course `root`, and of the private folder, which is found as for `--private`. */
+export function readSecrets(root: string, named: string | undefined): Secrets {
+  const people = privateFolderPath(named);
   const short = new Map<string, string>();
   const common = new Map<string, string>();
   const variants = new Map<string, string>();
@@ -104,7 +106,7 @@ export function readSecrets(root: string, people: string | undefined): Secrets {
     phrases.delete(blobIds(readFileSync(join(root, 'skeletons', path)))[0]);
   }
   addChecks(phrases, labs);
-  if (people !== undefined && existsSync(people)) addPeople(phrases, people);
+  if (existsSync(people)) addPeople(phrases, people);
   return {
     sequences: new Map([
       [SEQUENCE_LENGTH, short],

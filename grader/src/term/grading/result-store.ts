@@ -9,6 +9,7 @@ import { writeFile } from '../../files/write.ts';
 import { withOldFields } from '../../judging/deprecated/result-fields.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { UsageError } from '../../usage-error.ts';
+import { outsideRepository } from '../gradebook/folder/location.ts';
 import { findOriginal, keepOriginal } from '../gradebook/results/originals.ts';
 import {
   formatScores,
@@ -42,7 +43,7 @@ export class ResultStore {
 
   /** The folder of `--out`. Other programs read it, so each file is a complete result. */
   static at(out: string, term?: string): ResultStore {
-    const parent = dirname(resolve(out));
+    const parent = dirname(outsideRepository(out));
     const isInTerm =
       basename(resolve(out)) === 'results' &&
       ['format.json', 'roster.csv', 'roster.xlsx', 'submissions.csv'].some((name) =>

@@ -1,3 +1,4 @@
+import { basename, dirname, join, resolve } from 'node:path';
 import { outputFile } from '../../../course/output-file.ts';
 import type { Course } from '../../../course/policy/course.ts';
 import { readInput } from '../../../files/limits.ts';
@@ -6,7 +7,8 @@ import { findTargets } from '../../../platforms/canvas/columns.ts';
 import { isFilledExport, readExport } from '../../../platforms/canvas/export.ts';
 import { fillCanvas } from '../../../platforms/canvas/fill.ts';
 import { isArchive } from '../../../term/gradebook/folder/folder-format.ts';
-import { outsideRepository } from '../../../term/gradebook/folder/location.ts';
+import { outsideRepository, privateFolderPath } from '../../../term/gradebook/folder/location.ts';
+import { EXPORTS } from '../../../term/gradebook/folder/output.ts';
 import { changeFolder } from '../../../term/gradebook/tables/change.ts';
 import { recordWritten } from '../../../term/gradebook/tables/written-grades.ts';
 import type { Term } from '../../../term/gradebook/term.ts';
@@ -15,7 +17,8 @@ import { withLabIds } from '../../parsing/options.ts';
 
 interface CanvasOptions {
   readonly file: string;
-  readonly out: string;
+  readonly out?: string | undefined;
+  readonly private?: string | undefined;
   readonly column?: readonly string[] | undefined;
   readonly replaceEx?: boolean | undefined;
   /** The columns to fill, such as `lab3`, or `labs` for the lab grade. Default: all. */
@@ -33,7 +36,7 @@ export function openCanvas({ file, out: to, replaceEx, ...named }: CanvasOptions
   const [column = [], only] = [withLabIds(named.column), withLabIds(named.only)];
   const columns = new Map(column.map(parseColumn));
   const bytes = readInput(file, 'table');
-  const out = outsideRepository(to);
+  const out = outsideRepository(to ?? filledPath(file, privateFolderPath(named.private)));
   const output = outputFile(out, (old) => !old.equals(bytes) && isFilledExport(old));
   return {
     check(course: Course): void {
@@ -88,18 +91,27 @@ export function openCanvas({ file, out: to, replaceEx, ...named }: CanvasOptions
 
 /** Checks the export at once, so that its errors stop `deadline` before anything is released. */
 export function canvasForDeadline(
-  { canvas: file, column }: Pick<CanvasOptions, 'column'> & { readonly canvas?: string | undefined },
+  {
+    canvas: file,
+    column,
+    private: folder,
+  }: Pick<CanvasOptions, 'column' | 'private'> & { readonly canvas?: string | undefined },
   course: Course,
   labs: readonly string[],
 ): CanvasFile | undefined {
   if (file !== undefined) {
-    const out = `${file.replace(/\.(csv|xlsx)$/i, '')}-filled.csv`;
-    const canvas = openCanvas({ file, out, column, only: [...labs, 'labs'] });
+    const canvas = openCanvas({ file, private: folder, column, only: [...labs, 'labs'] });
     canvas.check(course);
     return canvas;
   }
   if (column !== undefined) throw new UsageError('--column requires --canvas.');
   return undefined;
+}
+
+/** The filled copy is always in the private folder: beside an export that is there, and otherwise in exports/. */
+function filledPath(file: string, folder: string): string {
+  const name = `${basename(file).replace(/\.(csv|xlsx)$/i, '')}-filled.csv`;
+  return join(folder, dirname(resolve(file)) === folder ? '' : EXPORTS, name);
 }
 
 function parseColumn(given: string): [string, string] {

@@ -1,4 +1,4 @@
-import { basename, dirname } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { besideFile } from '../../../course/output-file.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import { writeOutputs } from '../../../files/outputs.ts';
@@ -6,6 +6,7 @@ import { counted, plainText } from '../../../plain-text.ts';
 import { gradeItems, isMoodleImport, moodleImport } from '../../../platforms/moodle/import.ts';
 import { readBook } from '../../../term/gradebook/book/book.ts';
 import { outsideRepository, privateFolderAt } from '../../../term/gradebook/folder/location.ts';
+import { EXPORTS } from '../../../term/gradebook/folder/output.ts';
 import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
 import { termOf } from '../../../term/gradebook/term.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -16,9 +17,9 @@ import { printStatus } from './status.ts';
 export const MOODLE_COMMAND: Command = command({
   name: 'moodle',
   purpose: "Writes released scores as CSV for Moodle's grade import.",
-  example: '--out ../moodle.csv --id email --only lab3 --max 20',
+  example: '--id email --only lab3 --max 20',
   options: () => ({
-    out: text('The file to write (default: beside the private folder)'),
+    out: text('The file to write (default: exports/moodle.csv in the private folder)'),
     id: {
       choices: ['idnumber', 'email', 'username'] as const,
       describe:
@@ -40,7 +41,7 @@ export const MOODLE_COMMAND: Command = command({
   run: ({ out: to, without, private: named, ...given }) => {
     const [only, max = []] = [withLabIds(given.only), withLabIds(given.max, true)];
     const folder = privateFolderAt(named);
-    const out = outsideRepository(to ?? `${folder}-moodle.csv`);
+    const out = outsideRepository(to ?? join(folder, EXPORTS, 'moodle.csv'));
     if (dirname(out) === folder)
       throw new UsageError(
         `${to} is among the tables of the private folder. Choose a subfolder or another folder for --out.`,

@@ -13,10 +13,18 @@ import { originalsOf, resultFileOf, unpack } from '../results/originals.ts';
 import { instantOf } from '../tables/submissions.ts';
 import { termFiles } from './archive.ts';
 
-/** Returns a function that is undefined for unknown dates. */
-export function olderThan(before: string): (date: Temporal.PlainDate | undefined) => boolean | undefined {
+/** Undefined for an unknown date. */
+export type IsOld = (date: Temporal.PlainDate | undefined) => boolean | undefined;
+
+/** Returns the date as in `2027-01-01`. Throws `UsageError` if `before` is no date. */
+export function parseLimit(before: string): string {
   const { value: limit, problem } = parseDate(before);
   if (limit === undefined) throw new UsageError(`--before ${problem}.`);
+  return limit;
+}
+
+export function olderThan(before: string): IsOld {
+  const limit = parseLimit(before);
   return (date) => (date === undefined ? undefined : Temporal.PlainDate.compare(date, limit) < 0);
 }
 

@@ -16,7 +16,7 @@ import { UsageError } from '../../../usage-error.ts';
 import { PrivateFolderError, readBook } from '../book/book.ts';
 import { requireValid } from '../folder/folder-errors.ts';
 import { FORMAT_FILE } from '../folder/folder-format.ts';
-import { CRON_LOG } from '../folder/output.ts';
+import { CRON_LOG, EXPORTS } from '../folder/output.ts';
 import { originalsOf } from '../results/originals.ts';
 import { changeFolder } from '../tables/change.ts';
 import { COLLECTED_FILE } from '../tables/collected.ts';
@@ -31,6 +31,7 @@ import { formatWritten, readWritten, WRITTEN_FILE } from '../tables/written-grad
 import { childrenOf, TERM_FILES, termFiles } from './archive.ts';
 import {
   dateIn,
+  type IsOld,
   newestResult,
   olderThan,
   readReleaseDates,
@@ -59,10 +60,13 @@ interface PurgePlan {
 }
 
 /** Folders that can be generated again. */
-const GENERATED = ['report', 'oral', 'similarity', 'feedback'];
+export const GENERATED = ['report', 'oral', 'similarity', 'feedback', EXPORTS];
+
+/** A filled copy of Canvas's gradebook, and what a command leaves if it is killed while it writes. */
+const COPIES = /-filled\.csv$|\.\d+\.scratch$/;
 
 /** What the tool notes about a term. The next term in the same folder must not inherit it. */
-const SETTINGS = [DECLINED_RULES, RELEASED_COURSE, SEEN_FILE, HISTORY_FILE, FORMAT_FILE];
+export const SETTINGS = [DECLINED_RULES, RELEASED_COURSE, SEEN_FILE, HISTORY_FILE, FORMAT_FILE];
 
 /** Files with dates are deleted last, in this order. The dates are needed to repeat an interrupted purge. */
 const DATED = [
@@ -90,13 +94,7 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
   const extensions = readRows(folder, 'extensions.csv');
   const adjustments = readRows(folder, 'adjustments.csv');
 
-  const ages = [
-    ...results.map(({ date }) => isOld(date)),
-    ...submissions.rows.map((row) => isOld(submissionDate(row, course.timeZone))),
-    ...extensions.rows.map((row) => isOld(dateIn(row, 'until'))),
-    ...adjustments.rows.map((row) => isOld(dateIn(row, 'at'))),
-    ...releases.map(({ date }) => isOld(date)),
-  ].filter((age) => age !== undefined);
+  const ages = agesIn(folder, isOld, course, results);
   const isTermOver = ages.length > 0 && ages.every((age) => age);
 
   const oldSubmissions = submissions.rows.filter(
@@ -108,12 +106,19 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
       .map((name) => join('archive', name))
       .filter((path) => isOld(newestResult(join(folder, path))) === true),
   ];
+  const copies = childrenOf(folder).filter((name) => COPIES.test(name) || isHalfWritten(folder, name));
   if (isTermOver) {
     const termPaths = childrenOf(folder).filter(
       (name) => TERM_FILES.test(name) || [...GENERATED, ...SETTINGS, CRON_LOG, 'results'].includes(name),
     );
     return {
-      paths: inOrder([...termPaths, ...collectedClones(folder), ...uploadFolders(folder), ...paths]),
+      paths: inOrder([
+        ...termPaths,
+        ...copies,
+        ...collectedClones(folder),
+        ...uploadFolders(folder),
+        ...paths,
+      ]),
       rewritten: new Map(),
       isTermOver,
     };
@@ -181,7 +186,8 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
 
   const labs = [...new Set(oldResults.map(({ lab }) => lab))];
   const outdated = [
-    ...['report', 'feedback', CRON_LOG, join('oral', 'index.html')],
+    ...copies,
+    ...['report', 'feedback', EXPORTS, CRON_LOG, join('oral', 'index.html')],
     ...labs.flatMap((lab) => [join('oral', lab), join('similarity', lab)]),
     // The printable packets of other labs begin with a report of all grades.
     ...printedPackets(
@@ -197,6 +203,28 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
   const plan = { paths: inOrder(paths), rewritten };
   checkRemainingData(folder, plan, course);
   return plan;
+}
+
+/** For each result, row and release that has a date, whether it is old. */
+export function agesIn(
+  folder: string,
+  isOld: IsOld,
+  { timeZone }: DatedCourse,
+  results = readResultDates(folder),
+): boolean[] {
+  return [
+    ...results.map(({ date }) => date),
+    ...readRows(folder, 'submissions.csv').rows.map((row) => submissionDate(row, timeZone)),
+    ...readRows(folder, 'extensions.csv').rows.map((row) => dateIn(row, 'until')),
+    ...readRows(folder, 'adjustments.csv').rows.map((row) => dateIn(row, 'at')),
+    ...readReleaseDates(folder).map(({ date }) => date),
+  ].flatMap((date) => isOld(date) ?? []);
+}
+
+/** Whether `writeFolder` was killed while it wrote this folder. */
+function isHalfWritten(folder: string, name: string): boolean {
+  const [, of = ''] = /^(.+)-\w{6}$/.exec(name) ?? [];
+  return GENERATED.includes(of) && existsSync(join(folder, name, 'new'));
 }
 
 function printedPackets(folder: string, labs: readonly string[]): string[] {
@@ -258,7 +286,7 @@ function checkRemainingData(folder: string, { paths, rewritten }: PurgePlan, cou
   });
 }
 
-function readRows(folder: string, file: string, read = readTermTable): Table {
+export function readRows(folder: string, file: string, read = readTermTable): Table {
   const errors: ValidationErrors = [];
   const table = read(join(folder, file), errors);
   if (errors.length > 0) throw new UsageError(`Nothing was deleted: ${errors.join('; ')}.`);

@@ -1,7 +1,8 @@
 import { statSync } from 'node:fs';
-import { join, relative, resolve, sep } from 'node:path';
+import { join, resolve } from 'node:path';
 import { courseRoot } from 'harness/runtime';
 import { manualPage } from '../../../course/command-line.ts';
+import { isInside } from '../../../files/real-path.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { hasCurrentFormat } from './folder-format.ts';
 
@@ -28,8 +29,7 @@ export function privateFolderAt(option: string | undefined): string {
 /** Returns the absolute path. Throws `UsageError` if it is in the repository, where personal data could be published. */
 export function outsideRepository(path: string): string {
   const absolute = resolve(path);
-  const fromRoot = relative(courseRoot(), absolute);
-  if (fromRoot !== '..' && !fromRoot.startsWith(`..${sep}`)) {
+  if (isInside(absolute, courseRoot())) {
     throw new UsageError(
       `${path} is inside the repository, where personal data could be published. Choose a path outside.`,
     );

@@ -14,6 +14,9 @@ export const RUNS_FILE = 'deadline-runs.json';
 /** The manual's line for cron writes it. It has names and scores, so git ignores it and a purge deletes it. */
 export const CRON_LOG = 'deadline.log';
 
+/** The folder of the files that staff import into Canvas or Moodle. Git ignores it, and a purge deletes it. */
+export const EXPORTS = 'exports';
+
 /** The files whose names depend on the term. `groups/` is from the first release. */
 const OUR_NAMES = /^((labs|students|submissions|groups)\/.+|pair-\d+)\.html$|^ledgers\/.+\.txt$/;
 

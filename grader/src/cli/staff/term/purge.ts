@@ -1,0 +1,47 @@
+/** `npm run purge`: lists or deletes old data about people. */
+import { counted, plainText } from '../../../plain-text.ts';
+import { planPurge, purge } from '../../../term/gradebook/actions/purge.ts';
+import { describeLeft } from '../../../term/gradebook/actions/purge-left.ts';
+import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
+import { changeFolder } from '../../../term/gradebook/tables/change.ts';
+import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
+import { type Command, command, flag, text } from '../../parsing/command.ts';
+import { PRIVATE } from '../../parsing/options.ts';
+
+export const PURGE_COMMAND: Command = command({
+  name: 'purge',
+  purpose: 'Deletes data about people that is older than a date.',
+  example: '--before 2027-01-01 --yes',
+  options: () => ({
+    before: { ...text('The date, such as 2027-01-01'), demandOption: true },
+    yes: flag('Delete; without this, only list what would be deleted'),
+    private: PRIVATE,
+  }),
+  run: ({ before, yes, private: named }) => {
+    const folder = privateFolderAt(named);
+    const run = (): number => purgeFolder(folder, before, yes);
+    return yes ? changeFolder(folder, run) : run();
+  },
+});
+
+/** Returns the exit code: 1 if a copy may be left after deleting. */
+function purgeFolder(folder: string, before: string, shouldDelete: boolean): number {
+  const { course } = readPolicy(folder);
+  const plan = planPurge(folder, before, course);
+  const hasOld = plan.paths.length + plan.rewritten.size > 0;
+  for (const [file, { rows }] of plan.rewritten) console.log(`${counted(rows, 'row')} of ${file}`);
+  for (const path of plan.paths) console.log(plainText(path));
+  if (hasOld && !shouldDelete) {
+    console.log('Nothing was deleted yet. To delete it, add --yes.');
+    return 0;
+  }
+  if (hasOld) purge(folder, plan);
+  const left = describeLeft(folder, before, course, hasOld);
+  if (left.length === 0) {
+    console.log(hasOld ? 'Deleted.' : `Nothing in ${folder} is from before ${before}.`);
+    return 0;
+  }
+  console.log(`${hasOld ? 'These are gone' : 'purge has nothing to delete'}, but copies may be left.`);
+  console.log([...left, 'Then run purge again.'].join('\n'));
+  return shouldDelete ? 1 : 0;
+}
