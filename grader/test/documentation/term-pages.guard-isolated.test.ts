@@ -104,14 +104,19 @@ it('cron.md shows a real mail', async () => {
 
 it('platforms.md leads from a download to the files for Canvas and Moodle', async () => {
   const term = new SampleTerm();
-  term.on('02-03 09:00');
-  term.download('lab1', { exampleada_LATE_501_1_: 100, examplebob_502_2_: 100, exampleeve_503_3_: 80 });
+  const download = (time: string, eve: number) => () => {
+    term.on(time);
+    term.download('lab1', { exampleada_LATE_501_1_: 100, examplebob_502_2_: 100, exampleeve_503_3_: eve });
+  };
   term.office.write('../export.csv', [
     'Student,ID,SIS User ID,SIS Login ID,Section,Lab 1 (71)',
     '    Points Possible,,,,,100',
     ...['Ada', 'Bob', 'Eve'].map((name, index) => `"Example, ${name}",${501 + index},${1001 + index},,A,`),
   ]);
-  await followPage('docs/for-teachers/platforms.md', term.reader());
+  await followPage(
+    'docs/for-teachers/platforms.md',
+    term.reader(['--from', download('01-29 09:00', 20)], ['--from', download('02-03 09:00', 80)]),
+  );
 });
 
 it('private-folder.md has valid samples', async () => {

@@ -186,33 +186,40 @@ describe('points without effect', () => {
   });
 
   it.each([
-    [[], '+10 points: why'],
-    [['ada'], 'Your personal page shows your score: why'],
-    [['ada', 'bob'], 'The score stays as it is: why'],
-  ])('are not claimed in the answer to a request, with fixed scores for %j', async (fixed, comment) => {
-    const request = {
-      lab: 'lab3',
-      owner: 'north',
-      issue: 1,
-      by: 'ada',
-      check: '',
-      reason: 'Low',
-      at: LATE,
-      url: 'u',
-    };
-    const folder = pair({ 'regrade-requests.json': JSON.stringify([request]) });
-    for (const login of fixed) await decide(folder, `adjust --student ${login} --kind misconduct --value 70`);
-    await decide(folder, 'adjust --student north --points +10 --request 1');
-    await run(folder, 'release --lab 3');
-    const github = { comments: async () => [], issues: async () => [], answer: vi.fn() };
-    const term = termIn(folder);
-    await postAnswers(
-      github,
-      'course',
-      'lab3-north',
-      term,
-      term.labs.find(({ id }) => id === 'lab3').owners[0],
-    );
-    expect(github.answer.mock.calls).toEqual([['course', 'lab3-north', 1, comment]]);
-  });
+    [[], '+10', '+10 points: why'],
+    [[], '0', 'The score stays as it is: why'],
+    [['ada'], '+10', 'Your personal page shows your score: why'],
+    [['ada', 'bob'], '+10', 'The score stays as it is: why'],
+  ])(
+    'are not claimed in an answer, which waits for the release (fixed: %j, points: %s)',
+    async (fixed, points, comment) => {
+      const request = {
+        lab: 'lab3',
+        owner: 'north',
+        issue: 1,
+        by: 'ada',
+        check: '',
+        reason: 'Low',
+        at: LATE,
+        url: 'u',
+      };
+      const folder = pair({ 'regrade-requests.json': JSON.stringify([request]) });
+      for (const login of fixed)
+        await decide(folder, `adjust --student ${login} --kind misconduct --value 70`);
+      await decide(folder, `adjust --student north --points ${points} --request 1`);
+      const github = { comments: async () => [], issues: async () => [], answer: vi.fn() };
+      const post = (term = termIn(folder)) =>
+        postAnswers(
+          github,
+          'course',
+          'lab3-north',
+          term,
+          term.labs.find(({ id }) => id === 'lab3').owners[0],
+        );
+      expect(await post()).toBe(0);
+      await run(folder, 'release --lab 3');
+      await post();
+      expect(github.answer.mock.calls).toEqual([['course', 'lab3-north', 1, comment]]);
+    },
+  );
 });

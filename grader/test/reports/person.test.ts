@@ -3,7 +3,7 @@ import { release } from '../../src/term/gradebook/actions/release.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { packetPath } from '../../src/term/gradebook/folder/packet-files.ts';
 import { personJson } from '../../src/term/report/person.ts';
-import { folderWith, ROSTER, resultFiles, writeInto } from '../gradebook/folders.ts';
+import { folderWith, ROSTER, resultFiles, resultOf, writeInto } from '../gradebook/folders.ts';
 import { course2020, oslo } from '../gradebook/records.ts';
 
 const at = oslo('2020-02-20T12:00');
@@ -81,6 +81,22 @@ describe('the export of a student', () => {
       { work: 'g1 (aaaaaaa)', similarity: 0.25, overlap: 9 },
     ]);
     expect(text).not.toMatch(/bob|Bob|Cleo|secret|blue/);
+  });
+
+  it('names a hidden check only after the release to this student', () => {
+    const [title, hint] = ['No correct node is suspected forever', 'Restore "late" nodes'];
+    const checks = resultOf({ at }).checks.map((one) => (one.hidden ? { ...one, hint } : one));
+    const folder = folderWith({
+      'roster.csv': ROSTER,
+      'adjustments.csv': `id,login,lab,kind,value,reason,by,at\n1,ada,lab3,points,1,${title}: nearly,ta,2020-05-01\n`,
+      'releases.jsonl':
+        '{"lab":"lab3","by":"ta","at":"2020-04-30T10:00:00Z","reveal":true,"scores":{"bob":{}}}\n',
+      ...resultFiles({ at, more: { checks } }),
+    });
+    expect(personJson(read(folder), 'ada')).not.toMatch(/suspected|Restore/);
+    expect(exportAda(folder).adjustments[0].reason).toBe('(not released yet): nearly');
+    releaseLab3(folder, false);
+    expect(exportAda(folder).labs[2].results[0].checks[1]).toMatchObject({ title, hint });
   });
 
   it('has flags about hidden checks only after they are revealed', () => {

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { adjust } from '../../src/term/gradebook/actions/adjust.ts';
 import { release } from '../../src/term/gradebook/actions/release.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
+import { RELEASE } from '../../src/term/gradebook/remedies/decisions.ts';
 import { ledgerText } from '../../src/term/gradebook/scores/ledger-text.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
 import { siteOf } from '../../src/term/pages/site.ts';
@@ -51,6 +52,22 @@ describe('release', () => {
     const { labs } = termOf(read(folder));
     expect(labs.map((lab) => lab.release?.by)).toEqual([undefined, undefined, 'ta', undefined, undefined]);
     expect(adasLab3(folder)?.release?.reveal).toBe(true);
+  });
+
+  it('has no button during the free slip days, and refuses the form of an old page', () => {
+    const folder = folderOf({ at });
+    const bookOn = (time: string) => ({ ...read(folder), now: oslo(time) });
+    const [early, later] = [bookOn('2020-02-25T23:59'), bookOn('2020-02-26T00:01')];
+    const hasButton = (book) =>
+      siteOf(termOf(book), POLICY_2020, { isServed: true })
+        .get('labs/lab3.html')()
+        .includes('value="release"');
+    const press = (book) =>
+      RELEASE.apply(book, { type: 'release', lab: 'lab3', name: '', values: {} }, { by: 'ta', at: book.now });
+    expect([early, later].map(hasButton)).toEqual([false, true]);
+    expect(() => press(early)).toThrow("Lab 3 isn't released until Tue 25 February 2020 23:59 has passed");
+    expect(existsSync(join(folder, 'releases.jsonl'))).toBe(false);
+    expect(press(later)).toEqual([{ kind: 'release' }]);
   });
 
   it('flags scores that change afterwards, until the lab is released again', () => {

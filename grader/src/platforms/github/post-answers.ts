@@ -21,9 +21,11 @@ export async function postAnswers(
   { work, labs }: OwnerEntry,
 ): Promise<number> {
   let count = 0;
-  const released = labs.map(releasedLab);
-  const isReleased = released.every((one) => one !== undefined && isCurrent(one));
-  const isCutOff = released.every((one) => one?.score.limitedTo !== undefined);
+  const released = labs.flatMap((one) => releasedLab(one) ?? []);
+  // An answer can name a hidden check, even if it gives no points.
+  if (released.length < labs.length) return 0;
+  const isReleased = released.every(isCurrent);
+  const isCutOff = released.every((one) => one.score.limitedTo !== undefined);
   for (const request of requestsOf(book, work)) {
     const answers = answersTo(book, work, request);
     if (answers.length === 0 || (!isReleased && answers.some(({ value }) => Number(value) !== 0))) continue;

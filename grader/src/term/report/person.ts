@@ -2,15 +2,14 @@ import * as z from 'zod';
 import { formatJson, parseValidJson } from '../../files/json.ts';
 import { withOldFields } from '../../judging/deprecated/result-fields.ts';
 import { forStudent, revealed } from '../../judging/result/audience.ts';
-import { wasRevealed } from '../gradebook/actions/release.ts';
 import { isAboutCopying } from '../gradebook/attention/finding.ts';
 import { isAccountOf } from '../gradebook/book/access.ts';
-import { type Book, findStudent } from '../gradebook/book/book.ts';
+import { type Book, findStudent, type OwnerWork } from '../gradebook/book/book.ts';
 import { requireValid } from '../gradebook/folder/folder-errors.ts';
 import { ledgerText } from '../gradebook/scores/ledger-text.ts';
 import { scoreDetails } from '../gradebook/scores/score-details.ts';
 import { formatMark, partField } from '../gradebook/tables/marks.ts';
-import { forLogin } from '../gradebook/tables/releases.ts';
+import { forLogin, releaseFor } from '../gradebook/tables/releases.ts';
 import { readSeen } from '../gradebook/tables/seen.ts';
 import { readUploads } from '../gradebook/tables/uploads.ts';
 import { readWritten } from '../gradebook/tables/written-grades.ts';
@@ -21,10 +20,11 @@ import { studentJson } from './json.ts';
 import { earlierRowsOf, oralOf, similarityOf } from './person-files.ts';
 
 const PRIVATE_REASONS: readonly string[] = ['extensions.csv', 'exemptions.csv'];
+const NOT_RELEASED = '(not released yet)';
 
 /**
- * All data about one student, as JSON. It contains no data about other members of a group. Details of hidden checks are included
- * only after the lab was released with `--reveal`.
+ * All data about one student, as JSON. It contains no data about other members of a group. Hidden checks are named only
+ * after the lab was released to this student, and have details only after a release with `--reveal`.
  */
 export function personJson(book: Book, login: string): string {
   requireValid(book.folder, book.marksErrors);
@@ -33,7 +33,9 @@ export function personJson(book: Book, login: string): string {
   const term = termOf(book);
   const entry = term.students.find((one) => one.student === student);
   const own = book.workOf(student.login);
-  const isRevealed = (lab: string) => wasRevealed(term, lab);
+  const revealing = book.releases.filter(({ reveal }) => reveal);
+  const isRevealed = (lab: string) => releaseFor(revealing, lab, student.login) !== undefined;
+  const unreleased = own.filter(({ lab }) => releaseFor(book.releases, lab, student.login) === undefined);
   const rowsAbout = <T extends { readonly login: string }>(rows: readonly T[]) =>
     rows.filter((row) => row.login === student.login);
   const withoutSecrets = (one: StudentLabEntry): StudentLabEntry => ({
@@ -51,7 +53,7 @@ export function personJson(book: Book, login: string): string {
     ...(entry?.labs ?? []).flatMap(({ assessment }) => scoreDetails(book.course, assessment).reasons),
   ];
   const isOwnReason = (reason = ''): boolean => !isReused || ownReasons.includes(reason);
-  return formatJson({
+  const json = formatJson({
     schema: 'lab-person/1',
     student,
     grades: entry && studentJson({ ...entry, labs: entry.labs.map(withoutSecrets) }),
@@ -128,6 +130,18 @@ export function personJson(book: Book, login: string): string {
     oral: oralOf(book, student.login),
     similarity: similarityOf(book, own),
   });
+  return withoutHiddenNames(json, unreleased);
+}
+
+/** Findings and the reasons of decisions quote checks too, so their titles and hints are replaced in all strings. */
+function withoutHiddenNames(json: string, works: readonly OwnerWork[]): string {
+  const checks = works.flatMap(({ graded }) => graded.flatMap(({ load }) => load().checks));
+  const names = [...new Set(checks.flatMap(({ hidden, title, hint }) => (hidden ? [title, hint] : [])))]
+    .filter((name) => name !== '')
+    // One name may contain another.
+    .sort((a, b) => b.length - a.length);
+  const replace = (text: string) => names.reduce((rest, name) => rest.replaceAll(name, NOT_RELEASED), text);
+  return formatJson(JSON.parse(json, (_, value) => (typeof value === 'string' ? replace(value) : value)));
 }
 
 export function isPersonJson(content: Buffer): boolean {

@@ -12,7 +12,7 @@ import type { Book } from '../gradebook/book/book.ts';
 import type { Term } from '../gradebook/term.ts';
 import { rowsToGrade } from '../grading/outdated.ts';
 import { factsOf } from './facts.ts';
-import { isEarlyIn, labSteps } from './lab-plan.ts';
+import { type Given, isEarlyIn, labSteps } from './lab-plan.ts';
 import type { Withdrawal } from './roster-gaps.ts';
 import { toWithdraw } from './roster-gaps.ts';
 import type { Step, Task } from './step.ts';
@@ -37,16 +37,21 @@ export class Agenda {
   readonly #named: readonly string[];
   readonly #inAllLabs: readonly Task[];
   readonly #begun: number;
-  readonly #early: boolean;
+  readonly #given: Given;
   readonly #leftOut: string[] = [];
 
-  /** With `early`, the named labs are released without waiting. */
-  constructor(course: DatedCourse, named: readonly string[] | undefined, begun: number, early = false) {
+  constructor(
+    course: DatedCourse,
+    named: readonly string[] | undefined,
+    begun: number,
+    early = false,
+    downloadedAt?: number,
+  ) {
     this.labs = named ?? course.labs.map(({ id }) => id).filter((id) => dueAt(course, id) < begun);
     this.#named = named ?? [];
     this.#inAllLabs = named ? IN_ALL_LABS.named : IN_ALL_LABS.term;
     this.#begun = begun;
-    this.#early = early;
+    this.#given = { isNamed: true, early, downloadedAt };
   }
 
   /** The lab isn't collected, graded or released in this run. */
@@ -86,11 +91,10 @@ export class Agenda {
   stepsIn(term: Term): Step[] {
     const facts = factsOf(term);
     return facts.labs.flatMap((lab) => {
-      const isNamed = this.#named.includes(lab.lab);
-      const skipsWait = isNamed && this.#early;
+      const given = this.#named.includes(lab.lab) ? this.#given : {};
       // If the free slip days ended during this run, it hasn't collected their last pushes.
-      const canRelease = skipsWait || !isEarlyIn({ now: this.#begun }, lab);
-      return labSteps(facts, lab, { isNamed, skipsWait })
+      const canRelease = given.early || !isEarlyIn({ now: this.#begun }, lab);
+      return labSteps(facts, lab, given)
         .filter((step) => isForDeadline(step) && this.#includes(step))
         .filter(({ task }) => canRelease || task !== 'release');
     });

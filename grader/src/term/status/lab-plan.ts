@@ -10,21 +10,32 @@ import { byUrgency, stepOf } from './step.ts';
 
 type Waiting = EntryFacts & { readonly awaited: Unseen };
 
-/** The most urgent first. All pages of a lab that `isNamed` with `--lab` are written again, and `--early` `skipsWait`. */
+/** What staff have given to a run of `deadline`, for the labs that they named. */
+export interface Given {
+  /** All pages of the lab are written again. */
+  readonly isNamed?: boolean;
+  /** The lab is released without waiting. */
+  readonly early?: boolean | undefined;
+  /** The date of the download's file. */
+  readonly downloadedAt?: number | undefined;
+}
+
+/** The most urgent first. */
 export function labSteps(
   term: TermFacts,
   lab: LabFacts,
-  { isNamed = false, skipsWait = false } = {},
+  { isNamed = false, early = false, downloadedAt }: Given = {},
 ): Step[] {
   const behind = behindIn(term, lab);
   const toUpdate = lab.dueAt < term.now ? [...toFetch(term, lab, behind), ...toGrade(term, lab)] : [];
   if (lab.waitsForRules) return toUpdate.sort(byUrgency);
   // A release now would tell students about work that is known to be out of date.
-  const lacksWork = behind.some(
+  const lacking = behind.filter(
     (one) => one.awaited.source !== 'github' && !one.isReleased && !one.isHeldBack,
   );
+  const lacksWork = lacking.length > 0;
   const isEarly = isEarlyIn(term, lab);
-  const canRelease = skipsWait || !(isEarly || lacksWork);
+  const canRelease = early || !(isEarly || lacking.some((one) => !isRenewed(term, lab, one, downloadedAt)));
   const canPagesWait = !lab.knowsPages || (lacksWork && !lab.isReleased);
   const pages = stepsFor('publish', lab, (one) => isNamed || one.isUnpublished);
   return [
@@ -68,6 +79,15 @@ function behindIn(term: TermFacts, lab: LabFacts): Waiting[] {
   });
 }
 
+/** A download without a new upload isn't recorded as newer. If its file is recent, it is still enough for a release to those whom the last one showed. */
+function isRenewed(term: TermFacts, lab: LabFacts, one: Waiting, downloadedAt = 0): boolean {
+  const { seenAt } = one.awaited;
+  return (
+    waitingIn(lab).every(({ awaited }) => awaited.source === 'github' || awaited.seenAt <= seenAt) &&
+    checkpointsOf(term, one).every((at) => at < downloadedAt || at >= term.now)
+  );
+}
+
 /** The lab isn't due, or its first release waits for the free slip days. */
 export function isEarlyIn({ now }: Pick<TermFacts, 'now'>, lab: LabFacts): boolean {
   return now <= earlyUntil(lab);
@@ -75,7 +95,7 @@ export function isEarlyIn({ now }: Pick<TermFacts, 'now'>, lab: LabFacts): boole
 
 /** Whether the student learns pass or fail before the release. */
 export function hearsEarly({ hasEarlyVerdict }: TermFacts, { awaited }: EntryFacts): boolean {
-  return hasEarlyVerdict && awaited?.source === 'github';
+  return hasEarlyVerdict && awaited?.source !== undefined;
 }
 
 /** Whether the student knows of a failure, and can still put it right. */
@@ -83,10 +103,10 @@ export function isRepairing(term: TermFacts, one: EntryFacts): boolean {
   return one.canRepair && (one.isReleased || hearsEarly(term, one));
 }
 
-/** Whether work that comes today needs an answer tomorrow. */
+/** Whether work that comes today needs an answer tomorrow. A download takes an assistant's time, so only a repair is worth a daily one. */
 export function isWatched(term: TermFacts, one: EntryFacts): boolean {
   const isLate = one.dueAt < term.now && term.now <= (one.awaited?.until ?? 0);
-  return isRepairing(term, one) || (isLate && hearsEarly(term, one));
+  return isRepairing(term, one) || (isLate && term.hasEarlyVerdict && one.awaited?.source === 'github');
 }
 
 function isAllOnGitHub({ usesGitHub, labs }: TermFacts): boolean {
@@ -121,7 +141,7 @@ function toGrade(term: TermFacts, lab: LabFacts): Step[] {
   ];
 }
 
-/** A download takes an assistant's time, so one is required only before a release, and at the end. */
+/** A download takes an assistant's time, so after the one for the verdicts, another is required only before a release, and at the end. */
 function toDownload(term: TermFacts, lab: LabFacts, behind: readonly Waiting[], lacksWork: boolean): Step[] {
   const own = behind.filter(({ awaited }) => awaited.source !== 'github');
   const isClosed = own.some(({ awaited }) => awaited.until < term.now);
@@ -134,9 +154,14 @@ function lacksSource({ usesGitHub, labs }: TermFacts): boolean {
   return !usesGitHub && labs.every(({ isHandedOut }) => !isHandedOut);
 }
 
+/** False if staff enter all work by hand. */
+function hasSource({ usesGitHub, labs }: TermFacts): boolean {
+  return usesGitHub || labs.some(({ sources }) => sources.length > 0);
+}
+
 /** Verdicts can't wait for the release, so a lab's source is needed right after its deadline. */
 function toConnect(term: TermFacts, lab: LabFacts): Step[] {
-  const isUncollected = isAllOnGitHub(term) && lab.sources.length === 0 && !lab.isUnderway;
+  const isUncollected = hasSource(term) && lab.sources.length === 0 && !lab.isUnderway;
   const isNeeded = term.hasEarlyVerdict && lab.dueAt < term.now && (lacksSource(term) || isUncollected);
   return stepsFor('connect', lab, () => isNeeded);
 }
@@ -150,8 +175,7 @@ function toConfirm(lab: LabFacts): Step[] {
 function toWaitFor(term: TermFacts, lab: LabFacts): Step[] {
   const { now } = term;
   if (now <= lab.dueAt) {
-    const willTell =
-      term.hasEarlyVerdict && (term.usesGitHub ? lab.sources[0] !== 'download' : lacksSource(term));
+    const willTell = term.hasEarlyVerdict && (hasSource(term) || lacksSource(term));
     return [{ ...stepOf('await-deadline', lab.lab), at: willTell ? lab.dueAt : lab.freeUntil }];
   }
   const isEarly = isEarlyIn(term, lab);

@@ -68,6 +68,7 @@ export function planOf(term: TermFacts): Plan {
     ...term.withdrawals,
     ...handOuts,
     ...toUnblock(term),
+    ...toDownloadAgain(term),
     ...(areLabsOver ? queue : toApprove(term)),
     ...toPrepare(term),
   ].filter((step) => !next.includes(step));
@@ -134,6 +135,19 @@ function toUnblock(term: TermFacts): Step[] {
         'unblock',
         lab,
         (one) => hearsEarly(term, one) && one.dueAt < term.now && one.isHeldBack && one.needsDecision,
+      ),
+    );
+}
+
+/** A download from before a student's deadline is too old for her verdict. */
+function toDownloadAgain(term: TermFacts): Step[] {
+  return term.labs
+    .filter((lab) => term.hasEarlyVerdict && isEarlyIn(term, lab))
+    .flatMap((lab) =>
+      stepsFor(
+        'download',
+        lab,
+        ({ awaited, dueAt }) => awaited?.source === 'download' && awaited.seenAt <= dueAt && dueAt < term.now,
       ),
     );
 }

@@ -1,5 +1,6 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { EntryFacts, LabFacts, TermFacts } from '../../../src/term/status/facts.ts';
+import { labSteps } from '../../../src/term/status/lab-plan.ts';
 import { commandsOf, endOfDay, headlineOf } from '../../../src/term/status/next-step.ts';
 import { statusFrom } from '../../../src/term/status/status.ts';
 import { labsIn, withTask } from '../../../src/term/status/step.ts';
@@ -23,7 +24,7 @@ interface Given {
 }
 
 /** Lab 1 is due on day 22 of January, released on day 28, and closed after day 50. It was just collected, and Ann passes. */
-function planOn(day: number, given: Given = {}) {
+function planFacts(day: number, given: Given = {}) {
   const [isReleased, isFinal] = [day >= 28, day > 50];
   const ann: EntryFacts = {
     login: 'ann',
@@ -72,7 +73,7 @@ function planOn(day: number, given: Given = {}) {
     sources: [],
     entries: [],
   };
-  const plan = statusFrom({
+  return {
     now: morning(day),
     timeZone: ZONE,
     isArchive: false,
@@ -89,7 +90,11 @@ function planOn(day: number, given: Given = {}) {
     ],
     students: [{ login: 'ann', lacks: ann.isFinal ? undefined : 'marks', needsQuestions: false }],
     ...given.term,
-  });
+  };
+}
+
+function planOn(day: number, given: Given = {}) {
+  const plan = statusFrom(planFacts(day, given));
   return { ...plan, headline: headlineOf(plan.next, ZONE, morning(day)) };
 }
 
@@ -145,6 +150,44 @@ it('tells verdicts at once, and releases after the free slip days', () => {
   expect([labsWith(plan, 'tell'), labsWith(plan, 'release')]).toEqual([['lab1'], []]);
   expect(plan.labs[0].summary).toBe("1 doesn't pass yet; release on Wed 28 January");
   expect(labsWith(planOn(28, given), 'release')).toEqual(['lab1']);
+});
+
+describe('a lab that comes as a download', () => {
+  const term = { usesGitHub: false };
+  const lab = { sources: ['download'], isReleased: false };
+  const seen = (day: number) => ({ awaited: seenOn(day, 'download') });
+  const DOWNLOAD = [['deadline', '--lab 1 --from FILE']];
+
+  it('is collected right after its deadline', () => {
+    expect(planOn(20, { term, lab, ann: seen(20) }).headline).toBe('Next, on Fri 23 January:');
+    expect(planOn(23, { term, lab, ann: seen(20) }).also).toMatchObject([{ commands: DOWNLOAD }]);
+    expect(planOn(23, { term, lab, ann: seen(23) })).toMatchObject({ also: [], next: { at: end(27) } });
+    const lab2 = {
+      sources: [],
+      isUnderway: false,
+      isReleased: false,
+      entries: planFacts(41, UNKNOWN).labs[0].entries,
+    };
+    expect(labsWith(planOn(41, { term, lab: { sources: ['download'] }, lab2 }), 'connect')).toEqual(['lab2']);
+  });
+
+  it('is downloaded daily while a student can repair it', () => {
+    const plan = planOn(23, { term, lab, ann: { ...seen(23), ...FAILS } });
+    expect(plan).toMatchObject({ headline: REPAIR, next: { commands: DOWNLOAD } });
+  });
+
+  it('is released only with a download from after the slip days, even if that has nothing new', () => {
+    const facts = planFacts(28, { term, lab, ann: { ...seen(23), isReleased: false, isUnreleased: true } });
+    const [{ entries }] = facts.labs;
+    const releases = (day: number, all = entries) =>
+      withTask(
+        labSteps(facts, { ...facts.labs[0], entries: all }, { isNamed: true, downloadedAt: morning(day) }),
+        'release',
+      ).length;
+    expect([releases(23), releases(28)]).toEqual([0, 1]);
+    // The new download has only Bob's work.
+    expect(releases(28, [...entries, { ...entries[0], login: 'bob', ...seen(28) }])).toBe(0);
+  });
 });
 
 it('asks to hand out the next lab, without hiding the next run', () => {
