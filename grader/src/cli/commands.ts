@@ -215,7 +215,6 @@ export const generalCommands = (
     }),
     run: async ({ out, update, site, message, date, lab, private: folder, gradescope, hidden, timeout }) => {
       const { handoutCommand } = await import('./staff/authoring/handout.ts');
-      const { namedPrivateFolder } = await import('../term/gradebook/folder/location.ts');
       return handoutCommand(courseRoot(), {
         out,
         update,
@@ -226,7 +225,7 @@ export const generalCommands = (
         timeout,
         date: date && commitDate(date),
         labs: lab,
-        private: namedPrivateFolder(folder),
+        private: folder,
       });
     },
   }),

@@ -1,11 +1,7 @@
 import { dirname, join } from 'node:path';
 import { courseRoot } from 'harness/runtime';
 import { describe, expect, it, vi } from 'vitest';
-import {
-  namedPrivateFolder,
-  privateFolderAt,
-  privateFolderPath,
-} from '../../src/term/gradebook/folder/location.ts';
+import { privateFolderAt, privateFolderPath } from '../../src/term/gradebook/folder/location.ts';
 import { UsageError } from '../../src/usage-error.ts';
 import { folderWith } from './folders.ts';
 
@@ -22,7 +18,6 @@ describe('the private folder', () => {
     expect(privateFolderPath(undefined)).toBe(
       join(dirname(courseRoot()), 'distributed-systems-labs-private'),
     );
-    expect(namedPrivateFolder(undefined)).toBeUndefined();
   });
 
   it('must exist and be outside the repository', () => {

@@ -7,7 +7,7 @@ import { UsageError } from '../../../usage-error.ts';
 import { hasCurrentFormat } from './folder-format.ts';
 
 /** The private folder that the user chose, with `--private` or `$LABS_PRIVATE`. */
-export function namedPrivateFolder(option: string | undefined): string | undefined {
+function namedPrivateFolder(option: string | undefined): string | undefined {
   return option ?? (process.env.LABS_PRIVATE || undefined);
 }
 
