@@ -17,6 +17,7 @@ const TERM = {
 lab1,ada,by-mail/ada,${A},2020-01-20T10:00:00Z,push,0
 lab1,bob,by-mail/bob,${B},2020-06-20T10:00:00Z,push,0
 `,
+  'starter-code/lab1/0123456789ab.json': '{}',
   'by-mail/ada/work.ts': 'x',
   'by-mail/bob/work.ts': 'x',
   ...resultFiles(

@@ -13,7 +13,8 @@ import { findHistory, type History, hasOldCommits } from './purge-history.ts';
 import { collectedClones, uploadFolders } from './purge-related.ts';
 
 /** These have no data about people. */
-const HARMLESS = /^(course\.json|\.git|\.gitignore|\.gitattributes|\.written|(\.change|deadline)\.lock\..*)$/;
+const HARMLESS =
+  /^(course\.json|starter-code|\.git|\.gitignore|\.gitattributes|\.written|(\.change|deadline)\.lock\..*)$/;
 /** Staff also save their own files in oral/ and similarity/. */
 const IN_SHARED_FOLDERS = /^(oral|similarity)\/(lab\d+|drafts|index\.html|marking\.(csv|xlsx)|\.written)$/;
 const SHARED_FOLDERS = ['oral', 'similarity'];
