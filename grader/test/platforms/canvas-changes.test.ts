@@ -4,7 +4,7 @@ import { archive } from '../../src/term/gradebook/actions/archive.ts';
 import { planPurge } from '../../src/term/gradebook/actions/purge.ts';
 import { readWritten } from '../../src/term/gradebook/tables/written-grades.ts';
 import { personJson } from '../../src/term/report/person.ts';
-import { folderWith, writeInto } from '../gradebook/folders.ts';
+import { folderWith, resultFiles, writeInto } from '../gradebook/folders.ts';
 import { DownloadTerm } from './download-term.ts';
 
 afterEach(() => vi.useRealTimers());
@@ -72,4 +72,20 @@ it('merges, exports, archives and purges the written grades', async () => {
   expect(plan('2020-01-02').rewritten.get('canvas.jsonl').text).toBe(ours);
   expect(plan('2021-01-01').paths).toContain('canvas.jsonl');
   expect(readWritten(archive(term.folder, '{}', join(term.folder, 'archive', 'a')).folder)).toHaveLength(6);
+});
+
+it('refuses an export again if its cells would erase a score that was filled into it', async () => {
+  const term = new DownloadTerm();
+  await term.collect({ 'alderada_11_1_a.ts': '80', 'birchbo_22_2_a.ts': '90' });
+  await term.run('release', '--lab', '3', '--by', 'ta');
+  const input = folderWith({
+    'in.csv': `Student,ID,Section,Lab 3 (503),Lab 4 (504)\nPoints Possible,,,100,100\nAda,11,A,,\nBo,22,A,,\nCy,33,A,,\n`,
+  });
+  const run = () => term.run('canvas', join(input, 'in.csv'), '--out', join(input, 'out.csv'));
+  writeInto(term.folder, resultFiles({ lab: 'lab4', owner: 'bo', at: '2020-02-01T10:00:00Z', points: 70 }));
+  await term.run('release', '--lab', '4', '--by', 'ta');
+  expect([(await run()).stderr, (await run()).stderr]).toEqual(['', '']);
+  await term.collect({ 'alderada_11_1_a.ts': '80', 'birchbo_LATE_22_3_a.ts': '95' });
+  const { exitCode, stderr } = await run();
+  expect([exitCode, stderr]).toEqual([2, expect.stringMatching(/bo, lab 3.*Export the gradebook again/s)]);
 });

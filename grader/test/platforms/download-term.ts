@@ -21,7 +21,7 @@ Cy Cedar,3,cy,cy@example.org,A,33
 `;
 
 /** Each row has an id, a name, a group, and optionally a time, a status and a login for the address. */
-export const worksheet = (...rows) =>
+export const worksheetOfGroup = (...rows) =>
   `Identifier,Full name,Email address,Status,Group,Last modified (submission)\n${rows
     .map(
       ([
@@ -34,6 +34,15 @@ export const worksheet = (...rows) =>
       ]) => `Participant ${id},${name},${login.toLowerCase()}@example.org,${status},${group},${time}\n`,
     )
     .join('')}`;
+
+/** Like `worksheetOfGroup`, but the rest of the roster gets rows without a submission. */
+export const worksheet = (...rows) =>
+  worksheetOfGroup(
+    ...rows,
+    ...['Ada Alder', 'Bo Birch', 'Cy Cedar'].flatMap((name, i) =>
+      rows.some((row) => row[1] === name) ? [] : [[91 + i, name, '', '-']],
+    ),
+  );
 
 /** Lab 3 of three students, from downloads. An upload gets the points that its file `a.ts` names. */
 export class DownloadTerm extends Uploads {

@@ -63,7 +63,7 @@ it("reads Canvas's names, and asks for the time of late work", async () => {
 
 it("reads Moodle's folders, with the times in its worksheet", async () => {
   const worksheet =
-    'Identifier,Full name,Email address,Last modified (submission)\nParticipant 7,A. Alder,ada@example.org,"Thursday, 6 February 2020, 9:05 PM"\n';
+    'Identifier,Full name,Email address,Last modified (submission)\nParticipant 7,A. Alder,ada@example.org,"Thursday, 6 February 2020, 9:05 PM"\nParticipant 8,Bo Birch,bo@example.org,-\n';
   const { exitCode, found } = await collect({ 'A. Alder_7_assignsubmission_file/sub/a.ts': 'a' }, worksheet);
   expect([exitCode, found]).toEqual([0, [['ada', '2020-02-06T20:05:00Z', 'sub sub/a.ts']]]);
 });

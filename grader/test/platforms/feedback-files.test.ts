@@ -7,7 +7,7 @@ import { planPurge } from '../../src/term/gradebook/actions/purge.ts';
 import { listFindings } from '../../src/term/gradebook/attention/list.ts';
 import { readPolicy } from '../../src/term/gradebook/tables/policy.ts';
 import { personJson } from '../../src/term/report/person.ts';
-import { DownloadTerm, worksheet } from './download-term.ts';
+import { DownloadTerm, worksheet, worksheetOfGroup } from './download-term.ts';
 
 afterEach(() => vi.useRealTimers());
 
@@ -66,7 +66,7 @@ it.each(['this', 'an earlier'])(
 
 it("names folders by Moodle's participants", async () => {
   const term = new DownloadTerm();
-  const sheet = worksheet([7, 'Ada Alder', ''], [8, 'Bo Birch', '', '-']);
+  const sheet = worksheetOfGroup([7, 'Ada Alder', ''], [8, 'Bo Birch', '', '-']);
   await term.collect({ 'Ada Alder_7_assignsubmission_file/a.ts': '80' }, sheet);
   await term.publish();
   const pages = term.files('feedback/lab3/moodle');
@@ -106,7 +106,7 @@ it("forgets a student's Moodle folder when the worksheet shows that it is a name
   const term = new DownloadTerm();
   const files = { 'Ada Alder_7_assignsubmission_file/a.ts': '80' };
   await term.collect(files);
-  await term.collect(files, worksheet([7, 'Ada Alder', '', undefined, undefined, 'stranger']));
+  await term.collect(files, worksheetOfGroup([7, 'Ada Alder', '', undefined, undefined, 'stranger']));
   expect(JSON.parse(term.read('uploads.json')).recipients).toEqual([]);
 });
 
@@ -163,4 +163,14 @@ it.each([
   const rows = `a1,ada,,oral-not-passed,,why,ta,2020-02-27T10:00:00Z\na2,ada,,${next},why,ta,2020-02-28T10:00:00Z\n`;
   await term.write('adjustments.csv', `id,login,lab,kind,value,reason,by,at\n${rows}`).run('report');
   expect(term.read('report/students/ada.html')).toContain(`>${state}<`);
+});
+
+it('puts no page of an individual lab into the folder of a group in Moodle', async () => {
+  const term = new DownloadTerm('', { 'left.csv': 'login\nbo\n' });
+  const sheet = worksheet([1, 'Ada Alder', 'north'], [2, 'Bo Birch', 'north']);
+  await term.collect({ 'north_2_assignsubmission_file/a.ts': '80' }, sheet);
+  expect((await term.publish()).stdout).toContain('No zip has the personal scores');
+  const paths = Object.keys(term.files('feedback/lab3'));
+  expect(paths).toContain('students/ada/lab3.html');
+  expect(paths.filter((path) => path.startsWith('moodle'))).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { COURSE } from '../gradebook/doubt.ts';
-import { DownloadTerm, ROSTER, worksheet, zip } from './download-term.ts';
+import { DownloadTerm, ROSTER, worksheet, worksheetOfGroup, zip } from './download-term.ts';
 
 afterEach(() => vi.useRealTimers());
 
@@ -55,9 +55,10 @@ it("holds back no one for a stranger's upload if the platform knows them as some
   expect(canvas.outcome()).toEqual([100, undefined, undefined]);
 
   const moodle = new DownloadTerm();
-  const sheet = worksheet([2, 'Bo Birch', '', '-', 'No submission'], [4, 'Eve Elm', '']);
+  const sheet = worksheetOfGroup([2, 'Bo Birch', '', '-', 'No submission'], [4, 'Eve Elm', '']);
   await moodle.collect({ 'Eve Elm_4_assignsubmission_file/a.ts': '70' }, sheet);
-  expect(moodle.outcome()).toEqual(['unassigned-upload', undefined, 'unassigned-upload']);
+  const unlisted = 'unassigned-upload missing-upload';
+  expect(moodle.outcome()).toEqual([unlisted, undefined, unlisted]);
 });
 
 it('holds back a student whose name is on an upload with another canvasId', async () => {
@@ -81,9 +82,10 @@ it("keeps a stranger's upload, and holds back only students without one", async 
 
 it("gives a stranger's upload to its author once the roster knows them", async () => {
   const term = new DownloadTerm();
-  await term.collect({ 'nobody_44_2_a.ts': '70' });
-  await term.write('roster.csv', ROSTER.replace(',33', ',44')).collect({ 'nobody_44_2_a.ts': '70' });
-  expect([term.outcome(), term.files('uploads/lab3/_unassigned')]).toEqual([[undefined, undefined, 70], {}]);
+  const files = { 'alderada_11_1_a.ts': '100', 'nobody_44_2_a.ts': '70' };
+  await term.collect(files);
+  await term.write('roster.csv', ROSTER.replace(',33', ',44')).collect(files);
+  expect([term.outcome(), term.files('uploads/lab3/_unassigned')]).toEqual([[100, undefined, 70], {}]);
 });
 
 it('holds no one back for the upload of a student who left', async () => {

@@ -109,6 +109,12 @@ export class CanvasChanges {
     });
   }
 
+  /** Whether a file from this same export had another score for the cell. The export can't show it, so repeating the cell undoes it. */
+  wouldUndo(login: string, { name, column }: Target): boolean {
+    const own = this.#written.get(`${assignmentOf(name)} ${login}`);
+    return own?.basis === this.#sheet.hash && !this.#isSame(this.#cell(login, column) ?? '', own.value);
+  }
+
   /** The lines for cells that aren't recorded with this value yet. */
   unrecorded(cells: readonly Cell[]): WrittenGrade[] {
     return cells

@@ -2,6 +2,7 @@ import { Rational } from '../../course/policy/rational.ts';
 import { counted } from '../../plain-text.ts';
 import type { WrittenGrade } from '../../term/gradebook/tables/written-grades.ts';
 import type { StudentEntry, Term } from '../../term/gradebook/term.ts';
+import { UsageError } from '../../usage-error.ts';
 import { outdatedNotes, type PlatformValue, platformValue, whySkipped } from '../platform-value.ts';
 import { CanvasChanges, type Cell } from './changes.ts';
 import { findTargets, type Target } from './columns.ts';
@@ -113,6 +114,14 @@ export function fillCanvas(
     sheet,
     new Map([...rows].map(([{ student }, row]) => [student.login, row])),
   );
+  for (const [entry, row] of rows)
+    for (const target of targets) {
+      const isCopied = filledColumns.includes(target.column) && values.get(row)?.has(target.column) === false;
+      if (isCopied && changes.wouldUndo(entry.student.login, target))
+        throw new UsageError(
+          `${file} is older than a score that was written for ${cellName(entry, target)}, and the import would erase that score. Export the gradebook again.`,
+        );
+    }
   return {
     ...counts,
     warnings: changes.warnings(scores),

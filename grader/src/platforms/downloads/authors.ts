@@ -16,6 +16,8 @@ export interface Author {
   readonly logins: readonly string[];
   /** Whether the platform has one upload for the whole group. */
   readonly isGroup: boolean;
+  /** Whether it has the name of a student. In a group assignment, Canvas can use the group's. */
+  readonly hasOwnName: boolean;
   /** The rows of `--times` about it. */
   readonly rows: readonly SheetRow[];
 }
@@ -77,12 +79,14 @@ export class Authors {
     const logins = named.filter((login) => this.#book.enrollment.byLogin.has(login));
     const [work, other] = this.#work.filter(({ members }) => logins.some((login) => members.includes(login)));
     const isUnique = other === undefined && !isContradicted && (isGroup || logins.length === named.length);
+    const hasOwnName = !isGroup && byName.length > 0;
     if (work !== undefined && isUnique)
       return {
         work,
         unassigned: undefined,
         logins,
         isGroup,
+        hasOwnName,
         rows: [...rows, ...this.#rowsOf(work, isGroup ? work.members : logins, byName.length === 0)],
       };
     const unassigned: Unassigned =
@@ -91,13 +95,25 @@ export class Authors {
         : named.length > 0
           ? { reason: 'left', candidates: this.#formerPartners(named) }
           : { reason: 'unknown', candidates: [], excluded: this.#excluded(upload, rows) };
-    return { work: undefined, unassigned, logins: [], isGroup, rows };
+    return { work: undefined, unassigned, logins: [], isGroup, hasOwnName, rows };
+  }
+
+  /** Whether a student or group has this name. */
+  isKnown(name: string): boolean {
+    return this.#named(name).length + this.#membersOf(name).length > 0;
+  }
+
+  /** Whether a table of times has an upload of this student or group. */
+  hasTime(work: OwnerWork): boolean {
+    return this.#rowsOf(work, work.members, true).some(({ time }) => time !== '');
   }
 
   /** How much of a name and an id in Canvas is known. The name counts more, because the id of a file can equal that of a user. */
   fit({ name, id }: Pick<Upload, 'name' | 'id'>): number {
-    const hasName = this.#named(name).length + this.#membersOf(name).length > 0;
-    return (hasName ? 2 : 0) + Number([...this.#students.keys()].some(({ canvasId }) => canvasId === id));
+    return (
+      (this.isKnown(name) ? 2 : 0) +
+      Number([...this.#students.keys()].some(({ canvasId }) => canvasId === id))
+    );
   }
 
   /** Canvas names a group's upload after its own name for the group, with the id of any member. */

@@ -51,6 +51,7 @@ export function canvasFeedback(
     );
     const owner = lab.owners.find(({ work }) => logins.every((one) => work.members.includes(one)));
     if (canvas === undefined || owner === undefined || notes.some(isInDoubt)) continue;
+    if (lab.work === 'individual' && !notes.every((one) => hasOneReader(one, canvas.userId))) continue;
     const isHeld = owner.labs.some(({ blockers }) => blockers.length > 0);
     if (isHeld && owner.labs.every((one) => loadErrors(book, one).length === 0)) continue;
     const [login = ''] = logins;
@@ -93,6 +94,11 @@ function readZip(path: string): Files {
     // If it is missing or damaged, its pages count as new.
     return {};
   }
+}
+
+/** A group assignment lists the file under the group's name, or once for each member. */
+function hasOneReader({ canvas }: UploadNote, userId: string): boolean {
+  return canvas?.userId === userId && canvas.hasOwnName === true;
 }
 
 function isInDoubt({ unassigned }: UploadNote): boolean {

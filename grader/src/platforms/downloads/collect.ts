@@ -8,18 +8,22 @@ import { sha256 } from '../../files/hash.ts';
 import { writeFolder, writeTree } from '../../files/write.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { keepStarterCode, starterHistory } from '../../submissions/starter-history.ts';
+import { hasRepository } from '../../term/gradebook/age/sources.ts';
 import { isCorrectedTo } from '../../term/gradebook/attention/downloads/worksheet-clock.ts';
 import { type Book, openBook } from '../../term/gradebook/book/book.ts';
 import { changeFolder } from '../../term/gradebook/tables/change.ts';
 import { recordSeen } from '../../term/gradebook/tables/seen.ts';
 import { isNoteOf, readUploads, type UploadNote, writeUploads } from '../../term/gradebook/tables/uploads.ts';
 import { addLines } from '../../term/grading/submissions-file.ts';
+import { someNames } from '../../term/status/next-step.ts';
 import { UsageError } from '../../usage-error.ts';
 import { openDownload } from './archive.ts';
 import { Authors, prefixOf } from './authors.ts';
 import { type ContentsOf, hashOf, isStarterCode, withContents } from './contents.ts';
+import { coverageOf } from './coverage.ts';
 import { type Upload, uploadsIn } from './layout.ts';
 import { type Found, type Planned, plan } from './plan.ts';
+import { requireAuthors } from './refusals.ts';
 import { seenInDownload } from './seen.ts';
 import { readSheet } from './sheet.ts';
 import { statusesAfter } from './statuses.ts';
@@ -45,14 +49,10 @@ export async function collectDownload(
   if (labs.length !== 1) throw new UsageError('A download has one assignment. Name one lab with --from.');
   const lab = `lab${labs[0]}`;
   const download = await openDownload(from);
-  const { uploads: listed, others } = uploadsIn(download.entries);
-  if (listed.length === 0)
-    throw new UsageError(
-      `${from} has no submissions with the file names of Canvas or Moodle. Use "Download Submissions" or "Download all submissions", without anonymous grading in Canvas.`,
-    );
   const sheet = readSheet(times);
   const known = new Authors(openBook(folder, course, { withChoices: false }), lab, sheet);
-  const { uploads } = uploadsIn(download.entries, (one) => known.fit(one));
+  const { uploads, others } = uploadsIn(download.entries, (one) => known.fit(one));
+  requireAuthors(from, { uploads, others }, (name) => known.isKnown(name));
   const record = (contentsOf: ContentsOf): void => {
     const book = openBook(folder, course, { withChoices: false });
     const authors = new Authors(book, lab, sheet);
@@ -111,7 +111,8 @@ export async function collectDownload(
       )
         rmSync(join(folder, repository), { recursive: true, force: true });
     keepStarterCode(courseRoot(), built, folder);
-    recordSeen(folder, seenInDownload(book, lab, from, found, notes));
+    const { covered, cause } = coverageOf(book, lab, { sheet, authors, found }, notes);
+    recordSeen(folder, seenInDownload(book, lab, from, { found, covered }, notes));
     for (const { author, upload } of found.filter((one) => one.isStarterCode))
       console.log(
         plainText(
@@ -124,9 +125,14 @@ export async function collectDownload(
       console.log(plainText(`${source} is not used: "${owner}" is not a student or group of ${lab}`));
     const count = planned.filter(({ line }) => line !== undefined).length;
     console.log(`${lab}: ${counted(count, 'submission')} in the download of ${uploads[0]?.platform}`);
+    const leftOut = book.work.filter(
+      (work) => work.lab === lab && !covered.includes(work) && !hasRepository(book, work),
+    );
+    if (leftOut.length > 0)
+      console.log(plainText(`It doesn't cover ${someNames(leftOut.map(({ owner }) => owner))}: ${cause}.`));
   };
   await withContents(download, uploads, (contentsOf) => changeFolder(folder, () => record(contentsOf)));
-  if (times === undefined && listed.some(({ platform }) => platform === 'Canvas'))
+  if (times === undefined && uploads.some(({ platform }) => platform === 'Canvas'))
     console.log(
       "Canvas gives no times. Work that it doesn't call late counts as on time, so its due date must be the lab's deadline.",
     );

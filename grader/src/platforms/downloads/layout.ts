@@ -34,6 +34,11 @@ function parseCanvas(path: string, fit: Fit): Record<string, string> | undefined
   return plain && numbered && rate(numbered) >= rate(plain) ? numbered : plain;
 }
 
+/** Whether staff have unpacked a student's archive beside it, in a download of Canvas. */
+export function isUnpackedUpload(path: string): boolean {
+  return path.split('/').some((part) => CANVAS.test(part));
+}
+
 /** Sorts the files of a download by their authors. `others` are those whose names fit neither platform. */
 export function uploadsIn(
   entries: readonly Entry[],

@@ -45,7 +45,7 @@ export function plan(
     if (work === undefined) {
       const repository = `uploads/${lab}/_unassigned/${found.key}`;
       const old = notes.find((one) => one.repository === repository);
-      const time = decideTime(book, lab, found.upload, found.author, found.given);
+      const time = decideTime(book, lab, found.upload, found.author, found.given, old ? [old] : []);
       const isKept = old !== undefined && found.given.length === 0;
       planned.push({
         found,
@@ -88,7 +88,10 @@ function planOwned(
   const unused = found.given.filter((at) => !used.includes(at));
   // Canvas calls an upload late or not by today's due date.
   const isSilent = unused.length === 0 && old?.isLate === found.upload.isLate;
-  const decided = isSilent ? old : decideTime(book, lab, found.upload, found.author, unused);
+  const earlierNotes = notes.filter(
+    (one) => one.key === found.key || one === old || (earlier !== undefined && one === noteFor(earlier)),
+  );
+  const decided = isSilent ? old : decideTime(book, lab, found.upload, found.author, unused, earlierNotes);
   const time =
     earlier?.submittedAt === undefined || noteFor(earlier)?.isTimeAssumed
       ? decided
@@ -247,7 +250,7 @@ function noteOf(
     at,
     isTimeAssumed,
     fileId: lastFileId(upload),
-    canvas: lastFile && { userId: upload.id, file: lastFile.file },
+    canvas: lastFile && { userId: upload.id, file: lastFile.file, hasOwnName: author.hasOwnName },
     isLate: upload.isLate,
     isDraft,
     problem:

@@ -55,7 +55,8 @@ export function publishToFolder(term: Term, labs: readonly string[]): void {
     console.log(
       `${lab.id}: the pages of ${counted(students.size, 'student')} are in ${join(out, 'students')}`,
     );
-    if (canvas === undefined && folders.size === 0) continue;
+    const own = uploads.uploads.filter((one) => one.lab === lab.id);
+    if (own.length === 0) continue;
     if (canvas !== undefined) console.log(canvas.advice);
     if (folders.size > 0)
       console.log(
@@ -64,15 +65,13 @@ export function publishToFolder(term: Term, labs: readonly string[]): void {
     const missed = [...students.keys()].filter((login) => !reached.has(login) && !canvas?.reached.has(login));
     if (missed.length === 0) continue;
     const who = missed.length === students.size ? 'all students' : missed.join(', ');
-    const why =
-      canvas === undefined
-        ? 'no personal folder in Moodle'
-        : lab.work === 'individual'
-          ? 'held back, or no file of their own in Canvas'
-          : 'a group reads the same comments';
-    console.log(
-      `That zip lacks the personal scores of ${who} (${why}). Send them their file from students/.`,
-    );
+    const why = own.every((one) => one.canvas === undefined)
+      ? 'no personal folder in Moodle'
+      : lab.work === 'individual'
+        ? 'held back, or no file under their own name in Canvas'
+        : 'a group reads the same comments';
+    const subject = canvas === undefined && folders.size === 0 ? 'No zip has' : 'That zip lacks';
+    console.log(`${subject} the personal scores of ${who} (${why}). Send them their file from students/.`);
   }
 }
 
@@ -105,7 +104,7 @@ function studentPages(term: Term, lab: LabEntry, { uploads }: Uploads, out: stri
   return students;
 }
 
-/** All members read the folder of a group, so it has no personal page. `reached` are those who get theirs. */
+/** All members read the folder of a group, so it has no personal page, and no page of an individual lab. `reached` are those who get theirs. */
 function moodleFolders(
   { book }: Term,
   lab: LabEntry,
@@ -120,7 +119,9 @@ function moodleFolders(
     const [login = ''] = logins;
     const pages = new Map(students.get(login));
     const isOneOwner = lab.owners.some(({ work }) => logins.every((one) => work.members.includes(one)));
-    if (readers.length > 1 || readers[0].isGroup) pages.delete(SCORES);
+    const isShared = readers.length > 1 || readers[0].isGroup;
+    if (isShared && lab.work === 'individual') continue;
+    if (isShared) pages.delete(SCORES);
     else reached.add(login);
     if (isOneOwner && pages.size > 0)
       folders.set(`${prefix.replace(/[/\\]/g, ' ')}_assignsubmission_file`, pages);

@@ -4,20 +4,39 @@ import { hashJson } from '../../course/checks-hash.ts';
 import { listFiles } from '../../files/list.ts';
 import { toUtc } from '../../files/times.ts';
 import { seenIn } from '../../term/gradebook/age/sources.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
+import type { Book, OwnerWork } from '../../term/gradebook/book/book.ts';
 import type { Seen } from '../../term/gradebook/tables/seen.ts';
 import type { UploadNote } from '../../term/gradebook/tables/uploads.ts';
+import { isMissing } from './coverage.ts';
 import type { Found } from './plan.ts';
 
-/**
- * Up to when a download shows each owner's work. It doesn't say when it was made, and copying changes the date of a file. So that date
- * is believed only once, and only if the download has an upload that wasn't `known`. It is enough for a release, but not for a final grade.
- */
+interface Contents {
+  readonly found: readonly Found[];
+  readonly covered: readonly OwnerWork[];
+}
+
+/** Whom a download covers, and up to when it shows their work. `known` has the uploads of the lab's earlier downloads. */
 export function seenInDownload(
   book: Book,
   lab: string,
   from: string,
-  found: readonly Found[],
+  contents: Contents,
+  known: readonly UploadNote[],
+): Seen[] {
+  const owners = contents.covered.map(({ owner }) => owner).sort();
+  const line: Seen = { lab, what: 'covered', at: book.now, hash: hashJson(owners).slice(0, 12) };
+  return [line, ...owners.map((owner) => ({ ...line, owner })), ...ageOf(book, lab, from, contents, known)];
+}
+
+/**
+ * A download doesn't say when it was made, and copying changes the date of a file. So that date is believed only once, and only if the
+ * download has an upload that wasn't `known`. It is enough for a release, but not for a final grade.
+ */
+function ageOf(
+  book: Book,
+  lab: string,
+  from: string,
+  { found, covered }: Contents,
   known: readonly UploadNote[],
 ): Seen[] {
   const keys = found.flatMap(({ key, isStarterCode }) => (isStarterCode ? [] : key)).sort();
@@ -29,17 +48,10 @@ export function seenInDownload(
   const isNew = keys.some((key) => !known.some((note) => note.key === key));
   if (given.length === 0 && !isNew) return [];
   const at = given.sort()[0] ?? toUtc(Math.min(Date.now(), dateOfDownload(from)));
-  const included = new Set(found.map(({ uploader }) => uploader));
   // A download that lacks an earlier uploader is a selection, and says nothing about those whom it leaves out.
-  const isWhole = known.every(
-    ({ uploader, key, unassigned, authors }) =>
-      included.has(uploader) ||
-      keys.includes(key) ||
-      unassigned !== undefined ||
-      !authors.some((login) => book.enrollment.byLogin.has(login)),
-  );
-  return book.work
-    .filter((work) => work.lab === lab && (isWhole || found.some(({ author }) => author.work === work)))
+  const isWhole = !known.some((note) => isMissing(book, note, found));
+  return covered
+    .filter((work) => isWhole || found.some(({ author }) => author.work === work))
     .map(({ owner }) => ({ lab, what: 'download', owner, at, hash, isFileDate }));
 }
 

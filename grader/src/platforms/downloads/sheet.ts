@@ -1,6 +1,6 @@
 /** The table in `--times`: Moodle's grading worksheet, or one with `login` and `submittedAt`. */
 import { existsSync } from 'node:fs';
-import { columnKey, readExactFile, requireTable } from '../../files/csv.ts';
+import { columnKey, type Row, readExactFile, requireTable } from '../../files/csv.ts';
 import {
   EMAIL_COLUMNS,
   ID_COLUMNS,
@@ -40,6 +40,13 @@ export function readSheet(path: string | undefined): readonly SheetRow[] {
   )
     throw new UsageError(
       `--times: ${path} has neither the column "${MODIFIED}" nor the columns login and submittedAt. If it is Moodle's worksheet in another language, switch Moodle to English and download it again. Nothing was collected.`,
+    );
+  const isNamed = ({ cell }: Row): boolean =>
+    ['email address', 'login', 'owner'].some((name) => cell(name) !== '') ||
+    !/^(participant \d+)?$/i.test(cell('full name'));
+  if (isWorksheet && rows.length > 0 && !rows.some(isNamed))
+    throw new UsageError(
+      `--times: ${path} is anonymous. Choose "Reveal student identities" in Moodle, and download the worksheet and the submissions again. Nothing was collected.`,
     );
   return rows.map(({ source, cells: [first = ''], cell }) => ({
     source,

@@ -3,6 +3,7 @@ import { dueDatesOf } from '../../course/policy/grades/grades.ts';
 import { lastInstant } from '../../course/policy/lateness.ts';
 import { isBy } from '../../course/policy/submissions.ts';
 import { parseArrival, parseInstant, parseLocalTime } from '../../files/times.ts';
+import { wasCompleted } from '../../term/gradebook/age/sources.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import type { UploadNote } from '../../term/gradebook/tables/uploads.ts';
 import type { Author } from './authors.ts';
@@ -21,13 +22,17 @@ export function givenTimes({ course }: Book, { rows, work }: Author, errors: Set
   return [...new Set(times)].sort();
 }
 
-/** An upload gets a time only if exactly one fits. Without a time, the student is held back. */
+/**
+ * An upload gets a time only if exactly one fits. Without a time, the student is held back. `earlierNotes` are those that earlier
+ * downloads left about this very upload.
+ */
 export function decideTime(
   book: Book,
   lab: string,
   { platform, isLate }: Upload,
   { work, unassigned }: Author,
   given: readonly string[],
+  earlierNotes: readonly UploadNote[],
 ): Pick<UploadNote, 'times' | 'at' | 'isTimeAssumed'> {
   const { course, now, extensionsOf, adjustments } = book;
   const logins = work?.members ?? unassigned?.candidates ?? [];
@@ -40,7 +45,10 @@ export function decideTime(
   const mayBeResit = adjustments.some(
     (one) => one.kind === 'resit' && one.lab === lab && logins.includes(one.login),
   );
-  if (platform === 'Moodle' || isLate || mayBeResit)
+  // Canvas doesn't call an upload late if its student has a due date of their own.
+  const isAfterEnd =
+    wasCompleted(book, lab, logins) && !earlierNotes.some(({ isTimeAssumed }) => isTimeAssumed);
+  if (platform === 'Moodle' || isLate || mayBeResit || isAfterEnd)
     return { times: [], at: undefined, isTimeAssumed: false };
   const deadlines = (work?.members ?? []).map(
     (login) => dueDatesOf(course, lab, extensionsOf(login)).deadline.local,

@@ -55,3 +55,13 @@ it("leaves out a file that students share in Canvas, but not in the course's gro
   await term.publish();
   expect(Object.keys(filesOf(term))).toEqual(['feedback_33_2_lab3.html']);
 });
+
+it.each([
+  ["under the group's name", { 'team_11_1_a.ts': '80' }],
+  ['for a partner who has left', { 'alderada_11_1_a.ts': '80', 'birchbo_22_1_a.ts': '80' }],
+])('sends no page of an individual lab to a file that Canvas lists %s', async (_, files) => {
+  const term = new DownloadTerm('', { 'left.csv': 'login\nbo\n' });
+  await term.collect({ ...files, 'cedarcy_33_2_a.ts': '70' });
+  expect((await term.publish()).stdout).toContain('personal scores of ada (');
+  expect(Object.keys(filesOf(term))).toEqual(['feedback_33_2_lab3.html']);
+});

@@ -97,7 +97,7 @@ export function downloadOf(term: Term, lab: LabId, all: readonly Work[]): Downlo
   const works = [...new Map(all.map((one) => [placeOf(term, one), one])).values()];
   const { shuffle } = term.arrangement;
   const isCanvas = term.platform === 'canvas';
-  const lacksCyd = term.mishap === 'partial download' || term.mishap === 'reopened';
+  const lacksCyd = ['partial download', 'download of one group', 'reopened'].includes(term.mishap);
   const files = shuffled(
     works.filter(({ who }) => !(lacksCyd && who === 'cyd')),
     shuffle,
@@ -170,7 +170,10 @@ function statusOf(mishap: Term['mishap'], lab: LabId, work: Work | undefined): s
 
 function worksheet(term: Term, lab: LabId, works: readonly Work[]): string[] {
   const hasGroups = term.hasGroupUploads && lab === 'lab4';
-  const rows = [...new Set([...STUDENTS, ...works.map(({ who }) => who)])].map((who) => {
+  const listed = [...new Set([...STUDENTS, ...works.map(({ who }) => who)])].filter(
+    (who) => !(who === 'cyd' && term.mishap === 'download of one group'),
+  );
+  const rows = listed.map((who) => {
     const work = works.find((one) => placeOf(term, one) === placeOf(term, { who, lab }));
     const { weekday, day, month, year, hour, minute, dayPeriod } = Object.fromEntries(
       moodleTime

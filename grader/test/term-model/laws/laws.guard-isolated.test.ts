@@ -2,6 +2,7 @@
 import '../mocks.ts';
 import fc from 'fast-check';
 import { afterAll, vi } from 'vitest';
+import { canvasTerms, laterUploadIsAsked } from './after-the-end.ts';
 import {
   favorNeverHurts,
   favors,
@@ -66,4 +67,12 @@ lawsAbout(moodleTerms, 1, [])(
   twoSourcesAgree,
   MISHAPS,
   fc.sample(moodleTerms, { numRuns: MISHAPS.length, seed: 1 }).map((term, i) => [term, MISHAPS[i]]),
+);
+
+lawsAbout(canvasTerms, 2, [])(
+  'an upload that appears after the end has no time',
+  fc.boolean(),
+  laterUploadIsAsked,
+  ['new upload', 'changed upload'],
+  fc.sample(canvasTerms, { numRuns: 2, seed: 1 }).map((term, i) => [term, i === 0]),
 );

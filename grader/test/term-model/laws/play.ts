@@ -144,6 +144,8 @@ export class Play {
   async finish() {
     this.setTime(END);
     for (const lab of this.term.labs) {
+      if (this.term.platform !== 'github' && this.works.some((one) => one.lab === lab))
+        await this.run('collect', ...this.source(lab));
       // Only staff know that a download is the last one.
       if (this.term.platform !== 'github') await this.run('complete', '--lab', lab.slice(3), '--by', 'ta');
       await this.deadline(lab);

@@ -141,6 +141,7 @@ export const arrangements: fc.Arbitrary<Arrangement> = record({
 /** How Moodle's worksheet disagrees with the download or with our dates. Those about one student concern Cyd. */
 export const MISHAPS = [
   'partial download',
+  'download of one group',
   'reopened',
   'unknown status',
   'extension in Moodle',

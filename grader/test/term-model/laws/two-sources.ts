@@ -29,6 +29,12 @@ export async function twoSourcesAgree(term: Term, mishap: Mishap, reach: Reach) 
       if (row.login === 'cyd') expect([row.released, row.open !== '']).toEqual(['', true]);
       else if (!isZone || row.open === '') expect(gradeOf(row)).toEqual(gradeOf(truth[i]));
     });
+    if (mishap === 'download of one group') {
+      expect(play.grade('cyd').letter).toBe('');
+      Object.assign(play.term, { mishap: undefined });
+      await play.finish();
+      expect(rowsOf(play).map(gradeOf)).toEqual(truth.map(gradeOf));
+    }
     if (!isZone) return;
     for (const lab of term.labs) {
       await play.run('enter', 'moodle-times', '--lab', lab.slice(3), '--by', 'ta');

@@ -13,6 +13,8 @@ import { recordCompletion } from '../../../term/gradebook/remedies/completion.ts
 import type { StudentLab } from '../../../term/gradebook/scores/student-lab.ts';
 import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
 import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
+import { groupBy } from '../../../term/lookup.ts';
+import { someNames } from '../../../term/status/next-step.ts';
 import { UsageError } from '../../../usage-error.ts';
 import type { Command } from '../../parsing/command.ts';
 import { command, flag, text } from '../../parsing/command.ts';
@@ -36,15 +38,19 @@ export const COMPLETE_COMMAND: Command = command({
     const { course } = readPolicy(folder);
     requireListed(parseLabs(named), course);
     const author = { by: nameOf(by), at: now() };
-    const record = (book: Book): void => {
+    const record = (book: Book): StudentLab[] => {
       const labs = labIds(named).map((lab) => concerned(book, lab, student, remove));
-      for (const own of labs) recordCompletion(book, own, author, remove);
+      return labs.flatMap((own) => recordCompletion(book, own, author, remove, student !== undefined));
     };
     const whyNothing = remove
       ? 'no such work is marked as complete'
-      : 'no more work is awaited, unless an extension or resit still runs';
-    decideAndPrint(folder, WHOLE_CLASS, (read) => record(read()), whyNothing);
-    return 0;
+      : 'no more work is awaited, unless an extension or resit still runs, or a download is missing';
+    const { result: leftOut } = decideAndPrint(folder, WHOLE_CLASS, (read) => record(read()), whyNothing);
+    for (const [lab, own] of groupBy(leftOut, ({ work }) => work.lab))
+      console.log(
+        `${labName(lab)} stays open for ${someNames(own.map(({ login }) => login))}, whom the last download doesn't cover. Collect one of the whole class, or name a student with --student.`,
+      );
+    return leftOut.length > 0 ? 1 : 0;
   },
 });
 

@@ -109,6 +109,13 @@ export function completionKey(assessment: LabAssessment): string {
 
 const confirmationsOf = oncePerBook(({ confirmations }) => byLogin(confirmations));
 
+/** Whether staff said that no more work will come from one of these students, or from anyone if none is known. It may have come since. */
+export function wasCompleted(book: Book, lab: string, logins: readonly string[]): boolean {
+  const rows =
+    logins.length === 0 ? book.confirmations : logins.flatMap((login) => confirmationsOf(book)(login));
+  return rows.some((row) => row.lab === lab && row.anomaly.startsWith('no-more-work '));
+}
+
 /** Whether staff said that no more work will come, and none was accepted since. */
 export function isComplete(book: Book, { login, assessment, work }: StudentLab): boolean {
   const hasWorkSince = (time: number): boolean =>

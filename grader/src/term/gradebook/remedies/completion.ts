@@ -1,5 +1,6 @@
 import { parseLabId } from '../../../course/policy/lab-id.ts';
 import { completionKey } from '../age/sources.ts';
+import { isLeftOut } from '../attention/downloads/left-out.ts';
 import type { Book } from '../book/book.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { readDecidedTable } from '../tables/decided.ts';
@@ -10,13 +11,20 @@ import { linesOf, replaceRows } from './edit.ts';
 
 const FILE = 'confirmations.csv';
 
-/** Records that no more work will come in these labs of students, or takes that back. Call it within `changeFolder`. */
+/**
+ * Records that no more work will come in these labs of students, or takes that back. Unless staff have named them, it skips those whom
+ * the last download doesn't cover, and returns them. Call it within `changeFolder`.
+ */
 export function recordCompletion(
-  { folder, enrollment }: Book,
-  own: readonly StudentLab[],
+  book: Book,
+  all: readonly StudentLab[],
   { by, at }: Author,
   shouldRemove: boolean,
-): void {
+  areNamed = false,
+): StudentLab[] {
+  const { folder, enrollment } = book;
+  const leftOut = shouldRemove || areNamed ? [] : all.filter((one) => isLeftOut(book, one));
+  const own = all.filter((one) => !leftOut.includes(one));
   const rows = own.map(({ login, assessment }) => ({
     lab: assessment.lab,
     login,
@@ -39,4 +47,5 @@ export function recordCompletion(
     edits.flatMap(linesOf).map((line) => ({ ...line, by, at })),
     () => {},
   );
+  return leftOut;
 }

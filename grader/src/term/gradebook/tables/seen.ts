@@ -16,11 +16,13 @@ const Line = z.strictObject({
   /**
    * `github` and `download` are sources of work. `checks`: the lab was graded. `pages`: a release was published. `notices`: so were verdicts and costs.
    * `handout`: the lab has repositories that the tool didn't create. `inherited`, `upgraded`, `before-9`, `typed-before-10` and `before-11`: see `results/inherited.ts`.
+   * `covered`: the last download that covered this owner was collected. The line without an owner is about the lab's last download.
    * `news`: see `status/heard.ts`. `failed`: `deadline` couldn't do these `tasks`.
    */
   what: z.enum([
     'github',
     'download',
+    'covered',
     'checks',
     'pages',
     'notices',
@@ -36,7 +38,7 @@ const Line = z.strictObject({
   /** Without an owner, the line only says that the lab has this source. */
   owner: z.string().optional(),
   at: z.iso.datetime().optional(),
-  /** Identifies the download, or what the pages show. */
+  /** Identifies the download, those whom it covers, or what the pages show. */
   hash: z.string().optional(),
   tasks: z.array(z.string()).optional(),
   /** `at` is only the date of a file, so it makes no grade final. */

@@ -37,8 +37,10 @@ const UploadNote = z.object({
   isTimeAssumed: z.boolean(),
   /** The highest id of its files in Canvas. Later files get higher ids, but students can also submit old files. */
   fileId: z.number().optional(),
-  /** The user under whom Canvas lists the file with `fileId`, and the name of that file. */
-  canvas: z.object({ userId: z.string().regex(/^\d+$/), file: z.string() }).optional(),
+  /** The user under whom Canvas lists the file with `fileId`, and the name of that file. Without `hasOwnName`, it may be a group's. */
+  canvas: z
+    .object({ userId: z.string().regex(/^\d+$/), file: z.string(), hasOwnName: z.boolean().optional() })
+    .optional(),
   isLate: z.boolean(),
   isDraft: z.boolean(),
   /** Why some of its files are missing. */
