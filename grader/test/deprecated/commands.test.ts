@@ -61,7 +61,7 @@ it.each([
 
 it.each([
   ['grade seeds --labs 3 --lab 4', 'either --lab or --labs'],
-  ['grade archive', 'required argument: to'],
+  ['grade purge', 'required argument: before'],
   ['grade batch --yes', 'require `purge`'],
   ['grade batch --audience student', "can't be used with batch"],
   ['handout --out x --date soon', '--date requires a date'],

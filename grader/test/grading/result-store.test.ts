@@ -161,3 +161,7 @@ describe('grading again', () => {
     expect(lines.join()).not.toMatch(/ada|bob|aaa|80|60/);
   });
 });
+
+it('refuses a folder of results in the course', () => {
+  expect(() => ResultStore.at(join(import.meta.dirname, 'results'))).toThrow(/inside the repository/);
+});
