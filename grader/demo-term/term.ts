@@ -8,6 +8,7 @@ import { demoFolder } from '../src/course-container.ts';
 import { TERM_FILES } from '../src/term/gradebook/actions/archive.ts';
 import { readBook } from '../src/term/gradebook/book/book.ts';
 import { outsideRepository } from '../src/term/gradebook/folder/location.ts';
+import { SYNTHETIC_MARKER } from '../src/term/gradebook/folder/term-record.ts';
 import { readPolicy } from '../src/term/gradebook/tables/policy.ts';
 import { termOf } from '../src/term/gradebook/term.ts';
 import { batch } from '../src/term/grading/batch.ts';
@@ -19,12 +20,9 @@ import { planTerm, type TermPlan, type TermSize } from './plan.ts';
 import { type Pushed, writePrivateFolder } from './private-folder.ts';
 import { type TermLab, termLabs } from './samples.ts';
 
-/** A folder with this file contains a synthetic term and can be replaced. */
-const MARKER = '.synthetic-term';
-
 /** What else commands write in a private folder. Starting over deletes these, and keeps all other files. */
 const OTHER_TERM_FILES =
-  /^(results|repositories|uploads|starter-code|report|oral|similarity|feedback|(course|format|released-course)\.json|declined-rules\.jsonl)$/;
+  /^(results|repositories|uploads|starter-code|report|oral|similarity|feedback|(course|format|released-course|term)\.json|declined-rules\.jsonl)$/;
 
 /**
  * Creates a synthetic term in `folder`, without results, and returns the pushes of its students. Throws `UsageError` if the folder
@@ -37,7 +35,7 @@ export function createTerm(
   size: TermSize,
   plan: TermPlan = planTerm(course, labs, size),
 ): readonly Pushed[] {
-  const marker = join(folder, MARKER);
+  const marker = join(folder, SYNTHETIC_MARKER);
   if (existsSync(folder) && readdirSync(folder).length > 0 && !existsSync(marker)) {
     throw new UsageError(
       `${folder} contains files that are not from a synthetic term. Choose another folder with --out.`,
@@ -73,7 +71,8 @@ export async function demoTerm(
   if (missing.length > 0)
     console.log(`Without submissions, because they are not in this repository: ${missing.join(', ')}.`);
   createTerm(folder, course, labs, size);
-  await batch(course, { private: folder, sandbox, pseudonyms: false });
+  // The results that a synthetic term keeps are no reason to ask about its checks.
+  await batch(course, { private: folder, sandbox, pseudonyms: false, ask: async () => true });
   const book = readBook(folder, course);
   const examined = examinedStudent(termOf(book));
   if (examined !== undefined) {

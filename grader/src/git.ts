@@ -51,6 +51,16 @@ export function git(folder: string, args: readonly string[], options: GitOptions
   }
 }
 
+/** Like `git`, but undefined if git fails, as it does outside a repository. */
+export function ifInGit(folder: string, ...args: string[]): Buffer | undefined {
+  try {
+    return git(folder, args);
+  } catch (error) {
+    if (error instanceof GitError) return undefined;
+    throw error;
+  }
+}
+
 function runOnce(folder: string, args: readonly string[], { input, env, timeoutMs = 0 }: GitOptions): Buffer {
   const { status, stdout, stderr, error } = spawnSync('git', [...settingOptions(), ...args], {
     cwd: folder,

@@ -64,11 +64,12 @@ it('a term of an earlier version is refused if the year has already changed', ()
   expect(() => readPolicy(folder)).toThrow(/another term/);
 });
 
-it('a limit that only a private course.json has causes a warning', () => {
-  const error = vi.fn();
-  vi.stubGlobal('console', { error });
-  readPolicy(term({ 'course.json': JSON.stringify({ ...JSON.parse(POLICY_2020), safetyLimit: true }) }));
-  expect(error).toHaveBeenCalledWith(expect.stringContaining('safetyLimit'));
+it('deadline names a private course.json that grades', async () => {
+  const log = vi.fn();
+  vi.stubGlobal('console', { log });
+  const folder = term({ 'course.json': POLICY_2020 });
+  await settleRules(folder, readPolicy(folder), undefined);
+  expect(log).toHaveBeenCalledWith(expect.stringMatching(/rules come from .*course\.json, not from labs/));
 });
 
 describe('an edit of the rules during the term', () => {

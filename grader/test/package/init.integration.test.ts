@@ -23,6 +23,15 @@ it('creates missing parents, and a course that installs its own copy of the tool
   expect(readdirSync(folder)).not.toContain('solutions-private');
 });
 
+it('gives each course an id of its own', async () => {
+  const ids = new Set();
+  for (const folder of [scratchFolder(), scratchFolder()]) {
+    await createCourse(folder, undefined, pack);
+    ids.add(JSON.parse(readFileSync(join(folder, 'vendor/course-id.json'), 'utf8')).id);
+  }
+  expect(ids.size).toBe(2);
+});
+
 it('fills an empty folder without replacing it', async () => {
   const folder = scratchFolder();
   const { ino } = statSync(folder);

@@ -295,6 +295,17 @@ it('refuses only the uncommitted edits that it would touch', async () => {
   expect(existsSync(join(course, 'vendor/before-update-1.zip'))).toBe(false);
 });
 
+it('gives a course an id if it has none, and then keeps it', async () => {
+  const staff = cloneOf(released);
+  const course = await courseOf(staff);
+  const path = 'vendor/course-id.json';
+  rmSync(join(course, path));
+  await update(course, staff);
+  const id = read(course, path);
+  await update(course, staff);
+  expect(read(course, path)).toBe(id);
+});
+
 it('saves an uncommitted tarball that it deletes, even if package.json names another', async () => {
   const staff = cloneOf(released);
   const course = await courseOf(staff);

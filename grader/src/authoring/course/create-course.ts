@@ -12,6 +12,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { toolRoot } from 'harness/runtime';
 import { displacedLabs } from '../../course/lab-folders.ts';
 import { writeTree } from '../../files/write.ts';
+import { COURSE_ID_FILE, newCourseIdText } from '../../term/gradebook/folder/course-id.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type CourseFiles, courseFiles, sourceOfLabs, TARBALL } from './course-files.ts';
 import { courseLock, LOCK_FILE } from './course-packages.ts';
@@ -32,7 +33,7 @@ export async function createCourse(
   const skipped = displacedLabs(sourceOfLabs(staff));
   if (skipped.length > 0) files.set(SKIPPED, formatSkipped(skipped));
   const tarball = await pack();
-  files.set(ORIGIN, originText(staff)).set(TARBALL, tarball);
+  files.set(ORIGIN, originText(staff)).set(TARBALL, tarball).set(COURSE_ID_FILE, newCourseIdText());
   files.set(LOCK_FILE, courseLock(String(files.get('package.json')), tarball));
   // Packing takes seconds.
   checkTarget(folder);

@@ -10,7 +10,7 @@ import * as z from 'zod';
 import { TOOL } from '../../course/tool.ts';
 import { formatJson, readJson } from '../../files/json.ts';
 import { withScratch } from '../../files/scratch.ts';
-import { GitError, git, line } from '../../git.ts';
+import { git, ifInGit, line } from '../../git.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type CourseFiles, courseFiles, readTree, TEMPLATE, tarballOf, treeOf } from './course-files.ts';
 import { namedTool } from './installed-tool.ts';
@@ -160,11 +160,4 @@ function unpack(archive: Buffer, hasSolutions: boolean): CourseFiles {
   });
 }
 
-export function ifInGit(folder: string, ...args: string[]): Buffer | undefined {
-  try {
-    return git(folder, args);
-  } catch (error) {
-    if (error instanceof GitError) return undefined;
-    throw error;
-  }
-}
+export { ifInGit };

@@ -4,6 +4,7 @@
  * `course-files.ts` says what a course gets today. `update-base.ts` rebuilds what it last got from us, with the lists of
  * `released.ts`. `merge-trees.ts` lets git merge both with the course's own files, and this file plans and writes the result.
  */
+
 import { existsSync, readdirSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { zipSync } from 'fflate';
@@ -12,6 +13,8 @@ import { OPTIONAL_LABS } from '../../course/optional-labs.ts';
 import { byLabNumber } from '../../course/policy/lab-id.ts';
 import { formatPaths, notCommitted } from '../../files/outputs.ts';
 import { writeFile } from '../../files/write.ts';
+import { ifInGit } from '../../git.ts';
+import { COURSE_ID_FILE, newCourseIdText } from '../../term/gradebook/folder/course-id.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { Packages } from '../lock-file.ts';
 import { placeContainerFiles } from './container-files.ts';
@@ -27,7 +30,7 @@ import { LOCK_FILE } from './course-packages.ts';
 import { hasConflict, mergeTrees, type Tree } from './merge-trees.ts';
 import { withMovedImports } from './moved-imports.ts';
 import { formatSkipped, readSkipped, SKIPPED } from './skipped-labs.ts';
-import { ifInGit, OLD_BASE, ORIGIN } from './update-base.ts';
+import { OLD_BASE, ORIGIN } from './update-base.ts';
 
 export interface FileUpdate {
   readonly path: string;
@@ -192,6 +195,7 @@ export function applyUpdate(
   writeFile(join(root, 'package.json'), packages.manifest);
   if (skipped.length > 0) writeFile(join(root, SKIPPED), formatSkipped(skipped));
   else rmSync(join(root, SKIPPED), { force: true });
+  if (!existsSync(join(root, COURSE_ID_FILE))) writeFile(join(root, COURSE_ID_FILE), newCourseIdText());
   writeFile(join(root, ORIGIN), origin);
   for (const path of [OLD_BASE, ...tarballsIn(root)])
     if (path !== TARBALL) rmSync(join(root, path), { force: true });

@@ -16,6 +16,7 @@ import { listFiles } from '../../files/list.ts';
 import { readText } from '../../files/text.ts';
 import { plainText } from '../../plain-text.ts';
 import { keepHandedOut } from '../../submissions/starter-history.ts';
+import type { TermRules } from '../../term/gradebook/age/student-rules.ts';
 import { UsageError } from '../../usage-error.ts';
 import { withCoursePassages } from './course-passages.ts';
 import { editorSettings } from './editor-settings.ts';
@@ -42,18 +43,22 @@ export interface Edition {
 }
 
 /** The files of an assignment repository that students will get. Their starter code is recorded as handed out. */
-export async function handoutTree(root: string, labs: readonly Lab[]): Promise<Tree> {
-  const tree = assignmentTree(root, labs);
+export async function handoutTree(root: string, labs: readonly Lab[], term?: TermRules): Promise<Tree> {
+  const tree = assignmentTree(root, labs, term);
   keepHandedOut(root, labs);
   return tree;
 }
 
-/** Creates the files of the assignment repository for `labs` of the course `root`. The same input gives the same bytes. */
-export function assignmentTree(root: string, labs: readonly Lab[]): Tree {
-  const rules = rulesPage(readAnnouncedCourse(readText(join(root, COURSE), 'json'), COURSE));
+/**
+ * Creates the files of the assignment repository for `labs` of the course `root`. The rules of a `term` replace those of the course.
+ * The same input gives the same bytes.
+ */
+export function assignmentTree(root: string, labs: readonly Lab[], term?: TermRules): Tree {
+  const { path, text } = term ?? { path: COURSE, text: readText(join(root, COURSE), 'json') };
+  const rules = rulesPage(readAnnouncedCourse(text, path));
   return repositoryTree(root, labs, {
     ownFiles: new Map([
-      [COURSE, readFileSync(join(root, COURSE))],
+      [COURSE, Buffer.from(text)],
       ['RULES.md', Buffer.from(rules)],
     ]),
     commands: ['feedback', 'test'],

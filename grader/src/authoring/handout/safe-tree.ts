@@ -1,5 +1,7 @@
 import type { Tree } from '../../course/assignment-manifest.ts';
 import type { Lab } from '../../course/catalogue.ts';
+import { termRules } from '../../term/gradebook/age/student-rules.ts';
+import { privateFolderPath } from '../../term/gradebook/folder/location.ts';
 import { UsageError } from '../../usage-error.ts';
 import { handoutTree } from './contents.ts';
 import { findLeaks, type Leak } from './leak-scan.ts';
@@ -13,7 +15,7 @@ export async function safeHandoutTree(
   labs: readonly Lab[],
   privateFolder: string | undefined,
 ): Promise<Tree> {
-  const tree = await handoutTree(root, labs);
+  const tree = await handoutTree(root, labs, termRules(privateFolderPath(privateFolder)));
   rejectLeaks(findLeaks(tree, readSecrets(root, privateFolder)));
   return tree;
 }

@@ -18,6 +18,7 @@ import { rowsThatCount } from '../gradebook/book/pending.ts';
 import { privateFolderAt } from '../gradebook/folder/location.ts';
 import { loadResult, readResultFile, withoutTraces } from '../gradebook/results/result-file.ts';
 import { readGroups } from '../gradebook/tables/groups.ts';
+import { requireOwnCourse } from '../gradebook/tables/policy.ts';
 import { drawSeeds, type LabSeeds, readSecrets } from '../gradebook/tables/seeds.ts';
 import { folderName, type SubmissionRow } from '../gradebook/tables/submissions.ts';
 import { groupBy } from '../lookup.ts';
@@ -27,9 +28,10 @@ import { type Batch, rowsToSearch, searchRows } from './batch-search.ts';
 import { Cache, whyGradeAgain } from './cache.ts';
 import { type Alone, gradeLab } from './grade.ts';
 import { type Provenance, reusedResult, type Terms } from './official-result.ts';
-import { recordChecks, rowsToGrade } from './outdated.ts';
+import { rowsToGrade } from './outdated.ts';
 import { BatchProgress, type Ended } from './progress.ts';
 import { pseudonyms } from './pseudonyms.ts';
+import { type Ask, adoptChecksFor, askingAboutChecks, checksOf } from './replaced-checks.ts';
 import { formatKept } from './replacement.ts';
 import { pathOf } from './result-path.ts';
 import { ResultStore, readExisting } from './result-store.ts';
@@ -52,6 +54,8 @@ interface BatchOptions {
   readonly pseudonyms: boolean;
   /** Grade only these rows of submissions.csv, by their source. Otherwise, those that count are graded first. */
   readonly only?: ReadonlySet<string>;
+  /** Without it, checks that the term has replaced are refused. */
+  readonly ask?: Ask;
 }
 
 /**
@@ -65,6 +69,7 @@ export async function batch(course: Course, options: BatchOptions): Promise<numb
 
 async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchOptions): Promise<number> {
   const folder = privateFolderAt(options.private);
+  requireOwnCourse(folder);
   const labs = new Map(chosen.map((lab) => [lab.manifest.id, lab]));
   const submitted = readRows(folder, course);
   const isWanted = options.student === undefined ? () => true : isWorkOf(folder, course, options.student);
@@ -77,13 +82,9 @@ async function gradeRows(course: Course, chosen: readonly Lab[], options: BatchO
   const seeds = seedsFor(folder, [...new Set(all.map((row) => row.lab))], options);
   const store = options.out === undefined ? ResultStore.ofTerm(folder) : ResultStore.at(options.out, folder);
   const out = resolve(store.folder);
+  const checks = checksOf(chosen.filter(({ manifest }) => rows.some((row) => row.lab === manifest.id)));
+  await askingAboutChecks(options.ask, () => adoptChecksFor(store, checks));
   store.change(() => makeFolder(out));
-  if (options.out === undefined)
-    recordChecks(
-      folder,
-      course,
-      chosen.filter(({ manifest }) => rows.some((row) => row.lab === manifest.id)),
-    );
   const hash = toolHash();
   const termsOf = (lab: Lab): Terms => ({
     sandbox: options.sandbox,

@@ -5,6 +5,7 @@ import { isFinal } from '../../judging/result/final.ts';
 import { type Result, StoredResult } from '../../judging/result/schema.ts';
 import { counted } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
+import { checksHere } from '../gradebook/age/results.ts';
 import { privateFolderAt } from '../gradebook/folder/location.ts';
 import {
   type Conditions,
@@ -19,7 +20,9 @@ import {
   resultFilesIn,
   withoutTraces,
 } from '../gradebook/results/result-file.ts';
+import { readCourseOf } from '../gradebook/tables/policy.ts';
 import { mergePseudonyms } from './pseudonyms.ts';
+import { adoptChecksFor, type Checks } from './replaced-checks.ts';
 import { reasonToKeep } from './replacement.ts';
 import { resultId, resultPath } from './result-path.ts';
 import { ResultStore, readExisting } from './result-store.ts';
@@ -29,7 +32,8 @@ import { describeChanges } from './score-changes.ts';
  * `npm run grade -- merge DIR…`: merges the results of shards into the private folder (or `--out`). All
  * results are compared with each other and with existing ones before any is written. A provisional or
  * unreadable result never replaces a final one. Throws `UsageError` for invalid results, for contradictory
- * results of the same submission, and for results of a lab that were graded differently.
+ * results of the same submission, for results of a lab that were graded differently, and for checks that
+ * the term has replaced.
  */
 export function merge(
   folders: readonly string[],
@@ -43,6 +47,7 @@ export function merge(
       : ResultStore.at(options.out);
   const found = readShards(folders);
   const summary = store.change(() => {
+    adoptChecksFor(store, checksIn(found, store.term));
     const text = writeAll(store, found);
     mergePseudonyms(folders, store.folder);
     return text;
@@ -80,6 +85,19 @@ function readShards(folders: readonly string[]): ReadonlyMap<string, Found> {
     }
   }
   return found;
+}
+
+/** The results of a lab all have the same checks. Those without the hidden ones replace no official result. */
+function checksIn(found: ReadonlyMap<string, Found>, term: string | undefined): Checks[] {
+  if (term === undefined) return [];
+  const course = readCourseOf(term);
+  const byLab = new Map([...found.values()].map(({ result }) => [result.lab.id, result]));
+  return [...byLab].flatMap(([lab, { scope, grading }]) => {
+    const hash = grading?.hashes.checks;
+    return scope === 'all' && hash !== undefined
+      ? { lab, hash, isHere: hash === checksHere(course, lab) }
+      : [];
+  });
 }
 
 /** Returns a summary. */

@@ -122,11 +122,15 @@ function actionsOf(play: Play): [RegExp, Action][] {
 
 /** Without the progress of grading, which depends on the machine, and without random ids and checksums. */
 function steadyLines(output: string): string[] {
-  return output
-    .replace(/^(\d+\/\d+ {2}lab|\d+ submissions?( to grade| would pass|:)).*\n/gm, '')
-    .replace(/(--basis |\ba\d+-)[\w-]+/g, '$1…')
-    .replace(/^\n+|\n+$/g, '')
-    .split('\n');
+  return (
+    output
+      .replace(/^(\d+\/\d+ {2}lab|\d+ submissions?( to grade| would pass|:)).*\n/gm, '')
+      // Unlike most real terms, those of the model have a private course.json.
+      .replace(/^Note: this term's rules come from .*\n/gm, '')
+      .replace(/(--basis |\ba\d+-)[\w-]+/g, '$1…')
+      .replace(/^\n+|\n+$/g, '')
+      .split('\n')
+  );
 }
 
 /** Returns the transcript with today's output. It starts with `default term`, or a line such as `term on github with lab3 lab4`. */

@@ -11,7 +11,7 @@ import { readManifest, updateHandout } from '../../../authoring/handout/update.t
 import { requireSiteFolder, writeSite } from '../../../authoring/site/site-folder.ts';
 import { INDEX, siteTree } from '../../../authoring/site/site-tree.tsx';
 import type { Tree } from '../../../course/assignment-manifest.ts';
-import { type Lab, readLab } from '../../../course/catalogue.ts';
+import { type Lab, readLabOf } from '../../../course/catalogue.ts';
 import { FILE, readCourseHere } from '../../../course/course-here.ts';
 import { parseLabs } from '../../../course/parse-labs.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
@@ -20,6 +20,8 @@ import { isInside, realPath } from '../../../files/real-path.ts';
 import { writeFolder } from '../../../files/write.ts';
 import { git, line } from '../../../git.ts';
 import { counted } from '../../../plain-text.ts';
+import { announceTermRules, type TermRules } from '../../../term/gradebook/age/student-rules.ts';
+import { privateFolderPath } from '../../../term/gradebook/folder/location.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type GradescopeOptions, gradescopeCommand } from './gradescope.ts';
 
@@ -46,14 +48,15 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
   if (options.site !== undefined && other !== undefined)
     throw new UsageError(`--site and --${other} exclude each other. Use only one.`);
   if (options.gradescope === true) return gradescopeCommand(root, options);
-  if (options.update !== undefined) return updateCommand(root, resolve(options.update), options);
+  const term = announceTermRules(privateFolderPath(options.private));
+  if (options.update !== undefined) return updateCommand(root, resolve(options.update), options, term);
   const { numbers, notes } =
     options.labs === undefined
-      ? listedLabs()
-      : { numbers: requireListed(parseLabs(options.labs)), notes: [] };
-  const labs = numbers.map(readLab);
+      ? listedLabs(term?.course)
+      : { numbers: requireListed(parseLabs(options.labs), term?.course), notes: [] };
+  const labs = labsOf(numbers, term);
   if (options.site !== undefined) {
-    const summary = createSite(root, resolve(options.site), labs, options.private);
+    const summary = createSite(root, resolve(options.site), labs, options.private, term);
     console.log([...notes, summary].join('\n'));
     return 0;
   }
@@ -64,7 +67,7 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
   }
   const out = resolve(options.out);
   checkOutputFolder(out, root);
-  const tree = await handoutTree(root, labs);
+  const tree = await handoutTree(root, labs, term);
   const secrets = readSecrets(root, options.private);
   const write = (folder: string) => {
     writeRepository(folder, tree, commitMessage(tree, labs), options.date);
@@ -79,24 +82,36 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
   return 0;
 }
 
+function labsOf(numbers: readonly number[], term: TermRules | undefined): Lab[] {
+  const course = term?.course ?? readCourseHere();
+  return numbers.map((number) => readLabOf(course, number));
+}
+
 /** `npm run handout -- --site DIR`. Returns what to tell the user. */
 function createSite(
   root: string,
   folder: string,
   labs: readonly Lab[],
   privateFolder: string | undefined,
+  term: TermRules | undefined,
 ): string {
   requireFolderOutside(folder, root);
   requireSiteFolder(folder);
-  const assignment = assignmentTree(root, labs);
-  const site = siteTree(readCourseHere().title, labs, assignment, readSecrets(root, privateFolder));
+  const assignment = assignmentTree(root, labs, term);
+  const { title } = term?.course ?? readCourseHere();
+  const site = siteTree(title, labs, assignment, readSecrets(root, privateFolder));
   writeSite(folder, site);
   const shown = relative(process.cwd(), folder) || '.';
   return `${shown}: ${labs.map(({ manifest }) => manifest.id).join(', ')}, ${counted(site.size, 'page')}\nOpen this page in a browser:  ${join(shown, INDEX)}`;
 }
 
 /** `npm run handout -- --update DIR`: updates the labs that the clone has, and adds those in `--lab`. */
-async function updateCommand(root: string, folder: string, options: HandoutOptions): Promise<number> {
+async function updateCommand(
+  root: string,
+  folder: string,
+  options: HandoutOptions,
+  term: TermRules | undefined,
+): Promise<number> {
   if (options.out !== undefined) throw new UsageError('--out and --update exclude each other. Use only one.');
   requirePlainClone(folder);
   const { labs: present, isSelfStudy } = readManifest(folder);
@@ -104,16 +119,19 @@ async function updateCommand(root: string, folder: string, options: HandoutOptio
     throw new UsageError(
       `${folder} belongs to no course, because \`learn\` made it. Run \`learn\` on it to update it.`,
     );
-  const requested = options.labs === undefined ? [] : requireListed(parseLabs(options.labs));
+  const requested = options.labs === undefined ? [] : requireListed(parseLabs(options.labs), term?.course);
   const { labs, added, removed } = labsAfterUpdate(
     present,
     requested.map((number) => `lab${number}`),
+    term?.course,
   );
-  const tree = await safeHandoutTree(root, labs.map(labNumber).map(readLab), options.private);
+  const tree = await safeHandoutTree(root, labsOf(labs.map(labNumber), term), options.private);
   const update = updateHandout(folder, tree, options.date, options.message);
   for (const id of added) console.log(`Added ${labName(id)}.`);
   for (const id of removed)
-    console.log(`Removed ${labName(id)}, because ${FILE} no longer lists it. The students' own files stay.`);
+    console.log(
+      `Removed ${labName(id)}, because ${term?.path ?? FILE} no longer lists it. The students' own files stay.`,
+    );
   for (const path of update.skippedStarterCode) {
     console.log(`Not updated, because it belongs to the student: ${path}`);
   }
@@ -128,7 +146,7 @@ async function updateCommand(root: string, folder: string, options: HandoutOptio
   return 0;
 }
 
-function commitMessage(tree: Tree, labs: readonly ReturnType<typeof readLab>[]): string {
+function commitMessage(tree: Tree, labs: readonly Lab[]): string {
   const content = sha256([...tree].map(([path, bytes]) => `${path} ${sha256(bytes)}\n`).join(''));
   return `Add ${labs.map(({ manifest: { id } }) => labName(id)).join(', ')}\n\nContent ${content}`;
 }

@@ -9,10 +9,11 @@ import { sourcesOf } from '../../../term/gradebook/age/sources.ts';
 import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { subjectsOf } from '../../../term/gradebook/remedies/action.ts';
-import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
+import { readPolicy, requireCurrentTerm } from '../../../term/gradebook/tables/policy.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, flag, text } from '../../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../../parsing/options.ts';
+import { askInTerminal } from '../ask.ts';
 import { decideAndPrint, printLines, printOpenCases } from './decision.ts';
 
 export const APPROVE_COMMAND: Command = command({
@@ -66,6 +67,7 @@ async function fetchEarlyWork(book: Book, name: string, lab: string): Promise<vo
   const number = labNumber(lab);
   const sandbox = 'bubblewrap';
   try {
+    requireCurrentTerm(folder);
     await collectSubmissions(connect(), organization, book, readLabOf(course, number), owner);
     const only = rowsToGrade(openBook(folder, course, { withChoices: false }), [lab], sandbox);
     if (only.size > 0)
@@ -76,6 +78,7 @@ async function fetchEarlyWork(book: Book, name: string, lab: string): Promise<vo
         sandbox,
         pseudonyms: false,
         only,
+        ask: askInTerminal,
       });
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;

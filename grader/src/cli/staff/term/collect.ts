@@ -15,6 +15,7 @@ import { listFindings } from '../../../term/gradebook/attention/list.ts';
 import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
+import { requireCurrentTerm } from '../../../term/gradebook/tables/policy.ts';
 import { drawSeeds } from '../../../term/gradebook/tables/seeds.ts';
 import { unlessInvalid } from '../../../usage-error.ts';
 import { printAttention } from './attention.ts';
@@ -37,9 +38,10 @@ export async function collectCommand(
   options: CollectOptions,
   variables?: Readonly<Record<string, string | undefined>>,
 ): Promise<number> {
+  const folder = privateFolderAt(options.private);
+  requireCurrentTerm(folder);
   const labs = options.labs.map((number) => readLabOf(course, number));
   requireListed(options.labs, course);
-  const folder = privateFolderAt(options.private);
   const { from, times } = options;
   let needsReview = false;
   if (from === undefined) {

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { FILE, readCourseHere } from '../../../course/course-here.ts';
+import { readCourseHere } from '../../../course/course-here.ts';
 import { now } from '../../../files/times.ts';
 import { counted, plainText } from '../../../plain-text.ts';
 import { settingName } from '../../../term/gradebook/age/rule-changes.ts';
@@ -9,8 +9,15 @@ import {
   formatChanges,
   readEditedRules,
 } from '../../../term/gradebook/age/rules.ts';
+import { formatRulesNote } from '../../../term/gradebook/age/student-rules.ts';
 import { openBook, PrivateFolderError } from '../../../term/gradebook/book/book.ts';
-import { DECLINED_RULES, type Policy, readPolicy } from '../../../term/gradebook/tables/policy.ts';
+import {
+  DECLINED_RULES,
+  hasSavedRules,
+  ownPolicyFile,
+  type Policy,
+  readPolicy,
+} from '../../../term/gradebook/tables/policy.ts';
 import { termOf } from '../../../term/gradebook/term.ts';
 import { groupBy } from '../../../term/lookup.ts';
 import { startRecords } from '../../../term/status/heard.ts';
@@ -23,6 +30,8 @@ export async function settleRules(
   policy: Policy,
   ask: typeof askInTerminal | undefined,
 ): Promise<Policy> {
+  const own = ownPolicyFile(folder);
+  if (own !== undefined && !hasSavedRules(folder)) console.log(formatRulesNote(own));
   const { undecided, declined } = readEditedRules({ folder, course: policy.course, now: now() });
   if (declined.length > 0)
     console.log(
@@ -41,7 +50,7 @@ export async function settleRules(
     console.log('This term now has these rules.');
   } else {
     declineChanges(folder, undecided);
-    console.log(`This term keeps its rules, but labs that you hand out show those in ${FILE}.`);
+    console.log('This term keeps its rules, and so do the labs that you hand out.');
     console.log(`To be asked again, delete the lines in ${join(folder, DECLINED_RULES)}.`);
   }
   return readPolicy(folder);

@@ -3,22 +3,44 @@
 import { readLabOf } from '../../../course/catalogue.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
-import { isPastTerm } from '../../../term/gradebook/age/results.ts';
-import { seenIn } from '../../../term/gradebook/age/sources.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
 import { batch } from '../../../term/grading/batch.ts';
-import { recordChecks } from '../../../term/grading/outdated.ts';
+import { type Ask, adoptChecks, askingAboutChecks, checksOf } from '../../../term/grading/replaced-checks.ts';
 import type { Agenda } from '../../../term/status/agenda.ts';
 import { labsIn } from '../../../term/status/step.ts';
+import { UsageError } from '../../../usage-error.ts';
 
-/** A result can show that another push matters too, so this goes on until each needed row has had its turn. */
+/** A lab whose checks were refused is left out of the run. This throws `UsageError` for it after grading the others. */
 export async function gradeAgenda(
   agenda: Agenda,
   openBook: () => Book,
   sandbox: Sandbox['kind'],
+  ask?: Ask,
 ): Promise<void> {
   const book = openBook();
-  noteChecks(book, agenda);
+  const refusals: string[] = [];
+  for (const lab of agenda.labs) {
+    if (!book.work.some((one) => one.lab === lab && one.pushes.length > 0)) continue;
+    const checks = checksOf([readLabOf(book.course, labNumber(lab))]);
+    try {
+      await askingAboutChecks(ask, () => adoptChecks(book.folder, checks));
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      refusals.push(error.message);
+      agenda.leaveOut(lab);
+    }
+  }
+  await gradeNeededRows(book, agenda, openBook, sandbox);
+  if (refusals.length > 0) throw new UsageError(refusals.join('\n'));
+}
+
+/** A result can show that another push matters too, so this goes on until each needed row has had its turn. */
+async function gradeNeededRows(
+  book: Book,
+  agenda: Agenda,
+  openBook: () => Book,
+  sandbox: Sandbox['kind'],
+): Promise<void> {
   const steps = agenda.toGrade(openBook(), sandbox);
   if (steps.length === 0) return;
   const labs = labsIn(steps).map(labNumber).join();
@@ -36,24 +58,4 @@ export async function gradeAgenda(
     const left = rows.length === 0 ? [] : agenda.toGrade(openBook(), sandbox);
     rows = left.flatMap((step) => step.rows).filter((row) => !done.has(row));
   } while (rows.length > 0);
-}
-
-function noteChecks(book: Book, agenda: Agenda): void {
-  const labs = agenda.labs.filter((lab) => book.work.some((one) => one.lab === lab && one.pushes.length > 0));
-  if (labs.length === 0) return;
-  if (isPastTerm(book.course))
-    console.log(
-      'Note: labs/course.json has the dates of a later term, so changed checks outdate no result of this one.',
-    );
-  // From now on, results of earlier releases are compared with today's checks too.
-  const unnoted = labs.filter((lab) =>
-    seenIn(book)
-      .of(lab, '')
-      .every(({ what }) => what !== 'checks'),
-  );
-  recordChecks(
-    book.folder,
-    book.course,
-    unnoted.map((lab) => readLabOf(book.course, labNumber(lab))),
-  );
 }

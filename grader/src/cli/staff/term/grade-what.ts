@@ -3,8 +3,10 @@ import { hasSockets, listedLabNumbers, readLabOf } from '../../../course/catalog
 import { parseLabs } from '../../../course/parse-labs.ts';
 import type { Course } from '../../../course/policy/course.ts';
 import { privateFolderAt, privateFolderPath } from '../../../term/gradebook/folder/location.ts';
-import { readCourseOf } from '../../../term/gradebook/tables/policy.ts';
+import { readCourseOf, requireOwnCourse } from '../../../term/gradebook/tables/policy.ts';
+import { askingAboutChecks } from '../../../term/grading/replaced-checks.ts';
 import { UsageError } from '../../../usage-error.ts';
+import { askInTerminal } from '../ask.ts';
 import { type GradeOptions, gradeCommand } from './grade.ts';
 import { printNextStep } from './status.ts';
 
@@ -64,13 +66,16 @@ export async function gradeWhat(options: WhatOptions): Promise<number> {
         if (isGiven) throw new UsageError(`--${name} can't be used with batch.`);
       }
       const { batch } = await import('../../../term/grading/batch.ts');
-      const exitCode = await batch(readCourseOf(privateFolderPath(options.private)), options);
+      const exitCode = await batch(readCourseOf(privateFolderPath(options.private)), {
+        ...options,
+        ask: askInTerminal,
+      });
       if (options.out === undefined && !options.pseudonyms) printNextStep(options);
       return exitCode;
     }
     case 'merge': {
       const { merge } = await import('../../../term/grading/merge.ts');
-      const exitCode = await merge(rest, options);
+      const exitCode = await askingAboutChecks(askInTerminal, () => merge(rest, options));
       if (options.out === undefined) printNextStep(options);
       return exitCode;
     }
@@ -78,6 +83,7 @@ export async function gradeWhat(options: WhatOptions): Promise<number> {
       const { drawSeeds } = await import('../../../term/gradebook/tables/seeds.ts');
       const named = options.labs === undefined ? undefined : parseLabs(options.labs);
       const folder = privateFolderAt(options.private);
+      requireOwnCourse(folder);
       const labs = (named ?? listedLabNumbers(readCourseOf(folder))).map((number) => `lab${number}`);
       drawSeeds(folder, labs);
       console.log(`${folder} has secret seeds for ${labs.join(', ')}.`);

@@ -21,9 +21,11 @@ import { UnavailableSubmission, UnreadableSubmission, unreadable } from '../../.
 import { privateFolderPath } from '../../../term/gradebook/folder/location.ts';
 import { needsSearch } from '../../../term/gradebook/results/conditions.ts';
 import { findIdentical, formatIdentical } from '../../../term/gradebook/results/identical.ts';
+import { requireOwnCourse } from '../../../term/gradebook/tables/policy.ts';
 import { drawSeeds } from '../../../term/gradebook/tables/seeds.ts';
 import { gradeLab } from '../../../term/grading/grade.ts';
 import type { Provenance, Terms } from '../../../term/grading/official-result.ts';
+import { adoptChecksFor, askingAboutChecks, checksOf } from '../../../term/grading/replaced-checks.ts';
 import { formatKept } from '../../../term/grading/replacement.ts';
 import { pathOf } from '../../../term/grading/result-path.ts';
 import { ResultStore } from '../../../term/grading/result-store.ts';
@@ -34,6 +36,7 @@ import { type Terminal, terminalOf } from '../../../terminal-text.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Audience, shownTo, writeForStudent } from '../../deprecated/audience.ts';
 import { exitCode } from '../../student/lab.ts';
+import { askInTerminal } from '../ask.ts';
 
 export interface GradeOptions {
   readonly submissions: readonly string[];
@@ -64,6 +67,9 @@ async function gradeAll(course: Course, labs: readonly Lab[], options: GradeOpti
   for (const path of options.submissions) kindOf(path);
   if (options.sandbox !== 'none') checkPermissions(options.submissions);
   const store = options.out === undefined ? undefined : ResultStore.at(options.out);
+  requireOwnCourse(privateFolderPath(options.private));
+  if (store !== undefined)
+    await askingAboutChecks(askInTerminal, () => adoptChecksFor(store, checksOf(labs)));
   const terminal = terminalOf(process.stdout);
   return withSandbox(
     options.sandbox,

@@ -6,7 +6,7 @@ import { earlyQuestion } from '../../../term/gradebook/age/early.ts';
 import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { changeFolder } from '../../../term/gradebook/tables/change.ts';
-import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
+import { readPolicy, requireOwnCourse } from '../../../term/gradebook/tables/policy.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, flag } from '../../parsing/command.ts';
 import { BY, LABS, labIds, nameOf, PRIVATE } from '../../parsing/options.ts';
@@ -42,6 +42,7 @@ export const RELEASE_COMMAND: Command = command({
   }),
   run: async ({ lab, by, reveal, early, private: named }) => {
     const folder = privateFolderAt(named);
+    requireOwnCourse(folder);
     const open = (): Book => openBook(folder, readPolicy(folder).course);
     const labs = labIds(lab);
     const before = open();

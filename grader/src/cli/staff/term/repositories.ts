@@ -27,10 +27,12 @@ import {
 } from '../../../platforms/github/roster/repositories.ts';
 import { ofThisTerm } from '../../../platforms/github/tenure.ts';
 import { keepStarterCode } from '../../../submissions/starter-history.ts';
+import { announceTermRules } from '../../../term/gradebook/age/student-rules.ts';
 import { type Book, openBook, readBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { changeFolder } from '../../../term/gradebook/tables/change.ts';
 import { type Member, storeCollected } from '../../../term/gradebook/tables/collected.ts';
+import { requireCurrentTerm } from '../../../term/gradebook/tables/policy.ts';
 import { recordSeen } from '../../../term/gradebook/tables/seen.ts';
 import {
   lacksGroups,
@@ -66,9 +68,10 @@ export async function repositoriesCommand(
     : undefined,
 ): Promise<number> {
   const { what, labs, dryRun: isDryRun } = options;
-  requireListed(labs);
-  const access = connect(variables);
   const folder = privateFolderAt(options.private);
+  requireCurrentTerm(folder);
+  requireListed(labs, announceTermRules(folder)?.course);
+  const access = connect(variables);
   const organization = chooseOrganization(folder, options);
   const { organization: org } = organization;
   const ids = labs.map((number) => `lab${number}`);

@@ -6,31 +6,35 @@ import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { passes, passMarkOf } from '../../../course/policy/pass-mark.ts';
 import { readAnnouncedCourse } from '../../../course/rules/announced-course.ts';
 import { rulesPage } from '../../../feedback/formats/rules-page.ts';
+import { announceTermRules } from '../../../term/gradebook/age/student-rules.ts';
+import { privateFolderPath } from '../../../term/gradebook/folder/location.ts';
 import { type Command, command } from '../../parsing/command.ts';
+import { PRIVATE } from '../../parsing/options.ts';
 
 /** The audits of our labs show that work which skips the main task earns no more than this. */
 const MAX_UNFINISHED_POINTS = 60;
 
 export const RULES_COMMAND: Command = command({
   name: 'rules',
-  purpose: `Checks ${FILE}, and prints its rules as students get them.`,
+  purpose: `Checks ${FILE}, and prints the rules as students get them.`,
   example: '',
-  options: () => ({}),
-  run: () => {
-    const course = readCourseHere();
+  options: () => ({ private: PRIVATE }),
+  run: ({ private: folder }) => {
+    const here = { path: FILE, course: readCourseHere(), text: textHere() };
+    const { path, course, text } = announceTermRules(privateFolderPath(folder)) ?? here;
     const missing = course.labs.filter(({ id }) => !labNumbers().includes(labNumber(id)));
     // The stages of a broken lab can't be checked, so it must be fixed first.
     for (const lab of course.labs)
       if (lab.stages && !missing.includes(lab)) readGradable(course, labNumber(lab.id));
-    console.log(rulesPage(readAnnouncedCourse(textHere(), FILE)).trimEnd());
+    console.log(rulesPage(readAnnouncedCourse(text, path)).trimEnd());
     for (const { id } of missing)
-      console.error(`Warning: ${id} has no folder in labs/. Add the folder, or remove the lab from ${FILE}.`);
-    warnOfLowScores(course);
+      console.error(`Warning: ${id} has no folder in labs/. Add the folder, or remove the lab from ${path}.`);
+    warnOfLowScores(course, path);
     return 0;
   },
 });
 
-function warnOfLowScores(course: Course): void {
+function warnOfLowScores(course: Course, path: string): void {
   const labs = course.labs
     .filter(
       ({ id, grading }) => grading !== 'practice' && passes(MAX_UNFINISHED_POINTS, passMarkOf(course, id)),
@@ -41,7 +45,7 @@ function warnOfLowScores(course: Course): void {
     [
       `Warning: unfinished work may pass ${new Intl.ListFormat('en').format(labs)}.`,
       `The labs are designed for a passing score above ${MAX_UNFINISHED_POINTS}: work that skips the main task can earn up to ${MAX_UNFINISHED_POINTS} points.`,
-      `To prevent this, give ${labs.length === 1 ? 'this lab' : 'each of these labs'} "passAt": ${MAX_UNFINISHED_POINTS + 1} in ${FILE}.`,
+      `To prevent this, give ${labs.length === 1 ? 'this lab' : 'each of these labs'} "passAt": ${MAX_UNFINISHED_POINTS + 1} in ${path}.`,
     ].join('\n'),
   );
 }

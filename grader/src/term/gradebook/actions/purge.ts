@@ -17,6 +17,7 @@ import { PrivateFolderError, readBook } from '../book/book.ts';
 import { requireValid } from '../folder/folder-errors.ts';
 import { FORMAT_FILE } from '../folder/folder-format.ts';
 import { CRON_LOG, EXPORTS } from '../folder/output.ts';
+import { TERM_RECORD } from '../folder/term-record.ts';
 import { originalsOf } from '../results/originals.ts';
 import { changeFolder } from '../tables/change.ts';
 import { COLLECTED_FILE } from '../tables/collected.ts';
@@ -66,7 +67,7 @@ export const GENERATED = ['report', 'oral', 'similarity', 'feedback', EXPORTS];
 const COPIES = /-filled\.csv$|\.\d+\.scratch$/;
 
 /** What the tool notes about a term. The next term in the same folder must not inherit it. */
-export const SETTINGS = [DECLINED_RULES, RELEASED_COURSE, SEEN_FILE, HISTORY_FILE, FORMAT_FILE];
+export const SETTINGS = [DECLINED_RULES, RELEASED_COURSE, TERM_RECORD, SEEN_FILE, HISTORY_FILE, FORMAT_FILE];
 
 /** Files with dates are deleted last, in this order. The dates are needed to repeat an interrupted purge. */
 const DATED = [

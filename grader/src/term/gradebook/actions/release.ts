@@ -18,7 +18,7 @@ import { detailsToRelease } from '../scores/score-details.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { studentLab } from '../scores/student-lab.ts';
 import { changeFolder } from '../tables/change.ts';
-import { keepCourse } from '../tables/policy.ts';
+import { keepCourse, requireOwnCourse } from '../tables/policy.ts';
 import type { Release } from '../tables/releases.ts';
 import { forLogin } from '../tables/releases.ts';
 import type { StudentLabEntry } from '../term.ts';
@@ -58,6 +58,7 @@ export function release(
   options: ReleaseOptions = {},
 ): Released {
   const { lab } = row;
+  requireOwnCourse(book.folder);
   requireReleasable(book, row, options);
   const own = book.students.map(({ login }) => {
     const one = studentLab(book, login, lab);

@@ -3,8 +3,7 @@
 import { join } from 'node:path';
 import { FULL_POINTS, readLabOf } from '../../../course/catalogue.ts';
 import { checksHash } from '../../../course/checks-hash.ts';
-import { FILE, textHere } from '../../../course/course-here.ts';
-import { type Course, readCourse } from '../../../course/policy/course.ts';
+import type { Course } from '../../../course/policy/course.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../../course/policy/pass-mark.ts';
 import type { Result } from '../../../judging/result/schema.ts';
@@ -15,10 +14,11 @@ import { oncePerLab } from '../book/once-per-lab.ts';
 import { isArchive } from '../folder/folder-format.ts';
 import { conditionsOf, differences, hasOtherRules } from '../results/conditions.ts';
 import { originalsOf, unpack } from '../results/originals.ts';
-import { parseResultFile } from '../results/result-file.ts';
+import { parseResultFile, readResultFile, resultFilesIn } from '../results/result-file.ts';
 import type { Graded } from '../results/results.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { studentLab } from '../scores/student-lab.ts';
+import { isOtherTerm } from '../tables/policy.ts';
 import { forLogin } from '../tables/releases.ts';
 import { readSecrets } from '../tables/seeds.ts';
 import { seenIn } from './sources.ts';
@@ -59,23 +59,33 @@ export function checksHere(course: Course, id: string): string | undefined {
   });
 }
 
-/** Whether the checkout has the dates of a later term, and so its checks. */
-export function isPastTerm({ lastDay }: Course): boolean {
-  return (
-    lastDay !== undefined &&
-    readCourse(textHere(), FILE).labs.every(({ deadline = '' }) => deadline > lastDay)
-  );
+/** Whether the term was graded with these checks before its `current` ones, if those are known. Replaced results are kept, and show it. */
+export function wereReplaced(
+  folder: string,
+  lab: string,
+  hash: string,
+  current: string | undefined,
+): boolean {
+  if (hash === current) return false;
+  return resultFilesIn(join(folder, 'results', lab)).some((path) => {
+    const file = unlessInvalid(() => readResultFile(path));
+    if (file?.result.grading?.hashes.checks === hash) return current !== undefined;
+    const own = file === undefined ? [] : originalsOf(path, file.digest);
+    return originalsOf(path).some((one) => !own.includes(one) && unpack(one)?.includes(`"${hash}"`));
+  });
 }
 
-/** Undefined if only earlier releases graded the lab. No change of the checks outdates an archive or a past term. */
+/** Undefined if only earlier releases graded the lab. No change of the checks outdates an archive or another term. */
 const todaysChecks = oncePerLab((book, lab) => {
   const last = seenIn(book)
     .of(lab, '')
     .find(({ what }) => what === 'checks');
   if (last === undefined) return undefined;
-  const isOver = isArchive(book.folder) || isPastTerm(book.course);
+  const isOver = isArchive(book.folder) || isOtherTerm(book);
+  const here = isOver ? undefined : checksHere(book.course, lab);
+  const isNewer = here !== undefined && !wereReplaced(book.folder, lab, here, last.hash);
   return {
-    hash: isOver ? undefined : (checksHere(book.course, lab) ?? last.hash),
+    hash: isOver ? undefined : isNewer ? here : last.hash,
     seeds: readSecrets(book.folder).seeds[lab],
   };
 });

@@ -23,9 +23,8 @@ import { UsageError, unlessInvalid } from '../../../usage-error.ts';
 import { type Book, readBook } from '../book/book.ts';
 import { oncePerBook } from '../book/once-per-lab.ts';
 import { addLines, changeFolder } from '../tables/change.ts';
-import { DECLINED_RULES, hasSavedRules, RELEASED_COURSE, readPolicy } from '../tables/policy.ts';
+import { DECLINED_RULES, hasSavedRules, isOtherTerm, RELEASED_COURSE, readPolicy } from '../tables/policy.ts';
 import { dueAt, freeUntil } from './moments.ts';
-import { isPastTerm } from './results.ts';
 import { changesBetween, formatChange, type RuleChange, withChanges } from './rule-changes.ts';
 
 interface EditedRules {
@@ -42,7 +41,7 @@ export function readEditedRules({
   course,
   now,
 }: Pick<Book, 'folder' | 'course' | 'now'>): EditedRules {
-  if (!hasSavedRules(folder) || isPastTerm(course)) return UNEDITED;
+  if (!hasSavedRules(folder) || isOtherTerm({ folder, course })) return UNEDITED;
   // A stage that doesn't exist must not keep a running term from opening.
   const here = readCourse(textHere(), FILE);
   if (!hasDates(here)) return UNEDITED;

@@ -8,12 +8,13 @@ import { WRITTEN_FILE } from '../../../files/written.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { FORMAT, FORMAT_FILE, hasCurrentFormat, isArchive } from '../folder/folder-format.ts';
 import { CRON_LOG } from '../folder/output.ts';
+import { TERM_RECORD } from '../folder/term-record.ts';
 import { snapshotLines } from '../results/inherited.ts';
 import { migrateResults } from '../results/migrate.ts';
 import { DECIDED_TABLES, readDecidedTable, tablesIn } from './decided.ts';
 import { LOG_FILE } from './decision-log.ts';
 import { HISTORY_FILE, rosterChanges } from './people/roster-history.ts';
-import { DECLINED_RULES, keepReleasedCourse } from './policy.ts';
+import { DECLINED_RULES, keepReleasedCourse, noteCourse } from './policy.ts';
 import { readRoster } from './roster.ts';
 
 /** With these lines, git keeps the rows that both sides added, and shares no locks, reports or logs. */
@@ -35,7 +36,7 @@ const GIT_SETTINGS: Readonly<Record<string, readonly string[]>> = {
 const locked = new Set<string>();
 
 /**
- * The only way to change a private folder: waits until no other command changes it, upgrades it, notes its roster, and runs `work`.
+ * The only way to change a private folder: waits until no other command changes it, upgrades it, notes its course and roster, and runs `work`.
  * Read the data that a change depends on within `work`. Calls can be nested.
  * Throws `UsageError` for an archive, and for a folder of a newer release.
  */
@@ -48,13 +49,14 @@ export function changeFolder<T>(folder: string, work: () => T): T {
     );
   }
   return withLockSync(join(folder, '.change.lock'), () => {
-    const added = [FORMAT_FILE, HISTORY_FILE, ...Object.keys(GIT_SETTINGS)]
+    const added = [FORMAT_FILE, HISTORY_FILE, TERM_RECORD, ...Object.keys(GIT_SETTINGS)]
       .map((name) => join(folder, name))
       .filter((path) => !existsSync(path));
     locked.add(real);
     try {
       if (!hasCurrentFormat(folder)) upgrade(folder);
       for (const [name, lines] of Object.entries(GIT_SETTINGS)) addLines(join(folder, name), lines);
+      noteCourse(folder);
       noteRoster(folder);
       return work();
     } catch (error) {

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Temporal } from 'temporal-polyfill';
+import { manualPage } from '../../../course/command-line.ts';
 import { FILE, readCourseHere, textHere } from '../../../course/course-here.ts';
 import {
   type Course,
@@ -10,11 +11,13 @@ import {
   readDatedCourse,
 } from '../../../course/policy/course.ts';
 import { readTableFile } from '../../../files/csv.ts';
-import { writeJson } from '../../../files/json.ts';
+import { formatJson, writeJson } from '../../../files/json.ts';
 import { readText } from '../../../files/text.ts';
-import { UsageError } from '../../../usage-error.ts';
+import { UsageError, unlessInvalid } from '../../../usage-error.ts';
+import { COURSE_ID_FILE, readCourseId } from '../folder/course-id.ts';
+import { readTermRecord, SYNTHETIC_MARKER, TERM_RECORD, writeTermRecord } from '../folder/term-record.ts';
 import { readReleases } from './releases.ts';
-import { readSubmissions } from './submissions.ts';
+import { readSubmissions, type SubmissionRow } from './submissions.ts';
 
 /** The dates and rules of a term at its first release, unless the folder has its own `course.json`. */
 export const RELEASED_COURSE = 'released-course.json';
@@ -31,17 +34,100 @@ export interface Policy {
 export function readPolicy(folder: string): Policy {
   const own = ownPolicyFile(folder);
   // Stored rules aren't compared with today's labs, so that an old term always opens.
-  if (own === undefined) readCourseHere();
-  const text = own === undefined ? textHere() : readText(own, 'json');
-  const course = readDatedCourse(text, own ?? FILE);
-  if (own === undefined) requireSameTerm(folder, course);
-  else if (!hasSavedRules(folder)) warnOfUnseenLimit(own, course);
-  return { text, course };
+  if (own !== undefined) return policyOf(readText(own, 'json'), own);
+  const last = rulesLeftBehind(folder);
+  if (last !== undefined) return last;
+  requireOwnCourse(folder);
+  readCourseHere();
+  const policy = policyOf(textHere(), FILE);
+  requireSameTerm(folder, policy.course);
+  return policy;
+}
+
+function policyOf(text: string, path: string): Policy {
+  return { text, course: readDatedCourse(text, path) };
 }
 
 /** The course of a private folder, for commands that need no dates. */
 export function readCourseOf(folder: string): Course {
-  return ownPolicyFile(folder) === undefined ? readCourseHere() : readPolicy(folder).course;
+  if (ownPolicyFile(folder) !== undefined) return readPolicy(folder).course;
+  return rulesLeftBehind(folder)?.course ?? readCourseHere();
+}
+
+/** Until its first release, a term follows `labs/course.json`. Returns the rules that it last used, if that file is now another term's. */
+function rulesLeftBehind(folder: string): Policy | undefined {
+  const { rules } = readTermRecord(folder);
+  if (rules === undefined) return undefined;
+  const last = policyOf(formatJson(rules), join(folder, TERM_RECORD));
+  const isLeft = isOtherCourse(folder) || (isPastTerm(last.course) && hasWorkIn(folder, last.course));
+  return isLeft ? last : undefined;
+}
+
+/** Without work from before its last day, a term hasn't taken place, and later dates only correct it. */
+function hasWorkIn(folder: string, course: DatedCourse): boolean {
+  const end = instantOf(course.lastDay, course);
+  return submissionsIn(folder, course).some(
+    ({ submittedAt }) => !submittedAt || Date.parse(submittedAt) <= end,
+  );
+}
+
+/** Notes the course that uses a folder, and its rules. Another course, or the dates of a later term, leave no trace. */
+export function noteCourse(folder: string): void {
+  if (isOtherCourse(folder)) return;
+  const { courseId = readCourseId(), rules } = readTermRecord(folder);
+  // The commands that need the rules report their errors.
+  const course = unlessInvalid(() => readCourseOf(folder));
+  if (course === undefined || unlessInvalid(() => isPastTerm(course)) !== false) return;
+  const used = hasDates(course) ? JSON.parse(formatJson(course)) : rules;
+  writeTermRecord(folder, { courseId, rules: ownPolicyFile(folder) === undefined ? used : undefined });
+}
+
+/** Whether the checkout has the dates of a later term, and so its checks. */
+export function isPastTerm({ lastDay }: Course): boolean {
+  return (
+    lastDay !== undefined &&
+    readCourse(textHere(), FILE).labs.every(({ deadline = '' }) => deadline > lastDay)
+  );
+}
+
+function isOtherCourse(folder: string): boolean {
+  const recorded = readTermRecord(folder).courseId;
+  const own = readCourseId();
+  return recorded !== undefined && own !== undefined && recorded !== own;
+}
+
+/** Whether the rules and checks of this checkout say nothing about the term in a folder. */
+export function isOtherTerm({
+  folder,
+  course,
+}: {
+  readonly folder: string;
+  readonly course: Course;
+}): boolean {
+  return isOtherCourse(folder) || isPastTerm(course);
+}
+
+/** Throws `UsageError` if the folder belongs to another course. */
+export function requireOwnCourse(folder: string): void {
+  if (!isOtherCourse(folder)) return;
+  throw new UsageError(
+    `The private folder ${folder} belongs to another course: the id in its ${TERM_RECORD} is not that in ${COURSE_ID_FILE}.\nTo work on its term, run this command in that course.\n${newTermAdvice()}`,
+  );
+}
+
+/** Like `requireOwnCourse`, and also throws if the course has the dates of a later term. */
+export function requireCurrentTerm(folder: string): void {
+  requireOwnCourse(folder);
+  const course = readCourseOf(folder);
+  // The dates of a made-up term are always in the past.
+  if (!isPastTerm(course) || existsSync(join(folder, SYNTHETIC_MARKER))) return;
+  throw new UsageError(
+    `${FILE} has the dates of a later term than the one in ${folder}, whose last day is ${course.lastDay?.slice(0, 10)}.\n\`report\`, \`adjust\` and \`release\` still work on that term. To collect more of its work, restore its dates in ${FILE}.\n${newTermAdvice()}`,
+  );
+}
+
+function newTermAdvice(): string {
+  return `To start a new term, create a new private folder with its roster, and choose it with --private or $LABS_PRIVATE. See "Next year" in ${manualPage('for-teachers/end-of-term.md')}.`;
 }
 
 /** Saves the dates and rules of a term, so that preparing the next one in the checkout changes no grade. */
@@ -59,21 +145,19 @@ export function hasSavedRules(folder: string): boolean {
   return ownPolicyFile(folder) === join(folder, RELEASED_COURSE);
 }
 
-function ownPolicyFile(folder: string): string | undefined {
+export function ownPolicyFile(folder: string): string | undefined {
   return ['course.json', RELEASED_COURSE].map((name) => join(folder, name)).find(existsSync);
 }
 
 /** Earlier versions didn't save the dates of a term. Late days in a lab without late submissions show that the dates have changed. */
 function requireSameTerm(folder: string, course: DatedCourse): void {
-  // Errors in these files are reported when the book is read.
   const releases = readReleases(folder, course, []);
   if (releases.length === 0) return;
-  const table = readTableFile(join(folder, 'submissions.csv'), []);
-  const rows = readSubmissions(table, { course, students: new Map() }, []);
+  const rows = submissionsIn(folder, course);
   for (const { id, deadline } of course.labs) {
     const scores = Object.values(releases.findLast(({ lab }) => lab === id)?.scores ?? {});
     const times = rows.flatMap(({ lab, submittedAt }) => (lab === id ? (submittedAt ?? []) : []));
-    const due = Temporal.PlainDateTime.from(deadline).toZonedDateTime(course.timeZone).epochMilliseconds;
+    const due = instantOf(deadline, course);
     if (times.length === 0 || times.some((time) => Date.parse(time) > due)) continue;
     if (scores.every(({ days }) => days === undefined)) continue;
     throw new UsageError(
@@ -82,14 +166,12 @@ function requireSameTerm(folder: string, course: DatedCourse): void {
   }
 }
 
-const warned = new Set<string>();
+/** Errors in the table are reported when the book is read. */
+function submissionsIn(folder: string, course: DatedCourse): readonly SubmissionRow[] {
+  const table = readTableFile(join(folder, 'submissions.csv'), []);
+  return readSubmissions(table, { course, students: new Map() }, []);
+}
 
-/** Assignment repositories get the course of the checkout, and students must see a limit before they submit. */
-function warnOfUnseenLimit(path: string, own: DatedCourse): void {
-  if (own.safetyLimit !== true || warned.has(path)) return;
-  if (readCourse(textHere(), FILE).safetyLimit === true) return;
-  warned.add(path);
-  console.error(
-    `Warning: safetyLimit is on in ${path}, but off in ${FILE}, so students don't see the limit before they submit. Turn it on there too, and update the assignment repositories.`,
-  );
+function instantOf(time: string, { timeZone }: Course): number {
+  return Temporal.PlainDateTime.from(time).toZonedDateTime(timeZone).epochMilliseconds;
 }

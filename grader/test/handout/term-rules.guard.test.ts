@@ -1,0 +1,48 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { folderWith } from '../gradebook/folders.ts';
+import { scratchFolder } from '../scratch-folder.ts';
+import { commandWith, root } from './handout.ts';
+
+const RULES = JSON.stringify({
+  title: 'Evening class',
+  timeZone: 'Europe/Oslo',
+  passAbove: 73,
+  lastDay: '2026-04-22T23:59',
+  slipDays: { free: 0, percentPerExtraDay: 10 },
+  labs: [
+    {
+      id: 'lab3',
+      title: 'Leader election',
+      work: 'individual',
+      grading: 'points',
+      weight: 1,
+      hours: [10, 15],
+      deadline: '2026-01-22T23:59',
+    },
+  ],
+});
+
+async function run(...args: string[]) {
+  const ran = await commandWith({ LABS_PRIVATE: folderWith({ 'course.json': RULES }) }, root, ...args);
+  expect(ran).toMatchObject({ exitCode: 0, stderr: expect.stringContaining('not from labs/course.json') });
+  return ran.stdout;
+}
+
+it('rules and the assignment repository have the rules and labs of a private course.json', async () => {
+  const out = join(scratchFolder(), 'out');
+  const read = (path: string) => readFileSync(join(out, path), 'utf8');
+  const printed = await run('rules');
+  await run('handout', '--out', out);
+  expect(printed).toMatch(/22 Jan/);
+  expect(read('RULES.md').trimEnd()).toBe(printed);
+  expect(read('labs/course.json')).toBe(RULES);
+  expect(JSON.parse(read('handout.json')).labs).toEqual(['lab3']);
+});
+
+it('the site has its title', async () => {
+  const site = join(scratchFolder(), 'site');
+  await run('handout', '--site', site);
+  expect(readFileSync(join(site, 'index.html'), 'utf8')).toContain('Evening class');
+});
