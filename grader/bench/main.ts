@@ -1,4 +1,6 @@
 /** The entry point of dist/bench.cjs. The package leaves it out, because benchmarks name seeded bugs and edit solutions. */
+import { tmpdir } from 'node:os';
+import { OWN_CODE_VARIABLE } from 'harness/runtime';
 import type { BenchOptions } from '../src/cli/staff/authoring/bench.ts';
 import { UsageError } from '../src/usage-error.ts';
 
@@ -22,6 +24,8 @@ export async function runBench(what: string, options: BenchOptions): Promise<num
   };
   const run = benchmarks[what];
   if (run === undefined) throw new Error(`unknown benchmark: ${what}`);
+  // Benchmarks check only our own code, which they write to scratch folders.
+  process.env[OWN_CODE_VARIABLE] = tmpdir();
   try {
     return await run();
   } catch (error) {

@@ -1,6 +1,7 @@
 import { Console } from 'node:console';
 import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
+import { OWN_CODE_VARIABLE } from 'harness/runtime';
 import { vi } from 'vitest';
 import { runCli } from '../src/cli/cli.ts';
 
@@ -28,4 +29,9 @@ export async function runCommand(cwd: string, ...args: string[]) {
   const [out, err] = await printed;
   // As `execa` does: without the last line break.
   return { stdout: out.replace(/\n$/, ''), stderr: err.replace(/\n$/, ''), exitCode };
+}
+
+/** Until the test ends, commands take the code in `folder` for our own, as they do for the mutants of an audit. */
+export function markAsOwnCode(folder: string): void {
+  vi.stubEnv(OWN_CODE_VARIABLE, folder);
 }

@@ -56,6 +56,13 @@ export { casRegister } from './linearizability/register.ts';
 export { type Bundle, bundleSubmission } from './load/bundle.ts';
 export type { Structure } from './load/inspect-structure.ts';
 export { NotExamined, type Problem } from './load/problem.ts';
+export {
+  dropSecretVariables,
+  LEARNER_LINKS,
+  OWN_CODE_VARIABLE,
+  secretsInReach,
+  tokenVariable,
+} from './load/source/foreign-code.ts';
 export { originalsPath, readOriginals, withOriginals } from './load/source/given.ts';
 export {
   builtFile,

@@ -1,3 +1,4 @@
+import { tokenVariable } from 'harness/runtime';
 import { releaseLocksAtExit } from '../files/lock.ts';
 import { UsageError } from '../usage-error.ts';
 import { suggestFixes } from './advice.ts';
@@ -16,6 +17,12 @@ export async function withSandbox<T>(
   use: (sandbox: Sandbox) => Promise<T>,
   needsInner = false,
 ): Promise<T> {
+  // Code with sockets is an ordinary program, which can read the environment of its parents.
+  const token = kind === 'none' && needsInner ? tokenVariable() : undefined;
+  if (token !== undefined)
+    throw new UsageError(
+      `Nothing was graded, because student code with sockets could read $${token} without the jail. Leave out --sandbox none, or run \`grade\` in a terminal without the token.`,
+    );
   // A sandbox listens for Ctrl+C anyway.
   const cancelRelease = releaseLocksAtExit();
   let sandbox: Sandbox | undefined;

@@ -8,7 +8,7 @@ import { soak } from '../../src/authoring/audit/soak.ts';
 import { applyMutant, readMutants } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { Result } from '../../src/judging/result/schema.ts';
-import { runCommand } from '../run-command.ts';
+import { markAsOwnCode, runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { HANG_MS, testAudit } from './guard-lab.ts';
 
@@ -64,6 +64,7 @@ export function auditLab(number: number, mutantNames: readonly string[]): void {
         if (mutant === undefined) throw new Error(`there is no mutant ${name}`);
         const folder = join(scratch, name);
         applyMutant(lab, mutant, folder);
+        markAsOwnCode(folder);
         const { stdout, exitCode } = await runCommand(
           scratch,
           ...[`lab${number}`, '--check', '--json', '--impl', folder],

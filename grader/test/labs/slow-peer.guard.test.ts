@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { applyMutant, readMutants } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { solutionOf } from '../cli/submissions.ts';
-import { runCommand } from '../run-command.ts';
+import { markAsOwnCode, runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
 /** Delays the large messages. It counts timers, as the check does, so load doesn't change which of them waits longer. */
@@ -24,6 +24,7 @@ Transport.prototype.send = async function (to, message) {
 
 async function checkWithPause(folder: string) {
   appendFileSync(join(folder, 'transport.ts'), PAUSE);
+  markAsOwnCode(folder);
   const args = ['--check', '--only', 'tp-slow-peer', '--json', '--impl', folder];
   const { checks } = JSON.parse((await runCommand(scratchFolder(), 'lab2', ...args)).stdout);
   return checks.find(({ id }) => id === 'tp-slow-peer');

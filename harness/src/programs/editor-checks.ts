@@ -12,6 +12,7 @@ import { bundleForModes, exportsFor, problemsIn } from '../judge/bundles.ts';
 import { judgeTask } from '../judge/judge-processes.ts';
 import { runBody } from '../judge/run-body.ts';
 import { loadFactory } from '../load/realm.ts';
+import { dropSecretVariables, secretsInReach } from '../load/source/foreign-code.ts';
 import { withOriginals } from '../load/source/given.ts';
 import { builtFile, courseRoot } from '../load/source/installation.ts';
 import { readSubmission } from '../load/source/submission.ts';
@@ -34,6 +35,10 @@ export async function registerChecks(
   const manifestModule = await importFile(pathToFileURL(join(root, 'labs', labFolder, 'lab.ts')).href);
   const manifest = LabManifest.parse(manifestModule.default);
   const folder = resolve(process.env.LAB_IMPL ?? join(root, 'skeletons', manifest.folder));
+  const secrets = manifest.processes && secretsInReach(folder, manifest.folder);
+  if (secrets)
+    throw new Error(`The code in ${folder} could read ${secrets}. Use \`grade\`, which has a jail.`);
+  dropSecretVariables();
   const files = withOriginals(readSubmission(folder, manifest.files).files, manifest);
   const bundles = await bundleForModes(files, manifest);
   const [problem] = problemsIn(bundles);

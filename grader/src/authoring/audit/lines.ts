@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
-import { type SourceFile, toolRoot, withOriginals } from 'harness/runtime';
+import { OWN_CODE_VARIABLE, type SourceFile, toolRoot, withOriginals } from 'harness/runtime';
 import { type Lab, privateFolder } from '../../course/catalogue.ts';
 import { withScratch } from '../../files/scratch.ts';
 import { writeTree } from '../../files/write.ts';
@@ -120,7 +120,11 @@ export async function reportOf(
       '--impl',
       'impl',
     ];
-    const ended = await execa(process.execPath, args, { cwd, reject: false, env: { NO_COLOR: '1' } });
+    const ended = await execa(process.execPath, args, {
+      cwd,
+      reject: false,
+      env: { NO_COLOR: '1', [OWN_CODE_VARIABLE]: cwd },
+    });
     inspect?.(cwd);
     return ended;
   });

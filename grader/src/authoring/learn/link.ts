@@ -1,13 +1,14 @@
-/** A learner's README names her folder, and may get published. So the clone reaches a distant folder through a link. */
+/** A learner's README names her folder, and may get published. So the clone reaches a distant folder through a link. A link also marks the code there as her own. */
 import { lstatSync, symlinkSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { LEARNER_LINKS } from 'harness/runtime';
 import { realPath } from '../../files/real-path.ts';
 import { makeFolder } from '../../files/write.ts';
 
 /** The path in `root` of the link to `folder`. It gets a number if another folder has taken the name. */
 export function linkPath(root: string, folder: string): string {
   for (let number = 1; ; number++) {
-    const path = `.lab/learn/${basename(folder)}${number === 1 ? '' : `-${number}`}`;
+    const path = `${LEARNER_LINKS}/${basename(folder)}${number === 1 ? '' : `-${number}`}`;
     if (!isTaken(join(root, path)) || realPath(join(root, path)) === realPath(folder)) return path;
   }
 }

@@ -1,15 +1,24 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { courseRoot } from 'harness/runtime';
+import { courseRoot, dropSecretVariables, secretsInReach } from 'harness/runtime';
 import type { ArgumentsCamelCase, InferredOptionTypes } from 'yargs';
 import * as z from 'zod';
 import { builtPart } from '../../course/built-labs.ts';
-import { type Lab, labNumbers, privateFolder, readLab, skeletonFolder } from '../../course/catalogue.ts';
+import {
+  hasSockets,
+  type Lab,
+  labNumbers,
+  privateFolder,
+  readLab,
+  skeletonFolder,
+} from '../../course/catalogue.ts';
+import { commandLine } from '../../course/command-line.ts';
 import { readCourseHere } from '../../course/course-here.ts';
 import { pointsProblem } from '../../course/points.ts';
 import type { Course } from '../../course/policy/course.ts';
+import { labNumber } from '../../course/policy/lab-id.ts';
 import { isLearnersLab, isSelfStudy, SELF_STUDY } from '../../course/self-study.ts';
-import { quote } from '../../course/shell-text.ts';
+import { quote, separator } from '../../course/shell-text.ts';
 import { FORMATS as RESULT_FORMATS } from '../../feedback/formats/index.ts';
 import { formatRun, FORMATS as RUN_FORMATS } from '../../feedback/viewer/export/export.ts';
 import { wasJudged } from '../../judging/result/final.ts';
@@ -150,6 +159,12 @@ async function labCommand(named: Lab, course: Course, options: LabOptions): Prom
   if (isPractice && mode !== 'test' && mode !== 'cluster')
     throw new UsageError(`${options.impl} is for practice, so it runs only with --test or --cluster.`);
   const lab = isPractice ? practiceLab(named) : named;
+  // Tests, servers and labs with sockets are ordinary programs. All other code runs in the locked realm.
+  const isUnlocked =
+    mode === 'test' || mode === 'serve' || (hasSockets(lab) && mode !== undefined && mode !== 'example');
+  if (isUnlocked) rejectForeignCode(named, folder);
+  if (isUnlocked && options.own) rejectForeignCode(named, resolve(options.own));
+  dropSecretVariables();
   switch (mode) {
     case undefined:
       if (options.solution) throw new UsageError('--solution requires another option, such as --check.');
@@ -180,6 +195,17 @@ async function labCommand(named: Lab, course: Course, options: LabOptions): Prom
     case 'quiz':
       return (await import('./quiz.ts')).quiz(lab, folder, options.seed);
   }
+}
+
+function rejectForeignCode({ manifest }: Lab, folder: string): void {
+  const secrets = secretsInReach(folder, manifest.folder);
+  if (secrets === undefined) return;
+  const grade = commandLine('grade', `${quote(folder)} --lab ${labNumber(manifest.id)}`, separator());
+  throw new UsageError(
+    `Nothing was run, because the code in ${folder} would run outside the jail, where it can read ${secrets}.
+To check it in the jail:  ${grade}
+If you wrote it yourself, copy it to skeletons/${manifest.folder}/, and leave out --impl.`,
+  );
 }
 
 /** Throws `UsageError` if options exclude each other. */

@@ -5,7 +5,12 @@ import type { FormatContext } from '../../feedback/formats/index.ts';
 /** The environment variables, and the date of the checked-out commit as the submission time. */
 export function formatContextOf(folder: string): FormatContext {
   const now = new Date().toISOString();
-  const git = spawnSync('git', ['show', '-s', '--format=%cI', 'HEAD'], { cwd: folder, encoding: 'utf8' });
+  // The folder's git settings may be someone else's, and can name programs that verify a signature or fetch a commit.
+  const git = spawnSync('git', ['log', '-1', '--no-show-signature', '--format=%cI'], {
+    cwd: folder,
+    encoding: 'utf8',
+    env: { ...process.env, GIT_ALLOW_PROTOCOL: '' },
+  });
   const committed = git.status === 0 ? Date.parse(git.stdout.trim()) : Number.NaN;
   return {
     variables: process.env,

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { CheckResult } from '../../../src/judging/result/schema.ts';
-import { runCommand } from '../../run-command.ts';
+import { markAsOwnCode, runCommand } from '../../run-command.ts';
 import { scratchFolder } from '../../scratch-folder.ts';
 import { copySolution, replaceIn, runForResult } from '../submissions.ts';
 
@@ -162,6 +162,7 @@ it("exits with 1 if one of the student's own tests fails", async () => {
 import { MonLeaderDetector } from './mon-leader-detector.ts';
 it('leads', () => expect(new MonLeaderDetector([1, 2]).leader()).toBe(1));`,
   );
+  markAsOwnCode(folder);
   // In a process of its own, because Vitest writes to the terminal directly.
   const program = join(import.meta.dirname, '..', '..', '..', 'bin', 'run.mjs');
   const { stdout, exitCode } = await execa(process.execPath, [program, 'lab3', '--test', '--impl', folder], {

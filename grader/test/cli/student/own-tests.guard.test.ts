@@ -5,7 +5,7 @@ import { readLab } from '../../../src/course/catalogue.ts';
 import { exportTest } from '../../../src/feedback/own-tests/export-test.ts';
 import { formatPrints } from '../../../src/feedback/terminal/prints.ts';
 import { terminalOf } from '../../../src/terminal-text.ts';
-import { runCommand } from '../../run-command.ts';
+import { markAsOwnCode, runCommand } from '../../run-command.ts';
 import { scratchFolder } from '../../scratch-folder.ts';
 import { copySolution, replaceIn } from '../submissions.ts';
 
@@ -14,6 +14,7 @@ let folder = '';
 beforeEach(() => {
   home = scratchFolder();
   folder = copySolution(home, 3);
+  markAsOwnCode(folder);
 });
 const lab3 = (...args) => runCommand(home, 'lab3', '--impl', folder, ...args);
 const IMPORT =

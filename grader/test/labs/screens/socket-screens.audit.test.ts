@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { privateFolder, readLab } from '../../../src/course/catalogue.ts';
 import { copySolution } from '../../cli/submissions.ts';
-import { runCommand } from '../../run-command.ts';
+import { markAsOwnCode, runCommand } from '../../run-command.ts';
 import { scratchFolder } from '../../scratch-folder.ts';
 
 it.each([
@@ -25,6 +25,7 @@ it.each([
 ])('explains %s', async (name, file, only, explanation) => {
   const home = scratchFolder();
   const folder = copySolution(home, 2);
+  markAsOwnCode(folder);
   copyFileSync(join(privateFolder(readLab(2)), 'test/beginners', `${name}.txt`), join(folder, file));
   const { stdout } = await runCommand(home, 'lab2', '--check', '--only', only, '--impl', folder);
   expect(stdout).toMatch(explanation);
@@ -51,6 +52,7 @@ it.each([
 ])('shows %s', async (_, [number, file, only], code, explanation) => {
   const home = scratchFolder();
   const folder = copySolution(home, number);
+  markAsOwnCode(folder);
   writeFileSync(join(folder, file), code);
   const { stdout } = await runCommand(
     home,

@@ -37,7 +37,7 @@ export function learnCommand(named: string): number {
     console.log(['\nNext:', `cd ${quote(named)}`, ...commands].join('\n  '));
   const update = isUpdate ? updateLearner(folder, tree, now) : undefined;
   if (!isUpdate) writeFolder(folder, (created) => writeRepository(created, tree, 'Add the labs', now), 0o755);
-  if (needsLink) makeLink(join(root, pathFromClone), folder);
+  if (hasHiddenChecks) makeLink(join(root, linkPath(root, folder)), folder);
   if (update === undefined) {
     console.log(`Created ${named}, a git repository with ${SELF_STUDY_LABS.length} labs.`);
     printNext('npm ci', 'npm start');
