@@ -162,6 +162,8 @@ function listFiles(folder = ''): readonly string[] {
 const paths = listFiles();
 const sources: readonly SourceFile[] = paths
   .filter((path) => /\.(tsx?|mjs)$/.test(path))
+  // Their imports are written for their copies in skeletons/.
+  .filter((path) => !/^solutions-private\/[^/]+\/starter\//.test(path))
   .map((path) => ({ path, imports: importsOf(readFileSync(join(root, path), 'utf8')) }));
 
 describe('the repository', () => {

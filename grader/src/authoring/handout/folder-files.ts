@@ -9,9 +9,13 @@ const GENERATED = /^(node_modules|\.lab|\.git|\.DS_Store|Thumbs\.db)$|(\.log|\.s
 
 /**
  * The files to hand out of a folder of the course `root`, without those that git ignores. Throws `UsageError` if git tracks only some
- * of them: the others could be a part of the lab as well as private notes.
+ * of them: the others could be a part of the lab as well as private notes. `vet` gets all of them before that, and may throw a better reason.
  */
-export function folderFiles(root: string, folder: string): string[] {
+export function folderFiles(
+  root: string,
+  folder: string,
+  vet?: (paths: readonly string[]) => void,
+): string[] {
   if (!existsSync(join(root, folder))) return [];
   const present = filesIn(root, folder);
   if (!isInRepository(root)) return present;
@@ -21,6 +25,7 @@ export function folderFiles(root: string, folder: string): string[] {
   // A repository around the course may ignore all of it.
   if (tracked.length === 0) return untracked.length === 0 ? present : untracked;
   if (untracked.length === 0) return tracked.filter((path) => existsSync(join(root, path)));
+  vet?.(present.filter((path) => others.has(path) || tracked.includes(path)));
   throw new UsageError(
     plainText(
       `Nothing was written, because git tracks ${folder} without these files:\n  ${untracked.join('\n  ')}\nTo hand them out, \`git add\` them. Otherwise move them, or list them in .gitignore.`,

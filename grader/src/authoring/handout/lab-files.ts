@@ -6,6 +6,7 @@ import { formatJson } from '../../files/json.ts';
 import { listFiles } from '../../files/list.ts';
 import { plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
+import { requireStarterCode } from '../lab/starter-code.ts';
 import { folderFiles, isFile } from './folder-files.ts';
 import { importedFiles } from './imports.ts';
 
@@ -16,15 +17,20 @@ const SHARED_FOLDER = /^labs\/(?!lab\d+-)[^/]+(?=\/)/;
 
 /**
  * The files of some labs in the course `root`: their folders, the files that they import, and the shared folders that they import from
- * or link to. Throws `UsageError` if students would lack a file.
+ * or link to. Throws `UsageError` if students would lack a file, or get someone's work.
  */
 export function labFiles(root: string, labs: readonly Outline[]): Tree {
   const tree = new Map<string, Buffer>();
   const folders = new Set<string>();
   const exists = (path: string): boolean => isFile(join(root, path));
   const add = (path: string): unknown => tree.set(path, readFileSync(join(root, path)));
+  const vet = (paths: readonly string[]): void =>
+    requireStarterCode(
+      root,
+      paths.map((path) => [path, readFileSync(join(root, path))]),
+    );
   const addFolder = (folder: string): void => {
-    if (!folders.has(folder)) for (const path of folderFiles(root, folder)) add(path);
+    if (!folders.has(folder)) for (const path of folderFiles(root, folder, vet)) add(path);
     folders.add(folder);
   };
   const need = (path: string): void => {
@@ -52,6 +58,7 @@ export function labFiles(root: string, labs: readonly Outline[]): Tree {
       need(target);
     }
   }
+  requireStarterCode(root, [...tree]);
   return tree;
 }
 

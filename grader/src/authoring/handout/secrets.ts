@@ -11,6 +11,7 @@ import { blobIds } from '../../submissions/overlay.ts';
 import { privateFolderPath } from '../../term/gradebook/folder/location.ts';
 import { generateSkeleton, solutionParts } from '../lab/generate-skeleton.ts';
 import { readMutants } from '../lab/mutants.ts';
+import { HANDWRITTEN } from '../lab/skeletons.ts';
 import { isCommonCode } from './common-code.ts';
 import { scannedLabs } from './scanned-labs.ts';
 import { SEQUENCE_LENGTH, sequencesOf, words } from './words.ts';
@@ -76,6 +77,8 @@ export function readSecrets(root: string, named: string | undefined): Secrets {
     const [lab = '', kind, ...rest] = path.split('/');
     const name = `solutions-private/${path}`;
     const source = [lab, ...rest].join('/');
+    // Students get these files, which the scan checks like all others.
+    if (kind === HANDWRITTEN) continue;
     // A course's own lab may by chance publish code like that of the lab it displaces, so only whole files count.
     if (displaced.includes(lab)) {
       if (!given.has(source)) files.set(sha256(content), name);

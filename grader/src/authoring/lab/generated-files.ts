@@ -88,7 +88,7 @@ function isInTool(root: string, path: string, content: Buffer): boolean {
 }
 
 /** Whether `new-lab` writes this file. */
-function isFromTemplate(path: string, content: Buffer): boolean {
+export function isFromTemplate(path: string, content: Buffer): boolean {
   const name = unlessInvalid(() => parseName(path.split('/')[1] ?? ''));
   return name !== undefined && templateFiles(name).get(path) === content.toString();
 }

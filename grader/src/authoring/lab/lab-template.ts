@@ -39,7 +39,9 @@ export function templateFiles({ number, folder, title }: LabName): ReadonlyMap<s
   for (const [name, path] of Object.entries(STAFF_FILES))
     add(`solutions-private/${folder}/${path}`, read(`staff/${name}`));
   add(`skeletons/${folder}/${SOLUTION}`, generateSkeleton(read(`staff/${SOLUTION}`), SOLUTION));
-  add(`skeletons/${folder}/scenarios.test.ts`, read('starter/scenarios.ts'));
+  const sample = `skeletons/${folder}/scenarios.test.ts`;
+  add(sample, read('starter/scenarios.ts'));
+  files.set(`solutions-private/${folder}/starter/scenarios.test.ts`, files.get(sample) ?? '');
   for (const path of listFiles(join(template, 'lab'))) add(`labs/${folder}/${path}`, read(`lab/${path}`));
   return files;
 }

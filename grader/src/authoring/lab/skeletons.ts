@@ -4,15 +4,19 @@ import { type LabManifest, originalsPath } from 'harness/runtime';
 import { type Lab, readLabOf } from '../../course/catalogue.ts';
 import { formatJson } from '../../files/json.ts';
 import { listFiles } from '../../files/list.ts';
+import { UsageError } from '../../usage-error.ts';
 import { generateSkeleton } from './generate-skeleton.ts';
 import { labsWithPrivatePart } from './private-part.ts';
 import { untick } from './untick.ts';
+
+/** The folder in a lab's private part whose files students get as they are, such as sample tests. */
+export const HANDWRITTEN = 'starter';
 
 /** A file for students that differs from the one generated from the solution. */
 export interface Outdated {
   readonly path: string;
   /** The correct text; undefined for a file that should not exist. */
-  readonly text: string | undefined;
+  readonly text: string | Buffer | undefined;
 }
 
 /** Compares `skeletons/` and the originals of given files in the repository `root` with the solutions. */
@@ -36,8 +40,18 @@ export function outdatedSkeletons(
     for (const [path, text] of wanted) {
       if (textOf(join(skeleton, path)) !== text) found.push({ path: `skeletons/${lab}/${path}`, text });
     }
+    const handwritten = join(root, 'solutions-private', lab, HANDWRITTEN);
+    const copied = listFiles(handwritten);
+    for (const path of copied) {
+      if (wanted.has(path))
+        throw new UsageError(`${join(handwritten, path)} is also generated from the solution. Delete it.`);
+      const [text, copy] = [readFileSync(join(handwritten, path)), join(skeleton, path)];
+      if (!existsSync(copy) || !readFileSync(copy).equals(text))
+        found.push({ path: `skeletons/${lab}/${path}`, text });
+    }
     for (const path of sourcesIn(skeleton)) {
-      if (!wanted.has(path)) found.push({ path: `skeletons/${lab}/${path}`, text: undefined });
+      if (!wanted.has(path) && !copied.includes(path))
+        found.push({ path: `skeletons/${lab}/${path}`, text: undefined });
     }
     const originals = [...wanted].filter(([path]) => given.has(`${lab}/${path}`));
     const text = originals.length === 0 ? undefined : formatJson(Object.fromEntries(originals));
@@ -62,7 +76,7 @@ function starterFiles(
 }
 
 /** Generates starter code, or a sheet of questions without answers. */
-function skeletonOf(text: string, path: string): string {
+export function skeletonOf(text: string, path: string): string {
   return path.endsWith('.md') ? untick(text) : generateSkeleton(text, path);
 }
 
@@ -74,7 +88,7 @@ function solvedLabs(): Lab[] {
   return labsWithPrivatePart().map((number) => readLabOf(undefined, number));
 }
 
-/** Sample tests are written for students, not generated. */
+/** Tests aren't generated, and those that staff have added to `skeletons/` aren't deleted. */
 function sourcesIn(folder: string): string[] {
   return listFiles(folder).filter((path) => /\.(ts|md)$/.test(path) && !path.endsWith('.test.ts'));
 }

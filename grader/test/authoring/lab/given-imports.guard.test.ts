@@ -30,7 +30,7 @@ ${read(root, LAB, 'lab.ts').replace('files:', "given: ['words.ts', 'word.ts'], f
     [`${LAB}/checks/word.check.ts`]: `import { checksOf } from 'harness/author';
 import { WORD } from '../../../${STARTER}/words.ts';
 checksOf('broadcast')(WORD, { title: 'A word', points: 0, stage: 'no-loss' }, () => {});`,
-    [`${STARTER}/word.test.ts`]: `import { scenario, WORD } from '../../${LAB}/testing.ts';
+    [`solutions-private/${NAME}/starter/word.test.ts`]: `import { scenario, WORD } from '../../${LAB}/testing.ts';
 scenario(WORD, () => {});`,
   });
   expect(() => readLab(12)).toThrow('npm run skeletons');

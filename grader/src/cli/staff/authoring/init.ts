@@ -1,5 +1,8 @@
+import { toolRoot } from 'harness/runtime';
+import { sourceOfLabs } from '../../../authoring/course/course-files.ts';
 import { createCourse } from '../../../authoring/course/create-course.ts';
 import type { PolicyName } from '../../../authoring/course/policies.ts';
+import { requireOnlyStarterCode } from '../../../authoring/lab/starter-code.ts';
 import { quote } from '../../../course/shell-text.ts';
 
 /** `ds-labs init`. Returns the exit code. */
@@ -8,6 +11,7 @@ export async function initCommand(
   staff: string | undefined,
   policy?: PolicyName,
 ): Promise<number> {
+  requireOnlyStarterCode(toolRoot(), sourceOfLabs(staff));
   await createCourse(folder, staff, undefined, policy);
   const contents =
     staff === undefined

@@ -19,6 +19,7 @@ import {
   withoutLabs,
 } from '../../../authoring/course/update.ts';
 import { baseOf, ifInGit, originText } from '../../../authoring/course/update-base.ts';
+import { requireOnlyStarterCode } from '../../../authoring/lab/starter-code.ts';
 import { numberOfFolder } from '../../../course/lab-folders.ts';
 import { OPTIONAL_LABS } from '../../../course/optional-labs.ts';
 import { TOOL } from '../../../course/tool.ts';
@@ -66,6 +67,7 @@ export async function updateCommand(
     throw new UsageError(
       'Nothing was written, because git merges the files, and it is missing. Install it first.',
     );
+  requireOnlyStarterCode(toolRoot());
   const base = baseOf(root, staff, next);
   const updates = planUpdate(root, base.files, next);
   const isInGit = requireCommitted(root, updates);
