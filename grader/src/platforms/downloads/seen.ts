@@ -56,7 +56,7 @@ function ageOf(
 }
 
 /** Unpacking gives a folder today's date, but its files keep theirs. */
-function dateOfDownload(from: string): number {
+export function dateOfDownload(from: string): number {
   const files = statSync(from).isDirectory() ? listFiles(from).map((name) => join(from, name)) : [from];
   return files.reduce((latest, path) => Math.max(latest, statSync(path).mtimeMs), 0);
 }

@@ -37,21 +37,15 @@ export class Agenda {
   readonly #named: readonly string[];
   readonly #inAllLabs: readonly Task[];
   readonly #begun: number;
-  readonly #given: Given;
+  readonly #early: boolean;
   readonly #leftOut: string[] = [];
 
-  constructor(
-    course: DatedCourse,
-    named: readonly string[] | undefined,
-    begun: number,
-    early = false,
-    downloadedAt?: number,
-  ) {
+  constructor(course: DatedCourse, named: readonly string[] | undefined, begun: number, early = false) {
     this.labs = named ?? course.labs.map(({ id }) => id).filter((id) => dueAt(course, id) < begun);
     this.#named = named ?? [];
     this.#inAllLabs = named ? IN_ALL_LABS.named : IN_ALL_LABS.term;
     this.#begun = begun;
-    this.#given = { isNamed: true, early, downloadedAt };
+    this.#early = early;
   }
 
   /** The lab isn't collected, graded or released in this run. */
@@ -88,10 +82,12 @@ export class Agenda {
   }
 
   /** What is left for this run once there are grades. */
-  stepsIn(term: Term): Step[] {
+  stepsIn(term: Term, downloadedAt?: number): Step[] {
     const facts = factsOf(term);
     return facts.labs.flatMap((lab) => {
-      const given = this.#named.includes(lab.lab) ? this.#given : {};
+      const given: Given = this.#named.includes(lab.lab)
+        ? { isNamed: true, early: this.#early, downloadedAt }
+        : {};
       // If the free slip days ended during this run, it hasn't collected their last pushes.
       const canRelease = given.early || !isEarlyIn({ now: this.#begun }, lab);
       return labSteps(facts, lab, given)
