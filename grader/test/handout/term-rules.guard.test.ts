@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { strFromU8, unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { folderWith } from '../gradebook/folders.ts';
 import { scratchFolder } from '../scratch-folder.ts';
@@ -45,4 +46,11 @@ it('the site has its title', async () => {
   const site = join(scratchFolder(), 'site');
   await run('handout', '--site', site);
   expect(readFileSync(join(site, 'index.html'), 'utf8')).toContain('Evening class');
+});
+
+it("Gradescope's autograder has its passing score", async () => {
+  const zip = join(scratchFolder(), 'lab3.zip');
+  await run('handout', '--gradescope', '--lab', '3', '--out', zip);
+  const files = unzipSync(readFileSync(zip), { filter: ({ name }) => name.endsWith('.json') });
+  expect(Object.values(files).some((bytes) => /"passAbove": ?73/.test(strFromU8(bytes)))).toBe(true);
 });

@@ -159,5 +159,3 @@ function unpack(archive: Buffer, hasSolutions: boolean): CourseFiles {
     return courseFiles(hasSolutions ? tool : undefined, undefined, tool);
   });
 }
-
-export { ifInGit };

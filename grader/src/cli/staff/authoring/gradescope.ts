@@ -2,18 +2,25 @@ import { join, relative } from 'node:path';
 import { requireListed } from '../../../authoring/handout/listed-labs.ts';
 import { readSecrets } from '../../../authoring/handout/secrets.ts';
 import { builtPart } from '../../../course/built-labs.ts';
-import { FULL_POINTS, type Lab, readLab } from '../../../course/catalogue.ts';
+import { FULL_POINTS, type Lab, readLabOf } from '../../../course/catalogue.ts';
 import { commandLine } from '../../../course/command-line.ts';
 import { readCourseHere } from '../../../course/course-here.ts';
 import { outputFile } from '../../../course/output-file.ts';
 import { parseLabs } from '../../../course/parse-labs.ts';
 import { requireValidPoints } from '../../../course/points.ts';
+import type { Course } from '../../../course/policy/course.ts';
 import { passTermsOf } from '../../../course/policy/pass-mark.ts';
 import { EXCHANGE_FOLDER, isInCourseContainer } from '../../../course-container.ts';
 import { sha256 } from '../../../files/hash.ts';
 import type { Round } from '../../../platforms/gradescope/settings.ts';
 import { autograderZip, isAutograderZip } from '../../../platforms/gradescope/zip.ts';
-import { outsideRepository, privateFolderAt } from '../../../term/gradebook/folder/location.ts';
+import { announceTermRules } from '../../../term/gradebook/age/student-rules.ts';
+import {
+  outsideRepository,
+  privateFolderAt,
+  privateFolderPath,
+} from '../../../term/gradebook/folder/location.ts';
+import { requireCurrentTerm } from '../../../term/gradebook/tables/policy.ts';
 import { drawSeeds } from '../../../term/gradebook/tables/seeds.ts';
 import { toolHash } from '../../../term/grading/tool-hash.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -40,7 +47,9 @@ export function gradescopeCommand(root: string, options: GradescopeOptions): num
     throw new UsageError('--gradescope and --update exclude each other. Use only one.');
   if (timeout > MAX_MINUTES)
     throw new UsageError(`--timeout is in minutes, and Gradescope allows at most ${MAX_MINUTES}.`);
-  const lab = chooseLab(options.labs);
+  const term = announceTermRules(privateFolderPath(options.private))?.course;
+  const course = term ?? readCourseHere();
+  const lab = chooseLab(options.labs, term);
   const { id } = lab.manifest;
   const parent = isInCourseContainer() ? EXCHANGE_FOLDER : join(root, '..');
   const out = outsideRepository(options.out ?? join(parent, `${id}-autograder.zip`));
@@ -57,7 +66,6 @@ export function gradescopeCommand(root: string, options: GradescopeOptions): num
   const file = outputFile(out, isAutograderZip);
   file.check();
 
-  const course = readCourseHere();
   const terms = {
     ...passTermsOf(course, id),
     safetyLimit: course.safetyLimit,
@@ -86,13 +94,13 @@ export function gradescopeCommand(root: string, options: GradescopeOptions): num
   return 0;
 }
 
-function chooseLab(labs: string | undefined): Lab {
-  const [number, other] = labs === undefined ? [] : requireListed(parseLabs(labs));
+function chooseLab(labs: string | undefined, term: Course | undefined): Lab {
+  const [number, other] = labs === undefined ? [] : requireListed(parseLabs(labs), term);
   if (number === undefined || other !== undefined)
     throw new UsageError(
       `An autograder grades one lab:  ${commandLine('handout', `--gradescope --lab ${number ?? 3}`)}`,
     );
-  const lab = readLab(number);
+  const lab = readLabOf(term ?? readCourseHere(), number);
   requireValidPoints(lab);
   return lab;
 }
@@ -114,6 +122,8 @@ function publicRound({ manifest, expected, hiddenPoints }: Lab): Round {
 
 function fullRound(lab: Lab, privateFolder: string | undefined): Round {
   const { id, seed } = lab.manifest;
-  const secret = drawSeeds(privateFolderAt(privateFolder), [id])[id];
+  const folder = privateFolderAt(privateFolder);
+  requireCurrentTerm(folder);
+  const secret = drawSeeds(folder, [id])[id];
   return { lab, seeds: [seed, ...(secret ?? [])] };
 }

@@ -18,12 +18,13 @@ import {
   uncommitted,
   withoutLabs,
 } from '../../../authoring/course/update.ts';
-import { baseOf, ifInGit, originText } from '../../../authoring/course/update-base.ts';
+import { baseOf, originText } from '../../../authoring/course/update-base.ts';
 import { requireOnlyStarterCode } from '../../../authoring/lab/starter-code.ts';
 import { numberOfFolder } from '../../../course/lab-folders.ts';
 import { OPTIONAL_LABS } from '../../../course/optional-labs.ts';
 import { TOOL } from '../../../course/tool.ts';
 import { COMPOSE_FILE, SECOND_COMPOSE_FILE } from '../../../course-container.ts';
+import { ifInGit } from '../../../git.ts';
 import { counted, plainText } from '../../../plain-text.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { askInTerminal } from '../ask.ts';
