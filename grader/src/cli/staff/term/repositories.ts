@@ -1,4 +1,5 @@
 import { courseRoot } from 'harness/runtime';
+import { labFiles } from '../../../authoring/handout/lab-files.ts';
 import { requireListed } from '../../../authoring/handout/listed-labs.ts';
 import type { Tree } from '../../../course/assignment-manifest.ts';
 import { type Lab, readLabOf } from '../../../course/catalogue.ts';
@@ -111,6 +112,11 @@ export async function repositoriesCommand(
   }
   if (checked !== undefined && targets.some(({ name }) => !existing.has(name)))
     console.log(quotaNote(checked.plan, Math.max(1, students.size)));
+  // Someone's work in skeletons/ must not be recorded as starter code below.
+  labFiles(
+    courseRoot(),
+    labs.map((number) => readLabOf(course, number).manifest),
+  );
   // An assignment that can't be handed out must not leave an empty repository behind.
   if (what === 'create' && !isDryRun)
     for (const target of targets) if (!existing.has(target.name)) await treeOf(target.labs);
