@@ -7,7 +7,7 @@ import { writeFile } from '../../../files/write.ts';
 import { WRITTEN_FILE } from '../../../files/written.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { FORMAT, FORMAT_FILE, hasCurrentFormat, isArchive } from '../folder/folder-format.ts';
-import { CRON_LOG } from '../folder/output.ts';
+import { CRON_LOG, EXPORTS } from '../folder/output.ts';
 import { TERM_RECORD } from '../folder/term-record.ts';
 import { snapshotLines } from '../results/inherited.ts';
 import { migrateResults } from '../results/migrate.ts';
@@ -29,7 +29,7 @@ const GIT_SETTINGS: Readonly<Record<string, readonly string[]>> = {
       (file) => `/${file} merge=union`,
     ),
   ],
-  '.gitignore': ['/*.lock.*', '*.scratch', '/report/', `/${CRON_LOG}`],
+  '.gitignore': ['/*.lock.*', '*.scratch', '/report/', `/${EXPORTS}/`, `/${CRON_LOG}`],
 };
 
 /** The folders that this process is changing. */
