@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { findLeaks } from '../../src/authoring/handout/leak-scan.ts';
 import { readSecrets } from '../../src/authoring/handout/secrets.ts';
+import { toolFiles } from '../../src/authoring/handout/tool-files.ts';
 import { SEQUENCE_LENGTH, words } from '../../src/authoring/handout/words.ts';
+import { listFiles } from '../../src/files/list.ts';
 import { POLICY_2020 } from '../gradebook/records.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
@@ -26,6 +28,23 @@ it('reads the same private folder as all other commands', () => {
   vi.stubEnv('LABS_PRIVATE', people);
   expect([...readSecrets(scratchFolder(), undefined).phrases.values()]).toContain('name in roster.csv');
   expect(() => readSecrets(scratchFolder(), join(people, 'typo'))).toThrow(/does not exist/);
+});
+
+it('ignores what our programs and examples have, and is by chance in a roster', () => {
+  const lab = join(root, 'labs', 'lab1-getting-started');
+  const texts = [
+    ...listFiles(lab).map((path) => readFileSync(join(lab, path), 'utf8')),
+    ...[...toolFiles().files.values()].map(String),
+  ];
+  const ids = new Set(texts.flatMap(words).filter((word) => /^\d{6,}$/.test(word)));
+  expect(ids.size).toBeGreaterThan(50);
+  const folder = scratchFolder();
+  const rows = [...ids, '240917'].map((id) => `${id},ada@example.org\n`);
+  writeFileSync(join(folder, 'roster.csv'), `studentId,email\n${rows.join('')}`);
+  const ofRoster = readSecrets(scratchFolder(), folder);
+  const leaksOf = (text: string) => findLeaks(new Map([['a.md', Buffer.from(text)]]), ofRoster);
+  expect(leaksOf([...ids, 'ada@example.org'].join(' '))).toEqual([]);
+  expect(leaksOf('240917')).toHaveLength(1);
 });
 
 it('knows the secrets of every lab', () => {

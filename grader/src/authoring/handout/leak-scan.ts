@@ -6,6 +6,7 @@ import { NOTICES_HEADING } from '../../course/tool.ts';
 import { sha256 } from '../../files/hash.ts';
 import { git } from '../../git.ts';
 import { UsageError } from '../../usage-error.ts';
+import { coincidences } from './coincidences.ts';
 import type { Secrets } from './secrets.ts';
 import { SEQUENCE_LENGTH, words } from './words.ts';
 
@@ -138,7 +139,9 @@ function indexOf(secrets: Secrets): Index {
     }
     return entry;
   };
+  const ignored = new Set([...coincidences()].map((text) => words(text).join(' ')));
   for (const [text, what] of secrets.phrases) {
+    if (ignored.has(text)) continue;
     const list = text.split(' ');
     entryOf(list[0] ?? '').phrases.push({ words: list, what });
   }
