@@ -42,6 +42,9 @@ describe('npm run report -- similarity', () => {
     writeInto(earlier, { '2019/otter/paxos-node.ts': text });
     const { pairs } = await compareLab4(earlier);
     expect(pairs[1]).toMatchObject({ left: 'south', right: '2019/otter' });
+    await expect(compareLab4()).rejects.toThrow(
+      /lacks 2019\/otter, whose similar code still needs a decision/,
+    );
     writeInto(earlier, { '2019/Ada/paxos-node.ts': text });
     await expect(compareLab4(earlier)).rejects.toThrow(/pseudonyms/);
   });

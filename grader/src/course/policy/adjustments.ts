@@ -30,6 +30,7 @@ export interface Adjustment {
   /**
    * - `points`: added to the lab's score, from -100 to 100.
    * - `misconduct`: the lab's new score, or empty while the case is open. An open case blocks all releases to the student.
+   *   The score holds for all attempts but the resits that are opened after it.
    * - `late-registration`: late days that are not charged, because the student registered late.
    * - `lift-limit`: the commit whose safety limit is lifted, or empty for all submissions of the lab.
    * - `approved`, `not-approved`: the commit that was shown in this attempt, or empty.
@@ -113,6 +114,27 @@ function combined(own: readonly Adjustment[]): LabAdjustment {
     held: misconduct.includes(''),
     rows: own,
   };
+}
+
+/** Whether a row fixes a score because of misconduct. */
+export function isSanction({ kind, value }: Pick<Adjustment, 'kind' | 'value'>): boolean {
+  return kind === 'misconduct' && value !== '';
+}
+
+/** The adjustments to the work of one attempt. A resit is free of the sanctions that were recorded before its row. */
+export function adjustmentIn(
+  all: LabAdjustment,
+  resit: { readonly row: Adjustment } | undefined,
+): LabAdjustment {
+  if (resit === undefined || all.setTo === undefined) return all;
+  const opened = all.rows.findIndex(({ id }) => id === resit.row.id);
+  return { ...all, setTo: combined(all.rows.filter((row, i) => i > opened || !isSanction(row))).setTo };
+}
+
+/** The adjustments to the last attempt. They decide what further work can earn. */
+export function lastAdjustment({ adjustment }: { readonly adjustment: LabAdjustment }): LabAdjustment {
+  const row = adjustment.rows.findLast(({ kind }) => kind === 'resit');
+  return adjustmentIn(adjustment, row && { row });
 }
 
 /** A lab's score after adjustments, from 0 to 100. */

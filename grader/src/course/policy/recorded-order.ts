@@ -28,7 +28,11 @@ export function inRecordedOrder(rows: readonly Adjustment[], timeZone: string): 
 }
 
 /** Whether their times tell which of two rows is the later one. */
-export function areOrderedByTime(a: Adjustment, b: Adjustment, timeZone: string): boolean {
+export function areOrderedByTime(
+  a: Pick<Adjustment, 'at'>,
+  b: Pick<Adjustment, 'at'>,
+  timeZone: string,
+): boolean {
   if (!hasClock(a) || !hasClock(b)) return dayOf(a, timeZone) !== dayOf(b, timeZone);
   return recordedAt(a, timeZone) !== recordedAt(b, timeZone);
 }
@@ -44,7 +48,7 @@ export function isInSequence({ id }: Adjustment): boolean {
 }
 
 /** 7 for `a7-n1-3f9c2b1d`. Ids without a number come last. */
-export function idNumber({ id }: Adjustment): number {
+export function idNumber({ id }: Pick<Adjustment, 'id'>): number {
   return Number(/^\D*(\d+)/.exec(id)?.[1] ?? Number.MAX_SAFE_INTEGER);
 }
 
@@ -55,12 +59,12 @@ export function recordedAt({ at }: Pick<Adjustment, 'at'>, timeZone: string): nu
 }
 
 /** Commands write UTC, but staff write local dates. */
-function dayOf({ at }: Adjustment, timeZone: string): string {
+function dayOf({ at }: Pick<Adjustment, 'at'>, timeZone: string): string {
   return cachedDay(`${at} ${timeZone}`, () =>
     (parseLocalTime(at, timeZone).value ?? at).slice(0, DATE_LENGTH),
   );
 }
 
-function hasClock({ at }: Adjustment): boolean {
+function hasClock({ at }: Pick<Adjustment, 'at'>): boolean {
   return at.length > DATE_LENGTH;
 }

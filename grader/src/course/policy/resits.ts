@@ -1,6 +1,6 @@
 import { Temporal } from 'temporal-polyfill';
 import { parseLocalTime } from '../../files/times.ts';
-import type { Adjustment } from './adjustments.ts';
+import { type Adjustment, isSanction } from './adjustments.ts';
 import type { DatedCourse } from './course.ts';
 import { deadlineAt, lastInstant } from './lateness.ts';
 import { idNumber, isInSequence, recordedAt } from './recorded-order.ts';
@@ -13,6 +13,8 @@ export interface Resit {
   readonly until: string;
   readonly end: Temporal.Instant;
   readonly cap: number | undefined;
+  /** It was opened after a score for misconduct. */
+  readonly followsSanction: boolean;
 }
 
 /** What a row of the kind `resit` says. Times are local. */
@@ -43,7 +45,8 @@ export function formatResit({ until, cap, from }: ResitTerms): string {
 
 /**
  * The resits among the rows in force of one lab, in the order in which they begin. Without a start of its own, a resit begins when it
- * is recorded, or when the attempts before it ended if that is earlier. `cutoff` is the end of the first attempt.
+ * is recorded, or when the attempts before it ended if that is earlier, but not before a sanction that it follows.
+ * `cutoff` is the end of the first attempt.
  */
 export function resitsOf(
   course: DatedCourse,
@@ -52,17 +55,20 @@ export function resitsOf(
 ): Resit[] {
   const { timeZone, resits } = course;
   const found: Resit[] = [];
+  let sanctionedAt = -Infinity;
   for (const row of rows) {
+    if (isSanction(row)) sanctionedAt = recordedAt(row, timeZone);
     const terms = row.kind === 'resit' ? parseResit(row.value) : undefined;
     if (terms === undefined) continue;
     const { until, cap = resits?.cap, from: start } = terms;
     // Work in the first instant of a given start belongs to the resit.
     const from =
       start === undefined
-        ? Math.min(recordedAt(row, timeZone), endBefore(row, found, cutoff))
+        ? Math.max(sanctionedAt, Math.min(recordedAt(row, timeZone), endBefore(row, found, cutoff)))
         : recordedAt({ at: start }, timeZone) - 1;
     const end = lastInstant(deadlineAt(course, until));
-    found.push({ row, from: Temporal.Instant.fromEpochMilliseconds(from), until, end, cap });
+    const followsSanction = sanctionedAt > -Infinity;
+    found.push({ row, from: Temporal.Instant.fromEpochMilliseconds(from), until, end, cap, followsSanction });
   }
   return found.sort((a, b) => Temporal.Instant.compare(a.from, b.from));
 }

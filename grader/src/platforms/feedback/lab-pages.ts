@@ -1,6 +1,7 @@
 import { Temporal } from 'temporal-polyfill';
 import { FULL_POINTS } from '../../course/catalogue.ts';
 import { dayCount, localTime, plainTime } from '../../course/policy/dates.ts';
+import type { LabAssessment } from '../../course/policy/grades/grades.ts';
 import { tooLateText } from '../../course/policy/grades/late-text.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { lateRuleOf } from '../../course/policy/late-rule.ts';
@@ -14,6 +15,7 @@ import { forStudent, revealed } from '../../judging/result/audience.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
 import { counted } from '../../plain-text.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
+import { costlyCap } from '../../term/gradebook/scores/limit-text.ts';
 import { formatScore, pointsOf, releasedVerdict } from '../../term/gradebook/scores/score.ts';
 import { VERDICT_TEXTS } from '../../term/gradebook/scores/verdict.ts';
 import type { ReleasedScore } from '../../term/gradebook/tables/releases.ts';
@@ -22,7 +24,7 @@ import { homeOf } from '../../term/status/personal/home.ts';
 import { knownTo } from '../../term/status/personal/known.ts';
 import { lateWorkText } from '../../term/status/personal/late-work-text.ts';
 import { loadErrorText } from '../../term/status/personal/load-errors.ts';
-import { noticeOf } from '../../term/status/personal/notices.ts';
+import { isFixed, noticeOf } from '../../term/status/personal/notices.ts';
 import {
   changesOf,
   isCurrent,
@@ -156,6 +158,8 @@ export function labPages(
 }
 
 function missingText({ course }: Book, released: readonly ReleasedLab[]): string {
+  if (released.every((one) => isCurrent(one) && one.lab.assessment.adjustment.isCarried))
+    return 'The score is carried over from an earlier term.';
   const reason = common(
     released.map((one) => {
       const { assessment } = one.lab;
@@ -180,12 +184,17 @@ function describeScore(
   const approval = common(released.map(approvalText));
   const bold = [...(headline ? [headline] : []), ...lostToDays(book, lab, owner)].join(' ');
   const shown = [...(bold ? [`**${bold}**`] : []), ...(approval ? [approval] : [])];
+  const where = personalPlace(book, owner, medium);
+  const details = `See ${where} for ${headline ? 'details' : 'your score'}.`;
+  const holdsForAll = (has: (assessment: LabAssessment) => boolean): boolean =>
+    released.every((one) => isCurrent(one) && has(one.lab.assessment));
+  if (result !== undefined && holdsForAll(({ adjustment }) => adjustment.setTo !== undefined))
+    return [...shown, `Staff have set the score, so the checks below don't decide it. ${details}`];
   if (result !== undefined)
     shown.push(...explainLimit(released, result), ...[formatReview(result)].filter((text) => text !== ''));
   const isShared = headline !== undefined && approval !== undefined;
-  const where = personalPlace(book, owner, medium);
   if (isShared && released.every(({ score }) => score.points === result?.points.toString())) {
-    if (owner.labs.every((one) => noticeOf(book, one)?.state === 'failed'))
+    if (owner.labs.every((one) => noticeOf(book, one)?.state === 'failed' && !isFixed(one)))
       return [...shown, `See ${where} for what a repair costs.`];
     if (lab.work === 'individual') return shown;
     // All groups read this sentence, so it tells nothing about a member.
@@ -193,11 +202,12 @@ function describeScore(
       ? [...shown, `See ${where} for all your scores and deadlines.`]
       : [...shown, `Passing the labs also depends on your own late days: see ${where}.`];
   }
+  const cap = holdsForAll((one) => costlyCap(one) !== undefined) ? 'the cap of the resit and ' : '';
   const checks =
     result === undefined
       ? ''
-      : `The checks add up to ${result.pointsBeforeLimit ?? result.points}, before any ${result.limit ? 'limit, ' : ''}adjustments and late days. `;
-  return [...shown, `${checks}See ${where} for ${headline ? 'details' : 'your score'}.`];
+      : `The checks add up to ${result.pointsBeforeLimit ?? result.points}, before ${cap}any ${result.limit ? 'limit, ' : ''}adjustments and late days. `;
+  return [...shown, checks + details];
 }
 
 /** A lift for only some members is personal. */

@@ -17,6 +17,7 @@ import { type Attempt, attemptsIn } from '../gradebook/tables/attempts.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
 import type { OwnerEntry, StudentLabEntry } from '../gradebook/term.ts';
 import { groupBy } from '../lookup.ts';
+import { showsHiddenCheck } from './hidden-checks.ts';
 import { type Packet, packetOf } from './packet.ts';
 import { type Drawing, poolOf, readCode } from './pool.ts';
 import { drawQuestions, subjectOf } from './questions.ts';
@@ -29,8 +30,10 @@ export function packetFile(folder: string, { work, login }: StudentLabEntry): st
   return `${packetPath(folder, { lab: work.lab, group: work.owner, login })}.json`;
 }
 
+/** An exam that the student may not see yet is drawn again. */
 export function savedExam(folder: string, own: StudentLabEntry): Exam | undefined {
-  return readExam(packetFile(folder, own));
+  const exam = readExam(packetFile(folder, own));
+  return exam && !showsHiddenCheck(own, exam.questions) ? exam : undefined;
 }
 
 /** Questions stay until the student fails, or a different submission counts before an exam uses them. */
@@ -116,7 +119,7 @@ async function prepareCommit(
     avoid: [...subjects, ...rules],
     asked: askedOfClass(drawing, fresh),
   };
-  const pool = fresh.length === 0 ? [] : await poolOf(drawing, members[0], read, search, missing);
+  const pool = fresh.length === 0 ? [] : await poolOf(drawing, fresh, read, search, missing);
 
   const write = (): Prepared[] | undefined => {
     // If a partner has drawn meanwhile, too little of this pool may be left.

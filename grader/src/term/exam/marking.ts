@@ -1,28 +1,20 @@
 import { basename } from 'node:path';
 import { type Adjustment, notRevoked } from '../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
-import { byId } from '../../course/policy/recorded-order.ts';
+import { areOrderedByTime } from '../../course/policy/recorded-order.ts';
 import { addRows, type Row, readExactFile, readTable, type ValidationErrors } from '../../files/csv.ts';
 import { readInput } from '../../files/limits.ts';
-import { parseDecimal } from '../../files/numbers.ts';
-import { parseDateOrTime } from '../../files/times.ts';
 import { UsageError } from '../../usage-error.ts';
 import { adjust, type NewAdjustment, type RecordedAdjustment } from '../gradebook/actions/adjust.ts';
 import { type Book, readBook } from '../gradebook/book/book.ts';
+import { importsOf, type Mark, markIn, sameExam } from '../gradebook/book/marking-sheet.ts';
 import { studentLab } from '../gradebook/scores/student-lab.ts';
 import { adjustmentErrors, isImported, timeErrors } from '../gradebook/tables/adjustment-rows.ts';
-import { attemptsIn, ORAL_KINDS, type OralResult, rowsOfExam } from '../gradebook/tables/attempts.ts';
+import { attemptsIn, rowsOfExam } from '../gradebook/tables/attempts.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
 import type { Packet } from './packet.ts';
 
 const COLUMNS = ['packet', 'name', 'outcome', 'points', 'reason', 'by', 'at', 'comment'] as const;
-
-const OUTCOMES: ReadonlyMap<string, OralResult> = new Map([
-  ['passed', 'passed'],
-  ['not-passed', 'failed'],
-  ['failed', 'failed'],
-  ['absent', 'absent'],
-]);
 
 type MarkedPacket = Pick<Packet, 'id'> & { readonly student: Pick<Packet['student'], 'name'> };
 
@@ -69,6 +61,7 @@ function recordMarks(book: Book, file: string, now: string): ImportedMarks {
     errors.push(`${table.source}: missing columns: ${missing.join(', ')}`);
   const sources = new Map<string, string>();
   const marks = errors.length > 0 ? [] : table.rows.flatMap((row) => readMark(row, book, sources, errors));
+  errors.push(...contradictions(marks, book));
   if (errors.length > 0)
     throw new UsageError(`Nothing was recorded. Fix these errors first:\n  ${errors.join('\n  ')}`);
   const skipped: string[] = [];
@@ -76,32 +69,11 @@ function recordMarks(book: Book, file: string, now: string): ImportedMarks {
   return { rows: adjust(book.folder, book.course, planned, 'oral'), skipped };
 }
 
-/** A row of the marking sheet that someone filled in. */
-interface Mark {
-  readonly packet: string;
-  readonly lab: string;
-  readonly login: string;
-  readonly outcome: string;
-  readonly points: string;
-  /** A private note. */
-  readonly reason: string;
-  readonly comment: string;
-  readonly by: string;
-  readonly at: string;
-}
-
 /** Validates a row. `sources`: where each packet was found, to detect duplicates. */
 function readMark(row: Row, book: Book, sources: Map<string, string>, errors: string[]): Mark[] {
-  const outcome = row
-    .cell('outcome')
-    .toLowerCase()
-    .replace(/[\s_]+/g, '-');
-  const points = parseDecimal(row.cell('points')) ?? row.cell('points');
-  if (outcome === '' && points === '') return [];
-  const packet = withLogin(book, row.cell('packet'));
-  const [reason, by] = [row.cell('reason'), row.cell('by')];
-  const at = parseDateOrTime(row.cell('at')).value ?? row.cell('at');
-  const [lab = '', owner = '', login = ''] = packet.split('/');
+  const mark = markIn(book, row);
+  if (mark === undefined) return [];
+  const { packet, lab, owner, login, outcome, points, reason, by, at } = mark;
   const own: string[] = [];
   if (!book.work.some((one) => one.lab === lab && one.owner === owner && one.members.includes(login)))
     own.push(`unknown packet "${packet}"; expected lab/group/login`);
@@ -109,18 +81,38 @@ function readMark(row: Row, book: Book, sources: Map<string, string>, errors: st
   const other = sources.get(packet);
   if (other !== undefined) own.push(`${packet} is already in ${other}`);
   sources.set(packet, row.source);
-  if (outcome !== '' && !OUTCOMES.has(outcome))
+  if (outcome === undefined && row.cell('outcome') !== '')
     own.push(`outcome must be "passed", "failed" or "absent", not "${row.cell('outcome')}"`);
   if (points !== '') own.push(...adjustmentErrors('points', lab, points));
   own.push(...timeErrors(at));
-  if (OUTCOMES.get(outcome) === 'failed' || points !== '') {
+  if (outcome === 'failed' || points !== '') {
     for (const [column, value] of Object.entries({ reason, by }))
       if (value === '') own.push(`"${column}" is required`);
   }
   errors.push(...own.map((error) => `${row.source}: ${error}`));
-  return own.length > 0
-    ? []
-    : [{ packet, lab, login, outcome, points, reason, comment: row.cell('comment'), by, at }];
+  return own.length > 0 ? [] : [mark];
+}
+
+/** A student's rows can differ only as attempts of different dates. Rows that were all imported before stay as they are. */
+function contradictions(marks: readonly Mark[], book: Book): string[] {
+  const exams = marks.filter(({ outcome }) => outcome !== undefined);
+  const isNew = (mark: Mark): boolean => sameExam(importsOf(book, mark), mark) === undefined;
+  const areOrdered = (a: Mark, b: Mark): boolean =>
+    a.at !== '' && b.at !== '' && areOrderedByTime(a, b, book.course.timeZone);
+  return exams.flatMap((mark, index) => {
+    const other = exams
+      .slice(0, index)
+      .find(
+        (one) =>
+          one.login === mark.login &&
+          one.outcome !== mark.outcome &&
+          !areOrdered(one, mark) &&
+          [one, mark].some(isNew),
+      );
+    return other === undefined
+      ? []
+      : `${mark.source}: an oral exam has one outcome, but ${mark.login} has "${mark.outcome}" here and "${other.outcome}" in ${other.source}; empty one of them, or give each attempt its date in "at"`;
+  });
 }
 
 /** A row must be about one student, and is compared with her earlier imports, so those must not be in question either. */
@@ -132,23 +124,11 @@ function personErrors(row: Row, { enrollment: { ids, questions } }: Book, login:
   return doubt === undefined ? [] : [doubt];
 }
 
-/** The name of a packet, in which staff may have written a student id. */
-function withLogin({ enrollment: { ids }, isOwner }: Book, packet: string): string {
-  return packet.replace(/^([^/]+)\/([^/]+)\/([^/]+)$/, (_, lab: string, owner: string, student: string) =>
-    [lab, isOwner(lab, owner) ? owner : ids.loginFor(owner), ids.loginFor(student)].join('/'),
-  );
-}
-
 /** Compares a mark with earlier adjustments and returns the new ones. */
-function planAdjustments(
-  { packet, lab, login, outcome: word, points, reason, comment, by, at }: Mark,
-  book: Book,
-  now: string,
-  skipped: string[],
-): NewAdjustment[] {
+function planAdjustments(mark: Mark, book: Book, now: string, skipped: string[]): NewAdjustment[] {
+  const { packet, lab, login, outcome, points, reason, comment, by, at } = mark;
   const all = book.adjustments.filter((one) => one.login === login);
-  // The sheet is compared with its last import, which may have an earlier date than the one before.
-  const imported = all.filter((one) => one.lab === lab && isImported(one)).sort(byId);
+  const imported = importsOf(book, mark);
   const common = { login, lab, by: by || 'oral exam', at: at || now };
   /** Whether the row was imported before. An import that revokes points lets them be recorded again. */
   const isKnown = (last: Adjustment | undefined): boolean => {
@@ -163,11 +143,8 @@ function planAdjustments(
   };
 
   const rows: NewAdjustment[] = [];
-  const outcome = OUTCOMES.get(word);
-  const lastExam = imported.findLast(({ kind }) => kind.startsWith('oral-'));
-  const isSameExam =
-    outcome !== undefined && lastExam?.kind === ORAL_KINDS[outcome] && (at === '' || at === lastExam.at);
-  if (outcome !== undefined && !(isSameExam && isKnown(lastExam))) {
+  const lastExam = sameExam(imported, mark);
+  if (outcome !== undefined && !isKnown(lastExam)) {
     const { graded } = studentLab(book, login, lab);
     rows.push(
       ...rowsOfExam({
@@ -179,7 +156,7 @@ function planAdjustments(
         comment,
       }),
     );
-  } else if (isSameExam) {
+  } else if (lastExam !== undefined) {
     const kept = attemptsIn(all).find(({ id }) => id === lastExam.id);
     if (kept && (kept.comment !== comment || (reason !== '' && kept.note !== reason)))
       skipped.push(

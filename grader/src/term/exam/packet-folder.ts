@@ -5,7 +5,16 @@ import { type Destination, requireReplaceable } from '../../files/outputs.ts';
 import { Written } from '../../files/written.ts';
 import { type PacketName, packetId } from '../gradebook/folder/packet-files.ts';
 
-const ENDINGS = ['json', 'html', 'pdf', 'student.json', 'student.html', 'student.pdf'];
+const ENDINGS = [
+  'json',
+  'html',
+  'pdf',
+  'questions.html',
+  'questions.pdf',
+  'student.json',
+  'student.html',
+  'student.pdf',
+];
 
 export function packetFolder(folder: string): Destination {
   // Earlier releases wrote their index together with the marking sheet.

@@ -11,6 +11,7 @@ import { attemptsIn } from '../gradebook/tables/attempts.ts';
 import type { Student } from '../gradebook/tables/roster.ts';
 import type { OwnerEntry, StudentLabEntry } from '../gradebook/term.ts';
 import { type Authorship, type Share, shareOf } from './authorship.ts';
+import { isReleased } from './hidden-checks.ts';
 import type { Drawing } from './pool.ts';
 import { type Exam, SCHEMA } from './saved-packet.ts';
 
@@ -43,7 +44,12 @@ export interface Packet extends Exam {
         readonly problems: readonly string[];
         readonly flags: readonly string[];
         /** Replaces `adjustments` and `flags` in the student's copy. */
-        readonly toStudent: { readonly adjustments: readonly string[]; readonly flags: readonly string[] };
+        readonly toStudent: {
+          readonly adjustments: readonly string[];
+          readonly flags: readonly string[];
+          /** This result was released to the student, so she knows the titles of its hidden checks. */
+          readonly isReleased: boolean;
+        };
       }
     | undefined;
   readonly written: { readonly share: Share; readonly flags: readonly string[] } | undefined;
@@ -90,6 +96,7 @@ export function packetOf(
       toStudent: {
         adjustments: rows.filter(isForStudent).map(adjustmentToStudent),
         flags: forStudent(graded.result).flags,
+        isReleased: isReleased(own),
       },
     },
     written: authorship && { share: shareOf(authorship, student.login), flags: authorship.flags },
@@ -97,8 +104,9 @@ export function packetOf(
   };
 }
 
-/** The comment on a revoked attempt is not. */
-function isForStudent({ kind, reason }: Adjustment, _: number, rows: readonly Adjustment[]): boolean {
+/** The comment on a revoked attempt is not, and neither is an open case of misconduct. */
+function isForStudent({ kind, value, reason }: Adjustment, _: number, rows: readonly Adjustment[]): boolean {
+  if (kind === 'misconduct') return value !== '';
   return kind === 'comment' ? attemptsIn(rows).some(({ comment }) => comment === reason) : kind !== 'note';
 }
 

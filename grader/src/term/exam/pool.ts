@@ -7,10 +7,10 @@ import { isPremature, isUnwritten } from '../../judging/points/limit.ts';
 import { endedPublicly } from '../../judging/result/audience.ts';
 import { type GradedFiles, readGradedFiles } from '../../submissions/graded-files.ts';
 import { UnreadableSubmission } from '../../submissions/selection.ts';
-import { wasRevealed } from '../gradebook/actions/release.ts';
 import { sourceOf } from '../gradebook/book/source.ts';
 import type { OwnerEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 import { type Authorship, authorshipOf } from './authorship.ts';
+import { isRevealed } from './hidden-checks.ts';
 import { readOral } from './lab-questions.ts';
 import { aboutTheory, subjectOf, WANTED } from './questions.ts';
 import { runInSandbox } from './runs.ts';
@@ -65,10 +65,10 @@ export async function readCode(
   }
 }
 
-/** All questions to draw from. Runs the code, and adds to `missing`. */
+/** All questions to draw from, for students with the same result. Runs the code, and adds to `missing`. */
 export async function poolOf(
-  { sandbox, term, lab }: Drawing,
-  { graded }: StudentLabEntry,
+  { sandbox, lab }: Drawing,
+  members: readonly StudentLabEntry[],
   read: GradedFiles | undefined,
   { seed, count, avoid, asked }: Search,
   missing: string[],
@@ -77,11 +77,11 @@ export async function poolOf(
     .shuffle(readOral(lab)?.questions.theory ?? [])
     .filter(({ stage }) => !stage || lab.manifest.stages?.some(({ id }) => id === stage))
     .map(aboutTheory);
-  const result = graded?.load();
-  // A question would reveal a hidden check or a secret seed to other students.
+  const result = members[0]?.graded?.load();
+  // A question would reveal a hidden check or a secret seed.
   const checks = (result?.checks ?? []).filter(
     (one) =>
-      wasRevealed(term, lab.manifest.id) ||
+      members.every(isRevealed) ||
       (!one.hidden && (one.verdict === 'pass' || (result && endedPublicly(one, result)))),
   );
   const code = { lab, files: read?.judged ?? [] };

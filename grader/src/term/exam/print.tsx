@@ -1,4 +1,4 @@
-/** The print view of an exam, and the two lists that `oral` writes beside it. */
+/** The printouts of an exam, and their index. Only `printedKeys` is for the examiner. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ComponentChildren } from 'preact';
@@ -26,21 +26,23 @@ const STYLE = QUESTION_STYLE + GRADE_REPORT_STYLE + PRINT_STYLE;
 const LINES_OF_COLUMN = 32;
 const MAX_FACT = 400;
 
-/** The examiner keeps the grade report, and the questions with their keys. Each page after them is for the student. */
-export function printedExam(
+interface PrintedQuestion {
+  readonly lab: string;
+  readonly question: Question;
+  readonly exam: Pick<Exam, 'code'>;
+  /** The command that repeats its run. */
+  readonly replay?: string | undefined;
+}
+
+/** The grade report, and the questions with their keys. */
+export function printedKeys(
   { book, entry }: StudentProps,
   [summary, ...notes]: readonly [string, ...string[]],
-  questions: readonly {
-    readonly lab: string;
-    readonly question: Question;
-    readonly exam: Pick<Exam, 'code'>;
-    /** The command that repeats its run. */
-    readonly replay?: string | undefined;
-  }[],
+  questions: readonly PrintedQuestion[],
 ): string {
   const boxes = (titles: readonly string[]): string => titles.map((title) => `☐ ${title}`).join(' ');
   return page(
-    entry.student.name,
+    `${entry.student.name}: for the examiner only`,
     [summary],
     [
       <GradeReport book={book} entry={entry} />,
@@ -55,32 +57,51 @@ export function printedExam(
           <p>
             <Prose text={question.question} />
           </p>
+          {question.kind === 'predict' &&
+            question.given?.map((line) => (
+              <p class="soft">
+                <Prose text={line} />
+              </p>
+            ))}
           <Key question={question} code={exam.code} />
           {replay && <small class="soft">To repeat this run: {plainText(replay)}</small>}
         </section>
       )),
       <section>{boxes(['passed', 'failed', 'absent'])}</section>,
-      questions.map(({ lab, question, exam }, i) => {
-        if (question.kind === 'theory') return null;
-        const { given } = readLabOf(book.course, labNumber(lab)).manifest;
-        const files = exam.code.filter(({ path }) => !given.includes(path));
-        const printed = questions.filter((one) => one.lab === lab).map((one) => one.question);
-        const excerpts = printedCode(question, files, printed);
-        const asked = forStudent(question);
-        return (
-          <section class="shown">
-            <AskedView asked={{ ...asked, question: `${i + 1}. ${asked.question}` }} />
-            <div
-              class={
-                excerpts.flatMap(({ parts }) => parts.flat()).length > LINES_OF_COLUMN ? 'columns' : undefined
-              }
-            >
-              <CodeView excerpts={excerpts} />
-            </div>
-          </section>
-        );
-      }),
     ],
+  );
+}
+
+/** The student's sheets: each question about the code, with the code that it needs. */
+export function printedQuestions(
+  { book, entry }: StudentProps,
+  questions: readonly PrintedQuestion[],
+): string {
+  return page(
+    entry.student.name,
+    questions.every(({ question }) => question.kind === 'theory')
+      ? ['There are no questions about your code.']
+      : [],
+    questions.map(({ lab, question, exam }, i) => {
+      if (question.kind === 'theory') return null;
+      const { given } = readLabOf(book.course, labNumber(lab)).manifest;
+      const files = exam.code.filter(({ path }) => !given.includes(path));
+      const printed = questions.filter((one) => one.lab === lab).map((one) => one.question);
+      const excerpts = printedCode(question, files, printed);
+      const asked = forStudent(question);
+      return (
+        <section class="shown">
+          <AskedView asked={{ ...asked, question: `${i + 1}. ${asked.question}` }} />
+          <div
+            class={
+              excerpts.flatMap(({ parts }) => parts.flat()).length > LINES_OF_COLUMN ? 'columns' : undefined
+            }
+          >
+            <CodeView excerpts={excerpts} />
+          </div>
+        </section>
+      );
+    }),
   );
 }
 
@@ -108,20 +129,33 @@ export function studentPage({ student, lab, result, written }: StudentCopy): str
   ]);
 }
 
+const PRINTOUTS = [
+  { ending: 'questions.html', text: 'Questions for the student' },
+  { ending: 'student.html', text: 'Result for the student' },
+  { ending: 'html', text: 'Keys for the examiner' },
+] as const;
+
 /** Lists the packets in the marking sheet of `folder`. */
 export function indexPage(folder: string): string {
-  const links = readExactFile(join(folder, 'marking.csv'), [])
-    .rows.map((row) => ({
-      path: `${row.cell('packet')}.html`,
-      text: `${row.cell('name')} (${row.cell('packet')})`,
-    }))
-    .filter(({ path }) => /^lab\d+\//.test(path) && existsSync(join(folder, path)));
+  const packets = readExactFile(join(folder, 'marking.csv'), []).rows.flatMap(({ cell }) => {
+    const id = cell('packet');
+    const links = PRINTOUTS.map(({ ending, text }) => ({ path: `${id}.${ending}`, text })).filter(
+      ({ path }) => /^lab\d+\//.test(path) && existsSync(join(folder, path)),
+    );
+    return links.length === 0 ? [] : { title: `${cell('name')} (${id})`, links };
+  });
   return page(
     'Oral exams',
     [],
-    links.map(({ path, text }) => (
+    packets.map(({ title, links }) => (
       <p>
-        <a href={encodeURI(path)}>{plainText(text)}</a>
+        <b>{plainText(title)}</b>
+        {links.map(({ path, text }) => (
+          <>
+            {' · '}
+            <a href={encodeURI(path)}>{text}</a>
+          </>
+        ))}
       </p>
     )),
   );

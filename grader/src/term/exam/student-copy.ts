@@ -2,8 +2,8 @@ import type { CheckResult } from '../../judging/result/schema.ts';
 import type { Packet } from './packet.ts';
 
 /**
- * The part of a packet that the student may see: nothing about others, no questions or answers, and only
- * public details of checks. Fields are listed one by one, so that new ones are not shown by accident.
+ * The part of a packet that the student may see: nothing about others, no questions or answers, and no hidden
+ * check before its release. Fields are listed one by one, so that new ones are not shown by accident.
  */
 export interface StudentCopy extends Pick<Packet, 'course' | 'lab' | 'student'> {
   readonly schema: 'oral-packet-student/1';
@@ -39,9 +39,11 @@ export function studentCopy({ course, lab, student, group, result, written }: Pa
       adjustments: result.toStudent.adjustments,
       problems: result.problems,
       flags: result.toStudent.flags,
-      checks: result.checks.map(({ part, title, hint, hidden: isHidden, points, earned, verdict }) => {
-        return { part, title, hint, hidden: isHidden, points, earned, verdict };
-      }),
+      checks: result.checks
+        .filter(({ hidden }) => !hidden || result.toStudent.isReleased)
+        .map(({ part, title, hint, hidden: isHidden, points, earned, verdict }) => {
+          return { part, title, hint, hidden: isHidden, points, earned, verdict };
+        }),
     },
     written: written && {
       commits: written.share.commits,

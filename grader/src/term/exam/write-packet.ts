@@ -7,7 +7,7 @@ import { packetId, packetPath } from '../gradebook/folder/packet-files.ts';
 import type { Term } from '../gradebook/term.ts';
 import type { Packet } from './packet.ts';
 import { packetFolder } from './packet-folder.ts';
-import { formatPoints, printedExam, studentPage } from './print.tsx';
+import { formatPoints, printedKeys, printedQuestions, studentPage } from './print.tsx';
 import { replayCommandLine } from './replay-command.ts';
 import { studentCopy } from './student-copy.ts';
 
@@ -33,12 +33,14 @@ export function writePacket(packet: Packet, folder: string, { book, students }: 
   const id = packetId(names);
   writeOutputs(packetFolder(folder), [
     { path: `${id}.json`, content: formatJson(packet) },
-    { path: `${id}.html`, content: printedExam({ book, entry }, facts, asked) },
+    { path: `${id}.html`, content: printedKeys({ book, entry }, facts, asked) },
+    { path: `${id}.questions.html`, content: printedQuestions({ book, entry }, asked) },
     { path: `${id}.student.json`, content: formatJson(copy) },
     { path: `${id}.student.html`, content: studentPage(copy) },
     // Old PDFs would not match the new pages.
     { path: `${id}.pdf` },
+    { path: `${id}.questions.pdf` },
     { path: `${id}.student.pdf` },
   ]);
-  return [`${path}.html`, `${path}.student.html`];
+  return [`${path}.html`, `${path}.questions.html`, `${path}.student.html`];
 }

@@ -2,7 +2,7 @@ import { isNotBegun } from '../../judging/points/limit.ts';
 import { wasJudged } from '../../judging/result/final.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { counted } from '../../plain-text.ts';
-import { describeLimit } from '../gradebook/scores/limit-text.ts';
+import { describeLimit, sanctionOf } from '../gradebook/scores/limit-text.ts';
 import type { StudentLab } from '../gradebook/scores/student-lab.ts';
 import { groupFailures } from './failures.ts';
 
@@ -31,7 +31,9 @@ export function lostPoints(
       const points = Number(value);
       if (kind === 'points' && points !== 0)
         return `${points < 0 ? '−' : '+'}${Math.abs(points)} by ${by}: ${reason}`;
-      return kind === 'misconduct' && value !== '' ? `Set to ${value} for misconduct by ${by}` : [];
+      return kind === 'misconduct' && value === sanctionOf(assessment)
+        ? `Set to ${value} for misconduct by ${by}`
+        : [];
     }),
   ].flat();
 }

@@ -100,6 +100,14 @@ it("prints a needed line, and a command with the question's number in its packet
   );
 });
 
+it('prints the questions for the student without keys or grades', async () => {
+  const { get } = await serve();
+  expect(await get('exam/ada.html')).toContain('ada.questions"');
+  const page = textOf(await get('exam/ada.questions'));
+  expect(page).toContain('1. Why?');
+  expect(page).not.toMatch(/Because|Grade report|Check 2|replay/);
+});
+
 it('asks to run a repair in the room, but not on paper', () => {
   const check = failed(0, 5, {
     id: 'highest-leads',

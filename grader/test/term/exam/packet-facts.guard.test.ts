@@ -5,6 +5,7 @@ import { oralCommand } from '../../../src/cli/staff/term/oral.ts';
 import type { Packet } from '../../../src/term/exam/packet.ts';
 import type { StudentCopy } from '../../../src/term/exam/student-copy.ts';
 import { adjust } from '../../../src/term/gradebook/actions/adjust.ts';
+import { release } from '../../../src/term/gradebook/actions/release.ts';
 import { readBook } from '../../../src/term/gradebook/book/book.ts';
 import { course2020 } from '../../gradebook/records.ts';
 import { makeTerm } from './term.ts';
@@ -90,11 +91,11 @@ describe("the examiner's packet", () => {
 });
 
 describe("the student's copy", () => {
-  it('contains problems and adjustments, but not the reason for a misconduct case', () => {
+  it('contains problems and adjustments, but no open misconduct case', () => {
     expect(copy.result).toMatchObject({
       problems: ['acceptor.ts:3 write private <x>'],
       flags: [FILE_FLAG],
-      adjustments: ['points -12.5: copied', 'misconduct'],
+      adjustments: ['points -12.5: copied'],
     });
     expect(copy.result).not.toHaveProperty('toStudent');
     const page = pageText('ada.student.html');
@@ -102,8 +103,22 @@ describe("the student's copy", () => {
     expect(page).not.toMatch(/prints without end|a flag|Fred|Grade report|Lab grade/);
   });
 
-  it('contains only title, points and hint of a hidden check', () => {
-    expect(copy.result?.checks[1]).toEqual({
+  it('names a hidden check only after its release, and then has only its title, points and hint', async () => {
+    expect(copy.result?.checks.map(({ hidden }) => hidden)).toEqual([false]);
+    for (const file of ['ada.student.json', 'ada.student.html', 'ada.questions.html'])
+      expect(read(file)).not.toContain(packet.result?.checks[1]?.title);
+    const common = { lab: 'lab4', by: 'Cleo', at: '2020-04-24T10:00:00Z' };
+    adjust(term, course2020, [{ ...common, login: 'ada', kind: 'revoke', value: 'a2', reason: 'cleared' }]);
+    release(readBook(term, course2020), { ...common, reveal: false });
+    await oralCommand({
+      book: readBook(term, course2020),
+      lab: 'lab4',
+      student: 'ada',
+      pdf: false,
+      sandbox: 'none',
+    });
+    const released: StudentCopy = JSON.parse(read('ada.student.json'));
+    expect(released.result?.checks[1]).toEqual({
       part: 'p',
       title: expect.any(String),
       hint: 'Look at the timer.',

@@ -141,8 +141,12 @@ describe('the pages', () => {
         'south/eve',
         'south/eve.student',
         'north/ada',
+        'south/eve.questions',
+        'north/ada.questions',
         'north/bob',
+        'north/bob.questions',
         'copy/fred',
+        'copy/fred.questions',
         '../index',
       ]) {
         await page.goto(pathToFileURL(pathOf(`lab4/${name}.html`)).href);
@@ -157,7 +161,9 @@ describe('the pages', () => {
         expect(violations, name).toEqual([]);
       }
       await page.goto(pathToFileURL(pathOf('lab4/south/eve.html')).href);
-      expect(await page.locator('h1').textContent()).toBe(HOSTILE.replace('\u202e', '\\u{202e}'));
+      expect(await page.locator('h1').textContent()).toBe(
+        `${HOSTILE.replace('\u202e', '\\u{202e}')}: for the examiner only`,
+      );
       expect(errors).toEqual([]);
     } finally {
       await browser.close();
@@ -169,7 +175,8 @@ describe('the pages', () => {
       [...readFileSync(pathOf(name), 'latin1').matchAll(/\/MediaBox ?\[0 0 ([\d.]+) ([\d.]+)\]/g)].map(
         ([, width, height]) => [Math.round(Number(width)), Math.round(Number(height))],
       );
-    expect(new Set(sizesIn('lab4/north/ada.pdf').map(String))).toEqual(new Set(['595,842']));
+    for (const name of ['ada', 'ada.questions'])
+      expect(new Set(sizesIn(`lab4/north/${name}.pdf`).map(String))).toEqual(new Set(['595,842']));
     expect(sizesIn('lab4/north/ada.student.pdf')).toEqual([[595, 842]]);
   });
 });

@@ -46,8 +46,8 @@ interface OralOptions {
 }
 
 /**
- * `oral`: writes a packet for the examiner and a copy for the student, each as HTML and JSON, for each
- * student and examined lab; `marking.csv`, and an index of all packets. Returns the exit code.
+ * `oral`: writes the keys for the examiner, and the questions and the result for the student, for each student and examined lab.
+ * It also writes `marking.csv`, and an index of all packets. Returns the exit code.
  */
 export async function oralCommand(options: OralOptions): Promise<number> {
   const { book, student, lab, out } = options;

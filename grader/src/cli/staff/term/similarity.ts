@@ -12,7 +12,7 @@ import type { Book } from '../../../term/gradebook/book/book.ts';
 import { sourceOf } from '../../../term/gradebook/book/source.ts';
 import { writeReport } from '../../../term/gradebook/folder/output.ts';
 import { changeFolder } from '../../../term/gradebook/tables/change.ts';
-import { termOf } from '../../../term/gradebook/term.ts';
+import { labsOf, termOf } from '../../../term/gradebook/term.ts';
 import { compare } from '../../../term/similarity/compare.ts';
 import { pairPath, pairsWithPage, similarityPages } from '../../../term/similarity/pages.tsx';
 import { cleanText, type Submission } from '../../../term/similarity/submission.ts';
@@ -55,6 +55,7 @@ async function writeComparison(
   ];
   if (submissions.filter((work) => !work.earlier).length === 0)
     throw new UsageError(`No submission for ${id} can be read.\n${notes.join('\n')}`);
+  if (out === undefined) requireOpenPairs(book, id, submissions, notes);
   const given = readPublicCode(lab);
   const tokens = await tokensInSandbox(
     sandbox,
@@ -93,6 +94,29 @@ async function writeComparison(
     `Compared ${submissions.length} submissions. ${above} of ${comparison.pairs.length} pairs need review: ${join(folder, 'index.html')}`,
   );
   return 0;
+}
+
+/** A comparison replaces the last one, so a pair that it leaves out would count as decided. */
+function requireOpenPairs(
+  book: Book,
+  lab: string,
+  submissions: readonly Submission[],
+  notes: readonly string[],
+): void {
+  const isCompared = (owner: string): boolean =>
+    submissions.some(({ name }) => name === owner || name.startsWith(`${owner} (`));
+  const lacking = labsOf(termOf(book).students, [lab])
+    .flatMap(({ findings }) => findings)
+    .flatMap(({ category, owners = [] }) => (category === 'similar' ? owners : []))
+    .filter((owner) => !isCompared(owner));
+  if (lacking.length === 0) return;
+  throw new UsageError(
+    [
+      `Nothing was written: this comparison lacks ${[...new Set(lacking)].join(', ')}, whose similar code still needs a decision.`,
+      ...notes,
+      'Decide that under Needs attention, or include the work again. Earlier years need --earlier.',
+    ].join('\n'),
+  );
 }
 
 /** Reads the counted submissions of all students and groups. */

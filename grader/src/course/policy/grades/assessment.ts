@@ -7,7 +7,7 @@ import type { Deadline } from '../lateness.ts';
 import type { AppliedLimit, IgnoredPoints } from '../limit.ts';
 import type { Rational } from '../rational.ts';
 import type { Resit } from '../resits.ts';
-import type { Counted, Submission } from '../submissions.ts';
+import type { Counted, Push, Submission } from '../submissions.ts';
 import type { Windows } from '../windows.ts';
 import type { FinalGrade } from './final-grade.ts';
 import type { LabGrade, LabLine, Work } from './lab-grade.ts';
@@ -42,6 +42,9 @@ export interface LabSubmissions {
   readonly choice: Choice | undefined;
 }
 
+/** When some code was submitted. */
+export type CodeSighting = Pick<Push, 'code' | 'at'>;
+
 /** Everything that determines the grades of one student. */
 export interface StudentRecord {
   readonly login: string;
@@ -53,6 +56,8 @@ export interface StudentRecord {
   readonly adjustments: readonly Adjustment[];
   /** Points for the other parts of the final grade that are graded, by name. */
   readonly marks: ReadonlyMap<string, Rational>;
+  /** All code that the class has submitted for a lab, also in groups that are gone. Only a resit after a sanction needs it. */
+  readonly codeOfClass?: (lab: string) => readonly CodeSighting[];
 }
 
 /** When a lab is due for one student. */
@@ -75,6 +80,7 @@ export interface LabAssessment {
   readonly submissions: readonly Submission[];
   readonly choice: Choice | undefined;
   readonly exemption: Exemption | undefined;
+  /** As it applies to the attempt that stands. */
   readonly adjustment: LabAdjustment;
   readonly limit: AppliedLimit | undefined;
   readonly ignored: IgnoredPoints | undefined;

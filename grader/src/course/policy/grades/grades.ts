@@ -6,7 +6,7 @@
  * `outlook.ts` then says whether the student has passed, has failed, or could still do either.
  */
 import { Temporal } from 'temporal-polyfill';
-import { type Adjustment, inForce, labAdjustment } from '../adjustments.ts';
+import { type Adjustment, adjustmentIn, inForce, labAdjustment } from '../adjustments.ts';
 import { type Approval, approvalsOf } from '../approval.ts';
 import type { DatedCourse } from '../course.ts';
 import { byLabNumber } from '../lab-id.ts';
@@ -160,6 +160,7 @@ function factsOf(
     adjustment,
     freeDays,
     weights,
+    codeOfClass: () => record.codeOfClass?.(lab) ?? [],
   };
 }
 
@@ -168,7 +169,8 @@ function resultOf(
   { window, counted, daysLate, work }: WindowResult,
   [first, ...later]: readonly [WindowResult, ...WindowResult[]],
 ): LabResult {
-  const { lab, dueDates, resits, windows, submissions, choice, exemption, adjustment } = facts;
+  const { lab, dueDates, resits, windows, submissions, choice, exemption } = facts;
+  const adjustment = adjustmentIn(facts.adjustment, window.resit);
   const cutoff = window.resit === undefined ? window.end : first.window.end;
   const lastStart = resits.at(-1)?.from ?? dueDates.cutoff;
   const earlier = later.filter(({ window: { end } }) => Temporal.Instant.compare(end, lastStart) <= 0);

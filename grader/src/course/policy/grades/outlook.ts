@@ -9,7 +9,7 @@ import { gradeLabs, isPractice, type Work } from './lab-grade.ts';
 
 /** What the work in a lab may still turn out to be. */
 export interface Doubt extends Readonly<Record<End, Work>> {
-  /** Staff recorded both a pass and a failure, and it is unknown which one stands. */
+  /** It is unknown whether a pass or a failure stands. */
   readonly contested?: readonly ('oral' | 'approval')[];
 }
 
@@ -42,7 +42,7 @@ export function withOutlook(
     const isPassed =
       // Exemptions can leave no lab grade, until staff replace one with a score that is carried over.
       (grade.passed ?? isBest) &&
-      (exam === 'open' ? isBest : exam !== 'missed') &&
+      (exam === 'open' || isExamContested ? isBest : exam !== 'missed') &&
       (isExamContested ? isBest : !known.general.some(({ kind }) => kind === 'oral-not-passed')) &&
       known.labs.every(({ lab }, i) => labs[i] || isPractice(course, lab));
     return {

@@ -1,14 +1,14 @@
 /** The result of each window of a lab, and the one that stands. */
 
-import { adjustedScore, type LabAdjustment } from '../adjustments.ts';
+import { adjustedScore, adjustmentIn, type LabAdjustment } from '../adjustments.ts';
 import type { DatedCourse } from '../course.ts';
 import { ledgerLine } from '../ledger.ts';
 import { limitedScore } from '../limit.ts';
 import { Rational } from '../rational.ts';
 import type { Resit } from '../resits.ts';
-import { type Counted, countedSubmission, isInTime, type Submission } from '../submissions.ts';
+import { type Counted, countedSubmission, isBy, isInTime, type Submission } from '../submissions.ts';
 import { isInWindow, type Window, type Windows } from '../windows.ts';
-import type { Choice, DueDates, Exemption } from './assessment.ts';
+import type { Choice, CodeSighting, DueDates, Exemption } from './assessment.ts';
 import { hasSeen, isChosen } from './choice.ts';
 import { daysLateOf } from './due-dates.ts';
 import type { LabLine } from './lab-grade.ts';
@@ -34,6 +34,7 @@ export interface LabFacts {
   readonly freeDays: number;
   /** The sum of the weights of the student's labs. */
   readonly weights: () => Rational;
+  readonly codeOfClass: () => readonly CodeSighting[];
 }
 
 export interface WindowResult {
@@ -95,7 +96,8 @@ export function windowResults(facts: LabFacts, pick?: Picked): readonly [WindowR
       daysLate,
       work: {
         kind: 'handed-in',
-        score: limitedScore(submission, facts.adjustment, window.resit?.cap).score,
+        score: limitedScore(submission, adjustmentIn(facts.adjustment, window.resit), window.resit?.cap)
+          .score,
         days: chargedDays(work),
         isResit: true,
       },
@@ -127,12 +129,26 @@ export function standingResults(facts: LabFacts, results: readonly WindowResult[
 
 /** Only new code counts in a resit: the submission that staff chose, or else the last one, or each where the best one counts. */
 function resitSubmissions(facts: LabFacts, window: Window): readonly Submission[] {
-  const own = facts.submissions.filter(({ arrival }) => isInWindow(window, arrival));
+  const own = facts.submissions.filter(
+    (one) => isInWindow(window, one.arrival) && !isCopied(facts, window, one),
+  );
   const chosen = chosenSubmission(facts);
   if (chosen !== undefined && own.includes(chosen)) return [chosen];
   if (facts.course.counts === 'best') return own;
   const last = countedSubmission(own, window).submission;
   return last === undefined ? [] : [last];
+}
+
+/** After a sanction, code isn't new if anyone had submitted it before the resit, whatever its comments and points were then. */
+function isCopied(
+  { submissions, codeOfClass }: LabFacts,
+  { resit }: Window,
+  { first: { code } }: Submission,
+): boolean {
+  if (!resit?.followsSanction || code === undefined) return false;
+  return [...submissions.map(({ first }) => first), ...codeOfClass()].some(
+    (other) => other.code === code && isBy(other.at, resit.from),
+  );
 }
 
 /** Whether a submission came after `window`, but isn't too late. */

@@ -1,6 +1,6 @@
 /** The points with which a repair passes. It must pass its lab, and so must the lab grade after the deduction for late days. */
 
-import { adjustedScore } from '../adjustments.ts';
+import { adjustedScore, adjustmentIn } from '../adjustments.ts';
 import type { DatedCourse } from '../course.ts';
 import type { StudentRecord } from '../grades/assessment.ts';
 import { attemptsOf } from '../grades/grades.ts';
@@ -22,7 +22,7 @@ export function neededPoints(
   lab: string,
   { outcome, openLabs, resit }: Repair,
 ): NeededPoints {
-  const { adjustment } = attemptsOf(course, record, lab);
+  const adjustment = adjustmentIn(attemptsOf(course, record, lab).adjustment, resit);
   const cap = resit?.cap ?? FULL;
   const ownScore = (points: number): Rational =>
     Rational.min(Rational.of(cap), adjustedScore(Rational.of(Math.min(points, cap)), adjustment));

@@ -66,8 +66,11 @@ export function examPage(
         <a href={`../report/${studentPath(login)}`} target="_blank" rel="noreferrer">
           Full grade report
         </a>
+        <a href={pathOf(login, 'questions')} target="_blank" rel="noreferrer">
+          Print questions
+        </a>
         <a href={pathOf(login, 'print')} target="_blank" rel="noreferrer">
-          Print
+          Print keys
         </a>
         <WindowLink window={window} />
         <time>

@@ -10,7 +10,7 @@ import type { Sandbox } from '../../../jail/sandbox.ts';
 import { withEffects } from '../../gradebook/effects/effects.ts';
 import type { Term } from '../../gradebook/term.ts';
 import { prepareExams } from '../draw.ts';
-import { printedExam } from '../print.tsx';
+import { printedKeys, printedQuestions } from '../print.tsx';
 import { Desk } from './desk.ts';
 import { readDraft, type Sitting } from './drafts.ts';
 import { examPage, factsOf } from './examiner.tsx';
@@ -71,22 +71,18 @@ export async function openRoom({ read, by, sandbox }: RoomOptions): Promise<Room
   const answer: Room['answer'] = async (path, form) => {
     const term = read();
     if (path === 'index.html') return html(queuePage(term, student.address, effects.splice(0)));
-    const [, login = '', action] = /^(.*)\.(html|print|prepare|record|undo)$/.exec(path) ?? [];
+    const [, login = '', action] = /^(.*)\.(html|print|questions|prepare|record|undo)$/.exec(path) ?? [];
     const sitting = sittingOf(term, login);
     if (sitting === undefined) return undefined;
     const agenda = agendaOf(term, sitting.examinee);
     if (form === undefined) {
-      if (action === 'print')
-        return html(
-          printedExam(
-            { book: term.book, entry: sitting.examinee.entry },
-            [factsOf(sitting, agenda)],
-            continuing(agenda, readDraft(sitting)).plan.map((one) => ({
-              ...one,
-              replay: replayOf(sitting.folder, one),
-            })),
-          ),
-        );
+      if (action === 'print' || action === 'questions') {
+        const examined = { book: term.book, entry: sitting.examinee.entry };
+        const { plan } = continuing(agenda, readDraft(sitting));
+        if (action === 'questions') return html(printedQuestions(examined, plan));
+        const questions = plan.map((one) => ({ ...one, replay: replayOf(sitting.folder, one) }));
+        return html(printedKeys(examined, [factsOf(sitting, agenda)], questions));
+      }
       if (action !== 'html') return undefined;
       return html(examPage(term.book, sitting, agenda, student.address, effects.splice(0)));
     }

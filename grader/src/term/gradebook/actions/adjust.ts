@@ -1,27 +1,30 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
-import type { Adjustment } from '../../../course/policy/adjustments.ts';
+import { type Adjustment, inForce, isSanction } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
-import { lastInstant } from '../../../course/policy/lateness.ts';
-import { parseResit } from '../../../course/policy/resits.ts';
-import { isBy } from '../../../course/policy/submissions.ts';
+import { idNumber } from '../../../course/policy/recorded-order.ts';
 import { addRows } from '../../../files/csv.ts';
 import { sha256 } from '../../../files/hash.ts';
-import { parseLocalTime } from '../../../files/times.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { isCalled, sameName } from '../../names.ts';
 import { formatBasis, NO_RESULT, resultName } from '../book/basis.ts';
 import { type Book, findStudent, type OwnerWork, openBook } from '../book/book.ts';
-import { studentLab } from '../scores/student-lab.ts';
 import { withPoints } from '../scores/with-points.ts';
-import { ADJUSTMENT_COLUMNS, adjustmentErrors, isImported, timeErrors } from '../tables/adjustment-rows.ts';
+import {
+  ADJUSTMENT_COLUMNS,
+  adjustmentErrors,
+  isImported,
+  packetLabOf,
+  timeErrors,
+} from '../tables/adjustment-rows.ts';
 import { changeFolder } from '../tables/change.ts';
 import { readTermTable } from '../tables/people/student-column.ts';
 import { forLogin } from '../tables/releases.ts';
+import { resitErrors, sanctionErrors } from './resit-errors.ts';
 
 /** An adjustment without an id. */
 export interface NewAdjustment extends Omit<Adjustment, 'id' | 'source'> {
-  /** The request that it answers. It becomes part of the id, because git can't merge copies of a file with different columns. */
+  /** The request that it answers, or the packet's lab for a pass in all labs. It becomes part of the id, because git can't merge copies of a file with different columns. */
   readonly subject?: string | undefined;
 }
 export type RecordedAdjustment = Omit<Adjustment, 'source'>;
@@ -48,12 +51,35 @@ export function adjust(
 ): readonly RecordedAdjustment[] {
   return changeFolder(folder, () => {
     const book = openBook(folder, course);
-    const valid = given.map((one) => validate(book, one));
+    const valid = withWholePasses(
+      book,
+      given.map((one) => validate(book, one)),
+      origin,
+    );
     const rows =
       origin === 'oral' ? withImportIds(valid, book.adjustments) : withNewIds(valid, book, request);
     if (rows.length > 0) addRows(join(folder, 'adjustments.csv'), ADJUSTMENT_COLUMNS, rows, readTermTable);
     return rows;
   });
+}
+
+/** An oral exam has one outcome. So a pass is recorded for all labs, with its comment, if a failure in another lab would outlast it. */
+function withWholePasses(book: Book, rows: readonly NewAdjustment[], origin: Origin): NewAdjustment[] {
+  const passes = rows.filter(({ kind }) => kind === 'oral-passed');
+  const whole = passes.filter(({ login }) =>
+    [...inForce(book.adjustments.filter((row) => row.login === login)), ...rows].some(
+      (row) =>
+        row.kind === 'oral-not-passed' &&
+        row.login === login &&
+        !passes.some((pass) => pass.login === login && pass.lab === (row.lab ?? pass.lab)),
+    ),
+  );
+  return rows.map((row) =>
+    (row.kind === 'oral-passed' || row.kind === 'comment') &&
+    whole.some(({ login, lab }) => login === row.login && lab === row.lab)
+      ? { ...row, lab: undefined, subject: origin === 'oral' ? row.lab : undefined }
+      : row,
+  );
 }
 
 /** Whether `adjust` has added rows for this `request`. */
@@ -86,12 +112,17 @@ function withNewIds(rows: readonly NewAdjustment[], book: Book, request: string)
 /** The same mark gets the same id in each copy of the folder, so it counts once if two assistants import it. */
 function withImportIds(rows: readonly NewAdjustment[], earlier: readonly Adjustment[]): RecordedAdjustment[] {
   const imported: RecordedAdjustment[] = earlier.filter(isImported);
-  return rows.map((row) => {
-    const { login, lab, kind, value } = row;
-    const own = imported.filter((one) => one.login === login && one.lab === lab).map(({ id }) => id);
+  return rows.map(({ subject, ...row }) => {
+    const { login, lab = subject, kind, value } = row;
+    const all = imported.filter((one) => one.login === login);
+    const own = all.filter((one) => packetLabOf(one) === lab).map(({ id }) => id);
+    // The numbers order rows of one day, and a row for all labs must be in order with those of each lab.
+    const related = all.filter((one) => subject !== undefined || one.lab === undefined || one.lab === lab);
+    const number =
+      1 + Math.max(own.length, ...related.filter(({ id }) => id.startsWith('oral')).map(idNumber));
     const recorded = {
       ...row,
-      id: `oral${own.length + 1}${tagOf([login, lab, kind, value, own.sort()], 12)}`,
+      id: `oral${number}${subject ? `-${subject}` : ''}${tagOf([login, lab, kind, value, own.sort()], 12)}`,
     };
     imported.push(recorded);
     return recorded;
@@ -118,21 +149,6 @@ export function membersOf(book: Book, name: string, lab: string | undefined): re
   return [findStudent(book, name).login];
 }
 
-function resitErrors(book: Book, login: string, { lab = '', value, at }: NewAdjustment): string[] {
-  const { until = '', from } = parseResit(value) ?? {};
-  if (until <= (from ?? parseLocalTime(at, book.course.timeZone).value ?? ''))
-    return [`the resit would end at ${until}, before it begins; give its start with --from`];
-  const { dueDates, adjustment } = studentLab(book, login, lab).assessment;
-  const errors: string[] = [];
-  if (isBy(book.now, lastInstant({ ...dueDates.deadline, graceMinutes: 0 })))
-    errors.push(`the first attempt runs until ${dueDates.deadline.local}; open the resit after that`);
-  if (adjustment.setTo !== undefined)
-    errors.push(
-      'an adjustment fixes the score of this lab, so a resit could not change it; revoke that first',
-    );
-  return errors;
-}
-
 function validate(book: Book, given: NewAdjustment): NewAdjustment {
   const student = findStudent(book, given.login);
   const errors = adjustmentErrors(given.kind, given.lab, given.value);
@@ -142,6 +158,7 @@ function validate(book: Book, given: NewAdjustment): NewAdjustment {
   if (given.lab !== undefined && !book.course.labs.some(({ id }) => id === given.lab))
     errors.push(`the course has no ${given.lab}`);
   if (given.kind === 'resit' && errors.length === 0) errors.push(...resitErrors(book, student.login, given));
+  if (isSanction(given) && errors.length === 0) errors.push(...sanctionErrors(book, student.login, given));
   let { value } = given;
   if (given.kind === 'revoke') {
     const ids = book.adjustments.filter(({ login }) => login === student.login).map(({ id }) => id);

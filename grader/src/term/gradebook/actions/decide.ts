@@ -1,4 +1,4 @@
-import { inForce, isFinalAbsence } from '../../../course/policy/adjustments.ts';
+import { inForce, isFinalAbsence, isSanction } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { isCalled } from '../../names.ts';
@@ -86,8 +86,7 @@ function rowsFor(
     return liftsFor(book, logins, change.lab, change.value)
       .map((lift) => ({ ...change, ...lift }))
       .filter(isNew);
-  const isDecidedCase = change.kind === 'misconduct' && change.value !== '';
-  const closed = isDecidedCase ? logins.flatMap((login) => closeCases(book, { ...change, login })) : [];
+  const closed = isSanction(change) ? logins.flatMap((login) => closeCases(book, { ...change, login })) : [];
   return [...closed, ...revocations, ...logins.map((login) => ({ ...change, login, subject })).filter(isNew)];
 }
 
@@ -153,7 +152,10 @@ function isInForce(
     return target.length === 1 && revocations.some(({ id }) => !isRevoked(id));
   }
   const same = current.filter((row) => row.lab === lab && row.kind === kind && row.value === value);
-  if (kind === 'lift-limit' || kind === 'resit' || isFinalAbsence({ kind, value })) return same.length > 0;
+  // A sanction also fixes the score of the resits before it, so the same resit is a new one after it.
+  const sanctioned = current.findLastIndex((row) => row.lab === lab && isSanction(row));
+  if (kind === 'resit') return same.some((row) => current.indexOf(row) > sanctioned);
+  if (kind === 'lift-limit' || isFinalAbsence({ kind, value })) return same.length > 0;
   const earlier = regradeRequests.flatMap(({ reopenedAfter = [] }) => reopenedAfter);
   return (
     subject !== undefined &&

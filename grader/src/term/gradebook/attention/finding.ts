@@ -40,6 +40,8 @@ export interface Finding {
   readonly remedies?: readonly Remedy[];
   /** Whether the marks of the student may be others than those that were read. */
   readonly isAboutMarks?: boolean;
+  /** Whether the oral exam may have another outcome than the recorded one. */
+  readonly isAboutExam?: boolean;
   /** Whether the student may read it only after the hidden checks are revealed. */
   readonly isSecret?: boolean;
   /** The check whose run shows it. */

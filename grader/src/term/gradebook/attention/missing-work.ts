@@ -1,7 +1,7 @@
 /** Work that may be missing holds back no student whom it can't improve: one with full points and no late days. */
 
 import { FULL_POINTS } from '../../../course/catalogue.ts';
-import { adjustedScore } from '../../../course/policy/adjustments.ts';
+import { adjustedScore, lastAdjustment } from '../../../course/policy/adjustments.ts';
 import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import type { Found } from './finding.ts';
@@ -26,6 +26,6 @@ export function weighMissingWork(found: Found, assessment: LabAssessment): Found
 }
 
 export function canImprove({ line: { work }, adjustment }: LabAssessment): boolean {
-  const full = adjustedScore(Rational.of(FULL_POINTS), adjustment);
+  const full = adjustedScore(Rational.of(FULL_POINTS), lastAdjustment({ adjustment }));
   return work.kind !== 'handed-in' || work.days > 0 || full.exceeds(work.score);
 }

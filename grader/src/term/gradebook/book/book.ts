@@ -123,7 +123,24 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
   );
   const membershipsOf = byLogin(work.flatMap((one) => one.members.map((login) => ({ login, one }))));
   const workOf = (login: string): OwnerWork[] => membershipsOf(login).map(({ one }) => one);
-  const recordWith = recordsOf(withChoices ? facts : { ...facts, choices: [] });
+  const codeByLab = new Map(
+    course.labs.map(({ id }) => [
+      id,
+      once(() => [
+        ...rows().flatMap(({ lab, codeHash, submittedAt }) =>
+          lab === id ? { code: codeHash, at: submittedAt } : [],
+        ),
+        ...resultsIn(folders().filter(({ lab }) => lab === id)).map(({ grading }) => ({
+          code: grading.hashes.syntax,
+          at: grading.timeSource === 'commit-unverified' ? undefined : grading.submittedAt,
+        })),
+      ]),
+    ]),
+  );
+  const recordWith = recordsOf(
+    withChoices ? facts : { ...facts, choices: [] },
+    (lab) => codeByLab.get(lab)?.() ?? [],
+  );
   const ignored = (): string[] => [
     ...ignoredOf(facts),
     ...contradictionsOf(facts, rows()),

@@ -1,3 +1,4 @@
+import { isSanction } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { dueDatesOf, type LabSubmissions, type StudentRecord } from '../../../course/policy/grades/grades.ts';
 import { countedSubmission } from '../../../course/policy/submissions.ts';
@@ -8,7 +9,10 @@ import type { Facts } from './facts.ts';
 import type { OwnerWork } from './work.ts';
 
 /** Returns a function that collects everything that determines a student's grades for some work. */
-export function recordsOf(facts: Facts): (login: string, work: readonly OwnerWork[]) => StudentRecord {
+export function recordsOf(
+  facts: Facts,
+  codeOfClass: NonNullable<StudentRecord['codeOfClass']>,
+): (login: string, work: readonly OwnerWork[]) => StudentRecord {
   const extensionsOf = byLogin(facts.extensions);
   const exemptionsOf = byLogin(facts.exemptions);
   const adjustmentsOf = byLogin(facts.adjustments);
@@ -27,6 +31,7 @@ export function recordsOf(facts: Facts): (login: string, work: readonly OwnerWor
       exemptions: exemptionsOf(login),
       adjustments: adjustmentsOf(login),
       marks: marks?.points ?? new Map(),
+      ...(adjustmentsOf(login).some(isSanction) && { codeOfClass }),
     };
   };
 }

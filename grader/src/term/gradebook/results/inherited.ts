@@ -46,6 +46,8 @@ export const CONDITIONS = {
   typedRows: { version: 10, revision: 0, what: 'typed-before-10' },
   /** Staff have confirmed a carried-over score that hides better work. */
   carriedWork: { version: 11, revision: 0, what: 'before-11' },
+  /** The marking sheet has no mark that isn't imported. */
+  importedMarks: { version: 12, revision: 0, what: 'before-12' },
 } as const;
 export type Condition = keyof typeof CONDITIONS;
 
@@ -69,12 +71,18 @@ export function stampOf(fact: string): string {
 }
 
 /** Each changes with the facts behind it. */
-export function stampsOf(folder: string, lab: string): Record<'similar' | 'complete' | 'term', string> {
+export function stampsOf(
+  folder: string,
+  lab: string,
+): Record<'similar' | 'complete' | 'term' | 'sheet', string> {
   const completions = textOf(folder, 'confirmations.csv').match(/no-more-work[^,;"\r\n]*/g) ?? [];
   return {
     similar: stampOf(`similar ${textOf(folder, comparisonPath(lab))}`),
     complete: stampOf(`complete ${completions.sort()}`),
     term: stampOf(['roster.csv', 'marks.csv', 'adjustments.csv'].map((name) => textOf(folder, name)).join()),
+    sheet: stampOf(
+      `sheet ${['marking.csv', 'marking.xlsx'].map((name) => textOf(folder, join('oral', name)))}`,
+    ),
   };
 }
 

@@ -1,16 +1,32 @@
 import { commandLine } from '../../../course/command-line.ts';
+import { isSanction } from '../../../course/policy/adjustments.ts';
 import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
+import { Rational } from '../../../course/policy/rational.ts';
 import { counted } from '../../../plain-text.ts';
 
 /** Why a score is limited, or no longer is. The student may read it. Undefined if the limit makes no difference. */
-export function describeLimit({ limit }: LabAssessment): string | undefined {
-  if (limit === undefined) return undefined;
+export function describeLimit({ limit, adjustment: { setTo } }: LabAssessment): string | undefined {
+  if (limit === undefined || setTo?.exceeds(Rational.of(limit.points)) === false) return undefined;
   const { points, pointsBefore, text, liftedBy, isCostly } = limit;
   if (liftedBy !== undefined) return `Staff lifted the limit of ${points} points: ${liftedBy.reason}`;
   return isCostly
     ? `${counted(pointsBefore, 'point')}, limited to ${points} until this is fixed: ${text}`
     : undefined;
+}
+
+/** The score that staff have fixed for misconduct, if that is why the lab has its score. */
+export function sanctionOf({ adjustment: { setTo, rows }, exemption }: LabAssessment): string | undefined {
+  if (exemption !== undefined) return undefined;
+  const row = rows.find((one) => isSanction(one) && setTo?.equals(Rational.parse(one.value)));
+  return row?.value;
+}
+
+/** The cap of the resit that counts, if its work has more points. */
+export function costlyCap({ resit, counted, limit, adjustment }: LabAssessment): number | undefined {
+  const earned = limit?.liftedBy ? limit.pointsBefore : (counted.submission?.points ?? 0);
+  const points = adjustment.setTo?.toNumber() ?? earned;
+  return resit?.cap !== undefined && points > resit.cap ? resit.cap : undefined;
 }
 
 /** Tells staff about adjustments that the limit or the cap of a resit cuts off. */

@@ -8,7 +8,7 @@ import { tooLateText } from '../../../course/policy/grades/late-text.ts';
 import { reasonForStudent } from '../tables/adjustment-rows.ts';
 import { forLogin, type Release, type ScoreDetails } from '../tables/releases.ts';
 import { idlePoints } from './idle-points.ts';
-import { describeLimit } from './limit-text.ts';
+import { costlyCap, describeLimit, sanctionOf } from './limit-text.ts';
 import type { StudentLab } from './student-lab.ts';
 
 const USUAL: ScoreDetails = { submitted: 'on time', reasons: [] };
@@ -24,9 +24,19 @@ export function scoreDetails(course: DatedCourse, assessment: LabAssessment): Sc
       return `${value > 0 ? '+' : ''}${row.value}${remark}: ${reasonForStudent(row)}`;
     });
   const attempts = (approval?.attempts ?? []).map(({ reason }, index) => `Attempt ${index + 1}: ${reason}`);
+  const sanction = sanctionOf(assessment);
+  const cap = costlyCap(assessment);
+  const forgiven = Math.min(assessment.daysLate, adjustment.forgivenDays);
   return {
     submitted: submittedText(course, assessment),
-    reasons: points.concat(describeLimit(assessment) ?? [], attempts),
+    reasons: [
+      sanction === undefined ? [] : `Set to ${sanction} for misconduct`,
+      cap === undefined ? [] : `Capped at ${cap} in the resit`,
+      points,
+      describeLimit(assessment) ?? [],
+      forgiven === 0 ? [] : `${dayCount(forgiven)} not charged, because you registered late`,
+      attempts,
+    ].flat(),
   };
 }
 

@@ -187,7 +187,12 @@ function isResit(value: string): boolean {
 
 /** Whether an adjustment was imported from a marking sheet. */
 export function isImported({ id, reason }: Pick<Adjustment, 'id' | 'reason'>): boolean {
-  return /^oral\d+(-\w+)?$/.test(id) || isOldOralImport(reason);
+  return /^oral\d+(-lab\d+)?(-\w+)?$/.test(id) || isOldOralImport(reason);
+}
+
+/** The lab of the packet from which a row was imported. A pass for all labs has it in its id. */
+export function packetLabOf({ id, lab }: Pick<Adjustment, 'id' | 'lab'>): string | undefined {
+  return lab ?? /^oral\d+-(lab\d+)-/.exec(id)?.[1];
 }
 
 /** The reason that a student may read. It is empty for reasons that examiners wrote for themselves, or that may name other students. */

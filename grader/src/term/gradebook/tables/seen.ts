@@ -15,7 +15,7 @@ const Line = z.strictObject({
   lab: z.string(),
   /**
    * `github` and `download` are sources of work. `checks`: the lab was graded. `pages`: a release was published. `notices`: so were verdicts and costs.
-   * `handout`: the lab has repositories that the tool didn't create. `inherited`, `upgraded`, `before-9`, `typed-before-10` and `before-11`: see `results/inherited.ts`.
+   * `handout`: the lab has repositories that the tool didn't create. `inherited`, `upgraded`, `before-9`, `typed-before-10`, `before-11` and `before-12`: see `results/inherited.ts`.
    * `covered`: the last download that covered this owner was collected. The line without an owner is about the lab's last download.
    * `news`: see `status/heard.ts`. `failed`: `deadline` couldn't do these `tasks`.
    */
@@ -33,6 +33,7 @@ const Line = z.strictObject({
     'before-9',
     'typed-before-10',
     'before-11',
+    'before-12',
     'failed',
   ]),
   /** Without an owner, the line only says that the lab has this source. */

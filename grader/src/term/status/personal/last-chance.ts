@@ -15,7 +15,7 @@ import { oncePerLab } from '../../gradebook/book/once-per-lab.ts';
 import type { StudentEntry, StudentLabEntry } from '../../gradebook/term.ts';
 import { knownTo } from './known.ts';
 import { loadErrors } from './load-errors.ts';
-import { isFailing, isRequired, noticeOf } from './notices.ts';
+import { isFailing, isFixed, isRequired, noticeOf } from './notices.ts';
 import { ownHolds } from './own-holds.ts';
 
 /** The repairs of one lab, past ones included, and the other failed labs whose late days they allow for. */
@@ -43,6 +43,7 @@ export function offerOf(book: Book, student: StudentEntry, lab: string): Offer {
 
 /** Whether her page offers a repair. If late days fail the labs, more points in her last released lab may outweigh another day. */
 export function hasOffer(book: Book, student: StudentEntry, one: StudentLabEntry): boolean {
+  if (isFixed(one)) return false;
   const notice = noticeOf(book, one);
   if (notice?.state === 'held' && loadErrors(book, one).length > 0) return true;
   if (notice) return notice.state === 'open' || isFailing(notice) || ownHolds(book, one).length > 0;

@@ -15,7 +15,7 @@ import { hasRepository } from '../../gradebook/age/sources.ts';
 import { unmergedBranches } from '../../gradebook/attention/collecting/branches.ts';
 import type { Book } from '../../gradebook/book/book.ts';
 import type { StudentLabEntry } from '../../gradebook/term.ts';
-import { isFailing, isRequired, noticeOf } from './notices.ts';
+import { isFailing, isFixed, isRequired, noticeOf } from './notices.ts';
 
 /** The names of the branches that she is told about, while a merge is accepted. */
 export function uncountedBranches(book: Book, one: StudentLabEntry): string[] {
@@ -30,6 +30,7 @@ export function uncountedBranches(book: Book, one: StudentLabEntry): string[] {
 export function lateWorkText(book: Book, readers: readonly StudentLabEntry[]): string[] {
   const required = readers.filter((one) => isRequired(book, one));
   const [first] = required;
+  if (required.every(isFixed)) return [];
   if (first === undefined || !required.every((one) => canSubmit(book, one))) return [];
   const { work, assessment } = first;
   const fails = required.every((one) => isFailing(noticeOf(book, one)));

@@ -17,6 +17,7 @@
  * The last three are the early verdicts.
  */
 
+import { lastAdjustment } from '../../../course/policy/adjustments.ts';
 import { isPractice } from '../../../course/policy/grades/lab-grade.ts';
 import { lastInstant } from '../../../course/policy/lateness.ts';
 import { isBy, lastPushed, type Submission } from '../../../course/policy/submissions.ts';
@@ -81,6 +82,11 @@ export function isAsReleased({ score, blockers }: StudentLabEntry): boolean {
 
 export function isRequired({ course }: Book, { assessment }: StudentLabEntry): boolean {
   return !(assessment.exemption || assessment.adjustment.isCarried || isPractice(course, assessment.lab));
+}
+
+/** Whether staff have fixed the score, and no resit can change it. */
+export function isFixed({ assessment }: StudentLabEntry): boolean {
+  return lastAdjustment(assessment).setTo !== undefined;
 }
 
 /** The last work of each attempt, oldest first. Naming the best one would give hidden points away. */

@@ -5,6 +5,7 @@ import type { DatedCourse } from '../../../course/policy/course.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { lateRuleOf } from '../../../course/policy/late-rule.ts';
 import { markText, passMarkOf } from '../../../course/policy/pass-mark.ts';
+import { Rational } from '../../../course/policy/rational.ts';
 import { isInWindow } from '../../../course/policy/windows.ts';
 import { escapeInline } from '../../../feedback/formats/markdown-text.ts';
 import { toUtc } from '../../../files/times.ts';
@@ -17,7 +18,7 @@ import type { Book } from '../../gradebook/book/book.ts';
 import type { StudentLabEntry } from '../../gradebook/term.ts';
 import type { Known } from './known.ts';
 import { failedToLoad, requiredPublicChecks } from './load-errors.ts';
-import type { Notice } from './notices.ts';
+import { isFixed, type Notice } from './notices.ts';
 import { ownHolds } from './own-holds.ts';
 import { shortTime } from './repair-table.ts';
 
@@ -35,18 +36,20 @@ export function verdictText(book: Book, one: StudentLabEntry, notice: Notice, kn
   return [stateText(book, one, notice, known), ...holds].join('\n\n');
 }
 
-function stateText(
-  book: Book,
-  { work, release, assessment }: StudentLabEntry,
-  { state, submission }: Notice,
-  known: Known,
-): string {
+function stateText(book: Book, one: StudentLabEntry, { state, submission }: Notice, known: Known): string {
   const { course } = book;
+  const { work, release, assessment, score } = one;
   const bold = (text: string): string => `**${labName(work.lab)}: ${text}.**`;
   if (state === 'open' || state === 'held') return bold('no result yet');
   const need = needText(course, known, work.lab);
+  // A released failure keeps its cause until the next release.
+  if (assessment.adjustment.setTo !== undefined && (state !== 'failed' || score.status === 'released')) {
+    const verdict = state === 'failed' ? 'not passed' : `it ${VERBS[state]}`;
+    const resit = isFixed(one) ? '' : ' Only new code in your resit can raise it.';
+    return `${bold(verdict)} Staff have set its score, so the checks don't decide it.${resit}`;
+  }
   const accepted = submission?.pushes.findLast((push) =>
-    assessment.windows.some((one) => isInWindow(one, push)),
+    assessment.windows.some((window) => isInWindow(window, push)),
   );
   const at = (accepted ?? submission?.arrival)?.at;
   if (at === undefined && state === 'failed') return `${bold('not passed')} ${need}`;
@@ -67,7 +70,8 @@ function stateText(
   const follows = `Your score and the details follow ${when}.`;
   if (state !== 'fails') return `${headline} That includes the hidden checks. ${follows}`;
   const check = `To see the public checks, run \`${commandLine(work.lab, '--check')}\`.`;
-  return [headline, need, ...(result ? [publicText(result), check] : []), follows].join(' ');
+  const deducted = Rational.ZERO.exceeds(assessment.adjustment.points) ? ['Staff have deducted points.'] : [];
+  return [headline, need, ...deducted, ...(result ? [publicText(result), check] : []), follows].join(' ');
 }
 
 /** It depends on the late days, and never on hidden points. */

@@ -1,5 +1,6 @@
+import { isSanction } from '../../../../course/policy/adjustments.ts';
 import { byOwner } from '../../../lookup.ts';
-import type { Book } from '../../book/book.ts';
+import type { Book, OwnerWork } from '../../book/book.ts';
 import { oncePerLab } from '../../book/once-per-lab.ts';
 import { findIdentical, formatIdentical } from '../../results/identical.ts';
 import { readComparison } from '../../results/saved-pairs.ts';
@@ -10,7 +11,18 @@ import type { Remedy } from '../remedy.ts';
 type Shared = Found & { readonly owners: readonly string[] };
 
 export function identicalCode(one: StudentLab, book: Book): Shared[] {
-  return isDecided(one) ? [] : identicalIn(book, one.work.lab)(one.work.owner);
+  if (isDecided(one)) return [];
+  const { work, graded, assessment } = one;
+  const found = identicalIn(book, work.lab)(work.owner);
+  if (!assessment.resit?.followsSanction) return found;
+  // The sanction has settled the earlier work.
+  const hasSameCode = (other: OwnerWork): boolean =>
+    other !== work &&
+    other.lab === work.lab &&
+    other.graded.some(({ grading }) => grading.hashes.code === graded?.grading.hashes.code);
+  return found.filter(({ owners }) =>
+    book.work.some((other) => owners.includes(other.owner) && hasSameCode(other)),
+  );
 }
 
 /** The pairs above the threshold of the last `report similarity`, unless their code is identical. */
@@ -23,9 +35,9 @@ export function similarCode(one: StudentLab, book: Book): Shared[] {
   );
 }
 
-/** A decision on one student says nothing about the others, whose code may be the original. */
-function isDecided({ assessment }: StudentLab): boolean {
-  return assessment.adjustment.rows.some(({ kind, value }) => kind === 'misconduct' && value !== '');
+/** A decision on one student says nothing about the others, whose code may be the original, or about a later resit. */
+function isDecided({ assessment: { adjustment } }: StudentLab): boolean {
+  return adjustment.setTo !== undefined && adjustment.rows.some(isSanction);
 }
 
 function sharedCode(

@@ -5,7 +5,7 @@
  */
 
 import { FULL_POINTS } from '../../../../course/catalogue.ts';
-import { adjustedScore } from '../../../../course/policy/adjustments.ts';
+import { adjustedScore, lastAdjustment } from '../../../../course/policy/adjustments.ts';
 import { type Grades, gradesOf, type LabAssessment } from '../../../../course/policy/grades/grades.ts';
 import { isPractice, type Work } from '../../../../course/policy/grades/lab-grade.ts';
 import { withOutlook } from '../../../../course/policy/grades/outlook.ts';
@@ -92,7 +92,10 @@ function bestIgnored(book: Book, { assessment, work }: StudentLab): Ignored | un
   };
   const best = versions
     .filter((one) => one.at !== undefined && !windows.some((window) => isInWindow(window, one)))
-    .map((version) => ({ version, score: adjustedScore(Rational.of(pointsOf(version)), adjustment) }))
+    .map((version) => ({
+      version,
+      score: adjustedScore(Rational.of(pointsOf(version)), lastAdjustment(assessment)),
+    }))
     .sort((a, b) => a.score.compare(b.score))
     .at(-1);
   if (!best?.score.exceeds(line.work.score)) return undefined;

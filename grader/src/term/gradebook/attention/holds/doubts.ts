@@ -115,7 +115,10 @@ function anyResult(book: Book, one: StudentLab, open: readonly Finding[], times:
   return {
     worst,
     best: { kind: 'handed-in', score: Rational.of(100), days: 0 },
-    contested: conflicts.flatMap(({ verdict }) => verdict ?? []),
+    contested: [
+      ...conflicts.flatMap(({ verdict }) => verdict ?? []),
+      ...(open.some(({ isAboutExam }) => isAboutExam) ? ['oral' as const] : []),
+    ],
   };
 }
 

@@ -21,6 +21,7 @@ import {
   openMisconduct,
   outdatedPoints,
 } from '../decisions/decisions.ts';
+import { unimportedMarks } from '../decisions/unimported-marks.ts';
 import { unreadFiles } from '../decisions/unread-files.ts';
 import {
   changedTimes,
@@ -77,6 +78,7 @@ const RULES: readonly Rule[] = [
   { category: 'anomaly', find: doubleDecisions, evenIfExempt: true },
   { category: 'anomaly', find: runningAttempts },
   { category: 'anomaly', find: unreadFiles },
+  { category: 'anomaly', find: unimportedMarks },
   { category: 'anomaly', find: unusedOnlyWork },
   { category: 'anomaly', find: overlookedWork },
   { category: 'anomaly', find: undecidedDays },

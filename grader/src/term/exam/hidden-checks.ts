@@ -1,0 +1,26 @@
+/** What an exam may tell one student about hidden checks: no more than her own release has. */
+import type { Question } from '../../feedback/questions/question.ts';
+import { forLogin } from '../gradebook/tables/releases.ts';
+import type { StudentLabEntry } from '../gradebook/term.ts';
+
+/** Whether the result that counts was released to her. A later one may have other checks. */
+export function isReleased({ release, login, graded, score }: StudentLabEntry): boolean {
+  if (release === undefined) return false;
+  // Releases of earlier versions don't name their results.
+  if (release.results === undefined) return score.status === 'released';
+  return forLogin(release.results, login) === graded?.digest;
+}
+
+/** Whether she may also see the runs of hidden checks and secret seeds. */
+export function isRevealed(own: StudentLabEntry): boolean {
+  return own.release?.reveal === true && isReleased(own);
+}
+
+/** Whether one of these questions would show her a hidden check too early. */
+export function showsHiddenCheck(own: StudentLabEntry, questions: readonly Question[]): boolean {
+  if (own.release?.reveal) return false;
+  const hidden = own.work.graded.flatMap(({ result }) => result.checks.filter((check) => check.hidden));
+  return questions.some(({ kind, subject, run }) =>
+    hidden.some(({ id }) => id === (kind === 'failed-check' ? subject : run?.scenario)),
+  );
+}
