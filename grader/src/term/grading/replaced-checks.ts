@@ -4,16 +4,21 @@
  */
 
 import { resolve } from 'node:path';
+import { courseRoot } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
 import { checksHash } from '../../course/checks-hash.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { now } from '../../files/times.ts';
+import { ifInGit } from '../../git.ts';
 import { UsageError } from '../../usage-error.ts';
 import { wereReplaced } from '../gradebook/age/results.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
 import { isPastTerm, readCourseOf, requireOwnCourse } from '../gradebook/tables/policy.ts';
 import { readSeen, recordSeen, type Seen } from '../gradebook/tables/seen.ts';
 import type { ResultStore } from './result-store.ts';
+
+/** The folders of a course that its checks are built from. */
+const SOURCES = ['labs', 'skeletons', 'solutions-private'];
 
 /** A version of a lab's checks. */
 export interface Checks {
@@ -93,6 +98,8 @@ function doubtAbout(
       `${subject} are not those of this term, and the course has the dates of a later one.`,
       'Grade with the version of the course that this term used.',
     ];
+  if (last.commit !== undefined && lacksCommit(last.commit))
+    return [`${subject} lack commit ${last.commit.slice(0, 12)}, with which this term was graded.`, pull];
   return undefined;
 }
 
@@ -100,8 +107,18 @@ function lastChecks(folder: string, lab: string): Seen | undefined {
   return readSeen(folder).find((line) => line.lab === lab && line.what === 'checks');
 }
 
-function record(folder: string, { lab, hash }: Checks): void {
+/** The commit shows a missing fix even if the term was never graded with the checks before it. */
+function record(folder: string, { lab, hash, isHere }: Checks): void {
+  const log = isHere ? ifInGit(courseRoot(), 'log', '-1', '--format=%H', '--', ...SOURCES) : undefined;
   // The latest line counts, and a colleague's clock can be ahead.
   const at = Math.max(Date.parse(now()), Date.parse(lastChecks(folder, lab)?.at ?? '1970') + 1);
-  recordSeen(folder, [{ lab, what: 'checks', at: new Date(at).toISOString(), hash }]);
+  const commit = log?.toString().trim() || undefined;
+  recordSeen(folder, [{ lab, what: 'checks', at: new Date(at).toISOString(), hash, commit }]);
+}
+
+/** False for a course that isn't in git, where that is unknown. */
+function lacksCommit(commit: string): boolean {
+  const isAncestor = (name: string): boolean =>
+    ifInGit(courseRoot(), 'merge-base', '--is-ancestor', name, 'HEAD') !== undefined;
+  return isAncestor('HEAD') && !isAncestor(commit);
 }

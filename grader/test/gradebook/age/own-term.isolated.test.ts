@@ -1,7 +1,7 @@
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { git } from '../../../src/git.ts';
+import { git, line } from '../../../src/git.ts';
 import { release } from '../../../src/term/gradebook/actions/release.ts';
 import { termRules } from '../../../src/term/gradebook/age/student-rules.ts';
 import { readBook } from '../../../src/term/gradebook/book/book.ts';
@@ -9,7 +9,7 @@ import { COURSE_ID_FILE, newCourseIdText } from '../../../src/term/gradebook/fol
 import { readTermRecord } from '../../../src/term/gradebook/folder/term-record.ts';
 import { changeFolder } from '../../../src/term/gradebook/tables/change.ts';
 import { readPolicy, requireCurrentTerm } from '../../../src/term/gradebook/tables/policy.ts';
-import { adoptChecks } from '../../../src/term/grading/replaced-checks.ts';
+import { adoptChecks, askingAboutChecks } from '../../../src/term/grading/replaced-checks.ts';
 import { folderWith, ROSTER, resultFiles } from '../folders.ts';
 import { course2020, POLICY_2020 } from '../records.ts';
 
@@ -118,6 +118,20 @@ describe('checks that the term has never used', () => {
     adoptChecks(folder, checks('2'));
     return folder;
   }
+
+  it('need a yes in a checkout that lacks the fix', async () => {
+    const folder = gradedWithFix();
+    expect(readFileSync(join(folder, 'seen.jsonl'), 'utf8')).toContain(line(inGit('rev-parse', 'HEAD')));
+    inGit('reset', '--hard', 'HEAD~');
+    const adopt = (answer) =>
+      askingAboutChecks(
+        async () => answer,
+        () => adoptChecks(folder, checks('1')),
+      );
+    for (const answer of [undefined, false]) await expect(adopt(answer)).rejects.toThrow('lack commit');
+    await adopt(true);
+    await adopt(false);
+  });
 
   it('need no answer after a further fix', () => {
     const folder = gradedWithFix();

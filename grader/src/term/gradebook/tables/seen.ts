@@ -41,6 +41,11 @@ const Line = z.strictObject({
   at: z.iso.datetime().optional(),
   /** Identifies the download, those whom it covers, or what the pages show. */
   hash: z.string().optional(),
+  /** The course's last commit that could change these checks. */
+  commit: z
+    .string()
+    .regex(/^[0-9a-f]{40,64}$/)
+    .optional(),
   tasks: z.array(z.string()).optional(),
   /** `at` is only the date of a file, so it makes no grade final. */
   isFileDate: z.literal(true).optional(),
@@ -87,8 +92,8 @@ export function recordSeen(folder: string, lines: readonly Seen[]): void {
 export function formatSeen(lines: readonly Seen[]): string {
   return lines
     .map(
-      ({ lab, what, owner, at, hash, tasks, isFileDate }) =>
-        `${JSON.stringify({ lab, what, owner, at, hash, tasks, isFileDate })}\n`,
+      ({ lab, what, owner, at, hash, commit, tasks, isFileDate }) =>
+        `${JSON.stringify({ lab, what, owner, at, hash, commit, tasks, isFileDate })}\n`,
     )
     .join('');
 }
