@@ -18,6 +18,8 @@ class Examined extends Uploads {
     this.upload('lab3', '2020-02-05T12:00', 100)
       .upload('lab4', '2020-02-19T12:00', 100)
       .at('2020-05-30T12:00');
+    // The first decision gives the folder today's format.
+    this.decide('note', 'lab3', '');
   }
 
   /** Each row is an outcome, a date and points. */
@@ -60,7 +62,7 @@ it('decides by the last attempt, whichever rows have it, and only once it is imp
 it.each(['2020-05-10', ''])('refuses two outcomes of one exam (date: "%s")', (at) => {
   const one = new Examined().fill(`passed,${at},`, `failed,${at},`);
   expect(() => one.import()).toThrow(/row 3: an oral exam has one outcome.*row 2/);
-  expect(one.book().adjustments).toEqual([]);
+  expect(one.book().adjustments.map(({ kind }) => kind)).toEqual(['note']);
 });
 
 it('follows corrections of the same day, and fails again if the pass is revoked', () => {

@@ -26,6 +26,14 @@ const EVERYTHING: Snapshot = { seenAt: Infinity, has: () => true };
 export const stampsIn = oncePerLab(({ folder }, lab) => stampsOf(folder, lab));
 const missingIn = oncePerBook(({ folder }) => missingConditions(folder));
 
+/** Whether the fact with this stamp comes from a version without `condition`. */
+export function isInherited(book: Book, condition: Condition, stamp: string): boolean {
+  return (
+    missingIn(book).includes(condition) ||
+    book.course.labs.some(({ id }) => storedSnapshot(book, id, condition)?.has(stamp))
+  );
+}
+
 /** Whether the lab was closed before `condition`, and already had the facts with these stamps. */
 export function wasClosedWith(
   book: Book,
