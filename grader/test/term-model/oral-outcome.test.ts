@@ -74,6 +74,16 @@ it('follows corrections of the same day, and fails again if the pass is revoked'
   expect(one.outcome).toEqual({ isFinal: true, passed: false });
 });
 
+it('keeps a pass when an earlier failure in another lab is imported after it', () => {
+  const one = new Examined();
+  const [pass] = one.fill('passed,2020-05-17,', ',,').import();
+  one.fill('passed,2020-05-17,', 'failed,2020-05-10,').import();
+  expect(one.outcome).toEqual({ isFinal: true, passed: true });
+  expect(one.import()).toEqual([]);
+  one.decide('revoke', undefined, pass.id);
+  expect(one.outcome.passed).toBe(false);
+});
+
 it('ends a failure in another lab with a pass that is recorded by hand', () => {
   const one = new Examined();
   one.fill(',,', 'failed,2020-05-10,').import();

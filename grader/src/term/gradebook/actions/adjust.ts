@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
-import { type Adjustment, inForce, isSanction } from '../../../course/policy/adjustments.ts';
+import { type Adjustment, inForce, isSanction, notRevoked } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
-import { idNumber } from '../../../course/policy/recorded-order.ts';
+import { areOrderedByTime, idNumber, recordedAt } from '../../../course/policy/recorded-order.ts';
 import { addRows } from '../../../files/csv.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -24,7 +24,7 @@ import { resitErrors, sanctionErrors } from './resit-errors.ts';
 
 /** An adjustment without an id. */
 export interface NewAdjustment extends Omit<Adjustment, 'id' | 'source'> {
-  /** The request that it answers, or the packet's lab for a pass in all labs. It becomes part of the id, because git can't merge copies of a file with different columns. */
+  /** The request that it answers, or the packet's lab for an outcome in all labs. It becomes part of the id, because git can't merge copies of a file with different columns. */
   readonly subject?: string | undefined;
 }
 export type RecordedAdjustment = Omit<Adjustment, 'source'>;
@@ -51,7 +51,7 @@ export function adjust(
 ): readonly RecordedAdjustment[] {
   return changeFolder(folder, () => {
     const book = openBook(folder, course);
-    const valid = withWholePasses(
+    const valid = withOneOutcome(
       book,
       given.map((one) => validate(book, one)),
       origin,
@@ -63,8 +63,11 @@ export function adjust(
   });
 }
 
-/** An oral exam has one outcome. So a pass is recorded for all labs, with its comment, if a failure in another lab would outlast it. */
-function withWholePasses(book: Book, rows: readonly NewAdjustment[], origin: Origin): NewAdjustment[] {
+/**
+ * An oral exam has one outcome. So if a failure would outlast a later pass in another lab, the one that is recorded second applies to
+ * all labs, with its comment.
+ */
+function withOneOutcome(book: Book, rows: readonly NewAdjustment[], origin: Origin): NewAdjustment[] {
   const passes = rows.filter(({ kind }) => kind === 'oral-passed');
   const whole = passes.filter(({ login }) =>
     [...inForce(book.adjustments.filter((row) => row.login === login)), ...rows].some(
@@ -74,11 +77,24 @@ function withWholePasses(book: Book, rows: readonly NewAdjustment[], origin: Ori
         !passes.some((pass) => pass.login === login && pass.lab === (row.lab ?? pass.lab)),
     ),
   );
+  whole.push(...rows.filter((row) => row.kind === 'oral-not-passed' && isPassedLater(book, row)));
   return rows.map((row) =>
-    (row.kind === 'oral-passed' || row.kind === 'comment') &&
-    whole.some(({ login, lab }) => login === row.login && lab === row.lab)
+    whole.some(
+      (one) => one === row || (row.kind === 'comment' && one.login === row.login && one.lab === row.lab),
+    )
       ? { ...row, lab: undefined, subject: origin === 'oral' ? row.lab : undefined }
       : row,
+  );
+}
+
+/** Whether a later pass is already recorded in another lab. */
+function isPassedLater({ adjustments, course: { timeZone } }: Book, failure: NewAdjustment): boolean {
+  return notRevoked(adjustments.filter(({ login }) => login === failure.login)).some(
+    (row) =>
+      row.kind === 'oral-passed' &&
+      (row.lab ?? failure.lab) !== failure.lab &&
+      areOrderedByTime(row, failure, timeZone) &&
+      recordedAt(row, timeZone) > recordedAt(failure, timeZone),
   );
 }
 
