@@ -31,6 +31,14 @@ it.each(['Ann Alder,,,', '"Alder, Ann",,,', 'Ann van Alder', ',S1001,,', ',,,ann
 );
 
 it.each([
+  `,,,ann@student.example.org\n${HEADER}\n${BOB}`,
+  `Autumn Alder,,,\n${HEADER}\n${BOB}`,
+  'Ann,,Student\nlogin,name,role\nbob,Bob Birch,Student',
+])('refuses a student whose row has a word of a title: %j', (text) => {
+  expect(errorsOf({ 'roster.csv': text })).toContain(REFUSED);
+});
+
+it.each([
   `Spring term,,,\n${HEADER}\n${BOB}`,
   `Distributed Systems,,,\n${HEADER}\n${BOB}`,
   `Reliable Computing 2027,,,\n${HEADER}\n${BOB}`,
