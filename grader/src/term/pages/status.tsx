@@ -5,6 +5,7 @@ import type { StudentLabEntry } from '../gradebook/term.ts';
 import type { NextStep } from '../status/next-step.ts';
 import { commandsOf, formatMoment, headlineOf } from '../status/next-step.ts';
 import {
+  preconditionOf,
   STATUS_COLUMNS,
   statusCells,
   statusOf,
@@ -45,7 +46,7 @@ export function StatusTable({ view }: { readonly view: View }) {
 
 export function WhatIsNext({ view }: { readonly view: View }) {
   const { labs, next, also } = statusOf(view.term);
-  const reasons = whyNotFinal(labs);
+  const reasons = whyNotFinal(labs).concat(preconditionOf(view.term) ?? []);
   const commands = (step: NextStep): string[] =>
     commandsOf(
       { ...step, commands: step.commands.filter(([name]) => !view.isServed || name !== 'report') },

@@ -1,6 +1,7 @@
 /** The plan of a term in words: a row for each lab, and what to do next. */
 
 import type { Unseen } from '../gradebook/age/sources.ts';
+import { wayBackToTerm } from '../gradebook/tables/policy.ts';
 import type { Seen } from '../gradebook/tables/seen.ts';
 import { isSource } from '../gradebook/tables/seen.ts';
 import type { Term } from '../gradebook/term.ts';
@@ -41,6 +42,15 @@ export function statusOf(term: Term): Status {
   const status = known.get(term) ?? statusFrom(factsOf(term));
   known.set(term, status);
   return status;
+}
+
+/** What must come before the commands of the plan, if this course would refuse them. */
+export function preconditionOf(term: Term): string | undefined {
+  const { next, also } = statusOf(term);
+  const names = [next, ...also].flatMap(({ commands }) => commands.map(([name]) => name));
+  const refused = ['deadline', 'repositories'].filter((name) => names.includes(name));
+  const way = refused.length === 0 ? undefined : wayBackToTerm(term.book.folder, term.book.course);
+  return way && `${way} before you run ${refused.join(' or ')}.`;
 }
 
 export function statusFrom(term: TermFacts): Status {

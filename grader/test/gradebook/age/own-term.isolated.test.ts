@@ -9,7 +9,9 @@ import { COURSE_ID_FILE, newCourseIdText } from '../../../src/term/gradebook/fol
 import { readTermRecord } from '../../../src/term/gradebook/folder/term-record.ts';
 import { changeFolder } from '../../../src/term/gradebook/tables/change.ts';
 import { readPolicy, requireCurrentTerm } from '../../../src/term/gradebook/tables/policy.ts';
+import { termOf } from '../../../src/term/gradebook/term.ts';
 import { adoptChecks, askingAboutChecks } from '../../../src/term/grading/replaced-checks.ts';
+import { preconditionOf } from '../../../src/term/status/status.ts';
 import { folderWith, ROSTER, resultFiles } from '../folders.ts';
 import { course2020, POLICY_2020 } from '../records.ts';
 
@@ -70,6 +72,16 @@ describe('a term before its first release', () => {
     use(folder);
     expect(() => requireCurrentTerm(folder)).toThrow(/later term[\s\S]*start a new term/);
     expect(released(folder).days).toBe(2);
+  });
+
+  it.each([
+    [POLICY_2020, OURS, undefined],
+    [NEXT_YEAR, OURS, expect.stringMatching(/Restore those of this one before you run deadline/)],
+    [POLICY_2020, THEIRS, expect.stringMatching(/Change to that course before you run deadline/)],
+  ])('says what must come before a command that would be refused (%#)', (rules, id, expected) => {
+    const folder = usedTerm();
+    enter(rules, id);
+    expect(preconditionOf(termOf(readBook(folder, readPolicy(folder).course)))).toEqual(expected);
   });
 
   it('takes later dates that only correct its year', () => {

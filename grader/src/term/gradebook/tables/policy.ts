@@ -119,11 +119,22 @@ export function requireOwnCourse(folder: string): void {
 export function requireCurrentTerm(folder: string): void {
   requireOwnCourse(folder);
   const course = readCourseOf(folder);
-  // The dates of a made-up term are always in the past.
-  if (!isPastTerm(course) || existsSync(join(folder, SYNTHETIC_MARKER))) return;
+  if (!isLeftBehind(folder, course)) return;
   throw new UsageError(
     `${FILE} has the dates of a later term than the one in ${folder}, whose last day is ${course.lastDay?.slice(0, 10)}.\n\`report\`, \`adjust\` and \`release\` still work on that term. To collect more of its work, restore its dates in ${FILE}.\n${newTermAdvice()}`,
   );
+}
+
+/** The dates of a made-up term are always in the past. */
+function isLeftBehind(folder: string, course: Course): boolean {
+  return isPastTerm(course) && !existsSync(join(folder, SYNTHETIC_MARKER));
+}
+
+/** What staff must do so that `requireCurrentTerm` accepts the folder, if anything. */
+export function wayBackToTerm(folder: string, course: Course): string | undefined {
+  if (isOtherCourse(folder)) return 'This term belongs to another course. Change to that course';
+  if (!isLeftBehind(folder, course)) return undefined;
+  return `${FILE} has the dates of a later term. Restore those of this one`;
 }
 
 function newTermAdvice(): string {
