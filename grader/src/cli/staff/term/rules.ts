@@ -9,7 +9,6 @@ import { rulesPage } from '../../../feedback/formats/rules-page.ts';
 import { announceTermRules } from '../../../term/gradebook/age/student-rules.ts';
 import { privateFolderPath } from '../../../term/gradebook/folder/location.ts';
 import { type Command, command } from '../../parsing/command.ts';
-import { PRIVATE } from '../../parsing/options.ts';
 
 /** The audits of our labs show that work which skips the main task earns no more than this. */
 const MAX_UNFINISHED_POINTS = 60;
@@ -18,10 +17,10 @@ export const RULES_COMMAND: Command = command({
   name: 'rules',
   purpose: `Checks ${FILE}, and prints the rules as students get them.`,
   example: '',
-  options: () => ({ private: PRIVATE }),
-  run: ({ private: folder }) => {
+  options: () => ({}),
+  run: () => {
     const here = { path: FILE, course: readCourseHere(), text: textHere() };
-    const { path, course, text } = announceTermRules(privateFolderPath(folder)) ?? here;
+    const { path, course, text } = announceTermRules(privateFolderPath(undefined)) ?? here;
     const missing = course.labs.filter(({ id }) => !labNumbers().includes(labNumber(id)));
     // The stages of a broken lab can't be checked, so it must be fixed first.
     for (const lab of course.labs)
