@@ -9,7 +9,6 @@ import type { StudentLab } from '../../scores/student-lab.ts';
 import { isUpload, type SubmissionRow } from '../../tables/submissions.ts';
 import type { Found } from '../finding.ts';
 import { enterCopy, type Remedy } from '../remedy.ts';
-import { leftOutOfDownload } from './left-out.ts';
 import { shifted, type Worksheet, worksheetOf } from './worksheet-clock.ts';
 
 type Status = Worksheet['statuses'][number];
@@ -23,8 +22,7 @@ export function worksheetConflicts(one: StudentLab, book: Book): Found[] {
         (compare) => compare(status, one, book) ?? [],
       ),
     );
-  const distinct = new Map(found.map((finding) => [`${finding.kind} ${finding.subject}`, finding]));
-  return [...leftOutOfDownload(one, book), ...distinct.values()];
+  return [...new Map(found.map((finding) => [`${finding.kind} ${finding.subject}`, finding])).values()];
 }
 
 function doubtfulStatus({ state, unknown, isDownloaded }: Status, { graded }: StudentLab): Found | undefined {

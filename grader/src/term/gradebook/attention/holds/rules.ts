@@ -23,6 +23,7 @@ import {
 } from '../decisions/decisions.ts';
 import { unimportedMarks } from '../decisions/unimported-marks.ts';
 import { unreadFiles } from '../decisions/unread-files.ts';
+import { leftOutOfDownload } from '../downloads/left-out.ts';
 import {
   changedTimes,
   competingUploads,
@@ -99,6 +100,7 @@ const RULES: readonly Rule[] = [
   { category: 'anomaly', find: uploadsOfMembers },
   { category: 'anomaly', find: changedTimes },
   { category: 'anomaly', find: doubtfulUploads },
+  { category: 'anomaly', find: leftOutOfDownload },
   { category: 'anomaly', find: worksheetConflicts },
   { category: 'blocker', find: competingUploads },
   { category: 'blocker', find: undecidedTimes },
