@@ -11,13 +11,16 @@ import {
 import { join } from 'node:path';
 import { execa } from 'execa';
 import fc from 'fast-check';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { renewFiles } from '../../src/authoring/lab/generated-files.ts';
 import { outdatedSkeletons } from '../../src/authoring/lab/skeletons.ts';
 import { requireOnlyStarterCode } from '../../src/authoring/lab/starter-code.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { listFiles } from '../../src/files/list.ts';
 import { writeTree } from '../../src/files/write.ts';
+import { FakeGitHub } from '../github/server.ts';
+import { folderWith, ROSTER } from '../gradebook/folders.ts';
+import { POLICY_2020 } from '../gradebook/records.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { git, root } from './handout.ts';
@@ -96,6 +99,48 @@ it.each(['--out', '--site', '--gradescope --out'])('handout %s refuses committed
   rmSync(join(course, SKELETON, 'own.test.ts'));
   await execa('sh', ['-c', /cp -R .*/.exec(stderr)[0]], { cwd: course });
   expect(refusedIn(course)).toEqual([]);
+});
+
+it.each([
+  'collect --from .',
+  'deadline --from . --yes --sandbox none',
+  'grade batch --sandbox none',
+  'grade skeletons labs --sandbox none',
+])('%s takes no work for the starter code', async (command) => {
+  const course = copyOf('labs', SKELETON);
+  appendFileSync(join(course, SKELETON, 'learner.ts'), WORK);
+  writeFileSync(join(course, SKELETON, 'own.test.ts'), WORK);
+  vi.stubEnv('DS_LABS_COURSE', course);
+  const folder = folderWith({ 'roster.csv': ROSTER, 'course.json': POLICY_2020 });
+  const { stderr, exitCode } = await runCommand(
+    course,
+    ...command.split(' '),
+    '--lab',
+    '4',
+    '--private',
+    folder,
+  );
+  expect(stderr).toContain(`someone's work:\n  ${SKELETON}/learner.ts\nTo save`);
+  expect([exitCode, existsSync(join(folder, 'starter-code'))]).toEqual([2, false]);
+});
+
+it.each(['create', 'update'])('repositories %s records no work as starter code', async (what) => {
+  const course = copyOf('labs', SKELETON);
+  appendFileSync(join(course, SKELETON, 'learner.ts'), WORK);
+  const server = new FakeGitHub(['ann']);
+  await server.start();
+  onTestFinished(() => server.stop());
+  for (const [name, value] of Object.entries({ ...server.variables, DS_LABS_COURSE: course }))
+    vi.stubEnv(name, value);
+  const folder = folderWith({ 'roster.csv': 'login,name\nann,Ann\n', 'course.json': POLICY_2020 });
+  const args = ['repositories', what, '--lab', '4', '--org', 'course', '--private', folder];
+  const { stderr, exitCode } = await runCommand(course, ...args);
+  expect(stderr).toContain(`${SKELETON}/learner.ts`);
+  expect([exitCode, existsSync(join(folder, 'starter-code')), server.repositories.size]).toEqual([
+    2,
+    false,
+    0,
+  ]);
 });
 
 it('npm pack, init and learn refuse a checkout with work', async () => {

@@ -1,8 +1,10 @@
-import { readFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
+import { COURSE_ID_FILE, newCourseIdText } from '../../src/term/gradebook/folder/course-id.ts';
 import { folderWith } from '../gradebook/folders.ts';
+import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { commandWith, root } from './handout.ts';
 
@@ -54,3 +56,25 @@ it("Gradescope's autograder has its passing score", async () => {
   const files = unzipSync(readFileSync(zip), { filter: ({ name }) => name.endsWith('.json') });
   expect(Object.values(files).some((bytes) => /"passAbove": ?73/.test(strFromU8(bytes)))).toBe(true);
 });
+
+it.each(['handout --gradescope --hidden --out a.zip', 'repositories create --org course'])(
+  "%s refuses another course's private folder",
+  async (command) => {
+    const term = JSON.stringify({ schema: 'lab-term/12', courseId: 'theirs' });
+    const folder = folderWith({ 'course.json': RULES, 'term.json': term });
+    const [course, here] = [folderWith({ [COURSE_ID_FILE]: newCourseIdText() }), scratchFolder()];
+    for (const name of ['labs', 'skeletons', 'solutions-private/lab3-failure-detector'])
+      cpSync(join(root, name), join(course, name), { recursive: true });
+    vi.stubEnv('DS_LABS_COURSE', course);
+    const { stderr, exitCode } = await runCommand(
+      here,
+      ...command.split(' '),
+      '--lab',
+      '3',
+      '--private',
+      folder,
+    );
+    expect(stderr).toContain('belongs to another course');
+    expect([exitCode, readdirSync(here), existsSync(join(folder, 'seeds.json'))]).toEqual([2, [], false]);
+  },
+);

@@ -66,7 +66,11 @@ export async function gradeWhat(options: WhatOptions): Promise<number> {
         if (isGiven) throw new UsageError(`--${name} can't be used with batch.`);
       }
       const { batch } = await import('../../../term/grading/batch.ts');
-      const exitCode = await batch(readCourseOf(privateFolderPath(options.private)), {
+      const { workingLabs } = await import('../../../course/parse-labs.ts');
+      const { requireUneditedStarterCode } = await import('../../../authoring/lab/starter-code.ts');
+      const course = readCourseOf(privateFolderPath(options.private));
+      for (const lab of workingLabs(course, options.labs).labs) requireUneditedStarterCode(lab);
+      const exitCode = await batch(course, {
         ...options,
         ask: askInTerminal,
       });
