@@ -40,3 +40,18 @@ it.each([
 ])('says nothing about the column "%s" with %s', (column, cell) => {
   expect(notesFor(column, cell)).toEqual([]);
 });
+
+it.each([
+  ['Exam (resit)', 150, true],
+  ['retake', 150, true],
+  ['kont', 55, true],
+  ['total', 150, false],
+])('with a mark in the column "%s" and %d in the exam, withholds the letter: %s', (column, exam, isOpen) => {
+  const term = new Uploads(
+    { finalGrade },
+    { 'marks.csv': `login,project,exam,${column}\nada,70,${exam},80\n` },
+  );
+  term.upload('lab3', '2020-02-06T12:00', 80).upload('lab4', '2020-02-20T12:00', 80);
+  expect(term.ada().grades.letter).toBe(isOpen ? undefined : 'C');
+  expect(term.held('lab3')).toEqual(isOpen ? ['unread-file'] : []);
+});

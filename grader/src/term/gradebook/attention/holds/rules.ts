@@ -23,6 +23,7 @@ import {
 } from '../decisions/decisions.ts';
 import { unimportedMarks } from '../decisions/unimported-marks.ts';
 import { unreadFiles } from '../decisions/unread-files.ts';
+import { unreadMarks } from '../decisions/unread-marks.ts';
 import { leftOutOfDownload } from '../downloads/left-out.ts';
 import {
   changedTimes,
@@ -79,6 +80,7 @@ const RULES: readonly Rule[] = [
   { category: 'anomaly', find: doubleDecisions, evenIfExempt: true },
   { category: 'anomaly', find: runningAttempts },
   { category: 'anomaly', find: unreadFiles },
+  { category: 'anomaly', find: unreadMarks },
   { category: 'anomaly', find: unimportedMarks },
   { category: 'anomaly', find: unusedOnlyWork },
   { category: 'anomaly', find: overlookedWork },
