@@ -7,6 +7,10 @@ import { join } from 'node:path';
 if (existsSync(join(import.meta.dirname, 'build.mjs'))) {
   const { buildAll, isStale, loadBuildFile } = await import('./build.mjs');
   if (isStale()) await buildAll();
-  if (['pack', 'publish'].includes(process.env.npm_command))
-    process.exitCode = loadBuildFile('pack.ts').preparePackage();
+  const refusal = loadBuildFile('pack.ts').preparePackage();
+  // An installation may be in a checkout in which someone tries a lab. If it is from git, `init` refuses that work.
+  if (refusal !== undefined && ['pack', 'publish'].includes(process.env.npm_command)) {
+    console.error(refusal);
+    process.exitCode = 2;
+  }
 }

@@ -1,15 +1,14 @@
-/** What `grader/bin/prepare.mjs` runs before npm packs a checkout. */
+/** What `grader/bin/prepare.mjs` runs before npm packs a checkout, or installs it from git. */
 import { recordPackedStarterCode } from '../src/authoring/lab/starter-code.ts';
 import { UsageError } from '../src/usage-error.ts';
 
-/** Returns the exit code. */
-export function preparePackage(): number {
+/** Returns why the checkout must not become a package, if there is a reason. */
+export function preparePackage(): string | undefined {
   try {
     recordPackedStarterCode();
-    return 0;
+    return undefined;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    console.error(error.message);
-    return 2;
+    return error.message;
   }
 }
