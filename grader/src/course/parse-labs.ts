@@ -18,7 +18,7 @@ export function parseLabs(text: string): number[] {
 }
 
 /** The labs named by an option `--lab`, or all that the course lists. A broken lab throws only if it was named. The caller must print `problems` and exit with 2 if there are any. */
-export function workingLabs(
+function workingLabs(
   course: Course,
   text: string | undefined,
 ): { readonly labs: Lab[]; readonly problems: string[] } {

@@ -19,7 +19,7 @@ import { readLab } from '../../src/course/catalogue.ts';
 import { listFiles } from '../../src/files/list.ts';
 import { writeTree } from '../../src/files/write.ts';
 import { FakeGitHub } from '../github/server.ts';
-import { folderWith, ROSTER } from '../gradebook/folders.ts';
+import { folderWith } from '../gradebook/folders.ts';
 import { POLICY_2020 } from '../gradebook/records.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
@@ -99,29 +99,6 @@ it.each(['--out', '--site', '--gradescope --out'])('handout %s refuses committed
   rmSync(join(course, SKELETON, 'own.test.ts'));
   await execa('sh', ['-c', /cp -R .*/.exec(stderr)[0]], { cwd: course });
   expect(refusedIn(course)).toEqual([]);
-});
-
-it.each([
-  'collect --from .',
-  'deadline --from . --yes --sandbox none',
-  'grade batch --sandbox none',
-  'grade skeletons labs --sandbox none',
-])('%s takes no work for the starter code', async (command) => {
-  const course = copyOf('labs', SKELETON);
-  appendFileSync(join(course, SKELETON, 'learner.ts'), WORK);
-  writeFileSync(join(course, SKELETON, 'own.test.ts'), WORK);
-  vi.stubEnv('DS_LABS_COURSE', course);
-  const folder = folderWith({ 'roster.csv': ROSTER, 'course.json': POLICY_2020 });
-  const { stderr, exitCode } = await runCommand(
-    course,
-    ...command.split(' '),
-    '--lab',
-    '4',
-    '--private',
-    folder,
-  );
-  expect(stderr).toContain(`someone's work:\n  ${SKELETON}/learner.ts\nTo save`);
-  expect([exitCode, existsSync(join(folder, 'starter-code'))]).toEqual([2, false]);
 });
 
 it.each(['create', 'update'])('repositories %s records no work as starter code', async (what) => {

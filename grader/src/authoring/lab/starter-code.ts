@@ -1,9 +1,8 @@
 /** Students get the starter code, never someone's work: a file leaves `skeletons/` only if `skeletons` generates it, or if it came with the tool. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { courseRoot, originalsPath, toolRoot } from 'harness/runtime';
+import { originalsPath, toolRoot } from 'harness/runtime';
 import * as z from 'zod';
-import type { Lab } from '../../course/catalogue.ts';
 import { numberOfFolder } from '../../course/lab-folders.ts';
 import { quote } from '../../course/shell-text.ts';
 import { readJson, writeJson } from '../../files/json.ts';
@@ -21,12 +20,10 @@ type Files = readonly (readonly [path: string, content: Buffer])[];
 
 /** The ids of a package's starter code. A package has no solutions to compare with. */
 const PACKED = 'dist/starter-code.json';
-/** Code and answers. Tests aren't graded. */
-const SUBMITTED = /(?<!\.test)\.(ts|md)$/;
 const RELEASED = 'grader/course-template/released';
 
 /** Throws `UsageError` if one of these files of the course or tool `root` is in `skeletons/`, and isn't starter code. */
-export function requireStarterCode(root: string, files: Files, outcome = 'Nothing was written'): void {
+export function requireStarterCode(root: string, files: Files): void {
   const received = receivedIds();
   const written = Written.ofCourse(root);
   const isStarterCode = (path: string, content: Buffer): boolean =>
@@ -38,24 +35,12 @@ export function requireStarterCode(root: string, files: Files, outcome = 'Nothin
   const foreign = [...treeOf(files.filter(([path]) => path.startsWith('skeletons/')))]
     .filter(([path, content]) => !isStarterCode(path, content))
     .map(([path]) => path);
-  if (foreign.length > 0) throw new UsageError(plainText(refusal(root, foreign, outcome)));
+  if (foreign.length > 0) throw new UsageError(plainText(refusal(root, foreign)));
 }
 
 /** For commands that copy the whole of `skeletons/` from each of these checkouts or packages. */
 export function requireOnlyStarterCode(...roots: readonly string[]): void {
   for (const root of new Set(roots.map(realPath))) requireStarterCode(root, skeletonsOf(root));
-}
-
-/** For commands that compare submissions with `skeletons/`: a student with the same work would seem to have done nothing. */
-export function requireUneditedStarterCode({ manifest: { id, folder } }: Lab): void {
-  const root = courseRoot();
-  const path = `skeletons/${folder}`;
-  const files = existsSync(join(root, path)) ? readAll(root, path) : [];
-  requireStarterCode(
-    root,
-    files.filter(([name]) => SUBMITTED.test(name)),
-    `The submissions for ${id} weren't read`,
-  );
 }
 
 /** Prepares the tool's checkout for `npm pack`. Throws `UsageError` if the package would contain someone's work. */
@@ -96,11 +81,11 @@ function isGenerated(root: string, path: string, content: Buffer): boolean {
   return content.toString() === (isGiven ? solution : skeletonOf(solution, name));
 }
 
-function refusal(root: string, paths: readonly string[], outcome: string): string {
+function refusal(root: string, paths: readonly string[]): string {
   const folders = new Set(paths.flatMap((path) => /^skeletons\/(lab\d+[^/]*)\//.exec(path)?.[1] ?? []));
   const steps = [...folders].map((folder) => `  ${howToRestore(root, folder)}`);
   return [
-    `${outcome}, because these files in ${root} aren't starter code, and may contain someone's work:`,
+    `Nothing was written, because these files in ${root} aren't starter code, and may contain someone's work:`,
     ...paths.map((path) => `  ${path}`),
     'To save the work, move them to a folder outside.',
     ...(steps.length === 0 ? [] : ['Then restore the starter code there:', ...new Set(steps)]),

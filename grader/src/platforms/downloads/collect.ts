@@ -1,7 +1,6 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { courseRoot, type SourceFile } from 'harness/runtime';
-import { requireUneditedStarterCode } from '../../authoring/lab/starter-code.ts';
 import { readLabOf } from '../../course/catalogue.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
@@ -49,8 +48,6 @@ export async function collectDownload(
 ): Promise<void> {
   if (labs.length !== 1) throw new UsageError('A download has one assignment. Name one lab with --from.');
   const lab = `lab${labs[0]}`;
-  const built = readLabOf(course, labNumber(lab));
-  requireUneditedStarterCode(built);
   const download = await openDownload(from);
   const sheet = readSheet(times);
   const known = new Authors(openBook(folder, course, { withChoices: false }), lab, sheet);
@@ -59,6 +56,7 @@ export async function collectDownload(
   const record = (contentsOf: ContentsOf): void => {
     const book = openBook(folder, course, { withChoices: false });
     const authors = new Authors(book, lab, sheet);
+    const built = readLabOf(course, labNumber(lab));
     const found = examine(book, authors, contentsOf, uploads, starterHistory(built, folder));
     const old = readUploads(folder);
     const { statuses = [] } = old;

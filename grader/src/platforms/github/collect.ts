@@ -3,7 +3,6 @@
  * was found (`store-found.ts`). A repository that hasn't changed isn't fetched again. The gradebook decides what the findings mean.
  */
 
-import { requireUneditedStarterCode } from '../../authoring/lab/starter-code.ts';
 import type { Lab } from '../../course/catalogue.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { counted, plainText } from '../../plain-text.ts';
@@ -29,7 +28,6 @@ export async function collectLabs(
   labs: readonly Lab[],
   { isQuiet = false }: { readonly isQuiet?: boolean } = {},
 ): Promise<boolean> {
-  for (const lab of labs) requireUneditedStarterCode(lab);
   const at = repositories.listedAt ?? new Date().toISOString();
   const before = openBook(folder, course, { withChoices: false });
   const seen = readSeen(folder).filter(({ what }) => what === 'github');
@@ -70,7 +68,6 @@ export async function collectSubmissions(
   lab: Lab,
   owner: string,
 ): Promise<void> {
-  requireUneditedStarterCode(lab);
   const { github } = access;
   const org = organization.organization;
   const all = await locate(github, organization, await github.repositories(org), book, lab.manifest.id);

@@ -66,11 +66,7 @@ export async function gradeWhat(options: WhatOptions): Promise<number> {
         if (isGiven) throw new UsageError(`--${name} can't be used with batch.`);
       }
       const { batch } = await import('../../../term/grading/batch.ts');
-      const { workingLabs } = await import('../../../course/parse-labs.ts');
-      const { requireUneditedStarterCode } = await import('../../../authoring/lab/starter-code.ts');
-      const course = readCourseOf(privateFolderPath(options.private));
-      for (const lab of workingLabs(course, options.labs).labs) requireUneditedStarterCode(lab);
-      const exitCode = await batch(course, {
+      const exitCode = await batch(readCourseOf(privateFolderPath(options.private)), {
         ...options,
         ask: askInTerminal,
       });

@@ -74,11 +74,6 @@ async function gradeAll(course: Course, labs: readonly Lab[], options: GradeOpti
   return withSandbox(
     options.sandbox,
     async (sandbox) => {
-      // One result that is only printed is compared with no other, so staff can still grade their own try.
-      if (store !== undefined || options.submissions.length > 1) {
-        const { requireUneditedStarterCode } = await import('../../../authoring/lab/starter-code.ts');
-        for (const lab of labs) requireUneditedStarterCode(lab);
-      }
       const terms = termsOf(course, options, sandbox);
       const all: object[] = [];
       let code = 0;

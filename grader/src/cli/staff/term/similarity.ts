@@ -1,7 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readSubmission, type SourceFile, SubmissionError, toolRoot } from 'harness/runtime';
-import { requireUneditedStarterCode } from '../../../authoring/lab/starter-code.ts';
 import { type Lab, readLabOf, skeletonFolder } from '../../../course/catalogue.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { formatJson } from '../../../files/json.ts';
@@ -49,7 +48,6 @@ async function writeComparison(
   { book, lab: id, earlier, out, threshold }: SimilarityOptions,
 ): Promise<number> {
   const lab = readLabOf(book.course, labNumber(id));
-  requireUneditedStarterCode(lab);
   const notes: string[] = [];
   const submissions = [
     ...(await readTerm(sandbox, book, lab, notes)),
