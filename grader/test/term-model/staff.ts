@@ -21,6 +21,7 @@ export class Staff {
   #policy: Policy;
   #hasNewRules = false;
   #typedCount = 0;
+  #exportCount = 0;
 
   constructor(world: World) {
     this.#world = world;
@@ -29,14 +30,19 @@ export class Staff {
     const marks = Object.entries(MARKS).filter(([name]) => rules.finalGrade?.[name] !== undefined);
     if (marks.length > 0)
       for (const { login } of students) this.addRow('marks.csv', { login, ...Object.fromEntries(marks) });
-    this.#write('export.csv', [
-      'Student,ID,SIS User ID,SIS Login ID,Section,Lab 3 (3),Lab 4 (4),Lab grade (5),Quiz (6)',
-      '    Points Possible,,,,,100,100,100,10',
-      ...students.map(({ id }) => `Student ${id},${id},${id},s${id},A,,,,7`),
-    ]);
+    this.#exportGradebook();
     this.writeRoster();
     this.writeGroups();
     this.#policy = readPolicy(this.folder);
+  }
+
+  /** Each is a new one, since an export that was filled before can be refused. */
+  #exportGradebook() {
+    this.#write('export.csv', [
+      'Student,ID,SIS User ID,SIS Login ID,Section,Lab 3 (3),Lab 4 (4),Lab grade (5),Quiz (6)',
+      `    Points Possible,,,,,100,100,100,${10 + this.#exportCount++}`,
+      ...this.#world.students.map(({ id }) => `Student ${id},${id},${id},s${id},A,,,,7`),
+    ]);
   }
 
   switchLimit() {
@@ -94,6 +100,7 @@ export class Staff {
 
   async deadline(labs: readonly LabId[]) {
     vi.setSystemTime(this.#world.now);
+    this.#exportGradebook();
     const log = vi.spyOn(console, 'log').mockImplementation(() => {});
     try {
       if (this.#hasNewRules)

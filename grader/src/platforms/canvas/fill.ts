@@ -119,7 +119,7 @@ export function fillCanvas(
       const isCopied = filledColumns.includes(target.column) && values.get(row)?.has(target.column) === false;
       if (isCopied && changes.wouldUndo(entry.student.login, target))
         throw new UsageError(
-          `${file} is older than a score that was written for ${cellName(entry, target)}, and the import would erase that score. Export the gradebook again.`,
+          `${file} is older than a score that was written for ${cellName(entry, target)}, and the import would erase that score. Export the gradebook again, after you have imported the file with that score.`,
         );
     }
   return {
