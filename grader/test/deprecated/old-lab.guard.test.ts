@@ -95,6 +95,10 @@ it('runs all checks on a seeded bug with audit --full', async () => {
 
 it('hands it out with the originals, in a commit with the date of --date', async () => {
   const out = scratchFolder();
+  // The upgrade step for starter code that was written by hand.
+  cpSync(join(copy, 'skeletons/lab1-old'), join(copy, 'solutions-private/lab1-old/starter'), {
+    recursive: true,
+  });
   const { exitCode, stderr } = await run('handout --labs 1 --date 2027-08-15 --out', out);
   expect(exitCode, stderr).toBe(0);
   expect((await execa('git', ['log', '--format=%cs'], { cwd: out })).stdout).toBe('2027-08-15');

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -41,7 +41,13 @@ describe('npm run report', () => {
     expect(exported.adjustments).toMatchObject([{ id: expect.stringMatching(/^a1-/), value: '-5' }]);
     await succeed('report', 'archive', '--to', join(folder, 'archive', '2020'));
     expect(existsSync(join(folder, 'archive', '2020', 'SHA256SUMS'))).toBe(true);
-    await succeed('report', 'purge', '--before', '2020-01-01', '--yes');
+    const purge = ['report', 'purge', '--before', '2020-01-01', '--yes'];
+    expect(await run(...purge, '--private', folder)).toMatchObject({
+      exitCode: 1,
+      stdout: expect.stringMatching(/canvas\.csv.*filled\.csv/s),
+    });
+    for (const name of ['canvas.csv', 'filled.csv']) rmSync(join(folder, name));
+    await succeed(...purge);
     expect(existsSync(join(folder, 'archive', '2020'))).toBe(true);
     expect(await succeed('slip', '--student', 'ada', '--at', '2020-04-17T12:00')).toMatch(
       /Lab 3 .*20 February 2020 12:00/,
