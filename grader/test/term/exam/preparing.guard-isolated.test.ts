@@ -24,7 +24,7 @@ const KINDS = ['planted-bug', 'needed-line', 'predict'];
 /** Like the real search, it finds only the best few lines that the group hasn't had. Each solution has other lines for the same topics. */
 const searchFor =
   (count) =>
-  async (_drawing, { work }, _read, { avoid, seed }) =>
+  async (_drawing, [{ work }], _read, { avoid, seed }) =>
     KINDS.flatMap((kind) =>
       [...'abcd']
         .map((name) => `${kind} ${name}`)
