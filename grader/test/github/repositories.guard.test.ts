@@ -76,6 +76,13 @@ describe('npm run repositories -- create', () => {
     expect(invited()).toEqual(['ann', 'bob_uni']);
   });
 
+  it('needs to know the base permission only for a new repository', async () => {
+    await create();
+    Object.assign(server.rules, { lacks: ['settings'], members: ['ann'] });
+    await expect(create()).resolves.toBeLessThan(2);
+    await expect(create({ labs: [2] })).rejects.toThrow("can't read the base permission");
+  });
+
   it.each(['create', 'update'])('%s leaves an internal repository alone', async (what) => {
     await create();
     Object.assign(server.repository('lab1-ann').fields, { private: true, visibility: 'internal' });

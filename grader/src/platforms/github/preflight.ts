@@ -22,7 +22,12 @@ const READ_SETTINGS =
  * Checks what GitHub shows of the token and the organization, without changing anything. Throws one `UsageError` with all reasons
  * why repositories for the students with `logins` can't be created, or aren't known to be private.
  */
-export async function preflight(github: GitHub, org: string, logins: readonly string[]): Promise<Preflight> {
+export async function preflight(
+  github: GitHub,
+  org: string,
+  logins: readonly string[],
+  createsAny: () => Promise<boolean>,
+): Promise<Preflight> {
   const { scopes, plan, default_repository_permission: base, ...settings } = await github.settings(org);
   const membership = await github.membership(org);
   const problems: string[] = [];
@@ -54,7 +59,9 @@ export async function preflight(github: GitHub, org: string, logins: readonly st
       ? `The base permission of ${org} is "${base}", so its members can read all students' work and feedback.`
       : `The token can't read the base permission of ${org}, which may let its members read all students' work and feedback.`;
     const fix = base ? `${SET_BASE_PERMISSION}.` : READ_SETTINGS;
-    if (members === undefined) problems.push(`${risk} The token can't list the members. ${fix}`);
+    // Renewing an invitation lets no one read more than before.
+    if (!base && !(await createsAny())) notes.push(`${risk} ${fix}`);
+    else if (members === undefined) problems.push(`${risk} The token can't list the members. ${fix}`);
     else if (student) problems.push(`${risk} The student ${student.login} is a member. ${fix}`);
     else notes.push(`${risk} No student is a member. Before one joins, ${SET_BASE_PERMISSION}.`);
   }

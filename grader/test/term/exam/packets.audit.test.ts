@@ -105,7 +105,9 @@ describe("the student's copy", () => {
       'questions":',
     ])
       expect(copy).not.toContain(secret);
-    expect(copy).toContain('Look at the timer.');
+    // The lab isn't released, so the copy has the points, but no hidden check.
+    expect(copy).toContain('80');
+    expect(copy).not.toContain('No correct node is suspected forever');
   });
 
   it("contains the student's line count, but nothing that reveals the partner's", () => {

@@ -87,7 +87,12 @@ export async function repositoriesCommand(
   const accounts = await findAccounts(access.github, book);
   if (what === 'create') requireListedAccounts(book, accounts);
   const students = new Set(accounts.map(({ login, renamedTo }) => renamedTo?.toLowerCase() ?? login));
-  const checked = what === 'create' ? await preflight(access.github, org, [...students]) : undefined;
+  const createsAny = async (): Promise<boolean> =>
+    (await currentTargets(access.github, organization, existing, book, accounts, ids)).some(
+      ({ name }) => !existing.has(name),
+    );
+  const checked =
+    what === 'create' ? await preflight(access.github, org, [...students], createsAny) : undefined;
   const printed = new Set<string>();
   const printOnce = (notes: readonly string[] = []): void => {
     for (const note of notes) {
