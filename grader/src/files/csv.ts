@@ -24,7 +24,7 @@ export function formatCsv(records: readonly (readonly string[])[], style: CsvSty
 }
 
 /** Where a spreadsheet could see a formula: at the start of a cell, and after characters at which it may split the cell. */
-const FORMULA = /(^\s*|[;\t\r\n]\s*)('*)(?=[=+@\-＝＋＠－])/g;
+const FORMULA = /((?:^|[;\t\r\n])[^\S\t\r\n]*)('*)(?=[=+@\-＝＋＠－])/g;
 
 /** Adds an apostrophe to text that a spreadsheet would evaluate as a formula. Numbers are not changed. */
 export function escapeFormula(text: string): string {

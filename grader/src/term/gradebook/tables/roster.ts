@@ -105,7 +105,7 @@ function firstOf(row: Row, ...columns: readonly string[]): string {
 /** Teachers choose what `identifier` is: a name, an email address or a student id. `name` is from the GitHub profile. */
 function readClassroomRow(row: Row, identifier: string): Person {
   const isAddress = identifier.includes('@');
-  const isNumber = /^[\w-]*\d[\w-]*$/.test(identifier);
+  const isNumber = /^[\w-]+$/.test(identifier) && /\d/.test(identifier);
   return {
     name: (isAddress || isNumber ? '' : identifier) || row.cell('name'),
     studentId: isNumber && !isAddress ? identifier : '',

@@ -22,9 +22,8 @@ export function identityOf({ login, studentId, email, name }: Identity): Identit
 
 /** Spreadsheets drop the leading zeros of numbers. */
 export function idKey(id: string): string {
-  return plainId(id)
-    .toLowerCase()
-    .replace(/^0+(?=\d+$)/, '');
+  const key = plainId(id).toLowerCase();
+  return /^\d+$/.test(key) ? key.replace(/^0+(?=\d)/, '') : key;
 }
 
 /** The words of a name, with the given name first. */

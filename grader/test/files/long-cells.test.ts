@@ -1,0 +1,29 @@
+/** With a pattern that takes quadratic time, each of these would run for many minutes. */
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { escapeFormula } from '../../src/files/csv.ts';
+import { idKey } from '../../src/term/gradebook/tables/people/identity.ts';
+import { bookOf } from '../gradebook/folders.ts';
+
+const LENGTH = 900_000;
+
+it.each(['\t', '\n', ' \t', ' '])('escapes a formula only where it follows a long run of %j', (space) => {
+  const text = `a;${space.repeat(LENGTH / space.length)}`;
+  expect(escapeFormula(`${text}b`) === `${text}b`).toBe(true);
+  expect(escapeFormula(`${text}=b`) === `${text}'=b`).toBe(true);
+});
+
+it('leaves no formula at the start of a cell or of a part of it', () => {
+  const text = fc.string({ unit: fc.constantFrom(' ', '\t', '\n', ';', "'", '=', '@', 'a') });
+  fc.assert(fc.property(text, (cell) => !/(^|[;\t\n])\s*[=@]/.test(escapeFormula(cell))));
+});
+
+it('drops the leading zeros only of a number', () => {
+  const zeros = '0'.repeat(LENGTH);
+  expect([idKey(`${zeros}7`), idKey(zeros), idKey(`${zeros}x`).length]).toEqual(['7', '0', LENGTH + 1]);
+});
+
+it("takes a long identifier of Classroom for a name, if it isn't an id", () => {
+  const { students } = bookOf({ 'roster.csv': `identifier,github_username\n${'1'.repeat(LENGTH)}!,ann` });
+  expect([students[0].studentId, students[0].name.length]).toEqual(['', LENGTH + 1]);
+});
