@@ -33,8 +33,8 @@ export function writeRepository(
 ): string[] {
   mkdirSync(path, { recursive: true });
   const git = (args: readonly string[], stdin = '') =>
-    execFileSync('git', ['-C', path, ...args], { env: ENVIRONMENT, stdio: 'pipe', input: stdin });
-  git(['init', '-q', '--bare', '--template=', '--initial-branch=main']);
+    execFileSync('git', ['--git-dir', path, ...args], { env: ENVIRONMENT, stdio: 'pipe', input: stdin });
+  git(['init', '-q', '--bare', '--template=', '--object-format=sha1', '--initial-branch=main']);
   const start = (commits[0]?.at ?? 0) - 86_400;
   let input = '';
   const writeData = (text: string) => {

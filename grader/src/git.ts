@@ -140,6 +140,9 @@ function environment(more: NodeJS.ProcessEnv = {}): NodeJS.ProcessEnv {
     GIT_CONFIG_NOSYSTEM: '1',
     GIT_CONFIG_GLOBAL: '/dev/null',
     GIT_TERMINAL_PROMPT: '0',
+    // New repositories get the formats of GitHub and of our clones, whatever git's defaults are.
+    GIT_DEFAULT_HASH: 'sha1',
+    GIT_DEFAULT_REF_FORMAT: 'files',
     ...more,
   };
 }

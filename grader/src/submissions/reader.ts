@@ -97,7 +97,7 @@ async function read({ revision, labs, withHistory }: ReadingRequest): Promise<vo
   await sendBlobs(ids);
   if (withHistory) {
     const inRepository = (...args: readonly string[]) => {
-      const { ok, text } = tryGit('-C', repository, ...args);
+      const { ok, text } = tryGit('--git-dir', repository, ...args);
       return ok ? text : undefined;
     };
     const history = readHistory(inRepository, commit, paths);
@@ -151,7 +151,7 @@ function fetchCommit(revision: string): string {
     if (/^[0-9a-f]{7,64}([~^][0-9~^]*)?$/.test(revision)) names.unshift(revision);
     for (const name of names) {
       const found = tryGit(
-        ...['-C', repository, 'rev-parse', '--verify', '-q', '--end-of-options', `${name}^{commit}`],
+        ...['--git-dir', repository, 'rev-parse', '--verify', '-q', '--end-of-options', `${name}^{commit}`],
       );
       if (found.ok) return found.text.trim();
     }
@@ -166,13 +166,22 @@ function fetchCommit(revision: string): string {
 function isInvalidBundle(): boolean {
   const stat = statSync(source);
   return (
-    stat.isFile() && stat.size > 0 && tryGit('-C', repository, 'bundle', 'list-heads', source).text === ''
+    stat.isFile() &&
+    stat.size > 0 &&
+    tryGit('--git-dir', repository, 'bundle', 'list-heads', source).text === ''
   );
 }
 
 function fetchRefs(refs: string): ReturnType<typeof tryGit> {
   return tryGit(
-    ...['-C', repository, ...SETTINGS.flatMap((setting) => ['-c', setting]), 'fetch', '-q', '--no-tags'],
+    ...[
+      '--git-dir',
+      repository,
+      ...SETTINGS.flatMap((setting) => ['-c', setting]),
+      'fetch',
+      '-q',
+      '--no-tags',
+    ],
     ...['--no-recurse-submodules', '--no-write-fetch-head', '--update-shallow', source, refs],
   );
 }
@@ -189,7 +198,7 @@ function list(commit: string, paths: readonly string[], max: number): Promise<En
   return new Promise((resolve, reject) => {
     const child = spawn(
       'git',
-      ['-C', repository, 'ls-tree', '-r', '-z', '-l', '--full-tree', commit, '--', ...paths],
+      ['--git-dir', repository, 'ls-tree', '-r', '-z', '-l', '--full-tree', commit, '--', ...paths],
       {
         env: ENV,
         stdio: ['ignore', 'pipe', 'pipe'],
@@ -229,7 +238,7 @@ function list(commit: string, paths: readonly string[], max: number): Promise<En
 /** Reads blobs by id, never by path: attributes and filters don't apply. The caller limits their size. */
 function readBlobs(ids: readonly string[]): Promise<ReadonlyMap<string, Buffer>> {
   return new Promise((resolve, reject) => {
-    const child = spawn('git', ['-C', repository, 'cat-file', '--batch'], {
+    const child = spawn('git', ['--git-dir', repository, 'cat-file', '--batch'], {
       env: ENV,
       stdio: ['pipe', 'pipe', 'ignore'],
     });

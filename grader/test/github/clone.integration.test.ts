@@ -1,7 +1,7 @@
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync, writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { git, line } from '../../src/git.ts';
 import { Clone } from '../../src/platforms/github/clone.ts';
 import { fetchedHeads } from '../../src/platforms/github/heads.ts';
@@ -53,4 +53,28 @@ it("follows a new default branch whose name collides with the old one's", () => 
       commit,
     ]);
   }
+});
+
+it('never works on the repository around a clone that has lost its empty folders', () => {
+  const { url, setBranches } = repositories();
+  const [{ commit }] = setBranches('lab');
+  const shared = scratchFolder();
+  git(shared, ['init', '-q', '-b', 'main']);
+  git(shared, ['-c', 'user.name=n', '-c', 'user.email=e', 'commit', '-q', '--allow-empty', '-m', 'Hers']);
+  writeInto(shared, { 'ann.git/HEAD': 'ref: refs/heads/master\n' });
+  expect(new Clone(join(shared, 'ann.git'), url, '').fetchBranch(url, 'lab')).toBe(commit);
+  expect(line(git(shared, ['log', '--all', '--format=%s']))).toBe('Hers');
+});
+
+it('fetches with the announced defaults of git 3', () => {
+  const { url, setBranches } = repositories();
+  const heads = setBranches('lab');
+  const programs = scratchFolder();
+  const script = `#!/bin/sh
+: "\${GIT_DEFAULT_HASH:=sha256}"
+export GIT_DEFAULT_HASH PATH='${process.env.PATH}'
+exec git -c safe.bareRepository=explicit "$@"`;
+  writeFileSync(join(programs, 'git'), script, { mode: 0o755 });
+  vi.stubEnv('PATH', `${programs}${delimiter}${process.env.PATH}`);
+  expect(new Clone(scratchFolder(), url, '').fetchBranches(url)).toEqual(heads);
 });

@@ -53,7 +53,8 @@ export function findLeaksInRepository(folder: string, secrets: Secrets): Leak[] 
   }
   for (const { id, type, content } of objectsOf(folder)) {
     const where = `${type} ${id.slice(0, 12)} in git's history`;
-    if (type === 'tree') found.push(...namesIn(content).flatMap((name) => leaksOfPath(where, name)));
+    if (type === 'tree')
+      found.push(...namesIn(content, id.length / 2).flatMap((name) => leaksOfPath(where, name)));
     else if (!known.has(sha256(content))) found.push(...leaksOfFile(where, content, secrets));
   }
   return found;
@@ -215,13 +216,13 @@ function objectsOf(folder: string): GitObject[] {
   return objects;
 }
 
-/** Parses the names in a tree object: `mode name`, a NUL byte, and an id of 20 bytes each. */
-function namesIn(tree: Buffer): string[] {
+/** Parses the names in a tree object: `mode name`, a NUL byte, and an id each. */
+function namesIn(tree: Buffer, idBytes: number): string[] {
   const names: string[] = [];
   for (let at = 0; at < tree.length; ) {
     const zero = tree.indexOf(0, at);
     names.push(tree.subarray(tree.indexOf(32, at) + 1, zero).toString('utf8'));
-    at = zero + 21;
+    at = zero + 1 + idBytes;
   }
   return names;
 }

@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { sha256 } from '../../files/hash.ts';
 import { toUtc } from '../../files/times.ts';
 import { GitError, git, line, MissingCommit } from '../../git.ts';
@@ -28,13 +28,15 @@ export class Clone {
   constructor(folder: string, url: string, token: string) {
     this.#folder = folder;
     this.#env = {
+      // Otherwise git looks for a repository in the folders above, and may find that of the private folder.
+      GIT_DIR: resolve(folder),
       GIT_NO_REPLACE_OBJECTS: '1',
       GIT_GRAFT_FILE: '/dev/null',
       GIT_NO_LAZY_FETCH: '1',
       ...gitAccess(url, token),
     };
-    // After an interruption, there may be only an empty folder.
-    if (!existsSync(join(folder, 'HEAD'))) {
+    // After an interruption, there may be only an empty folder. A private folder that is shared through git loses empty folders.
+    if (!['HEAD', 'objects', 'refs'].every((name) => existsSync(join(folder, name)))) {
       mkdirSync(folder, { recursive: true });
       this.#git('init', '-q', '--bare', '--template=');
     }

@@ -25,20 +25,20 @@ export function pushPages(
 ): Pushed {
   const env = gitAccess(url, token);
   return withScratch('feedback', (folder) => {
-    git(folder, ['init', '-q', '--bare', '--template=', 'git']);
-    const bare = join(folder, 'git');
-    const run: Git = (...args) => line(git(bare, args, { env }));
+    git(folder, ['init', '-q', '--template=', '-b', 'main', 'git']);
+    const repository = join(folder, 'git');
+    const run: Git = (...args) => line(git(repository, args, { env }));
     const { branch, head } = findBranch(run, url, defaultBranch);
     const present = head === undefined ? [] : namesIn(run, head);
     const pages = pagesFor((path) => (present.includes(path) ? run('show', `${head}:${path}`) : undefined));
     if (pages.size === 0) return { branch, isChanged: false };
     writeFiles(join(folder, 'pages'), new Map([...pages].map(([path, text]) => [path, Buffer.from(text)])));
     const over = head === undefined ? undefined : { commit: head, removed: [] };
-    const tree = storeTree(bare, [...pages.keys()], join(folder, 'pages'), over);
+    const tree = storeTree(repository, [...pages.keys()], join(folder, 'pages'), over);
     if (head !== undefined && run('rev-parse', `${head}^{tree}`) === tree)
       return { branch, isChanged: false };
     const date = toUtc(Date.now());
-    const commit = storeCommit(bare, tree, head === undefined ? [] : [head], 'Publish results', date);
+    const commit = storeCommit(repository, tree, head === undefined ? [] : [head], 'Publish results', date);
     run('push', '-q', url, `${commit}:refs/heads/${branch}`);
     return { branch, isChanged: true };
   });

@@ -74,7 +74,7 @@ function hasOnlyPages(url: string, branch: string, token: string): boolean {
       git(folder, ['clone', '-q', '--bare', '--template=', '--depth=1', '--branch', branch, url, '.'], {
         env: gitAccess(url, token),
       });
-      return line(git(folder, ['ls-tree', '-r', '--name-only', 'HEAD']))
+      return line(git(folder, ['--git-dir=.', 'ls-tree', '-r', '--name-only', 'HEAD']))
         .split('\n')
         .every((path) => /\.(md|svg)$/.test(path));
     });

@@ -5,7 +5,6 @@
  * fits. Both use `starts.ts` for when a member first had it.
  */
 import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { labsAfterUpdate } from '../../../authoring/handout/listed-labs.ts';
 import { writeRepository } from '../../../authoring/handout/repository.ts';
@@ -321,7 +320,7 @@ function inClone<T>(folder: string, use: () => T): T {
 }
 
 function isEmpty({ token }: Job, { clone_url: url }: Repository): boolean {
-  return line(git(tmpdir(), ['ls-remote', '--heads', url], { env: gitAccess(url, token) })) === '';
+  return line(git('/', ['ls-remote', '--heads', url], { env: gitAccess(url, token) })) === '';
 }
 
 /** All new repositories start with the same commit, which is made once. */
