@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { readDatedCourse } from '../../src/course/policy/course.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
+import { labStatistics } from '../../src/term/pages/statistics/statistics.ts';
 import { personJson } from '../../src/term/report/person.ts';
 import { reportFiles } from '../../src/term/report/report.ts';
 import { folderWith, ROSTER, resultFiles } from '../gradebook/folders.ts';
@@ -19,13 +20,14 @@ const COURSE = {
   letters: { A: 90, B: 70, C: 50, F: 0 },
 };
 
-function report(marks, settings = {}) {
+function report(marks, settings = {}, tables = {}) {
   const policy = JSON.stringify({ ...COURSE, ...settings }, null, 2);
   const results = ['ada', 'bob', 'Cleo'].map((owner) => ({ owner, points: 80, at: '2020-02-19T10:00:00Z' }));
   const folder = folderWith({
     'roster.csv': ROSTER,
     ...(marks && { 'marks.csv': marks }),
     ...resultFiles(...results),
+    ...tables,
   });
   const book = readBook(folder, readDatedCourse(policy, 'course.json'));
   const files = new Map(reportFiles(termOf(book), policy));
@@ -104,4 +106,23 @@ it.each([undefined, '2020-04-23'])('has a column for the oral exam only if there
   const { textOf } = report(undefined, { oralExam });
   for (const page of ['labs/lab3.html', 'submissions/lab3-ada.html'])
     expect(textOf(page).includes('Oral exam')).toBe(oralExam !== undefined);
+});
+
+describe("the staff's pages", () => {
+  const MARKS = 'login,midterm,quiz\nada,90,15\nbob,90,15\n';
+  const failedExam =
+    'id,login,lab,kind,value,reason,by,at\n1,bob,lab3,oral-not-passed,,no answers,ta,2020-05-01';
+
+  it("begin a student's page with the outcome and its reason, which the overview shows too", () => {
+    const { textOf } = report(MARKS, {}, { 'adjustments.csv': failedExam });
+    expect(textOf('students/ada.html')).toMatch(/row 2\)Passed: meets all conditions\.Lab grade/);
+    expect(textOf('students/bob.html')).toMatch(/row 3\)Not passed: failed the oral exam\.Lab grade/);
+    expect(textOf('students/cleo.html')).toContain('Not final: waits for the midterm mark; the quiz mark.');
+    expect(textOf('index.html')).toMatch(/Why not passed.*failed the oral exam/s);
+  });
+
+  it("don't count an exempt student as passed", () => {
+    const { book } = report(MARKS, {}, { 'exemptions.csv': 'lab,login,reason\nlab3,bob,joined late' });
+    expect(labStatistics(termOf(book), 'lab3')).toMatchObject({ submitted: 2, passed: 2 });
+  });
 });

@@ -14,30 +14,41 @@ export interface Outcome {
   readonly outcome: 'passed' | 'not passed' | 'not final';
   /** Such as `failed the oral exam`. Several reasons are joined by semicolons. */
   readonly reason: string;
+  /** Why the student fails, however the open cases end. Otherwise it is empty. */
+  readonly failure: string;
 }
 
 export function outcomeOf({ course, marks }: Book, entry: StudentEntry): Outcome {
   const { grades } = entry;
   const own = marks.find(({ login }) => login === entry.student.login);
   const isDecided = entry.isFinal || grades.final !== undefined || grades.letter !== undefined;
+  const settled = entry.labs.flatMap(({ assessment, isFinal }) => (isDecided || isFinal ? assessment : []));
+  const failures = [...labPartFailures(course, grades, settled), ...partFailures(course, own)];
+  const failure = grades.finalPassed === false ? failures.join('; ') || 'too few points' : '';
   if (!isDecided || grades.finalPassed === undefined) {
-    const waits = grades.finalPassed === false ? 'can no longer pass, but waits' : 'waits';
-    return { outcome: 'not final', reason: `${waits} for ${awaited(course, entry, own).join('; ')}` };
+    const waits = failure === '' ? 'waits' : `fails so far (${failure}), and waits`;
+    return {
+      outcome: 'not final',
+      reason: `${waits} for ${awaited(course, entry, own).join('; ')}`,
+      failure,
+    };
   }
-  if (grades.finalPassed) return { outcome: 'passed', reason: 'meets all conditions' };
-  const reasons = [...labPartFailures(course, grades), ...partFailures(course, own)];
-  return { outcome: 'not passed', reason: reasons.join('; ') || 'too few final points for a passing letter' };
+  if (grades.finalPassed) return { outcome: 'passed', reason: 'meets all conditions', failure };
+  const reason = failures.length > 0 ? failure : 'too few final points for a passing letter';
+  return { outcome: 'not passed', reason, failure: reason };
 }
 
-function labPartFailures(course: Course, grades: Grades): string[] {
+/** `settled` has the labs whose scores can no longer change. */
+function labPartFailures(course: Course, grades: Grades, settled: readonly LabAssessment[]): string[] {
   const labs = grades.labs.filter(({ lab }) => !isPractice(course, lab));
+  const settledLabs = settled.filter(({ lab }) => !isPractice(course, lab));
   const isExamFailed =
     labs.some(({ adjustment }) => adjustment.oralNotPassed) ||
     grades.general.some(({ kind }) => kind === 'oral-not-passed');
   const { allPassed, passed, grade } = grades.grade;
   return [
-    ...labs.flatMap((lab) => labFailure(course, lab) ?? []),
-    ...(allPassed && passed === false
+    ...settledLabs.flatMap((lab) => labFailure(course, lab) ?? []),
+    ...(settledLabs.length === labs.length && allPassed && passed === false
       ? [`the lab grade is ${grade?.toFixed2()}, and must be ${markText(passMarkOf(course))}`]
       : []),
     ...(isExamFailed ? ['failed the oral exam'] : []),

@@ -98,7 +98,9 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
   const isGroup = lab.work === 'group';
   const daysLate = (owner: OwnerEntry) =>
     Math.max(0, ...owner.labs.map(({ assessment }) => assessment.daysLate));
-  const isPassed = (owner: OwnerEntry) => owner.labs.every(({ assessment }) => hasPassed(assessment));
+  const isPassed = (owner: OwnerEntry) =>
+    owner.labs.every(({ assessment }) => hasPassed(assessment)) &&
+    owner.labs.some(({ assessment }) => !assessment.exemption);
   const hasSubmitted = ({ work }: OwnerEntry) => work.submissions.length > 0;
   /** Adjustments can give members different points. */
   const distinctScores = (owner: OwnerEntry) => [

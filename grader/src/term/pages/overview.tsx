@@ -7,6 +7,7 @@ import { LimitMark, StillReleased } from '../grade-report/score.tsx';
 import { studentPath } from '../grade-report/student-path.ts';
 import { formatFinal, Passed } from '../grade-report/verdicts.tsx';
 import { listFindings } from '../gradebook/attention/list.ts';
+import { outcomeOf } from '../gradebook/outcome.ts';
 import { labsOf, type StudentEntry, type StudentLabEntry } from '../gradebook/term.ts';
 import { lastChances } from '../status/at-risk.ts';
 import { readRuns } from '../status/staff/runs.ts';
@@ -188,6 +189,11 @@ function StudentsTable({ view }: { readonly view: View }) {
           isOmitted: book.marks.length === 0 && book.course.letters === undefined,
           cell: ({ grades }) => formatFinal(grades),
           sort: ({ grades }) => grades.final?.toNumber() ?? '',
+        },
+        {
+          title: 'Why not passed',
+          isOmitted: students.every(({ grades }) => grades.finalPassed !== false),
+          cell: (entry) => plainText(outcomeOf(book, entry).failure),
         },
       ]}
     />

@@ -14,6 +14,7 @@ import { slipColumns } from '../grade-report/slip-columns.ts';
 import { Standing } from '../grade-report/standing.tsx';
 import { LabVerdict } from '../grade-report/verdicts.tsx';
 import { listFindings } from '../gradebook/attention/list.ts';
+import { type Outcome, outcomeOf } from '../gradebook/outcome.ts';
 import { noGradeText } from '../gradebook/scores/ledger-text.ts';
 import { formatPassed } from '../gradebook/scores/verdict.ts';
 import type { StudentEntry, StudentLabEntry } from '../gradebook/term.ts';
@@ -33,6 +34,12 @@ import { NeedsAttention } from './needs-attention.tsx';
 import { PassMarks } from './pass-marks.tsx';
 import { AwaitedWork } from './status.tsx';
 
+const OUTCOME_TITLES: Readonly<Record<Outcome['outcome'], string>> = {
+  passed: 'Passed',
+  'not passed': 'Not passed',
+  'not final': 'Not final',
+};
+
 export function studentPage(view: View, entry: StudentEntry): Page {
   const { student, grades, labs, withoutExemptions } = entry;
   const { course } = view.term.book;
@@ -40,6 +47,7 @@ export function studentPage(view: View, entry: StudentEntry): Page {
   const { adjustments } = view.term.book.recordOf(student.login);
   const ids = labs.map(({ assessment: { lab } }) => lab);
   const rules = lateSentences(course);
+  const { outcome, reason, failure } = outcomeOf(view.term.book, entry);
   return {
     title: student.name,
     body: (
@@ -58,6 +66,9 @@ export function studentPage(view: View, entry: StudentEntry): Page {
               <a href={`${view.up}../exam/${encodeURIComponent(student.login)}.html`}>Oral exam</a>
             </>
           )}
+        </p>
+        <p class={failure === '' ? undefined : 'notice'}>
+          <strong>{OUTCOME_TITLES[outcome]}:</strong> {plainText(reason)}.
         </p>
         <Standing book={view.term.book} entry={entry} />
         <AwaitedWork view={view} labs={labs} />

@@ -1,6 +1,7 @@
 import { scoreOf } from '../../../course/policy/grades/grades.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import type { CheckResult } from '../../../judging/result/schema.ts';
+import { hasPassed } from '../../gradebook/scores/verdict.ts';
 import { type LabEntry, labsOf, type Term } from '../../gradebook/term.ts';
 import { groupBy } from '../../lookup.ts';
 
@@ -59,7 +60,7 @@ export function labStatistics(term: Term, lab: string): LabStatistics {
   }
   return {
     submitted: submitted.length,
-    passed: labs.filter(({ assessment }) => assessment.passed && !assessment.isOpen).length,
+    passed: labs.filter(({ assessment }) => hasPassed(assessment) && !assessment.exemption).length,
     scores: submitted.flatMap(({ assessment }) => scoreOf(assessment) ?? []),
     late: late.map((count, days) => ({ label: days === LATE_BINS - 1 ? `${days}+` : String(days), count })),
   };
