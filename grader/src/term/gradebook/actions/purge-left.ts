@@ -14,7 +14,7 @@ import { collectedClones, uploadFolders } from './purge-related.ts';
 
 /** These have no data about people. */
 const HARMLESS =
-  /^(course\.json|starter-code|\.synthetic-term|\.git|\.gitignore|\.gitattributes|\.written|(\.change|deadline)\.lock\..*)$/;
+  /^(course\.json|starter-code|\.synthetic-term|\.git|\.gitignore|\.gitattributes|\.written|(\.change|deadline)\.lock.*)$/;
 /** Staff also save their own files in oral/ and similarity/. */
 const IN_SHARED_FOLDERS = /^(oral|similarity)\/(lab\d+|drafts|index\.html|marking\.(csv|xlsx)|\.written)$/;
 const SHARED_FOLDERS = ['oral', 'similarity'];

@@ -29,7 +29,7 @@ const GIT_SETTINGS: Readonly<Record<string, readonly string[]>> = {
       (file) => `/${file} merge=union`,
     ),
   ],
-  '.gitignore': ['/*.lock.*', '*.scratch', '/report/', `/${EXPORTS}/`, `/${CRON_LOG}`],
+  '.gitignore': ['/*.lock', '*.scratch', '/report/', `/${EXPORTS}/`, `/${CRON_LOG}`],
 };
 
 /** The folders that this process is changing. */
