@@ -1,4 +1,5 @@
-import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { requirePlainClone } from '../../src/authoring/handout/plain-clone.ts';
@@ -64,6 +65,20 @@ async function commit(path: string, content: string): Promise<void> {
 const update = (files: Readonly<Record<string, string>>) => updateHandout(clone, handout(files));
 
 describe('handout --update', () => {
+  it('removes and merges files in a repository with SHA-256', async () => {
+    const stream = await git(clone, 'fast-export', '--all');
+    clone = join(space, 'sha256');
+    await git(space, 'init', '-q', '--object-format=sha256', '-b', 'main', clone);
+    execFileSync('git', ['fast-import', '--quiet'], { cwd: clone, input: `${stream}\n` });
+    await git(clone, 'reset', '-q', '--hard');
+    await commit('labs/checks.ts', 'A\nb\nc\nd\ne\n');
+    await update(SECOND);
+    expect([text('labs/checks.ts'), existsSync(join(clone, 'labs/old.ts'))]).toEqual([
+      'A\nb\nc\nd\nE\n',
+      false,
+    ]);
+  });
+
   it.each(['filter.x.clean', 'include.path', 'gpg.program', 'core.worktree', 'remote.origin.promisor'])(
     'refuses a folder with the git setting %s, and accepts the clone that it advises',
     async (name) => {

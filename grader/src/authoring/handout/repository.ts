@@ -71,7 +71,7 @@ export function storeTree(
   try {
     git(folder, ['read-tree', over?.commit ?? '--empty'], { env });
     const entries = [
-      ...(over?.removed ?? []).map((path) => `0 ${'0'.repeat(40)}\t${path}\0`),
+      ...(over?.removed.map((path) => removalEntry(path, over.commit)) ?? []),
       ...paths.map((path, i) => `100644 ${ids[i]}\t${path}\0`),
     ];
     git(folder, ['update-index', '-z', '--index-info'], { input: entries.join(''), env });
@@ -79,6 +79,11 @@ export function storeTree(
   } finally {
     rmSync(index, { force: true });
   }
+}
+
+/** The line of `update-index --index-info` that removes a file. Its id of zeros must be as long as the repository's other ids. */
+export function removalEntry(path: string, anyId: string): string {
+  return `0 ${'0'.repeat(anyId.length)}\t${path}\0`;
 }
 
 /** Stores a commit and returns its id. */

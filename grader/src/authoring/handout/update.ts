@@ -10,6 +10,7 @@ import { UsageError } from '../../usage-error.ts';
 import {
   DEFAULT_DATE,
   gitFolder,
+  removalEntry,
   storeCommit,
   storeTree,
   withoutWorkflows,
@@ -107,7 +108,7 @@ function mergeTrees(folder: string, head: string, update: string, base: string):
     const before = pathsAt(folder, base);
     const entries = [...unmerged].map((path) => {
       const [mine, old, given] = [ours.get(path), before.get(path), theirs.get(path)];
-      const removal = `0 ${'0'.repeat(40)}\t${path}\0`;
+      const removal = removalEntry(path, head);
       if (given === undefined) return removal;
       const id = mine === undefined || old === undefined ? given : mergeFile(folder, work, mine, old, given);
       return `${removal}100644 ${id}\t${path}\0`;
