@@ -1,5 +1,4 @@
 import { tokenVariable } from 'harness/runtime';
-import { releaseLocksAtExit } from '../files/lock.ts';
 import { UsageError } from '../usage-error.ts';
 import { suggestFixes } from './advice.ts';
 import { INNER_PROBE, probeJail, QUICK_PROBES } from './doctor.ts';
@@ -23,15 +22,11 @@ export async function withSandbox<T>(
     throw new UsageError(
       `Nothing was graded, because student code with sockets could read $${token} without the jail. Leave out --sandbox none, or run \`grade\` in a terminal without the token.`,
     );
-  // A sandbox listens for Ctrl+C anyway.
-  const cancelRelease = releaseLocksAtExit();
-  let sandbox: Sandbox | undefined;
+  const sandbox = await openSandbox(kind, needsInner);
   try {
-    sandbox = await openSandbox(kind, needsInner);
     return await use(sandbox);
   } finally {
-    cancelRelease();
-    sandbox?.remove();
+    sandbox.remove();
   }
 }
 

@@ -46,11 +46,6 @@ it('runs as an ordinary user without capabilities', () => {
   for (const key of ['user', 'privileged', 'cap_add']) expect(labs).not.toHaveProperty(key);
 });
 
-// Two assistants with one host name would both get the lock of a folder on a network drive.
-it('has a host name that outlives it, and differs between users', () => {
-  expect(labs.hostname).toMatch(/^labs-\$\{LOGNAME:-\w+\}$/);
-});
-
 it('has the same Node as the workflows', () => {
   const [, version] = /node-version: (\d+)/.exec(files.get('.github/workflows/grade-all.yml'));
   expect(ours.get('docker/Dockerfile')).toContain(`node:${version}-`);

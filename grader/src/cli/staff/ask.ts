@@ -1,5 +1,4 @@
 import { createInterface } from 'node:readline';
-import { releaseLocks, releaseLocksAtExit } from '../../files/lock.ts';
 
 /**
  * Asks yes or no. Undefined for any other answer, for Ctrl+D, and without a terminal. `option` agrees instead, if any does.
@@ -15,20 +14,15 @@ export async function askInTerminal(
   }
   if (process.stdin.readableEnded) return undefined;
   const terminal = createInterface({ input: process.stdin, output: process.stdout });
-  const cancelRelease = releaseLocksAtExit();
   const answer = await new Promise<string | undefined>((resolve) => {
     terminal.once('close', () => resolve(undefined));
     // While it reads a line, the terminal sends no signal.
     terminal.once('SIGINT', () => {
       console.log('');
-      releaseLocks();
-      // Without a listener, the signal ends this process before it can read a "y" that was typed next.
-      cancelRelease();
       process.kill(process.pid, 'SIGINT');
     });
     terminal.question(`${question} [y/N] `, resolve);
   });
-  cancelRelease();
   terminal.close();
   if (answer === undefined) console.log('');
   const word = answer?.trim() ?? '';

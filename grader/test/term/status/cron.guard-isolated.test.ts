@@ -4,6 +4,7 @@ import { rmSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { BrokenLab } from '../../../src/course/built-labs.ts';
 import * as parseLabs from '../../../src/course/parse-labs.ts';
+import { withLock } from '../../../src/files/lock.ts';
 import { runCommand } from '../../run-command.ts';
 import { reading } from '../../term-model/editions.ts';
 import { Play } from '../../term-model/laws/play.ts';
@@ -86,7 +87,6 @@ it('mails a last chance although the token has expired, and releases nothing tha
 it.each([
   ['course.json', '{', /05:00 UTC: .*invalid JSON/],
   ['exemptions.csv', 'lab,login,reason\n3,</div>$&,r\n', /06:00: .*&lt;\/div>\$&amp;/s],
-  ['deadline.lock.00000000-1', '', /06:00: Another process/],
 ])('shows on the overview that %s stops the run, until a run succeeds', async (file, text, reason) => {
   const { office, cron, overview } = await start([]);
   const rules = office.read('course.json');
@@ -102,6 +102,15 @@ it.each([
     await cron(day);
     expect(overview()).toMatch(/<div id="last-run"><\/div>.*Students/s);
   }
+});
+
+it('shows on the overview that another run stops this one, until a run succeeds', async () => {
+  const { office, cron, overview } = await start([]);
+  const refused = await withLock(office.write('deadline.lock', ''), () => cron('03'));
+  expect(refused).toMatchObject({ exitCode: 2, stderr: expect.stringContaining('Another process') });
+  expect(overview()).toMatch(/06:00: Another process/);
+  await cron('03');
+  expect(overview()).toMatch(/<div id="last-run"><\/div>.*Students/s);
 });
 
 it('releases one lab although another is broken, and then fails', async () => {

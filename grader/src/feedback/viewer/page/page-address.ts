@@ -1,32 +1,22 @@
 /** Addresses of pages that still work after the command has ended. All commands in a folder share one server in the background. */
 import { spawn } from 'node:child_process';
-import { randomBytes } from 'node:crypto';
 import { hostname } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { builtFile } from 'harness/runtime';
 import { sha256 } from '../../../files/hash.ts';
 import { plainText } from '../../../plain-text.ts';
-import { readRecord, type ServerRecord, updateRecord } from './server-record.ts';
+import { addPage, readRecord, type ServerRecord } from './server-record.ts';
 
 const MAX_ANSWER_MS = 10_000;
 
 /** The address of a self-contained HTML file. If no server starts, prints why, and returns undefined. */
 export async function pageAddress(page: string): Promise<string | undefined> {
   const file = recordFile();
-  const path = resolve(page);
-  const last = readRecord(file);
-  const problem = (await isServing(last)) ? '' : await startServer(file, last?.id ?? '');
-  const record = problem === '' ? updateRecord(file, (one) => one && withPage(one, path)) : undefined;
-  const served = record?.pages.find((one) => one.path === path);
-  if (record !== undefined && served !== undefined) return record.address + served.name;
+  const problem = (await isServing(readRecord(file))) ? '' : await startServer(file);
+  const record = problem === '' ? readRecord(file) : undefined;
+  if (record !== undefined) return addPage(file, record, resolve(page));
   console.error(plainText(`Could not serve the page. ${problem}`));
   return undefined;
-}
-
-function withPage(record: ServerRecord, path: string): ServerRecord {
-  if (record.pages.some((one) => one.path === path)) return record;
-  // Random, so that the address of one page doesn't reveal the others. Short, so that the link fits in a row.
-  return { ...record, pages: [...record.pages, { name: randomBytes(5).toString('hex'), path }] };
 }
 
 /**
@@ -52,8 +42,8 @@ async function isServing(record: ServerRecord | undefined): Promise<boolean> {
 }
 
 /** Resolves to what went wrong, or to an empty text. */
-function startServer(file: string, deadId: string): Promise<string> {
-  const child = spawn(process.execPath, [builtFile('page-server.cjs'), file, deadId], {
+function startServer(file: string): Promise<string> {
+  const child = spawn(process.execPath, [builtFile('page-server.cjs'), file], {
     // Windows can't delete or rename the current folder of a process.
     cwd: dirname(process.execPath),
     // An editor's debugger would attach to the server, and wait for its end.

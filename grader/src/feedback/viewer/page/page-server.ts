@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
+import { writeJson } from '../../../files/json.ts';
 import { type Answer, serveLocally } from './local-server.ts';
-import { readRecord, updateRecord } from './server-record.ts';
+import { findPage, type ServerRecord } from './server-record.ts';
 
 const TICK_MS = 10_000;
 const MAX_IDLE_MS = 24 * 60 * 60 * 1000;
@@ -12,10 +13,10 @@ const GONE: Answer = {
 };
 
 /**
- * Writes the record `file`, and serves the pages that commands add to it. Stops after a day without a request, or if the record is deleted or
- * replaced. It replaces only the record of the server `deadId`: of two servers that start together, the first stays.
+ * Writes the record `file`, and serves the pages that commands add. Stops after a day without a request, or if the record is deleted.
+ * Of two servers that start together, the last one's record stays, but both keep serving, since a link to either may have been printed.
  */
-export async function servePages(file: string, deadId?: string): Promise<void> {
+export async function servePages(file: string): Promise<void> {
   const id = randomUUID();
   let idleMs = 0;
   const { address, directAddress, close } = await serveLocally({
@@ -24,21 +25,18 @@ export async function servePages(file: string, deadId?: string): Promise<void> {
       return name === '' ? { type: 'text/plain', body: id } : readPage(file, name);
     },
   });
-  const record = updateRecord(file, (other) =>
-    other === undefined || other.id === deadId ? { id, address, directAddress, pages: [] } : other,
-  );
-  if (record?.id !== id) return close();
+  writeJson(file, { id, secret: randomUUID(), address, directAddress } satisfies ServerRecord);
   // Counting ticks leaves out the time that a laptop sleeps.
   const timer = setInterval(() => {
     idleMs += TICK_MS;
-    if (idleMs < MAX_IDLE_MS && readRecord(file)?.id === id) return;
+    if (idleMs < MAX_IDLE_MS && existsSync(file)) return;
     clearInterval(timer);
     void close();
   }, TICK_MS);
 }
 
 function readPage(file: string, name: string): Answer | undefined {
-  const path = readRecord(file)?.pages.find((page) => page.name === name)?.path;
+  const path = findPage(file, name);
   if (path === undefined) return undefined;
   return existsSync(path) ? { type: 'text/html; charset=utf-8', body: readFileSync(path) } : GONE;
 }

@@ -1,16 +1,22 @@
-import { mkdirSync, readFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+/** The files through which commands find the page server, and tell it what to serve. Each is written whole, so none needs a lock. */
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import * as z from 'zod';
-import { parseValidJson, writeJson } from '../../../files/json.ts';
-import { withLockSync } from '../../../files/lock.ts';
+import { sha256 } from '../../../files/hash.ts';
+import { parseValidJson } from '../../../files/json.ts';
+import { writeFile } from '../../../files/write.ts';
 
-/** The file through which commands find the page server, and tell it what to serve. Only its owner can read it. */
+/** Short, so that a link fits in a row. */
+const NAME_CHARS = 10;
+
+/** Only its owner can read it. */
 const ServerRecord = z.object({
   /** The server's answer at its root. Another program that has taken over the port doesn't know it. */
   id: z.string(),
+  /** Goes into the names of pages, so that the address of one doesn't reveal the others. */
+  secret: z.string(),
   address: z.string(),
   directAddress: z.string().regex(/^http:\/\/127\.0\.0\.1:\d+\//),
-  pages: z.array(z.object({ name: z.string(), path: z.string() })),
 });
 export type ServerRecord = z.infer<typeof ServerRecord>;
 
@@ -23,16 +29,20 @@ export function readRecord(file: string): ServerRecord | undefined {
   }
 }
 
-/** Reads, changes and writes the record while no other process does. Returns the record as it is then. */
-export function updateRecord(
-  file: string,
-  change: (record: ServerRecord | undefined) => ServerRecord | undefined,
-): ServerRecord | undefined {
-  mkdirSync(dirname(file), { recursive: true });
-  return withLockSync(`${file}.lock`, () => {
-    const before = readRecord(file);
-    const after = change(before);
-    if (after !== undefined && after !== before) writeJson(file, after);
-    return after;
-  });
+/** Lets the server of the record `file` serve the page at `path`, and returns its address. */
+export function addPage(file: string, { secret, address }: ServerRecord, path: string): string {
+  const name = sha256(secret + path).slice(0, NAME_CHARS);
+  writeFile(pageEntry(file, name), path);
+  return address + name;
+}
+
+/** The path of the page that was added under this name. */
+export function findPage(file: string, name: string): string | undefined {
+  if (name.length !== NAME_CHARS || /[^0-9a-f]/.test(name)) return undefined;
+  const entry = pageEntry(file, name);
+  return existsSync(entry) ? readFileSync(entry, 'utf8') : undefined;
+}
+
+function pageEntry(file: string, name: string): string {
+  return join(dirname(file), 'pages', name);
 }

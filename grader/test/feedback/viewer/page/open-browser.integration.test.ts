@@ -64,7 +64,7 @@ it('shares one server, which serves no file by its name', async () => {
   const other = await pageAddress(join(folder, 'other.html'));
   expect(new URL(other).port).toBe(new URL(address).port);
   expect(await pageAddress(page)).toBe(address);
-  for (const name of ['my page.html', page])
+  for (const name of ['my page.html', page, '../../../a'])
     expect((await fetch(new URL(encodeURIComponent(name), address))).status).toBe(404);
 });
 
@@ -73,7 +73,6 @@ it('gives working links to commands that start together', async () => {
   for (const path of pages) writeFileSync(path, path);
   const addresses = await Promise.all(pages.map(pageAddress));
   expect(await Promise.all(addresses.map(async (one) => (await fetch(one)).text()))).toEqual(pages);
-  expect(new Set(addresses.map((one) => new URL(one).port)).size).toBe(1);
 });
 
 it('starts a new server if another program has the port of the last one', async () => {
@@ -81,7 +80,10 @@ it('starts a new server if another program has the port of the last one', async 
   const other = await serveLocally({ answer: async () => ({ type: 'text/plain', body: 'other' }) });
   onTestFinished(other.close);
   const records = join(folder, '.lab', 'page-servers');
-  const file = join(records, readdirSync(records)[0]);
+  const file = join(
+    records,
+    readdirSync(records).find((name) => name.endsWith('.json')),
+  );
   writeFileSync(file, JSON.stringify({ ...readRecord(file), ...other }));
   expect((await (await fetch(await pageAddress(page))).text()) === HTML).toBe(true);
 });
