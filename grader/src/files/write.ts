@@ -1,11 +1,13 @@
 import {
   chmodSync,
+  chownSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
   renameSync,
   rmSync,
+  type Stats,
   statSync,
   writeFileSync,
 } from 'node:fs';
@@ -21,23 +23,51 @@ const SCRATCH = /^(.+)\.(\d+)\.scratch$/;
  * permissions. Deletes temporary files of processes that were killed while writing.
  */
 export function writeFile(path: string, content: string | Uint8Array): void {
-  const folder = dirname(path);
-  makeFolder(folder);
-  for (const name of readdirSync(folder)) {
-    const [, of, pid] = SCRATCH.exec(name) ?? [];
-    if (of === basename(path) && !isRunning(Number(pid))) rmSync(join(folder, name), { force: true });
-  }
-  const scratch = `${path}.${process.pid}.scratch`;
+  makeFolder(dirname(path));
+  removeAbandoned(path);
+  const scratch = scratchPath(path);
   try {
     writeFileSync(scratch, content, { mode: 0o600, flush: true });
     const old = statSync(path, { throwIfNoEntry: false });
-    if (old?.isFile()) chmodSync(scratch, old.mode & 0o777);
+    if (old?.isFile()) keepAccess(scratch, old);
     replaceFile(scratch, path);
   } catch (error) {
     rmSync(scratch, { force: true });
     if (isFolder(path)) throw new UsageError(`${path} is a folder. Choose a file name.`);
     // An error of `write` has no path, and the others have that of the temporary file.
     throw Object.assign(error as Error, { path });
+  }
+}
+
+/** Where this process prepares the file or folder `path`. */
+export function scratchPath(path: string): string {
+  return `${path}.${process.pid}.scratch`;
+}
+
+export function isScratch(name: string): boolean {
+  return SCRATCH.test(name);
+}
+
+/** Deletes what killed processes have prepared for `path`. In a container, such a process may have had our own id. */
+export function removeAbandoned(path: string): void {
+  const folder = dirname(path);
+  for (const name of isFolder(folder) ? readdirSync(folder) : []) {
+    const [, of, pid] = SCRATCH.exec(name) ?? [];
+    if (of === basename(path) && (Number(pid) === process.pid || !isRunning(Number(pid))))
+      rmSync(join(folder, name), { recursive: true, force: true });
+  }
+}
+
+/** Gives a new file the permissions of the one that it replaces, and its group and owner as far as this user may. */
+export function keepAccess(path: string, old: Stats): void {
+  chmodSync(path, old.mode & 0o777);
+  const { uid, gid } = statSync(path);
+  try {
+    if (gid !== old.gid) chownSync(path, uid, old.gid);
+    if (uid !== old.uid) chownSync(path, old.uid, old.gid);
+  } catch (error) {
+    // In a container, an owner from outside is invalid.
+    if (!['EPERM', 'EINVAL'].includes(Reflect.get(Object(error), 'code'))) throw error;
   }
 }
 
@@ -76,14 +106,14 @@ export function writeTree(folder: string, files: Iterable<readonly [string, stri
 }
 
 /**
- * Creates a folder and its parents, readable only by their owner. Node's recursive `mkdir` never returns
+ * Creates a folder and its parents, by default readable only by their owner. Node's recursive `mkdir` never returns
  * where no folder can be created, such as in /proc.
  */
-export function makeFolder(path: string): void {
+export function makeFolder(path: string, mode = 0o700): void {
   if (isFolder(path)) return;
-  makeFolder(dirname(resolve(path)));
+  makeFolder(dirname(resolve(path)), mode);
   try {
-    mkdirSync(path, { mode: 0o700 });
+    mkdirSync(path, { mode });
   } catch (error) {
     // Another process may have created it first.
     if (!isFolder(path)) throw error;
