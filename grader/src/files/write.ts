@@ -18,11 +18,21 @@ import { UsageError } from '../usage-error.ts';
 /** The temporary file of a process that is still writing, with its process id. */
 const SCRATCH = /^(.+)\.(\d+)\.scratch$/;
 
+/** Writes a file in place of `writeFile`, or returns false to leave that to it. */
+type Redirect = (path: string, content: string | Uint8Array) => boolean;
+let redirect: Redirect | undefined;
+
+/** Lets the journal of the private folder make the writes that it must be able to undo. */
+export function redirectWrites(to: Redirect): void {
+  redirect = to;
+}
+
 /**
  * Writes a file atomically, and creates its folder. A new file is readable only by its owner; an existing one keeps its
  * permissions. Deletes temporary files of processes that were killed while writing.
  */
 export function writeFile(path: string, content: string | Uint8Array): void {
+  if (redirect?.(path, content)) return;
   makeFolder(dirname(path));
   removeAbandoned(path);
   const scratch = scratchPath(path);
