@@ -12,6 +12,11 @@ export function plainText(text: string): string {
   );
 }
 
+/** `normalize` in linear time. It sorts the accents of a letter in quadratic time, so a joiner splits a run of more than 30. */
+export function normalized(text: string, form: 'NFC' | 'NFKD' = 'NFC'): string {
+  return text.replace(/[\p{M}\p{Gr_Ext}]{30}(?=[\p{M}\p{Gr_Ext}])/gu, '$&\u034f').normalize(form);
+}
+
 /** A whole number, such as `12,000`. `toLocaleString` takes 20 ms to load. */
 export function formatNumber(number: number): string {
   return String(number).replace(/\B(?=(\d{3})+$)/g, ',');

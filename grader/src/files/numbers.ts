@@ -1,3 +1,6 @@
+/** Exact arithmetic takes quadratic time in the digits, and no spreadsheet writes nearly as many. */
+export const MAX_NUMBER_CHARS = 100;
+
 const PLAIN = /^-?\d+(\.\d+)?$/;
 const WRITTEN = /^([+\-−–]?) ?(\d*)(?:[.,](\d*))?(e[+-]?\d{1,2})?$/i;
 
@@ -6,6 +9,7 @@ const WRITTEN = /^([+\-−–]?) ?(\d*)(?:[.,](\d*))?(e[+-]?\d{1,2})?$/i;
  * text. Points and days are below 1,000, so a comma never separates thousands.
  */
 export function parseDecimal(text: string): string | undefined {
+  if (text.length > MAX_NUMBER_CHARS) return undefined;
   if (PLAIN.test(text)) return text;
   const [, sign = '', whole = '', fraction = '', exponent] = WRITTEN.exec(text.trim()) ?? [];
   if (whole + fraction === '') return undefined;

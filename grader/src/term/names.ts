@@ -1,4 +1,5 @@
 import { sha256 } from '../files/hash.ts';
+import { normalized } from '../plain-text.ts';
 
 /** Logins and group names. They are used as folder names. */
 export const OWNER = /^(?!.*\.(\.|$))[A-Za-z0-9][\w.@+-]{0,63}$/;
@@ -10,7 +11,7 @@ export function sameName(a: string, b: string): boolean {
 
 /** A name that fits a folder and a repository. It depends on no other group, so a hash stands in for lost letters. */
 export function groupName(title: string): string {
-  const plain = title.normalize('NFKD').toLowerCase().replace(/\p{M}/gu, '');
+  const plain = normalized(title, 'NFKD').toLowerCase().replace(/\p{M}/gu, '');
   const words: string[] = plain.slice(0, 50).match(/[a-z0-9]+/g) ?? [];
   const isWhole = words.length > 0 && words.join('') === plain.replace(/[^\p{L}\p{N}]/gu, '');
   return (isWhole ? words : [...words, sha256(plain).slice(0, 6)]).join('-');

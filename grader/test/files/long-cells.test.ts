@@ -1,9 +1,12 @@
 /** With a pattern that takes quadratic time, each of these would run for many minutes. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { parseResit } from '../../src/course/policy/resits.ts';
 import { escapeFormula } from '../../src/files/csv.ts';
+import { parseNumber } from '../../src/platforms/canvas/numbers.ts';
 import { idKey } from '../../src/term/gradebook/tables/people/identity.ts';
-import { bookOf } from '../gradebook/folders.ts';
+import { groupName } from '../../src/term/names.ts';
+import { bookOf, errorsOf, ROSTER } from '../gradebook/folders.ts';
 
 const LENGTH = 900_000;
 
@@ -26,4 +29,19 @@ it('drops the leading zeros only of a number', () => {
 it("takes a long identifier of Classroom for a name, if it isn't an id", () => {
   const { students } = bookOf({ 'roster.csv': `identifier,github_username\n${'1'.repeat(LENGTH)}!,ann` });
   expect([students[0].studentId, students[0].name.length]).toEqual(['', LENGTH + 1]);
+});
+
+it('takes a very long run of digits for no number', () => {
+  const number = `1.${7n ** 1000n}`;
+  const errors = errorsOf({ 'roster.csv': ROSTER, 'marks.csv': `login,project,exam\nada,50,${number}` });
+  expect(errors).toContain('marks.csv, row 2: exam must be a number');
+  expect(parseNumber(number, false)).toBeUndefined();
+});
+
+it('drops a long run of accents from the name of a group', () => {
+  expect(groupName(`a${'\u0301\u0316'.repeat(LENGTH / 2)}b`)).toMatch(/^ab/);
+});
+
+it('splits a long value of a resit that has a line break', () => {
+  expect(parseResit(`a${' from b'.repeat(LENGTH / 7)}\nc`).until).toBe('a');
 });

@@ -24,7 +24,7 @@ export interface ResitTerms {
   readonly from?: string | undefined;
 }
 
-const VALUE = /^(.+?)(?: cap (100|\d\d?(?:\.\d+)?))?(?: from (.+))?$/;
+const VALUE = /^(.+?)(?: cap (100|\d\d?(?:\.\d+)?))?(?: from (.+))?$/s;
 
 /** A value as staff typed it, with its times in ISO 8601. An invalid time stays as it is. */
 export function plainResit(value: string, timeZone: string): string {

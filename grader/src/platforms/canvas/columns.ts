@@ -68,7 +68,7 @@ export function findTargets(
     throw new UsageError(`Unknown lab ${unknown} (known: ${wanted.map(({ key }) => key).join(', ')}).`);
   // Canvas adds the number of an assignment to its name. For a name without a number, it would create a new assignment.
   const assignments = header.flatMap((name, column) => {
-    const plainName = /^(.*?)\s*\(\d+\)$/.exec(name)?.[1];
+    const plainName = /^(.*)\(\d+\)$/s.exec(name)?.[1]?.trimEnd();
     return plainName === undefined ? [] : [{ name, plainName, column }];
   });
   const used = new Map<number, string>();

@@ -1,4 +1,5 @@
 import { Rational } from '../../course/policy/rational.ts';
+import { MAX_NUMBER_CHARS } from '../../files/numbers.ts';
 
 /** At most two decimals, rounded down, without trailing zeros: `80`, `67.5`. */
 export function formatScore(value: Rational): string {
@@ -7,6 +8,7 @@ export function formatScore(value: Rational): string {
 
 /** Parses a number from Canvas: `1,000.5`, or `1.000,5` with a decimal comma. */
 export function parseNumber(text: string, hasDecimalComma: boolean): Rational | undefined {
+  if (text.length > MAX_NUMBER_CHARS) return undefined;
   const [point, thousands] = hasDecimalComma ? [',', '.'] : ['.', ','];
   const [whole = '', decimals, ...more] = text.split(point);
   const digits = whole.replaceAll(thousands, '');

@@ -1,6 +1,8 @@
 /** Whose an upload is. All evidence must point to the same student or group. */
+
 import { join } from 'node:path';
 import { requireTable } from '../../files/csv.ts';
+import { normalized } from '../../plain-text.ts';
 import type { Book, OwnerWork } from '../../term/gradebook/book/book.ts';
 import { readRoster, type Student } from '../../term/gradebook/tables/roster.ts';
 import type { Recipient, Unassigned } from '../../term/gradebook/tables/uploads.ts';
@@ -33,8 +35,7 @@ interface Evidence {
 
 /** Moodle escapes a group's name for HTML, and then drops the ampersands: `R&D` becomes `Ramp;D`. */
 function letters(text: string): string {
-  return text
-    .normalize('NFKD')
+  return normalized(text, 'NFKD')
     .toLowerCase()
     .replace(/(amp|lt|gt|quot|#0?39);/g, '')
     .replace(/[^\p{L}\p{N}]/gu, '');

@@ -3,8 +3,10 @@
  *
  * A group's title is what staff wrote, such as "Lab Group 1". Its name, `lab-group-1`, is used for folders and repositories.
  */
+
 import type { Row, Table, ValidationErrors } from '../../../files/csv.ts';
 import { plainId } from '../../../files/numbers.ts';
+import { normalized } from '../../../plain-text.ts';
 import { groupBy } from '../../lookup.ts';
 import { ownerName, sameName } from '../../names.ts';
 import { isGroupLab, type Owner } from './owners.ts';
@@ -75,7 +77,7 @@ function parseMembers(row: Row, hasLabs: boolean, known: KnownNames, errors: Val
   if (named !== undefined && !isGroupLab(known.course, named))
     errors.push(`${source}: ${named} has no groups; students work alone`);
   const login = parseStudent(row, known, errors);
-  const title = row.cell('group').normalize().replace(/\s+/g, ' ');
+  const title = normalized(row.cell('group')).replace(/\s+/g, ' ');
   const canvasGroup = plainId(row.cell('canvas_group_id'));
   if (title === '' || (canvasGroup === '' && NO_TITLE.test(title))) {
     errors.push(

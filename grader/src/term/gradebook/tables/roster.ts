@@ -1,5 +1,6 @@
 import { columnKey, type Row, type Table, type ValidationErrors } from '../../../files/csv.ts';
 import { plainId } from '../../../files/numbers.ts';
+import { normalized } from '../../../plain-text.ts';
 import { OWNER } from '../../names.ts';
 import { EMAIL_COLUMNS, NAME_COLUMNS, splitNameIn, studentIdIn } from './people/student-column.ts';
 import { titlesLikeStudents } from './title-rows.ts';
@@ -170,7 +171,7 @@ export function readRoster(table: Table, errors: ValidationErrors): Roster {
       source: row.source,
     };
     errors.push(...claimIdentifiers(student, seen));
-    const group = row.cell('groups').normalize().replace(/\s+/g, ' ');
+    const group = normalized(row.cell('groups')).replace(/\s+/g, ' ');
     if (group !== '') groups.set(read.login, group);
     if (/^\d+$/.test(row.cell('github_id'))) gitHubIds.set(login, Number(row.cell('github_id')));
     students.push(student);

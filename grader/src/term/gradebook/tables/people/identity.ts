@@ -1,5 +1,7 @@
 /** What identifies a student, and how two spellings of it are compared. */
+
 import { plainId } from '../../../../files/numbers.ts';
+import { normalized } from '../../../../plain-text.ts';
 import { EMAIL_COLUMNS, ID_COLUMNS, NAME_COLUMNS } from './student-column.ts';
 
 export const FIELDS = ['login', 'studentId', 'email', 'name'] as const;
@@ -28,7 +30,7 @@ export function idKey(id: string): string {
 
 /** The words of a name, with the given name first. */
 function wordsOf(name: string): string[] {
-  return name.normalize().toLowerCase().split(',').reverse().join(' ').split(/\s+/).filter(Boolean);
+  return normalized(name).toLowerCase().split(',').reverse().join(' ').split(/\s+/).filter(Boolean);
 }
 
 /** The same for "Ada Lovelace" and "Lovelace, Ada". */
@@ -57,7 +59,7 @@ export function isAlike(a: Identity, b: Identity): boolean {
 
 /** A student can get another surname, and a name can get or lose a word or an accent. */
 function hasAlikeName(a: string, b: string): boolean {
-  const plainWords = (name: string): string[] => wordsOf(name.normalize('NFKD').replace(/\p{M}/gu, ''));
+  const plainWords = (name: string): string[] => wordsOf(normalized(name, 'NFKD').replace(/\p{M}/gu, ''));
   const first = plainWords(a);
   const second = plainWords(b);
   const sharedCount = first.filter((word) => second.includes(word)).length;
