@@ -8,11 +8,13 @@ import { missingPackage } from '../course/broken-installation.ts';
 import { STAFF_SCRIPTS } from '../course/command-list.ts';
 import { isSelfStudy, SELF_STUDY_COMMANDS } from '../course/self-study.ts';
 import { exitIfOutOfDescriptors, systemFault } from '../files/system-fault.ts';
+import { plainText } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
 import { generalCommands } from './commands.ts';
 import { aboutTool, requireCommand } from './parsing/about.ts';
 import { addCommands, type Command } from './parsing/command.ts';
 import { recoverOptions } from './parsing/npm-options.ts';
+import { withPlainOutput } from './staff/plain-output.ts';
 import { labCommands } from './student/lab.ts';
 
 /** Parses `args` and runs the command. `change` can replace the commands, for tests. Returns the exit code. */
@@ -61,11 +63,11 @@ export async function execute(
     })
     .command('report', false, async (group) => {
       const { REPORT_COMMANDS } = await import('./staff/term/report.ts');
-      addCommands(group, REPORT_COMMANDS.map(withNextStep).map(change), done, 'report');
+      addCommands(group, REPORT_COMMANDS.map(withNextStep).map(withEscapes).map(change), done, 'report');
       return group;
     })
     .demandCommand(1, `Choose a command: ${names.join(', ')}`);
-  addCommands(parser, commands.map(withNextStep).map(change), done);
+  addCommands(parser, commands.map(withNextStep).map(withEscapes).map(change), done);
   // yargs formats the help of every command that runs. Wrapping its lines would delay each check.
   if (!args.includes('--help')) parser.wrap(null);
   await parser.parseAsync();
@@ -88,6 +90,13 @@ function withNextStep(one: Command): Command {
     (await import('./staff/term/status.ts')).printNextStep({ private: folder, by });
     return exitCode;
   };
+  return { ...one, run };
+}
+
+/** The commands that take a private folder print what others have written. */
+function withEscapes(one: Command): Command {
+  const run: Command['run'] = (args) =>
+    'private' in one.options() ? withPlainOutput(() => one.run(args)) : one.run(args);
   return { ...one, run };
 }
 
@@ -120,11 +129,13 @@ async function printingErrors(run: () => Promise<number>): Promise<number> {
     // If a program could not be started, this error is only a consequence, and the cause follows in the next tick.
     await new Promise((resolve) => process.nextTick(resolve));
     const fault = systemFault(error) ?? missingPackage(error);
-    if (error instanceof UsageError) console.error(error.message);
-    else if (fault !== undefined) console.error(fault);
+    if (error instanceof UsageError) console.error(plainText(error.message));
+    else if (fault !== undefined) console.error(plainText(fault));
     else {
       const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
-      console.error(`Internal error. This is not caused by your code; please report it:\n${stack}`);
+      console.error(
+        `Internal error. This is not caused by your code; please report it:\n${plainText(stack)}`,
+      );
     }
     return 2;
   }

@@ -1,4 +1,5 @@
 import { createInterface } from 'node:readline';
+import { plainText } from '../../plain-text.ts';
 
 /**
  * Asks yes or no. Undefined for any other answer, for Ctrl+D, and without a terminal. `option` agrees instead, if any does.
@@ -21,7 +22,7 @@ export async function askInTerminal(
       console.log('');
       process.kill(process.pid, 'SIGINT');
     });
-    terminal.question(`${question} [y/N] `, resolve);
+    terminal.question(`${plainText(question)} [y/N] `, resolve);
   });
   terminal.close();
   if (answer === undefined) console.log('');

@@ -172,7 +172,7 @@ async function gradeOne(
     if (overlay === undefined) continue;
     const at = read.commit === undefined ? '' : ` at ${read.commit.slice(0, 12)}`;
     const progress = options.json ? undefined : new ProgressLine(process.stdout, process.stderr, terminal);
-    if (!options.json) console.log(terminal.colour.dim(`${plainText(path)}${at}`));
+    if (!options.json) process.stdout.write(`${terminal.colour.dim(plainText(path + at))}\n`);
     progress?.take({ type: 'planned', checks: lab.expected.length });
     const scored = await gradeLab(
       sandbox,
@@ -194,7 +194,9 @@ async function gradeOne(
         ? scored
         : await searched(sandbox, lab, overlay, scored, options);
     if (!options.json)
-      console.log(`${resultText(shownTo(options.audience, result), { terminal, isReport: true })}\n`);
+      process.stdout.write(
+        `${resultText(shownTo(options.audience, result), { terminal, isReport: true })}\n\n`,
+      );
     take(result, !(overlay instanceof UnavailableSubmission));
   }
 }
