@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import { readDatedCourse } from '../../src/course/policy/course.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { termOf } from '../../src/term/gradebook/term.ts';
-import { labStatistics } from '../../src/term/pages/statistics/statistics.ts';
 import { personJson } from '../../src/term/report/person.ts';
 import { reportFiles } from '../../src/term/report/report.ts';
 import { folderWith, ROSTER, resultFiles } from '../gradebook/folders.ts';
@@ -122,7 +121,8 @@ describe("the staff's pages", () => {
   });
 
   it("don't count an exempt student as passed", () => {
-    const { book } = report(MARKS, {}, { 'exemptions.csv': 'lab,login,reason\nlab3,bob,joined late' });
-    expect(labStatistics(termOf(book), 'lab3')).toMatchObject({ submitted: 2, passed: 2 });
+    const { textOf } = report(MARKS, {}, { 'exemptions.csv': 'lab,login,reason\nlab3,bob,joined late' });
+    expect(textOf('labs/lab3.html')).toContain('Exempt 1Passed 2');
+    expect(textOf('submissions/lab3-bob.html')).toContain('Bob Byzantineexemptexempt');
   });
 });

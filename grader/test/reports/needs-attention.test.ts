@@ -61,7 +61,7 @@ it('shows the same list in the terminal and on the pages', async () => {
   const printed = lines.map((line) => /^(.*?)(?:, lab\d)+: (.*)$/.exec(line).slice(1));
   const shown = [
     ...read('index.html').matchAll(/<li><span class="who">(.*?)<\/span><span>(.*?)<\/span>/g),
-  ].map((cells) => cells.slice(1).map((html) => html.replace(/<.*?>| · .*/g, '')));
+  ].map((cells) => cells.slice(1).map((html) => html.replace(/<small.*|<.*?>| · .*/g, '')));
   const [request, ...others] = printed;
   expect(others.map(([, text]) => text.slice(0, 15))).toEqual([
     'the late versio',

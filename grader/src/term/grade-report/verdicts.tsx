@@ -8,8 +8,15 @@ export function Passed({ passed }: { readonly passed: boolean | undefined }) {
 }
 
 export function LabVerdict({ assessment }: { readonly assessment: LabAssessment }) {
+  const verdict = currentVerdict(assessment);
+  if (verdict === 'passed' && assessment.exemption) return <span class="soft">exempt</span>;
   const style = assessment.passed ? 'ok verdict' : 'bad verdict';
-  return <span class={assessment.isOpen ? 'warn' : style}>{VERDICT_TEXTS[currentVerdict(assessment)]}</span>;
+  return (
+    <span class={assessment.isOpen ? 'warn' : style}>
+      {VERDICT_TEXTS[verdict]}
+      {verdict === 'oral-not-passed' && ' (oral exam)'}
+    </span>
+  );
 }
 
 /** Such as `83.50 (B)`. Empty while it is undecided. */

@@ -14,7 +14,7 @@ export interface Outcome {
   readonly outcome: 'passed' | 'not passed' | 'not final';
   /** Such as `failed the oral exam`. Several reasons are joined by semicolons. */
   readonly reason: string;
-  /** Why the student fails, however the open cases end. Otherwise it is empty. */
+  /** Why the student fails. Empty while the student can pass. */
   readonly failure: string;
 }
 
@@ -23,7 +23,9 @@ export function outcomeOf({ course, marks }: Book, entry: StudentEntry): Outcome
   const own = marks.find(({ login }) => login === entry.student.login);
   const isDecided = entry.isFinal || grades.final !== undefined || grades.letter !== undefined;
   const settled = entry.labs.flatMap(({ assessment, isFinal }) => (isDecided || isFinal ? assessment : []));
-  const failures = [...labPartFailures(course, grades, settled), ...partFailures(course, own)];
+  const certain = [...labPartFailures(course, grades, settled), ...partFailures(course, own)];
+  // A lab that isn't final can be the cause too, for example if no attempt at its approval is left.
+  const failures = certain.length > 0 ? certain : labPartFailures(course, grades, grades.labs);
   const failure = grades.finalPassed === false ? failures.join('; ') || 'too few points' : '';
   if (!isDecided || grades.finalPassed === undefined) {
     const waits = failure === '' ? 'waits' : `fails so far (${failure}), and waits`;

@@ -166,7 +166,9 @@ function AttemptForm({ owner: { work, labs } }: { readonly owner: OwnerEntry }) 
         Comment
         <input name="comment" maxLength={500} autocomplete="off" placeholder="Students see this" />
       </label>
-      <button type="submit">Record attempt</button>
+      <button type="submit">
+        <span class="target">Checked students, {labName(work.lab)}: </span>Record attempt
+      </button>
     </WorkForm>
   );
 }

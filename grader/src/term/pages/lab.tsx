@@ -20,7 +20,7 @@ import {
   PolicyLink,
   policyOfLab,
   Released,
-  searchText,
+  searchTexts,
   type View,
   workPath,
 } from './frame/site-view.tsx';
@@ -28,6 +28,7 @@ import { CausesTable } from './lecture.tsx';
 import { NeedsAttention } from './needs-attention.tsx';
 import { PointsHistogram } from './pass-marks.tsx';
 import { CheckTitle } from './result-view.tsx';
+import { daysLateOf, hasSubmitted, OWNER_FILTERS } from './statistics/owner-filters.ts';
 import { Histogram } from './statistics/plots.tsx';
 import { hardestChecks, labStatistics, mean, median } from './statistics/statistics.ts';
 
@@ -36,7 +37,7 @@ export function labPage(view: View, lab: LabEntry): Page {
   const statistics = labStatistics(term, lab.id);
   const number = labNumber(lab.id);
   const owners = counted(lab.owners.length, lab.work === 'group' ? 'group' : 'student');
-  const submitted = lab.owners.filter(({ work }) => work.submissions.length > 0).length;
+  const submitted = lab.owners.filter(hasSubmitted).length;
   return {
     title: `Lab ${number}`,
     body: (
@@ -96,17 +97,11 @@ export function ScoreHistogram({ term, lab }: { readonly term: Term; readonly la
 
 function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntry }) {
   const isGroup = lab.work === 'group';
-  const daysLate = (owner: OwnerEntry) =>
-    Math.max(0, ...owner.labs.map(({ assessment }) => assessment.daysLate));
-  const isPassed = (owner: OwnerEntry) =>
-    owner.labs.every(({ assessment }) => hasPassed(assessment)) &&
-    owner.labs.some(({ assessment }) => !assessment.exemption);
-  const hasSubmitted = ({ work }: OwnerEntry) => work.submissions.length > 0;
   /** Adjustments can give members different points. */
   const distinctScores = (owner: OwnerEntry) => [
     ...new Map(
       owner.labs.map((one) => [
-        `${one.score.current.points} ${hasPassed(one.assessment) === false} ${one.score.status === 'changed' && one.score.released?.points}`,
+        `${one.score.current.points} ${one.score.current.exempt} ${hasPassed(one.assessment) === false} ${one.score.status === 'changed' && one.score.released?.points}`,
         one,
       ]),
     ).values(),
@@ -116,16 +111,8 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
       id="owners"
       label={isGroup ? 'Groups' : 'Students'}
       rows={lab.owners}
-      search={({ work, members }) => `${work.owner} ${members.map(searchText).join(' ')}`}
-      filters={[
-        { title: 'Passed', holds: isPassed },
-        {
-          title: 'Not passed',
-          holds: (owner) => owner.labs.some(({ assessment }) => hasPassed(assessment) === false),
-        },
-        { title: 'Late', holds: (owner) => daysLate(owner) > 0 },
-        { title: 'Not submitted', holds: (owner) => !hasSubmitted(owner) },
-      ]}
+      search={({ members }) => members.flatMap((entry) => searchTexts(entry, lab.id))}
+      filters={OWNER_FILTERS}
       columns={[
         {
           title: isGroup ? 'Group' : 'Login',
@@ -152,7 +139,9 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
               return (
                 <div>
                   {points === undefined ? (
-                    <span class="soft">{score.current.exempt ? 'exempt' : 'no submission'}</span>
+                    <span class="soft">
+                      {score.current.exempt ? 'exempt' : hasSubmitted(owner) ? 'no score' : 'no submission'}
+                    </span>
                   ) : (
                     <>
                       <span class="meter" style={`--part:${points}`} />
@@ -181,7 +170,7 @@ function OwnersTable({ view, lab }: { readonly view: View; readonly lab: LabEntr
             );
           },
         },
-        { title: 'Days late', numeric: true, cell: daysLate },
+        { title: 'Days late', numeric: true, cell: daysLateOf },
         {
           title: 'Oral exam',
           fit: 'w',

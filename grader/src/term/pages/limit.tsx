@@ -3,6 +3,7 @@ import type { Graded } from '../gradebook/results/results.ts';
 import { liftCommand } from '../gradebook/scores/limit-text.ts';
 import type { OwnerEntry } from '../gradebook/term.ts';
 import { WorkForm } from './forms/answer-form.tsx';
+import { WorkTarget } from './forms/target.tsx';
 import type { View } from './frame/site-view.tsx';
 
 export interface LimitProps {
@@ -41,7 +42,10 @@ export function LimitCard({ view, owner: { work, labs }, graded }: LimitProps) {
             Reason
             <input name="comment" required maxLength={500} autocomplete="off" />
           </label>
-          <button type="submit">Lift the limit</button>
+          <button type="submit">
+            <WorkTarget work={work} />
+            Lift the limit
+          </button>
         </WorkForm>
       )}
     </section>

@@ -1,12 +1,13 @@
 import { commandLine } from '../../course/command-line.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
-import { plainText } from '../../plain-text.ts';
+import { counted, plainText } from '../../plain-text.ts';
 import { type Category, needsAttention } from '../gradebook/attention/finding.ts';
 import type { FindingKind } from '../gradebook/attention/kinds.ts';
 import { isNote, type ListedFinding, listedAs } from '../gradebook/attention/list.ts';
 import { needsGitHub } from '../gradebook/remedies/actions.ts';
 import { type Offer, offersOf } from '../gradebook/remedies/offers.ts';
 import { previewOf } from '../gradebook/remedies/preview.ts';
+import { Evidence } from './evidence.tsx';
 import { RemedyForm } from './forms/remedy-form.tsx';
 import { Links, type View, workPath } from './frame/site-view.tsx';
 
@@ -86,16 +87,16 @@ function Cases(props: ListProps) {
   if (isAboutOne && findings.length === 0) return null;
   const warnings = isAboutOne ? [] : view.term.book.warnings().map(({ text }) => text);
   const max = isAboutOne ? MAX_SHOWN_OF_ONE : MAX_SHOWN;
-  const held = new Set(findings.flatMap(({ isBlocking, owners }) => (isBlocking ? owners : [])));
+  const held = new Set(
+    findings.flatMap(({ isBlocking, cases }) => (isBlocking ? cases.map(({ one }) => one.login) : [])),
+  );
   const rest = findings.slice(max);
   return (
     <>
       <h2>
         Needs attention
         {held.size === 0 ? null : (
-          <small>
-            {held.size} {held.size === 1 ? 'is' : 'are'} held back until this is settled
-          </small>
+          <small>{counted(held.size, 'student is', 'students are')} held back until this is settled</small>
         )}
       </h2>
       {findings.length + warnings.length === 0 ? <p class="soft">Nothing.</p> : null}
@@ -149,24 +150,18 @@ function Remedies({ view, finding, isAboutOne, hasPreviews }: RemediesProps) {
   const offers = offersOf(finding);
   const buttons = offers.filter((offer) => view.isServed && !needsGitHub(offer));
   const commands = offers.filter((offer) => !view.isServed || needsGitHub(offer));
-  const differ = (key: 'name' | 'lab'): boolean =>
-    new Set(buttons.flatMap((offer) => offer[key] || [])).size > 1;
-  const [namesDiffer, labsDiffer] = [differ('name'), differ('lab')];
-  const form = (offer: Offer, index: number) => {
-    const whose = [namesDiffer && offer.name, labsDiffer && offer.lab].filter(Boolean).join(', ');
-    return (
-      <RemedyForm
-        view={view}
-        offer={{ ...offer, label: whose === '' ? offer.label : `${offer.label} (${whose})` }}
-        preview={
-          hasPreviews && index < MAX_OFFERS
-            ? previewOf(view.term.book, offer, finding.labs.includes(offer.lab) ? offer.lab : finding.labs[0])
-            : undefined
-        }
-        isDetailed={isAboutOne && offer.type === 'confirm'}
-      />
-    );
-  };
+  const form = (offer: Offer, index: number) => (
+    <RemedyForm
+      view={view}
+      offer={offer}
+      preview={
+        hasPreviews && index < MAX_OFFERS
+          ? previewOf(view.term.book, offer, finding.labs.includes(offer.lab) ? offer.lab : finding.labs[0])
+          : undefined
+      }
+      isDetailed={isAboutOne && offer.type === 'confirm'}
+    />
+  );
   const isLong = buttons.length > MAX_OFFERS;
   const folded = buttons.filter(({ name, type }) => (isLong ? name !== '' : type === 'misconduct'));
   return (
@@ -222,10 +217,12 @@ function FindingList({ view, findings, labs, isAboutOne = false, warnings = [] }
                 }))}
                 max={MAX_LINKS}
               />
+              <SomeMembers finding={finding} />
               {view.isServed && tag}
             </span>
             <span>
               <Description view={view} finding={finding} />
+              <Evidence view={view} finding={finding} />
             </span>
             {!view.isServed && tag}
             {(view.isServed || isAboutOne) && (
@@ -241,6 +238,15 @@ function FindingList({ view, findings, labs, isAboutOne = false, warnings = [] }
       })}
     </ul>
   );
+}
+
+/** Names the students, if the case isn't about all members of a group. */
+function SomeMembers({ finding: { cases, category } }: { readonly finding: ListedFinding }) {
+  const logins = new Set(cases.map(({ one }) => one.login));
+  const isForAll = cases.every(({ one }) => one.work.members.every((login) => logins.has(login)));
+  // The page of one student has only her side of copied code.
+  if (isForAll || category === 'identical' || category === 'similar') return null;
+  return <small class="evidence">only {plainText([...logins].join(', '))}</small>;
 }
 
 function comparisonHref(view: View, { labs: [lab], pair }: ListedFinding): string {
@@ -273,7 +279,7 @@ function Description({ view, finding }: { readonly view: View; readonly finding:
   if (pair !== undefined)
     return (
       <>
-        {text} · <a href={comparisonHref(view, finding)}>compare</a>
+        {plainText(text)} · <a href={comparisonHref(view, finding)}>compare</a>
       </>
     );
   if (category === 'identical') return <>Submitted the same code</>;

@@ -6,19 +6,21 @@ import { counted, plainText } from '../../plain-text.ts';
 import { LimitMark, StillReleased } from '../grade-report/score.tsx';
 import { studentPath } from '../grade-report/student-path.ts';
 import { formatFinal, Passed } from '../grade-report/verdicts.tsx';
+import { needsAttention } from '../gradebook/attention/finding.ts';
 import { listFindings } from '../gradebook/attention/list.ts';
 import { outcomeOf } from '../gradebook/outcome.ts';
-import { labsOf, type StudentEntry, type StudentLabEntry } from '../gradebook/term.ts';
+import { type LabEntry, labsOf, type StudentEntry, type StudentLabEntry } from '../gradebook/term.ts';
 import { lastChances } from '../status/at-risk.ts';
 import { readRuns } from '../status/staff/runs.ts';
 import { WaitingCounts } from './approval.tsx';
 import { LastRun } from './frame/last-run.tsx';
 import type { Page } from './frame/page.tsx';
-import { LocalTime, passedSort, searchText, type View, workPath } from './frame/site-view.tsx';
+import { LocalTime, passedSort, searchTexts, type View, workPath } from './frame/site-view.tsx';
 import { ScoreHistogram } from './lab.tsx';
 import { CausesTable, ExaminersTable } from './lecture.tsx';
 import { NeedsAttention } from './needs-attention.tsx';
 import { PointsHistogram } from './pass-marks.tsx';
+import { OWNER_FILTERS } from './statistics/owner-filters.ts';
 import { Histogram } from './statistics/plots.tsx';
 import { labStatistics, mean, median } from './statistics/statistics.ts';
 import { StatusTable, WhatIsNext } from './status.tsx';
@@ -109,15 +111,20 @@ function LabsTable({ view }: { readonly view: View }) {
             </a>
           ),
         },
-        { title: 'Submitted', numeric: true, cell: ({ submitted }) => submitted },
-        { title: 'Passed', numeric: true, cell: ({ passed }) => passed },
+        {
+          title: 'All',
+          fit: 'w',
+          cell: ({ owners, work }) => counted(owners.length, work === 'group' ? 'group' : 'student'),
+          sort: ({ owners }) => owners.length,
+        },
+        ...OWNER_FILTERS.map(({ title, holds }) => ({
+          title,
+          numeric: true,
+          isOmitted: !term.labs.some(({ owners }) => owners.some(holds)),
+          cell: ({ owners }: LabEntry) => owners.filter(holds).length,
+        })),
         { title: 'Mean', numeric: true, cell: ({ scores }) => mean(scores)?.toFixed2() ?? '' },
         { title: 'Median', numeric: true, cell: ({ scores }) => median(scores)?.toFixed2() ?? '' },
-        {
-          title: 'Late',
-          numeric: true,
-          cell: ({ late, submitted }) => submitted - (late[0]?.count ?? 0),
-        },
         {
           title: 'Released',
           cell: ({ release }) =>
@@ -143,12 +150,19 @@ function StudentsTable({ view }: { readonly view: View }) {
       id="students"
       label="Students"
       rows={students}
-      search={searchText}
+      search={searchTexts}
       filters={[
         { title: 'Passed', holds: ({ grades }) => grades.labPartPassed === true },
         { title: 'Not passed', holds: ({ grades }) => grades.labPartPassed === false },
         { title: 'Open', holds: ({ grades }) => grades.labPartPassed === undefined },
-        { title: 'Not released', holds: ({ labs }) => labs.some(({ blockers }) => blockers.length > 0) },
+        {
+          title: 'Held back',
+          holds: ({ labs }) => labs.some(({ blockers }) => blockers.some(needsAttention)),
+        },
+        {
+          title: 'Waiting',
+          holds: ({ labs }) => labs.some(({ blockers }) => !blockers.every(needsAttention)),
+        },
         {
           title: book.course.slipDays.free === 0 ? 'Days charged' : 'Extra days',
           holds: ({ grades }) => grades.grade.extraDays > 0,

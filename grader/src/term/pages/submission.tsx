@@ -16,6 +16,7 @@ import type { LabEntry, OwnerEntry } from '../gradebook/term.ts';
 import { AdjustmentsTable } from './adjustments.tsx';
 import { ApprovalCard } from './approval.tsx';
 import { Decisions } from './decisions.tsx';
+import { IdenticalCode } from './evidence.tsx';
 import { FailureCard } from './failure-card.tsx';
 import { AnswerForm } from './forms/answer-form.tsx';
 import type { Page } from './frame/page.tsx';
@@ -57,6 +58,12 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
         </p>
         <MembersTable view={view} owner={owner} />
         <NeedsAttention view={view} findings={findings} labs={[lab.id]} isAboutOne />
+        {findings.map(
+          (finding) =>
+            finding.category === 'identical' && (
+              <IdenticalCode view={view} finding={finding} owner={work.owner} />
+            ),
+        )}
         <Notes findings={findings} />
         <ApprovalCard view={view} owner={owner} />
         {results.map((graded, index) => (

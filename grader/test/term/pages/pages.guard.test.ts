@@ -159,12 +159,18 @@ describe('the pages of a report, in a browser', () => {
     const results = await found.locator('.verdict').allTextContents();
     expect(new Set(results)).toEqual(new Set(['passed']));
     await search.fill('');
-    await page.getByRole('button', { name: /^Not passed/ }).click();
+    await page.getByRole('button', { name: /^Not passed \d/ }).click();
     expect(new Set(await found.locator('.verdict').allTextContents())).toEqual(new Set(['not passed']));
-    await page.getByRole('button', { name: /^All/ }).click();
+    await page.getByRole('button', { name: /^All \d/ }).click();
 
     await search.fill('240001');
     expect(await found.count()).toBe(1);
+    expect(await found.locator('mark').allTextContents()).toEqual(['240001']);
+    expect(await page.locator('.chips [aria-pressed=true]').textContent()).toBe('All 1');
+    expect((await found.boundingBox()).y).toBeLessThan(300);
+    await search.fill('(');
+    expect(new Set(await found.locator('mark').allTextContents())).toEqual(new Set(['(']));
+    await search.fill('240001');
     await search.press('Enter');
     expect(await page.locator('h1').textContent()).toBe('Ada Aasen');
     await page.close();

@@ -20,8 +20,8 @@ interface TableProps<T> {
   readonly columns: readonly Column<T>[];
   readonly rows: readonly T[];
   readonly class?: string;
-  /** The text in which the page's search field finds a row. */
-  readonly search?: (row: T) => string;
+  /** The texts by which the page's search field finds a row. It shows those that match. */
+  readonly search?: (row: T) => readonly string[];
   /** Buttons that show only some rows. */
   readonly filters?: readonly Filter<T>[];
 }
@@ -49,7 +49,11 @@ export function Table<T>({ id, columns: all, rows, class: name, search, filters 
       <tbody>
         {rows.map((row) => (
           <tr
-            data-search={search === undefined ? undefined : plainText(search(row)).toLowerCase()}
+            data-search={
+              search === undefined
+                ? undefined
+                : plainText([...new Set(search(row))].filter(Boolean).join('\n'))
+            }
             data-filters={filters.length === 0 ? undefined : matching(row)}
           >
             {columns.map(({ cell, sort, numeric, fit, isHeading }) =>
@@ -79,15 +83,15 @@ export function DataTable<T>(props: TableProps<T> & { readonly id: string; reado
     .filter(({ count }) => count > 0);
   return (
     <>
-      {shown.length === 0 ? null : (
+      {shown.length === 0 && props.search === undefined ? null : (
         <fieldset class="chips" data-table={id}>
           <legend class="hidden">{`Show ${label.toLowerCase()}`}</legend>
           <button type="button" aria-pressed="true">
-            All {rows.length}
+            All <span>{rows.length}</span>
           </button>
           {shown.map(({ title, index, count }) => (
             <button type="button" aria-pressed="false" data-filter={index}>
-              {title} {count}
+              {title} <span>{count}</span>
             </button>
           ))}
           <output aria-live="polite" class="soft" />

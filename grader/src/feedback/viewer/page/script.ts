@@ -31,19 +31,33 @@ for (const chips of document.querySelectorAll('.chips')) {
       update();
     });
 }
+function showMatches(row, words) {
+  row.querySelector('.match')?.remove();
+  const texts = row.dataset.search.split('\\n').filter((text) => words.some((word) => text.toLowerCase().includes(word)));
+  if (row.hidden || texts.length === 0) return;
+  const pattern = new RegExp('(' + words.map((word) => word.replace(/[^\\w\\x80-\\uffff]/g, '\\\\$&')).join('|') + ')', 'i');
+  const line = Object.assign(document.createElement('small'), { className: 'match' });
+  for (const [index, part] of texts.join(' · ').split(pattern).entries())
+    line.append(index % 2 === 0 ? part : Object.assign(document.createElement('mark'), { textContent: part }));
+  row.cells[0].append(line);
+}
 function update() {
   const words = (search?.value ?? '').toLowerCase().split(/\\s+/).filter(Boolean);
   for (const table of new Set(searched.map((row) => row.closest('table')))) {
+    // The table may be far below the search field, so the rest of the page makes room.
+    table.closest('main')?.classList.toggle('searching', words.length > 0);
     const chips = document.querySelector('.chips[data-table="' + table.id + '"]');
-    const filter = chips?.querySelector('[aria-pressed=true]').dataset.filter;
     const rows = [...table.tBodies[0].rows];
-    for (const row of rows)
-      row.hidden = !(
-        (filter === undefined || row.dataset.filters.split(' ').includes(filter)) &&
-        words.every((word) => row.dataset.search.includes(word))
-      );
-    const output = chips?.querySelector('output');
-    if (output) output.textContent = words.length === 0 ? '' : rows.filter((row) => !row.hidden).length + ' found';
+    const found = rows.filter((row) => words.every((word) => row.dataset.search.toLowerCase().includes(word)));
+    const listOf = ({ dataset: { filter } }) =>
+      found.filter((row) => filter === undefined || row.dataset.filters.split(' ').includes(filter));
+    for (const button of chips.querySelectorAll('button')) button.lastChild.textContent = listOf(button).length;
+    const shown = new Set(listOf(chips.querySelector('[aria-pressed=true]')));
+    for (const row of rows) {
+      row.hidden = !shown.has(row);
+      showMatches(row, words);
+    }
+    chips.querySelector('output').textContent = words.length === 0 ? '' : shown.size + ' found';
   }
 }
 if (search !== null) {

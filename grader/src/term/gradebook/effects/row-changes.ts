@@ -107,7 +107,7 @@ function changedAdjustments(before: StoredRows, after: StoredRows): AdjustmentCh
   ];
 }
 
-const MAX_LISTED_ADDITIONS = 8;
+export const MAX_LISTED_ADDITIONS = 8;
 
 /** Each row that is gone gets a line, from which staff could enter it again. Many new rows of a table are only counted. */
 export function describeRows(changes: readonly RowChange[]): string[] {

@@ -36,7 +36,7 @@ export function offersOf({ cases }: Pick<ListedFinding, 'cases'>): Offer[] {
 }
 
 /** The members of a group share these. */
-const OF_GROUP: readonly Step['type'][] = ['time', 'submission', 'repository', 'grade'];
+export const OF_GROUP: readonly Step['type'][] = ['time', 'submission', 'repository', 'grade'];
 
 function offerOf(
   { one: { login, work }, finding }: Case,

@@ -5,6 +5,7 @@ import { plainText } from '../../../plain-text.ts';
 import type { OwnerWork } from '../../gradebook/book/work.ts';
 import { basisFor } from '../../gradebook/remedies/seen-facts.ts';
 import type { RegradeRequest } from '../../gradebook/tables/regrades.ts';
+import { WorkTarget } from './target.tsx';
 
 interface WorkProps {
   readonly work: OwnerWork;
@@ -65,7 +66,10 @@ export function AnswerForm({ work, check, requests, suggested }: AnswerProps) {
           </select>
         </label>
       )}
-      <button type="submit">Record the points</button>
+      <button type="submit">
+        <WorkTarget work={work} />
+        Record the points
+      </button>
     </WorkForm>
   );
 }

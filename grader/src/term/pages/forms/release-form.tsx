@@ -1,5 +1,5 @@
 import { commandLine } from '../../../course/command-line.ts';
-import { labNumber } from '../../../course/policy/lab-id.ts';
+import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { counted } from '../../../plain-text.ts';
 import { needsRelease, unreleased } from '../../gradebook/actions/release.ts';
 import { waitText } from '../../gradebook/age/early.ts';
@@ -25,7 +25,7 @@ export function ReleaseForm({ view, lab }: { readonly view: View; readonly lab: 
       <input type="hidden" name="action" value="release" />
       <input type="hidden" name="lab" value={lab.id} />
       <button type="submit" class="primary">
-        Release {counted(unreleased(view.term, lab.id).length, 'result')}
+        Release {counted(unreleased(view.term, lab.id).length, 'result')} of {labName(lab.id)}
       </button>{' '}
       <small class="soft">
         Students see them after <code>{commandLine('deadline')}</code>.

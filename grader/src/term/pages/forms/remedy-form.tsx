@@ -5,6 +5,7 @@ import { ACTIONS, needsGitHub } from '../../gradebook/remedies/actions.ts';
 import { commandOf } from '../../gradebook/remedies/command.ts';
 import { missingFields, type Offer } from '../../gradebook/remedies/offers.ts';
 import type { View } from '../frame/site-view.tsx';
+import { StepTarget } from './target.tsx';
 
 const INPUTS: Readonly<
   Partial<Record<Field, { readonly title: string; readonly type?: 'datetime-local' | 'number' }>>
@@ -86,7 +87,10 @@ export function RemedyForm({ view, offer, preview, isDetailed, options = {} }: R
         );
       })}
       <span>
-        <button type="submit">{plainText(label)}</button>
+        <button type="submit">
+          <StepTarget book={view.term.book} step={offer} />
+          {plainText(label)}
+        </button>
         {preview && <small class="preview">→ {plainText(preview)}</small>}
       </span>
     </form>

@@ -98,12 +98,13 @@ export function passedSort(passed: boolean | undefined): number {
   return passed === undefined ? 1 : passed ? 2 : 0;
 }
 
-/** What the search field of a page finds a student by, including the groups and whether the lab part is passed. */
-export function searchText({ student, labs, grades }: StudentEntry): string {
+/** What the search field finds a student by. The page of a lab knows only the group in that lab. */
+export function searchTexts({ student, labs, grades }: StudentEntry, lab?: string): string[] {
   const { name, login, studentId, email, section } = student;
-  const passed = grades.labPartPassed === undefined ? '' : grades.labPartPassed ? 'passed' : 'failed';
-  const owners = new Set(labs.map(({ work }) => work.owner));
-  return [name, login, studentId, email, `section ${section}`, passed, ...owners].join(' ');
+  const isDecided = lab === undefined && grades.labPartPassed !== undefined;
+  const owners = labs.flatMap(({ work }) => (lab === undefined || work.lab === lab ? work.owner : []));
+  const passed = isDecided ? `lab part ${grades.labPartPassed ? 'passed' : 'failed'}` : '';
+  return [name, login, studentId, email, section && `section ${section}`, passed, ...owners];
 }
 
 function packetsOf(view: View, labs: readonly StudentLabEntry[]): { path: string; name: string }[] {

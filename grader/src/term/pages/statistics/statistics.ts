@@ -1,7 +1,6 @@
 import { scoreOf } from '../../../course/policy/grades/grades.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import type { CheckResult } from '../../../judging/result/schema.ts';
-import { hasPassed } from '../../gradebook/scores/verdict.ts';
 import { type LabEntry, labsOf, type Term } from '../../gradebook/term.ts';
 import { groupBy } from '../../lookup.ts';
 
@@ -37,10 +36,8 @@ export function mean(values: readonly Rational[]): Rational | undefined {
   return values.length === 0 ? undefined : Rational.sum(values).over(Rational.of(values.length));
 }
 
-/** Numbers of students, and other statistics of a lab. */
+/** The scores and late days of a lab's students. */
 interface LabStatistics {
-  readonly submitted: number;
-  readonly passed: number;
   /** Of students with a submission. */
   readonly scores: readonly Rational[];
   /** The number of students with 0, 1, … days late. */
@@ -59,8 +56,6 @@ export function labStatistics(term: Term, lab: string): LabStatistics {
     late[bin] = (late[bin] ?? 0) + 1;
   }
   return {
-    submitted: submitted.length,
-    passed: labs.filter(({ assessment }) => hasPassed(assessment) && !assessment.exemption).length,
     scores: submitted.flatMap(({ assessment }) => scoreOf(assessment) ?? []),
     late: late.map((count, days) => ({ label: days === LATE_BINS - 1 ? `${days}+` : String(days), count })),
   };

@@ -1,8 +1,9 @@
 import { isSanction } from '../../../../course/policy/adjustments.ts';
-import { byOwner } from '../../../lookup.ts';
+import { byOwner, groupBy } from '../../../lookup.ts';
 import type { Book, OwnerWork } from '../../book/book.ts';
 import { oncePerLab } from '../../book/once-per-lab.ts';
 import { findIdentical, formatIdentical } from '../../results/identical.ts';
+import type { Graded } from '../../results/results.ts';
 import { readComparison } from '../../results/saved-pairs.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
 import type { Found } from '../finding.ts';
@@ -23,6 +24,34 @@ export function identicalCode(one: StudentLab, book: Book): Shared[] {
   return found.filter(({ owners }) =>
     book.work.some((other) => owners.includes(other.owner) && hasSameCode(other)),
   );
+}
+
+/** The first submission of an owner that has some code. */
+export interface Copy {
+  readonly owner: string;
+  readonly graded: Graded;
+  readonly at: string | undefined;
+}
+
+/** The submissions behind a finding of identical code, one for each owner, the earliest first. */
+export function identicalCopies(book: Book, lab: string, owners: readonly string[]): Copy[] {
+  const timeOf = ({ at }: Copy): number => (at === undefined ? Number.MAX_SAFE_INTEGER : Date.parse(at));
+  const all = book.work
+    .filter((work) => work.lab === lab && owners.includes(work.owner))
+    .flatMap(({ owner, graded, submissions }) =>
+      graded.map((one): Copy => {
+        const id = one.grading.commit ?? one.key;
+        const push = submissions.flatMap(({ pushes }) => pushes).find(({ commit }) => commit === id);
+        return { owner, graded: one, at: push?.at };
+      }),
+    )
+    .filter(({ graded }) => graded.grading.hashes.code !== undefined)
+    .sort((a, b) => timeOf(a) - timeOf(b));
+  const shared = [...groupBy(all, ({ graded }) => graded.grading.hashes.code ?? '').values()]
+    .map((same) => [...groupBy(same, ({ owner }) => owner).values()].map(([first]) => first))
+    .filter((copies) => copies.length === owners.length);
+  // Of several shared versions, the last is the most complete.
+  return shared.at(-1) ?? [];
 }
 
 /** The pairs above the threshold of the last `report similarity`, unless their code is identical. */

@@ -1,0 +1,36 @@
+/** The start of a button's text: the students and the lab that it changes. */
+import { labName } from '../../../course/policy/lab-id.ts';
+import { plainText } from '../../../plain-text.ts';
+import { unlessInvalid } from '../../../usage-error.ts';
+import { membersOf } from '../../gradebook/actions/adjust.ts';
+import type { Book, OwnerWork } from '../../gradebook/book/book.ts';
+import { type Step, subjectsOf } from '../../gradebook/remedies/action.ts';
+import { OF_GROUP } from '../../gradebook/remedies/offers.ts';
+
+/** Such as `ada, Lab 3`, or `north (ada, bob), Lab 3`. */
+export function WorkTarget({ work }: { readonly work: Pick<OwnerWork, 'owner' | 'members' | 'lab'> }) {
+  return <Target parts={[withMembers(work.owner, work.members), labName(work.lab)]} />;
+}
+
+export function StepTarget({ book, step }: { readonly book: Book; readonly step: Step }) {
+  const { type, name, lab, values } = step;
+  if (type === 'revoke') {
+    const login = name.replace(/^@/, '');
+    const row = book.adjustments.find((one) => one.id === values.id && one.login === login);
+    return <Target parts={[login, row?.lab === undefined ? 'all labs' : labName(row.lab)]} />;
+  }
+  const shared = OF_GROUP.includes(type) && unlessInvalid(() => subjectsOf(book, step).work);
+  if (shared) return <WorkTarget work={shared} />;
+  const logins = name === '' ? [] : (unlessInvalid(() => membersOf(book, name, lab || undefined)) ?? []);
+  const who = values.pair?.replaceAll(',', ' and ') ?? withMembers(name.replace(/^@/, ''), logins);
+  return <Target parts={[who, lab && labName(lab)]} />;
+}
+
+function withMembers(name: string, logins: readonly string[]): string {
+  return logins.every((login) => login === name) ? name : `${name} (${logins.join(', ')})`;
+}
+
+function Target({ parts }: { readonly parts: readonly string[] }) {
+  const text = parts.filter(Boolean).join(', ');
+  return text === '' ? null : <span class="target">{plainText(text)}: </span>;
+}
