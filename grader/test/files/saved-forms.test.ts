@@ -150,7 +150,7 @@ describe('a workbook', () => {
     };
     const folder = folderWith(files);
     expect(termFiles(folder)).toEqual(Object.keys(files));
-    expect(planPurge(folder, '2021-01-01', course2020).paths).toEqual(['roster.xlsx', 'extensions.xlsx']);
+    expect(planPurge(folder, '2021-01-01', course2020).paths).toEqual(['extensions.xlsx', 'roster.xlsx']);
     expect(() => planPurge(folder, '2020-03-05', course2020)).toThrow(/Save it as extensions\.csv/);
     expect(() => addRows(join(folder, 'roster.csv'), ['login'], [{ login: 'bob' }])).toThrow(/roster\.xlsx/);
     expect(existsSync(join(folder, 'roster.csv'))).toBe(false);

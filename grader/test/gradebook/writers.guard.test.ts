@@ -35,9 +35,9 @@ it.each([
 ])('%s stops a release, and does not block the next one', async (_, fault, ending) => {
   const folder = smallTerm();
   expect(await releaseWith(folder, fault)).toMatchObject({ ...ending, stdout: '' });
-  await succeed(folder, ...RELEASE, '--by', 'second');
+  expect(await run(folder, ...RELEASE, '--by', 'second')).toMatchObject({ exitCode: 0 });
   expect(read(folder).releases.map(({ by }) => by)).toEqual(['second']);
-  expect(readdirSync(folder).filter((name) => /lock|scratch/.test(name))).toEqual([]);
+  expect(readdirSync(folder).filter((name) => /lock|scratch|journal/.test(name))).toEqual([]);
 });
 
 it.each([

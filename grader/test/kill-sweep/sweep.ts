@@ -24,6 +24,7 @@ export interface Kill {
   /** Such as "before renameSync marks.csv". */
   readonly moment: string;
   readonly left: Copy;
+  readonly restoreOthers: (() => void) | undefined;
 }
 
 export interface Sweep {
@@ -33,6 +34,12 @@ export interface Sweep {
   readonly run: () => unknown;
   /** What must be the same as after an undisturbed run. By default, all names and contents in `root`. */
   readonly observe?: () => unknown;
+  /** Saves what the command changes outside `root`, such as a fake server. Returns a function that restores it. */
+  readonly saveOthers?: () => () => void;
+  /** Whether the outcome may also be that of two undisturbed runs, as after a kill at the very end. */
+  readonly mayCountTwice?: boolean;
+  /** Saves time: of the kills for which this returns the same text, only the first is repeated. It may change `root`. */
+  readonly classify?: () => string;
   /** Tests what a kill has left, before the command is repeated. */
   readonly afterKill?: (moment: string) => unknown;
 }
@@ -42,27 +49,48 @@ export async function sweep({
   root,
   run,
   observe = () => contentsOf(root),
+  saveOthers,
+  mayCountTwice,
+  classify,
   afterKill,
 }: Sweep): Promise<number> {
-  const kills = await killsOf(root, run);
+  const kills = await killsOf(root, run, saveOthers);
   expect(kills.length, 'the command writes nothing').toBeGreaterThan(1);
   const expected = await observe();
-  for (const { moment, left } of kills) {
+  const end = { left: copyOf(root), restoreOthers: saveOthers?.() };
+  if (mayCountTwice) await run();
+  const ofTwoRuns = mayCountTwice ? await observe() : expected;
+  const classes = new Set<string>();
+  for (const { moment, left, restoreOthers } of kills) {
+    restoreOthers?.();
+    if (classify !== undefined) {
+      restore(root, left);
+      const name = classify();
+      if (classes.has(name)) continue;
+      classes.add(name);
+    }
     restore(root, left);
     await afterKill?.(moment);
     await run();
-    expect(await observe(), `killed ${moment}`).toEqual(expected);
+    const outcome = await observe();
+    if (!isDeepStrictEqual(outcome, ofTwoRuns)) expect(outcome, `killed ${moment}`).toEqual(expected);
   }
+  restore(root, end.left);
+  end.restoreOthers?.();
   return kills.length;
 }
 
 /** Runs a command to its end, and returns each different state in which a kill could have left `root`. */
-export async function killsOf(root: string, run: () => unknown): Promise<Kill[]> {
+export async function killsOf(
+  root: string,
+  run: () => unknown,
+  saveOthers?: Sweep['saveOthers'],
+): Promise<Kill[]> {
   const kills: Kill[] = [];
   await watching(root, run, (moment) => {
     const left = copyOf(root);
     if (!isDeepStrictEqual(textsOf(left), kills.length === 0 ? undefined : textsOf(kills.at(-1).left)))
-      kills.push({ moment: `${moment} (${kills.length})`, left });
+      kills.push({ moment: `${moment} (${kills.length})`, left, restoreOthers: saveOthers?.() });
   });
   return kills;
 }
@@ -113,9 +141,21 @@ const DEAD_PID = 2 ** 22 + 1;
 
 /** Makes `root` equal to a copy. Temporary files that are named after this process get the id of a dead one. */
 export function restore(root: string, copy: Copy): void {
-  for (const name of fs.readdirSync(root)) fs.rmSync(join(root, name), { recursive: true });
+  const present = copyOf(root);
+  const isKept = (name: string): boolean => {
+    const [old, next] = [present.get(name), copy.get(name)];
+    return (
+      old?.kind === next?.kind &&
+      old.content === next.content &&
+      old.mode === next.mode &&
+      !name.includes(`.${process.pid}.`)
+    );
+  };
+  for (const name of [...present.keys()].reverse())
+    if (!isKept(name)) fs.rmSync(join(root, name), { recursive: true });
   for (const [name, { kind, content, mode, modified }] of copy) {
     const path = join(root, name.replaceAll(`.${process.pid}.`, `.${DEAD_PID}.`));
+    if (isKept(name) && fs.lstatSync(path, { throwIfNoEntry: false })) continue;
     if (kind === 'folder') fs.mkdirSync(path, { mode });
     else if (kind === 'link') fs.symlinkSync(content, path);
     else {

@@ -250,15 +250,15 @@ describe('purge of a whole term', () => {
     expect(plan(folder, before)).toEqual({ paths: [], rewritten: new Map() });
   });
 
-  it('deletes files with dates last, so that an interrupted purge can be repeated', () => {
+  it('deletes nothing if one step fails', () => {
     const folder = folderWith(TERM);
     expect(plan(folder, '2021-01-01').paths).toEqual([
       'groups.csv',
+      'releases.jsonl',
       'repositories/ada.git',
       'repositories/bob.git',
-      'roster.csv',
       'results',
-      'releases.jsonl',
+      'roster.csv',
       'submissions.csv',
     ]);
     const failing = {
@@ -266,7 +266,7 @@ describe('purge of a whole term', () => {
       rewritten: new Map([['repositories', { text: '', rows: 1 }]]),
     };
     expect(() => purge(folder, failing)).toThrow(/repositories is a folder/);
-    expect(readdirSync(join(folder, 'repositories'))).toEqual(['bob.git']);
+    expect(readdirSync(join(folder, 'repositories'))).toEqual(['ada.git', 'bob.git']);
   });
 });
 

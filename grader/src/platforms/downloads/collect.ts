@@ -1,4 +1,4 @@
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { courseRoot, type SourceFile } from 'harness/runtime';
 import { readLabOf } from '../../course/catalogue.ts';
@@ -11,6 +11,7 @@ import { keepStarterCode, starterHistory } from '../../submissions/starter-histo
 import { hasRepository } from '../../term/gradebook/age/sources.ts';
 import { isCorrectedTo } from '../../term/gradebook/attention/downloads/worksheet-clock.ts';
 import { type Book, openBook } from '../../term/gradebook/book/book.ts';
+import { deletePath } from '../../term/gradebook/folder/journal.ts';
 import { changeFolder } from '../../term/gradebook/tables/change.ts';
 import { recordSeen } from '../../term/gradebook/tables/seen.ts';
 import { isNoteOf, readUploads, type UploadNote, writeUploads } from '../../term/gradebook/tables/uploads.ts';
@@ -109,7 +110,7 @@ export async function collectDownload(
         /^\w+$/.test(key) &&
         !planned.some(({ note }) => note.repository === repository)
       )
-        rmSync(join(folder, repository), { recursive: true, force: true });
+        deletePath(join(folder, repository));
     keepStarterCode(courseRoot(), built, folder);
     const { covered, cause } = coverageOf(book, lab, { sheet, authors, found }, notes);
     recordSeen(folder, seenInDownload(book, lab, from, { found, covered }, notes));

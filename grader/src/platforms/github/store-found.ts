@@ -1,7 +1,4 @@
-/**
- * Stores what was collected for a lab. The order matters, because a run can be killed between two writes: first the submissions, then
- * the findings and requests, and last the note that a repository was seen. So nothing counts as seen without its work.
- */
+/** Stores what was collected for a lab, as one change. So nothing counts as seen without its work. */
 
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';

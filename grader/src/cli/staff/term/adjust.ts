@@ -9,7 +9,7 @@ import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, text } from '../../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../../parsing/options.ts';
-import { BASIS, decideAndPrint, printLines, printOpenCases } from './decision.ts';
+import { BASIS, printOpenCases, recordAndPrint } from './decision.ts';
 
 /** The kinds that are printed as remedies, and the field that has their value. */
 const REMEDIES: Readonly<Partial<Record<AdjustmentKind, readonly [Step['type'], Field]>>> = {
@@ -57,8 +57,7 @@ export const ADJUST_COMMAND: Command = command({
     const values = { [field ?? 'points']: change.value, request, reason, basis };
     const step = { type: type ?? 'points', lab: id ?? '', name: student, values } as const;
     const decision = { ...change, name: student, request: parseRequestName(request) };
-    const { result, book } = decideAndPrint(folder, step, () => decideOnce(folder, course, step, decision));
-    printLines(result.notes);
+    const book = recordAndPrint(folder, step, decision, () => decideOnce(folder, course, step, decision));
     if (id !== undefined) printOpenCases(book, step, { private: named, by });
     return 0;
   },

@@ -14,7 +14,7 @@ import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, flag, text } from '../../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../../parsing/options.ts';
 import { askInTerminal } from '../ask.ts';
-import { decideAndPrint, printLines, printOpenCases } from './decision.ts';
+import { printOpenCases, recordAndPrint } from './decision.ts';
 
 export const APPROVE_COMMAND: Command = command({
   name: 'approve',
@@ -46,8 +46,7 @@ export const APPROVE_COMMAND: Command = command({
       by: author,
       at: now(),
     } as const;
-    const { result, book } = decideAndPrint(folder, attempt, () => decide(folder, course, attempt));
-    printLines(result.notes);
+    const book = recordAndPrint(folder, attempt, attempt, () => decide(folder, course, attempt));
     console.log(`Students see this after you release and publish ${lab}.`);
     printOpenCases(book, attempt, { private: named, by });
     return 0;

@@ -1,6 +1,11 @@
 /** What all commands share that record or remove a decision. */
 
+import { existsSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { sha256 } from '../../../files/hash.ts';
+import { writeFile } from '../../../files/write.ts';
 import { plainText } from '../../../plain-text.ts';
+import type { Recorded } from '../../../term/gradebook/actions/adjust.ts';
 import { findingsOf } from '../../../term/gradebook/attention/holds/rules.ts';
 import { listFindings } from '../../../term/gradebook/attention/list.ts';
 import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
@@ -30,6 +35,35 @@ export function decideAndPrint<T>(
   if (decided.lines.length === 0) console.log(plainText(`Nothing was changed: ${whyNothing}.`));
   printLines(decided.lines);
   return decided;
+}
+
+/**
+ * Like `decideAndPrint`, for a decision that counts each time, such as points. If the command is killed before it has printed the
+ * effect, staff will repeat it. So an empty file, named after `decision`, marks it as recorded until then.
+ */
+export function recordAndPrint(
+  folder: string,
+  subject: Subject,
+  decision: object,
+  record: () => Recorded,
+): Book {
+  const marker = join(
+    folder,
+    `.unreported-${sha256(JSON.stringify({ ...decision, at: '' })).slice(0, 16)}.scratch`,
+  );
+  const { result, book } = decideAndPrint(folder, subject, (): Recorded => {
+    if (existsSync(marker))
+      return {
+        rows: [],
+        notes: ['An interrupted command recorded it. To record it a second time, run the command again.'],
+      };
+    const recorded = record();
+    writeFile(marker, '');
+    return recorded;
+  });
+  printLines(result.notes);
+  rmSync(marker, { force: true });
+  return book;
 }
 
 /** With a line break, a reason could pose as another line. */

@@ -1,6 +1,6 @@
 /** `npm run purge`: lists or deletes old data about people. */
 import { counted, plainText } from '../../../plain-text.ts';
-import { planPurge, purge } from '../../../term/gradebook/actions/purge.ts';
+import { type PurgePlan, planPurge, purge } from '../../../term/gradebook/actions/purge.ts';
 import { describeLeft } from '../../../term/gradebook/actions/purge-left.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
 import { changeFolder } from '../../../term/gradebook/tables/change.ts';
@@ -19,15 +19,19 @@ export const PURGE_COMMAND: Command = command({
   }),
   run: ({ before, yes, private: named }) => {
     const folder = privateFolderAt(named);
-    const run = (): number => purgeFolder(folder, before, yes);
-    return yes ? changeFolder(folder, run) : run();
+    return purgeFolder(folder, before, yes);
   },
 });
 
 /** Returns the exit code: 1 if a copy may be left after deleting. */
 function purgeFolder(folder: string, before: string, shouldDelete: boolean): number {
   const { course } = readPolicy(folder);
-  const plan = planPurge(folder, before, course);
+  const planAndPurge = (): PurgePlan => {
+    const plan = planPurge(folder, before, course);
+    if (plan.paths.length + plan.rewritten.size > 0) purge(folder, plan);
+    return plan;
+  };
+  const plan = shouldDelete ? changeFolder(folder, planAndPurge) : planPurge(folder, before, course);
   const hasOld = plan.paths.length + plan.rewritten.size > 0;
   for (const [file, { rows }] of plan.rewritten) console.log(`${counted(rows, 'row')} of ${file}`);
   for (const path of plan.paths) console.log(plainText(path));
@@ -35,7 +39,6 @@ function purgeFolder(folder: string, before: string, shouldDelete: boolean): num
     console.log('Nothing was deleted yet. To delete it, add --yes.');
     return 0;
   }
-  if (hasOld) purge(folder, plan);
   const left = describeLeft(folder, before, course, hasOld);
   if (left.length === 0) {
     console.log(hasOld ? 'Deleted.' : `Nothing in ${folder} is from before ${before}.`);

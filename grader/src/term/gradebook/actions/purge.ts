@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, rmdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { dateOf } from '../../../course/policy/dates.ts';
@@ -16,6 +16,7 @@ import { UsageError } from '../../../usage-error.ts';
 import { PrivateFolderError, readBook } from '../book/book.ts';
 import { requireValid } from '../folder/folder-errors.ts';
 import { FORMAT_FILE } from '../folder/folder-format.ts';
+import { deletePath } from '../folder/journal.ts';
 import { CRON_LOG, EXPORTS } from '../folder/output.ts';
 import { TERM_RECORD } from '../folder/term-record.ts';
 import { originalsOf } from '../results/originals.ts';
@@ -52,8 +53,8 @@ import {
 } from './purge-related.ts';
 
 /** The data that a purge deletes. Paths are relative to the private folder. */
-interface PurgePlan {
-  /** Files and folders, in the order in which they are deleted. */
+export interface PurgePlan {
+  /** Files and folders, sorted. */
   readonly paths: readonly string[];
   /** Files that lose some of their rows. */
   readonly rewritten: ReadonlyMap<string, RewrittenFile>;
@@ -64,20 +65,10 @@ interface PurgePlan {
 export const GENERATED = ['report', 'oral', 'similarity', 'feedback', EXPORTS];
 
 /** A filled copy of Canvas's gradebook, and what a command leaves if it is killed while it writes. */
-const COPIES = /-filled\.csv$|\.\d+\.scratch$/;
+const COPIES = /-filled\.csv$|\.scratch$/;
 
 /** What the tool notes about a term. The next term in the same folder must not inherit it. */
 export const SETTINGS = [DECLINED_RULES, RELEASED_COURSE, TERM_RECORD, SEEN_FILE, HISTORY_FILE, FORMAT_FILE];
-
-/** Files with dates are deleted last, in this order. The dates are needed to repeat an interrupted purge. */
-const DATED = [
-  'results',
-  'releases.jsonl',
-  'adjustments.csv',
-  'extensions.csv',
-  ...SETTINGS,
-  'submissions.csv',
-];
 
 const MARKING_SHEETS = [join('oral', 'marking.csv'), join('oral', 'marking.xlsx')];
 
@@ -244,25 +235,23 @@ export function purge(folder: string, { paths, rewritten, isTermOver }: PurgePla
       folder,
       all.flatMap((path) => (path.startsWith(`results${sep}`) ? [...originals(path), path] : path)),
     );
-    // Rows are deleted last, because they are needed to repeat an interrupted purge.
     for (const [file, { text }] of rewritten) writeFile(join(folder, file), text);
   });
 }
 
 function deletePaths(folder: string, paths: readonly string[]): void {
   for (const path of paths) {
-    rmSync(join(folder, path), { recursive: true, force: true });
+    deletePath(join(folder, path));
     // Empty folders of results are deleted too, because their names are logins.
     for (let parent = dirname(path); parent.startsWith(`results${sep}`); parent = dirname(parent)) {
       if (childrenOf(join(folder, parent)).length > 0 || !existsSync(join(folder, parent))) break;
-      rmdirSync(join(folder, parent));
+      deletePath(join(folder, parent));
     }
   }
 }
 
 function inOrder(paths: readonly string[]): readonly string[] {
-  const rank = (path: string) => DATED.indexOf(path.split(sep)[0]?.replace(/\.xlsx$/, '.csv') ?? '');
-  return [...new Set(paths)].sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1));
+  return [...new Set(paths)].sort();
 }
 
 /** Throws `UsageError` if the remaining data would be invalid. */

@@ -5,6 +5,7 @@ import { manualPage } from '../../../course/command-line.ts';
 import { isInside } from '../../../files/real-path.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { hasCurrentFormat } from './folder-format.ts';
+import { undoInterruptedChange } from './journal.ts';
 
 /** The private folder that the user chose, with `--private` or `$LABS_PRIVATE`. */
 function namedPrivateFolder(option: string | undefined): string | undefined {
@@ -13,12 +14,16 @@ function namedPrivateFolder(option: string | undefined): string | undefined {
 
 /**
  * The absolute path of the private folder, by default next to the repository. The default folder may not exist. Throws
- * `UsageError` if the user chose a folder that doesn't exist or is in the repository.
+ * `UsageError` if the user chose a folder that doesn't exist or is in the repository. Undoes a change that was interrupted there.
  */
 export function privateFolderPath(option: string | undefined): string {
   const named = namedPrivateFolder(option);
-  if (named === undefined) return join(courseRoot(), '..', 'distributed-systems-labs-private');
-  return outsideRepository(requireFolder(resolve(named)));
+  const path =
+    named === undefined
+      ? join(courseRoot(), '..', 'distributed-systems-labs-private')
+      : outsideRepository(requireFolder(resolve(named)));
+  undoInterruptedChange(path);
+  return path;
 }
 
 /** Like `privateFolderPath`, but always throws `UsageError` if the folder doesn't exist. */

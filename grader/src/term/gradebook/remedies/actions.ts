@@ -65,13 +65,14 @@ export function perform(folder: string, read: () => Book, step: Step, author: Au
     const key = keyOf(step);
     const edits = apply?.(book, step, { ...author, key: key ?? author.key }) ?? [];
     if (edits.every(({ kind }) => kind === 'adjustment' || kind === 'release')) return edits;
+    const lines = edits
+      .flatMap(linesOf)
+      .map((line) => ({ ...line, by: author.by, at: author.at, basis, key }));
     try {
-      const lines = edits
-        .flatMap(linesOf)
-        .map((line) => ({ ...line, by: author.by, at: author.at, basis, key }));
-      return [...edits, { kind: 'log', lines: appendToLog(folder, lines, () => check(read())) }];
+      const logged = appendToLog(folder, lines);
+      check(read());
+      return [...edits, { kind: 'log', lines: logged }];
     } catch (error) {
-      revert(folder, edits);
       throw refusalFor(error);
     }
   });
@@ -129,9 +130,9 @@ export function undo(folder: string, read: () => Book, edits: readonly Edit[], {
         throw refusalFor(error);
       }
     };
-    // The file stays, because git can't merge its deletion with new rows.
-    const kept = edits.map((edit) => (edit.kind === 'rows' ? { ...edit, isNew: false } : edit));
-    revert(folder, kept, () => appendToLog(folder, inverse, check));
+    revert(folder, edits);
+    appendToLog(folder, inverse);
+    check();
     const revocations = edits.flatMap((edit) =>
       edit.kind === 'adjustment'
         ? ({

@@ -45,7 +45,6 @@ export function recordCompletion(
   appendToLog(
     folder,
     edits.flatMap(linesOf).map((line) => ({ ...line, by, at })),
-    () => {},
   );
   return leftOut;
 }

@@ -1,6 +1,6 @@
 /** Changes to the private folder, as data from which they can be undone. */
 
-import { existsSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   columnKey,
@@ -12,6 +12,7 @@ import {
 } from '../../../files/csv.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { UsageError } from '../../../usage-error.ts';
+import { movePath } from '../folder/journal.ts';
 import type { Cells } from '../tables/decided.ts';
 import { cellsOf, excludes, loggedCells, readDecidedTable } from '../tables/decided.ts';
 import type { Details, LogLine, NewLine } from '../tables/decision-log.ts';
@@ -23,8 +24,6 @@ interface RowEdit {
   readonly columns: readonly string[];
   /** Where the added rows go. The order of rows can decide which of two extensions is reported. */
   readonly index: number;
-  /** Whether the edit created the file. */
-  readonly isNew: boolean;
   readonly removed: readonly Cells[];
   readonly added: readonly Cells[];
   readonly details?: Details | undefined;
@@ -94,7 +93,6 @@ export function replaceRows(
     file,
     columns,
     index,
-    isNew: table.columns.length === 0,
     removed,
     added,
     details,
@@ -127,7 +125,7 @@ export function moveFile(folder: string, from: string, to: string): Edit[] {
   if (!existsSync(join(folder, from))) throw new UsageError(`${from} is no longer in ${folder}.`);
   if (existsSync(join(folder, to)))
     throw new UsageError(`${to} already exists in ${folder}. Move it away first.`);
-  renameSync(join(folder, from), join(folder, to));
+  movePath(join(folder, from), join(folder, to));
   return [{ kind: 'move', from, to, hash: hashOf(folder, to) }];
 }
 
@@ -135,33 +133,23 @@ function hashOf(folder: string, file: string): string {
   return sha256(readFileSync(join(folder, file)));
 }
 
-/** Takes back edits of rows and files. Changes nothing if someone has changed the same ones since, or if `then` throws. */
-export function revert(folder: string, edits: readonly Edit[], then?: () => void): void {
-  const done: Edit[] = [];
-  try {
-    for (const edit of edits.toReversed()) done.push(...revertOne(folder, edit));
-    then?.();
-  } catch (error) {
-    for (const edit of done.toReversed()) revertOne(folder, edit);
-    throw error;
-  }
-}
-
-function revertOne(folder: string, edit: Edit): Edit[] {
-  if (edit.kind === 'move') {
+/**
+ * Takes back edits of rows and files. Throws `UsageError` if someone has changed the same ones since. A table stays even if it is
+ * empty now, because git can't merge its deletion with new rows.
+ */
+export function revert(folder: string, edits: readonly Edit[]): void {
+  for (const edit of edits.toReversed()) {
+    if (edit.kind === 'rows') editRows(folder, { ...edit, removed: edit.added, added: edit.removed });
+    if (edit.kind !== 'move') continue;
     if (existsSync(join(folder, edit.to)) && hashOf(folder, edit.to) !== edit.hash)
       throw new UsageError(`${edit.to} has changed since. Undo the later change first, or edit the file.`);
-    return moveFile(folder, edit.to, edit.from);
+    moveFile(folder, edit.to, edit.from);
   }
-  if (edit.kind !== 'rows') return [];
-  const inverse = { ...edit, removed: edit.added, added: edit.removed };
-  editRows(folder, inverse);
-  return [inverse];
 }
 
 function editRows(
   folder: string,
-  { file, columns, index, isNew, removed, added }: RowEdit,
+  { file, columns, index, removed, added }: RowEdit,
   leftovers: readonly string[] = [],
 ): void {
   const path = join(folder, file);
@@ -187,10 +175,6 @@ function editRows(
     0,
     ...added.map((row) => ({ cells: table.columns.map((key, at) => row[key || `#${at}`] ?? '') })),
   );
-  if (isNew && rows.length === 0 && removed.length > 0) {
-    rmSync(path);
-    return;
-  }
   // A row needs a cell for each new column.
   writeTable(
     path,

@@ -7,7 +7,7 @@ import { OWNER, ownerName, sameName } from '../../names.ts';
 import { type Book, findStudent } from '../book/book.ts';
 import { misnamedFiles, usableAs } from '../folder/misnamed-files.ts';
 import { type Action, required } from './action.ts';
-import { moveFile, replaceRows, revert } from './edit.ts';
+import { moveFile, replaceRows } from './edit.ts';
 import { reassign } from './reassign.ts';
 
 export const RENAME: Action = {
@@ -69,13 +69,8 @@ export const LOGIN: Action = {
     const { columns } = requireTable(join(book.folder, 'roster.csv'));
     const column = columns.includes('githubusername') ? 'github_username' : 'login';
     const edits = replaceRows(book.folder, 'roster.csv', [], { old: [student], rows: [{ [column]: next }] });
-    try {
-      const rows = [{ old: student.login, new: next }];
-      return [...edits, ...replaceRows(book.folder, 'renames.csv', ['old', 'new'], { rows })];
-    } catch (error) {
-      revert(book.folder, edits);
-      throw error;
-    }
+    const rows = [{ old: student.login, new: next }];
+    return [...edits, ...replaceRows(book.folder, 'renames.csv', ['old', 'new'], { rows })];
   },
 };
 

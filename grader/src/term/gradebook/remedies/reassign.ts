@@ -11,7 +11,7 @@ import { type Question, tanglesOf } from '../tables/people/questions.ts';
 import { answerKey } from '../tables/people/stamped-rows.ts';
 import { SPLIT_NAME_COLUMNS, splitNameIn } from '../tables/people/student-column.ts';
 import type { Author } from './action.ts';
-import { type Edit, replaceRows, revert } from './edit.ts';
+import { type Edit, replaceRows } from './edit.ts';
 
 const ROW = /^\w+\.(csv|xlsx), row \d+$/;
 
@@ -44,14 +44,7 @@ export function reassign(book: Book, old: string, next: string, author: Author):
       throw new UsageError(`For ${question.name}, --new must be ${question.answers.join(' or ')}.`);
     return { question, login };
   });
-  const edits: Edit[] = [];
-  try {
-    for (const edit of editsFor(book, answers, author)) edits.push(...edit());
-    return edits;
-  } catch (error) {
-    revert(book.folder, edits);
-    throw error;
-  }
+  return editsFor(book, answers, author);
 }
 
 interface Answer {
@@ -59,22 +52,20 @@ interface Answer {
   readonly login: string;
 }
 
-function editsFor(book: Book, answers: readonly Answer[], { by, at }: Author): (() => Edit[])[] {
+function editsFor(book: Book, answers: readonly Answer[], { by, at }: Author): Edit[] {
   const { folder, course, enrollment } = book;
   const changes = answers
     .flatMap(({ question, login }) =>
       question.rows.map((row) => ({ row, cells: cellsFor(enrollment.ids, row, login) })),
     )
     .filter(({ cells }) => Object.keys(cells).length > 0);
-  const ofTables = [...groupBy(changes, ({ row }) => row.file)].map(
-    ([file, own]) =>
-      () =>
-        replaceRows(folder, file, [], {
-          old: own.map(({ row }) => row),
-          rows: own.map(({ cells }) => cells),
-          // The result of an entered commit must not stay with its earlier owner.
-          details: file === 'submissions.csv' ? { result: 'none' } : undefined,
-        }),
+  const ofTables = [...groupBy(changes, ({ row }) => row.file)].flatMap(([file, own]) =>
+    replaceRows(folder, file, [], {
+      old: own.map(({ row }) => row),
+      rows: own.map(({ cells }) => cells),
+      // The result of an entered commit must not stay with its earlier owner.
+      details: file === 'submissions.csv' ? { result: 'none' } : undefined,
+    }),
   );
   const rows = answers.flatMap(({ question: { entry, name, answers: logins }, login }) =>
     entry === undefined
@@ -88,7 +79,7 @@ function editsFor(book: Book, answers: readonly Answer[], { by, at }: Author): (
           at,
         },
   );
-  return [...ofTables, () => replaceRows(folder, 'confirmations.csv', CONFIRMATION_COLUMNS, { rows })];
+  return [...ofTables, ...replaceRows(folder, 'confirmations.csv', CONFIRMATION_COLUMNS, { rows })];
 }
 
 /** The cells that must change so that a row points only to this student. */

@@ -8,10 +8,7 @@ import { formatScores, parseResultFile, resultFilesIn } from './result-file.ts';
 
 const PROGRESS_INTERVAL = 1000;
 
-/**
- * Splits each complete result into its scores and a compressed original, and returns their number. The original is written
- * first, and both forms can be read, so a migration can be killed and repeated at any time.
- */
+/** Splits each complete result into its scores and a compressed original, and returns their number. */
 export function migrateResults(folder: string): number {
   let count = 0;
   for (const path of resultFilesIn(join(folder, 'results'))) {

@@ -1,14 +1,13 @@
-import { existsSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ValidationErrors } from '../../../files/csv.ts';
 import { writeJson } from '../../../files/json.ts';
-import { withLockSync } from '../../../files/lock.ts';
 import { writeFile } from '../../../files/write.ts';
 import { WRITTEN_FILE } from '../../../files/written.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { FORMAT, FORMAT_FILE, hasCurrentFormat, isArchive } from '../folder/folder-format.ts';
+import { isChanging, JOURNAL, withJournal } from '../folder/journal.ts';
 import { CRON_LOG, EXPORTS } from '../folder/output.ts';
-import { TERM_RECORD } from '../folder/term-record.ts';
 import { snapshotLines } from '../results/inherited.ts';
 import { migrateResults } from '../results/migrate.ts';
 import { DECIDED_TABLES, readDecidedTable, tablesIn } from './decided.ts';
@@ -29,43 +28,29 @@ const GIT_SETTINGS: Readonly<Record<string, readonly string[]>> = {
       (file) => `/${file} merge=union`,
     ),
   ],
-  '.gitignore': ['/*.lock', '*.scratch', '/report/', `/${EXPORTS}/`, `/${CRON_LOG}`],
+  '.gitignore': ['/*.lock', '*.scratch', '/report/', `/${EXPORTS}/`, `/${CRON_LOG}`, `/${JOURNAL}/`],
 };
-
-/** The folders that this process is changing. */
-const locked = new Set<string>();
 
 /**
  * The only way to change a private folder: waits until no other command changes it, upgrades it, notes its course and roster, and runs `work`.
+ * If that throws or is killed, all of it is undone, provided that it uses `writeFile`, `movePath` and `deletePath`.
  * Read the data that a change depends on within `work`. Calls can be nested.
  * Throws `UsageError` for an archive, and for a folder of a newer release.
  */
 export function changeFolder<T>(folder: string, work: () => T): T {
-  const real = realpathSync(folder);
-  if (locked.has(real)) return work();
+  if (isChanging(folder)) return withJournal(folder, work);
   if (isArchive(folder)) {
     throw new UsageError(
       `${folder} is an archive, which is never changed. To continue the term, copy the folder and delete SHA256SUMS in the copy.`,
     );
   }
-  return withLockSync(join(folder, '.change.lock'), () => {
-    const added = [FORMAT_FILE, HISTORY_FILE, TERM_RECORD, ...Object.keys(GIT_SETTINGS)]
-      .map((name) => join(folder, name))
-      .filter((path) => !existsSync(path));
-    locked.add(real);
-    try {
-      if (!hasCurrentFormat(folder)) upgrade(folder);
-      for (const [name, lines] of Object.entries(GIT_SETTINGS)) addLines(join(folder, name), lines);
-      noteCourse(folder);
-      noteRoster(folder);
-      return work();
-    } catch (error) {
-      // A refused change adds no files.
-      for (const path of added) rmSync(path, { force: true });
-      throw error;
-    } finally {
-      locked.delete(real);
-    }
+  return withJournal(folder, () => {
+    // Git must ignore the journal before it has personal data.
+    for (const [name, lines] of Object.entries(GIT_SETTINGS)) addLines(join(folder, name), lines);
+    if (!hasCurrentFormat(folder)) upgrade(folder);
+    noteCourse(folder);
+    noteRoster(folder);
+    return work();
   });
 }
 
@@ -77,7 +62,6 @@ export function upgradeFolder(folder: string): void {
   });
 }
 
-/** The version is written last, so that the next command continues an upgrade that was killed. */
 function upgrade(folder: string): void {
   keepReleasedCourse(folder);
   migrateResults(folder);

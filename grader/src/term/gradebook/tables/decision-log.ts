@@ -3,7 +3,7 @@
  * table with different columns. Lines can be in any order and can repeat.
  */
 import { randomBytes } from 'node:crypto';
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { parseValidJson } from '../../../files/json.ts';
@@ -128,8 +128,8 @@ export function readLog(folder: string): DecisionLog {
   return last.log;
 }
 
-/** Appends lines, unless `check` then throws. Call it within `changeFolder`. */
-export function appendToLog(folder: string, given: readonly NewLine[], check: () => void): LogLine[] {
+/** Call it within `changeFolder`. */
+export function appendToLog(folder: string, given: readonly NewLine[]): LogLine[] {
   const path = join(folder, LOG_FILE);
   const { lines } = readLog(folder);
   const known = new Set(lines.flatMap((line) => line.after));
@@ -141,13 +141,6 @@ export function appendToLog(folder: string, given: readonly NewLine[], check: ()
   });
   const old = textOf(path);
   if (added.length > 0) writeFile(path, old.replace(/[^\n]$/, '$&\n') + formatLog(added));
-  try {
-    check();
-  } catch (error) {
-    if (old === '') rmSync(path, { force: true });
-    else writeFile(path, old);
-    throw error;
-  }
   return added;
 }
 

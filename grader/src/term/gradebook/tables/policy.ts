@@ -15,6 +15,7 @@ import { formatJson, writeJson } from '../../../files/json.ts';
 import { readText } from '../../../files/text.ts';
 import { UsageError, unlessInvalid } from '../../../usage-error.ts';
 import { COURSE_ID_FILE, readCourseId } from '../folder/course-id.ts';
+import { undoInterruptedChange } from '../folder/journal.ts';
 import { readTermRecord, SYNTHETIC_MARKER, TERM_RECORD, writeTermRecord } from '../folder/term-record.ts';
 import { readReleases } from './releases.ts';
 import { readSubmissions, type SubmissionRow } from './submissions.ts';
@@ -32,6 +33,8 @@ export interface Policy {
 
 /** Reads the policy for a private folder. Throws `UsageError` if it is invalid, has no dates, or can't be that of the term. */
 export function readPolicy(folder: string): Policy {
+  // The report's server outlives other commands, and each of its requests starts here.
+  undoInterruptedChange(folder);
   const own = ownPolicyFile(folder);
   // Stored rules aren't compared with today's labs, so that an old term always opens.
   if (own !== undefined) return policyOf(readText(own, 'json'), own);
