@@ -5,6 +5,7 @@ export function buildPages(): Promise<BuiltFile[]> {
   return Promise.all([
     buildScript('picture.html', 'grader/src/feedback/viewer/failure-page/browser/main.tsx').then(asPage),
     buildScript('stepper.html', 'grader/src/feedback/viewer/stepper/browser/main.tsx').then(asPage),
+    buildScript('report.js', 'grader/src/term/pages/browser/main.ts'),
     buildScript('exam.js', 'grader/src/term/exam/room/browser/main.ts'),
   ]);
 }

@@ -54,6 +54,13 @@ export function systemFault(error: unknown): string | undefined {
   return `Can't ${what} ${typeof path === 'string' ? plainText(path) : 'a file'}: ${REASONS[code] ?? 'unknown system error'} (${code}).${advice}`;
 }
 
+/** The cause of a system error in plain words, with its path. Returns `undefined` for any other error. */
+export function systemReason(error: unknown): string | undefined {
+  const { code, path } = Object(error);
+  const reason = REASONS[code];
+  return reason && typeof path === 'string' ? `${reason} (${plainText(path)})` : reason;
+}
+
 /** Without free file descriptors, esbuild and execa leave the error of a new process unhandled. */
 export function exitIfOutOfDescriptors(error: NodeJS.ErrnoException): void {
   if (error?.code !== 'EMFILE' && error?.code !== 'ENFILE') return;

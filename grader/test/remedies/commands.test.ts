@@ -164,7 +164,7 @@ describe('enter', () => {
   it('makes the same offer on the pages', () => {
     const folder = group();
     const desk = new Desk(folder).send({ action: 'extension', until: '2020-03-20T12:00' });
-    expect(desk.takeActivity().message).toContain('keep their deadline: bob');
+    expect(desk.last.message).toContain('keep their deadline: bob');
     const page = siteOf(termIn(folder), '', { isServed: true }).get('submissions/lab3-north.html')();
     expect(page).toContain('Extend it for the whole group</button>');
   });
@@ -260,8 +260,7 @@ describe('a form', () => {
     );
     /** Returns the function that undoes it. */
     const send = (action: string, fields: Record<string, string>) => {
-      history.submit(action, new URLSearchParams({ lab: 'lab3', ...fields }));
-      const [{ id }] = history.takeActivity().changes;
+      const { id } = history.submit(action, new URLSearchParams({ lab: 'lab3', ...fields })).change;
       return () => history.submit('undo', new URLSearchParams({ change: id }));
     };
     const expectRefusal = (act: () => unknown, message: string) => {

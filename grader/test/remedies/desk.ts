@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describeScores } from '../../src/term/gradebook/remedies/preview.ts';
-import { type Grade, UndoLog } from '../../src/term/report/undo-log.ts';
+import { type Grade, type Result, UndoLog } from '../../src/term/report/undo-log.ts';
 import { resultFiles } from '../gradebook/folders.ts';
 import { A, B, findingsIn, LATE, ON_TIME, roster, rows, termIn } from './cases.ts';
 
@@ -42,15 +42,23 @@ export const forms: fc.Arbitrary<Form> = fc
 
 /** An assistant at the served pages. */
 export class Desk extends UndoLog {
+  /** Newest first, as the script of a tab lists them. */
+  changes: Result['change'][] = [];
+  last: Result = {};
+
   constructor(folder: string, by = 'ta', grade: Grade = async () => true) {
     super(folder, () => termIn(folder).book, by, grade);
   }
 
   send(...all: Form[]): this {
-    for (const { action, ...fields } of all)
-      if (action === 'undo')
-        this.submit(action, new URLSearchParams({ change: this.takeActivity().changes[0]?.id }));
-      else this.submit(action, new URLSearchParams({ lab: 'lab3', owner: 'ada', reason: 'why', ...fields }));
+    for (const { action, ...fields } of all) {
+      const form =
+        action === 'undo'
+          ? { change: this.changes[0]?.id }
+          : { lab: 'lab3', owner: 'ada', reason: 'why', ...fields };
+      this.last = this.submit(action, new URLSearchParams(form));
+      this.changes = [this.last.change, ...this.changes].filter((one) => one && one.id !== this.last.undone);
+    }
     return this;
   }
 }

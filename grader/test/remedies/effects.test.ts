@@ -162,13 +162,13 @@ describe('a button', () => {
   it('shows the lines of its command, and those of undoing it', async () => {
     const folder = pair();
     const desk = new Desk(folder).send({ action: 'extension', until: '2020-02-20T12:00' });
-    const activity = desk.takeActivity();
-    const [{ effects }] = activity.changes;
+    const activity = { ...desk.activity, ...desk.last };
+    const { effects } = activity.change;
     const stdout = await decide(pair(), 'enter extension --student ada --until 2020-02-20T12:00');
     expect(effects).toEqual(stdout.split('\nThe other members')[0].split('\n'));
     const page = siteOf(termIn(folder), '', { isServed: true, activity }).get('index.html')();
     expect(page).toContain('ada, lab3: score 80 points, 1 day charged → 80 points');
-    expect(desk.send(UNDO).takeActivity().message).toContain('score 80 points → 80 points, 1 day charged');
+    expect(desk.send(UNDO).last.message).toContain('score 80 points → 80 points, 1 day charged');
   });
 });
 

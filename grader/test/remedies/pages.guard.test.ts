@@ -35,10 +35,10 @@ const opened = (files: FileContents, path: string, use: (folder: string) => Prom
     await use(folder);
   });
 
-async function send(form, typed: Record<string, string> = TYPED) {
+async function send(form, typed: Record<string, string> = TYPED, isRefused = false) {
   for (const input of await form.locator('input[required]').all())
     await input.fill(typed[await input.getAttribute('name')]);
-  await Promise.all([page.waitForEvent('load'), form.locator('button').click()]);
+  await Promise.all([isRefused || page.waitForEvent('load'), form.locator('button').click()]);
 }
 const formOf = (label: string) =>
   page.locator('form', { has: page.locator(`button:text-is("${label}")`) }).first();
@@ -110,12 +110,12 @@ const GROUP = {
 
 it('enters decisions for a group, shows errors beside what was typed, and lists notes only there', () =>
   opened(GROUP, 'submissions/lab3-north.html', async () => {
-    const enter = async (label: string, typed = TYPED) => {
+    const enter = async (label: string, typed = TYPED, isRefused = false) => {
       if (!(await formOf(label).isVisible())) await page.locator('.enter summary').click();
-      await send(formOf(label), typed);
+      await send(formOf(label), typed, isRefused);
     };
     const outcome = () => page.locator('.change span').first().textContent();
-    await enter('Grant an extension', { ...TYPED, until: '2019-02-09T12:00' });
+    await enter('Grant an extension', { ...TYPED, until: '2019-02-09T12:00' }, true);
     expect(await page.getByRole('alert').textContent()).toContain('has no effect');
     expect(await formOf('Grant an extension').getByLabel('Reason').inputValue()).toBe(TYPED.reason);
     await enter('Grant an extension');

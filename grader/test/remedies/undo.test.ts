@@ -62,7 +62,7 @@ it('restores the state before each decision, and only appends to the log', () =>
       const states = [stateOf(folder, 'ada')];
       for (const form of all) {
         await desk.send({ ...form, owner: 'ada' }).grading;
-        states[desk.takeActivity().changes.length] = stateOf(folder, 'ada');
+        states[desk.changes.length] = stateOf(folder, 'ada');
       }
       const { lines } = termIn(folder).book.log;
       for (const state of states.toReversed().slice(1)) {

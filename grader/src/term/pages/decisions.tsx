@@ -157,7 +157,7 @@ function EntryForms({
     );
   const dated = submissions.filter(({ at }) => at !== undefined).toReversed();
   return (
-    <details class="enter" open={view.activity?.refused?.form.get('lab') === lab}>
+    <details class="enter">
       <summary>
         {labName(lab)}: enter an extension, exemption, resit, choice, time or repository for {plainText(name)}
       </summary>

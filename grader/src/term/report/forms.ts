@@ -61,7 +61,7 @@ export function approve(book: Book, form: URLSearchParams, { by, at, key }: Auth
   const values = { basis: field('basis') };
   if (values.basis && !(key && isRecorded(book, key))) {
     const { work } = subjectsOf(book, { name: owner, lab });
-    requireCurrent(work, work.members, { type: 'approve', values }, by);
+    requireCurrent(work, work.members, { type: 'approve', values });
   }
   const attendees = logins.map((login) => ({ login, commit: field(`commit-${login}`) }));
   const { rows } = recordAttempt(book, attendees, { lab, kind, reason: field('comment'), by, at }, key);

@@ -1,7 +1,10 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { extname, join, sep } from 'node:path';
+import { h } from 'preact';
+import { render } from 'preact-render-to-string';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { type Answer, type LocalServer, serveLocally } from '../../feedback/viewer/page/local-server.ts';
+import { WANTS_REPLY } from '../../feedback/viewer/page/reply.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { UsageError } from '../../usage-error.ts';
 import { openRoom } from '../exam/room/room.ts';
@@ -9,11 +12,12 @@ import { openBook } from '../gradebook/book/book.ts';
 import { rememberResults } from '../gradebook/results/results.ts';
 import { readPolicy } from '../gradebook/tables/policy.ts';
 import { termOf } from '../gradebook/term.ts';
-import type { Activity } from '../pages/frame/activity.tsx';
+import { ChangeLine } from '../pages/frame/activity.tsx';
 import { workPath } from '../pages/frame/site-view.tsx';
 import { type SiteOptions, siteOf } from '../pages/site.ts';
+import { refusalOf, replyWith } from '../replies.ts';
 import { fieldOf } from './forms.ts';
-import { type Grade, UndoLog } from './undo-log.ts';
+import { type Grade, type Result, UndoLog } from './undo-log.ts';
 
 interface ServeOptions extends Pick<SiteOptions, 'repositoryUrl' | 'given'> {
   /** The private folder. */
@@ -69,34 +73,36 @@ export async function serveReport({
   const room = await openRoom({ read: () => termOf(read().book), by, sandbox });
   const history = new UndoLog(folder, () => read().book, by, grade);
 
-  const page = (name: string, refused?: Activity['refused']): Answer | undefined => {
+  const page = (name: string, result: Result = {}): Answer | undefined => {
     const { book, policyText } = read();
     if (!name.endsWith('.html')) return undefined;
-    const activity = { ...history.takeActivity(), ...(refused && { refused }) };
-    const render = siteOf(termOf(book), policyText, { ...options, activity }).get(name);
-    return render && { type: TYPES['.html'] ?? '', body: render(), status: refused ? 400 : 200 };
+    const activity = { ...history.activity, ...result };
+    const body = siteOf(termOf(book), policyText, { ...options, activity }).get(name)?.();
+    return body === undefined ? undefined : { type: TYPES['.html'] ?? '', body };
   };
 
-  /** A form goes to its own page, which then shows the change or the error. */
   const submit = (name: string, form: URLSearchParams): Answer | undefined => {
     const next = ROUTES.get(name)?.({ lab: fieldOf(form, 'lab'), owner: fieldOf(form, 'owner') });
     if (next === undefined && !form.has('action')) return undefined;
-    try {
-      history.submit(next === undefined ? fieldOf(form, 'action') : name, form);
-      return { location: `report/${next ?? encodeURI(name)}` };
-    } catch (error) {
-      if (!(error instanceof UsageError) || next !== undefined) throw error;
-      return page(name, { error: error.message, form });
-    }
+    const result = history.submit(next === undefined ? fieldOf(form, 'action') : name, form);
+    if (next !== undefined) return { location: `report/${next}` };
+    if (!form.has(WANTS_REPLY)) return page(name, result) ?? { location: 'report/index.html' };
+    if (result.isIdle) throw new UsageError(`${result.message} Reload the page to see it.`);
+    const { change } = result;
+    return replyWith({ ...result, change: change && { id: change.id, html: render(h(ChangeLine, change)) } });
   };
 
-  const answer = async (path: string, form?: URLSearchParams): Promise<Answer | undefined> => {
+  const route = async (path: string, form?: URLSearchParams): Promise<Answer | undefined> => {
     if (path === '') return { location: 'report/index.html' };
     if (path.startsWith('exam/')) return room.answer(path.slice('exam/'.length), form);
     const name = path.startsWith('report/') ? path.slice('report/'.length) : undefined;
     if (name === undefined) return form === undefined ? fileIn(folder, path) : undefined;
     return form === undefined ? page(name) : submit(name, form);
   };
+  const answer: typeof route = (path, form) =>
+    route(path, form).catch((error: unknown) => {
+      throw form === undefined ? error : new UsageError(refusalOf(error));
+    });
   const server = await serveLocally({ answer, connect: room.connect }).catch(async (error: unknown) => {
     await room.close();
     throw error;

@@ -8,12 +8,21 @@ import type { Step } from '../gradebook/remedies/action.ts';
 import { canUndo, needsGrading, perform, undo } from '../gradebook/remedies/actions.ts';
 import type { Edit } from '../gradebook/remedies/edit.ts';
 import { groupExtension } from '../gradebook/remedies/favors.ts';
+import { isRepeated } from '../gradebook/remedies/repeats.ts';
+import { requireShownRelease } from '../gradebook/remedies/shown-release.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
 import type { Activity, Change } from '../pages/frame/activity.tsx';
+import { refusalOf } from '../replies.ts';
 import { approve, fieldOf, requireKnownPath, stepOf } from './forms.ts';
 
 /** Grades a lab, or only the work of one student or group. Resolves to whether everything has a final result. */
 export type Grade = (lab: string, name: string | undefined) => Promise<boolean>;
+
+const ALREADY_RECORDED: Result = {
+  message: 'Nothing was changed: this is already recorded or settled.',
+  isIdle: true,
+};
+const ALREADY_UNDONE = 'Nothing was changed: this is already undone.';
 
 interface Done extends Change {
   readonly step: Step | undefined;
@@ -21,17 +30,28 @@ interface Done extends Change {
   readonly edits: readonly Edit[];
 }
 
-/** Carries out the forms of one server, and remembers their changes so that they can be undone. */
+/** What a form did. */
+export interface Result {
+  readonly change?: Change | undefined;
+  readonly message?: string | undefined;
+  /** The folder already had this state, so nothing that was typed is recorded. */
+  readonly isIdle?: true;
+  /** The id of the change that it took back. */
+  readonly undone?: string;
+  /** The id of the grading that it started. */
+  readonly task?: string | undefined;
+}
+
+/** Carries out the forms of one server, and remembers their changes so that they can be undone. It doesn't know which tab sent which. */
 export class UndoLog {
   readonly #id = randomUUID();
   readonly #folder: string;
   readonly #read: () => Book;
   readonly #by: string;
   readonly #grade: Grade;
-  readonly #sent = new Set<string>();
-  /** Newest first. */
-  #done: readonly Done[] = [];
-  #message: string | undefined;
+  readonly #sent = new Map<string, Result>();
+  readonly #done = new Map<string, Done>();
+  readonly #failures = new Map<string, string>();
   #waitingCount = 0;
   #grading: Promise<void> = Promise.resolve();
 
@@ -47,74 +67,75 @@ export class UndoLog {
     return this.#grading;
   }
 
-  /** For the next page. A message is shown once. */
-  takeActivity(): Activity {
-    const message = this.#message;
-    this.#message = undefined;
-    return { changes: this.#done, message, isGrading: this.#waitingCount > 0 };
+  get activity(): Activity {
+    return { server: this.#id, isGrading: this.#waitingCount > 0, failures: this.#failures };
   }
 
   /** Throws `UsageError` and changes nothing if the form is invalid. A form that is sent again changes nothing. */
-  submit(action: string, form: URLSearchParams): void {
+  submit(action: string, form: URLSearchParams): Result {
     const key = JSON.stringify([fieldOf(form, 'form') || this.#id, action, [...form]]);
-    if (this.#sent.has(key)) return;
-    changeFolder(this.#folder, () =>
+    const sent = this.#sent.get(key);
+    if (sent?.change && !this.#done.has(sent.change.id)) return { message: ALREADY_UNDONE };
+    if (sent !== undefined) return sent;
+    const result = changeFolder(this.#folder, () =>
       action === 'undo' ? this.#undo(fieldOf(form, 'change')) : this.#take(action, form, key),
     );
-    if (form.has('form')) this.#sent.add(key);
+    if (form.has('form')) this.#sent.set(key, result);
+    return result;
   }
 
-  #take(action: string, form: URLSearchParams, key: string): void {
+  #take(action: string, form: URLSearchParams, key: string): Result {
     const author = { by: this.#by, at: now(), key };
     const step = action === 'approve' ? undefined : stepOf(action, form);
     if (step?.type === 'submission') requireKnownPath(this.#read(), step);
+    // Unlike a command, a form is also outdated by its own author's decisions: they came from another tab.
+    if (step?.values.basis && isRepeated(this.#read(), step)) return ALREADY_RECORDED;
+    if (step?.type === 'release') requireShownRelease(this.#read(), step.lab, fieldOf(form, 'shown'));
     const subject = { name: fieldOf(form, 'owner'), lab: fieldOf(form, 'lab') };
     const take = (): readonly Edit[] =>
       step ? perform(this.#folder, this.#read, step, author) : approve(this.#read(), form, author);
     const { result: edits, book, lines } = withEffects(this.#folder, this.#read, subject, take);
-    const isGrading = step !== undefined && needsGrading(book, step);
-    if (isGrading) this.#gradeAfter(step);
-    if (edits.length === 0) {
-      if (!isGrading) this.#message = 'Nothing was changed: this is already recorded or settled.';
-      return;
-    }
-    if (step?.type === 'extension') this.#message = groupExtension(book, step)?.text;
+    const task = step && needsGrading(book, step) ? this.#gradeAfter(step) : undefined;
+    if (edits.length === 0) return task ? { task } : ALREADY_RECORDED;
+    let message: string | undefined;
+    if (step?.type === 'extension') message = groupExtension(book, step)?.text;
     if (step?.type === 'release')
-      this.#message = `Released, but students don't see it yet. \`${commandLine('deadline')}\` publishes it.`;
+      message = `Released, but students don't see it yet. \`${commandLine('deadline')}\` publishes it.`;
     const about = [subject.name, subject.lab && labName(subject.lab)].filter(Boolean).join(', ');
     const text = `${about && `${about}: `}${step?.label ?? 'Record the attempt'}`;
-    const done = { id: randomUUID(), text, effects: lines, canUndo: canUndo(edits), step, subject, edits };
-    this.#done = [done, ...this.#done];
+    const change = { id: randomUUID(), text, effects: lines, canUndo: canUndo(edits) };
+    this.#done.set(change.id, { ...change, step, subject, edits });
+    return { change, message, task };
   }
 
-  #undo(id: string): void {
-    const done = this.#done.find((one) => one.id === id && one.canUndo);
-    if (done === undefined) {
-      this.#message = 'Nothing was changed: this is already undone.';
-      return;
-    }
-    const { lines } = withEffects(this.#folder, this.#read, done.subject, () =>
-      undo(this.#folder, this.#read, done.edits, { by: this.#by, at: now() }),
+  #undo(id: string): Result {
+    const done = this.#done.get(id);
+    if (!done?.canUndo) return { message: ALREADY_UNDONE, undone: id };
+    const { step, subject, edits, text } = done;
+    const { lines } = withEffects(this.#folder, this.#read, subject, () =>
+      undo(this.#folder, this.#read, edits, { by: this.#by, at: now() }),
     );
-    this.#done = this.#done.filter((one) => one !== done);
-    this.#message = [`Undone: ${done.text}`, ...lines].join('\n');
+    this.#done.delete(id);
     // Grading that is under way can still replace the result of a plain folder.
-    if (done.step && (this.#waitingCount > 0 || needsGrading(this.#read(), done.step)))
-      this.#gradeAfter(done.step);
+    const isGrading = step && (this.#waitingCount > 0 || needsGrading(this.#read(), step));
+    const task = isGrading ? this.#gradeAfter(step) : undefined;
+    return { message: [`Undone: ${text}`, ...lines].join('\n'), undone: id, task };
   }
 
-  /** Grading takes long, so it runs in the background, one batch at a time. */
-  #gradeAfter(step: Step): void {
+  /** Grading takes long, so it runs in the background, one batch at a time. Returns the id of this task. */
+  #gradeAfter(step: Step): string {
+    const task = randomUUID();
     this.#waitingCount++;
     this.#grading = this.#grading.then(async () => {
       try {
         if (needsGrading(this.#read(), step) && !(await this.#grade(step.lab, step.name || undefined)))
-          this.#message = 'Some work has no final result. The terminal of this server says why.';
+          this.#failures.set(task, 'Some work has no final result. The terminal of this server says why.');
       } catch (error) {
-        this.#message = `Grading failed: ${error instanceof Error ? error.message : String(error)}`;
+        this.#failures.set(task, `Grading failed. ${refusalOf(error)}`);
       } finally {
         this.#waitingCount--;
       }
     });
+    return task;
   }
 }

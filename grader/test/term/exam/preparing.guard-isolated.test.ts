@@ -235,7 +235,7 @@ it.each(['new', 'discarded in another tab'])(
 );
 
 it.each(['failed', 'absent'])(
-  'starts blank after a colleague’s "%s", and keeps the new questions until their outcome is recorded',
+  'keeps a draft after a colleague’s "%s" until a new attempt starts, and keeps the new questions until their outcome is recorded',
   async (outcome) => {
     poolOf.mockImplementation(searchBySeed);
     const folder = makeTerm();
@@ -252,6 +252,10 @@ it.each(['failed', 'absent'])(
     await first.take({ type: 'mark', id: first.entry.id, mark: 'wrong' }, () => {});
     first.save(() => ({ comment: 'Read it again' }));
     record(first, 'Tom');
+    expect(room().sit().draft.comment).toBe('Read it again');
+    await room()
+      .sit()
+      .take({ type: 'discard' }, () => {});
     const questions = await room().prepare();
     const session = await room().begin();
     expect(await room().prepare(2)).toEqual(questions);
@@ -293,6 +297,9 @@ it.each(['', 'later'])(
     await session.take({ type: 'mark', id, mark: 'partly' }, () => {});
     session.save(() => ({ note: 'earlier' }));
     recordOutcome(...asTom(), session.agenda, new URLSearchParams({ outcome: 'absent' }));
+    await room()
+      .sit()
+      .take({ type: 'discard' }, () => {});
     const reloaded = note === '' ? room().sit() : await room().begin();
     reloaded.save(() => ({ note }));
     undoOutcome(...asTom(), reloaded.sitting.examinee.attempts[0].id);

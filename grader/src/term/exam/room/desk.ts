@@ -1,6 +1,7 @@
 /** One tab of an examiner, and the student's window that belongs to it. */
 import type { WebSocket } from 'ws';
 import { parseValidJson } from '../../../files/json.ts';
+import { refusalOf } from '../../replies.ts';
 import { examinerParts } from './examiner.tsx';
 import { Action, type News, StudentAction } from './messages.ts';
 import type { Session } from './session.ts';
@@ -32,11 +33,14 @@ export class Desk {
       const isExaminer = socket === this.#examiner;
       const action = parseValidJson<Action>(String(data), isExaminer ? Action : StudentAction);
       if (action === undefined || !this.#windows.has(socket)) return;
-      this.#error = undefined;
+      // An error stays until the examiner does something else. That of a text stays until the text is saved.
+      const hasUnsaved = Object.keys(this.#session?.unsaved ?? {}).length > 0;
+      if (isExaminer && (hasUnsaved ? action.type === 'enter' : action.type !== 'view'))
+        this.#error = undefined;
       this.#session
         ?.take(action, () => this.#update(action, socket))
         .catch((error: unknown) => {
-          this.#error = error instanceof Error ? error.message : String(error);
+          this.#error = refusalOf(error);
           this.#update();
         });
     });
@@ -56,6 +60,7 @@ export class Desk {
       // Only the seconds since the last action are lost, and no page is left to say so.
     }
     this.#examiner = undefined;
+    this.#error = undefined;
     this.#session = undefined;
   }
 
@@ -66,6 +71,8 @@ export class Desk {
     // These come with each key and scroll, and change nothing else.
     const keepsStage = action?.type === 'view' || action?.type === 'enter';
     const shown = keepsStage ? undefined : session?.shown;
+    const seen = session?.sitting.seen;
+    const saved = seen && { note: seen.get('note') ?? '', comment: seen.get('comment') ?? '' };
     for (const [socket, old] of this.#windows) {
       const isExaminer = socket === this.#examiner;
       const parts = {
@@ -77,7 +84,7 @@ export class Desk {
       const news: News = {
         parts: Object.fromEntries(Object.entries(parts).filter(([id, html]) => old.parts?.[id] !== html)),
         view: hasView ? undefined : view,
-        ...(isExaminer && { seconds: session?.seconds, isStale: action?.type === 'discard' }),
+        ...(isExaminer && { seconds: session?.seconds, saved, isStale: action?.type === 'discard' }),
       };
       socket.send(JSON.stringify(news));
     }

@@ -1,15 +1,16 @@
 /**
  * What an examiner has entered during an exam. It is saved after each change.
  *
- * A draft belongs to one attempt, and ends when any examiner records an outcome. But if its own outcome was refused for that reason, it
- * stays until its examiner records or discards it. Otherwise the next draft keeps it, and it is back if that outcome is undone.
+ * A draft belongs to one attempt, and ends with its own outcome. If a colleague records one first, it stays until its examiner records it as
+ * another attempt, or starts a new one. The new draft then keeps it, and it is back if that outcome is undone.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { sha256 } from '../../../files/hash.ts';
 import { writeJson } from '../../../files/json.ts';
+import { UsageError } from '../../../usage-error.ts';
 import { changeFolder } from '../../gradebook/tables/change.ts';
-import { type Draft, draftFolder, readDraftFile, restored, SCHEMA } from '../saved-drafts.ts';
+import { type Draft, draftFolder, isBegun, readDraftFile, restored, SCHEMA } from '../saved-drafts.ts';
 import type { Examinee } from './queue.ts';
 
 export const BLANK = { seconds: 0, answers: {}, note: '', comment: '', outcome: '' } as const;
@@ -22,6 +23,33 @@ export interface Sitting {
   readonly examinee: Examinee;
   /** The ids of the attempts that the examiner's page shows. By default, all. */
   readonly shown?: readonly string[];
+  /** The entries of the draft that the examiner's page was loaded with, or has made. A program has no page. */
+  readonly seen?: Entries | undefined;
+}
+
+/** What a draft adds to the record: the note, the comment, and each question's mark and hints by its id. None is empty. */
+export type Entries = Map<string, string>;
+
+export const UNSEEN = 'This exam was changed in another tab. Reload this page: your text stays.';
+
+export function entriesOf({ note, comment, answers }: Draft): Entries {
+  const marks = Object.entries(answers).map(
+    ([id, { mark = '', hints }]) => [id, mark + hints.join()] as const,
+  );
+  return new Map(
+    [['note', note] as const, ['comment', comment] as const, ...marks].filter(([, text]) => text),
+  );
+}
+
+/** The names of the entries that differ. */
+export function differences(a: Entries, b: Entries): string[] {
+  return [...new Set([...a.keys(), ...b.keys()])].filter((name) => a.get(name) !== b.get(name));
+}
+
+/** Throws `UsageError` if the page hasn't seen these entries of the draft. By default, all. */
+export function requireSeen({ seen }: Sitting, draft: Draft, names?: readonly string[]): void {
+  if (seen && differences(seen, entriesOf(draft)).some((name) => names?.includes(name) ?? true))
+    throw new UsageError(`Not saved. ${UNSEEN}`);
 }
 
 export function readDraft(sitting: Sitting): Draft {
@@ -30,9 +58,8 @@ export function readDraft(sitting: Sitting): Draft {
   const saved = existsSync(file) ? readDraftFile(file) : undefined;
   const blank: Draft = { schema: SCHEMA, by: sitting.by, known, ...BLANK };
   if (saved === undefined || known.includes(saved.recordedAs ?? '')) return blank;
-  if (saved.isRefused || !isOvertaken(saved, sitting)) return restored(saved, sitting.examinee.attempts);
-  const { overtaken = [], ...ended } = saved;
-  return { ...blank, overtaken: [...overtaken, ended] };
+  if (isBegun(saved) || !isOvertaken(saved, sitting)) return restored(saved, sitting.examinee.attempts);
+  return { ...blank, overtaken: saved.overtaken };
 }
 
 /** Whether the examiner's page shows an outcome that was recorded after the draft began. */

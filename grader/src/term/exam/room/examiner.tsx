@@ -1,5 +1,4 @@
 /** The examiner's page: the questions on the left, the grade report or the student's view in the middle, and the key on the right. */
-import { randomUUID } from 'node:crypto';
 import type { JSX } from 'preact';
 import { render } from 'preact-render-to-string';
 import { labName } from '../../../course/policy/lab-id.ts';
@@ -14,12 +13,12 @@ import { MARKS, ORAL_KINDS } from '../../gradebook/tables/attempts.ts';
 import { groupBy } from '../../lookup.ts';
 import { commitOf } from '../draw.ts';
 import { formatTopic, Key } from '../question-view.tsx';
-import { isBegun } from '../saved-drafts.ts';
-import { isOvertaken, readDraft, type Sitting } from './drafts.ts';
+import { type Draft, isBegun } from '../saved-drafts.ts';
+import { differences, entriesOf, isOvertaken, type Sitting, UNSEEN } from './drafts.ts';
 import type { Action } from './messages.ts';
 import { renderRoom } from './page.tsx';
 import { type Agenda, type Entry, needsQuestions, replayOf } from './queue.ts';
-import { AttemptView, EffectLines, pathOf, SERVER_GONE, WindowLink } from './queue-page.tsx';
+import { AttemptView, pathOf, SERVER_GONE, WindowLink } from './queue-page.tsx';
 import type { Session } from './session.ts';
 import { Stage } from './stage.tsx';
 
@@ -45,12 +44,10 @@ export function examPage(
   book: Book,
   sitting: Sitting,
   agenda: Agenda,
-  window: string,
-  effects: readonly string[],
+  { id: page, draft, window }: { readonly id: string; readonly draft: Draft; readonly window: string },
 ): string {
   const { entry, attempts } = sitting.examinee;
   const { name, login } = entry.student;
-  const draft = readDraft(sitting);
   const meanwhile = attempts.filter(({ id }) => !draft.known.includes(id));
   return renderRoom(
     `Oral exam of ${name}`,
@@ -87,9 +84,9 @@ export function examPage(
         </button>
         <div id="others" popover="auto" />
         <form class="end outcome" method="post" action={pathOf(login, 'record')}>
-          <input type="hidden" name="form" value={randomUUID()} />
+          <input type="hidden" name="form" value={page} />
           <input type="hidden" name="shown" value={attempts.map(({ id }) => id).join(' ')} />
-          <EffectLines lines={effects} />
+          <div data-results="exam" />
           {meanwhile.map(({ by, outcome }) => (
             <b class="bad" role="alert">
               {plainText(`${by} recorded “${outcome}” during this exam. Your outcome is not recorded yet.`)}
@@ -194,6 +191,9 @@ export function examinerParts(
   const seen = isShowing
     ? 'The student sees this column, and nothing else'
     : 'The student’s window is waiting for a question. Only you see this report.';
+  const { seen: entries } = session.sitting;
+  const warning =
+    error ?? (entries && differences(entries, entriesOf(draft)).length > 0 ? UNSEEN : undefined);
   const hasDraft = session.seconds !== undefined || `${draft.note}${draft.comment}${draft.outcome}` !== '';
   return {
     list: [...listed.map((one, i) => button(one, `${i + 1}. `)), ...earlier]
@@ -209,10 +209,12 @@ export function examinerParts(
       </span>,
     ),
     saved: render(
-      error === undefined ? (
+      warning === undefined ? (
         <small>{hasDraft && 'Draft saved'}</small>
       ) : (
-        <b class="bad">{plainText(error)}</b>
+        <p class="notice refusal" role="alert">
+          {warning}
+        </p>
       ),
     ),
   };
@@ -270,7 +272,15 @@ function Overview({ session: { sitting, agenda, draft } }: { readonly session: S
     <>
       {agenda.labs.length === 0 && <p class="warn">There are no questions: no examined lab is graded.</p>}
       {isOvertaken(draft, sitting) && (
-        <p class="warn">Record your outcome, or start over for a new attempt.</p>
+        <>
+          <p class="warn">
+            Your draft is from before the last outcome. Record it as another attempt, undo that outcome to go
+            on, or set the draft aside.
+          </p>
+          <button type="button" {...doing({ type: 'discard' })}>
+            Start: a new attempt, without this draft
+          </button>
+        </>
       )}
       {next && (
         <button type="button" class="primary" {...doing({ type: 'show', id: next.id })}>
@@ -284,7 +294,11 @@ function Overview({ session: { sitting, agenda, draft } }: { readonly session: S
       )}
       {agenda.labs.some(({ exam }) => (isOpen ? exam === undefined : needsQuestions(exam))) && (
         <form class="prepare row" method="post" action={pathOf(entry.student.login, 'prepare')}>
-          <button type="submit" class={agenda.plan.length === 0 ? 'primary' : undefined}>
+          <button
+            type="submit"
+            data-busy="Preparing…"
+            class={agenda.plan.length === 0 ? 'primary' : undefined}
+          >
             {agenda.labs.every(({ exam }) => exam) ? 'Prepare the questions again' : 'Prepare the questions'}
           </button>
         </form>
@@ -307,7 +321,7 @@ function Overview({ session: { sitting, agenda, draft } }: { readonly session: S
           </p>
         )),
       )}
-      {(isBegun(draft) || draft.seconds > 0) && (
+      {(isBegun(draft) || draft.seconds > 0) && !isOvertaken(draft, sitting) && (
         <details>
           <summary>Start over…</summary>
           <button type="button" {...doing({ type: 'discard' })}>

@@ -20,7 +20,7 @@ export const Action = z.discriminatedUnion('type', [
   z.object({ type: z.literal('show'), id: text }),
   z.object({ type: z.literal('mark'), id: text, mark: z.enum(MARKS) }),
   z.object({ type: z.literal('hint'), id: text, hint: z.enum(HINTS) }),
-  z.object({ type: z.literal('enter'), field: z.enum(['note', 'comment', 'outcome']), text }),
+  z.object({ type: z.literal('enter'), field: z.enum(['note', 'comment', 'outcome']), text: z.string() }),
   z.object({ type: z.literal('discard') }),
 ]);
 export type Action = z.infer<typeof Action>;
@@ -29,6 +29,8 @@ export interface News {
   /** The new HTML of elements, by id. */
   readonly parts?: Readonly<Record<string, string>>;
   readonly view?: View | undefined;
+  /** The note and the comment as this page last loaded or saved them. */
+  readonly saved?: Readonly<Record<string, string>> | undefined;
   /** The draft was discarded, so the page must load again. */
   readonly isStale?: boolean;
   /** The time on the clock, once it runs. */

@@ -2,6 +2,7 @@
 import { now } from '../../../files/times.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { adjust, isRecorded } from '../../gradebook/actions/adjust.ts';
+import { decide } from '../../gradebook/actions/decide.ts';
 import type { Book } from '../../gradebook/book/book.ts';
 import {
   MARKS,
@@ -11,7 +12,7 @@ import {
   rowsOfExam,
 } from '../../gradebook/tables/attempts.ts';
 import { commitOf } from '../draw.ts';
-import { changeDraft, type Sitting } from './drafts.ts';
+import { changeDraft, requireSeen, type Sitting } from './drafts.ts';
 import { type Agenda, topicOf } from './queue.ts';
 
 /** Returns false, and saves only the draft, if the page didn't show all recorded attempts. A form that is sent again changes nothing. */
@@ -25,17 +26,17 @@ export function recordOutcome(
   const { login } = examinee.entry.student;
   const field = (name: string): string => form.get(name)?.trim() ?? '';
   const outcome = (Object.keys(ORAL_KINDS) as OralResult[]).find((one) => one === field('outcome'));
-  if (outcome === undefined) throw new UsageError('Nothing was recorded: go back, and choose an outcome.');
+  if (outcome === undefined) throw new UsageError('Nothing was recorded: choose an outcome.');
   const request = JSON.stringify([field('form'), login, outcome]);
   if (isRecorded(book, request)) return true;
   const texts = { note: field('note'), comment: field('comment'), outcome };
   const shown = form.get('shown')?.split(' ') ?? examinee.attempts.map(({ id }) => id);
   const isRefused = examinee.attempts.some(({ id }) => !shown.includes(id));
-  const { answers } = changeDraft({ ...sitting, shown }, ({ known }) => ({
-    ...texts,
-    ...(isRefused && { isRefused }),
-    known: known.filter((id) => shown.includes(id)),
-  }));
+  const { answers } = changeDraft({ ...sitting, shown }, (draft) => {
+    requireSeen(sitting, draft);
+    const known = draft.known.filter((id) => shown.includes(id));
+    return { ...texts, ...(isRefused && { isRefused }), known };
+  });
   if (isRefused) return false;
   // A form can also have the marks themselves, in fields such as `lab4-0`.
   const posted = labs.flatMap(({ own: { work }, exam }) =>
@@ -67,7 +68,14 @@ export function undoOutcome(book: Book, { by, examinee }: Sitting, id: string): 
   // It may have been undone already.
   if (attempt === undefined) return;
   const { login, lab } = attempt;
-  adjust(book.folder, book.course, [
-    { login, lab, kind: 'revoke', value: id, reason: 'Undone on the exam page', by, at: now() },
-  ]);
+  const reason = 'Undone on the exam page';
+  decide(book.folder, book.course, {
+    name: `@${login}`,
+    lab,
+    kind: 'revoke',
+    value: id,
+    reason,
+    by,
+    at: now(),
+  });
 }

@@ -9,7 +9,7 @@ import { type Examinee, examinedLabs, examineeOf } from './queue.ts';
 import { formatReadiness } from './readiness.ts';
 
 export const SERVER_GONE =
-  'The connection to the server is lost. Your draft is saved. Reload, or start the server again and open its new address.';
+  'The connection to the server is lost. Reload, or start the server again and open its new address.';
 
 export function pathOf(login: string, action: string): string {
   return `${encodeURIComponent(login)}.${action}`;
@@ -39,19 +39,8 @@ export function AttemptView({
   );
 }
 
-/** What the last outcome, or undoing it, did to a student's grade. */
-export function EffectLines({ lines }: { readonly lines: readonly string[] }): JSX.Element | null {
-  return lines.length === 0 ? null : (
-    <p class="notice" role="status">
-      {lines.map((line) => (
-        <small>{plainText(line)}</small>
-      ))}
-    </p>
-  );
-}
-
 /** Those who have yet to pass come first, and partners stay together. */
-export function queuePage(term: Term, window: string, effects: readonly string[]): string {
+export function queuePage(term: Term, window: string): string {
   const groupOf = ({ labs }: Examinee): string => labs.at(-1)?.work.owner ?? '';
   const rows = term.students
     .map((entry) => examineeOf(term, entry))
@@ -63,7 +52,7 @@ export function queuePage(term: Term, window: string, effects: readonly string[]
         <a href="../report/index.html">← Report</a> · <WindowLink window={window} />
       </p>
       <h1>Oral exams</h1>
-      <EffectLines lines={effects} />
+      <div data-results="exam" />
       <p>
         {rows.filter(({ isPassed }) => isPassed).length} of {rows.length} have passed. The exam covers{' '}
         {examinedLabs(term).map(labName).join(', ')}.

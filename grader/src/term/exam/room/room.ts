@@ -1,18 +1,21 @@
 /** The server of the exam's pages. The student's window has its own port and token, so it can reach nothing else. */
+import { randomUUID } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { readLabOf } from '../../../course/catalogue.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { type Answer, type Handlers, serveLocally } from '../../../feedback/viewer/page/local-server.ts';
+import { WANTS_REPLY } from '../../../feedback/viewer/page/reply.ts';
 import { withSandbox } from '../../../jail/open.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
 import { withEffects } from '../../gradebook/effects/effects.ts';
 import type { Term } from '../../gradebook/term.ts';
+import { replyWith } from '../../replies.ts';
 import { prepareExams } from '../draw.ts';
 import { printedKeys, printedQuestions } from '../print.tsx';
 import { Desk } from './desk.ts';
-import { readDraft, type Sitting } from './drafts.ts';
+import { type Entries, entriesOf, readDraft, type Sitting } from './drafts.ts';
 import { examPage, factsOf } from './examiner.tsx';
 import { recordOutcome, undoOutcome } from './outcome.ts';
 import { type Agenda, agendaOf, continuing, examineeOf, needsQuestions, replayOf } from './queue.ts';
@@ -42,7 +45,7 @@ export async function openRoom({ read, by, sandbox }: RoomOptions): Promise<Room
   const sockets = new WebSocketServer({ noServer: true, maxPayload: MAX_MESSAGE });
   const desks = new Map<string, Desk>();
   const accept =
-    (add: (desk: Desk, socket: WebSocket, login: string) => void): Room['connect'] =>
+    (add: (desk: Desk, socket: WebSocket, query: URLSearchParams) => void): Room['connect'] =>
     (request: IncomingMessage, stream, head) =>
       sockets.handleUpgrade(request, stream, head, (socket) => {
         const query = new URLSearchParams(request.url?.split('?')[1]);
@@ -51,26 +54,28 @@ export async function openRoom({ read, by, sandbox }: RoomOptions): Promise<Room
         desks.set(id, desk);
         socket.on('error', () => socket.terminate());
         try {
-          add(desk, socket, query.get('login') ?? '');
+          add(desk, socket, query);
         } catch {
           // The folder has become unreadable since the page was made. Loading it again says why.
           socket.terminate();
         }
       });
-  const sittingOf = (term: Term, login: string | undefined): Sitting | undefined => {
+  /** What each exam's page has seen, by the id of its form. */
+  const pages = new Map<string | null, Entries>();
+  const sittingOf = (term: Term, login: string, page: string | null = null): Sitting | undefined => {
     const entry = term.students.find((one) => one.student.login === login);
-    return entry && { folder: term.book.folder, by, examinee: examineeOf(term, entry) };
+    return (
+      entry && { folder: term.book.folder, by, examinee: examineeOf(term, entry), seen: pages.get(page) }
+    );
   };
   const student = await serveLocally({
     answer: async (path) => (path === '' ? html(studentWindow()) : undefined),
     connect: accept((desk, socket) => desk.addStudent(socket)),
   });
 
-  /** What the last form did. The next page shows it once. */
-  const effects: string[] = [];
   const answer: Room['answer'] = async (path, form) => {
     const term = read();
-    if (path === 'index.html') return html(queuePage(term, student.address, effects.splice(0)));
+    if (path === 'index.html') return html(queuePage(term, student.address));
     const [, login = '', action] = /^(.*)\.(html|print|questions|prepare|record|undo)$/.exec(path) ?? [];
     const sitting = sittingOf(term, login);
     if (sitting === undefined) return undefined;
@@ -84,24 +89,29 @@ export async function openRoom({ read, by, sandbox }: RoomOptions): Promise<Room
         return html(printedKeys(examined, [factsOf(sitting, agenda)], questions));
       }
       if (action !== 'html') return undefined;
-      return html(examPage(term.book, sitting, agenda, student.address, effects.splice(0)));
+      const page = { id: randomUUID(), draft: readDraft(sitting), window: student.address };
+      pages.set(page.id, entriesOf(page.draft));
+      return html(examPage(term.book, sitting, agenda, page));
     }
     if (action === 'prepare') await prepare(term, agenda, sandbox);
     const decide = (): boolean => {
       // No other examiner can record an outcome between this reading and the change.
       const locked = read();
-      const current = sittingOf(locked, login) ?? sitting;
+      const current = sittingOf(locked, login, form.get('form')) ?? sitting;
       if (action === 'undo') undoOutcome(locked.book, current, form.get('id') ?? '');
       return action === 'record' && recordOutcome(locked.book, current, agenda, form);
     };
     const subject = { name: `@${login}`, lab: '' };
     const { result: isRecorded, lines } = withEffects(term.book.folder, () => read().book, subject, decide);
-    effects.push(...lines);
-    return { location: `exam/${isRecorded ? 'index.html' : pathOf(login, 'html')}` };
+    const next = isRecorded ? 'index.html' : pathOf(login, 'html');
+    return form.has(WANTS_REPLY)
+      ? replyWith({ next, message: lines.join('\n') })
+      : { location: `exam/${next}` };
   };
-  const connect = accept((desk, socket, login) => {
+  const connect = accept((desk, socket, query) => {
+    const login = query.get('login') ?? '';
     const term = login === '' ? undefined : read();
-    const sitting = term && sittingOf(term, login);
+    const sitting = term && sittingOf(term, login, query.get('form'));
     desk.addExaminer(
       socket,
       term && sitting && new Session(sitting, agendaOf(term, sitting.examinee), sandbox),

@@ -9,7 +9,16 @@ import type { Result } from '../../../judging/result/schema.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { commitOf, savedExam } from '../draw.ts';
 import { type Answer, type Draft, questionId } from '../saved-drafts.ts';
-import { BLANK, changeDraft, isOvertaken, readDraft, type Sitting } from './drafts.ts';
+import {
+  BLANK,
+  changeDraft,
+  differences,
+  entriesOf,
+  isOvertaken,
+  readDraft,
+  requireSeen,
+  type Sitting,
+} from './drafts.ts';
 import type { Action, View } from './messages.ts';
 import { type Agenda, continuing, type Entry, topicOf } from './queue.ts';
 import { isRepairable, judgeRepair, type Verdict } from './repair.ts';
@@ -21,6 +30,8 @@ const MARGIN = 2;
 export class Session {
   readonly agenda: Agenda;
   draft: Draft;
+  /** Texts that could not be saved. The next key tries again. */
+  unsaved: Partial<Pick<Draft, 'note' | 'comment' | 'outcome'>> = {};
   view: View;
   /** The id of the question or lab that the student sees. Opening a page shows nothing: another student may be seated. */
   #shownId: string | undefined;
@@ -35,7 +46,7 @@ export class Session {
     readonly sandbox: Sandbox['kind'],
   ) {
     this.draft = readDraft(sitting);
-    // Answers of the next attempt must not get into a refused draft.
+    // Answers of the next attempt must not get into the draft of the one before.
     this.agenda = isOvertaken(this.draft, sitting)
       ? { ...agenda, entries: [], plan: [] }
       : continuing(agenda, this.draft);
@@ -73,12 +84,12 @@ export class Session {
     if (action.type === 'repair') return this.#repair(action.at, action.text, onChange);
     if (action.type === 'view') this.view = action.view;
     if (action.type === 'show') this.#show(action.id);
-    if (action.type === 'enter') this.save(() => ({ [action.field]: action.text }));
-    if (action.type === 'discard') {
-      this.#startedAt = undefined;
-      const known = this.sitting.examinee.attempts.map(({ id }) => id);
-      this.save(() => ({ ...BLANK, known, isRefused: undefined }));
+    if (action.type === 'enter') {
+      this.unsaved = { ...this.unsaved, [action.field]: action.text };
+      this.save(() => this.unsaved);
+      this.unsaved = {};
     }
+    if (action.type === 'discard') this.#discard();
     if (action.type === 'mark' && entry !== undefined) {
       this.#answer(entry, () => ({ mark: action.mark }));
       this.#show(this.agenda.plan.find(({ id }) => this.draft.answers[id]?.mark === undefined)?.id ?? '');
@@ -93,14 +104,37 @@ export class Session {
     onChange();
   }
 
+  /** Throws `UsageError` if it would replace an entry that the page hasn't seen. */
   save(change: (draft: Draft) => Partial<Draft> = () => ({})): void {
+    let changed: readonly string[] = [];
     this.draft = changeDraft(this.sitting, (draft) => {
       if (draft.recordedAs !== this.draft.recordedAs)
         throw new UsageError('Not saved: this exam was recorded in another tab.');
       if (draft.known.some((id) => !this.draft.known.includes(id)))
         throw new UsageError('Not saved: the next attempt has begun in another tab. Reload this page.');
-      return { seconds: this.seconds ?? draft.seconds, ...change(draft) };
+      const next = { ...draft, seconds: this.seconds ?? draft.seconds, ...change(draft) };
+      changed = differences(entriesOf(draft), entriesOf(next));
+      requireSeen(this.sitting, draft, changed);
+      return next;
     });
+    const entries = entriesOf(this.draft);
+    for (const name of changed) {
+      const text = entries.get(name);
+      if (text === undefined) this.sitting.seen?.delete(name);
+      else this.sitting.seen?.set(name, text);
+    }
+  }
+
+  #discard(): void {
+    const known = this.sitting.examinee.attempts.map(({ id }) => id);
+    this.save(({ overtaken = [], ...draft }) => ({
+      ...BLANK,
+      known,
+      isRefused: undefined,
+      overtaken: isOvertaken(draft, this.sitting) ? [...overtaken, draft] : overtaken,
+    }));
+    this.#startedAt = undefined;
+    this.unsaved = {};
   }
 
   #show(id: string): void {

@@ -13,6 +13,7 @@ import {
 } from '../book/answers.ts';
 import { type Book, type OwnerWork, openBook } from '../book/book.ts';
 import { isAttempt, plainValue } from '../tables/adjustment-rows.ts';
+import { restOfDecision } from '../tables/attempts.ts';
 import { changeFolder } from '../tables/change.ts';
 import type { RegradeRequest } from '../tables/regrades.ts';
 import { adjust, membersOf, type NewAdjustment, type Recorded } from './adjust.ts';
@@ -86,8 +87,20 @@ function rowsFor(
     return liftsFor(book, logins, change.lab, change.value)
       .map((lift) => ({ ...change, ...lift }))
       .filter(isNew);
+  if (change.kind === 'revoke')
+    return logins.flatMap((login) => revokeWhole(book, { ...change, login })).filter(isNew);
   const closed = isSanction(change) ? logins.flatMap((login) => closeCases(book, { ...change, login })) : [];
   return [...closed, ...revocations, ...logins.map((login) => ({ ...change, login, subject })).filter(isNew)];
+}
+
+/** Revoking an attempt also revokes its texts and marks, and restoring it restores them. */
+function revokeWhole({ adjustments }: Book, revocation: NewAdjustment): NewAdjustment[] {
+  const own = adjustments.filter(({ login }) => login === revocation.login);
+  const target =
+    own.find(({ id }) => id === revocation.value) ??
+    own.find(({ id }) => id.startsWith(`${revocation.value}-`));
+  const rest = target === undefined ? [] : restOfDecision(target, own);
+  return [revocation, ...rest.map(({ id }) => ({ ...revocation, value: id }))];
 }
 
 /** Points answer the request that staff named. Otherwise, points for a whole group answer its only unanswered request. */

@@ -33,7 +33,7 @@ export function decideOnce(
 }
 
 /** Whether a step with a basis was taken, and still stands. Otherwise, throws `UsageError` if its basis is out of date. */
-export function isRepeated(book: Book, step: Step, by: string): boolean {
+export function isRepeated(book: Book, step: Step, by?: string): boolean {
   const key = keyOf(step);
   if (key === undefined) return false;
   const { adjustments } = book;

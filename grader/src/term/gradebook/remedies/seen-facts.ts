@@ -48,8 +48,16 @@ export function basisOfStep(work: OwnerWork, step: Step): string | undefined {
   return basisFor(work, work.members.filter(isNamed), step);
 }
 
-/** Throws `UsageError` if a decision has a basis, and the facts are others now. */
-export function requireCurrent(work: OwnerWork, logins: readonly string[], matter: Matter, by: string): void {
+/**
+ * Throws `UsageError` if a decision has a basis, and the facts are others now. `by` is for printed commands: their author can paste several
+ * from one screen. A page has none, because it loads again after each decision.
+ */
+export function requireCurrent(
+  work: OwnerWork,
+  logins: readonly string[],
+  matter: Matter,
+  by?: string,
+): void {
   const { basis } = matter.values;
   const decided = basis && decisionsOn(work, logins, matter);
   if (!decided) return;
@@ -58,7 +66,7 @@ export function requireCurrent(work: OwnerWork, logins: readonly string[], matte
     throw new UsageError(`--basis "${basis}" is invalid. Copy the whole command, or leave --basis out.`);
   const isJudging = JUDGING.includes(matter.type);
   const ungraded = isJudging ? 0n : BigInt(`0x0${bits}`);
-  const own = decided.filter((one) => one.by === by);
+  const own = decided.filter((one) => by !== undefined && one.by === by);
   const since = [[], ...own.map((_, index) => own.slice(index))].find(
     (later) => checksumOfAll(decided.filter((one) => !later.includes(one))) === ofDecisions,
   );

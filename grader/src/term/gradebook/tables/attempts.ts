@@ -27,6 +27,8 @@ const OUTCOMES: Partial<Record<AdjustmentKind, OralResult>> = {
   ...{ approved: 'passed', 'not-approved': 'failed' },
 };
 
+const DETAILS: readonly AdjustmentKind[] = ['note', 'comment', 'marks'];
+
 export interface Attempt extends Pick<Adjustment, 'id' | 'login' | 'lab' | 'by' | 'at'> {
   readonly isOral: boolean;
   readonly outcome: OralResult;
@@ -85,6 +87,14 @@ function detailsOf(attempt: Adjustment, rows: readonly Adjustment[]): readonly A
   const next = own.slice(own.indexOf(attempt) + 1);
   const end = next.findIndex((row) => row.kind in OUTCOMES);
   return end < 0 ? next : next.slice(0, end);
+}
+
+/** The other rows of the decision that `row` records: the texts and marks of an attempt, or the revocations of those. */
+export function restOfDecision(row: Adjustment, rows: readonly Adjustment[]): readonly Adjustment[] {
+  if (row.kind in OUTCOMES) return detailsOf(row, rows).filter(({ kind }) => DETAILS.includes(kind));
+  const target = row.kind === 'revoke' ? rows.find(({ id }) => id === row.value) : undefined;
+  const ids = target === undefined ? [] : restOfDecision(target, rows).map(({ id }) => id);
+  return rows.filter(({ kind, value, at }) => kind === 'revoke' && at === row.at && ids.includes(value));
 }
 
 /** The oral exam that decides, among one student's rows in recorded order: a failure that stands, a pass, or else an absence. */

@@ -1,9 +1,11 @@
+import { randomUUID } from 'node:crypto';
 import { commandLine } from '../../../course/command-line.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { counted } from '../../../plain-text.ts';
 import { needsRelease, unreleased } from '../../gradebook/actions/release.ts';
 import { waitText } from '../../gradebook/age/early.ts';
 import { waitsForRules } from '../../gradebook/age/rules.ts';
+import { checksumOfRelease } from '../../gradebook/remedies/shown-release.ts';
 import type { LabEntry } from '../../gradebook/term.ts';
 import type { View } from '../frame/site-view.tsx';
 
@@ -24,6 +26,8 @@ export function ReleaseForm({ view, lab }: { readonly view: View; readonly lab: 
     <form method="post">
       <input type="hidden" name="action" value="release" />
       <input type="hidden" name="lab" value={lab.id} />
+      <input type="hidden" name="form" value={randomUUID()} />
+      <input type="hidden" name="shown" value={checksumOfRelease(view.term, lab.id)} />
       <button type="submit" class="primary">
         Release {counted(unreleased(view.term, lab.id).length, 'result')} of {labName(lab.id)}
       </button>{' '}

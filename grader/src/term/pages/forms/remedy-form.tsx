@@ -43,8 +43,6 @@ export function RemedyForm({ view, offer, preview, isDetailed, options = {} }: R
   const fixed = Object.entries({ ...values, action: type, lab, owner: name, label }).filter(
     ([, value]) => value,
   );
-  const refused = view.activity?.refused?.form;
-  const typed = fixed.every(([key, value]) => refused?.get(key) === value) ? refused : undefined;
   return (
     <form class="remedy" method="post">
       {[...fixed, ['form', randomUUID()], ...(offer.basis ? [['basis', offer.basis]] : [])].map(
@@ -60,29 +58,24 @@ export function RemedyForm({ view, offer, preview, isDetailed, options = {} }: R
           return (
             <select {...common}>
               {choices.map(([value, text]) => (
-                <option value={value} selected={typed?.get(field) === value}>
-                  {plainText(text)}
-                </option>
+                <option value={value}>{plainText(text)}</option>
               ))}
             </select>
           );
-        const value = typed?.get(field) ?? undefined;
         if (kind === 'datetime-local')
           return (
             <label>
               {title}
-              <input {...common} type={kind} value={value} />
+              <input {...common} type={kind} />
             </label>
           );
-        if (kind === 'number')
-          return <input {...common} type={kind} step="any" placeholder={title} value={value} />;
+        if (kind === 'number') return <input {...common} type={kind} step="any" placeholder={title} />;
         return (
           <input
             {...common}
             maxLength={500}
             autocomplete="off"
             placeholder={common.required ? title : `${title} (optional)`}
-            value={value}
           />
         );
       })}

@@ -10,31 +10,26 @@ export interface Change {
   readonly canUndo: boolean;
 }
 
-/** What a served page says about the forms that were sent. */
+/** What a served page says about forms. Its script adds the results of those that its tab has sent. */
 export interface Activity {
-  /** Newest first. */
-  readonly changes: readonly Change[];
-  readonly message?: string | undefined;
+  /** Identifies the server, which alone can undo its changes. */
+  readonly server: string;
   readonly isGrading: boolean;
-  /** The form that was just refused. */
-  readonly refused?: { readonly error: string; readonly form: URLSearchParams };
+  /** Why grading failed, by the id of its task. The script shows it in the tab that asked for it. */
+  readonly failures: ReadonlyMap<string, string>;
+  /** The result of a form that was sent without the script. */
+  readonly change?: Change | undefined;
+  readonly message?: string | undefined;
 }
 
-const MAX_CHANGES = 50;
-
-export function ActivityBar({ changes, message, isGrading, refused }: Activity) {
-  const [last, ...earlier] = changes.slice(0, MAX_CHANGES);
-  if (last === undefined && message === undefined && refused === undefined && !isGrading) return null;
+export function ActivityBar({ server, isGrading, failures, change, message }: Activity) {
   return (
-    <section class="activity" aria-label="Your changes">
-      {refused && (
-        <p class="notice bad" role="alert">
-          {refused.error
-            .split('\n')
-            .map((line) => plainText(line))
-            .join('\n')}
+    <section class="activity" aria-label="Your changes" data-results={server}>
+      {[...failures].map(([task, text]) => (
+        <p class="notice refusal" role="status" data-task={task} hidden>
+          {plainText(text)}
         </p>
-      )}
+      ))}
       {message && (
         <p class="notice" role="status">
           {plainText(message)}
@@ -45,20 +40,12 @@ export function ActivityBar({ changes, message, isGrading, refused }: Activity) 
           Grading is under way. <a href="?">Reload</a> to see the result.
         </p>
       )}
-      {last && <ChangeLine {...last} />}
-      {earlier.length > 0 && (
-        <details>
-          <summary>Earlier changes</summary>
-          {earlier.map((change) => (
-            <ChangeLine {...change} />
-          ))}
-        </details>
-      )}
+      {change && <ChangeLine {...change} />}
     </section>
   );
 }
 
-function ChangeLine({ id, text, effects, canUndo }: Change) {
+export function ChangeLine({ id, text, effects, canUndo }: Change) {
   return (
     <form class="change" method="post">
       <input type="hidden" name="action" value="undo" />

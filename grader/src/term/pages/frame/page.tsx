@@ -1,8 +1,11 @@
+import { readFileSync } from 'node:fs';
+import { builtFile } from 'harness/runtime';
 import type { ComponentChildren } from 'preact';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { renderFile } from '../../../feedback/viewer/page/document.tsx';
 import { SCRIPT } from '../../../feedback/viewer/page/script.ts';
 import { STYLE } from '../../../feedback/viewer/page/style.ts';
+import ACTIVITY_STYLE from './activity.css?inline';
 import { type Activity, ActivityBar } from './activity.tsx';
 
 export interface Page {
@@ -62,5 +65,10 @@ export function pageHtml(
   return renderFile(`${title} – ${course}`, content, {
     style: STYLE,
     script: SCRIPT,
+    ...(activity && {
+      style: STYLE + ACTIVITY_STYLE,
+      script: SCRIPT + readFileSync(builtFile('report.js'), 'utf8'),
+      isServed: true,
+    }),
   });
 }

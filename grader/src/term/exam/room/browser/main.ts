@@ -1,4 +1,11 @@
 /** The script of the queue, the examiner's page and the student's window. The server renders all HTML. */
+import { handleForms } from '../../../../feedback/viewer/page/browser/forms.ts';
+import {
+  askBeforeLeaving,
+  forgetTyped,
+  hasUnsaved,
+  keepTyped,
+} from '../../../../feedback/viewer/page/browser/typed.ts';
 import type { Action, News, View } from '../messages.ts';
 
 const one = <T extends HTMLElement = HTMLElement>(selector: string): T | null =>
@@ -9,6 +16,7 @@ const all = <T extends HTMLElement = HTMLElement>(selector: string): T[] => [
 
 const { role, login = '', window: windowAddress } = one('[data-role]')?.dataset ?? {};
 const desk = role === 'student' ? (new URLSearchParams(location.search).get('desk') ?? '') : ownDesk();
+const outcomeForm = one<HTMLFormElement>('form.outcome');
 let socket: WebSocket | undefined;
 let view: View = { path: '', top: 1, chosen: '', text: '' };
 /** A scroll that follows the other window must not be sent back. */
@@ -50,7 +58,9 @@ function visibleLines(): HTMLElement[] {
   return all('[data-file]:not([hidden]) .line');
 }
 
-function take({ parts = {}, view: next, seconds, isStale }: News): void {
+function take({ parts = {}, view: next, seconds, saved, isStale }: News): void {
+  if (saved !== undefined) noteSaved(saved);
+  if (isStale && outcomeForm !== null) forgetTyped(outcomeForm);
   if (isStale) location.reload();
   for (const [id, html] of Object.entries(parts)) {
     const element = document.getElementById(id);
@@ -64,6 +74,12 @@ function take({ parts = {}, view: next, seconds, isStale }: News): void {
   showView(next ?? view, next !== undefined || 'code' in parts);
   if (seconds !== undefined) startedAt = Date.now() - 1000 * seconds;
   showTime();
+}
+
+function noteSaved(saved: NonNullable<News['saved']>): void {
+  for (const text of all<HTMLTextAreaElement>('textarea'))
+    if (text.defaultValue !== saved[text.name]) text.defaultValue = saved[text.name] ?? '';
+  keepTyped();
 }
 
 function showTime(): void {
@@ -105,10 +121,7 @@ function onScroll({ target }: Event): void {
 }
 
 function onSubmit(event: SubmitEvent): void {
-  if (!(event.target instanceof Element)) return;
-  if (event.target.matches('.prepare') && event.submitter !== null)
-    event.submitter.textContent = 'Preparing…';
-  if (!event.target.matches('.repair')) return;
+  if (!(event.target instanceof Element) || !event.target.matches('.repair')) return;
   event.preventDefault();
   send({ type: 'repair', at: view.chosen, text: view.text });
 }
@@ -121,13 +134,21 @@ function onKey({ target, key, ctrlKey, metaKey, altKey, repeat }: KeyboardEvent)
 function onGone(): void {
   startedAt = undefined;
   one('#gone')?.removeAttribute('hidden');
-  for (const control of all<HTMLInputElement>('button, input, textarea')) control.disabled = true;
+  for (const control of all<HTMLInputElement>('button, input')) control.disabled = true;
+  // A disabled text can't be copied.
+  for (const text of all<HTMLTextAreaElement>('textarea')) text.readOnly = true;
+  if (!hasUnsaved()) return;
+  one('#saved')?.replaceChildren();
+  one('#gone')?.append(' Copy your note and comment first: their last changes are not saved.');
+  askBeforeLeaving();
 }
 
+handleForms();
 for (const link of all<HTMLAnchorElement>('a.window')) link.href = `${windowAddress}?desk=${desk}`;
 const address = new URL(role === 'student' ? 'ws' : '../ws', location.href);
 address.protocol = location.protocol.replace('http', 'ws');
-address.search = new URLSearchParams({ desk, login }).toString();
+const form = one<HTMLInputElement>('.outcome [name=form]')?.value ?? '';
+address.search = new URLSearchParams({ desk, login, form }).toString();
 socket = new WebSocket(address);
 socket.onmessage = ({ data }) => take(JSON.parse(data));
 socket.onclose = onGone;
@@ -137,11 +158,11 @@ socket.onopen = () => {
   addEventListener('scroll', onScroll, true);
   addEventListener('submit', onSubmit);
   addEventListener('keydown', onKey);
-  // Typing may have begun before the connection was open.
+  // Text may have been restored or typed before the connection was open.
   for (const text of all<HTMLTextAreaElement>('textarea'))
     if (text.value !== text.defaultValue) text.dispatchEvent(new Event('input', { bubbles: true }));
 };
 // A page that the browser keeps for its back button must not keep the student's window.
 addEventListener('pagehide', () => socket?.close());
-addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
+if (role === 'student') addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
 setInterval(showTime, 1000);
