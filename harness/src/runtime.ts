@@ -58,7 +58,7 @@ export type { Structure } from './load/inspect-structure.ts';
 export { NotExamined, type Problem } from './load/problem.ts';
 export {
   dropSecretVariables,
-  LEARNER_LINKS,
+  LEARNERS,
   OWN_CODE_VARIABLE,
   secretsInReach,
   tokenVariable,

@@ -1,5 +1,4 @@
 import { basename, dirname, resolve } from 'node:path';
-import { courseRoot } from 'harness/runtime';
 import { type Destination, requireReplaceable, writeOutputs } from '../files/outputs.ts';
 import { Written } from '../files/written.ts';
 
@@ -10,15 +9,16 @@ export interface OutputFile {
   write(content: string | Uint8Array): void;
 }
 
-export function outputFile(path: string, isEarlierOutput: (content: Buffer) => boolean): OutputFile {
-  const to = besideFile(path, isEarlierOutput);
+/** A file without a record is moved aside if it looks like the command's output. Any other was probably named by mistake. */
+export function outputFile(path: string, looksLikeOutput: (content: Buffer) => boolean): OutputFile {
   return {
-    check: () => requireReplaceable(to, [{ path: basename(path) }]),
-    write: (content) => writeOutputs(to, [{ path: basename(path), content }]),
+    check: () => void requireReplaceable(besideFile(path, looksLikeOutput), [{ path: basename(path) }]),
+    write: (content) => writeOutputs(besideFile(path, looksLikeOutput), [{ path: basename(path), content }]),
   };
 }
 
 /** The destination of the file `path`, and of others in its folder. */
-export function besideFile(path: string, isEarlierOutput: (content: Buffer) => boolean): Destination {
-  return { folder: dirname(resolve(path)), written: Written.ofCourse(courseRoot()), isEarlierOutput };
+export function besideFile(path: string, looksLikeOutput: (content: Buffer) => boolean): Destination {
+  const file = resolve(path);
+  return { folder: dirname(file), written: Written.besideFile(file), canMoveAside: looksLikeOutput };
 }

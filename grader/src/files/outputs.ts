@@ -1,14 +1,19 @@
-/** The rule for all output: a file is replaced or deleted only if it is committed, or is our own unedited output. */
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+/**
+ * The rule for all output: a file is overwritten or deleted only if git or our record of hashes can vouch for it. Output without a
+ * record is moved aside first, and any other file is refused.
+ */
+import { existsSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { GitError, git } from '../git.ts';
-import { plainText } from '../plain-text.ts';
+import { counted, plainText } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
-import { writeFile, writeFolder, writeTree } from './write.ts';
-import { WRITTEN_FILE, Written } from './written.ts';
+import { makeIgnoredFolder, replaceFiles, requireNoFolder } from './staging.ts';
+import type { Written } from './written.ts';
 
 const MAX_LISTED = 10;
-const FOLDER_ADVICE = 'Move them out of that folder, or delete them. Then run the command again.';
+
+/** The name of a folder with output that had no record. */
+export const MOVED_ASIDE = /^moved-aside-\d+$/;
 
 export interface Output {
   /** Relative to the folder of its `Destination`. */
@@ -21,8 +26,8 @@ export interface Output {
 export interface Destination {
   readonly folder: string;
   readonly written?: Written;
-  /** Recognizes by its form a file that `written` doesn't list, since earlier releases kept no record. */
-  readonly isEarlierOutput?: (content: Buffer, path: string) => boolean;
+  /** Whether a file that `written` doesn't list can be moved aside. Others may be in use, such as a table named by mistake. */
+  readonly canMoveAside?: (content: Buffer, path: string) => boolean;
   /** What the user can do after a refusal. */
   readonly advice?: string;
 }
@@ -30,11 +35,15 @@ export interface Destination {
 /** Thrown if a command would destroy someone's work. */
 export class WouldLoseWork extends UsageError {}
 
-/** Throws `WouldLoseWork` if writing these outputs would destroy a file that can't be brought back. */
-export function requireReplaceable(to: Destination, outputs: readonly Output[]): void {
+/** Throws `WouldLoseWork` if writing these outputs would destroy someone's work. Returns the paths to move aside first. */
+export function requireReplaceable(to: Destination, outputs: readonly Output[]): string[] {
   const foreign = outputs.filter((output) => isForeign(to, output)).map(({ path }) => path);
-  const atRisk = notCommitted(to.folder, foreign);
-  if (atRisk.length === 0) return;
+  const unknown = notCommitted(to.folder, foreign);
+  const atRisk = unknown.filter((path) => {
+    const file = resolve(to.folder, path);
+    return to.written?.hasPath(file) || !to.canMoveAside?.(readFileSync(file), path);
+  });
+  if (atRisk.length === 0) return unknown;
   const paths = atRisk.map((path) => shown(resolve(to.folder, path)));
   throw new WouldLoseWork(
     [
@@ -47,68 +56,37 @@ export function requireReplaceable(to: Destination, outputs: readonly Output[]):
 
 /** Writes each output, or deletes the file if it has no content. Throws `WouldLoseWork` before it changes any. */
 export function writeOutputs(to: Destination, outputs: readonly Output[]): void {
-  requireReplaceable(to, outputs);
-  for (const { path, content } of outputs) {
-    const file = resolve(to.folder, path);
-    if (content === undefined) rmSync(file, { force: true });
-    else {
-      // The record comes first, so that a command that is killed can be repeated.
-      to.written?.add(file, content);
-      writeFile(file, content);
-    }
+  for (const { path, content } of outputs) if (content !== undefined) requireNoFolder(join(to.folder, path));
+  const unknown = requireReplaceable(to, outputs);
+  copyAside(to.folder, unknown);
+  const files = outputs.flatMap(({ path, content }) =>
+    content === undefined ? [] : [[path, content] as const],
+  );
+  // The record comes first, so that a command that is killed can be repeated.
+  for (const file of unknown.map((path) => join(to.folder, path))) to.written?.add(file, readFileSync(file));
+  for (const [path, content] of files) to.written?.add(join(to.folder, path), content);
+  replaceFiles(to.folder, files, 'private');
+  for (const { path, content } of outputs)
+    if (content === undefined) rmSync(join(to.folder, path), { force: true });
+}
+
+/** Saves files before they are replaced, and says where. They stay in place until then, so that a kill leaves none missing. */
+export function copyAside(folder: string, paths: readonly string[]): void {
+  if (paths.length === 0) return;
+  const read = (from: string, path: string): Buffer => readFileSync(join(from, path));
+  const isTaken = (aside: string): boolean =>
+    paths.some((path) => existsSync(join(aside, path)) && !read(aside, path).equals(read(folder, path)));
+  let number = 1;
+  const aside = (): string => resolve(folder, `moved-aside-${number}`);
+  while (isTaken(aside())) number++;
+  makeIgnoredFolder(aside());
+  function* copies(): Generator<[string, Buffer]> {
+    for (const path of paths) yield [path, read(folder, path)];
   }
-}
-
-/**
- * Replaces our files in `folder` atomically, and keeps all others. A folder without a record must be from an earlier release. There,
- * `ourNames` matches our files that a new version may lack, such as the page of a student who left. Throws `WouldLoseWork`.
- */
-export function writeOutputFolder(
-  folder: string,
-  files: Iterable<readonly [string, string | Uint8Array]>,
-  ourNames: RegExp,
-  mode?: number,
-): void {
-  const write = (created: string): void => {
-    const record = Written.inFolder(created);
-    const names = new Set<string>();
-    for (const [path, content] of files) {
-      writeTree(created, [[path, content]]);
-      record.add(join(created, path), content);
-      names.add(path.toLowerCase());
-    }
-    const written = Written.inFolder(folder);
-    // Many file systems ignore case.
-    const isOurs = (path: string): boolean =>
-      names.has(path.toLowerCase()) ||
-      (written.isEmpty ? ourNames.test(path) : written.hasPath(join(folder, path)));
-    const old = entriesIn(folder).filter((path) => path !== WRITTEN_FILE);
-    requireReplaceable(
-      {
-        folder,
-        written,
-        isEarlierOutput: () => written.isEmpty,
-        advice: FOLDER_ADVICE,
-      },
-      old.filter(isOurs).map((path) => ({ path })),
-    );
-    for (const path of old.filter((one) => !isOurs(one)))
-      cpSync(join(folder, path), join(created, path), {
-        recursive: true,
-        preserveTimestamps: true,
-        verbatimSymlinks: true,
-      });
-  };
-  writeFolder(folder, write, mode);
-}
-
-/** Throws `WouldLoseWork` if someone has edited one of our files in `folder`. For a command that writes the folder last. */
-export function requireUnedited(folder: string): void {
-  const written = Written.inFolder(folder);
-  const ours = entriesIn(folder).filter((path) => written.hasPath(join(folder, path)));
-  requireReplaceable(
-    { folder, written, advice: FOLDER_ADVICE },
-    ours.map((path) => ({ path })),
+  replaceFiles(aside(), copies(), 'private');
+  const [what, them] = paths.length === 1 ? [paths[0], 'it'] : [counted(paths.length, 'file'), 'them'];
+  console.log(
+    plainText(`Moved ${what} to ${shown(aside())}, because no record shows whether someone edited ${them}.`),
   );
 }
 
@@ -135,21 +113,12 @@ export function formatPaths(paths: readonly string[]): string {
 }
 
 /** Whether the output would remove content that we didn't write. */
-function isForeign({ folder, written, isEarlierOutput }: Destination, { path, content }: Output): boolean {
+function isForeign({ folder, written }: Destination, { path, content }: Output): boolean {
   const file = resolve(folder, path);
   if (!existsSync(file) || !statSync(file).isFile()) return false;
   const old = readFileSync(file);
   if (old.length === 0 || (content !== undefined && old.equals(Buffer.from(content)))) return false;
-  return written?.hasPath(file) ? !written.has(file, old) : isEarlierOutput?.(old, path) !== true;
-}
-
-/** All files, links and empty folders below a folder, with forward slashes. */
-export function entriesIn(folder: string): string[] {
-  if (!existsSync(folder)) return [];
-  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    const inner = entry.isDirectory() ? entriesIn(join(folder, entry.name)) : [];
-    return inner.length === 0 ? [entry.name] : inner.map((path) => `${entry.name}/${path}`);
-  });
+  return !written?.has(file, old);
 }
 
 function shown(file: string): string {

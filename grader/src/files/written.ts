@@ -1,5 +1,5 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
-import { dirname, join, relative, sep } from 'node:path';
+import { basename, dirname, join, relative, sep } from 'node:path';
 import { sha256 } from './hash.ts';
 import { makeFolder } from './write.ts';
 
@@ -7,7 +7,8 @@ import { makeFolder } from './write.ts';
 export const WRITTEN_FILE = '.written';
 
 const HASH_CHARS = 16;
-const ENTRY = /^(\w{16}) (\w{16})$/gm;
+/** A full disk can cut off a line, so an entry needn't begin one. */
+const ENTRY = /(\w{16}) (\w{16})$/gm;
 
 /** A record of the contents that we wrote to each path. It has only hashes, since paths can name students. */
 export class Written {
@@ -15,7 +16,7 @@ export class Written {
   readonly #file: string;
   readonly #contentsByPath = new Map<string, Set<string>>();
 
-  /** The record of single files, wherever the commands of the course `root` write them. */
+  /** The record of the generated files of the course `root`. */
   static ofCourse(root: string): Written {
     return new Written(root, join(root, '.lab', 'written'));
   }
@@ -25,10 +26,19 @@ export class Written {
     return new Written(folder, join(folder, WRITTEN_FILE));
   }
 
-  private constructor(base: string, file: string) {
+  /** The record that stays with a single file of output, for the same reason. */
+  static besideFile(path: string): Written {
+    return new Written(dirname(path), join(dirname(path), `.${basename(path)}${WRITTEN_FILE}`));
+  }
+
+  /** A record that will replace that of `folder`. */
+  static emptyFor(folder: string): Written {
+    return new Written(folder, join(folder, WRITTEN_FILE), '');
+  }
+
+  private constructor(base: string, file: string, text = existsSync(file) ? readFileSync(file, 'utf8') : '') {
     this.#base = base;
     this.#file = file;
-    const text = existsSync(file) ? readFileSync(file, 'utf8') : '';
     for (const [, path = '', content = ''] of text.matchAll(ENTRY)) this.#contentsOf(path).add(content);
   }
 
@@ -44,19 +54,25 @@ export class Written {
     return this.#contentsByPath.get(this.#keyOf(path))?.has(shortHash(content)) === true;
   }
 
+  /** Adds an entry, and stores it. */
   add(path: string, content: string | Uint8Array): void {
-    const key = this.#keyOf(path);
-    const hash = shortHash(content);
-    if (this.#contentsOf(key).has(hash)) return;
-    this.#contentsOf(key).add(hash);
-    try {
-      makeFolder(dirname(this.#file));
-      // Appending a line needs no lock.
-      appendFileSync(this.#file, `${key} ${hash}\n`);
-    } catch (error) {
-      // A read-only course has no record, so its output is recognized like that of an earlier release.
-      if (!['EACCES', 'EPERM', 'EROFS'].includes(Reflect.get(Object(error), 'code'))) throw error;
-    }
+    if (this.has(path, content)) return;
+    this.note(path, content);
+    makeFolder(dirname(this.#file));
+    // Appending a line needs no lock.
+    appendFileSync(this.#file, `${this.#keyOf(path)} ${shortHash(content)}\n`);
+  }
+
+  /** Adds an entry only for `format`. */
+  note(path: string, content: string | Uint8Array): void {
+    this.#contentsOf(this.#keyOf(path)).add(shortHash(content));
+  }
+
+  /** The text of the record's file. */
+  format(): string {
+    return [...this.#contentsByPath]
+      .flatMap(([key, contents]) => [...contents].map((hash) => `${key} ${hash}\n`))
+      .join('');
   }
 
   #contentsOf(key: string): Set<string> {

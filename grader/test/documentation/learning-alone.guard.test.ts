@@ -5,6 +5,8 @@ import { execa } from 'execa';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { applyMutant, readMutants } from '../../src/authoring/lab/mutants.ts';
 import { privateFolder, readLab } from '../../src/course/catalogue.ts';
+import { sha256 } from '../../src/files/hash.ts';
+import { realPath } from '../../src/files/real-path.ts';
 import { writeFile } from '../../src/files/write.ts';
 import { solutionOf } from '../cli/submissions.ts';
 import { command, git, root, writeAssignment } from '../handout/handout.ts';
@@ -12,10 +14,10 @@ import { COURSE_TALK } from '../learn/course-talk.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { followPage } from './shown-output.ts';
 
-const NAME = `labs-${process.pid}`;
-const folder = join(scratchFolder(), NAME);
+const folder = join(scratchFolder(), 'my-labs');
 const read = (path: string): string => readFileSync(join(folder, path), 'utf8');
-afterAll(() => rmSync(join(root, '.lab', 'learn', NAME), { force: true }));
+const note = join(root, '.lab', 'learn', sha256(realPath(folder)).slice(0, 16));
+afterAll(() => rmSync(note, { force: true }));
 
 /** Runs a command without a git identity. */
 async function shell(line: string, cwd: string): Promise<string> {
@@ -122,7 +124,7 @@ it('follows her from a finished lab to an unsafe one', async () => {
 
 it('runs the hidden checks with the command in her README', async () => {
   const [line] = read('README.md').match(/^npm run .* --impl .*/m);
-  const result = JSON.parse(await shell(`${line} --json`, root));
+  const result = JSON.parse(await shell(`${line.replace('PATH/TO', dirname(folder))} --json`, root));
   expect(result).toMatchObject({ points: 100, scope: 'all', isSelfStudy: true });
   expect(result.checks.some(({ hidden }) => hidden)).toBe(true);
 });

@@ -120,7 +120,9 @@ describe.each([POINTS, APPROVAL, AUTUMN])('a term under the policy $policy', (te
   it('gives Moodle the same scores, without EX or empty cells', async () => {
     const out = scratchFolder();
     await report(['moodle', '--out', join(out, 'moodle.csv')]);
-    const rows = readdirSync(out).flatMap((file) => table(out, file));
+    const rows = readdirSync(out)
+      .filter((file) => file.endsWith('.csv'))
+      .flatMap((file) => table(out, file));
     expect(cellsOf(rows, 'idnumber')).toEqual(exported.filter((cell) => !cell.endsWith('EX')));
   });
 

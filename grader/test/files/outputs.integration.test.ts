@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { WouldLoseWork, writeOutputs } from '../../src/files/outputs.ts';
@@ -17,8 +17,8 @@ function place() {
       writeFileSync(join(folder, path), text);
     },
     git: (...args) => git(folder, ['-c', 'user.name=a', '-c', 'user.email=a', ...args]),
-    write: (outputs, isEarlierOutput = undefined) =>
-      writeOutputs({ folder, written: Written.ofCourse(folder), isEarlierOutput }, outputs),
+    write: (outputs, canMoveAside = undefined) =>
+      writeOutputs({ folder, written: Written.ofCourse(folder), canMoveAside }, outputs),
   };
 }
 
@@ -51,12 +51,28 @@ describe('a file', () => {
   it.each([
     ['empty', ''],
     ['as it should be', 'new'],
-    ['from an earlier release', 'earlier'],
   ])('is replaced if it is %s', (_, old) => {
     const { write, put, read } = place();
     put('a', old);
-    write([{ path: 'a', content: 'new' }], (content) => String(content) === 'earlier');
+    write([{ path: 'a', content: 'new' }]);
     expect(read('a')).toBe('new');
+  });
+
+  it('without a record is moved aside once, out of sight of git, and never onto an earlier copy', () => {
+    const { folder, write, put, read, git } = place();
+    git('init', '-q');
+    for (const old of ['first', 'second']) {
+      rmSync(join(folder, '.lab'), { recursive: true, force: true });
+      put('a', old);
+      for (const content of ['new', 'newer']) write([{ path: 'a', content }], () => true);
+    }
+    expect(['a', 'moved-aside-1/a', 'moved-aside-2/a', 'moved-aside-3/a'].map(read)).toEqual([
+      'newer',
+      'first',
+      'second',
+      undefined,
+    ]);
+    expect(git('status', '--porcelain').toString()).toBe('?? .lab/\n?? a\n');
   });
 
   it('is replaced in a repository only if it is committed', () => {
@@ -91,6 +107,7 @@ describe('a report', () => {
       symlinkSync(join(folder, 'mine'), join(folder, 'link'), 'junction');
       for (const _ of [1, 2]) writeReport(folder, SECOND);
       expect(['index.html', 'students/ada.html'].map(read)).toEqual(['b', undefined]);
+      expect(read('moved-aside-1/students/ada.html')).toBe(which === 'this' ? undefined : 'a');
       for (const path of [...kept, 'link/page.html']) expect(read(path)).toBe('mine');
     },
   );

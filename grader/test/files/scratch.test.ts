@@ -1,6 +1,8 @@
-import { existsSync } from 'node:fs';
-import { expect, it } from 'vitest';
+import { existsSync, mkdirSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { withScratch } from '../../src/files/scratch.ts';
+import { scratchFolder } from '../scratch-folder.ts';
 
 it('deletes the folder after the work has returned or thrown', () => {
   const [returned, existed] = withScratch('test', (folder) => [folder, existsSync(folder)] as const);
@@ -24,4 +26,15 @@ it('keeps the folder until a promise has settled', async () => {
   });
   await expect(work).rejects.toThrow('exists: true');
   expect(existsSync(path)).toBe(false);
+});
+
+it('deletes the folders of killed commands, and no others', () => {
+  const temporary = scratchFolder();
+  const kept = [`lab-purge-pid${process.ppid}-abcdef`, 'lab-notes'];
+  for (const name of [...kept, `lab-purge-pid${2 ** 30}-abcdef`])
+    mkdirSync(join(temporary, name, 'ada'), { recursive: true });
+  for (const name of ['TMPDIR', 'TEMP']) vi.stubEnv(name, temporary);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  withScratch('test', () => {});
+  expect(readdirSync(temporary).sort()).toEqual(kept.sort());
 });

@@ -1,7 +1,7 @@
-import { chmodSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
-import { writeFile, writeFolder } from '../../src/files/write.ts';
+import { writeFile } from '../../src/files/write.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
 /** No system has process ids this large. */
@@ -36,14 +36,4 @@ it('leaves a folder unchanged if it cannot be replaced by a file', () => {
   mkdirSync(join(folder, 'a'));
   expect(() => writeFile(join(folder, 'a'), 'text')).toThrow(/a is a folder/);
   expect(readdirSync(folder)).toEqual(['a']);
-});
-
-it('replaces a folder only if all of it was written', () => {
-  const path = join(folder, 'report');
-  const write = (text: string) => writeFolder(path, (created) => writeFileSync(join(created, text), text));
-  write('old');
-  expect(() => write('no/such/folder')).toThrow();
-  expect(readFileSync(join(path, 'old'), 'utf8')).toBe('old');
-  write('new');
-  expect(readdirSync(folder, { recursive: true })).toEqual(['report', 'report/new']);
 });

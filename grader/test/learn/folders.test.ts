@@ -1,8 +1,8 @@
-import { mkdirSync, symlinkSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { linkPath, makeLink } from '../../src/authoring/learn/link.ts';
-import { isInside } from '../../src/files/real-path.ts';
+import { noteLearner } from '../../src/authoring/learn/learners.ts';
+import { isInside, realPath } from '../../src/files/real-path.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
 it('knows what is inside a folder, however it is spelled', () => {
@@ -14,12 +14,13 @@ it('knows what is inside a folder, however it is spelled', () => {
   expect(paths.filter((path) => isInside(join(home, path), root))).toEqual(paths.slice(0, 3));
 });
 
-it('gives two folders of one name their own links', () => {
+it('notes two folders of one name, and replaces the link of an earlier version', () => {
   const root = scratchFolder();
+  const notes = join(root, '.lab/learn');
   const folders = [join(scratchFolder(), 'labs'), join(scratchFolder(), 'labs')];
-  for (const folder of folders) {
-    mkdirSync(folder);
-    makeLink(join(root, linkPath(root, folder)), folder);
-  }
-  expect(folders.map((folder) => linkPath(root, folder))).toEqual(['.lab/learn/labs', '.lab/learn/labs-2']);
+  for (const folder of [notes, ...folders]) mkdirSync(folder, { recursive: true });
+  symlinkSync(folders[0], join(notes, 'labs'), 'junction');
+  for (const folder of folders) noteLearner(root, folder);
+  const noted = readdirSync(notes).map((name) => readFileSync(join(notes, name), 'utf8'));
+  expect(noted.sort()).toEqual(folders.map(realPath).sort());
 });

@@ -26,7 +26,7 @@ describe.each([
   ['moodle', ['moodle']],
   ['canvas', ['canvas', 'EXPORT', '--only', 'lab3']],
 ])('%s --out', (_, words) => {
-  it('replaces its own output, also without a record, but no edit and no other file', async () => {
+  it('replaces its own output, moves it aside without a record, and keeps edits and other files', async () => {
     const term = await published();
     const folder = folderWith({ 'export.csv': EXPORT, 'notes.csv': 'my,notes\n' });
     const args = words.map((word) => word.replace('EXPORT', join(folder, 'export.csv')));
@@ -36,6 +36,9 @@ describe.each([
     const changed = read('out.csv').replace('80', '81');
     for (const name of ['out.csv', 'earlier.csv']) writeFileSync(join(folder, name), changed);
     expect(await run('earlier.csv')).toBe(0);
+    expect(read('moved-aside-1/earlier.csv')).toBe(changed);
+    // The record is beside the file, so that all clones of the course share it.
+    expect(read('.earlier.csv.written')).not.toBe('');
     for (const name of ['out.csv', 'notes.csv', 'export.csv']) {
       const before = read(name);
       expect([name, await run(name), read(name)]).toEqual([name, 2, before]);
@@ -88,6 +91,14 @@ it("oral keeps someone's own index, and notes in a packet", () => {
 it("grade keeps someone's own list of pseudonyms", () => {
   const out = folderWith({ 'pseudonyms.csv': 'pseudonym,owner,note\ns-1,ada,ill\n' });
   expect(() => mergePseudonyms([], out)).toThrow(WouldLoseWork);
+});
+
+it('grade keeps the rows that someone added to the list of pseudonyms', () => {
+  const out = folderWith({ 'pseudonyms.csv': 'pseudonym,owner\ns-2,bo,ill' });
+  mergePseudonyms([folderWith({ 'pseudonyms.csv': 'pseudonym,owner\ns-1,ada\n' })], out);
+  expect(readFileSync(join(out, 'pseudonyms.csv'), 'utf8')).toMatch(
+    /^pseudonym,owner\ns-1,ada\ns-2,bo,ill\n$/,
+  );
 });
 
 it('demo term keeps added files when it starts over', () => {

@@ -30,7 +30,11 @@ async function moodle(args, files = {}, out = scratchFolder()) {
     ...run,
     out,
     folder,
-    files: Object.fromEntries(readdirSync(out).map((name) => [name, readFileSync(join(out, name), 'utf8')])),
+    files: Object.fromEntries(
+      readdirSync(out)
+        .filter((name) => name !== '.m.csv.written')
+        .map((name) => [name, readFileSync(join(out, name), 'utf8')]),
+    ),
   };
 }
 

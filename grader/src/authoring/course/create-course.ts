@@ -1,16 +1,8 @@
-import {
-  existsSync,
-  lstatSync,
-  mkdtempSync,
-  readdirSync,
-  realpathSync,
-  renameSync,
-  rmSync,
-  statSync,
-} from 'node:fs';
-import { dirname, join, relative, resolve, sep } from 'node:path';
+import { existsSync, lstatSync, realpathSync, statSync } from 'node:fs';
+import { dirname, resolve, sep } from 'node:path';
 import { toolRoot } from 'harness/runtime';
 import { displacedLabs } from '../../course/lab-folders.ts';
+import { finishFolder, isEmptyFolder, writeFolder } from '../../files/staging.ts';
 import { writeTree } from '../../files/write.ts';
 import { COURSE_ID_FILE, newCourseIdText } from '../../term/gradebook/folder/course-id.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -21,13 +13,14 @@ import type { PolicyName } from './policies.ts';
 import { formatSkipped, SKIPPED } from './skipped-labs.ts';
 import { ORIGIN, originText } from './update-base.ts';
 
-/** Creates a course in a new or empty folder. If that fails, nothing remains of it. */
+/** Creates a course in a new or empty folder. If that fails, nothing remains of it. Finishes one that was interrupted. */
 export async function createCourse(
   folder: string,
   staff: string | undefined,
   pack: () => Promise<Buffer> = packTool,
   policy?: PolicyName,
 ): Promise<void> {
+  if (finishFolder(folder)) return;
   checkTarget(folder);
   const files = courseFiles(staff, policy);
   const skipped = displacedLabs(sourceOfLabs(staff));
@@ -46,8 +39,7 @@ function checkTarget(folder: string): void {
   const advice = 'Choose a new or empty folder.';
   if (statSync(existing, { throwIfNoEntry: false })?.isDirectory() !== true)
     throw new UsageError(`${existing} is not a folder. ${advice}`);
-  if (existing === path && readdirSync(path).length > 0)
-    throw new UsageError(`${folder} is not empty. ${advice}`);
+  if (existing === path && !isEmptyFolder(path)) throw new UsageError(`${folder} is not empty. ${advice}`);
   if ((realpathSync(existing) + sep).startsWith(realpathSync(toolRoot()) + sep))
     throw new UsageError(`${folder} is inside the tool's own folder. Choose a folder outside ${toolRoot()}.`);
 }
@@ -60,21 +52,6 @@ function nearestExisting(path: string): string {
   return exists || parent === path ? path : nearestExisting(parent);
 }
 
-/** A new folder appears with one rename. An empty one is filled instead of replaced, because a shell may be in it. */
 export function writeAll(folder: string, files: CourseFiles): void {
-  const base = nearestExisting(folder);
-  const scratch = mkdtempSync(join(base, '.ds-labs-init-'));
-  const moved: string[] = [];
-  try {
-    writeTree(join(scratch, relative(base, folder)), files);
-    for (const name of readdirSync(scratch)) {
-      renameSync(join(scratch, name), join(base, name));
-      moved.push(name);
-    }
-  } catch (error) {
-    for (const name of moved) rmSync(join(base, name), { recursive: true, force: true });
-    throw error;
-  } finally {
-    rmSync(scratch, { recursive: true, force: true });
-  }
+  writeFolder(folder, (created) => writeTree(created, files), 'ordinary');
 }

@@ -12,6 +12,7 @@ import { discoverLabs, isInLabs, numberOfFolder } from '../../course/lab-folders
 import { OPTIONAL_LABS } from '../../course/optional-labs.ts';
 import { byLabNumber } from '../../course/policy/lab-id.ts';
 import { formatPaths, notCommitted } from '../../files/outputs.ts';
+import { replaceFiles } from '../../files/staging.ts';
 import { writeFile } from '../../files/write.ts';
 import { ifInGit } from '../../git.ts';
 import { COURSE_ID_FILE, newCourseIdText } from '../../term/gradebook/folder/course-id.ts';
@@ -185,7 +186,10 @@ export function applyUpdate(
   updates: readonly FileUpdate[],
   { packages, tarball, origin, skipped }: Given,
 ): void {
-  for (const { path, content } of updates) if (content !== undefined) writeFile(join(root, path), content);
+  const files = updates.flatMap(({ path, content }) =>
+    content === undefined ? [] : [[path, content] as const],
+  );
+  replaceFiles(root, files, 'ordinary');
   for (const { path, how, from } of updates) {
     const gone = how === 'deleted' ? path : from;
     if (gone !== undefined) remove(root, gone);

@@ -1,9 +1,10 @@
 /** Tells the generated files of a course from those that someone has edited, also in a course without git. */
-import { existsSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join, sep } from 'node:path';
+import { existsSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { join, sep } from 'node:path';
 import { toolRoot } from 'harness/runtime';
 import { listFiles } from '../../files/list.ts';
 import { type Destination, notCommitted, requireReplaceable } from '../../files/outputs.ts';
+import { replaceFiles } from '../../files/staging.ts';
 import { Written } from '../../files/written.ts';
 import { unlessInvalid } from '../../usage-error.ts';
 import { blobId, readSnapshots, type Snapshot } from '../course/released.ts';
@@ -22,24 +23,22 @@ export function renewFiles(root: string, files: readonly Outdated[]): () => void
     files.map(({ path }) => path),
   );
   const written = Written.ofCourse(root);
-  const before = new Map<string, Buffer | undefined>();
-  for (const { path, text } of files) {
-    const file = join(root, path);
-    before.set(file, existsSync(file) ? readFileSync(file) : undefined);
-    if (text !== undefined) written.add(file, text);
-    writeOrDelete(file, text);
-  }
-  return () => {
-    for (const [file, content] of before) writeOrDelete(file, content);
-  };
+  const before = files.map(({ path }) => ({
+    path,
+    text: existsSync(join(root, path)) ? readFileSync(join(root, path)) : undefined,
+  }));
+  for (const { path, text } of files) if (text !== undefined) written.add(join(root, path), text);
+  writeOrDelete(root, files);
+  return () => writeOrDelete(root, before);
 }
 
-function writeOrDelete(file: string, content: string | Buffer | undefined): void {
-  if (content === undefined) rmSync(file);
-  else {
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, content);
-  }
+function writeOrDelete(
+  root: string,
+  files: readonly { path: string; text?: string | Buffer | undefined }[],
+): void {
+  const kept = files.flatMap(({ path, text }) => (text === undefined ? [] : [[path, text] as const]));
+  replaceFiles(root, kept, 'ordinary');
+  for (const { path, text } of files) if (text === undefined) rmSync(join(root, path));
 }
 
 /** Throws `WouldLoseWork` if renewing these generated files of the course `root` would destroy edits. */

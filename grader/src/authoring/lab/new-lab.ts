@@ -1,5 +1,5 @@
-import { existsSync, mkdirSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { ts } from 'ts-morph';
 import * as z from 'zod';
 import { FILE } from '../../course/course-here.ts';
@@ -7,6 +7,8 @@ import { OPTIONAL_LABS } from '../../course/optional-labs.ts';
 import { readCourse } from '../../course/policy/course.ts';
 import { byLabNumber, LAB_ID, labNumber } from '../../course/policy/lab-id.ts';
 import { formatJson, parseJson } from '../../files/json.ts';
+import { listFiles } from '../../files/list.ts';
+import { replaceFiles } from '../../files/staging.ts';
 import { readText } from '../../files/text.ts';
 import { writeFile } from '../../files/write.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -16,25 +18,22 @@ import { type LabName, templateFiles } from './lab-template.ts';
 const MAX_NAME_LENGTH = 60;
 const PARENTS = ['labs', 'skeletons', 'solutions-private'];
 
-/** Creates a lab in the course `root`, and lists it as a practice lab. If that fails, the course stays as it was. */
+/** Creates a lab in the course `root`, and lists it as a practice lab. If that fails, the course stays as it was. It is listed last, so that a command that is killed can be repeated. */
 export function createLab(root: string, folder: string): LabName {
   const name = parseName(folder);
-  requireFreeNumber(root, name);
+  if (!isUnfinished(root, name)) requireFreeNumber(root, name);
   const courseFile = realpathSync(join(root, FILE));
   const course = withPracticeLab(readText(courseFile, 'json'), name);
   const files = templateFiles(name);
   const created: string[] = [];
   try {
     for (const parent of PARENTS.map((one) => join(root, one))) {
-      for (const path of [...(existsSync(parent) ? [] : [parent]), join(parent, folder)]) {
+      for (const path of [parent, join(parent, folder)].filter((one) => !existsSync(one))) {
         mkdirSync(path);
         created.push(path);
       }
     }
-    for (const [path, text] of files) {
-      mkdirSync(dirname(join(root, path)), { recursive: true });
-      writeFileSync(join(root, path), text);
-    }
+    replaceFiles(root, files, 'ordinary');
     addScript(join(root, 'package.json'), name.id);
     writeFile(courseFile, course);
   } catch (error) {
@@ -42,6 +41,30 @@ export function createLab(root: string, folder: string): LabName {
     throw error;
   }
   return name;
+}
+
+/** Whether the lab isn't listed yet, and all folders with its number have its name and only files of the template. */
+function isUnfinished(root: string, name: LabName): boolean {
+  const template = templateFiles(name);
+  const folders = PARENTS.filter((parent) => existsSync(join(root, parent))).flatMap((parent) =>
+    readdirSync(join(root, parent))
+      .filter(
+        (one) =>
+          one.toLowerCase().startsWith(`${name.id}-`) &&
+          (one === name.folder || !OPTIONAL_LABS.includes(one)),
+      )
+      .map((one) => `${parent}/${one}`),
+  );
+  const isTemplate = (path: string): boolean => template.get(path) === readFileSync(join(root, path), 'utf8');
+  return (
+    folders.length > 0 &&
+    folders.every(
+      (one) =>
+        one.endsWith(`/${name.folder}`) &&
+        listFiles(join(root, one)).every((file) => isTemplate(`${one}/${file}`)),
+    ) &&
+    !readCourse(readText(join(root, FILE), 'json'), FILE).labs.some(({ id }) => id === name.id)
+  );
 }
 
 /** The handout says `npm run labN`. The script is like that of `new-lab`, if the course has one. */

@@ -9,7 +9,7 @@ import { TOOL } from '../../course/tool.ts';
 import { sha256 } from '../../files/hash.ts';
 import { parseJson, readJson } from '../../files/json.ts';
 import { withScratch } from '../../files/scratch.ts';
-import { writeFile } from '../../files/write.ts';
+import { removeAbandonedStaging, replaceFiles } from '../../files/staging.ts';
 import { GitError, git, line } from '../../git.ts';
 import { UsageError } from '../../usage-error.ts';
 import { isNewerThanRunning } from '../course/installed-tool.ts';
@@ -29,6 +29,7 @@ export function updateLearner(folder: string, tree: Tree, date: string): Learner
     throw new UsageError(
       `${folder} has version ${old.tool.version} of the labs, and this is ${TOOL.version}. Get the newer version first.`,
     );
+  removeAbandonedStaging(folder);
   const next = parseJson(String(tree.get(MANIFEST)), MANIFEST, HandoutManifest);
   const present = (path: string): string | undefined =>
     isFile(join(folder, path)) ? sha256(readFileSync(join(folder, path))) : undefined;
@@ -68,7 +69,11 @@ function commitFiles(folder: string, tree: Tree, paths: readonly string[], date:
       writeFiles(scratch, written);
       return storeTree(folder, [...written.keys()], scratch, { commit: head, removed });
     });
-    const commit = storeCommit(folder, stored, [head], `Update the labs to version ${TOOL.version}`, date);
+    // An interrupted update may have made the commit already.
+    const commit =
+      stored === line(git(folder, ['rev-parse', 'HEAD^{tree}']))
+        ? head
+        : storeCommit(folder, stored, [head], `Update the labs to version ${TOOL.version}`, date);
     git(folder, ['reset', '--quiet', commit, '--pathspec-from-file=-'], { input: paths.join('\n') });
     git(folder, ['update-ref', 'HEAD', commit, head]);
   } catch (error) {
@@ -78,5 +83,5 @@ function commitFiles(folder: string, tree: Tree, paths: readonly string[], date:
   for (const path of removed) rmSync(join(folder, path), { force: true });
   // The manifest goes last, so that the next update finishes an interrupted one.
   const ordered = [...written].sort(([a], [b]) => Number(a === MANIFEST) - Number(b === MANIFEST));
-  for (const [path, content] of ordered) writeFile(join(folder, path), content);
+  replaceFiles(folder, ordered, 'ordinary');
 }

@@ -1,4 +1,4 @@
-import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { toolRoot } from 'harness/runtime';
 import * as z from 'zod';
@@ -7,7 +7,8 @@ import { FILE as COURSE } from '../../course/course-here.ts';
 import { sha256 } from '../../files/hash.ts';
 import { parseValidJson } from '../../files/json.ts';
 import { listFiles } from '../../files/list.ts';
-import { writeFile, writeFolder } from '../../files/write.ts';
+import { writeFolder } from '../../files/staging.ts';
+import { writeFile } from '../../files/write.ts';
 import { isFinal } from '../../judging/result/final.ts';
 import { Result } from '../../judging/result/schema.ts';
 import { readStudentFiles } from '../../submissions/student-files.ts';
@@ -60,6 +61,8 @@ export class PushResults {
   /** Keeps the result, with the lab's saved runs and their pages. */
   write(lab: Lab, key: string, result: Result): void {
     const saved = join(this.#root, '.lab');
+    for (const old of [this.#pathOf(lab), this.#failuresOf(lab)])
+      rmSync(old, { recursive: true, force: true });
     writeFolder(this.#failuresOf(lab), (kept) => {
       const names = readdirSync(saved)
         .filter((name) => name.startsWith(`${lab.manifest.id}-`) && name.endsWith('.json'))

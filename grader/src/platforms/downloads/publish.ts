@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { listFiles } from '../../files/list.ts';
-import { writeOutputFolder } from '../../files/outputs.ts';
+import { writeOutputFolder } from '../../files/output-folder.ts';
 import { counted } from '../../plain-text.ts';
 import { hasRepository } from '../../term/gradebook/age/sources.ts';
 import { changeFolder } from '../../term/gradebook/tables/change.ts';

@@ -55,7 +55,7 @@ function destinationOf(book: Book): Destination {
   return {
     folder,
     written: Written.inFolder(folder),
-    isEarlierOutput: () => true,
+    canMoveAside: () => true,
     advice: 'Move them out of that folder, or delete them. Then run the command again.',
   };
 }

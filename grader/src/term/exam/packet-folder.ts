@@ -17,12 +17,12 @@ const ENDINGS = [
 ];
 
 export function packetFolder(folder: string): Destination {
-  // Earlier releases wrote their index together with the marking sheet.
+  // We write our index together with the marking sheet. Without one, it is someone's own page.
   const hasSheet = existsSync(join(folder, 'marking.csv'));
   return {
     folder,
     written: Written.inFolder(folder),
-    isEarlierOutput: (_, path) => path !== 'index.html' || hasSheet,
+    canMoveAside: (_, path) => path !== 'index.html' || hasSheet,
   };
 }
 

@@ -1,4 +1,5 @@
 import { createHmac } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatCsv, readTableFile } from '../../files/csv.ts';
 import { requireReplaceable } from '../../files/outputs.ts';
@@ -45,11 +46,14 @@ export function mergePseudonyms(folders: readonly string[], out: string): void {
     );
 }
 
+/** Lists travel between machines without a record, so rows are only added. */
 function write(out: string, rows: readonly (readonly string[])[]): void {
-  const lines = new Map(rows.map((row) => [row.join(), row]));
-  const sorted = [...lines].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, row]) => row);
-  const isList = (old: Buffer): boolean => /^\uFEFF?pseudonym,owner\r?\n/.test(old.toString());
-  // Lists travel between machines, so only their form counts, and none is recorded.
-  requireReplaceable({ folder: out, isEarlierOutput: isList }, [{ path: FILE }]);
-  writeFile(join(out, FILE), formatCsv([['pseudonym', 'owner'], ...sorted]));
+  const path = join(out, FILE);
+  const old = existsSync(path) ? readFileSync(path, 'utf8') : '';
+  const isList = /^\uFEFF?pseudonym,owner\r?\n/.test(old);
+  if (!isList) requireReplaceable({ folder: out }, [{ path: FILE }]);
+  const linesOf = (text: string): string[] => text.split(/\r?\n/).filter((line) => line !== '');
+  const [header, ...added] = linesOf(formatCsv([['pseudonym', 'owner'], ...rows]));
+  const lines = new Set([...(isList ? linesOf(old).slice(1) : []), ...added]);
+  writeFile(path, `${[header, ...[...lines].sort()].join('\n')}\n`);
 }

@@ -3,7 +3,7 @@ import { cpSync, existsSync, readFileSync, symlinkSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { secretsInReach, toolRoot } from 'harness/runtime';
 import { expect, it, vi } from 'vitest';
-import { linkPath, makeLink } from '../../../src/authoring/learn/link.ts';
+import { noteLearner } from '../../../src/authoring/learn/learners.ts';
 import { formatContextOf } from '../../../src/cli/student/surroundings.ts';
 import { writeTree } from '../../../src/files/write.ts';
 import { git, line } from '../../../src/git.ts';
@@ -49,7 +49,7 @@ it('knows whose code a folder has, and what it could read', () => {
 
   writeTree(root, [['solutions-private/a/a.ts', '']]);
   symlinkSync(ada, join(root, 'tutorial/ada'), 'junction');
-  makeLink(join(root, linkPath(root, learner)), learner);
+  noteLearner(root, learner);
   for (const folder of [ada, join(root, 'ada'), join(root, 'tutorial/ada')])
     expect(secretsInReach(folder, LAB), folder).toBe('the solutions');
   const own = [`skeletons/${LAB}`, 'tutorial', 'solutions-private/a'].map((path) => join(root, path));

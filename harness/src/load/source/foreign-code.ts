@@ -1,12 +1,12 @@
 /** Code that isn't ours never gets the token or the solutions: where staff have these, it runs only in the locked realm, or in the jail. */
-import { existsSync, readdirSync, realpathSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { courseRoot } from './installation.ts';
 
 /** Names a folder to which the tool itself has written code, as an audit does with its mutants. */
 export const OWN_CODE_VARIABLE = 'DS_LABS_OWN_CODE';
-/** The folder of a clone with a link to each repository that `learn` has made from it. */
-export const LEARNER_LINKS = '.lab/learn';
+/** The folder of a clone with a file for each repository that `learn` has made from it, which contains the path. */
+export const LEARNERS = '.lab/learn';
 
 const SECRET_VARIABLE = /(^|_)(TOKEN|SECRET|PASSWORD)$|^LAB_SEEDS$/;
 
@@ -35,10 +35,13 @@ export function secretsInReach(folder: string, labFolder: string): string | unde
 }
 
 function isOwnCode(root: string, folder: string, labFolder: string): boolean {
-  const links = join(root, LEARNER_LINKS);
+  const notes = join(root, LEARNERS);
   const places = [
     ...['solutions-private', 'tutorial', `skeletons/${labFolder}`].map((path) => join(root, path)),
-    ...(existsSync(links) ? readdirSync(links) : []).map((name) => join(links, name)),
+    // Earlier versions made links.
+    ...(existsSync(notes) ? readdirSync(notes, { withFileTypes: true }) : []).map((entry) =>
+      entry.isFile() ? readFileSync(join(notes, entry.name), 'utf8') : join(notes, entry.name),
+    ),
     process.env[OWN_CODE_VARIABLE] ?? '',
   ];
   const real = (path: string): string => join(realpathSync.native(path), sep);

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { assignmentTree, handoutTree } from '../../../authoring/handout/contents.ts';
 import { findLeaksInRepository } from '../../../authoring/handout/leak-scan.ts';
@@ -17,7 +17,7 @@ import { parseLabs } from '../../../course/parse-labs.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { isInside, realPath } from '../../../files/real-path.ts';
-import { writeFolder } from '../../../files/write.ts';
+import { finishFolder, isEmptyFolder, writeFolder } from '../../../files/staging.ts';
 import { git, line } from '../../../git.ts';
 import { counted } from '../../../plain-text.ts';
 import { announceTermRules, type TermRules } from '../../../term/gradebook/age/student-rules.ts';
@@ -66,6 +66,10 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
     );
   }
   const out = resolve(options.out);
+  if (finishFolder(realPath(out))) {
+    console.log(`Finished ${out}, which an interrupted command had begun.`);
+    return 0;
+  }
   checkOutputFolder(out, root);
   const tree = await handoutTree(root, labs, term);
   const secrets = readSecrets(root, options.private);
@@ -73,7 +77,7 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
     writeRepository(folder, tree, commitMessage(tree, labs), options.date);
     rejectLeaks(findLeaksInRepository(folder, secrets));
   };
-  writeFolder(realPath(out), write, 0o755);
+  writeFolder(realPath(out), write, 'ordinary');
   for (const note of notes) console.log(note);
   const size = [...tree.values()].reduce((sum, content) => sum + content.length, 0);
   console.log(
@@ -96,7 +100,7 @@ function createSite(
   term: TermRules | undefined,
 ): string {
   requireFolderOutside(folder, root);
-  requireSiteFolder(folder);
+  requireSiteFolder(folder, privateFolderPath(privateFolder));
   const assignment = assignmentTree(root, labs, term);
   const { title } = term?.course ?? readCourseHere();
   const site = siteTree(title, labs, assignment, readSecrets(root, privateFolder));
@@ -161,7 +165,7 @@ function requireFolderOutside(out: string, root: string): void {
 
 function checkOutputFolder(out: string, root: string): void {
   requireFolderOutside(out, root);
-  if (existsSync(out) && readdirSync(out).length > 0) {
+  if (!isEmptyFolder(out)) {
     throw new UsageError(
       `${out} is not empty. Choose a new folder, or update an existing repository with --update DIR.`,
     );

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { enterCourse, toolRoot } from 'harness/runtime';
 import { findLeaks } from '../../../authoring/handout/leak-scan.ts';
@@ -6,13 +6,13 @@ import { writeRepository } from '../../../authoring/handout/repository.ts';
 import { rejectLeaks } from '../../../authoring/handout/safe-tree.ts';
 import { readSecrets } from '../../../authoring/handout/secrets.ts';
 import { learnerTree } from '../../../authoring/learn/contents.ts';
-import { linkPath, makeLink } from '../../../authoring/learn/link.ts';
+import { noteLearner } from '../../../authoring/learn/learners.ts';
 import { updateLearner } from '../../../authoring/learn/update.ts';
 import { MANIFEST } from '../../../course/assignment-manifest.ts';
 import { isSelfStudy, SELF_STUDY_LABS } from '../../../course/self-study.ts';
 import { quote } from '../../../course/shell-text.ts';
 import { isInside, realPath } from '../../../files/real-path.ts';
-import { writeFolder } from '../../../files/write.ts';
+import { finishFolder, isEmptyFolder, writeFolder } from '../../../files/staging.ts';
 import { counted } from '../../../plain-text.ts';
 import { UsageError } from '../../../usage-error.ts';
 
@@ -22,22 +22,25 @@ export function learnCommand(named: string): number {
   const root = toolRoot();
   enterCourse(root);
   const folder = realPath(named);
+  finishFolder(folder);
   const isUpdate = isSelfStudy(folder);
   if (!isUpdate) requireNewFolder(folder, root);
 
   // Her README names the folder, and may get published. Any path but that of a neighbor would tell about her machine.
   const hasHiddenChecks = existsSync(join(root, 'solutions-private'));
-  const needsLink = hasHiddenChecks && dirname(folder) !== dirname(realPath(root));
-  const pathFromClone = needsLink ? linkPath(root, folder) : `../${basename(folder)}`;
-  const tree = learnerTree(root, pathFromClone);
+  const isDistant = hasHiddenChecks && dirname(folder) !== dirname(realPath(root));
+  const tree = learnerTree(root, `${isDistant ? 'PATH/TO' : '..'}/${basename(folder)}`);
   rejectLeaks(findLeaks(tree, readSecrets(root, undefined)));
 
   const now = new Date().toISOString();
-  const printNext = (...commands: readonly string[]): void =>
+  const printNext = (...commands: readonly string[]): void => {
+    if (isDistant) console.log(`Where its README says PATH/TO, write ${quote(dirname(folder))}`);
     console.log(['\nNext:', `cd ${quote(named)}`, ...commands].join('\n  '));
+  };
   const update = isUpdate ? updateLearner(folder, tree, now) : undefined;
-  if (!isUpdate) writeFolder(folder, (created) => writeRepository(created, tree, 'Add the labs', now), 0o755);
-  if (hasHiddenChecks) makeLink(join(root, linkPath(root, folder)), folder);
+  if (!isUpdate)
+    writeFolder(folder, (created) => writeRepository(created, tree, 'Add the labs', now), 'ordinary');
+  if (hasHiddenChecks) noteLearner(root, folder);
   if (update === undefined) {
     console.log(`Created ${named}, a git repository with ${SELF_STUDY_LABS.length} labs.`);
     printNext('npm ci', 'npm start');
@@ -66,6 +69,6 @@ function requireNewFolder(folder: string, root: string): void {
         ? `${folder} is the repository of a course, which \`handout --update\` updates. Choose a new folder.`
         : `${join(folder, MANIFEST)} is damaged, or not from \`learn\`. Restore it with git, or choose a new folder.`,
     );
-  if (readdirSync(folder).length > 0)
+  if (!isEmptyFolder(folder))
     throw new UsageError(`${folder} has files that \`learn\` didn't make. Choose a new or empty folder.`);
 }

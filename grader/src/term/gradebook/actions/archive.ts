@@ -9,7 +9,7 @@ import {
 } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { sha256 } from '../../../files/hash.ts';
-import { writeFolder } from '../../../files/write.ts';
+import { writeFolder } from '../../../files/staging.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { FORMAT_FILE, isArchive } from '../folder/folder-format.ts';
 import { outsideRepository } from '../folder/location.ts';

@@ -1,8 +1,9 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { parseValidJson } from '../../../files/json.ts';
-import { writeOutputFolder } from '../../../files/outputs.ts';
+import { writeOutputFolder } from '../../../files/output-folder.ts';
+import { isEmptyFolder } from '../../../files/staging.ts';
 import { writeFile } from '../../../files/write.ts';
 import { Written } from '../../../files/written.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -24,16 +25,13 @@ const Report = z.object({ schema: z.string().regex(/^(lab-report|similarity)\//)
 
 /** Whether a folder is missing, is empty, or contains an earlier report. */
 export function canHoldReport(path: string): boolean {
-  const names = existsSync(path) ? readdirSync(path) : [];
-  if (names.length === 0 || names.includes(RUNS_FILE)) return true;
-  if (!names.includes('report.json')) return false;
+  if (isEmptyFolder(path) || existsSync(join(path, RUNS_FILE))) return true;
   const json = join(path, 'report.json');
-  return (
-    Written.inFolder(path).hasPath(json) || parseValidJson(readFileSync(json, 'utf8'), Report) !== undefined
-  );
+  if (Written.inFolder(path).hasPath(json)) return true;
+  return existsSync(json) && parseValidJson(readFileSync(json, 'utf8'), Report) !== undefined;
 }
 
-/** Writes a report atomically. Throws `UsageError` if the folder has files but no report, or if someone has edited the report. */
+/** Writes a report. Throws `UsageError` if the folder has files but no report, or if someone has edited the report. */
 export function writeReport(path: string, files: Iterable<readonly [string, string]>): string {
   const out = outsideRepository(path);
   if (!canHoldReport(out)) {
@@ -49,6 +47,8 @@ export function amendReport(folder: string, name: string, change: (html: string)
   const old = existsSync(path) ? readFileSync(path, 'utf8') : '';
   const html = change(old);
   const written = Written.inFolder(folder);
-  if (written.has(path, old) || (old === '' && !written.isEmpty)) written.add(path, html);
+  // A record would hide that the other pages are from an earlier release.
+  const isEarlier = written.isEmpty && existsSync(join(folder, 'report.json'));
+  if (written.has(path, old) || (old === '' && !isEarlier)) written.add(path, html);
   writeFile(path, html);
 }

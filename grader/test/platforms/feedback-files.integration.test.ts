@@ -1,4 +1,4 @@
-import { renameSync, rmSync } from 'node:fs';
+import { existsSync, renameSync, rmSync } from 'node:fs';
 import { afterEach, expect, it, vi } from 'vitest';
 import { ignoredUploadLines } from '../../src/cli/staff/term/attention.ts';
 import { deadlineCommand } from '../../src/cli/staff/term/deadline.ts';
@@ -55,7 +55,10 @@ it.each(['this', 'an earlier'])(
     }
     await term.collect({ 'alderada_11_3_a.pdf': '', 'birchbo_22_2_a.ts': '70' });
     expect(term.lab('ada').blockers).not.toEqual([]);
-    await term.run('publish', '--lab', '3');
+    expect(await term.run('publish', '--lab', '3')).toMatchObject({ exitCode: 0, stderr: '' });
+    const aside = `${out}/moved-aside-1`;
+    expect(existsSync(`${aside}/students/ada/lab3.md`)).toBe(version !== 'this');
+    rmSync(aside, { recursive: true, force: true });
     expect(term.files('feedback')).toEqual({
       ...before,
       'lab3/.written': expect.any(String),

@@ -1,0 +1,15 @@
+/** The clone notes each learner's folder, which marks the code there as her own. A link could let a file manager delete her work with the clone. */
+import { lstatSync, readdirSync, unlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { LEARNERS } from 'harness/runtime';
+import { sha256 } from '../../files/hash.ts';
+import { realPath } from '../../files/real-path.ts';
+import { replaceFiles } from '../../files/staging.ts';
+
+export function noteLearner(root: string, folder: string): void {
+  const notes = join(root, LEARNERS);
+  replaceFiles(notes, [[sha256(realPath(folder)).slice(0, 16), realPath(folder)]], 'private');
+  // Earlier versions made links.
+  for (const path of readdirSync(notes).map((name) => join(notes, name)))
+    if (lstatSync(path).isSymbolicLink() && realPath(path) === realPath(folder)) unlinkSync(path);
+}
