@@ -3,9 +3,7 @@ import {
   chownSync,
   existsSync,
   mkdirSync,
-  mkdtempSync,
   readdirSync,
-  renameSync,
   rmSync,
   type Stats,
   statSync,
@@ -78,29 +76,6 @@ export function keepAccess(path: string, old: Stats): void {
   } catch (error) {
     // In a container, an owner from outside is invalid.
     if (!['EPERM', 'EINVAL'].includes(Reflect.get(Object(error), 'code'))) throw error;
-  }
-}
-
-/**
- * Writes a folder atomically: `write` fills a new folder, which then replaces `path`. If that fails, `path` stays as it was.
- */
-export function writeFolder(path: string, write: (folder: string) => void, mode = 0o700): void {
-  makeFolder(dirname(path));
-  const scratch = mkdtempSync(`${path}-`);
-  const [created, old] = [join(scratch, 'new'), join(scratch, 'old')];
-  try {
-    mkdirSync(created, { mode });
-    write(created);
-    const isReplaced = existsSync(path);
-    if (isReplaced) renameSync(path, old);
-    try {
-      renameSync(created, path);
-    } catch (error) {
-      if (isReplaced) renameSync(old, path);
-      throw error;
-    }
-  } finally {
-    rmSync(scratch, { recursive: true, force: true });
   }
 }
 

@@ -59,6 +59,11 @@ describe.each([PART, WHOLE])('a purge before %s', (before) => {
       'export-filled.csv',
       'roster.csv.99.scratch',
       'report-a1B2c3/new/x',
+      'report-d4E5f6/old/x',
+      'archive/2020-07-01.99.scratch/roster.csv',
+      '.export-filled.csv.written',
+      'moved-aside-1/.gitignore',
+      'oral/moved-aside-2/.gitignore',
     ];
     const folder = folderWith({ ...TERM, ...Object.fromEntries(copies.map((path) => [path, 'ada'])) });
     git(folder, ['init', '-q']);

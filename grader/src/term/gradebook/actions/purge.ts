@@ -10,7 +10,7 @@ import {
   type ValidationErrors,
 } from '../../../files/csv.ts';
 import { listFiles } from '../../../files/list.ts';
-import { withScratch } from '../../../files/scratch.ts';
+import { removeAbandonedScratch, withScratch } from '../../../files/scratch.ts';
 import { writeFile } from '../../../files/write.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { PrivateFolderError, readBook } from '../book/book.ts';
@@ -31,6 +31,7 @@ import { formatSeen, readSeen, SEEN_FILE } from '../tables/seen.ts';
 import { UPLOADS_FILE } from '../tables/uploads.ts';
 import { formatWritten, readWritten, WRITTEN_FILE } from '../tables/written-grades.ts';
 import { childrenOf, TERM_FILES, termFiles } from './archive.ts';
+import { strayCopies } from './purge-copies.ts';
 import {
   dateIn,
   type IsOld,
@@ -64,8 +65,8 @@ export interface PurgePlan {
 /** Folders that can be generated again. */
 export const GENERATED = ['report', 'oral', 'similarity', 'feedback', EXPORTS];
 
-/** A filled copy of Canvas's gradebook, and what a command leaves if it is killed while it writes. */
-const COPIES = /-filled\.csv$|\.scratch$/;
+/** A filled copy of Canvas's gradebook with its record, and what a command leaves if it is killed while it writes. */
+const COPIES = /-filled\.csv(\.written)?$|\.scratch$/;
 
 /** What the tool notes about a term. The next term in the same folder must not inherit it. */
 export const SETTINGS = [DECLINED_RULES, RELEASED_COURSE, TERM_RECORD, SEEN_FILE, HISTORY_FILE, FORMAT_FILE];
@@ -98,7 +99,7 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
       .map((name) => join('archive', name))
       .filter((path) => isOld(newestResult(join(folder, path))) === true),
   ];
-  const copies = childrenOf(folder).filter((name) => COPIES.test(name) || isHalfWritten(folder, name));
+  const copies = [...childrenOf(folder).filter((name) => COPIES.test(name)), ...strayCopies(folder)];
   if (isTermOver) {
     const termPaths = childrenOf(folder).filter(
       (name) => TERM_FILES.test(name) || [...GENERATED, ...SETTINGS, CRON_LOG, 'results'].includes(name),
@@ -213,12 +214,6 @@ export function agesIn(
   ].flatMap((date) => isOld(date) ?? []);
 }
 
-/** Whether `writeFolder` was killed while it wrote this folder. */
-function isHalfWritten(folder: string, name: string): boolean {
-  const [, of = ''] = /^(.+)-\w{6}$/.exec(name) ?? [];
-  return GENERATED.includes(of) && existsSync(join(folder, name, 'new'));
-}
-
 function printedPackets(folder: string, labs: readonly string[]): string[] {
   return labs
     .map((lab) => join('oral', lab))
@@ -227,6 +222,7 @@ function printedPackets(folder: string, labs: readonly string[]): string[] {
 }
 
 export function purge(folder: string, { paths, rewritten, isTermOver }: PurgePlan): void {
+  removeAbandonedScratch();
   changeFolder(folder, () => {
     // An upgrade of the folder may have added files since the plan was made.
     const all = isTermOver ? inOrder([...paths, ...SETTINGS]) : paths;

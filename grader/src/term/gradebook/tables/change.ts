@@ -23,12 +23,20 @@ const GIT_SETTINGS: Readonly<Record<string, readonly string[]>> = {
     '/releases.jsonl merge=union',
     '/canvas.jsonl merge=union',
     '/seen.jsonl merge=union',
-    `${WRITTEN_FILE} merge=union`,
+    `*${WRITTEN_FILE} merge=union`,
     ...[...Object.keys(DECIDED_TABLES), LOG_FILE, HISTORY_FILE, DECLINED_RULES].map(
       (file) => `/${file} merge=union`,
     ),
   ],
-  '.gitignore': ['/*.lock', '*.scratch', '/report/', `/${EXPORTS}/`, `/${CRON_LOG}`, `/${JOURNAL}/`],
+  '.gitignore': [
+    '/*.lock',
+    '*.scratch',
+    '/report/',
+    '/report-??????/',
+    `/${EXPORTS}/`,
+    `/${CRON_LOG}`,
+    `/${JOURNAL}/`,
+  ],
 };
 
 /**
