@@ -221,7 +221,7 @@ describe('a change to the roster', () => {
       'marks.csv': 'login,exam\nann,80\n',
     });
     const give = () => answer(folder, 0);
-    expect(withEffects(folder, () => bookIn(folder), WHOLE_CLASS, give).lines).toEqual(
+    expect(withEffects(folder, () => bookIn(folder), WHOLE_CLASS, give, 'terminal').lines).toEqual(
       expect.arrayContaining([
         'Removed from adjustments.csv: a1, ann, oral-not-passed, why',
         'Added to adjustments.csv: a1, bob, oral-not-passed, why',

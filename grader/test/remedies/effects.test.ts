@@ -159,15 +159,18 @@ describe('a button', () => {
     ]);
   });
 
-  it('shows the lines of its command, and those of undoing it', async () => {
+  it('shows its effect in plain words, and that of undoing it', () => {
     const folder = pair();
     const desk = new Desk(folder).send({ action: 'extension', until: '2020-02-20T12:00' });
     const activity = { ...desk.activity, ...desk.last };
     const { effects } = activity.change;
-    const stdout = await decide(pair(), 'enter extension --student ada --until 2020-02-20T12:00');
-    expect(effects).toEqual(stdout.split('\nThe other members')[0].split('\n'));
+    expect(effects).toEqual([
+      'Recorded for ada in Lab 3: extension until 2020-02-20 12:00 (why)',
+      expect.stringMatching(/^ada, Lab 3: deadline Thu 6 February 2020 \S+ → Thu 20 February 2020 12:00$/),
+      'ada, Lab 3: score 80 points, 1 day charged → 80 points',
+    ]);
     const page = siteOf(termIn(folder), '', { isServed: true, activity }).get('index.html')();
-    expect(page).toContain('ada, lab3: score 80 points, 1 day charged → 80 points');
+    expect(page).toContain('ada, Lab 3: score 80 points, 1 day charged → 80 points');
     expect(desk.send(UNDO).last.message).toContain('score 80 points → 80 points, 1 day charged');
   });
 });

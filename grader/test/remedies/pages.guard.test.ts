@@ -120,7 +120,7 @@ it('enters decisions for a group, shows errors beside what was typed, and lists 
     expect(await formOf('Grant an extension').getByLabel('Reason').inputValue()).toBe(TYPED.reason);
     await enter('Grant an extension');
     expect(await outcome()).toMatch(
-      /^Done: north, Lab 3: Grant an extension.*ada, bob, lab3: deadline .* → .*→ 40 points, not passed/,
+      /^Done: north, Lab 3: Grant an extension.*ada, bob, Lab 3: deadline .* → .*→ 40 points, not passed/,
     );
     await enter('Open a resit', { ...TYPED, until: '2020-03-20T12:00' });
     expect(await page.locator('#adjustments-table tbody tr').count()).toBe(2);

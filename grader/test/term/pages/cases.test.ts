@@ -1,7 +1,9 @@
 /** A case says whom it is about and why, and its buttons say what they change. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { FINDING_KINDS } from '../../../src/term/gradebook/attention/kinds.ts';
+import { withEffects } from '../../../src/term/gradebook/effects/effects.ts';
 import { outcomeOf } from '../../../src/term/gradebook/outcome.ts';
+import { perform } from '../../../src/term/gradebook/remedies/actions.ts';
 import { siteOf } from '../../../src/term/pages/site.ts';
 import { type FileContents, resultOf } from '../../gradebook/folders.ts';
 import {
@@ -89,6 +91,23 @@ describe('a case shows', () => {
     const comparison = textOf(pageOf(files, path).split(`id="${anchor}"`)[1]);
     expect(comparison).toMatch(/b{12}noada.*a{12}yes.*bob&lt;right.*ada&lt;left/);
   });
+});
+
+it.each([
+  [
+    'a fixed score',
+    { ...result(), ...adjustments('a1-0123abcd,carried-over,70') },
+    '(70 points from an earlier term) fixes',
+  ],
+  ['the safety limit', CASES['ignored-points'], 'use the button'],
+])('explains %s on a page without an id or a command', (_, files, cause) => {
+  const folder = termWith(files);
+  const read = () => termIn(folder).book;
+  const step = { type: 'points', name: 'ada', lab: 'lab3', values: { points: '2', reason: 'fair' } } as const;
+  const { lines } = withEffects(folder, read, step, () => perform(folder, read, step, { by: 'ta', at: NOW }));
+  expect(lines[0]).toBe('Recorded for ada in Lab 3: +2 points');
+  expect(lines.join()).toContain(cause);
+  expect(lines.join()).not.toMatch(/a\d+-|npm|lab3/);
 });
 
 it("gives the true reason for a failure in a lab that isn't final", () => {

@@ -31,7 +31,7 @@ export function decideAndPrint<T>(
   const { course } = readPolicy(folder);
   const results = rememberResults();
   const read = (): Book => openBook(folder, course, { results });
-  const decided = withEffects(folder, read, subject, () => decide(read));
+  const decided = withEffects(folder, read, subject, () => decide(read), 'terminal');
   if (decided.lines.length === 0) console.log(plainText(`Nothing was changed: ${whyNothing}.`));
   printLines(decided.lines);
   return decided;

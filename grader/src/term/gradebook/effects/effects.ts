@@ -5,7 +5,7 @@
  * grade that differs. If a row doesn't change what it aims at, a line says why.
  */
 
-import { parseLabId } from '../../../course/policy/lab-id.ts';
+import { labName, parseLabId } from '../../../course/policy/lab-id.ts';
 import { unlessInvalid } from '../../../usage-error.ts';
 import { groupBy } from '../../lookup.ts';
 import { membersOf } from '../actions/adjust.ts';
@@ -13,7 +13,8 @@ import type { Book } from '../book/book.ts';
 import { changedValues } from '../scores/grade-values.ts';
 import { changeFolder } from '../tables/change.ts';
 import { type StudentEntry, termOf } from '../term.ts';
-import { aimOf, REMARKS } from './no-effect.ts';
+import { aimOf, type Medium, REMARKS } from './no-effect.ts';
+import { describeRowsPlainly } from './plain-rows.ts';
 import { changedRows, describeRows, type RowChange, storedRows } from './row-changes.ts';
 import { type LabStanding, type Standing, standingOf } from './standing.ts';
 
@@ -52,6 +53,7 @@ export function withEffects<T>(
   read: () => Book,
   subject: Subject,
   decide: () => T,
+  medium: Medium = 'page',
 ): Decided<T> {
   return changeFolder(folder, () => {
     const old = read();
@@ -80,7 +82,11 @@ export function withEffects<T>(
       ...students.flatMap(changesOf),
       ...gone.map((login) => ({ login, text: 'no longer gets grades' })),
     ];
-    const lines = [...describeRows(rows), ...linesOf(changes), ...explainIdle(book, rows, students, changes)];
+    const lines = [
+      ...(medium === 'page' ? describeRowsPlainly(rows, book.course.timeZone) : describeRows(rows)),
+      ...linesOf(changes, medium),
+      ...explainIdle(book, rows, students, changes, medium),
+    ];
     return { result, book, lines };
   });
 }
@@ -121,6 +127,7 @@ function explainIdle(
   rows: readonly RowChange[],
   students: readonly Compared[],
   changes: readonly Effect[],
+  medium: Medium,
 ): string[] {
   const general = new Set<string>();
   const personal: Effect[] = [];
@@ -148,11 +155,11 @@ function explainIdle(
         personal.push({
           login,
           lab,
-          text: `no effect on the ${aim.value}, which stays ${now}, because ${aim.whyNot(one)}`,
+          text: `no effect on the ${aim.value}, which stays ${now}, because ${aim.whyNot(one, medium)}`,
         });
     }
   }
-  return [...linesOf(personal), ...general];
+  return [...linesOf(personal, medium), ...general];
 }
 
 /** A revocation acts through the row that it revokes, and a remark beside another row needs no explanation. */
@@ -170,10 +177,10 @@ function subjectOf(change: RowChange): Subject {
 }
 
 /** Students with the same effect share a line. */
-function linesOf(effects: readonly Effect[]): string[] {
+function linesOf(effects: readonly Effect[], medium: Medium): string[] {
   return [...groupBy(effects, ({ lab, text }) => `${lab} ${text}`).values()].map((same) => {
     const [{ lab, text }] = same;
     const logins = new Set(same.map(({ login }) => login));
-    return `${[...logins, ...(lab === undefined ? [] : [lab])].join(', ')}: ${text}`;
+    return `${[...logins, ...(lab === undefined ? [] : [medium === 'page' ? labName(lab) : lab])].join(', ')}: ${text}`;
   });
 }

@@ -4,13 +4,17 @@ import type { Adjustment, AdjustmentKind } from '../../../course/policy/adjustme
 import { plainTime } from '../../../course/policy/dates.ts';
 import { isCutByCap, liftCommand } from '../scores/limit-text.ts';
 import type { StudentLabEntry } from '../term.ts';
+import { adjustmentText } from './plain-rows.ts';
 import type { AdjustmentChange, RowChange, TableChange } from './row-changes.ts';
 import type { LabStanding } from './standing.ts';
+
+/** Where effects are shown. Only the terminal needs ids and commands. */
+export type Medium = 'page' | 'terminal';
 
 /** A row about one lab aims at one of its values. */
 export interface LabAim {
   readonly value: keyof LabStanding;
-  readonly whyNot: (one: StudentLabEntry) => string;
+  readonly whyNot: (one: StudentLabEntry, medium: Medium) => string;
 }
 
 /** Any other row aims at whatever it can change. */
@@ -50,7 +54,7 @@ function aimOfAdjustment({ row }: AdjustmentChange): LabAim | GeneralAim {
   if (row.lab === undefined) return { whyNot: whyIdle(row.kind) };
   switch (row.kind) {
     case 'points':
-      return atScore((one) => whyIdlePoints(one, row));
+      return atScore((one, medium) => whyIdlePoints(one, row, medium));
     case 'misconduct':
       return row.value === '' ? { value: 'state', whyNot: whySameState } : atScore(SAME_SCORE);
     case 'carried-over':
@@ -81,7 +85,7 @@ export const REMARKS: readonly AdjustmentKind[] = ['note', 'comment', 'marks'];
 
 /** An exemption or a fixed score stops every decision about points, so it is named first. */
 function atScore(otherwise: string | LabAim['whyNot']): LabAim {
-  const whyNot = (one: StudentLabEntry): string => {
+  const whyNot = (one: StudentLabEntry, medium: Medium): string => {
     const { exemption, adjustment } = one.assessment;
     if (exemption !== undefined) return `the student is exempt (${exemption.source})`;
     const fixed = adjustment.rows.findLast(
@@ -91,19 +95,23 @@ function atScore(otherwise: string | LabAim['whyNot']): LabAim {
         Number(value) === Number(adjustment.setTo?.toDecimal()),
     );
     if (fixed !== undefined)
-      return `${fixed.id} (${fixed.kind}) fixes the score; to change it, revoke that and record it with the new score`;
-    return typeof otherwise === 'string' ? otherwise : otherwise(one);
+      return `${medium === 'page' ? `an adjustment (${adjustmentText(fixed)})` : `${fixed.id} (${fixed.kind})`} fixes the score; to change it, revoke that and record it with the new score`;
+    return typeof otherwise === 'string' ? otherwise : otherwise(one, medium);
   };
   return { value: 'score', whyNot };
 }
 
-function whyIdlePoints({ login, assessment }: StudentLabEntry, { value }: Adjustment): string {
+function whyIdlePoints(
+  { login, assessment }: StudentLabEntry,
+  { value }: Adjustment,
+  medium: Medium,
+): string {
   const { ignored, limit, resit } = assessment;
   if (Number(value) === 0) return 'the adjustment has 0 points';
   if (isCutByCap(assessment))
-    return `the resit is capped at ${resit?.cap}; to raise the cap, enter the resit again with another --cap and with --from`;
+    return `the resit is capped at ${resit?.cap}; to raise the cap, ${medium === 'page' ? 'open the resit again under “Decisions”, with another cap and with its start' : 'enter the resit again with another --cap and with --from'}`;
   if (ignored !== undefined || limit?.isCostly)
-    return `the score is limited; to lift the limit, run \`${liftCommand(login, assessment.lab)}\``;
+    return `the score is limited; to lift the limit, ${medium === 'page' ? 'use the button on the page of the submission' : `run \`${liftCommand(login, assessment.lab)}\``}`;
   return 'a score stays between 0 and 100';
 }
 
