@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { extname, join, sep } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { labNumber } from '../../course/policy/lab-id.ts';
@@ -81,11 +82,13 @@ export async function serveReport({
     return body === undefined ? undefined : { type: TYPES['.html'] ?? '', body };
   };
 
-  const submit = (name: string, form: URLSearchParams): Answer | undefined => {
+  const submit = async (name: string, form: URLSearchParams): Promise<Answer | undefined> => {
     const next = ROUTES.get(name)?.({ lab: fieldOf(form, 'lab'), owner: fieldOf(form, 'owner') });
     if (next === undefined && !form.has('action')) return undefined;
     const result = history.submit(next === undefined ? fieldOf(form, 'action') : name, form);
     if (next !== undefined) return { location: `report/${next}` };
+    // Grading begins before the next page is rendered, because it may find nothing left to do.
+    await setImmediate();
     if (!form.has(WANTS_REPLY)) return page(name, result) ?? { location: 'report/index.html' };
     if (result.isIdle) throw new UsageError(`${result.message} Reload the page to see it.`);
     const { change } = result;
