@@ -74,6 +74,12 @@ describe.each([PART, WHOLE])('a purge before %s', (before) => {
     expect(copies.filter((path) => existsSync(join(folder, path)))).toEqual([]);
   });
 
+  it("keeps someone's folder whose name only looks like that of a copy", async () => {
+    const folder = folderWith({ ...TERM, 'exams-spring/old/a.txt': 'mine' });
+    expect((await purge(folder, before)).stdout).toContain('exams-spring');
+    expect(existsSync(join(folder, 'exams-spring/old/a.txt'))).toBe(true);
+  });
+
   it("names each file that it doesn't know", async () => {
     const unknown = [
       'submissions.zip',

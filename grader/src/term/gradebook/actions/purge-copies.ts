@@ -9,6 +9,9 @@ import { childrenOf } from './archive.ts';
 /** How deep in each folder we write. Below that are archives and students' files, which are deleted only as a whole. */
 const DEPTHS = new Map(Object.entries({ uploads: 3, oral: 3, similarity: 2, archive: 1 }));
 
+/** Earlier versions prepared a folder such as `report` in `report-XXXXXX`, and moved the old one there. */
+const HALF_WRITTEN = /^(report|(similarity|uploads|archive)[\\/].+)-\w{6}$/;
+
 /** Their paths in the private folder `folder`. */
 export function strayCopies(folder: string): string[] {
   const find = (path: string, depth: number): string[] => {
@@ -24,9 +27,8 @@ function isStray(folder: string, path: string): boolean {
   const name = basename(path);
   const has = (inner: string): boolean => existsSync(join(folder, path, inner));
   if (isScratch(name) || (MOVED_ASIDE.test(name) && has('.gitignore'))) return true;
-  // Earlier versions prepared a folder such as `report` in `report-XXXXXX`, and moved the old one there.
   return (
-    /.-\w{6}$/.test(name) &&
+    HALF_WRITTEN.test(path) &&
     (has('new') || has('old')) &&
     childrenOf(join(folder, path)).every((one) => one === 'new' || one === 'old')
   );
