@@ -1,6 +1,7 @@
 import { lstatSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { isListable } from './staging.ts';
 import { isRunning } from './write.ts';
 
 const NAME = /^lab-[a-z]+-pid(\d+)-\w{6}$/;
@@ -25,7 +26,8 @@ export function withScratch<T>(name: string, work: (folder: string) => T): T {
 export function removeAbandonedScratch(): void {
   if (searched.has(tmpdir())) return;
   searched.add(tmpdir());
-  for (const name of readdirSync(tmpdir())) {
+  // Some shared machines let users write to the temporary folder, but not list it.
+  for (const name of isListable(tmpdir()) ? readdirSync(tmpdir()) : []) {
     const [, pid] = NAME.exec(name) ?? [];
     if (pid === undefined || isRunning(Number(pid))) continue;
     const path = join(tmpdir(), name);

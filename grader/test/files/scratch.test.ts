@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { withScratch } from '../../src/files/scratch.ts';
@@ -37,4 +37,16 @@ it('deletes the folders of killed commands, and no others', () => {
   onTestFinished(() => void vi.unstubAllEnvs());
   withScratch('test', () => {});
   expect(readdirSync(temporary).sort()).toEqual(kept.sort());
+});
+
+it.skipIf(process.getuid?.() === 0)("works in a temporary folder that can't be listed", () => {
+  const temporary = scratchFolder();
+  for (const name of ['TMPDIR', 'TEMP']) vi.stubEnv(name, temporary);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  chmodSync(temporary, 0o300);
+  try {
+    expect(withScratch('test', existsSync)).toBe(true);
+  } finally {
+    chmodSync(temporary, 0o700);
+  }
 });
