@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { parseResit } from '../../src/course/policy/resits.ts';
 import { escapeFormula } from '../../src/files/csv.ts';
 import { parseNumber } from '../../src/platforms/canvas/numbers.ts';
+import { splitNames } from '../../src/term/gradebook/remedies/reassign.ts';
 import { idKey } from '../../src/term/gradebook/tables/people/identity.ts';
 import { groupName } from '../../src/term/names.ts';
 import { bookOf, errorsOf, ROSTER } from '../gradebook/folders.ts';
@@ -40,6 +41,10 @@ it('takes a very long run of digits for no number', () => {
 
 it('drops a long run of accents from the name of a group', () => {
   expect(groupName(`a${'\u0301\u0316'.repeat(LENGTH / 2)}b`)).toMatch(/^ab/);
+});
+
+it('splits a list of names that has a long run of spaces', () => {
+  expect(splitNames(`a${' '.repeat(LENGTH)}b , c`).map(({ length }) => length)).toEqual([LENGTH + 2, 1]);
 });
 
 it('splits a long value of a resit that has a line break', () => {

@@ -8,7 +8,7 @@ import { type Book, findStudent } from '../book/book.ts';
 import { misnamedFiles, usableAs } from '../folder/misnamed-files.ts';
 import { type Action, required } from './action.ts';
 import { moveFile, replaceRows } from './edit.ts';
-import { reassign } from './reassign.ts';
+import { reassign, splitNames } from './reassign.ts';
 
 export const RENAME: Action = {
   scope: 'term',
@@ -36,7 +36,7 @@ export const LEFT: Action = {
     const { folder, enrollment, roster } = book;
     const given = required(step, 'login').toLowerCase();
     // A name can have a comma.
-    const names = roster.unlinked.some(({ keys }) => keys.includes(given)) ? [given] : given.split(/\s*,\s*/);
+    const names = roster.unlinked.some(({ keys }) => keys.includes(given)) ? [given] : splitNames(given);
     const logins = [...new Set(names.map((name) => leaverKey(book, name)))];
     const rows = logins.filter((login) => !enrollment.left.has(login)).map((login) => ({ login }));
     return replaceRows(folder, 'left.csv', ['login'], { rows });

@@ -15,13 +15,17 @@ import { type Edit, replaceRows } from './edit.ts';
 
 const ROW = /^\w+\.(csv|xlsx), row \d+$/;
 
+export function splitNames(list: string): string[] {
+  return list.split(',').map((name) => name.trim());
+}
+
 /**
  * Gives the rows of the questions in `old` to the students in `next`. Both are lists with commas, unless `old` is one row. Returns
  * undefined if `old` names no question.
  */
 export function reassign(book: Book, old: string, next: string, author: Author): Edit[] | undefined {
-  const names = ROW.test(old) ? [old] : old.split(/\s*,\s*/);
-  const logins = next.split(/\s*,\s*/);
+  const names = ROW.test(old) ? [old] : splitNames(old);
+  const logins = splitNames(next);
   const positionOf = ({ name }: Question): number => names.findIndex((one) => sameName(one, name));
   const tangle = tanglesOf(book.enrollment.questions.all()).find((all) =>
     all.some((one) => positionOf(one) >= 0),
