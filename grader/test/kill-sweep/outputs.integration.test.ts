@@ -11,9 +11,11 @@ import { updateLearner } from '../../src/authoring/learn/update.ts';
 import { requireSiteFolder, writeSite } from '../../src/authoring/site/site-folder.ts';
 import { hashesOf, MANIFEST } from '../../src/course/assignment-manifest.ts';
 import { outputFile } from '../../src/course/output-file.ts';
+import { writeOutputs } from '../../src/files/outputs.ts';
 import { finishFolder, isEmptyFolder, writeFolder } from '../../src/files/staging.ts';
 import { Written } from '../../src/files/written.ts';
 import { git, line } from '../../src/git.ts';
+import { packetFolder } from '../../src/term/exam/packet-folder.ts';
 import { writeReport } from '../../src/term/gradebook/folder/output.ts';
 import { folderWith, writeInto } from '../gradebook/folders.ts';
 import { contentsOf, copyOf, restore, sweep, withFullDisk } from './sweep.ts';
@@ -79,6 +81,15 @@ it('an export moves an unrecorded file aside', async () => {
   const root = folderWith({ 'moodle.csv': 'old' });
   await sweepOutput(root, () => outputFile(join(root, 'moodle.csv'), () => true).write('new'));
   expect(contentsOf(root)).toMatchObject({ 'moodle.csv': 'new', 'moved-aside-1/moodle.csv': 'old' });
+});
+
+it('a packet replaces an unrecorded one, whose PDF is moved aside', async () => {
+  const root = folderWith({ 'lab4/ada.json': 'old', 'lab4/ada.pdf': 'notes' });
+  const outputs = [{ path: 'lab4/ada.json', content: 'new' }, { path: 'lab4/ada.pdf' }];
+  const observe = () => Object.entries(contentsOf(root)).filter(([path]) => path !== '.written');
+  await sweep({ root, run: () => writeOutputs(packetFolder(root), outputs), observe });
+  expect(contentsOf(root)).toMatchObject({ 'lab4/ada.json': 'new', 'moved-aside-1/lab4/ada.pdf': 'notes' });
+  expect(existsSync(join(root, 'lab4/ada.pdf'))).toBe(false);
 });
 
 it('the site keeps .git and a README', async () => {
