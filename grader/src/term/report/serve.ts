@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
-import { extname, join, sep } from 'node:path';
+import { extname, join, posix, sep } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
@@ -74,11 +74,12 @@ export async function serveReport({
   const room = await openRoom({ read: () => termOf(read().book), by, sandbox });
   const history = new UndoLog(folder, () => read().book, by, grade);
 
-  const page = (name: string, result: Result = {}): Answer | undefined => {
+  const site = (result: Result = {}): ReturnType<typeof siteOf> => {
     const { book, policyText } = read();
-    if (!name.endsWith('.html')) return undefined;
-    const activity = { ...history.activity, ...result };
-    const body = siteOf(termOf(book), policyText, { ...options, activity }).get(name)?.();
+    return siteOf(termOf(book), policyText, { ...options, activity: { ...history.activity, ...result } });
+  };
+  const page = (name: string, result?: Result): Answer | undefined => {
+    const body = name.endsWith('.html') ? site(result).get(name)?.() : undefined;
     return body === undefined ? undefined : { type: TYPES['.html'] ?? '', body };
   };
 
@@ -92,7 +93,12 @@ export async function serveReport({
     if (!form.has(WANTS_REPLY)) return page(name, result) ?? { location: 'report/index.html' };
     if (result.isIdle) throw new UsageError(`${result.message} Reload the page to see it.`);
     const { change } = result;
-    return replyWith({ ...result, change: change && { id: change.id, html: render(h(ChangeLine, change)) } });
+    return replyWith({
+      ...result,
+      // A new login, for example, takes away the page that sent the form.
+      next: site().has(name) ? undefined : posix.relative(posix.dirname(`/${name}`), '/index.html'),
+      change: change && { id: change.id, html: render(h(ChangeLine, change)) },
+    });
   };
 
   const route = async (path: string, form?: URLSearchParams): Promise<Answer | undefined> => {
