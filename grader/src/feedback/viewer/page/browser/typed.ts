@@ -24,16 +24,19 @@ export function store(key: string, value: unknown): void {
 
 /** By a name that is the same after a reload. */
 function controls(): [string, Control][] {
+  // A page can have the same form twice, such as for one check in two submissions.
+  const counts = new Map<string, number>();
   return [...document.querySelectorAll('form[method=post]')].flatMap((form) => {
     const hidden = [...form.querySelectorAll<HTMLInputElement>('[type=hidden]')]
       .filter(({ name }) => !PASSING.test(name))
       .map(({ name, value }) => [name, value]);
     return [
       ...form.querySelectorAll<Control>('input:not([type=hidden], [type=radio]), textarea, select'),
-    ].map((one): [string, Control] => [
-      JSON.stringify([hidden, one.name, isCheckbox(one) && one.value]),
-      one,
-    ]);
+    ].map((one): [string, Control] => {
+      const name = JSON.stringify([hidden, one.name, isCheckbox(one) && one.value]);
+      counts.set(name, (counts.get(name) ?? 0) + 1);
+      return [`${name} ${counts.get(name)}`, one];
+    });
   });
 }
 
@@ -97,8 +100,8 @@ export function restoreTyped(): string[] {
 /** If another tab has saved a text meanwhile, both stay. */
 function joined(saved: string, { base, value }: Typed): string {
   if (saved === base || value.startsWith(saved)) return value;
-  const added = value.startsWith(base) ? value.slice(base.length).trimStart() : value;
-  return saved.includes(added) ? saved : `${saved}\n${added}`;
+  if (saved.startsWith(value)) return saved;
+  return `${saved}\n${value.startsWith(base) ? value.slice(base.length).trimStart() : value}`;
 }
 
 /** A new server has another address, whose pages can't read what this tab has kept. */
