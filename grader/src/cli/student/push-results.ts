@@ -8,7 +8,7 @@ import { sha256 } from '../../files/hash.ts';
 import { parseValidJson } from '../../files/json.ts';
 import { listFiles } from '../../files/list.ts';
 import { writeFolder } from '../../files/staging.ts';
-import { writeFile } from '../../files/write.ts';
+import { makeFolder, writeFile } from '../../files/write.ts';
 import { isFinal } from '../../judging/result/final.ts';
 import { Result } from '../../judging/result/schema.ts';
 import { readStudentFiles } from '../../submissions/student-files.ts';
@@ -61,6 +61,7 @@ export class PushResults {
   /** Keeps the result, with the lab's saved runs and their pages. */
   write(lab: Lab, key: string, result: Result): void {
     const saved = join(this.#root, '.lab');
+    makeFolder(saved);
     for (const old of [this.#pathOf(lab), this.#failuresOf(lab)])
       rmSync(old, { recursive: true, force: true });
     writeFolder(this.#failuresOf(lab), (kept) => {
