@@ -196,6 +196,7 @@ it('report --serve records points and a comment, and shows them at once', async 
     await card.getByLabel('Points').fill('2.5');
     await card.getByLabel('Comment').fill('It is stored later');
     await card.getByRole('button', { name: 'Record' }).click();
+    await page.locator('#adjustments-table tbody tr', { hasText: 'It is stored later' }).first().waitFor();
     const rows = await page.locator('#adjustments-table tbody tr').allTextContents();
     expect(rows.length).toBeGreaterThan(0);
     expect(rows.every((row) => /points2\.5store: It is stored laterTove/.test(row))).toBe(true);

@@ -3,6 +3,7 @@ import { lstatSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { quote } from '../../../course/shell-text.ts';
+import { WRITTEN_FILE } from '../../../files/written.ts';
 import { plainText } from '../../../plain-text.ts';
 import { isArchive } from '../folder/folder-format.ts';
 import { CRON_LOG } from '../folder/output.ts';
@@ -14,9 +15,9 @@ import { collectedClones, uploadFolders } from './purge-related.ts';
 
 /** These have no data about people. */
 const HARMLESS =
-  /^(course\.json|starter-code|\.synthetic-term|\.git|\.gitignore|\.gitattributes|\.written|(\.change|deadline)\.lock.*)$/;
+  /^(course\.json|starter-code|\.synthetic-term|\.git|\.gitignore|\.gitattributes|(\.change|deadline)\.lock.*)$/;
 /** Staff also save their own files in oral/ and similarity/. */
-const IN_SHARED_FOLDERS = /^(oral|similarity)\/(lab\d+|drafts|index\.html|marking\.(csv|xlsx)|\.written)$/;
+const IN_SHARED_FOLDERS = /^(oral|similarity)\/(lab\d+|drafts|index\.html|marking\.(csv|xlsx))$/;
 const SHARED_FOLDERS = ['oral', 'similarity'];
 
 /**
@@ -42,6 +43,7 @@ export function describeLeft(
   const isKnown = (path: string): boolean =>
     known.has(path) ||
     HARMLESS.test(path) ||
+    path.endsWith(WRITTEN_FILE) ||
     (!path.includes(sep) && TERM_FILES.test(path)) ||
     IN_SHARED_FOLDERS.test(path.replaceAll(sep, '/'));
   const unknown = childrenOf(folder).flatMap((name) => unknownIn(folder, name, isKnown).paths);

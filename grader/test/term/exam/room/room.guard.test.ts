@@ -192,7 +192,7 @@ it('shows an outcome that was recorded meanwhile, and undoes one', async () => {
   ];
   await record(first.page, 'Passed');
   await first.page.getByText('passed (Tia').waitFor();
-  expect(await first.page.getByRole('status').textContent()).toMatch(/oral-passed for ada\nada: /);
+  expect(await first.page.getByRole('status').textContent()).toMatch(/for ada: a passed oral exam\nada: /);
   const { page } = second;
   await page.getByLabel('Private note').fill(NOTE);
   await record(page, 'Failed');
