@@ -3,8 +3,7 @@ import { dirname, join, normalize } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { execute } from '../../src/cli/cli.ts';
 import type { Command } from '../../src/cli/parsing/command.ts';
-import { FINDING_KINDS } from '../../src/term/gradebook/attention/kinds.ts';
-import { codeIn, commandsIn, type Page, readPages, root } from './pages.ts';
+import { commandsIn, type Page, readPages, root } from './pages.ts';
 
 const { scripts, overrides } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
   scripts: Record<string, string>;
@@ -53,9 +52,8 @@ describe('the page for contributors', () => {
   });
 });
 
-it('the design names each kind of finding, and only files and folders that exist', () => {
+it('the design names only files and folders that exist', () => {
   const [page] = readPages('docs/design.md');
-  expect(FINDING_KINDS.filter((kind) => !codeIn(page).includes(kind))).toEqual([]);
   const starts = ['', 'grader/src', 'grader/src/term/gradebook/attention'];
   const paths = page.text.match(/(?<=[`\s])[\w/-]+(\.tsx?\b|\/(?=[`\s]))/g);
   expect(paths.filter((path) => !starts.some((start) => existsSync(join(root, start, path))))).toEqual([]);

@@ -1,5 +1,5 @@
 /** A small term for each kind of finding, with hand-made results. */
-import type { FINDING_KINDS } from '../../src/term/gradebook/attention/kinds.ts';
+import { type FindingKind, KINDS, traitsOf } from '../../src/term/gradebook/attention/kinds.ts';
 import { listFindings } from '../../src/term/gradebook/attention/list.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { FORMAT } from '../../src/term/gradebook/folder/folder-format.ts';
@@ -147,7 +147,11 @@ export const VARIANTS = {
   'upload-without-code': 'unreadable',
 } as const;
 
-export const CASES: Record<(typeof FINDING_KINDS)[number] | keyof typeof VARIANTS, FileContents> = {
+export const KINDS_WITH_REMEDIES = (Object.keys(KINDS) as FindingKind[]).filter(
+  (kind) => !traitsOf(kind).isNote,
+);
+
+export const CASES: Record<string, FileContents> = {
   misconduct: { ...result(), ...adjustments('a1,misconduct,') },
   'changed-score': { ...result(), ...released({ ada: { points: '70' } }) },
   'vanished-score': released({ ada: { points: '70' } }),

@@ -2,7 +2,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { utils, write } from '@e965/xlsx';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { FINDING_KINDS } from '../../src/term/gradebook/attention/kinds.ts';
 import { needsGitHub, perform, undo } from '../../src/term/gradebook/remedies/actions.ts';
 import { commandOf } from '../../src/term/gradebook/remedies/command.ts';
 import { missingFields, offersOf } from '../../src/term/gradebook/remedies/offers.ts';
@@ -19,6 +18,7 @@ import {
   findingsIn,
   gradeByHand,
   groups,
+  KINDS_WITH_REMEDIES,
   LATE,
   NOW,
   ON_TIME,
@@ -42,7 +42,7 @@ const tablesIn = (folder: string) =>
       .map((name) => [name, readFileSync(join(folder, name), 'utf8')]),
   );
 
-describe.each([...FINDING_KINDS, ...Object.keys(VARIANTS)])('the finding %s', (kind) => {
+describe.each([...KINDS_WITH_REMEDIES, ...Object.keys(VARIANTS)])('the finding %s', (kind) => {
   it('is settled by each command that report prints for it', async () => {
     const offers = offersOf(findingsIn(termWith(CASES[kind]), kind)[0]).filter((one) => !needsGitHub(one));
     expect(offers).not.toEqual([]);

@@ -1,10 +1,20 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { FINDING_KINDS } from '../../src/term/gradebook/attention/kinds.ts';
 import { serveReport } from '../../src/term/report/serve.ts';
 import { launch } from '../feedback/viewer/chromium.ts';
 import { type FileContents, resultFiles } from '../gradebook/folders.ts';
-import { CASES, findingsIn, gradeByHand, groups, LATE, NOW, roster, TYPED, termWith } from './cases.ts';
+import {
+  CASES,
+  findingsIn,
+  gradeByHand,
+  groups,
+  KINDS_WITH_REMEDIES,
+  LATE,
+  NOW,
+  roster,
+  TYPED,
+  termWith,
+} from './cases.ts';
 
 let browser: Browser;
 let page: Page;
@@ -63,7 +73,7 @@ function fillIn({ html, selector, typed }) {
   };
 }
 
-it.each(FINDING_KINDS)('settles %s with a form, and undoes it', (kind) =>
+it.each(KINDS_WITH_REMEDIES)('settles %s with a form, and undoes it', (kind) =>
   served(CASES[kind], async (folder, pages) => {
     const address = `${pages}index.html`;
     let html = await (await fetch(address)).text();

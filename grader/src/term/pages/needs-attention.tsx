@@ -1,8 +1,10 @@
+/** The lists "Needs attention" and "Waiting" on the staff's pages, with the buttons of each finding. */
+
 import { commandLine } from '../../course/command-line.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { counted, plainText } from '../../plain-text.ts';
 import { type Category, needsAttention } from '../gradebook/attention/finding.ts';
-import type { FindingKind } from '../gradebook/attention/kinds.ts';
+import { traitsOf } from '../gradebook/attention/kinds.ts';
 import { isNote, type ListedFinding, listedAs } from '../gradebook/attention/list.ts';
 import { needsGitHub } from '../gradebook/remedies/actions.ts';
 import { type Offer, offersOf } from '../gradebook/remedies/offers.ts';
@@ -37,24 +39,6 @@ interface ListProps {
 /** Findings shown on pages about all students, and on pages about one student or group. */
 const MAX_SHOWN = 8;
 const MAX_SHOWN_OF_ONE = 3;
-/** These start with a login or the name of a file or repository, which gets no capital. */
-const STARTS_WITH_NAME: readonly FindingKind[] = [
-  'unread-file',
-  'failed-by-days',
-  'failed-by-closing',
-  'distant-extension',
-  'idle-extension',
-  'double-decision',
-  'overlooked-work',
-  'unfetchable',
-  'wrong-folder',
-  'invitation',
-  'possible-rename',
-  'renamed-login',
-  'idle-lift',
-  'ignored-attempt',
-  'idle-approval',
-];
 const MAX_LINKS = 3;
 /** More buttons of one finding are folded. */
 const MAX_OFFERS = 5;
@@ -289,6 +273,6 @@ function Description({ view, finding }: { readonly view: View; readonly finding:
         {plainText(text)} · <a href={`${page}#${finding.check}`}>see the run</a>
       </>
     );
-  if (STARTS_WITH_NAME.includes(finding.kind)) return <>{plainText(text)}</>;
+  if (traitsOf(finding.kind).startsWithName) return <>{plainText(text)}</>;
   return <>{plainText(text.slice(0, 1).toUpperCase() + text.slice(1))}</>;
 }

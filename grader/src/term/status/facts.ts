@@ -18,7 +18,7 @@ import type { Unseen } from '../gradebook/age/sources.ts';
 import { isUnderway, knowsItsAge, seenIn, sourcesOf } from '../gradebook/age/sources.ts';
 import { canBeSettled } from '../gradebook/attention/finding.ts';
 import { wasFinalTerm } from '../gradebook/attention/holds/open-cases.ts';
-import { UNGRADED } from '../gradebook/attention/waiting.ts';
+import { traitsOf } from '../gradebook/attention/kinds.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import { isArchive } from '../gradebook/folder/folder-format.ts';
 import type { Source } from '../gradebook/tables/seen.ts';
@@ -220,7 +220,7 @@ function entryFacts(book: Book, one: StudentLabEntry, undelivered: Undelivered):
   const { course } = book;
   const { login, work, assessment, findings, awaited, isDisputed, isFinal } = one;
   const [search] = book.searchesOf(work.lab, work.owner);
-  const forStaff = findings.filter(({ kind }) => !UNGRADED.includes(kind));
+  const forStaff = findings.filter(({ kind }) => traitsOf(kind).endsBy !== 'grading');
   const due = lastInstant(assessment.dueDates.deadline).epochMilliseconds;
   return {
     login,

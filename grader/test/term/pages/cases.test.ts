@@ -1,6 +1,5 @@
 /** A case says whom it is about and why, and its buttons say what they change. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { FINDING_KINDS } from '../../../src/term/gradebook/attention/kinds.ts';
 import { withEffects } from '../../../src/term/gradebook/effects/effects.ts';
 import { outcomeOf } from '../../../src/term/gradebook/outcome.ts';
 import { perform } from '../../../src/term/gradebook/remedies/actions.ts';
@@ -13,6 +12,7 @@ import {
   CASES,
   course,
   groups,
+  KINDS_WITH_REMEDIES,
   LATE,
   NOW,
   ON_TIME,
@@ -32,7 +32,7 @@ const pageOf = (files: FileContents, path = 'index.html'): string =>
 const textOf = (html: string): string => html.replace(/<.*?>/g, '');
 
 describe('a button', () => {
-  it.each(FINDING_KINDS)('of %s names the student and the lab that its form has', (kind) => {
+  it.each(KINDS_WITH_REMEDIES)('of %s names the student and the lab that its form has', (kind) => {
     const forms = pageOf(CASES[kind]).match(/<form class="remedy".*?<\/form>/gs);
     for (const form of forms) {
       const button = textOf(/<button.*<\/button>/s.exec(form)[0]);

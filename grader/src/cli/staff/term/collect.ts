@@ -1,3 +1,5 @@
+/** `npm run collect`: records the submissions of a platform, and lists what already needs attention. */
+
 import { requireListed } from '../../../authoring/handout/listed-labs.ts';
 import { readLabOf } from '../../../course/catalogue.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
@@ -10,7 +12,7 @@ import {
 } from '../../../platforms/github/organization.ts';
 import { canBeSettled } from '../../../term/gradebook/attention/finding.ts';
 import { BLOCKING, findingsOf } from '../../../term/gradebook/attention/holds/rules.ts';
-import type { FindingKind } from '../../../term/gradebook/attention/kinds.ts';
+import { traitsOf } from '../../../term/gradebook/attention/kinds.ts';
 import { listFindings } from '../../../term/gradebook/attention/list.ts';
 import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
@@ -19,10 +21,6 @@ import { requireCurrentTerm } from '../../../term/gradebook/tables/policy.ts';
 import { drawSeeds } from '../../../term/gradebook/tables/seeds.ts';
 import { unlessInvalid } from '../../../usage-error.ts';
 import { printAttention } from './attention.ts';
-
-/** These blockers are known before grading. */
-const BEFORE_GRADING: readonly FindingKind[] = ['late-upload', 'several-times'];
-const AFTER_GRADING: readonly FindingKind[] = ['punctual-not-graded', 'undecided-days', 'failed-by-days'];
 
 /** The options of `npm run collect`. */
 interface CollectOptions extends OrganizationOptions {
@@ -62,7 +60,9 @@ export async function collectCommand(
         ...one,
         findings: findingsOf(source, one, from === undefined ? ['anomaly', 'failure'] : BLOCKING).filter(
           ({ kind, category }) =>
-            category === 'blocker' ? BEFORE_GRADING.includes(kind) : !AFTER_GRADING.includes(kind),
+            category === 'blocker'
+              ? traitsOf(kind).known === 'before-grading'
+              : traitsOf(kind).known !== 'after-grading',
         ),
       }));
   // A choice settles cases, but can't be applied until its submission is graded.

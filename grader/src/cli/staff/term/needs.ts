@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { commandLine } from '../../../course/command-line.ts';
 import { editedRules } from '../../../term/gradebook/age/rules.ts';
 import { isAboutCopying, needsAttention } from '../../../term/gradebook/attention/finding.ts';
+import { traitsOf } from '../../../term/gradebook/attention/kinds.ts';
 import type { ListedFinding } from '../../../term/gradebook/attention/list.ts';
-import { UNGRADED } from '../../../term/gradebook/attention/waiting.ts';
 import type { GivenOptions } from '../../../term/gradebook/remedies/command.ts';
 import type { Term } from '../../../term/gradebook/term.ts';
 import { lastChances } from '../../../term/status/at-risk.ts';
@@ -61,7 +61,7 @@ function findingNeed(listed: ListedFinding, given: GivenOptions): Need {
   return {
     keys,
     lines: findingLines(listed, given, listed.isBlocking),
-    isForDeadline: UNGRADED.includes(listed.kind),
+    isForDeadline: traitsOf(listed.kind).endsBy === 'grading',
   };
 }
 

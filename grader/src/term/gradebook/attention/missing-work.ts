@@ -5,23 +5,11 @@ import { adjustedScore, lastAdjustment } from '../../../course/policy/adjustment
 import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import type { Found } from './finding.ts';
-import type { FindingKind } from './kinds.ts';
-
-/** What each finding about missing work is for such a student. Staff still have to repair a repository that is out of reach. */
-const IF_HARMLESS: Partial<Record<FindingKind, Found['category']>> = {
-  'other-branch': 'note',
-  'second-repository': 'note',
-  'lost-push': 'note',
-  'unassigned-upload': 'note',
-  'upload-of-member': 'note',
-  'missing-upload': 'note',
-  'missing-repository': 'chore',
-  unfetchable: 'chore',
-};
+import { traitsOf } from './kinds.ts';
 
 /** Lowers the category of a finding about work that can't improve the lab. */
 export function weighMissingWork(found: Found, assessment: LabAssessment): Found {
-  const category = IF_HARMLESS[found.kind];
+  const category = traitsOf(found.kind).ifHarmless;
   return category === undefined || canImprove(assessment) ? found : { ...found, category };
 }
 

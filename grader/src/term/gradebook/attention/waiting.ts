@@ -10,15 +10,7 @@ import { oncePerBook } from '../book/once-per-lab.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { readSeen } from '../tables/seen.ts';
 import type { Finding } from './finding.ts';
-import type { FindingKind } from './kinds.ts';
-
-/** `deadline` settles these by grading. */
-export const UNGRADED: readonly FindingKind[] = [
-  'not-graded',
-  'punctual-not-graded',
-  'other-conditions',
-  'not-searched',
-];
+import { type FindingKind, traitsOf } from './kinds.ts';
 
 const lastFailures = oncePerBook(({ folder }) =>
   byOwner(
@@ -32,12 +24,11 @@ const lastFailures = oncePerBook(({ folder }) =>
 export function waitOf(book: Book, one: StudentLab, kind: FindingKind): Finding['waitsFor'] {
   const runUnlessFailed = (task: string): 'run' | undefined =>
     lastFailures(book)(one.work.lab, one.work.owner)[0]?.tasks.includes(task) ? undefined : 'run';
-  if (kind === 'running-attempt') return 'date';
-  if (kind === 'undecided-days') return 'earlier-lab';
-  if (UNGRADED.includes(kind)) return runUnlessFailed('grade');
-  if (kind === 'not-collected' && awaitedBy(book, one)?.source === 'github')
-    return runUnlessFailed('collect');
-  return undefined;
+  const { endsBy } = traitsOf(kind);
+  if (endsBy === 'grading') return runUnlessFailed('grade');
+  if (endsBy === 'collecting')
+    return awaitedBy(book, one)?.source === 'github' ? runUnlessFailed('collect') : undefined;
+  return endsBy;
 }
 
 /** A finding that is left after a run has collected and graded. */

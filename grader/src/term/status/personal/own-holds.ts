@@ -2,24 +2,17 @@
 
 import type { Finding } from '../../gradebook/attention/finding.ts';
 import { BLOCKING, findingsOf } from '../../gradebook/attention/holds/rules.ts';
-import type { FindingKind } from '../../gradebook/attention/kinds.ts';
+import { traitsOf } from '../../gradebook/attention/kinds.ts';
 import type { Book } from '../../gradebook/book/book.ts';
 import type { StudentLabEntry } from '../../gradebook/term.ts';
 import { noticeOf } from './notices.ts';
-
-const OWN_REMEDIES: Partial<Record<FindingKind, string>> = {
-  'wrong-folder': 'To submit it, put your files into that folder, and push.',
-  'second-repository': 'If it is yours, push it to the repository that we gave you for this lab.',
-  'lost-push': 'If you still have it, push it.',
-  invitation: 'Accept the invitation on GitHub, or ask us for a new one.',
-};
 
 /** What keeps her work or her repair from being graded, if she can fix it herself. */
 export function ownHolds(book: Book, one: StudentLabEntry): (Finding & { readonly advice: string })[] {
   const state = noticeOf(book, one)?.state;
   if (state !== 'held' && state !== 'failed') return [];
   return findingsOf(book, one, BLOCKING).flatMap((finding) => {
-    const advice = OWN_REMEDIES[finding.kind];
+    const { advice } = traitsOf(finding.kind);
     return advice !== undefined && BLOCKING.includes(finding.category) ? { ...finding, advice } : [];
   });
 }

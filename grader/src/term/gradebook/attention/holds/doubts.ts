@@ -1,3 +1,5 @@
+/** The worst and the best result that a lab can still get, given its findings. */
+
 import type { LabAssessment } from '../../../../course/policy/grades/grades.ts';
 import { chargedDays, isPractice, type Work } from '../../../../course/policy/grades/lab-grade.ts';
 import type { Doubt } from '../../../../course/policy/grades/outlook.ts';
@@ -12,27 +14,14 @@ import { pendingRows } from '../../book/pending.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
 import { timesOf } from '../../tables/submissions.ts';
 import type { Finding } from '../finding.ts';
-import type { FindingKind } from '../kinds.ts';
-
-/** These don't hold back a score that is released and unchanged, but may still change it. */
-const AFTER_RELEASE: readonly FindingKind[] = [
-  'unread-file',
-  'unused-row',
-  'outdated-points',
-  'cost-of-staff',
-  'double-decision',
-  'running-attempt',
-  'missing-upload',
-  'missing-extension',
-  'other-lateness',
-  'doubtful-status',
-];
+import { traitsOf } from '../kinds.ts';
 
 /** What may still become of a lab with these findings. Undefined if nothing can change it. */
 export function doubtOf(book: Book, one: StudentLab, findings: readonly Finding[]): Doubt | undefined {
   const { adjustment, exemption } = one.assessment;
   const open = findings.filter(
-    ({ isBlocking, kind, category }) => isBlocking || (category !== 'note' && AFTER_RELEASE.includes(kind)),
+    ({ isBlocking, kind, category }) =>
+      isBlocking || (category !== 'note' && traitsOf(kind).canChangeReleased),
   );
   if (exemption !== undefined || (adjustment.isCarried && open.length === 0)) return undefined;
   if (canSubmit(book, one, open) && !isComplete(book, one))

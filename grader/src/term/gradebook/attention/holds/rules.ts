@@ -1,3 +1,5 @@
+/** Runs all rules on a student's lab, and decides which of their findings hold the student back. */
+
 import type { LabLine } from '../../../../course/policy/grades/lab-grade.ts';
 import { dependsOnEarlierLabs } from '../../../../course/policy/late-rule.ts';
 import type { Book } from '../../book/book.ts';
@@ -36,7 +38,7 @@ import {
 } from '../downloads/uploads.ts';
 import { worksheetConflicts } from '../downloads/worksheet.ts';
 import { CATEGORIES, type Category, type Finding, type Found } from '../finding.ts';
-import type { FindingKind } from '../kinds.ts';
+import { traitsOf } from '../kinds.ts';
 import { weighMissingWork } from '../missing-work.ts';
 import { changedGroups } from '../people/groups.ts';
 import { changedLogins, unclearRows } from '../people/logins.ts';
@@ -153,9 +155,6 @@ export function findingsOf(
   );
 }
 
-/** Their own remedies settle these for all labs at once. */
-const OF_ALL_LABS: readonly FindingKind[] = ['unread-file', 'possible-rename', 'renamed-login'];
-
 function apply(rule: Rule, one: StudentLab, book: Book): Finding[] {
   return rule
     .find(one, book)
@@ -166,7 +165,7 @@ function apply(rule: Rule, one: StudentLab, book: Book): Finding[] {
       const score = shownScore(one.release, one.login, one.assessment);
       // A score that is already released stays so.
       const isBlocking = category === 'blocker' || (category === 'anomaly' && score.status !== 'released');
-      const canConfirm = rule.category === 'anomaly' && !OF_ALL_LABS.includes(found.kind);
+      const canConfirm = rule.category === 'anomaly' && !traitsOf(found.kind).isOfAllLabs;
       const offered = category === 'note' ? [] : canConfirm ? withConfirmation(remedies, score) : remedies;
       return {
         ...found,
