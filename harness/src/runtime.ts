@@ -8,7 +8,6 @@ export { CostReport } from './cluster/load/cost-report.ts';
 export { Measurement } from './cluster/load/throughput.ts';
 export { type ClusterJob, ClusterRecording } from './cluster/records.ts';
 export { LabManifest } from './deprecated/manifest.ts';
-export * from './deprecated/runtime.ts';
 export { CallPlace, Chain, type Disk, type Recording, Restart } from './diagnose/chain-records.ts';
 export { scaleDelays } from './diagnose/delays.ts';
 export {
@@ -45,8 +44,8 @@ export {
 } from './judge/judge-process.ts';
 export { KeptJudge } from './judge/kept-judge.ts';
 export { JUDGE_HEAP_MIB } from './judge/node-options.ts';
-export { Budgets, budgetsOf, type Finding, InconclusiveCause, Outcome } from './judge/records.ts';
-export { type Judgement, runChecks } from './judge/supervisor.ts';
+export { Budgets, budgetsOf, type Finding, InconclusiveCause, type Job, Outcome } from './judge/records.ts';
+export { type Judgement, runChecks, type SupervisorOptions } from './judge/supervisor.ts';
 export { checkLinearizability } from './linearizability/check.ts';
 export { parseEtcdLog } from './linearizability/etcd-log.ts';
 export { HistoryReport } from './linearizability/history-report.ts';
@@ -54,7 +53,7 @@ export { keyValue } from './linearizability/key-value.ts';
 export { parseKeyValueLog } from './linearizability/key-value-log.ts';
 export { casRegister } from './linearizability/register.ts';
 export { type Bundle, bundleSubmission } from './load/bundle.ts';
-export type { Structure } from './load/inspect-structure.ts';
+export { inspectStructure, type Structure } from './load/inspect-structure.ts';
 export { NotExamined, type Problem } from './load/problem.ts';
 export {
   dropSecretVariables,

@@ -1,6 +1,5 @@
 /** Types and formatting of traces. Pages import this in the browser, so it must not load Node modules or Zod. */
 
-export * from './deprecated/trace.ts';
 export type { Chain, Recording } from './diagnose/chain-records.ts';
 export type { Evidence, Inbox, KeyStep } from './evidence/evidence.ts';
 export { failingNode, inputOf, MAX_DRAWN_INPUTS } from './evidence/inbox.ts';

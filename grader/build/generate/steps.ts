@@ -53,14 +53,10 @@ export function stepsOf(root: string): Step[] {
     },
     {
       word: 'release',
-      title: 'Lists of released files, and published types',
+      title: 'Lists of released files',
       args: ['grader/bin/list-release.mjs'],
-      outputs: [
-        'grader/course-template/released/*',
-        'solutions-private/releases/*',
-        'grader/test/deprecated/types/*',
-      ],
-      // The lists only grow, and kept types stay.
+      outputs: ['grader/course-template/released/*', 'solutions-private/releases/*'],
+      // The lists only grow.
       replaced: () => [],
       isOnlyByWord: true,
     },

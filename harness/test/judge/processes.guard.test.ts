@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { superviseAlone } from '../../src/deprecated/runtime.ts';
 import type { Job } from '../../src/judge/records.ts';
 import { type Judgement, runChecks } from '../../src/judge/supervisor.ts';
 import { bundleSubmission } from '../../src/load/bundle.ts';
@@ -25,7 +24,7 @@ async function judge(
   checks: string,
   job: Partial<Job> = {},
   stop?: Stop,
-  { judgeWith = runChecks, program = builtFile('judge.cjs') } = {},
+  { isSeparate = false, program = builtFile('judge.cjs') } = {},
 ) {
   const exports = { serve: 'subject.ts' };
   const bundle = await bundleSubmission([{ path: 'subject.ts', text: submission }], exports, {
@@ -50,7 +49,7 @@ async function judge(
           stop.processCount = Math.max(stop.processCount, processesWith(mark).length);
           if (stop.processCount > 0) stop.controller.abort(new Error('stopped'));
         }, 20);
-  const judgement = await judgeWith(
+  const judgement = await runChecks(
     {
       submission: bundle.code,
       exports,
@@ -68,6 +67,7 @@ async function judge(
       program,
       guardMs: 60_000,
       heapMiB: 256,
+      isSeparate,
       ...(stop === undefined ? {} : { signal: stop.controller.signal }),
     },
   ).catch((error: Error): Judgement => {
@@ -297,9 +297,15 @@ describe('checks of processes', () => {
   it('run six at a time if nothing else runs', async () => {
     const checks = ['a', 'b', 'c', 'd', 'e'].map((id) => `labTest('${id}', meet);`);
     const hanging = `labTest('hanging', async (student) => { await meet(student); await (await student.start()).run(({ lab }) => lab.serve()); });`;
-    const judged = await judge(MUTE, meeting(6) + checks.join('\n') + hanging, { limitMs: 1000 }, undefined, {
-      judgeWith: superviseAlone,
-    });
+    const judged = await judge(
+      MUTE,
+      meeting(6) + checks.join('\n') + hanging,
+      { limitMs: 1000, isAlone: true },
+      undefined,
+      {
+        isSeparate: true,
+      },
+    );
     expect(judged.verdicts).toEqual({
       a: 'pass',
       b: 'pass',
@@ -339,8 +345,8 @@ describe('checks of processes', () => {
     const checks = `labTest('one', async (student) => { await student.start(); });
       labTest('two', () => {});
       ${neverEnds('three')}`;
-    const judged = await judge(MUTE, checks, { limitMs: 1000 }, undefined, {
-      judgeWith: superviseAlone,
+    const judged = await judge(MUTE, checks, { limitMs: 1000, isAlone: true }, undefined, {
+      isSeparate: true,
       program,
     });
     rmSync(folder, { recursive: true });

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { superviseAlone } from '../../src/deprecated/runtime.ts';
 import { bundleProblems } from '../../src/load/esbuild.ts';
 import { NotExamined } from '../../src/load/problem.ts';
 import { builtFile } from '../../src/load/source/installation.ts';
@@ -96,9 +95,9 @@ describe('checks that run alone', () => {
       SUBJECT,
       checks(check('loop', LOOPS), PASSES, check('search', 'new student.Subject().search();')),
       {
-        judge: superviseAlone,
-        job: { limitMs: 300 },
+        job: { limitMs: 300, isAlone: true },
         supervisor: {
+          isSeparate: true,
           onProgress: (one) =>
             progress.push(one.type === 'start' ? `${one.id} starts` : `${one.outcome.id} ends`),
         },

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { supervise } from '../../src/deprecated/runtime.ts';
 import { judgeTexts } from './judge-texts.ts';
 
 const SUBJECT = `import { Node } from 'harness/student';
@@ -22,12 +21,4 @@ it('traces a run that passes, with the states of its nodes', async () => {
     verdict: 'pass',
     trace: { steps: [{ event: { type: 'start' } }, { details: { state: { count: expect.anything() } } }] },
   });
-});
-
-it('reports that run as a failure with the deprecated planned end', async () => {
-  const { outcome } = await judgeTexts(SUBJECT, CHECKS, {
-    job: { replays, hasPlannedEnd: true },
-    judge: supervise,
-  });
-  expect(outcome('pings').failure.run.trace.steps).toHaveLength(2);
 });

@@ -5,8 +5,6 @@ export type RuleId =
   | 'too-deep'
   /** Only the submission's own files and `harness/student` can be imported. */
   | 'imports'
-  /** A file differs from its text in the deprecated option `given`. */
-  | 'given'
   /** async, await or promises. */
   | 'async'
   | 'clock'
@@ -21,7 +19,7 @@ export type RuleId =
   /** A function changes a variable of the module. */
   | 'module-state';
 
-const BLOCKING: ReadonlySet<RuleId> = new Set(['syntax', 'too-deep', 'imports', 'given']);
+const BLOCKING: ReadonlySet<RuleId> = new Set(['syntax', 'too-deep', 'imports']);
 
 /** Whether an error blocks the checks that load its file. The others are warnings: the realm stops such a line if it runs. */
 export function isBlocking({ rule }: StructureError): boolean {

@@ -1,8 +1,7 @@
-import { stalledRequest } from 'harness/trace';
 import { describe, expect, it } from 'vitest';
 import { excerptsOf } from '../../../../src/feedback/viewer/code/excerpts.ts';
 import { causesOf } from '../../../../src/feedback/viewer/failure-page/related-steps.ts';
-import { type Draft, PINGED, run, send } from '../runs.ts';
+import { PINGED } from '../runs.ts';
 
 describe('excerptsOf', () => {
   const text = [
@@ -61,23 +60,5 @@ describe('excerptsOf', () => {
 describe('causesOf', () => {
   it('returns the steps that happened before, and faults', () => {
     expect([...causesOf(PINGED.steps[10]!, PINGED)]).toEqual([1, 2, 3, 5, 6, 7, 8]);
-  });
-});
-
-describe('stalledRequest', () => {
-  const request = (client: number): Draft => ({
-    node: 0,
-    event: { type: 'request', client, request: { type: 'get' } },
-    effects: [send(1, { type: 'get', client })],
-  });
-  const forwarded = (client: number, step: number): Draft => ({
-    node: 1,
-    event: { type: 'deliver', from: 0, message: { type: 'get', client }, send: step },
-  });
-
-  it('follows the last request of a waiting client', () => {
-    const trace = run([request(7), request(8), forwarded(7, 1), forwarded(8, 2)]);
-    expect(stalledRequest(trace, [8]).map(({ step }) => step)).toEqual([2, 4]);
-    expect(stalledRequest(trace, [9])).toEqual([]);
   });
 });
