@@ -1,7 +1,6 @@
 /** Builds dist/: the tool, and nothing of a course. Labs are built when they are used, by grader/src/course/built-labs.ts. */
 import { NOTICES } from '../src/course/tool.ts';
 import type { BuiltFile } from './bundle.ts';
-import { writeBytecode } from './bytecode.ts';
 import { buildHashes } from './hashes.ts';
 import { buildLibrary } from './library.ts';
 import { noticesOf } from './notices.ts';
@@ -19,5 +18,4 @@ export async function buildDist(): Promise<void> {
   ]);
   const notices: BuiltFile = [NOTICES, noticesOf([...programs, ...pages])];
   writeDist([notices, ...programs, ...pages, ...hashes, ...forStudents, ...library], begun);
-  writeBytecode();
 }

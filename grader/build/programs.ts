@@ -1,3 +1,4 @@
+/** The programs in dist/ that Node runs, and their entry points. */
 import type { BuildOptions } from 'esbuild';
 import { type BuiltFile, bundle, COMMON_JS, ES_MODULE } from './bundle.ts';
 
@@ -10,8 +11,6 @@ const PROGRAMS: readonly (readonly [name: string, entry: string, options: BuildO
   ['describe-checks.cjs', 'harness/src/programs/describe-checks.ts', COMMON_JS],
   ['judge.cjs', 'harness/src/programs/judge.ts', COMMON_JS],
   ['code-cache.cjs', 'harness/src/programs/code-cache.ts', COMMON_JS],
-  ['precompile.cjs', 'harness/src/programs/precompile.ts', COMMON_JS],
-  ['precompile-judge.cjs', 'harness/src/programs/precompile-judge.ts', COMMON_JS],
   ['page-server.cjs', 'grader/src/feedback/viewer/page/page-server-main.ts', COMMON_JS],
   ['stepper.mjs', 'harness/src/programs/interactive.ts', ES_MODULE],
   ['cluster.mjs', 'harness/src/programs/cluster.ts', ES_MODULE],
@@ -21,7 +20,6 @@ const PROGRAMS: readonly (readonly [name: string, entry: string, options: BuildO
   ['student.js', 'harness/src/student.ts', { format: 'esm', platform: 'neutral', target: 'node20.19' }],
 
   // These run in the jail.
-  ['precompiled.cjs', 'harness/src/programs/precompiled.ts', COMMON_JS],
   ['judging.mjs', 'grader/src/judging/jailed-judging.ts', ES_MODULE],
   ['reader.mjs', 'grader/src/submissions/reader.ts', ES_MODULE],
   ['probe.mjs', 'grader/src/jail/probe.ts', ES_MODULE],

@@ -44,7 +44,7 @@ export class NoJail extends Error {
 
 /** Node's arguments for a program. `tree` is the path at which the program sees the staged files. */
 function nodeArguments(tree: string, program: JailedRun['program']): string[] {
-  return [...NODE_OPTIONS, '--require', `${tree}/dist/precompiled.cjs`, `${tree}/dist/${program}.mjs`];
+  return [...NODE_OPTIONS, `${tree}/dist/${program}.mjs`];
 }
 
 /** Opens a sandbox with bubblewrap. Throws `NoJail` if a program is missing. `openSandbox` also checks that the jail works. */

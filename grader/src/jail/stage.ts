@@ -1,3 +1,4 @@
+/** Copies the files that programs in a jail need to a temporary folder. */
 import {
   chmodSync,
   copyFileSync,
@@ -36,15 +37,12 @@ export interface StagedFiles {
 export const GRADING_PROGRAMS: readonly string[] = [
   'judge.cjs',
   'judging.mjs',
-  'precompiled.cjs',
   'reader.mjs',
   'runner.cjs',
   'student.js',
 ];
 /** Other programs that run in the jail. They don't affect scores. */
 const REPORT_PROGRAM = /^(probe|oral-runs|tokens)\.mjs$/;
-/** From the build. A program uses it only if it was compiled from the same source. */
-const BYTECODE = /\.bytecode$/;
 
 const PREFIX = 'lab-stage-';
 /** Without these files, `os.userInfo()` and `listen('localhost')` fail. */
@@ -75,7 +73,7 @@ export function makeStage(jailed: boolean, isShared: boolean = jailed): StagedFi
       cpSync(join(root, path), join(tree, path), { recursive: true, dereference: true });
   };
   for (const name of readdirSync(dist).filter(
-    (one) => GRADING_PROGRAMS.includes(one) || REPORT_PROGRAM.test(one) || BYTECODE.test(one),
+    (one) => GRADING_PROGRAMS.includes(one) || REPORT_PROGRAM.test(one),
   )) {
     cpSync(join(dist, name), join(tree, 'dist', name));
   }

@@ -38,7 +38,6 @@ describe('the hash of the tool', () => {
       'judging.mjs',
       'reader.mjs',
       'judge.cjs',
-      'precompiled.cjs',
       'runner.cjs',
       'student.js',
       'outside.sha256',

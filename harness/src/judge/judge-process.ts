@@ -128,11 +128,9 @@ function start({ inspect, heapMiB, program }: JudgeProcessOptions): Child {
   const editorEnv = inspect === undefined ? undefined : editorDebuggerEnv();
   const listens = inspect !== undefined && editorEnv === undefined;
   const debugging = listens ? [`--inspect-brk=${inspect}`] : [];
-  // The jail has only precompiled.cjs.
-  const cache = ['code-cache.cjs', 'precompiled.cjs']
-    .map((name) => resolve(program, '..', name))
-    .find(existsSync);
-  const caching = inspect === undefined && cache !== undefined ? ['--require', cache] : [];
+  // The jail has no cache, because a submission could write to it.
+  const cache = resolve(program, '..', 'code-cache.cjs');
+  const caching = inspect === undefined && existsSync(cache) ? ['--require', cache] : [];
   return new Child([process.execPath, ...debugging, ...caching, ...nodeOptions(heapMiB), resolve(program)], {
     env: { ...BARE_ENV, ...editorEnv },
     // Node prints the address of the debugger there.
