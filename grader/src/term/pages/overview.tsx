@@ -233,7 +233,7 @@ function CurrentScore({ one: { assessment, work } }: { readonly one: StudentLabE
   if (score === undefined) return <span class="soft">–</span>;
   return (
     <a href={workPath(work)} class={assessment.passed || assessment.isOpen ? 'quiet' : 'quiet bad'}>
-      {score.denominator === 1n ? String(score) : score.toFixed2()}
+      {score.isWhole() ? String(score) : score.toFixed2()}
     </a>
   );
 }

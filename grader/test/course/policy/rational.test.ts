@@ -2,6 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Rational } from '../../../src/course/policy/rational.ts';
 
+const ratio = (a: bigint, b: bigint) => Rational.parse(`${a}`).over(Rational.parse(`${b}`));
+
 describe('Rational', () => {
   it.each([
     [0.1, '1/10'],
@@ -10,13 +12,14 @@ describe('Rational', () => {
     [1e21, '1000000000000000000000'],
     [1e-7, '1/10000000'],
     [60, '60'],
+    [0.123456789012, '30864197253/250000000000'],
   ])('converts %s to %s', (value, text) => {
     expect(String(Rational.of(value))).toBe(text);
   });
 
   it('rejects NaN and a denominator of 0', () => {
     expect(() => Rational.of(Number.NaN)).toThrow(RangeError);
-    expect(() => new Rational(1n, 0n)).toThrow(RangeError);
+    expect(() => ratio(1n, 0n)).toThrow(/division by zero/i);
   });
 
   it.each([
@@ -26,11 +29,11 @@ describe('Rational', () => {
     [-1n, 3n, '-0.34'],
     [60_001n, 1000n, '60.00'],
   ])('rounds %s/%s down to %s', (numerator, denominator, text) => {
-    expect(new Rational(numerator, denominator).toFixed2()).toBe(text);
+    expect(ratio(numerator, denominator).toFixed2()).toBe(text);
   });
 
   it('compares exact values', () => {
-    expect(new Rational(60_001n, 1000n).exceeds(Rational.of(60))).toBe(true);
+    expect(ratio(60_001n, 1000n).exceeds(Rational.of(60))).toBe(true);
   });
 
   it.each([
@@ -41,13 +44,13 @@ describe('Rational', () => {
     [0n, 5n, '0'],
     [-300n, 4n, '-75'],
   ])('prints %s/%s as %s', (numerator, denominator, text) => {
-    expect(new Rational(numerator, denominator).toDecimal()).toBe(text);
+    expect(ratio(numerator, denominator).toDecimal()).toBe(text);
   });
 
   it('follows the laws of arithmetic', () => {
     const fraction = fc
       .tuple(fc.integer({ min: -999, max: 999 }), fc.integer({ min: 1, max: 99 }))
-      .map(([a, b]) => new Rational(BigInt(a), BigInt(b)));
+      .map(([a, b]) => ratio(BigInt(a), BigInt(b)));
     fc.assert(
       fc.property(fraction, fraction, fraction, (a, b, c) => {
         const sum = a.times(c).plus(b.times(c));
