@@ -1,9 +1,11 @@
-import { spawn } from 'node:child_process';
+/** Shows a page or an address in a browser, or says how to reach it. */
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { quote } from '../../../course/shell-text.ts';
 import { plainText } from '../../../plain-text.ts';
-import { browserCommands, type Command, canOpenFiles, isOverSsh } from './browser-commands.ts';
+import { canOpenFiles, chosenBrowser, hasBrowser, isOverSsh } from './browser-choice.ts';
 import { pageAddress } from './page-address.ts';
 
 /** A command that hasn't failed by now is the browser itself. */
@@ -11,11 +13,7 @@ const MAX_START_MS = 3000;
 
 /** Whether to open a page that the user didn't ask for: a person is watching, and there is a browser to try. */
 export function shouldOpenUnasked(): boolean {
-  return process.stdout.isTTY === true && !process.env.CI && hasBrowser();
-}
-
-function hasBrowser(): boolean {
-  return browserCommands('', process).length > 0;
+  return process.stdout.isTTY === true && !process.env.CI && hasBrowser(process);
 }
 
 /** Opens the address of a server that keeps running, without waiting for the browser. Print the address first. */
@@ -36,7 +34,7 @@ export function adviseTunnel(...addresses: readonly string[]): void {
 
 /** Shows a self-contained HTML file in a browser, or prints how to open it. Resolves when the command may exit. */
 export async function openPage(path: string): Promise<void> {
-  const address = hasBrowser() ? await addressOf(path) : undefined;
+  const address = hasBrowser(process) ? await addressOf(path) : undefined;
   if (address !== undefined && (await withinLimit(startBrowser(address))))
     console.error(`Opening ${plainText(path)} at ${address}`);
   else {
@@ -64,30 +62,29 @@ function withinLimit(isStarted: Promise<boolean>): Promise<boolean> {
   });
 }
 
-/** Tries each command until one succeeds. A command may run until the user closes the browser. */
+/** Resolves when the launcher ends. It may run until the user closes the browser. */
 async function startBrowser(address: string): Promise<boolean> {
-  for (const command of browserCommands(address, process)) {
-    const problem = await run(command);
-    if (problem === undefined) return true;
-    console.error(plainText(`Could not start a browser: ${command[0]} ${problem}.`));
+  if (!hasBrowser(process)) return false;
+  try {
+    const child = await launch(address);
+    child.unref();
+    const code = child.exitCode ?? (await once(child, 'exit'))[0];
+    if (code) throw new Error(`${child.spawnfile} exited with code ${code}`);
+    return true;
+  } catch (error) {
+    const { code, path, message } = error as NodeJS.ErrnoException;
+    const problem = code === 'ENOENT' ? `${path} was not found` : message;
+    console.error(plainText(`Could not start a browser: ${problem}.`));
+    return false;
   }
-  return false;
 }
 
-/** Resolves to what went wrong, if anything. */
-function run([program, ...args]: Command): Promise<string | undefined> {
-  return new Promise((done) => {
-    const fail = ({ code }: NodeJS.ErrnoException): void =>
-      done(code === 'ENOENT' ? 'was not found' : `can't be run (${code})`);
-    try {
-      // Detached, so that Ctrl+C doesn't close the browser.
-      spawn(program, args, { detached: true, stdio: 'ignore' })
-        .once('error', fail)
-        .once('exit', (code) => done(code ? `exited with code ${code}` : undefined))
-        .unref();
-    } catch (error) {
-      // Node throws the less common errors, such as that for a batch file on Windows.
-      fail(error as NodeJS.ErrnoException);
-    }
-  });
+/** `open` ignores `$BROWSER`, and on macOS it starts only applications, while editors put a script there. */
+async function launch(address: string): Promise<ChildProcess> {
+  const [program, ...args] = chosenBrowser(process.env);
+  if (program === undefined) return (await import('open')).default(address);
+  // Detached, so that Ctrl+C doesn't close the browser.
+  const child = spawn(program, [...args, address], { detached: true, stdio: 'ignore' });
+  await once(child, 'spawn');
+  return child;
 }
