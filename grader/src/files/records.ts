@@ -1,3 +1,4 @@
+/** Splits the bytes of a table into rows and cells. */
 import { CsvError, type Options, parse } from 'csv-parse/sync';
 import { UsageError } from '../usage-error.ts';
 import { type CsvRecord, findHeader, type Headed, isFilled, isKnownHeader } from './header.ts';
@@ -31,7 +32,6 @@ export function parseCsv(bytes: Uint8Array, file: string, options: Pick<Options,
 }
 
 function parseText(whole: string, file: string, options: Options): Omit<Csv, 'titles'> {
-  if (whole.includes('\0')) throw new UsageError(`${file} is a binary file, not CSV; save it as "CSV UTF-8"`);
   requireTableLines(whole, file);
   // `copy` on Windows ends a file with Ctrl-Z, and joined files have several byte order marks.
   const text = (whole.endsWith('\x1a') ? whole.slice(0, -1) : whole).replace(/^\uFEFF+/gm, '');

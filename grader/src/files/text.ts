@@ -1,36 +1,32 @@
-import { isUtf8 } from 'node:buffer';
+/** Turns the bytes of a file that a person has saved into text. */
 import { UsageError } from '../usage-error.ts';
 import { type InputKind, readInput } from './limits.ts';
 
-/**
- * Decodes UTF-8 or UTF-16, and keeps a byte order mark. Throws `UsageError` for older encodings: their bytes mean different letters
- * in different countries. `format` is what to choose when saving the file again.
- */
-export function decodeText(bytes: Uint8Array, file: string, format = 'UTF-8'): string {
-  const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-  const encoding = utf16Of(bytes);
-  const fail = (detail: string) => new UsageError(`${file} is not UTF-8; save it as "${format}"${detail}`);
-  if (encoding === undefined) {
-    const text = buffer.toString();
-    if (isUtf8(buffer)) return text;
-    const line = text.slice(0, text.indexOf('\uFFFD')).split(/\r\n?|\n/).length;
-    throw fail(` (line ${line} has a character in another encoding)`);
-  }
-  const decoder = new TextDecoder(encoding, { ignoreBOM: true, fatal: true });
-  let text: string;
-  try {
-    text = decoder.decode(bytes);
-  } catch {
-    throw fail('');
-  }
-  if (text.includes('\0')) throw fail('');
-  return text;
+/** The encoding that a byte order mark names. Without one, it is UTF-8. */
+export function encodingOf([first, second]: Uint8Array): string {
+  if (first === 0xff && second === 0xfe) return 'utf-16le';
+  return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
 }
 
-export function utf16Of([a, b, c, d]: Uint8Array): string | undefined {
-  if ((a === 0xff && b === 0xfe) || (a && b === 0 && c && d === 0)) return 'utf-16le';
-  if ((a === 0xfe && b === 0xff) || (a === 0 && b && c === 0 && d)) return 'utf-16be';
-  return undefined;
+/**
+ * Decodes UTF-8, or UTF-16 with a byte order mark, and keeps the mark. Throws `UsageError` for other encodings: their bytes mean
+ * different letters in different countries. `format` is what to choose when saving the file again.
+ */
+export function decodeText(bytes: Uint8Array, file: string, format = 'UTF-8'): string {
+  const encoding = encodingOf(bytes);
+  const lenient = new TextDecoder(encoding).decode(bytes);
+  if (lenient.includes('\0'))
+    throw new UsageError(
+      `${file} is a binary file, UTF-32, or UTF-16 without a byte order mark; save it as "${format}"`,
+    );
+  try {
+    return new TextDecoder(encoding, { ignoreBOM: true, fatal: true }).decode(bytes);
+  } catch {
+    const line = lenient.slice(0, lenient.indexOf('\uFFFD')).split(/\r\n?|\n/).length;
+    throw new UsageError(
+      `${file} is not UTF-8; save it as "${format}" (line ${line} has a character in another encoding)`,
+    );
+  }
 }
 
 /** Reads a file that an editor may have saved, without its byte order mark. Throws `UsageError`. */

@@ -37,6 +37,17 @@ describe('CSV', () => {
   it.each([
     ['Latin-1', Buffer.from([0x61, 0xe6]), /^x\.csv is not UTF-8; save it/],
     ['a binary file', Buffer.from('a\0'), /^x\.csv is a binary file/],
+    [
+      'UTF-16 without a mark',
+      Buffer.from('a\næ', 'utf16le'),
+      /without a byte order mark; save it as "CSV UTF-8"/,
+    ],
+    [
+      'big-endian UTF-16 without a mark',
+      Buffer.from('a\nb', 'utf16le').swap16(),
+      /without a byte order mark/,
+    ],
+    ['UTF-16 that is cut off', Buffer.from('\uFEFFa\nb', 'utf16le').subarray(0, -1), /save it .*line 2/],
     ['an open quote', Buffer.from('a\n"b'), /^x\.csv can't be read: .*line 2/],
     ['an empty file', Buffer.from('\n'), /^x\.csv is empty/],
     ['a repeated column', Buffer.from('a,A\n'), /^x\.csv, row 1: column a/],

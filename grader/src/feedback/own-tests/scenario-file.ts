@@ -1,3 +1,4 @@
+/** Bundles and loads a student's own test file that has scenarios. */
 import { readFileSync } from 'node:fs';
 import { createRequire, SourceMap } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
@@ -5,7 +6,7 @@ import { type BuildFailure, build, type Plugin } from 'esbuild';
 import { builtFile, courseRoot } from 'harness/runtime';
 import { givenFromOriginals } from '../../course/builder/given-imports.ts';
 import type { ExpectedCheck } from '../../course/catalogue.ts';
-import { utf16Of } from '../../files/text.ts';
+import { encodingOf } from '../../files/text.ts';
 import { plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
 
@@ -34,7 +35,7 @@ export function hasScenarios(path: string): boolean {
 /** In Windows PowerShell, `--export test > x.test.ts` writes UTF-16. The decoder also drops a byte order mark. */
 function readCode(path: string): string {
   const bytes = readFileSync(path);
-  return new TextDecoder(utf16Of(bytes)).decode(bytes);
+  return new TextDecoder(encodingOf(bytes)).decode(bytes);
 }
 
 /** Bundles and loads a file. Throws `UsageError` if it has an error. */

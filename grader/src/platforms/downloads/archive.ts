@@ -36,14 +36,14 @@ export function isSkipped(path: string): boolean {
   return SKIPPED.test(path);
 }
 
-/** Throws if the bytes are not a zip file. */
+/** Throws if the bytes are not a zip file. Unlike fflate, this library verifies checksums, but it has no synchronous reader for tables. */
 export async function openZip(bytes: Uint8Array, maxFiles = Infinity): Promise<Archive> {
   const { Uint8ArrayReader, ZipReader } = await import('@zip.js/zip.js');
   const reader = new ZipReader(new Uint8ArrayReader(bytes), { useWebWorkers: false, checkCrc32: true });
   const files: PackedFile[] = [];
   // Names are checked for each upload, so that one of them can't spoil the whole download.
   for await (const entry of reader.getEntriesGenerator({ filenameValidation: 'tolerant' })) {
-    const path = nameOf(entry).replaceAll('\\', '/');
+    const path = entry.filename.replaceAll('\\', '/');
     if (entry.directory || isSkipped(path)) continue;
     files.push({
       path,
@@ -53,20 +53,6 @@ export async function openZip(bytes: Uint8Array, maxFiles = Infinity): Promise<A
     requireAtMost(maxFiles, files);
   }
   return archiveOf(files);
-}
-
-/** The reader recognizes UTF-8 without its flag. An archive doesn't name any other encoding, so its bytes have to tell. */
-function nameOf({
-  filename,
-  filenameUTF8,
-  rawFilename,
-}: Pick<FileEntry, 'filename' | 'filenameUTF8' | 'rawFilename'>): string {
-  if (filenameUTF8) return filename;
-  // The code pages of DOS have their letters here, and Latin-1 has none.
-  if (!rawFilename.some((byte) => byte >= 0x80 && byte <= 0xa5))
-    return Buffer.from(rawFilename).toString('latin1');
-  // The reader takes page 437, which has currency signs where Western Europe's have these letters.
-  return filename.replaceAll('¢', 'ø').replaceAll('¥', 'Ø');
 }
 
 /** The reader verifies the checksum, and stops at the size that the archive states. */

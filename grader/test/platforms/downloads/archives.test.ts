@@ -5,14 +5,13 @@ import { DownloadTerm, zip } from '../download-term.ts';
 afterEach(() => vi.useRealTimers());
 
 it.each([
-  ['UTF-8', 's\xc3\xa6therbj\xc3\xb8rn'],
-  ['code page 850', 's\x91therbj\x9brn'],
-  ['Latin-1', 's\xe6therbj\xf8rn'],
+  ['UTF-8', 's\xc3\xa6therh\xc3\xa5kon'],
+  ['code page 437, the default of the format,', 's\x91therh\x86kon'],
 ])('reads a name in %s without a flag', async (_, bytes) => {
   const placeholder = 'x'.repeat(bytes.length);
   const packed = Buffer.from(zip({ [placeholder]: '' })).toString('latin1');
   const { entries } = await openZip(Buffer.from(packed.replaceAll(placeholder, bytes), 'latin1'));
-  expect(entries.map(({ path }) => path)).toEqual(['sætherbjørn']);
+  expect(entries.map(({ path }) => path)).toEqual(['sætherhåkon']);
 });
 
 it.each(['alderada_11_1_my.zip', 'Ada Alder_7_assignsubmission_file/my.zip'])(
