@@ -69,9 +69,7 @@ it('two different solutions in one repository are rejected', async () => {
 it('an invalid edit of a given file does not prevent runs', async () => {
   const { path, id } = commit(solutionIn('lab4-paxos', { 'messages.ts': 'import "node:fs";\n' }));
   const { judged } = await readGradedFiles(sandbox, path, id, lab);
-  const scenario = 'oral-one-leader';
-  const { problem, runs } = await runInSandbox(sandbox, lab, judged, [{ id: scenario, change: {} }]);
+  const { problem, runs } = await runInSandbox(sandbox, lab, judged, [{ id: 'pn-undisturbed', failing: {} }]);
   expect(problem).toBeUndefined();
-  expect(runs[0].broken).toBeUndefined();
-  expect(runs[0].trace.steps.length).toBeGreaterThan(0);
+  expect(runs).toMatchObject([{ verdict: 'pass' }]);
 });

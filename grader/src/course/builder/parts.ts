@@ -34,10 +34,7 @@ export async function buildPart(bundler: LabBundler, folder: string, part: Part)
     case 'example':
       return JSON.stringify([await bundler.checks(`${staff}/example`)]);
     case 'oral':
-      return JSON.stringify({
-        questions: await defaultExport(bundler, `${staff}/oral/questions.ts`),
-        checks: [await bundler.checks(`${staff}/oral`)],
-      });
+      return JSON.stringify(await defaultExport(bundler, `${staff}/oral/questions.ts`));
   }
 }
 

@@ -59,7 +59,6 @@ function aboutBug(bug: PlantedBug, { lab, files }: Code): Offer | undefined {
     scenario: check,
     setting,
     trace: { ...trace, logChanges: undefined, steps },
-    change: {},
     failing: { replay },
   };
   const common = { subject: before, topic, change, story, run, good, requirement, rule, isOfNode };
@@ -167,7 +166,7 @@ function aboutFailure(
     snippet: place && snippetOf(files, place.path, place.line - offsetOf(place), LINES.searched),
     start: trace ? handlerOf(trace.steps.at(-1), files) : opened && { path: opened.path, line: 1 },
     fn: mark && functionAround(mark, files),
-    run: trace && { scenario: id, setting: title, trace, change: {} },
+    run: trace && { scenario: id, setting: title, trace },
   };
 }
 

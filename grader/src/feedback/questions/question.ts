@@ -1,3 +1,5 @@
+/** A question about a student's code, for an exam or a quiz, and the part of it that the student sees. */
+
 import { LineChange, Lines, Replay, Trace } from 'harness/runtime';
 import * as z from 'zod';
 import { CheckFailure, Result } from '../../judging/result/schema.ts';
@@ -16,17 +18,6 @@ const Snippet = z.object({
 });
 export type Snippet = z.infer<typeof Snippet>;
 
-/** A fault in a scenario. Only packets of earlier releases have one. */
-export const Change = z.object({
-  /** The `count`th message (from 0) between two nodes is lost. Nodes are given by their index in the trace. */
-  lost: z.object({ from: z.int(), to: z.int(), count: z.int() }).optional(),
-  /** A node crashes after this number of steps of all nodes. */
-  crash: z.object({ node: z.int(), afterSteps: z.int() }).optional(),
-  /** Quorums are smaller by one node. */
-  smaller: z.literal(true).optional(),
-});
-export type Change = z.infer<typeof Change>;
-
 /** Reproduces a failing run: by its values, or else by its seed. */
 export const FailingRun = z.object({ replay: Replay.optional(), seed: z.int().optional() });
 export type FailingRun = z.infer<typeof FailingRun>;
@@ -36,7 +27,6 @@ const ShownRun = z.object({
   scenario: z.string(),
   setting: z.string(),
   trace: Trace,
-  change: Change,
   failing: FailingRun.optional(),
 });
 

@@ -1,4 +1,4 @@
-/** Runs in the jail: inspects one submission as grading does, runs scenarios and checks with it, plants bugs, and judges repairs. */
+/** Runs in the jail: inspects one submission as grading does, repeats failing runs with it, plants bugs, and judges repairs. */
 
 import { bundleSubmission, exportsFor, type Outcome, type Replay, runChecks } from 'harness/runtime';
 import { plantBugs } from '../../feedback/questions/planted-bugs.ts';
@@ -17,7 +17,7 @@ const bundle = await bundleSubmission(files, exportsFor(manifest, 'simulated'));
 const problems = loadingProblems(structure, new Map([['simulated', bundle]]));
 writeRecord({ type: 'inspected', problems });
 if (problems.length === 0) {
-  const made = runs.length === 0 ? undefined : await runScenarios(bundle.code, runs);
+  const made = runs.length === 0 ? undefined : await repeatRuns(bundle.code, runs);
   for (const [run, { id }] of runs.entries())
     writeRecord({ type: 'made', run, made: made?.get(id) ?? NOT_REPORTED });
   if (plant !== undefined)
@@ -27,45 +27,28 @@ if (problems.length === 0) {
 writeRecord({ type: 'end' });
 process.exit(0);
 
-/** Runs different scenarios in one judge process. */
-async function runScenarios(
-  code: string,
-  wanted: readonly WantedRun[],
-): Promise<ReadonlyMap<string, MadeRun>> {
+/** Repeats the runs of different checks in one judge process. */
+async function repeatRuns(code: string, wanted: readonly WantedRun[]): Promise<ReadonlyMap<string, MadeRun>> {
   const job = createJob({ manifest, checks }, 'simulated', code, {
     ids: wanted.map(({ id }) => id),
-    tracesReplays: true,
     replays: Object.fromEntries(
-      wanted.flatMap(({ id, change, failing }): [string, Replay[]][] => {
-        const replay = failing === undefined ? replayOf(change) : failing.replay;
-        return replay === undefined ? [] : [[id, [replay]]];
-      }),
+      wanted.flatMap(({ id, failing: { replay } }): [string, Replay[]][] =>
+        replay === undefined ? [] : [[id, [replay]]],
+      ),
     ),
     seedsOf: Object.fromEntries(
       wanted.flatMap(({ id, failing }): [string, number[]][] =>
-        failing?.seed === undefined || failing.replay !== undefined ? [] : [[id, [failing.seed]]],
+        failing.seed === undefined || failing.replay !== undefined ? [] : [[id, [failing.seed]]],
       ),
     ),
   });
   const { outcomes } = await runChecks(job, supervision());
-  // Only a scenario's run is wanted if it passes.
-  const isScenario = (id: string) => wanted.some((run) => run.id === id && run.failing === undefined);
   return new Map(
-    outcomes.map(({ trace, ...outcome }) => [
+    outcomes.map((outcome) => [
       outcome.id,
-      trace && isScenario(outcome.id)
-        ? { trace, verdict: outcome.verdict }
-        : toMadeRun(outcome, wanted.find(({ id }) => id === outcome.id)?.steps),
+      toMadeRun(outcome, wanted.find(({ id }) => id === outcome.id)?.steps),
     ]),
   );
-}
-
-function replayOf({ lost, crash, smaller }: WantedRun['change']): Replay {
-  const value = {
-    ...(crash === undefined ? {} : { crash }),
-    ...(smaller === undefined ? {} : { smaller }),
-  };
-  return { values: [value], lost: lost === undefined ? [] : [lost], stopAtViolation: false };
 }
 
 function toMadeRun({ verdict, failure, reason }: Outcome, keys: readonly string[] = []): MadeRun {

@@ -1,3 +1,5 @@
+/** Reads the theory questions that a lab's authors wrote for oral exams. */
+
 import * as z from 'zod';
 import { BrokenLab, builtPart } from '../../course/built-labs.ts';
 import type { Lab } from '../../course/catalogue.ts';
@@ -16,29 +18,16 @@ const Theory = z.strictObject({
 
 /** The questions of oral exams about a lab, written by its authors in `solutions-private/<lab>/oral/questions.ts`. */
 export const OralQuestions = z.strictObject({
-  /** Kinds of questions that earlier releases asked. They are ignored. */
-  scenarios: z.unknown().optional(),
-  quorum: z.unknown().optional(),
-  outcome: z.unknown().optional(),
-  rules: z.unknown().optional(),
   theory: z.array(Theory).min(1),
 });
 export type OralQuestions = z.infer<typeof OralQuestions>;
 
-const Built = z.object({
-  questions: OralQuestions,
-  checks: z.array(z.object({ name: z.string(), code: z.string() })),
-});
-
-/** The questions of a lab, and the check files with the scenarios that old packets replay. */
-export type OralLab = z.infer<typeof Built>;
-
 /** Reads the questions about `lab`. Undefined if it has none, or outside a staff checkout. */
-export function readOral(lab: Lab): OralLab | undefined {
+export function readOral(lab: Lab): OralQuestions | undefined {
   const { folder } = lab.manifest;
   const built = builtPart(folder, 'oral');
   if (built === undefined) return undefined;
-  const { data, error } = Built.safeParse(JSON.parse(built));
+  const { data, error } = OralQuestions.safeParse(JSON.parse(built));
   if (error === undefined) return data;
   throw new BrokenLab(folder, `solutions-private/${folder}/oral/questions.ts: ${z.prettifyError(error)}`);
 }

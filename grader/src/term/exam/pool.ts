@@ -74,7 +74,7 @@ export async function poolOf(
   missing: string[],
 ): Promise<readonly Offer[]> {
   const theory = new SeededRandom(seed)
-    .shuffle(readOral(lab)?.questions.theory ?? [])
+    .shuffle(readOral(lab)?.theory ?? [])
     .filter(({ stage }) => !stage || lab.manifest.stages?.some(({ id }) => id === stage))
     .map(aboutTheory);
   const result = members[0]?.graded?.load();

@@ -1,26 +1,27 @@
+/** What the tool asks of the program in the jail for an oral exam, and the records that it gets back. */
+
 import { LabManifest, Outcome, Trace } from 'harness/runtime';
 import * as z from 'zod';
 import { Plants, WantedBugs } from '../../feedback/questions/planted-bugs.ts';
-import { Change, FailingRun } from '../../feedback/questions/question.ts';
+import { FailingRun } from '../../feedback/questions/question.ts';
 import { ResultProblem } from '../../judging/result/schema.ts';
 import { Comparison, WantedComparison } from './repair/comparison.ts';
 
-/** A run to make: the scenario `id` with a change, or the failing run of the check `id`. */
+/** A run to make: the failing run of the check `id`. */
 export const WantedRun = z.object({
   id: z.string(),
-  change: Change,
-  failing: FailingRun.optional(),
+  failing: FailingRun,
   /** The steps of a question, by `stepKey`. The trace has them even if a report would leave them out. */
   steps: z.array(z.string()).optional(),
 });
 export type WantedRun = z.infer<typeof WantedRun>;
 
-/** Asks `oral-runs` to inspect one submission of one lab and to run scenarios with it. */
+/** Asks `oral-runs` to inspect one submission of one lab and to repeat runs with it. */
 export const OralRequest = z.object({
   manifest: LabManifest,
   /** The student's files. */
   files: z.array(z.object({ path: z.string(), text: z.string() })),
-  /** Bundled check files with the scenarios and checks. */
+  /** Bundled check files. */
   checks: z.array(z.object({ name: z.string(), code: z.string() })),
   runs: z.array(WantedRun),
   plant: WantedBugs.optional(),

@@ -1,3 +1,5 @@
+/** Starts the program in the jail that runs a student's code for an oral exam, and reads its records. */
+
 import type { SourceFile } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
 import type { Plants, WantedBugs } from '../../feedback/questions/planted-bugs.ts';
@@ -5,7 +7,6 @@ import { JUDGING_LIMITS } from '../../jail/recipe.ts';
 import { formatEnding } from '../../jail/run.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { plainText } from '../../plain-text.ts';
-import { readOral } from './lab-questions.ts';
 import { type MadeRun, OralRecord, type OralRequest, type WantedRun } from './run-records.ts';
 
 /** Wall-clock limits. The program in the sandbox stops endless runs itself, after a minute or two. */
@@ -23,16 +24,16 @@ interface Made {
   readonly unfinished: string | undefined;
 }
 
-/** Inspects `files` as grading does, and runs different scenarios or checks with them. If the sandbox ends early, completed runs are kept. */
+/** Inspects `files` as grading does, and repeats runs of different checks with them. If the sandbox ends early, completed runs are kept. */
 export async function runInSandbox(
   sandbox: Sandbox,
   lab: Lab,
   files: readonly SourceFile[],
   runs: readonly WantedRun[],
   plant?: WantedBugs,
-  checks = [...lab.checks, ...(readOral(lab)?.checks ?? [])],
+  checks = lab.checks,
 ): Promise<Made> {
-  const request = { manifest: lab.manifest, files: [...files], checks, runs: [...runs], plant };
+  const request = { manifest: lab.manifest, files: [...files], checks: [...checks], runs: [...runs], plant };
   const { problem, records, reason } = await askSandbox(sandbox, request);
   const valid = problem === undefined ? records : [];
   return {

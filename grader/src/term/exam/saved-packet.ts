@@ -1,16 +1,18 @@
+/** Reads the JSON file of an oral packet, to hold an exam or to repeat a run. */
+
 import { existsSync, statSync } from 'node:fs';
 import { LineChange, Trace } from 'harness/runtime';
 import { formatTrace } from 'harness/trace';
 import * as z from 'zod';
 import { LAB_ID } from '../../course/policy/lab-id.ts';
-import { Change, FailingRun, Question } from '../../feedback/questions/question.ts';
+import { FailingRun, Question } from '../../feedback/questions/question.ts';
 import { upgradePacket } from '../../files/formats/check-values.ts';
 import { anyVersion, requireKnownVersion } from '../../files/formats/versions.ts';
 import { readJson } from '../../files/json.ts';
 import { UsageError } from '../../usage-error.ts';
 import { stepKey } from './run-records.ts';
 
-export const SCHEMA = 'oral-packet/10';
+export const SCHEMA = 'oral-packet/12';
 
 /** The fields of a packet that an exam requires. */
 const Exam = z.object({
@@ -102,7 +104,6 @@ const SavedPacket = z.object({
         .object({
           scenario: z.string(),
           setting: z.string(),
-          change: Change,
           failing: FailingRun.optional(),
           until: z.int().optional(),
           trace: Trace.optional(),
@@ -118,7 +119,7 @@ export function readPacket(file: string): z.infer<typeof SavedPacket> {
   return readJson(file, anyVersion(SCHEMA, SavedPacket, upgradePacket), { limit: 'result' });
 }
 
-/** Whether a repeated run has the steps that the packet shows before the change. */
+/** Whether a repeated run has the steps that the packet shows, up to the step `until`. */
 export function startsAlike(shown: Trace, until: number, repeated: Trace): boolean {
   const times = new Map(repeated.steps.map((one) => [stepKey(one, repeated), one.time]));
   return shown.steps.every(

@@ -22,7 +22,6 @@ const NEEDED = {
   run: {
     scenario: 's',
     setting: 's',
-    change: {},
     trace: { schema: 'trace/1', nodes: [0], length: 0, steps: [] },
   },
 };

@@ -9,7 +9,7 @@ import { scratchFolder } from '../../scratch-folder.ts';
 import { reference, submission } from './term.ts';
 
 const lab = readLab(4);
-const RUN = { id: 'oral-one-leader', change: {} };
+const RUN = { id: 'pn-undisturbed', failing: {} };
 let jail: Sandbox;
 let noJail: Sandbox;
 beforeAll(() => {

@@ -33,7 +33,7 @@ describe.each([3, 4, 5, 6, 7])('in Lab %d', (number) => {
       const { bugs, predictions } = await plantBugs(lab, files, wanted);
       const pool = [
         ...aboutPlants({ bugs, predictions }, { lab, files }),
-        ...readOral(lab).questions.theory.map(aboutTheory),
+        ...readOral(lab).theory.map(aboutTheory),
       ];
       const drawn = drawQuestions(pool, { taken: new Set() }).map((question) => ({ lab: '', question }));
       const kinds = planExam(drawn, 15).map(({ question }) => question.kind);

@@ -174,8 +174,12 @@ export async function replayCommand(
     console.log(`${number}. ${plainText(question)}\n${run.setting}\n`);
     for (const line of formatTrace(trace)) console.log(plainText(line));
   };
-  const isRemoved = failing !== undefined && !lab.expected.some((check) => check.id === run.scenario);
-  if ((isOutdated || hasOtherDelays || isRemoved) && run.trace !== undefined) {
+  const isRemoved = !lab.expected.some((check) => check.id === run.scenario);
+  if (failing === undefined || isRemoved || isOutdated || hasOtherDelays) {
+    if (run.trace === undefined)
+      throw new UsageError(
+        `The run of question ${number} can't be repeated, and ${file} doesn't have its steps. Choose another with --question.`,
+      );
     console.error(
       `Note: the check ${plainText(run.scenario)} has changed. These steps are from the packet, not from a new run.`,
     );
@@ -185,7 +189,7 @@ export async function replayCommand(
   try {
     const { trace } = run;
     const steps = trace?.steps.map((one) => stepKey(one, trace));
-    const wanted = { id: run.scenario, change: run.change, failing, steps };
+    const wanted = { id: run.scenario, failing, steps };
     const repeated = await withSandbox(sandboxKind, async (sandbox) => {
       const { judged: files } = await readGradedFiles(sandbox, source, commit, lab);
       return (await runInSandbox(sandbox, lab, change ? withChange(files, change) : files, [wanted])).runs[0];
@@ -195,11 +199,7 @@ export async function replayCommand(
     print(repeated.trace);
     if (
       run.trace !== undefined &&
-      !startsAlike(
-        run.trace,
-        run.until ?? (Object.keys(run.change).length === 0 ? Number.POSITIVE_INFINITY : 0),
-        repeated.trace,
-      )
+      !startsAlike(run.trace, run.until ?? Number.POSITIVE_INFINITY, repeated.trace)
     )
       console.error(
         'Warning: this run differs from the one in the packet, because the tool has changed. Write the packet again before an exam.',
