@@ -34,7 +34,7 @@ function afterDeadline(
       folder,
       resultFiles({ lab, owner, commit: commit.repeat(40), at: daysAfter(lab, day), points }),
     );
-  const [ada, bob] = termOf(readBook(folder, course2020)).students.map(({ labs, best }) => {
+  const [ada, bob] = termOf(readBook(folder, course2020)).students.map(({ labs }) => {
     const own = labs.find(({ assessment }) => assessment.lab === lab);
     return {
       commit: own?.graded?.key[0],
@@ -43,7 +43,6 @@ function afterDeadline(
       warnings: own?.findings
         .filter(({ kind }) => ['worse-late-version', 'punctual-not-graded'].includes(kind))
         .map(({ text, remedies }) => `${text} ${JSON.stringify(remedies)}`),
-      best: best().grade.grade?.toFixed2(),
     };
   });
   return { ...ada, bob, graded: graded.map(([commit]) => commit).join('') };
@@ -134,15 +133,5 @@ describe('a late version', () => {
 
   it('has a warning if the punctual one is not graded', () => {
     expect(afterDeadline(worse, { skipped: 'a' }).warnings).toEqual([expect.stringContaining('row 2')]);
-  });
-});
-
-describe('the best grade', () => {
-  it('uses the punctual version', () => {
-    expect(afterDeadline([push('c', -5, 5), good, push('b', 1, 16)]).best).toBe('22.22');
-  });
-
-  it('is open while an ungraded push could be better', () => {
-    expect(afterDeadline([good, push('b', 0, 80)])).toMatchObject({ graded: 'b', best: undefined });
   });
 });

@@ -39,26 +39,6 @@ describe('the report shows the alternative lab grade', () => {
     expect(page).toContain('82.22');
   });
 
-  it('with the best choice of submissions, if only that one passes', () => {
-    const { page, grades } = reportOnAda(
-      resultFiles(
-        submission(1, '1', 100, -2),
-        submission(1, 'e', 10),
-        submission(2, '2', 100),
-        submission(3, '3', 90),
-        submission(4, '4', 90),
-        submission(5, '5', 90),
-      ),
-    );
-    expect(grades).toMatchObject({
-      labGrade: '90.00',
-      labPart: 'not passed',
-      bestLabGrade: '90.00',
-      bestLabPart: 'passed',
-    });
-    expect(page).toContain('lab1 111111111111');
-  });
-
   it('without a late submission that lowers the grade', () => {
     const { student } = reportOnAda({
       ...resultFiles(

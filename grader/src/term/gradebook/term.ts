@@ -1,3 +1,5 @@
+/** Derives each student's grades and findings from the book, for the report and the plan. */
+
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { finalParts } from '../../course/policy/grades/final-grade.ts';
 import { type Grades, gradesOf } from '../../course/policy/grades/grades.ts';
@@ -16,7 +18,6 @@ import { isNote } from './attention/list.ts';
 import type { Book, OwnerWork } from './book/book.ts';
 import type { Graded } from './results/results.ts';
 import { ruleEffects } from './rule-effects.ts';
-import { type BestGrade, bestGrade } from './scores/best-grade.ts';
 import { type ShownScore, shownScore } from './scores/score.ts';
 import { type StudentLab, studentLab } from './scores/student-lab.ts';
 import type { Release } from './tables/releases.ts';
@@ -45,8 +46,6 @@ export interface StudentEntry {
   readonly isFinal: boolean;
   /** How a yes to the edited rules would change the grade. */
   readonly ruleEffects: readonly string[];
-  /** The grades with the best choice of submissions. A function, because it is slow and only reports need it. */
-  readonly best: () => BestGrade;
   /** An exemption can lower the lab grade. Undefined for students without exemptions. */
   readonly withoutExemptions: Grades | undefined;
 }
@@ -153,7 +152,7 @@ function studentEntry(book: Book, student: Student): StudentEntry {
       record.exemptions.length === 0
         ? undefined
         : withDoubts(gradesOf(course, { ...record, exemptions: [] }));
-    return { grades, labs, isFinal, withoutExemptions, withDoubts };
+    return { grades, labs, isFinal, withoutExemptions };
   });
   return {
     student,
@@ -172,7 +171,6 @@ function studentEntry(book: Book, student: Student): StudentEntry {
     get withoutExemptions() {
       return computed().withoutExemptions;
     },
-    best: once(() => bestGrade(book, student.login, computed().withDoubts)),
   };
 }
 

@@ -1,3 +1,5 @@
+/** The staff's page about one student: outcome, late days, lost points and decisions. */
+
 import { plainTime } from '../../course/policy/dates.ts';
 import type { Grades, LabAssessment } from '../../course/policy/grades/grades.ts';
 import { isFailedByDays } from '../../course/policy/grades/lab-grade.ts';
@@ -5,7 +7,6 @@ import { extraDayName, tooLateText } from '../../course/policy/grades/late-text.
 import { requiredExam } from '../../course/policy/grades/outlook.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { lateSentences } from '../../course/policy/late-wording.ts';
-import { Rational } from '../../course/policy/rational.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { counted, plainText } from '../../plain-text.ts';
 import { lostPoints } from '../grade-report/lost-points.ts';
@@ -102,7 +103,6 @@ export function studentPage(view: View, entry: StudentEntry): Page {
         {withoutExemptions && (
           <p>{`Without exemptions, the lab grade would be ${describeGrade(withoutExemptions)}. An exemption can lower the mean.`}</p>
         )}
-        <BestChoice best={entry.best()} grades={grades} />
         <FinalParts view={view} grades={grades} />
         <Decisions view={view} work={labs.map(({ work }) => work)} login={student.login} />
         {adjustments.length === 0 ? null : (
@@ -146,27 +146,6 @@ function LostPoints({ view, labs }: { readonly view: View; readonly labs: readon
 /** `72.22 (lab part not passed)`. */
 function describeGrade({ grade: { grade }, labPartPassed }: Grades): string {
   return `${grade?.toFixed2() ?? 'none'} (lab part ${formatPassed(labPartPassed)})`;
-}
-
-function BestChoice({
-  best,
-  grades,
-}: {
-  readonly best: ReturnType<StudentEntry['best']>;
-  readonly grades: Grades;
-}) {
-  if (best.isOpen)
-    return <p>The best choice of submissions is open until all are graded: npm run grade -- batch</p>;
-  const isSameGrade = (best.grade.grade ?? Rational.ZERO).equals(grades.grade.grade ?? Rational.ZERO);
-  if (isSameGrade && best.labPartPassed === grades.labPartPassed) return null;
-  const changes = best.labs
-    .filter((one, index) => one.counted.submission !== grades.labs[index]?.counted.submission)
-    .map(
-      ({ lab, counted }) =>
-        `${lab} ${counted.submission?.first.commit.slice(0, 12) ?? 'without a submission'}`,
-    );
-  const text = `With the best choice of submissions, the lab grade would be ${describeGrade(best)}`;
-  return <p>{`${text}: ${changes.join(', ')}. Staff can choose the submissions that count.`}</p>;
 }
 
 function GradeCalculation({ view, grades }: { readonly view: View; readonly grades: Grades }) {

@@ -20,7 +20,7 @@ export function reportJson(term: Term): string {
   const { book, students, labs } = term;
   const { isFinal, next } = statusOf(term);
   return formatJson({
-    schema: 'lab-report/1',
+    schema: 'lab-report/12',
     isFinal,
     next: { kind: next.kind, text: next.text, commands: commandsOf(next), at: next.at && toUtc(next.at + 1) },
     course: book.course,
@@ -50,18 +50,10 @@ export function reportJson(term: Term): string {
   });
 }
 
-export function studentJson({
-  student,
-  grades,
-  labs,
-  best,
-  withoutExemptions,
-  isFinal,
-}: StudentEntry): object {
+export function studentJson({ student, grades, labs, withoutExemptions, isFinal }: StudentEntry): object {
   return {
     ...student,
     ...gradesJson(grades),
-    best: gradesJson(best()),
     ...(withoutExemptions === undefined ? {} : { withoutExemptions: gradesJson(withoutExemptions) }),
     final: gradeJson(grades.final),
     letter: grades.letter,

@@ -54,7 +54,7 @@ export function personJson(book: Book, login: string): string {
   ];
   const isOwnReason = (reason = ''): boolean => !isReused || ownReasons.includes(reason);
   const json = formatJson({
-    schema: 'lab-person/1',
+    schema: 'lab-person/12',
     student,
     grades: entry && studentJson({ ...entry, labs: entry.labs.map(withoutSecrets) }),
     ledger: entry === undefined ? [] : ledgerText(book.course, entry.grades, book.releases),

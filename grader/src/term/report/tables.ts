@@ -1,3 +1,5 @@
+/** The report's tables for spreadsheets: grades, labs, checks and adjustments. */
+
 import { escapeFormula, FOR_EXCEL, formatCsv } from '../../files/csv.ts';
 import { plainText } from '../../plain-text.ts';
 import { outcomeOf } from '../gradebook/outcome.ts';
@@ -64,8 +66,6 @@ function gradesCsv({ students, book }: Term): string {
     labGradeWithoutExemptions: ({ withoutExemptions }) => withoutExemptions?.grade.grade?.toFixed2(),
     labPartWithoutExemptions: ({ withoutExemptions }) =>
       withoutExemptions && formatPassed(withoutExemptions.labPartPassed),
-    bestLabGrade: ({ best }) => best().grade.grade?.toFixed2(),
-    bestLabPart: ({ best }) => formatPassed(best().labPartPassed),
     held: ({ grades }) => (grades.held ? 'held' : ''),
     ...Object.fromEntries(releasedColumns),
   };

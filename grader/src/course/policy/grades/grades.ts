@@ -21,14 +21,7 @@ import { dueDatesOf } from './due-dates.ts';
 import { chargedDays, gradeLines, type LabLine } from './lab-grade.ts';
 import { type Known, withOutlook } from './outlook.ts';
 import { meritOf, ranked } from './ranking.ts';
-import {
-  type LabFacts,
-  lineIn,
-  type Picked,
-  standingResults,
-  type WindowResult,
-  windowResults,
-} from './standing.ts';
+import { type LabFacts, lineIn, standingResults, type WindowResult, windowResults } from './standing.ts';
 
 export type {
   Choice,
@@ -40,24 +33,17 @@ export type {
   StudentRecord,
 } from './assessment.ts';
 export { daysLateOf, dueDatesOf } from './due-dates.ts';
-export { type Picked, workOf } from './standing.ts';
 
-/**
- * Computes the grades of one student, with the submissions in `pick` if it is given. Throws `RangeError` if a choice by staff
- * is invalid.
- */
-export function gradesOf(course: DatedCourse, record: StudentRecord, pick?: Picked): Grades {
-  return withOutlook(course, labResultsOf(course, record, pick), record.marks);
+/** Computes the grades of one student. Throws `RangeError` if a choice by staff is invalid. */
+export function gradesOf(course: DatedCourse, record: StudentRecord): Grades {
+  return withOutlook(course, labResultsOf(course, record), record.marks);
 }
 
-export function labResultsOf(course: DatedCourse, record: StudentRecord, pick?: Picked): Known {
+export function labResultsOf(course: DatedCourse, record: StudentRecord): Known {
   const rows = inForce(inRecordedOrder(record.adjustments, course.timeZone));
   const ids = course.labs.map(({ id }) => id).sort(byLabNumber);
-  const results = resultsInOrder(
-    ids,
-    course.slipDays.free,
-    (lab, freeDays) => factsOf(course, record, rows, lab, freeDays),
-    pick,
+  const results = resultsInOrder(ids, course.slipDays.free, (lab, freeDays) =>
+    factsOf(course, record, rows, lab, freeDays),
   );
   const grade = gradeLines(
     course,
@@ -97,14 +83,13 @@ function resultsInOrder(
   [lab, ...later]: readonly string[],
   freeDays: number,
   factsIn: (lab: string, freeDays: number) => LabFacts,
-  pick: Picked | undefined,
 ): readonly LabResult[] {
   if (lab === undefined) return [];
   const facts = factsIn(lab, freeDays);
-  const results = windowResults(facts, pick);
+  const results = windowResults(facts);
   const termWith = (one: WindowResult): LabResult[] => [
     resultOf(facts, one, results),
-    ...resultsInOrder(later, Math.max(0, freeDays - chargedDays(one.work)), factsIn, pick),
+    ...resultsInOrder(later, Math.max(0, freeDays - chargedDays(one.work)), factsIn),
   ];
   const terms = standingResults(facts, results)
     .filter(

@@ -16,9 +16,6 @@ import { chargedDays, isPractice, labLine, type Work } from './lab-grade.ts';
 import type { Merit } from './ranking.ts';
 import { meritOf, ranked } from './ranking.ts';
 
-/** The submission to count for each lab. Undefined means no submission. */
-export type Picked = ReadonlyMap<string, Submission | undefined>;
-
 /** What decides one lab of one student. */
 export interface LabFacts {
   readonly course: DatedCourse;
@@ -45,12 +42,9 @@ export interface WindowResult {
   readonly work: Work;
 }
 
-/** The result of the first attempt by the end of `window`. `pick` replaces its submission, unless that competes in a later window anyway. */
-function firstAttemptResult(facts: LabFacts, window: Window, pick?: Picked): WindowResult {
-  const own = countedInFirstAttempt(facts, window);
-  const picked = pick?.get(facts.lab);
-  const isReplaced = pick !== undefined && !(picked && isForOtherWindow(facts, window, picked));
-  const counted = isReplaced ? { ...own, submission: picked } : own;
+/** The result of the first attempt by the end of `window`. */
+function firstAttemptResult(facts: LabFacts, window: Window): WindowResult {
+  const counted = countedInFirstAttempt(facts, window);
   const { daysLate, work } = outcomeOf(facts, counted.submission);
   return { window, counted, daysLate, work };
 }
@@ -84,8 +78,8 @@ function meritIn(facts: LabFacts, work: Work): Merit {
 }
 
 /** The results of all windows, in their order. A resit has a cap, and the late days of the first attempt stay used. */
-export function windowResults(facts: LabFacts, pick?: Picked): readonly [WindowResult, ...WindowResult[]] {
-  const first = firstAttemptResult(facts, facts.windows[0], pick);
+export function windowResults(facts: LabFacts): readonly [WindowResult, ...WindowResult[]] {
+  const first = firstAttemptResult(facts, facts.windows[0]);
   if (facts.exemption !== undefined || facts.resits.length === 0) return [first];
   const { daysLate, work } = attemptBeforeResit(facts, first);
   const later = facts.windows.slice(1).flatMap((window): WindowResult[] => {
@@ -172,7 +166,7 @@ function outcomeOf(
 }
 
 /** The outcome of a lab with this submission and these adjustments. */
-export function workOf(
+function workOf(
   exemption: Exemption | undefined,
   adjustment: LabAdjustment,
   submission: Submission | undefined,

@@ -2,7 +2,6 @@
 
 import type { DatedCourse } from '../course.ts';
 import type { LabAssessment, StudentRecord } from '../grades/assessment.ts';
-import { choiceAmong } from '../grades/choice.ts';
 import { labResultsOf, scoreOf, weightsOf } from '../grades/grades.ts';
 import {
   compareGrades,
@@ -14,6 +13,7 @@ import {
 } from '../grades/ranking.ts';
 import { Rational } from '../rational.ts';
 import type { Submission } from '../submissions.ts';
+import { withChoice } from './edits.ts';
 import { decisiveFavors } from './favors.ts';
 
 /** The result of one lab, and the merit of the whole term with it. */
@@ -44,11 +44,7 @@ export function ifChosen(
   lab: string,
   submission: Submission,
 ): Outcome {
-  const known = record.work.get(lab)?.submissions ?? [];
-  const submissions = known.some(({ files }) => files === submission.files) ? known : [...known, submission];
-  const choice = choiceAmong(submissions, submission.first.commit);
-  const work = new Map(record.work).set(lab, { submissions, choice });
-  return outcomeIn(course, { ...record, work }, lab);
+  return outcomeIn(course, withChoice(record, lab, submission), lab);
 }
 
 /** Those of `rivals` that would give a better grade, or more points at no cost. The best one is first. */

@@ -2,6 +2,7 @@
 import { type Adjustment, notRevoked } from '../adjustments.ts';
 import type { DatedCourse } from '../course.ts';
 import type { StudentRecord } from '../grades/assessment.ts';
+import { withoutExtension } from './edits.ts';
 
 /** An extension, a resit, added points, forgiven days or a lifted limit. */
 export interface Favor {
@@ -22,13 +23,7 @@ export function decisiveFavors(course: DatedCourse, record: StudentRecord): Favo
   return [
     ...extensions
       .filter(({ until }) => doDaysDecide || until > course.lastDay)
-      .map(({ lab, until }) => ({
-        name: `${lab} ${until}`,
-        without: {
-          ...record,
-          extensions: extensions.filter((one) => one.lab !== lab || one.until !== until),
-        },
-      })),
+      .map(({ lab, until }) => ({ name: `${lab} ${until}`, without: withoutExtension(record, lab, until) })),
     ...notRevoked(adjustments)
       .filter(isDecisive)
       .map(({ id }) => ({

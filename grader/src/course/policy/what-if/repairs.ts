@@ -11,6 +11,7 @@ import type { Resit } from '../resits.ts';
 import { distinctSubmissions, isBy, lastPushed, type Submission } from '../submissions.ts';
 import { timeCache } from '../time-cache.ts';
 import { firstAttempt } from '../windows.ts';
+import { submissionsIn, withWork } from './edits.ts';
 
 export const FULL = 100;
 const cached = timeCache<readonly Submission[]>();
@@ -123,9 +124,8 @@ export function repairAt(
   );
   return (by) => {
     const pushed = cached(`${by.epochMilliseconds}`, () => supposedPush(by.toString(), FULL));
-    const submissions = [...(record.work.get(lab)?.submissions ?? []), ...pushed];
-    const work = new Map(record.work).set(lab, { submissions, choice: undefined });
-    const { labs, grade } = labResultsOf(course, { ...record, work });
+    const repaired = withWork(record, lab, [...submissionsIn(record, lab), ...pushed]);
+    const { labs, grade } = labResultsOf(course, repaired);
     const own = labs.find((one) => one.counted.submission === pushed[0]);
     const after = atBest(course, grade, (line) => settled.includes(line.lab));
     if (!(own?.passed || own?.isWaiting) || after.passed === false) return undefined;
@@ -184,7 +184,7 @@ export function repairsOf(
   const { dueDates, windows } = attemptsOf(course, record, lab);
   const { deadline, cutoff } = dueDates;
   const tryAt = repairAt(course, record, lab, rivals);
-  const last = lastPushed(record.work.get(lab)?.submissions ?? [], firstAttempt(dueDates))?.push.at;
+  const last = lastPushed(submissionsIn(record, lab), firstAttempt(dueDates))?.push.at;
   // An extension can be granted after a failure, and then a repair is on time.
   const firstDay = dueDates.extension ? 0 : 1;
   const repairs = new Map<number, Repair>();

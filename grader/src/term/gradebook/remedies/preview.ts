@@ -2,9 +2,15 @@
 
 import type { AdjustmentKind } from '../../../course/policy/adjustments.ts';
 import { plainTime } from '../../../course/policy/dates.ts';
-import { choiceAmong } from '../../../course/policy/grades/choice.ts';
-import { gradesOf, type LabSubmissions, type StudentRecord } from '../../../course/policy/grades/grades.ts';
+import { gradesOf, type StudentRecord } from '../../../course/policy/grades/grades.ts';
 import { distinctSubmissions } from '../../../course/policy/submissions.ts';
+import {
+  submissionsIn,
+  withAdjustment,
+  withChoice,
+  withoutExtension,
+  withWork,
+} from '../../../course/policy/what-if/edits.ts';
 import { parseArrival } from '../../../files/times.ts';
 import { groupBy } from '../../lookup.ts';
 import { rowsOfferedFor } from '../attention/collecting/file-times.ts';
@@ -45,30 +51,11 @@ function recordAfter(
   record: StudentRecord,
   { type, lab, values }: Step,
 ): StudentRecord | undefined {
-  const { login } = record;
-  const { commit = '', id = '', until, remove } = values;
-  const work = record.work.get(lab) ?? { submissions: [], choice: undefined };
-  const withWork = (changed: Partial<LabSubmissions>): StudentRecord => ({
-    ...record,
-    work: new Map(record.work).set(lab, { ...work, ...changed }),
-  });
-  const withRow = (kind: AdjustmentKind, value: string): StudentRecord => {
-    const row = {
-      id: 'preview',
-      login,
-      lab: lab || undefined,
-      kind,
-      value,
-      reason: '',
-      by: '',
-      at: book.now,
-      source: '',
-    };
-    return { ...record, adjustments: [...record.adjustments, row] };
-  };
-  const [named, other] = work.submissions.filter(({ commits }) =>
-    commits.some((one) => one.startsWith(commit)),
-  );
+  const { commit = '', id = '', until = '', remove } = values;
+  const submissions = submissionsIn(record, lab);
+  const withRow = (kind: AdjustmentKind, value: string): StudentRecord =>
+    withAdjustment(record, { lab: lab || undefined, kind, value, at: book.now });
+  const [named, other] = submissions.filter(({ commits }) => commits.some((one) => one.startsWith(commit)));
   const isGraded = named !== undefined && other === undefined;
   switch (type) {
     case 'confirm':
@@ -76,32 +63,29 @@ function recordAfter(
     case 'points':
       return withRow('points', values.points ?? '');
     case 'choose':
-      if (remove) return undefined;
-      return isGraded && named.at !== undefined
-        ? withWork({ choice: choiceAmong(work.submissions, commit) })
-        : undefined;
+      return !remove && isGraded && named.at !== undefined ? withChoice(record, lab, named) : undefined;
     case 'time': {
       const at = parseArrival(values.at ?? '', book.course.timeZone).value;
       const isOfFiles = book
-        .workOf(login)
+        .workOf(record.login)
         .filter((one) => one.lab === lab)
         .some((one) => at && rowsOfferedFor(book, one, at).some((row) => row.commit.startsWith(commit)));
       const times = isOfFiles
         ? { writtenAt: at }
         : ({ at, writtenAt: undefined, timeSource: 'staff' } as const);
-      const pushes = work.submissions
+      const pushes = submissions
         .flatMap((one) => one.pushes)
         .map((push) => (push.commit.startsWith(commit) ? { ...push, ...times } : push));
-      return isGraded ? withWork({ submissions: distinctSubmissions(pushes) }) : undefined;
+      return isGraded
+        ? withWork(record, lab, distinctSubmissions(pushes), record.work.get(lab)?.choice)
+        : undefined;
     }
     case 'revoke':
       return withRow('revoke', id);
     case 'lift':
       return withRow('lift-limit', commit);
     case 'extension':
-      return remove
-        ? { ...record, extensions: record.extensions.filter((row) => row.lab !== lab || row.until !== until) }
-        : undefined;
+      return remove ? withoutExtension(record, lab, until) : undefined;
     default:
       return undefined;
   }

@@ -1,31 +1,17 @@
+/** What further points would do to a student's lab. */
+
 import { FULL_POINTS } from '../../../course/catalogue.ts';
-import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import { gradesOf, scoreOf } from '../../../course/policy/grades/grades.ts';
 import { Rational } from '../../../course/policy/rational.ts';
+import { withAdjustment } from '../../../course/policy/what-if/edits.ts';
 import type { Book } from '../book/book.ts';
 import type { StudentLab } from './student-lab.ts';
 import { studentLab } from './student-lab.ts';
 
 /** A student's lab as it would be with further points. They apply to all work, so other work may count then. */
 export function withPoints(book: Book, login: string, lab: string, value: string): StudentLab {
-  const record = book.recordOf(login);
-  const row: Adjustment = {
-    id: 'new',
-    login,
-    lab,
-    kind: 'points',
-    value,
-    reason: '',
-    by: '',
-    at: book.now,
-    source: '',
-  };
-  return studentLab(
-    book,
-    login,
-    lab,
-    gradesOf(book.course, { ...record, adjustments: [...record.adjustments, row] }),
-  );
+  const record = withAdjustment(book.recordOf(login), { lab, kind: 'points', value, at: book.now });
+  return studentLab(book, login, lab, gradesOf(book.course, record));
 }
 
 /** The fewest points that raise a score to at least `target`: a whole number, or `exact`. Undefined if a limit prevents that. */

@@ -1,16 +1,12 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { gradesOf } from '../../../../src/course/policy/grades/grades.ts';
-import { bestChoice } from '../../../../src/course/policy/what-if/best.ts';
 import { inMode, recordOf, recordWith } from '../../../gradebook/records.ts';
 import { mode, pushes } from '../arbitraries.ts';
 
 function summaryOf(course, record) {
-  return [gradesOf(course, record), bestChoice(course, record).grades].map(({ grade, labPartPassed }) => [
-    String(grade.grade),
-    grade.extraDays,
-    labPartPassed,
-  ]);
+  const { grade, labPartPassed } = gradesOf(course, record);
+  return [String(grade.grade), grade.extraDays, labPartPassed];
 }
 
 it('a practice lab changes no grade, whatever is submitted for it', () => {

@@ -4,6 +4,7 @@ import { isChosen } from '../../../../course/policy/grades/choice.ts';
 import { gradesOf } from '../../../../course/policy/grades/grades.ts';
 import { tooLateText } from '../../../../course/policy/grades/late-text.ts';
 import type { Submission } from '../../../../course/policy/submissions.ts';
+import { withWork } from '../../../../course/policy/what-if/edits.ts';
 import { isInWindow } from '../../../../course/policy/windows.ts';
 import { counted as countOf } from '../../../../plain-text.ts';
 import type { Book } from '../../book/book.ts';
@@ -62,8 +63,10 @@ export function costlySubmissions({ login, assessment, grades }: StudentLab, boo
   const { lab, line, resit } = assessment;
   const { grade, extraDays } = grades.grade;
   if (line.ledger.days === 0 || extraDays === 0 || resit !== undefined || grade === undefined) return [];
-  const picked = new Map(grades.labs.map((other) => [other.lab, other.counted.submission]));
-  const without = gradesOf(book.course, book.recordOf(login), picked.set(lab, undefined)).grade.grade;
+  const ofResits = assessment.submissions.filter(({ arrival }) =>
+    assessment.windows.some((one) => one.resit && isInWindow(one, arrival)),
+  );
+  const without = gradesOf(book.course, withWork(book.recordOf(login), lab, ofResits)).grade.grade;
   if (without === undefined || !without.exceeds(grade)) return [];
   const butFailed = line.passed ? ', but the lab would not be passed' : '';
   const text = `the late submission lowers the lab grade: without it, the grade would be ${without.toFixed2()} instead of ${grade.toFixed2()}${butFailed}`;
