@@ -1,3 +1,5 @@
+/** A change to the student's code, and how it is put into a bundle. */
+import type { AnyNode } from 'acorn';
 import type { Insertion } from './records.ts';
 import type { Site, Sites } from './sites.ts';
 
@@ -12,9 +14,27 @@ export interface Edit {
 export interface Change extends Edit {
   /** Continues "the run passes". */
   readonly how: string;
-  /** How likely it undoes a mistake, relative to 1 for removing a statement. */
+  /** How likely it undoes a mistake, relative to 1 for removing a statement. With 0, it is not worth trying as a repair. */
   readonly odds: number;
   readonly also?: Edit;
+  /** Set if an exam may show the change in the student's own line. */
+  readonly rewrite?: Rewrite | undefined;
+}
+
+/** A change as a person would type it: `text` replaces a part of the site. Without a text, that part replaces the whole site. */
+export interface Rewrite {
+  readonly kind:
+    | 'operator'
+    | 'side'
+    | 'count'
+    | 'method'
+    | 'argument'
+    | 'boolean'
+    | 'name'
+    | 'guard'
+    | 'removal';
+  readonly part: Pick<AnyNode, 'start' | 'end'>;
+  readonly text?: string;
 }
 
 /** An edit that is in effect if the expression `test` is true. */

@@ -1,10 +1,11 @@
+/** The catalog's changes to expressions: other values, operators, methods and names. */
 import type { AssignmentExpression, BinaryExpression, CallExpression, LogicalExpression } from 'acorn';
-import type { Change } from './change.ts';
+import type { Change, Rewrite } from './change.ts';
 import { MAX_VALUES } from './observe.ts';
 import type { Site } from './sites.ts';
 import { isTerm, kindOf, likeness, type Vocabulary } from './vocabulary.ts';
 
-type Options = Generator<readonly [code: string, odds: number, how: string]>;
+type Options = Generator<readonly [code: string, odds: number, how: string, rewrite?: Rewrite]>;
 type Operation = BinaryExpression | LogicalExpression | AssignmentExpression;
 
 /** An expression, with the values that it had in the failing run. */
@@ -50,13 +51,11 @@ const CONFUSED_METHODS = [
 ];
 const MAX_QUOTE_CHARS = 32;
 
-/** The changes to try on an expression, chosen by the values that it had in the failing run. */
+/** The changes to an expression. Most depend on the values that it had. */
 export function expressionChanges(site: Site, words: Vocabulary): readonly Change[] {
-  // The bundler's helpers, such as the one for `async`, map to the student's lines too.
-  if (site.text.startsWith('__')) return [];
   const isUsed = site.parent.type !== 'ExpressionStatement';
   const options = [...otherForms(site, words), ...(isUsed ? otherValues(site, words) : [])];
-  return options.map(([code, odds, how]) => ({ site, where: 'instead', code, odds, how }));
+  return options.map(([code, odds, how, rewrite]) => ({ site, where: 'instead', code, odds, how, rewrite }));
 }
 
 /** Returns the code in backticks, or `otherwise` if the code is long or the bundler may have rewritten it. */
@@ -67,6 +66,11 @@ function quote(code: string, otherwise: string): string {
 
 function partners(pairs: readonly (readonly string[])[], one: string): readonly string[] {
   return pairs.filter((pair) => pair.includes(one)).flatMap((pair) => pair.filter((other) => other !== one));
+}
+
+function withOperator({ left, operator, right }: Operation, text: string, { sites }: Vocabulary): Rewrite {
+  const start = left.end + sites.textOf({ start: left.end, end: right.start }).indexOf(operator);
+  return { kind: 'operator', part: { start, end: start + operator.length }, text };
 }
 
 function isTest({ node, parent }: Site): boolean {
@@ -95,7 +99,13 @@ function* otherTruthValues({ site, values, kind, label }: SeenExpression): Optio
   const { node, parent, text } = site;
   if (isTest(site) || (kind === 'boolean' && !isNegated(site))) {
     const outcomes = new Set(values.map(Boolean));
-    for (const seen of outcomes) yield [`${text},${!seen}`, 1, `if ${label} is ${!seen}`];
+    for (const seen of outcomes)
+      yield [
+        `${text},${!seen}`,
+        1,
+        `if ${label} is ${!seen}`,
+        { kind: 'boolean', part: node, text: `${!seen}` },
+      ];
     if (node.type !== 'Literal') yield [`!(${text})`, 0.6, `if ${label} is negated`];
   }
   const isUsedAsBoolean = isTest(site) || isNegated(site) || parent.type === 'LogicalExpression';
@@ -159,7 +169,7 @@ function* otherTerms({ site, kind, label }: SeenExpression, words: Vocabulary): 
     const alike = Math.max(likeness(term.text, text), likeness(term.text, key));
     const odds = weight * (0.7 / (1 + terms.length) + alike / 2);
     const other = quote(term.text, 'another variable');
-    yield [term.text, odds, `with ${other} for ${label}`];
+    yield [term.text, odds, `with ${other} for ${label}`, { kind: 'name', part: node, text: term.text }];
     if (kind === 'number') yield [`${term.text}+1`, odds / 5, `with ${other} + 1 for ${label}`];
   }
 }
@@ -201,14 +211,20 @@ function* otherOperations(node: Operation, words: Vocabulary): Options {
   const isNumber = typeof words.valuesOf(node)[0] === 'number';
   for (const other of partners(CONFUSED_OPERATORS, operator)) {
     if (other === '+=' && !isNumber) continue;
-    yield [left + other + right, operator === '=' ? 0.15 : 0.6, `with \`${other}\` for \`${operator}\``];
+    const how = `with \`${other}\` for \`${operator}\``;
+    yield [left + other + right, operator === '=' ? 0.15 : 0.6, how, withOperator(node, other, words)];
   }
   if (operator === 'in') yield [`${right}.has${left}`, 5, 'with `has` for `in`'];
   if (operator === '=' && isNumber)
     yield [`${left}=Math.max(${left},${right})`, 0.4, 'if this value never decreases'];
   if (operator === '-') yield [`${right}-${left}`, 0.5, 'if the sides of `-` are swapped'];
-  if (node.type !== 'AssignmentExpression' && isNumber)
-    for (const side of [left, right]) yield [side, 0.4, `with only one side of \`${operator}\``];
+  if (operator === '+=' && isNumber && node.right.type !== 'Literal')
+    yield [`${left}+=1`, 0, 'if this adds 1', { kind: 'count', part: node.right, text: '1' }];
+  if (node.type !== 'AssignmentExpression') {
+    const how = `with only one side of \`${operator}\``;
+    yield [left, isNumber ? 0.4 : 0, how, { kind: 'side', part: node.left }];
+    yield [right, isNumber ? 0.4 : 0, how, { kind: 'side', part: node.right }];
+  }
   if (node.type === 'BinaryExpression') yield* otherComparisons(node, words);
 }
 
@@ -222,7 +238,8 @@ function* otherInitialElements(site: Site, words: Vocabulary): Options {
     yield [filled(term.text), 0.3, `if this collection starts with ${quote(term.text, 'other elements')}`];
 }
 
-function* otherComparisons({ left, operator, right }: BinaryExpression, words: Vocabulary): Options {
+function* otherComparisons(node: BinaryExpression, words: Vocabulary): Options {
+  const { left, operator, right } = node;
   const holds = COMPARISONS[operator] ?? COMPARISONS[`${operator}=`];
   if (holds === undefined) return;
   const a = words.valuesOf(left);
@@ -244,12 +261,13 @@ function* otherComparisons({ left, operator, right }: BinaryExpression, words: V
   }
   for (const [other, wouldHold] of Object.entries(COMPARISONS)) {
     const differences = [0, 1, 2].filter((order) => holds[order] !== wouldHold[order]);
-    if (differences.some((order) => orders.has(order) || (orders.size > 0 && length === MAX_VALUES)))
-      yield [
-        `(${x})${other}(${y})`,
-        differences.length === 1 ? 2.5 : 0.5,
-        `with \`${other}\` for \`${operator}\``,
-      ];
+    if (differences.length === 0) continue;
+    const mayMatter = differences.some(
+      (order) => orders.has(order) || (orders.size > 0 && length === MAX_VALUES),
+    );
+    const odds = differences.length === 1 ? 2.5 : 0.5;
+    const how = `with \`${other}\` for \`${operator}\``;
+    yield [`(${x})${other}(${y})`, mayMatter ? odds : 0, how, withOperator(node, other, words)];
   }
 }
 
@@ -270,7 +288,15 @@ function* otherCalls(call: CallExpression, words: Vocabulary): Options {
   const object = `(${words.sites.textOf(callee.object)})`;
   const method = words.sites.textOf(callee.property);
   for (const other of partners(CONFUSED_METHODS, method))
-    yield [`${object}.${other}(${args})`, 0.8, `with \`${other}\` for \`${method}\``];
+    yield [
+      `${object}.${other}(${args})`,
+      0.8,
+      `with \`${other}\` for \`${method}\``,
+      { kind: 'method', part: callee.property, text: other },
+    ];
+  if (object === '(Math)' && ['min', 'max'].includes(method))
+    for (const part of call.arguments.filter(({ type }) => type !== 'SpreadElement'))
+      yield [words.sites.textOf(part), 0, `without \`${method}\``, { kind: 'argument', part }];
   if (['sort', 'toSorted'].includes(method) && args.length === 0)
     yield [`${object}.${method}((a,b)=>a-b)`, 5, 'if this sorts by number'];
   if (method === 'send')

@@ -2,13 +2,12 @@
 import { hash } from 'node:crypto';
 import type { Body } from '../checks/lab-test.ts';
 import { SourceMap } from '../load/source-map.ts';
+import { likelyChangesAt } from './catalog.ts';
 import { type Change, type Edit, editsOf, insertionsOf } from './change.ts';
-import { expressionChanges } from './expression-changes.ts';
 import { Observer } from './observe.ts';
 import type { Mutation, MutationRequest } from './records.ts';
 import { sample } from './sample.ts';
 import { Sites } from './sites.ts';
-import { statementChanges } from './statement-changes.ts';
 import { type Load, Trials } from './trials.ts';
 import { Vocabulary } from './vocabulary.ts';
 
@@ -31,9 +30,7 @@ export async function mutations(
   const words = new Vocabulary(sites, values);
   const byName = new Map(
     sites.all
-      .flatMap((site) =>
-        site.isStatement ? [...statementChanges(site, words)] : expressionChanges(site, words),
-      )
+      .flatMap((site) => likelyChangesAt(site, words))
       .map((change) => [`${base}@${hashOf(change)}`, change]),
   );
   const candidates = [...byName].flatMap(([name, change]) => {

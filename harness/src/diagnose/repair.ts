@@ -1,17 +1,15 @@
 /**
  * The search for a repair, in a course with `suggestEdits`.
  *
- * `sites.ts` lists the places in the code, and `observe.ts` notes which of them run. `expression-changes.ts` and
- * `statement-changes.ts` propose changes there, made of the names in `vocabulary.ts`. `trials.ts` repeats the runs with
- * each change.
+ * `sites.ts` lists the places in the code, and `observe.ts` notes which of them run. `catalog.ts` proposes changes there,
+ * made of the names in `vocabulary.ts`. `trials.ts` repeats the runs with each change.
  */
 import type { Body } from '../checks/lab-test.ts';
+import { likelyChangesAt } from './catalog.ts';
 import { withSwitches } from './change.ts';
-import { expressionChanges } from './expression-changes.ts';
 import { type Observed, Observer } from './observe.ts';
 import type { Diagnosis, DiagnosisRequest } from './records.ts';
 import type { Site, Sites } from './sites.ts';
-import { statementChanges } from './statement-changes.ts';
 import { type Load, Trials } from './trials.ts';
 import { Vocabulary } from './vocabulary.ts';
 
@@ -45,8 +43,7 @@ export async function findRepair(
     .flatMap((site) => {
       const rank = lines.indexOf(`${site.path}:${site.line}`);
       if (rank < 0) return [];
-      const own = site.isStatement ? [...statementChanges(site, words)] : expressionChanges(site, words);
-      return own.map((change) => ({ ...change, odds: change.odds / (rank + 10) }));
+      return likelyChangesAt(site, words).map((change) => ({ ...change, odds: change.odds / (rank + 10) }));
     })
     .sort((a, b) => b.odds - a.odds)
     .slice(0, MAX_CHANGES);

@@ -1,14 +1,29 @@
+/** The catalog's changes to statements. */
 import type { Change } from './change.ts';
 import { isExit, type Site, statementsOf } from './sites.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
-/** The changes to try on a statement: remove it, replace an exit, move it, or add a statement after it. */
+/** Removes a statement or its condition, replaces an exit, moves a statement, or adds one after it. */
 export function* statementChanges(site: Site, words: Vocabulary): Generator<Change> {
   if (site.isEntry) return;
   const { node, parent, text, isInLoop } = site;
   const isAction = node.type === 'ExpressionStatement';
-  if (isAction || (isExit(node) && parent.type !== 'IfStatement' && node.type !== 'ReturnStatement'))
-    yield { site, where: 'instead', code: '', odds: 1, how: 'without this statement' };
+  const mayBeExtra =
+    isAction || (isExit(node) && parent.type !== 'IfStatement' && node.type !== 'ReturnStatement');
+  const removal = { kind: 'removal', part: node, text: '' } as const;
+  yield {
+    site,
+    where: 'instead',
+    code: '',
+    odds: mayBeExtra ? 1 : 0,
+    how: 'without this statement',
+    rewrite: removal,
+  };
+  if (node.type === 'IfStatement' && !node.alternate && node.consequent.type === 'ExpressionStatement') {
+    const rewrite = { kind: 'guard', part: node.consequent } as const;
+    const code = words.sites.textOf(node.consequent);
+    yield { site, where: 'instead', code, odds: 0, how: 'without this condition', rewrite };
+  }
   if (isExit(node) && isInLoop) {
     for (const code of ['continue', 'break'])
       if (!text.startsWith(code))

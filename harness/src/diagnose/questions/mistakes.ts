@@ -1,6 +1,7 @@
-/** The mistakes that people make in one line: a wrong comparison or quorum, a related name, a missing guard, reset or write. */
+/** Picks from the catalog the mistakes that people make in one line, for exams: a wrong comparison or quorum, a related name, a missing guard, reset or write. */
 import type { AnyNode } from 'acorn';
-import type { Change } from '../change.ts';
+import { changesAt } from '../catalog.ts';
+import type { Change, Rewrite } from '../change.ts';
 import { lastName, withPrivateNames } from '../graph/syntax.ts';
 import type { LineChange } from '../records.ts';
 import { type Site, type Sites, statementsOf } from '../sites.ts';
@@ -13,10 +14,8 @@ export type Mistake = Change & {
   readonly isCommented: boolean;
 };
 
-/** A small edit that replaces a part of a site with a text. Without a text, it replaces the whole site with that part. */
-type Slip = readonly [part: Pick<AnyNode, 'start' | 'end'>, text?: string];
-
-const CONFUSED = new Map(
+/** The catalog's replacements of operators that exams use. */
+const CONFUSED_OPERATORS = new Map(
   Object.entries({
     '<': ['<=', '!==', '>'],
     '>': ['>=', '!==', '<'],
@@ -28,14 +27,9 @@ const CONFUSED = new Map(
     '||': ['&&'],
     '+=': ['='],
     '??=': ['='],
-    min: ['max'],
-    max: ['min'],
-    floor: ['ceil'],
-    ceil: ['floor'],
-    some: ['every'],
-    every: ['some'],
   }),
 );
+const CONFUSED_METHODS = /^(min|max|floor|ceil|some|every)$/;
 /** Lines that only pass something on. It is obvious why they are needed, so they are never removed. */
 const OBVIOUS = [
   /\b(send|broadcast|emit|announce\w*|notify\w*|super|subscribe|on[A-Z]\w*|handle\w*)\(/,
@@ -68,14 +62,16 @@ export function mistakesAt(
     const before = lines.get(path)?.[line - 1]?.trim() ?? '';
     if (DISPATCH.test(site.text)) return [];
     const isCommented = /\/[/*]/.test(before) || /^\s*\/\/|\*\/\s*$/.test(lines.get(path)?.[line - 2] ?? '');
-    const edits = [...slipsAt(site, before, words, names)].map((slip) => applied(slip, site, before));
-    if (isRemovable(site, before)) edits.push({ code: '', after: '' });
+    const edits = changesAt(site, words)
+      .flatMap(({ rewrite }) => rewrite ?? [])
+      .filter((rewrite) => isPlausible(rewrite, site, before, words, names))
+      .map((rewrite) => applied(rewrite, site, before));
     return edits
       .filter((edit) => edit !== undefined)
       .map(({ code, after }): Mistake => {
         const name = `${path}:${line} ${after}`;
         const inSource = { path, line, before, after };
-        // The slips of a site share their odds. A removal has its own, or it would be rare for a guard with many slips.
+        // The changes of a site share their odds. A removal has its own, or it would be rare for a guard with many changes.
         const odds = after === '' ? 1 : 1 / edits.length;
         return { site, where: 'instead', code, how: '', odds, name, inSource, isCommented };
       });
@@ -83,64 +79,59 @@ export function mistakesAt(
   return [...new Map(all.map((one) => [one.name, one])).values()];
 }
 
-function* slipsAt(site: Site, line: string, words: Vocabulary, names: Names): Generator<Slip> {
+/** Whether a person could make this mistake in `line`, and it would not be obvious. */
+function isPlausible(
+  { kind, part, text = '' }: Rewrite,
+  site: Site,
+  line: string,
+  words: Vocabulary,
+  names: Names,
+): boolean {
   const { node, parent } = site;
-  yield* operatorSlips(site, words, names);
-  yield* callSlips(site, line, words.sites);
-  const isBoolean = node.type === 'Literal' && typeof node.value === 'boolean';
-  if (isBoolean && /^(Property|AssignmentExpression)$/.test(parent.type)) yield [node, String(!node.value)];
-  if (node.type === 'IfStatement' && !node.alternate && node.consequent.type === 'ExpressionStatement')
-    yield [node.consequent];
-  yield* nameSlips(site, line, words, names);
+  switch (kind) {
+    case 'operator':
+      return isConfusedOperator(site, text, names);
+    case 'side':
+      // One side of a condition is missing, or a `+ 1` or `- 1`.
+      if (node.type === 'LogicalExpression') return node.operator !== '??';
+      return (
+        node.type === 'BinaryExpression' &&
+        part === node.left &&
+        /^[-+]1$/.test(node.operator + words.sites.textOf(node.right))
+      );
+    case 'method':
+      return CONFUSED_METHODS.test(text);
+    case 'argument':
+      return parent.type !== 'BinaryExpression' && !line.startsWith(`${words.sites.textOf(part)} =`);
+    case 'boolean':
+      return node.type === 'Literal' && /^(Property|AssignmentExpression)$/.test(parent.type);
+    case 'name':
+      return isConfusedName(site, text, line, words, names);
+    case 'removal':
+      return isRemovable(site, line);
+    case 'count':
+    case 'guard':
+      return true;
+  }
 }
 
-/** Confuses an operator, drops one side of a condition, forgets a `+ 1` or `- 1`, or counts instead of adding. */
-function* operatorSlips(site: Site, words: Vocabulary, names: Names): Generator<Slip> {
-  const { node } = site;
-  if (!('left' in node && 'operator' in node)) return;
-  const { left, right, operator } = node;
-  const start = left.end + words.sites.textOf({ start: left.end, end: right.start }).indexOf(operator);
-  for (const other of CONFUSED.get(operator) ?? [])
-    if (isPlausible(site, other, [left, right], names))
-      yield [{ start, end: start + operator.length }, other];
-  if (operator === '&&' || operator === '||') yield* [[left], [right]];
-  if (/^[-+]$/.test(operator) && words.sites.textOf(right) === '1') yield [left];
-  const isNumber = typeof words.valuesOf(node)[0] === 'number';
-  if (operator === '+=' && right.type !== 'Literal' && isNumber) yield [right, '1'];
-}
-
-/** Confuses a method, or replaces `Math.min` or `Math.max` with one of its arguments. */
-function* callSlips({ node, parent, text }: Site, line: string, sites: Sites): Generator<Slip> {
-  if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return;
-  for (const other of CONFUSED.get(lastName(node) ?? '') ?? []) yield [node.callee.property, other];
-  if (!/^Math\.m(in|ax)\(/.test(text) || parent.type === 'BinaryExpression') return;
-  for (const one of node.arguments)
-    if (one.type !== 'SpreadElement' && !line.startsWith(`${sites.textOf(one)} =`)) yield [one];
-}
-
-/** Replaces a variable or a field with a related one. */
-function* nameSlips(site: Site, line: string, words: Vocabulary, names: Names): Generator<Slip> {
+function isConfusedName(site: Site, other: string, line: string, words: Vocabulary, names: Names): boolean {
   const { node, parent } = site;
   const kind = kindOf(words.valuesOf(node)[0]);
-  if (!isTerm(site) || !['number', 'string'].includes(kind) || Reflect.get(parent, 'shorthand')) return;
+  if (!isTerm(site) || !['number', 'string'].includes(kind) || Reflect.get(parent, 'shorthand')) return false;
   // If a line repeats the name, as `vrnd: this.vrnd` does, a different name is too easy to spot.
   const isEchoed =
     parent.type !== 'BinaryExpression' &&
     line.split(/[^\w$]+/).filter((one) => one === lastName(node)).length > 1;
-  for (const { text: other } of words.termsAt(site, kind)) {
-    const isSameName = other.split('.').at(-1) === lastName(node);
-    if (!line.includes(withPrivateNames(other)) && names.isRelated(site, other) && (isSameName || !isEchoed))
-      yield [node, other];
-  }
+  const isSameName = other.split('.').at(-1) === lastName(node);
+  return !line.includes(withPrivateNames(other)) && names.isRelated(site, other) && (isSameName || !isEchoed);
 }
 
-function isPlausible(
-  { node, parent }: Site,
-  operator: string,
-  sides: readonly AnyNode[],
-  names: Names,
-): boolean {
-  const old: string = Reflect.get(node, 'operator');
+function isConfusedOperator({ node, parent }: Site, operator: string, names: Names): boolean {
+  if (!('left' in node && 'operator' in node)) return false;
+  const old = node.operator;
+  const sides = [node.left, node.right];
+  if (!CONFUSED_OPERATORS.get(old)?.includes(operator)) return false;
   // Inverting `!==` is plausible only in a callback, such as a filter. The loop counter turns a callback's body into a sequence.
   if (old === '!==' && operator === '===') return parent.type === 'SequenceExpression';
   // Nobody compares ids or texts by size, mixes `&&` and `||` without parentheses, or turns the bound of a loop around.
@@ -200,12 +191,13 @@ function isRemovable({ node, parent, fn, isEntry, text }: Site, line: string): b
   );
 }
 
-/** Applies a slip to the bundle and to the line of source. Returns undefined unless the line contains the site exactly once. */
+/** Applies a change to the bundle and to the line of source. Returns undefined unless the line contains the site exactly once. */
 function applied(
-  [{ start, end }, replacement]: Slip,
+  { kind, part: { start, end }, text: replacement }: Rewrite,
   { node, text }: Site,
   line: string,
 ): { readonly code: string; readonly after: string } | undefined {
+  if (kind === 'removal') return { code: '', after: '' };
   const pieces = [0, start - node.start, end - node.start].map((at, i, all) => text.slice(at, all[i + 1]));
   const joined = ([head = '', part = '', tail = '']: readonly string[], put: string | undefined): string =>
     put === undefined ? part.trimEnd() : head + part.replace(/.*\S/, () => put) + tail;
