@@ -1,12 +1,7 @@
-import { groupBy as groupsOf } from 'harness/trace';
+/** Finds the rows of a term's tables by their keys. */
+import { groupBy } from 'harness/trace';
 
-/** Groups values by a key. Both the groups and their values keep their order. */
-export function groupBy<T>(
-  all: readonly T[],
-  keyOf: (one: T) => string,
-): ReadonlyMap<string, readonly [T, ...T[]]> {
-  return new Map(groupsOf(all, keyOf).map((group) => [keyOf(group[0]), group]));
-}
+export { groupBy };
 
 /** Returns a function that finds the rows of a lab and owner, ignoring the case of the owner. */
 export function byOwner<T extends { readonly lab: string; readonly owner: string }>(

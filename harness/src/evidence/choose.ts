@@ -10,7 +10,7 @@ import { countedSteps } from './counted.ts';
 import type { KeyStep } from './evidence.ts';
 import { withCauses } from './shown.ts';
 import { expiredTimer, lostTimer, missedRetry, type Stall, stallSteps } from './stall.ts';
-import { asContext, distinct, foreground, groupBy, outputsOf } from './steps.ts';
+import { asContext, distinct, foreground, groupsOf, outputsOf } from './steps.ts';
 
 /** The steps of `trace` that show a failure, the most important first. */
 export function chooseSteps(
@@ -91,7 +91,7 @@ function effectAt(step: number, events: readonly ConflictEvent[]): Pick<KeyStep,
 
 function withMarks(key: KeyStep, events: readonly ConflictEvent[]): KeyStep {
   const all = events.flatMap(({ step, mark }) => (step === key.step && mark ? mark : []));
-  const marks = groupBy(all, ({ name, isAnswer }) => `${name} ${isAnswer}`).map(([first]) => first);
+  const marks = groupsOf(all, ({ name, isAnswer }) => `${name} ${isAnswer}`).map(([first]) => first);
   return marks.length === 0 ? key : { ...key, marks };
 }
 

@@ -4,7 +4,7 @@ import type { Counted } from '../sim/engine/topic.ts';
 import type { Trace, TraceStep } from '../sim/traces/trace.ts';
 import type { KeyStep } from './evidence.ts';
 import { withCauses } from './shown.ts';
-import { distinct, groupBy, nameOf } from './steps.ts';
+import { distinct, groupsOf, nameOf } from './steps.ts';
 
 /** If more steps sent the messages, one of each kind stands for the others. */
 const MAX_LISTED = 5;
@@ -26,11 +26,11 @@ export function countedSteps(
       ),
     )
     .slice(since);
-  const senders = groupBy(sends, ({ key }) => String(key.step));
+  const senders = groupsOf(sends, ({ key }) => String(key.step));
   const counted =
     senders.length <= MAX_LISTED
       ? senders.map(([{ key }]): KeyStep => ({ step: key.step, role: 'counted' }))
-      : groupBy(sends, ({ kind }) => kind)
+      : groupsOf(sends, ({ kind }) => kind)
           .filter((group) => group.length >= MIN_SHARE * sends.length)
           .toSorted((a, b) => b.length - a.length)
           .slice(0, MAX_LISTED)

@@ -4,7 +4,7 @@
  */
 import type { JsonValue, TraceStep } from '../sim/traces/trace.ts';
 import type { Inbox, KeyStep } from './evidence.ts';
-import { groupBy, nameOf } from './steps.ts';
+import { groupsOf, nameOf } from './steps.ts';
 
 /** More inputs in a row are counted. */
 export const MAX_DRAWN_INPUTS = 3;
@@ -45,7 +45,7 @@ export function inboxOf(whole: readonly TraceStep[], { node, shownSteps, backgro
   const counts = inner
     .filter(({ inputs }) => inputs.length > MAX_DRAWN_INPUTS)
     .flatMap(({ after, inputs }) =>
-      groupBy(inputs, ({ event }) => nameOf(event)).map((same) => ({
+      groupsOf(inputs, ({ event }) => nameOf(event)).map((same) => ({
         after,
         example: inputOf(same[0]) ?? null,
         count: same.length,

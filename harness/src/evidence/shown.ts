@@ -18,7 +18,7 @@ import { isFault, isIdle } from '../sim/traces/causal-past.ts';
 import { beginsCut, cutBehind } from '../sim/traces/faults.ts';
 import type { Trace, TraceStep } from '../sim/traces/trace.ts';
 import type { KeyStep } from './evidence.ts';
-import { asContext, distinct, groupBy, isLost, nameOf, outputsOf, sendOf, siblingsOf } from './steps.ts';
+import { asContext, distinct, groupsOf, isLost, nameOf, outputsOf, sendOf, siblingsOf } from './steps.ts';
 
 /** A run with so few steps is shown whole. */
 const MAX_WHOLE = 10;
@@ -125,7 +125,7 @@ export function stepsToShow(
   const cuts = keys.flatMap((key) => key.effects.flatMap((one) => cutBehind(one, key, trace) ?? []));
   const surprises = [otherEnds(keys, past, canvas), cuts, past.filter(canvas.standsOut)];
   // The receivers of one broadcast share a row, so they join together.
-  const rows = groupBy(surprises.flatMap(untried), (one) => String(sendOf(one) ?? `at ${one.step}`));
+  const rows = groupsOf(surprises.flatMap(untried), (one) => String(sendOf(one) ?? `at ${one.step}`));
   for (const row of rows) offer(row, MAX_ROWS);
   offer(withSenders(shown, past), MAX_STORY_ROWS);
   for (const step of untried([...shown].flatMap((one) => companionsOf(one, past, canvas))))

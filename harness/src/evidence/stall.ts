@@ -5,7 +5,7 @@ import type { Waiting } from '../sim/engine/topic.ts';
 import { isDisturbance } from '../sim/traces/causal-past.ts';
 import type { JsonValue, TraceStep } from '../sim/traces/trace.ts';
 import type { KeyStep } from './evidence.ts';
-import { asContext, distinct, groupBy, kindOf, nameOf, outputsOf, siblingsOf } from './steps.ts';
+import { asContext, distinct, groupsOf, kindOf, nameOf, outputsOf, siblingsOf } from './steps.ts';
 
 /** A step that no message caused, and the steps that its messages led to. */
 type Turn = readonly [TraceStep, ...TraceStep[]];
@@ -33,7 +33,7 @@ export function stallSteps(steps: readonly TraceStep[], { waiting, isProgress }:
   // If all nodes turn the request away, each one shows where it sends the client.
   const requests = kept
     ? [kept]
-    : groupBy(arrivals.toReversed(), ([{ node }]) => String(node)).map(([last]) => last);
+    : groupsOf(arrivals.toReversed(), ([{ node }]) => String(node)).map(([last]) => last);
   // The node that has the request comes first, and then those that have stood still the longest.
   const ranks = new Map(advances.map(({ node, step }) => [node, step])).set(kept?.[0].node, -1);
   const later = turns
@@ -43,7 +43,7 @@ export function stallSteps(steps: readonly TraceStep[], { waiting, isProgress }:
     ...requests.map((turn, i) =>
       turnSteps(turn, waiting && i === 0 ? { role: 'unanswered', count: arrivals.length } : undefined),
     ),
-    ...groupBy(later, ([root]) => kindOf(root))
+    ...groupsOf(later, ([root]) => kindOf(root))
       .slice(0, MAX_TURNS)
       .map(repeatedSteps),
   ];
@@ -162,11 +162,11 @@ function repeatedSteps([first, ...others]: readonly [Turn, ...Turn[]]): readonly
 
 /** The first step of each kind in a turn, with the equal steps of other nodes and the equal answers to the same node. */
 function turnSteps([root, ...rest]: Turn, first?: Omit<KeyStep, 'step'>): readonly KeyStep[] {
-  const kinds = groupBy(rest, kindOf)
+  const kinds = groupsOf(rest, kindOf)
     .slice(0, MAX_KINDS_IN_TURN)
     .flatMap((group) => {
       const [one] = group;
-      const answers = groupBy(
+      const answers = groupsOf(
         group.filter(({ node }) => node === one.node),
         ({ event }) => String('from' in event && event.from),
       ).map(([answer]) => answer);

@@ -53,13 +53,14 @@ export function siblingsOf(one: TraceStep, steps: readonly TraceStep[]): readonl
       JSON.stringify(other.event) === text &&
       kindOf(other) === kindOf(one),
   );
-  return groupBy(alike, ({ node }) => String(node)).map(([first]) => first);
+  return groupsOf(alike, ({ node }) => String(node)).map(([first]) => first);
 }
 
+/** `Map.groupBy`, which Node 20 lacks. Both the groups and their items keep their order. */
 export function groupBy<T>(
   items: readonly T[],
   keyOf: (item: T) => string,
-): readonly (readonly [T, ...T[]])[] {
+): ReadonlyMap<string, readonly [T, ...T[]]> {
   const groups = new Map<string, [T, ...T[]]>();
   for (const item of items) {
     const key = keyOf(item);
@@ -67,7 +68,15 @@ export function groupBy<T>(
     if (group === undefined) groups.set(key, [item]);
     else group.push(item);
   }
-  return [...groups.values()];
+  return groups;
+}
+
+/** The groups without their keys. */
+export function groupsOf<T>(
+  items: readonly T[],
+  keyOf: (item: T) => string,
+): readonly (readonly [T, ...T[]])[] {
+  return [...groupBy(items, keyOf).values()];
 }
 
 export function asContext({ step }: TraceStep): KeyStep {
@@ -76,5 +85,5 @@ export function asContext({ step }: TraceStep): KeyStep {
 
 /** Keeps the first role of each step. */
 export function distinct(keys: readonly KeyStep[]): readonly KeyStep[] {
-  return groupBy(keys, ({ step }) => String(step)).map(([first]) => first);
+  return groupsOf(keys, ({ step }) => String(step)).map(([first]) => first);
 }

@@ -1,5 +1,5 @@
 /** Puts the evidence of a run into words: why each key step matters, and how a stall ends. */
-import { failingNode, groupBy, type KeyStep, type TraceStep } from 'harness/trace';
+import { failingNode, groupsOf, type KeyStep, type TraceStep } from 'harness/trace';
 import { harmOf } from '../../judging/result/failure-text.ts';
 import type { CheckFailure } from '../../judging/result/schema.ts';
 import { counted, label } from '../../plain-text.ts';
@@ -99,7 +99,7 @@ function lastSteps(failure: CheckFailure, steps: readonly TraceStep[]): readonly
 
 /** The row of a request already says which client sent it. */
 function marksOf({ marks = [] }: KeyStep): readonly string[] {
-  return groupBy(marks, ({ name }) => name).map(([{ client, name, isAnswer }, other]) => {
+  return groupsOf(marks, ({ name }) => name).map(([{ client, name, isAnswer }, other]) => {
     const words = other
       ? ['request and answer', name]
       : isAnswer
@@ -147,7 +147,7 @@ export function endingOf({ run }: CheckFailure, format: Format): string | undefi
     const emitted = last === undefined ? 'emitted nothing' : `last emitted ${format(last)}`;
     return { node, text: label(isUp ? (text ?? emitted) : 'down', MAX_STATUS) };
   });
-  const parts = groupBy(states, ({ text }) => text).map((same) => {
+  const parts = groupsOf(states, ({ text }) => text).map((same) => {
     const isAll = same.length > 1 && same.length === states.length;
     return `${isAll ? 'each node' : formatNodes(same.map(({ node }) => node))} (${same[0].text})`;
   });

@@ -1,4 +1,4 @@
-import { groupBy } from 'harness/trace';
+import { groupsOf } from 'harness/trace';
 import { gravestChecks, isPremature } from '../../judging/points/limit.ts';
 import { wasJudged } from '../../judging/result/final.ts';
 import { causesOf, mayCause } from '../../judging/result/same-cause.ts';
@@ -99,7 +99,7 @@ function toAnnotations(result: Result, folder: string): Annotation[] {
       }),
     ),
     // One for each function that is not implemented yet.
-    ...groupBy(unwritten, ({ failure }) => failure?.message ?? '').map((same): Annotation => {
+    ...groupsOf(unwritten, ({ failure }) => failure?.message ?? '').map((same): Annotation => {
       const weight = same.reduce((sum, { points }) => sum + points, 0);
       const text = `${plainText(same[0].failure?.message ?? '')}. It is worth ${weight} points.`;
       return { kind: 'notice', weight, title: 'To do', text, ...placed(annotatedPlace(same[0], result)) };

@@ -1,5 +1,5 @@
 /** A row has an arrow for each message that arrived in it, and for each lost copy of that message. */
-import { groupBy, isLost, sendOf, type TraceStep } from 'harness/trace';
+import { groupsOf, isLost, sendOf, type TraceStep } from 'harness/trace';
 import { type Facts, isLate, isMadeUp, receivedBy, type Sent } from './facts.ts';
 import type { Group } from './groups.ts';
 import type { Arrow } from './row.ts';
@@ -20,7 +20,7 @@ export function arrowsOf(group: Group, shown: ReadonlySet<TraceStep>, facts: Fac
 }
 
 export function lostArrows({ step: { node: from = 0 }, copies, arrivals }: Sent): readonly Arrow[] {
-  return groupBy(copies, ({ to }) => `${to}`)
+  return groupsOf(copies, ({ to }) => `${to}`)
     .filter((same) => same.every(isLost) && !arrivals.some(({ node }) => node === same[0].to))
     .map(([{ to }]) => ({ from, to, isLost: true }));
 }

@@ -1,5 +1,5 @@
 /** What the nodes of a row did, beyond what other rows show. */
-import { groupBy, runsHandler, type TraceStep } from 'harness/trace';
+import { groupsOf, runsHandler, type TraceStep } from 'harness/trace';
 import { effectsToTell } from './effects.ts';
 import type { Facts, Sent } from './facts.ts';
 import type { Group } from './groups.ts';
@@ -17,7 +17,7 @@ export function doesText(group: Group, isDrawn: (message: Sent) => boolean, fact
     })
     .filter(({ text }) => text !== '');
   const nodeCount = new Set(group.map(({ node }) => node)).size;
-  return groupBy(told, ({ text }) => text)
+  return groupsOf(told, ({ text }) => text)
     .map((same) => {
       const nodes = same.map(({ node }) => node);
       return nodes.length >= nodeCount ? same[0].text : `${formatNodes(nodes)}: ${same[0].text}`;

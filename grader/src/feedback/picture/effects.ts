@@ -14,7 +14,7 @@
  *
  * A step that is marked for a write tells no timers, and no messages but a chosen one.
  */
-import { groupBy, isLost, nameOf, type TraceEffect, type TraceStep } from 'harness/trace';
+import { groupsOf, isLost, nameOf, type TraceEffect, type TraceStep } from 'harness/trace';
 import type { Facts, Sent } from './facts.ts';
 import { isOutput } from './run.ts';
 
@@ -60,7 +60,7 @@ export function lostBy(steps: readonly TraceStep[], facts: Facts): readonly (rea
     .filter((messages) => facts.detail === 'whole' || messages.every(({ copies }) => copies.every(isLost)))
     .flat()
     .filter(({ copies, arrivals }) => copies.every(isLost) && arrivals.length === 0);
-  return groupBy(lost, ({ text, copies }) => `${copies.map(({ to }) => to)} ${text}`);
+  return groupsOf(lost, ({ text, copies }) => `${copies.map(({ to }) => to)} ${text}`);
 }
 
 export function chosenEffect(step: TraceStep, { keyOf }: Facts): TraceEffect | undefined {

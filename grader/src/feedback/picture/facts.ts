@@ -1,4 +1,4 @@
-import { groupBy, type JsonValue, sendOf, type TraceStep } from 'harness/trace';
+import { groupsOf, type JsonValue, sendOf, type TraceStep } from 'harness/trace';
 import { type Lanes, lanesOf } from './lanes.ts';
 import type { Key, Run, Send } from './run.ts';
 
@@ -27,10 +27,10 @@ export function factsOf(run: Run, detail: Detail): Facts {
   const { steps } = run.trace;
   const byNumber = new Map(steps.map((one) => [one.step, one]));
   const keys = new Map(run.keys.toReversed().map((key) => [key.step, key]));
-  const bySend = new Map(groupBy(steps, (one) => `${sendOf(one)}`).map((same) => [sendOf(same[0]), same]));
+  const bySend = new Map(groupsOf(steps, (one) => `${sendOf(one)}`).map((same) => [sendOf(same[0]), same]));
   const format = cached<JsonValue, string>(run.format);
   const sentBy = (step: TraceStep): readonly Sent[] =>
-    groupBy(
+    groupsOf(
       step.effects.filter((one) => one.type === 'send'),
       ({ message }) => format(message),
     ).map((copies) => {

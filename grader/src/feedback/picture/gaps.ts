@@ -1,5 +1,5 @@
 /** A lane changes only in the row of the step that changes it. If that step is left out, a gap says so. */
-import { groupBy } from 'harness/trace';
+import { groupsOf } from 'harness/trace';
 import { formatNodes } from './node-ids.ts';
 import type { Lane, Picture, Row } from './row.ts';
 
@@ -10,7 +10,7 @@ export function withGaps(picture: Picture, counts: ReadonlyMap<number, string> =
       const text = changeText(picture.rows[i - 1]?.lanes[k], lane, picture.words);
       return text === '' ? [] : { node: picture.nodes[k] ?? k, text };
     });
-    const does = groupBy(changes, ({ text }) => text)
+    const does = groupsOf(changes, ({ text }) => text)
       .map((same) => `${formatNodes(same.map(({ node }) => node))}: ${same[0].text}`)
       .join('; ');
     const text = counts.get(i) ?? (does && 'steps left out');

@@ -2,7 +2,7 @@
  * Between a picture's first and last row, every message and request that the failing node received is drawn, except those of the
  * background. More than three in a row are counted by type, and so are all after the `storyEnd`.
  */
-import { groupBy, inputOf, type JsonValue, MAX_DRAWN_INPUTS, type TraceStep, typeOf } from 'harness/trace';
+import { groupsOf, inputOf, type JsonValue, MAX_DRAWN_INPUTS, type TraceStep, typeOf } from 'harness/trace';
 import type { Facts } from './facts.ts';
 import { type Row, rowsByStep } from './row.ts';
 import { oneLine } from './step-text.ts';
@@ -40,8 +40,8 @@ export function countedInputs(rows: readonly Row[], facts: Facts): ReadonlyMap<n
   };
   const stretches = stretchesOf(rows, facts).filter(({ counts }) => counts.length > 0);
   return new Map(
-    groupBy(stretches, (one) => `${indexOf(one)}`).map((same) => {
-      const types = groupBy(
+    groupsOf(stretches, (one) => `${indexOf(one)}`).map((same) => {
+      const types = groupsOf(
         same.flatMap(({ counts }) => counts),
         ({ example }) => typeOf(example),
       );

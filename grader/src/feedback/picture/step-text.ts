@@ -4,7 +4,7 @@ import {
   formatKeys,
   formatStep,
   formatValue,
-  groupBy,
+  groupsOf,
   isLost,
   nameOf,
   type TraceEffect,
@@ -59,7 +59,7 @@ export function effectsText(step: TraceStep, effects: readonly TraceEffect[], fa
     facts.detail === 'brief' && !facts.keyOf(step)?.note ? MAX_OF_TYPE.minor : MAX_OF_TYPE.noted;
   const maxOf = (part: Part | undefined): number =>
     part?.[0].type === 'emit' && facts.keyOf(step)?.isBlamed ? MAX_BLAMED_INDICATIONS : maxCount;
-  const omitted = groupBy(
+  const omitted = groupsOf(
     parts.filter(([first]) => isOutput(first) && facts.detail !== 'question'),
     ([first]) => `${first.type} ${nameOf(first)}`,
   ).flatMap((ofType) => (ofType.length > maxOf(ofType[0]) ? ofType.slice(1) : []));
@@ -75,7 +75,7 @@ type Part = readonly [TraceEffect, ...TraceEffect[]];
 /** Joins puts that follow each other, and equal messages without storage between them. */
 function partsOf(effects: readonly TraceEffect[], { format }: Facts): readonly Part[] {
   let [storedCount, otherCount] = [0, 0];
-  return groupBy(effects, (one) => {
+  return groupsOf(effects, (one) => {
     if (one.type === 'put' || one.type === 'sync') storedCount++;
     if (one.type !== 'put') otherCount++;
     return one.type === 'send' ? `${storedCount} ${format(one.message)}` : `${one.type} ${otherCount}`;

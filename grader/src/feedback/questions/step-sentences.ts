@@ -1,5 +1,5 @@
 /** Puts one step into the sentences of a key. Each text continues "node 3" or "it". */
-import { groupBy, nameOf, type TraceStep } from 'harness/trace';
+import { groupsOf, nameOf, type TraceStep } from 'harness/trace';
 import { formatIds } from '../picture/node-ids.ts';
 import type { Format } from '../picture/run.ts';
 
@@ -80,7 +80,7 @@ export function outputsOf(
   const sends = effects.filter((one) => one.type === 'send');
   return [
     ...emits.map(({ indication }): Action => ({ verb: 'emit', object: formatIndication(indication) })),
-    ...groupBy(sends, ({ message }) => format(message)).map((copies): Action => {
+    ...groupsOf(sends, ({ message }) => format(message)).map((copies): Action => {
       const receivers = copies.map(({ to }) => to);
       return { verb: 'send', object: `${format(copies[0].message)} to ${formatIds(receivers, nodes)}` };
     }),

@@ -1,5 +1,5 @@
 /** The top of a result: how far a student is. */
-import { groupBy } from 'harness/trace';
+import { groupsOf } from 'harness/trace';
 import stringWidth from 'string-width';
 import { isNotBegun, isUnfinished } from '../../judging/points/limit.ts';
 import { nextFailure } from '../../judging/points/next-failure.ts';
@@ -96,7 +96,7 @@ interface StageRow extends StageLine {
 function joinedStages(stages: readonly StageRow[]): readonly StageRow[] {
   const kindOf = ({ number, title, mark, note }: StageRow): string =>
     number === undefined ? title : `${mark} ${note}`;
-  return groupBy(stages, kindOf).map((same) => {
+  return groupsOf(stages, kindOf).map((same) => {
     if (same.length === 1) return same[0];
     const numbers = same.flatMap(({ number }) => number ?? []);
     return {

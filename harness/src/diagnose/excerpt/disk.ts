@@ -2,7 +2,7 @@
  * A node's disk at its last restart, and which values the node has read back. This shows whether storing or loading lost a field.
  * Puts that the crash lost are left out, because the picture has them.
  */
-import { groupBy, nameOf } from '../../evidence/steps.ts';
+import { groupsOf, nameOf } from '../../evidence/steps.ts';
 import type { Field } from '../../node/state/fields.ts';
 import { formatTree } from '../../node/state/tree.ts';
 import type { TraceEvent, TraceStep } from '../../sim/traces/trace.ts';
@@ -46,7 +46,7 @@ export function diskAt(
   );
   // After a put, a get no longer returns the value that survived the crash.
   const read = new Set(
-    groupBy(uses, ({ key }) => key).flatMap(([first]) => (first.type === 'get' ? first.key : [])),
+    groupsOf(uses, ({ key }) => key).flatMap(([first]) => (first.type === 'get' ? first.key : [])),
   );
   const lost = new LostFields(fields);
   // Unread keys come first, then those of the fields, and then the latest.
@@ -55,7 +55,7 @@ export function diskAt(
     .map((put) => ({ isRead: read.has(put.key), relevance: lost.relevanceOf(put.key, put.value), ...put }))
     .sort((a, b) => Number(a.isRead) - Number(b.isRead) || b.relevance - a.relevance);
   // A row that says "not read" must not count keys that were read.
-  const groups = groupBy(puts, ({ key }) => withoutNumbers(key))
+  const groups = groupsOf(puts, ({ key }) => withoutNumbers(key))
     .slice(0, MAX_ROWS)
     .map(([first, ...others]) => [first, ...others.filter(({ isRead }) => isRead === first.isRead)] as const);
   const missing = [...read]
@@ -73,7 +73,7 @@ export function diskAt(
         .map(({ site: { path, line } }) => ({ path, line })),
     })),
     otherCount: puts.length - groups.flat().length,
-    missing: groupBy(missing, withoutNumbers)
+    missing: groupsOf(missing, withoutNumbers)
       .slice(0, MAX_MISSING)
       .map(([key]) => shortened(key)),
     missingCount: missing.length,

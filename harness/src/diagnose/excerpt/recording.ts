@@ -1,6 +1,6 @@
 /** The code that ran, as the failure page shows it. */
 import type { AnyNode } from 'acorn';
-import { groupBy } from '../../evidence/steps.ts';
+import { groupsOf } from '../../evidence/steps.ts';
 import { ownValue } from '../../sim/engine/own-value.ts';
 import type { RecordedCall, Recording, Visit } from '../chain-records.ts';
 import { brief, isData } from '../graph/brief.ts';
@@ -31,7 +31,7 @@ export function recordingOf(
     (call) => call.run === run && sites.functions.has(call.routine) === 'params' in call.routine,
   );
   const callsByStep = new Map(
-    groupBy(own, ({ step }) => String(step)).map((calls) => [calls[0].step, calls]),
+    groupsOf(own, ({ step }) => String(step)).map((calls) => [calls[0].step, calls]),
   );
   const quoted = chain.flat().filter((one) => one !== undefined);
   const needed = new Set(quoted.map(rootOf));
@@ -70,7 +70,7 @@ export function recordingOf(
     for (const [i, roots] of all.entries()) {
       const isNeeded = kept.length < 2 * MAX_VISITS && roots.some((one) => needed.has(one));
       if (i >= half && i < all.length - half && !isNeeded) continue;
-      const values = groupBy(roots.flatMap(valuesOf), ({ name, text }) => `${name} ${text}`);
+      const values = groupsOf(roots.flatMap(valuesOf), ({ name, text }) => `${name} ${text}`);
       kept.push({ roots, values: values.map(([first]) => first) });
       for (const [{ origin }] of values) {
         if (origin === undefined || origin.call.run !== run) continue;

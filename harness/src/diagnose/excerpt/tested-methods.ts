@@ -5,7 +5,7 @@
 import type { AnyNode } from 'acorn';
 import fc from 'fast-check';
 import type { Body } from '../../checks/lab-test.ts';
-import { groupBy } from '../../evidence/steps.ts';
+import { groupsOf } from '../../evidence/steps.ts';
 import type { SubjectBody } from '../../run/subject.ts';
 import { type RecordedRun, withRecorder } from '../graph/record.ts';
 import type { Call, Evaluation } from '../graph/recorder.ts';
@@ -59,7 +59,7 @@ export async function testedMethods(
 /** The classes in which the steps of a run begin. */
 function classesUnderTest({ graph, run }: RecordedRun): ReadonlySet<AnyNode | undefined> {
   const calls = graph.recorder.calls.filter((call) => call.run === run && isDirect(call));
-  return new Set(groupBy(calls, ({ step }) => String(step)).map(([first]) => classOf(first)));
+  return new Set(groupsOf(calls, ({ step }) => String(step)).map(([first]) => classOf(first)));
 }
 
 /** A check that runs a class under test doesn't count: through its callbacks, it may call methods that the student added. */

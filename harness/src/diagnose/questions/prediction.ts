@@ -1,5 +1,5 @@
 /** Finds steps that are worth predicting: with a plausible mistake in its code, the node would do something else. */
-import { groupBy, kindOf, nameOf, outputsOf } from '../../evidence/steps.ts';
+import { groupsOf, kindOf, nameOf, outputsOf } from '../../evidence/steps.ts';
 import type { JsonValue, TraceStep } from '../../sim/traces/trace.ts';
 import type { Prediction } from '../records.ts';
 import { sample } from '../sample.ts';
@@ -77,8 +77,8 @@ function unusual(steps: readonly TraceStep[], seed: number): readonly TraceStep[
   const handled = steps.filter(
     ({ event, undone }) => /^(deliver|timer|request)$/.test(event.type) && !undone,
   );
-  const rare = groupBy(handled, ({ event }) => nameOf(event)).flatMap((alike) =>
-    groupBy(alike, (one) => answerOf(one).join())
+  const rare = groupsOf(handled, ({ event }) => nameOf(event)).flatMap((alike) =>
+    groupsOf(alike, (one) => answerOf(one).join())
       .filter((same) => 2 * same.length <= alike.length && answerOf(same[0]).length <= MAX.outputs)
       .flat(),
   );
@@ -86,7 +86,7 @@ function unusual(steps: readonly TraceStep[], seed: number): readonly TraceStep[
     rare.map((site) => ({ site, name: String(site.step), odds: 1 })),
     seed,
   ).map(({ site }) => site);
-  return groupBy(drawn, kindOf).flatMap((same) => same.slice(0, MAX_STEPS_OF_KIND));
+  return groupsOf(drawn, kindOf).flatMap((same) => same.slice(0, MAX_STEPS_OF_KIND));
 }
 
 /** The same message to several nodes is one part of an answer. */

@@ -1,7 +1,7 @@
 /** Makes the same run with and without a mistake. The first step that differs is what the mistake does. */
 import type { CallLog } from '../../checks/call-log.ts';
 import { currentRun, type RunOptions } from '../../checks/current-run.ts';
-import { groupBy, outputsOf } from '../../evidence/steps.ts';
+import { groupsOf, outputsOf } from '../../evidence/steps.ts';
 import type { Subject, SubjectBody } from '../../run/subject.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import type { Trace, TraceStep } from '../../sim/traces/trace.ts';
@@ -37,7 +37,7 @@ export function runOf({ body, verdict, cost }: Observed): Run {
 }
 
 export function firstOfEachCheck(runs: readonly Observed[]): readonly Observed[] {
-  return groupBy(runs, ({ check }) => check).map(([first]) => first);
+  return groupsOf(runs, ({ check }) => check).map(([first]) => first);
 }
 
 export class Twins {

@@ -1,4 +1,4 @@
-import { groupBy } from 'harness/trace';
+import { groupsOf } from 'harness/trace';
 import { Fragment, type JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { counted, formatNumber, label } from '../../../plain-text.ts';
@@ -225,7 +225,7 @@ function OtherFunctions(props: Props): JSX.Element | null {
 
 function FunctionLinks(props: Props & { readonly targets: readonly Frame[] }): JSX.Element {
   const { debugging, visit, frame: current, targets } = props;
-  const byFunction = groupBy(targets, ({ call }) => `${call.path}:${call.line}-${call.endLine}`);
+  const byFunction = groupsOf(targets, ({ call }) => `${call.path}:${call.line}-${call.endLine}`);
   return (
     <>
       {byFunction.map(({ 0: { call, visits }, length: count }) => (

@@ -1,4 +1,4 @@
-import { type Chain, groupBy, type Recording } from 'harness/trace';
+import { type Chain, groupsOf, type Recording } from 'harness/trace';
 
 type Call = Recording['calls'][number];
 
@@ -35,7 +35,7 @@ export function framesOf(
     frame.visits.push(index);
     byVisit.set(index, frame);
   }
-  const ofSteps = groupBy([...frames.values()], ({ call }) => String(call.step));
+  const ofSteps = groupsOf([...frames.values()], ({ call }) => String(call.step));
   const byStep = new Map(ofSteps.map((same) => [same[0].call.step, same]));
   const leads = recording.chain
     .flatMap((visits, i) => visits.map((at, k) => ({ at, rank: chain[i]?.lines[k]?.rank ?? 0 })))

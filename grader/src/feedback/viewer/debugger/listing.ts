@@ -1,4 +1,4 @@
-import { groupBy, type Recording } from 'harness/trace';
+import { groupsOf, type Recording } from 'harness/trace';
 import type { Frame } from './frames.ts';
 
 /** The visits of one statement in a frame, of which one is shown. */
@@ -58,7 +58,7 @@ export function listingOf(
 }
 
 function statementsOf(frame: Frame, selected: number, recording: Recording): readonly Statement[] {
-  const groups = groupBy(frame.visits, (at) => {
+  const groups = groupsOf(frame.visits, (at) => {
     const visit = recording.visits[at];
     const call = recording.calls[visit?.call ?? -1];
     return `${visit?.line} ${call === frame.call ? '' : `${call?.line} ${call?.endLine}`}`;

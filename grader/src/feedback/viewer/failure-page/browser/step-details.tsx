@@ -3,7 +3,7 @@ import {
   formatEffect,
   formatMessage,
   formatStep,
-  groupBy,
+  groupsOf,
   runsHandler,
   type TraceStep,
 } from 'harness/trace';
@@ -96,7 +96,7 @@ function marksOf(step: TraceStep, page: RunPage): CodeMark[] {
 
 function effectMarks(step: TraceStep, page: RunPage): CodeMark[] {
   const placed = step.effects.map((effect, i) => ({ effect, at: placeOf(step, i) }));
-  return groupBy(placed, ({ at }) => `${at?.path}:${at?.line}`).flatMap((same) => {
+  return groupsOf(placed, ({ at }) => `${at?.path}:${at?.line}`).flatMap((same) => {
     const [{ at }] = same;
     const effects = same.map(({ effect }) => effect);
     return at ? effectsOf(effects, page).map((note) => ({ ...at, note: label(note, 300) })) : [];
@@ -112,7 +112,7 @@ function placeOf({ details, effects, undone = 0 }: TraceStep, index: number): Co
 
 function effectsOf(effects: TraceStep['effects'], { labels, explanation }: RunPage): string[] {
   const sends = effects.filter((one) => one.type === 'send');
-  const sent = groupBy(sends, ({ message }) => labelOf(message, labels));
+  const sent = groupsOf(sends, ({ message }) => labelOf(message, labels));
   return effects.flatMap((effect) => {
     if (effect.type === 'setTimer' && explanation?.picture?.background?.includes(effect.name)) return [];
     if (effect.type === 'emit')
