@@ -6,7 +6,7 @@ import type { BenchOptions } from '../src/cli/staff/authoring/bench.ts';
 import { type Lab, listedLabNumbers, readLab } from '../src/course/catalogue.ts';
 import { readCourseHere } from '../src/course/course-here.ts';
 import { passMarkOf } from '../src/course/policy/pass-mark.ts';
-import { counted } from '../src/plain-text.ts';
+import { formatCount } from '../src/plain-text.ts';
 import { table } from '../src/terminal-text.ts';
 import { UsageError } from '../src/usage-error.ts';
 import {
@@ -40,7 +40,7 @@ export async function benchBugs({
     if (rows.length === 0) continue;
     measured.push(rows);
     console.log(
-      `${lab.manifest.id}: handler calls until a safety guarantee breaks, median of ${counted(seeds, 'seed')} (>: gave up)`,
+      `${lab.manifest.id}: handler calls until a safety guarantee breaks, median of ${formatCount(seeds, 'seed')} (>: gave up)`,
     );
     console.log(`${formatRows(rows)}\n${formatSummary(rows)}\n`);
   }

@@ -1,3 +1,6 @@
+/** Makes names, numbers and untrusted text fit for printing. */
+export { formatCount, formatCount as counted, formatNumber } from 'harness/trace';
+
 /** Control characters, invisible characters, and characters that change the direction of text. */
 const UNPRINTABLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;
 /** Persian, Indic scripts and Mongolian spell words with joiners and separators, which follow one of their letters. */
@@ -15,16 +18,6 @@ export function plainText(text: string): string {
 /** `normalize` in linear time. It sorts the accents of a letter in quadratic time, so a joiner splits a run of more than 30. */
 export function normalized(text: string, form: 'NFC' | 'NFKD' = 'NFC'): string {
   return text.replace(/[\p{M}\p{Gr_Ext}]{30}(?=[\p{M}\p{Gr_Ext}])/gu, '$&\u034f').normalize(form);
-}
-
-/** A whole number, such as `12,000`. `toLocaleString` takes 20 ms to load. */
-export function formatNumber(number: number): string {
-  return String(number).replace(/\B(?=(\d{3})+$)/g, ',');
-}
-
-/** A number with its noun: `1 day`, `2 days`, `12,000 days`. */
-export function counted(count: number, noun: string, plural = `${noun}s`): string {
-  return `${formatNumber(count)} ${count === 1 ? noun : plural}`;
 }
 
 /**

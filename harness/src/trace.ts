@@ -10,6 +10,7 @@ export type { PositionView } from './interactive/interactive-run.ts';
 export type { SessionView } from './interactive/session.ts';
 export type { SearchReport } from './interactive/violation-search.ts';
 export type { HistoryReport } from './linearizability/history-report.ts';
+export { formatCount, formatNumber } from './node/format-count.ts';
 export type { FieldRow } from './node/state/fields.ts';
 export { type Branch, formatTree, hasNamedFields, type Tree } from './node/state/tree.ts';
 export type { LinkFault, NetworkChange } from './sim/network/network-change.ts';

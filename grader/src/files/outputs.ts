@@ -5,7 +5,7 @@
 import { existsSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { GitError, git } from '../git.ts';
-import { counted, plainText } from '../plain-text.ts';
+import { formatCount, plainText } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
 import { makeIgnoredFolder, replaceFiles, requireNoFolder } from './staging.ts';
 import type { Written } from './written.ts';
@@ -84,7 +84,7 @@ export function copyAside(folder: string, paths: readonly string[]): void {
     for (const path of paths) yield [path, read(folder, path)];
   }
   replaceFiles(aside(), copies(), 'private');
-  const [what, them] = paths.length === 1 ? [paths[0], 'it'] : [counted(paths.length, 'file'), 'them'];
+  const [what, them] = paths.length === 1 ? [paths[0], 'it'] : [formatCount(paths.length, 'file'), 'them'];
   console.log(
     plainText(`Moved ${what} to ${shown(aside())}, because no record shows whether someone edited ${them}.`),
   );

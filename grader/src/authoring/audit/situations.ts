@@ -2,7 +2,7 @@
 
 import { type SituationCount, sumSituations } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
-import { counted } from '../../plain-text.ts';
+import { formatCount } from '../../plain-text.ts';
 import { table } from '../../terminal-text.ts';
 import type { Audited } from './audit.ts';
 
@@ -33,7 +33,7 @@ export function situationFaults(lab: Lab, counts: readonly SituationCount[]): st
     ...(count >= MIN_RUNS
       ? []
       : [
-          `the situation “${title}” (${requirement}) occurs in ${counted(count, 'public run')}, so a bug there could pass; it needs ${MIN_RUNS}`,
+          `the situation “${title}” (${requirement}) occurs in ${formatCount(count, 'public run')}, so a bug there could pass; it needs ${MIN_RUNS}`,
         ]),
   ]);
 }

@@ -1,5 +1,5 @@
 import type { Outcome } from 'harness/runtime';
-import { counted } from '../../plain-text.ts';
+import { formatCount } from '../../plain-text.ts';
 import { type Terminal, table } from '../../terminal-text.ts';
 import type { Audited } from './audit.ts';
 
@@ -82,5 +82,5 @@ export function mutantTable(mutants: readonly Audited[], { colour }: Terminal): 
 export function mutantSummary(mutants: readonly Audited[]): string {
   const caught = mutants.flatMap((one) => one.caught ?? []);
   const publicCount = mutants.filter(({ publicCatch }) => publicCatch !== undefined).length;
-  return `${caught.length} of ${counted(mutants.length, 'mutant')} caught, ${publicCount} of them by public checks`;
+  return `${caught.length} of ${formatCount(mutants.length, 'mutant')} caught, ${publicCount} of them by public checks`;
 }

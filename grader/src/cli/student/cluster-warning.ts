@@ -4,7 +4,7 @@ import { warningBlock } from '../../feedback/terminal/problem-block.ts';
 import { searchHints } from '../../judging/explain/with-hints.ts';
 import { shownProblems } from '../../judging/load/problems.ts';
 import { findWarnings } from '../../judging/load/warnings.ts';
-import { counted, plainText } from '../../plain-text.ts';
+import { formatCount, plainText } from '../../plain-text.ts';
 import { shownPath } from '../../submissions/shown-path.ts';
 import { terminalOf } from '../../terminal-text.ts';
 
@@ -35,6 +35,7 @@ export async function printTypeError(
   if (first === undefined) return;
   const pathOf = (path: string): string => shownPath(folder, path);
   console.log(warningBlock(first, true, { terminal: terminalOf(process.stdout), pathOf }));
-  if (others.length > 0) console.log(`  To see ${counted(others.length, 'more warning')}:  ${checkCommand}`);
+  if (others.length > 0)
+    console.log(`  To see ${formatCount(others.length, 'more warning')}:  ${checkCommand}`);
   console.log();
 }

@@ -21,7 +21,7 @@ import { renderLoadPage } from '../../feedback/viewer/load/load-page.tsx';
 import { openPage } from '../../feedback/viewer/page/open-browser.ts';
 import { readJson } from '../../files/json.ts';
 import { writeFile } from '../../files/write.ts';
-import { counted, plainText } from '../../plain-text.ts';
+import { formatCount, plainText } from '../../plain-text.ts';
 import { shownPath } from '../../submissions/shown-path.ts';
 import { readWithNotices } from '../../submissions/student-files.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -84,7 +84,7 @@ function writeRunPage({ manifest }: Lab, file: string): string | undefined {
   writePicturePage(page, {
     lab: `${labName(manifest.id)}: ${manifest.title}`,
     check: '--cluster',
-    title: `${counted(trace.length, 'step')} of ${counted(trace.nodes.length, 'process', 'processes')}`,
+    title: `${formatCount(trace.length, 'step')} of ${formatCount(trace.nodes.length, 'process', 'processes')}`,
     message: '',
     description: firstViolation && `First wrong step: node ${firstViolation.node} ${firstViolation.text}.`,
     wrong: firstViolation,

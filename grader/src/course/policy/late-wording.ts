@@ -1,5 +1,5 @@
 /** The sentences about late work in the course's rules, in `--check`, in `slip` and on the staff's pages. */
-import { counted } from '../../plain-text.ts';
+import { formatCount } from '../../plain-text.ts';
 import type { Course } from './course.ts';
 import { type LateRule, lateRuleOf } from './late-rule.ts';
 
@@ -19,7 +19,7 @@ function wording(rule: LateRule, scope: Scope): Row[] {
   const best: Row = ['counts', counts === 'best' && 'Your best submission counts.'];
   if (maxLateDays === 0) return [['slipDays.maxLateDays', 'Late submissions are ignored.'], best];
   const day = freeDays > 0 ? 'extra day' : 'late day';
-  const slipDays = counted(freeDays, 'slip day');
+  const slipDays = formatCount(freeDays, 'slip day');
   const inLab = SCOPES[scope];
   const isOwn = scope === 'own';
   const isOffGrade = cost?.unit === 'lab-grade';
@@ -66,7 +66,7 @@ function costText({ amount, unit }: NonNullable<LateRule['cost']>, isOwn = false
 }
 
 export function ignoredText(maxLateDays: number): string {
-  return `A submission that is ${maxLateDays > 0 ? `more than ${counted(maxLateDays, 'day')} ` : ''}late is ignored`;
+  return `A submission that is ${maxLateDays > 0 ? `more than ${formatCount(maxLateDays, 'day')} ` : ''}late is ignored`;
 }
 
 /** Tells a student what submitting one lab late does. */

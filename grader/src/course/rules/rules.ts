@@ -1,4 +1,4 @@
-import { counted } from '../../plain-text.ts';
+import { formatCount } from '../../plain-text.ts';
 import { needsApproval } from '../policy/approval.ts';
 import { type Course, hasOralExam } from '../policy/course.ts';
 import { plainTime } from '../policy/dates.ts';
@@ -82,7 +82,7 @@ function limitRules(course: Course): string[] {
   const limitOf = ({ id }: CourseLab): number => highestFailing(passMarkOf(course, id));
   const limits = [...new Set(course.labs.map(limitOf))].map((limit, _, all) => {
     const labs = course.labs.filter((lab) => limitOf(lab) === limit);
-    return `${counted(limit, 'point')}${all.length > 1 ? ` in ${labNames(labs)}` : ''}`;
+    return `${formatCount(limit, 'point')}${all.length > 1 ? ` in ${labNames(labs)}` : ''}`;
   });
   return [
     'In a lab whose handout lists guarantees, your score is limited while a public check shows an unsafe run, or a basic scenario fails. You see this when you check your code.',
@@ -96,7 +96,9 @@ function latenessRules(course: Course): string[] {
   if (labs.length === 0) return [];
   const rules: string[] = [];
   if (graceMinutes > 0)
-    rules.push(`A submission up to ${counted(graceMinutes, 'minute')} after the deadline is still on time.`);
+    rules.push(
+      `A submission up to ${formatCount(graceMinutes, 'minute')} after the deadline is still on time.`,
+    );
   if (maxLateDays !== 0) {
     rules.push('Each started day after the deadline is a late day, weekends included.');
     if (labs.some(({ work }) => work === 'group')) rules.push("A group's late days count for each member.");
@@ -134,7 +136,7 @@ function resitRules({ resits }: Course): string[] {
   if (resits === undefined) return [];
   return [
     'Staff can give you a new attempt at a lab, with its own deadline. It accepts no late work.',
-    `Only new code counts in it${resits.cap === undefined ? '' : `, for at most ${counted(resits.cap, 'point')}`}. The better of your attempts counts.`,
+    `Only new code counts in it${resits.cap === undefined ? '' : `, for at most ${formatCount(resits.cap, 'point')}`}. The better of your attempts counts.`,
     'A resit takes nothing away: you keep the result that you had when it began, and work that an earlier attempt still accepts also counts there, if that is better for your labs as a whole.',
     'If staff deduct points, they come off the capped score. Added points never take it above the cap.',
     'The late days of your first attempt stay used.',
@@ -148,11 +150,11 @@ function approvalRules(course: Course): string[] {
   const { attempts, retriesPerTerm } = course.approval;
   const rules = [
     `To pass ${labNames(labs)}, you also need a teaching assistant to approve your work. Approval doesn't change your score.`,
-    `You have ${counted(retriesPerTerm === 0 ? 1 : attempts, 'attempt')} for each lab.`,
+    `You have ${formatCount(retriesPerTerm === 0 ? 1 : attempts, 'attempt')} for each lab.`,
   ];
   if (attempts > 1 && retriesPerTerm)
     rules.push(
-      `Each attempt after the first one in a lab is a retry. You have ${counted(retriesPerTerm, 'retry', 'retries')} for the whole term.`,
+      `Each attempt after the first one in a lab is a retry. You have ${formatCount(retriesPerTerm, 'retry', 'retries')} for the whole term.`,
     );
   return [...rules, "If a lab isn't approved and you have no attempt left, you don't pass it."];
 }

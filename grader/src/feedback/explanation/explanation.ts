@@ -10,7 +10,7 @@ import { hasExample } from '../../course/rule-examples.ts';
 import { formatFailure } from '../../judging/result/failure-text.ts';
 import { type Mark, marksOf } from '../../judging/result/marks.ts';
 import type { CheckFailure, CheckResult, Result, ResultProblem } from '../../judging/result/schema.ts';
-import { counted, plainText } from '../../plain-text.ts';
+import { formatCount, plainText } from '../../plain-text.ts';
 import type { Picture } from '../picture/row.ts';
 import { type Compared, describeComparison } from './comparison.ts';
 import { comparisonLabeler, directCalls } from './direct-calls.ts';
@@ -193,7 +193,7 @@ function formatBriefly(message: JsonValue): string {
   if (text.length <= MAX_MESSAGE || typeof message !== 'object' || message === null) return text;
   const fields = Object.entries(message).flatMap(([name, value]) => {
     const whole = formatValue(value);
-    const short = Array.isArray(value) ? `[${counted(value.length, 'item')}]` : '{…}';
+    const short = Array.isArray(value) ? `[${formatCount(value.length, 'item')}]` : '{…}';
     return name === 'type'
       ? []
       : `${name}: ${typeof value === 'object' && whole.length > MAX_NESTED ? short : whole}`;

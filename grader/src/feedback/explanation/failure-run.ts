@@ -2,7 +2,7 @@
 import { failingNode, groupsOf, type KeyStep, type TraceStep } from 'harness/trace';
 import { harmOf } from '../../judging/result/failure-text.ts';
 import type { CheckFailure } from '../../judging/result/schema.ts';
-import { counted, label } from '../../plain-text.ts';
+import { formatCount, label } from '../../plain-text.ts';
 import { formatNodes } from '../picture/node-ids.ts';
 import { keyPicture } from '../picture/picture.ts';
 import type { Picture } from '../picture/row.ts';
@@ -130,7 +130,7 @@ function noteOf({ role, count = 1 }: KeyStep, { guarantee }: CheckFailure): stri
     case 'last-timer':
       return 'never set again';
     case 'counted':
-      return count > 1 ? `${counted(count, 'message')} like this` : 'counted';
+      return count > 1 ? `${formatCount(count, 'message')} like this` : 'counted';
     case 'excess':
       return 'too many from here on';
     case 'threw':

@@ -2,7 +2,7 @@
 import type { Disk } from 'harness/runtime';
 import type { FieldRow } from 'harness/trace';
 import type { CheckFailure } from '../../judging/result/schema.ts';
-import { counted, label } from '../../plain-text.ts';
+import { formatCount, label } from '../../plain-text.ts';
 
 /** A row has a name, and then a value for each column. All texts are safe to print. */
 export interface StateTable {
@@ -55,7 +55,7 @@ export function listLabel({ head }: StateTable): string {
 
 function diskTable({ rows, otherCount, missing, missingCount }: Disk): StateTable {
   const notes: string[] = [];
-  if (otherCount > 0) notes.push(`… and ${counted(otherCount, 'more key')}`);
+  if (otherCount > 0) notes.push(`… and ${formatCount(otherCount, 'more key')}`);
   const rest = missingCount > missing.length ? ` and ${missingCount - missing.length} more` : '';
   if (missing.length > 0) notes.push(`get() found nothing for: ${missing.map(cell).join(', ')}${rest}`);
   return {

@@ -9,7 +9,7 @@ import { type Lab, modeOf } from '../../course/catalogue.ts';
 import { sha256 } from '../../files/hash.ts';
 import { type Mark, marksOf } from '../../judging/result/marks.ts';
 import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
-import { counted, label } from '../../plain-text.ts';
+import { formatCount, label } from '../../plain-text.ts';
 import { explain, sentenceOf } from '../explanation/explanation.ts';
 import { excerptsOf } from '../viewer/code/excerpts.ts';
 import { keyOf } from './key.ts';
@@ -75,7 +75,7 @@ function aboutBug(bug: PlantedBug, { lab, files }: Code): Offer | undefined {
     ...common,
     kind: 'planted-bug',
     question: 'We changed one line of your code. Find it, and repair it.',
-    given: [`A run of ${counted(trace.nodes.length, 'node')} now ends like this: ${harm}`],
+    given: [`A run of ${formatCount(trace.nodes.length, 'node')} now ends like this: ${harm}`],
     snippet: snippetOf(withChange(files, change), path, line - offsetOf(change), LINES.searched),
     start: handlerOf(steps.at(-1), files),
     fn,

@@ -1,5 +1,5 @@
 import type { ResultProblem } from '../../judging/result/schema.ts';
-import { abridged, counted, plainText } from '../../plain-text.ts';
+import { abridged, formatCount, plainText } from '../../plain-text.ts';
 import { paragraph, type Terminal } from '../../terminal-text.ts';
 import { CHECK_MARKS } from '../check-marks.ts';
 import { frameLines } from './frame-text.ts';
@@ -74,7 +74,7 @@ function listOf(
     return paragraph(terminal, plainText(`${place}  ${text}`), '  ', `${mark} `);
   });
   const more = terminal.colour.dim(
-    `  ${hasShell ? 'Use --verbose' : 'See Problems'} for the details of ${counted(problems.length, `more ${noun}`)}.`,
+    `  ${hasShell ? 'Use --verbose' : 'See Problems'} for the details of ${formatCount(problems.length, `more ${noun}`)}.`,
   );
   return [...lines, more].join('\n');
 }

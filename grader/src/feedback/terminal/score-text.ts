@@ -5,7 +5,7 @@ import { markText } from '../../course/policy/pass-mark.ts';
 import { isWarning } from '../../judging/points/deductions.ts';
 import { isUnwritten, unlimitedHarm } from '../../judging/points/limit.ts';
 import type { Deduction, Result } from '../../judging/result/schema.ts';
-import { counted, plainText } from '../../plain-text.ts';
+import { formatCount, plainText } from '../../plain-text.ts';
 import { newFailures } from './findings.ts';
 
 type Score = Pick<
@@ -53,7 +53,7 @@ export function formatDeduction(deduction: Deduction, result: Pick<Result, 'chec
   if (isWarning(deduction, result))
     return `Warning: a step breaks requirement ${plainText(requirement)}. It costs no points.`;
   const nothing = failure === undefined ? 'nothing more: another failure has the same cause' : 'no points';
-  const cost = points === 0 ? nothing : `${counted(points, 'point')} in total`;
+  const cost = points === 0 ? nothing : `${formatCount(points, 'point')} in total`;
   return `Requirement ${plainText(requirement)} costs ${cost}.`;
 }
 
@@ -139,7 +139,7 @@ export function formatDeadline({ lateness }: Pick<Result, 'lateness'>): string {
   }
   if (days > 0)
     return [
-      `Submitting now would be ${counted(days, 'day')} late (due ${due}).`,
+      `Submitting now would be ${formatCount(days, 'day')} late (due ${due}).`,
       ...(rule ? lateNotice(rule) : []),
     ].join(' ');
   const today = Temporal.Instant.from(at).toZonedDateTimeISO(timeZone).toPlainDate();

@@ -1,6 +1,6 @@
 /** Renders a table of fields. Equal fields share their lines, and long values wrap in their columns. */
 import stringWidth from 'string-width';
-import { counted } from '../../plain-text.ts';
+import { formatCount } from '../../plain-text.ts';
 import { type Terminal, table, wrappedLines } from '../../terminal-text.ts';
 import { listLabel, type StateTable } from '../explanation/state-table.ts';
 
@@ -20,7 +20,8 @@ export function stateText(state: StateTable, terminal: Terminal): string {
   const list = packed(equal, width - 1)
     .flatMap((items, i, all) => wrappedLines(items.join(', ') + (i < all.length - 1 ? ',' : ''), width))
     .map((line, i) => `${i === 0 ? label : ' '.repeat(label.length)} ${line}`);
-  const rest = rows.length > MAX_ROWS ? [dim(`… and ${counted(rows.length - MAX_ROWS, 'more field')}`)] : [];
+  const rest =
+    rows.length > MAX_ROWS ? [dim(`… and ${formatCount(rows.length - MAX_ROWS, 'more field')}`)] : [];
   const below = notes.flatMap((note) => wrappedLines(note, terminal.width - INDENT.length));
   return [dim(title), ...body, ...rest, ...list, ...below].map((line) => INDENT + line).join('\n');
 }

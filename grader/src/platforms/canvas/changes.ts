@@ -1,5 +1,5 @@
 /** Canvas can change the grades that it imports. An export doesn't show the settings that do so, only their effect. */
-import { counted } from '../../plain-text.ts';
+import { formatCount } from '../../plain-text.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import { isNoteOf, readUploads } from '../../term/gradebook/tables/uploads.ts';
 import { readWritten, type WrittenGrade } from '../../term/gradebook/tables/written-grades.ts';
@@ -72,7 +72,7 @@ export class CanvasChanges {
         );
       if (late.length > 0)
         messages.push(
-          `Canvas's late policy, if on, deducts from ${counted(late.length, 'score')} (${late.map(({ login }) => login).join(', ')}), even on free slip days. Before you import, ${LATE_SETTING}.`,
+          `Canvas's late policy, if on, deducts from ${formatCount(late.length, 'score')} (${late.map(({ login }) => login).join(', ')}), even on free slip days. Before you import, ${LATE_SETTING}.`,
         );
       if (scores.length > 0 && this.#sheet.isPostedManually(column))
         messages.push('Manual Posting hides new scores. After you import, choose "Post Grades".');

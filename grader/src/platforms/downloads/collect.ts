@@ -7,7 +7,7 @@ import { labNumber } from '../../course/policy/lab-id.ts';
 import { sha256 } from '../../files/hash.ts';
 import { writeFolder } from '../../files/staging.ts';
 import { writeTree } from '../../files/write.ts';
-import { counted, plainText } from '../../plain-text.ts';
+import { formatCount, plainText } from '../../plain-text.ts';
 import { keepStarterCode, starterHistory } from '../../submissions/starter-history.ts';
 import { hasRepository } from '../../term/gradebook/age/sources.ts';
 import { isCorrectedTo } from '../../term/gradebook/attention/downloads/worksheet-clock.ts';
@@ -126,7 +126,7 @@ export async function collectDownload(
     for (const { source, owner } of authors.unusedRows())
       console.log(plainText(`${source} is not used: "${owner}" is not a student or group of ${lab}`));
     const count = planned.filter(({ line }) => line !== undefined).length;
-    console.log(`${lab}: ${counted(count, 'submission')} in the download of ${uploads[0]?.platform}`);
+    console.log(`${lab}: ${formatCount(count, 'submission')} in the download of ${uploads[0]?.platform}`);
     const leftOut = book.work.filter(
       (work) => work.lab === lab && !covered.includes(work) && !hasRepository(book, work),
     );

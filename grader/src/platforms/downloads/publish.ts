@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { listFiles } from '../../files/list.ts';
 import { writeOutputFolder } from '../../files/output-folder.ts';
-import { counted } from '../../plain-text.ts';
+import { formatCount } from '../../plain-text.ts';
 import { hasRepository } from '../../term/gradebook/age/sources.ts';
 import { changeFolder } from '../../term/gradebook/tables/change.ts';
 import { readUploads, type Uploads } from '../../term/gradebook/tables/uploads.ts';
@@ -53,7 +53,7 @@ export function publishToFolder(term: Term, labs: readonly string[]): void {
     );
     recordPublished(term, owners);
     console.log(
-      `${lab.id}: the pages of ${counted(students.size, 'student')} are in ${join(out, 'students')}`,
+      `${lab.id}: the pages of ${formatCount(students.size, 'student')} are in ${join(out, 'students')}`,
     );
     const own = uploads.uploads.filter((one) => one.lab === lab.id);
     if (own.length === 0) continue;

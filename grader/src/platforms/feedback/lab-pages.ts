@@ -13,7 +13,7 @@ import { formatReview } from '../../feedback/terminal/score-text.ts';
 import { pictureSvg } from '../../feedback/viewer/export/svg.tsx';
 import { forStudent, revealed } from '../../judging/result/audience.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
-import { counted } from '../../plain-text.ts';
+import { formatCount } from '../../plain-text.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import { costlyCap } from '../../term/gradebook/scores/limit-text.ts';
 import { formatScore, pointsOf, releasedVerdict } from '../../term/gradebook/scores/score.ts';
@@ -242,7 +242,7 @@ function headlineOf({ course }: Book, { score, lab, release }: ReleasedLab): str
 function approvalText({ score: { approval } }: ReleasedLab): string {
   if (approval === undefined) return '';
   if (approval.state === 'approved') return 'An assistant has approved this lab.';
-  return `Approval by an assistant: ${counted(approval.attemptCount, 'attempt')} used, ${approval.attemptsLeft ?? 'none'} left.`;
+  return `Approval by an assistant: ${formatCount(approval.attemptCount, 'attempt')} used, ${approval.attemptsLeft ?? 'none'} left.`;
 }
 
 function common(texts: readonly string[]): string | undefined {

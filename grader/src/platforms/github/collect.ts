@@ -5,7 +5,7 @@
 
 import type { Lab } from '../../course/catalogue.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
-import { counted, plainText } from '../../plain-text.ts';
+import { formatCount, plainText } from '../../plain-text.ts';
 import { type Book, openBook } from '../../term/gradebook/book/book.ts';
 import { storeCollected } from '../../term/gradebook/tables/collected.ts';
 import { readSeen } from '../../term/gradebook/tables/seen.ts';
@@ -55,7 +55,7 @@ export async function collectLabs(
 }
 
 function formatCounts(all: readonly Found[]): string {
-  const submissions = counted(all.flatMap(({ lines }) => lines).length, 'submission');
+  const submissions = formatCount(all.flatMap(({ lines }) => lines).length, 'submission');
   const ownerCount = all.filter(({ lines }) => lines.length > 0).length;
   return `${submissions} from ${ownerCount} of ${all.length} students or groups`;
 }

@@ -1,6 +1,6 @@
 /** Notifies students of the news on pages that were just pushed, and records it. */
 
-import { counted } from '../../plain-text.ts';
+import { formatCount } from '../../plain-text.ts';
 import { recordSeen, type Seen } from '../../term/gradebook/tables/seen.ts';
 import type { OwnerEntry, StudentEntry, Term } from '../../term/gradebook/term.ts';
 import { heardLine, newsFor } from '../../term/status/heard.ts';
@@ -45,5 +45,5 @@ export async function notify(
     }
   }
   if (lines.length > 0) recordSeen(term.book.folder, lines);
-  if (notified.size > 0) console.log(`${counted(notified.size, 'student')} notified`);
+  if (notified.size > 0) console.log(`${formatCount(notified.size, 'student')} notified`);
 }

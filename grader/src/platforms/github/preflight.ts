@@ -1,5 +1,5 @@
 import { manualPage } from '../../course/command-line.ts';
-import { counted } from '../../plain-text.ts';
+import { formatCount } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { GitHub } from './client.ts';
 
@@ -70,7 +70,7 @@ export async function preflight(
   if (hasRulesets === false) notes.push(unprotected(`${org} has the free plan`));
   else if (plan?.seats && plan.seats < logins.length)
     notes.push(
-      `The plan of ${org} has ${counted(plan.seats, 'seat')} for ${logins.length} students. Add seats if GitHub refuses invitations.`,
+      `The plan of ${org} has ${formatCount(plan.seats, 'seat')} for ${logins.length} students. Add seats if GitHub refuses invitations.`,
     );
 
   if (problems.length > 0) throw new UsageError([...problems, 'Nothing was changed.'].join('\n'));
@@ -80,10 +80,10 @@ export async function preflight(
 /** What the plan's Actions minutes cover. GitHub rounds each job up to a minute. */
 export function quotaNote(plan: string | undefined, studentCount: number): string {
   const [name, minutes] = Object.entries(MINUTES).find(([name]) => name === plan) ?? ['free', MINUTES.free];
-  const pushes = counted(Math.floor(minutes / studentCount), 'push', 'pushes');
+  const pushes = formatCount(Math.floor(minutes / studentCount), 'push', 'pushes');
   return [
     `${name === plan ? 'Your' : "Your plan's quota is unknown. The"} ${name} plan has ${minutes.toLocaleString('en-US')} Actions minutes a month.`,
-    `With ${counted(studentCount, 'student')}, that covers at most ${pushes} per student.`,
+    `With ${formatCount(studentCount, 'student')}, that covers at most ${pushes} per student.`,
     `Then all runs stop, unless you set a budget: see ${manualPage('for-teachers/what-you-need.md')}.`,
   ].join(' ');
 }

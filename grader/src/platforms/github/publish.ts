@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { GitError } from '../../git.ts';
-import { counted } from '../../plain-text.ts';
+import { formatCount } from '../../plain-text.ts';
 import { waitsForRules } from '../../term/gradebook/age/rules.ts';
 import { strayAccess } from '../../term/gradebook/book/access.ts';
 import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
@@ -114,12 +114,13 @@ export async function publishLabs(
   if (unreadCount > 0)
     printNeed(
       'publish unread',
-      `Nothing was published to ${counted(unreadCount, 'repository', 'repositories')}, because GitHub doesn't show who could read scores.md there.`,
+      `Nothing was published to ${formatCount(unreadCount, 'repository', 'repositories')}, because GitHub doesn't show who could read scores.md there.`,
     );
   writeUnjoined(term);
   writeUnreached(term, [...found.values()].flat());
   const open = term.book.regradeRequests.filter(({ lab }) => labs.includes(lab));
-  if (open.length > 0) console.log(`${answerCount} of ${counted(open.length, 'regrade request')} answered`);
+  if (open.length > 0)
+    console.log(`${answerCount} of ${formatCount(open.length, 'regrade request')} answered`);
   // GitHub's limits can delay these for an hour, so all pages come first.
   await notify(github, org, term, deliveries, reportIn);
   return problemCount + unreadCount;
@@ -130,7 +131,7 @@ function printUpdates(deliveries: readonly Delivery[]): void {
   const updated = deliveries.filter(({ isChanged }) => isChanged);
   const otherCount = updated.filter(({ branch }) => branch === other).length;
   console.log(
-    `${counted(updated.length, 'repository', 'repositories')} updated, ${deliveries.length - updated.length} unchanged`,
+    `${formatCount(updated.length, 'repository', 'repositories')} updated, ${deliveries.length - updated.length} unchanged`,
   );
   if (otherCount > 0)
     console.log(

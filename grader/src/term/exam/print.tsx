@@ -9,7 +9,7 @@ import { CodeView } from '../../feedback/viewer/code/code-view.tsx';
 import { Prose } from '../../feedback/viewer/code/prose.tsx';
 import { renderDocument } from '../../feedback/viewer/page/document.tsx';
 import { readExactFile } from '../../files/csv.ts';
-import { counted, label, plainText } from '../../plain-text.ts';
+import { formatCount, label, plainText } from '../../plain-text.ts';
 import GRADE_REPORT_STYLE from '../grade-report/grade-report.css?inline';
 import { GradeReport } from '../grade-report/grade-report.tsx';
 import type { StudentProps } from '../grade-report/standing.tsx';
@@ -123,7 +123,7 @@ export function studentPage({ student, lab, result, written }: StudentCopy): str
     // A count of 0 often means only that git has another name for the student.
     ...(written !== undefined && written.lines > 0
       ? [
-          `Git names you as the author of ${counted(written.lines, 'line')}. Lines that you committed under another name are not counted.`,
+          `Git names you as the author of ${formatCount(written.lines, 'line')}. Lines that you committed under another name are not counted.`,
         ]
       : []),
   ]);

@@ -1,7 +1,7 @@
 import { isNotBegun } from '../../judging/points/limit.ts';
 import { wasJudged } from '../../judging/result/final.ts';
 import type { Result } from '../../judging/result/schema.ts';
-import { counted } from '../../plain-text.ts';
+import { formatCount } from '../../plain-text.ts';
 import { describeLimit, sanctionOf } from '../gradebook/scores/limit-text.ts';
 import type { StudentLab } from '../gradebook/scores/student-lab.ts';
 import { groupFailures } from './failures.ts';
@@ -26,7 +26,7 @@ export function lostPoints(
   return [
     losses.map(({ points, text }) => `−${Number(points.toFixed(2))} ${text}`),
     describeLimit(assessment) ?? [],
-    resit?.cap === undefined ? [] : `The resit gives at most ${counted(resit.cap, 'point')}`,
+    resit?.cap === undefined ? [] : `The resit gives at most ${formatCount(resit.cap, 'point')}`,
     adjustment.rows.flatMap(({ kind, value, by, reason }) => {
       const points = Number(value);
       if (kind === 'points' && points !== 0)
@@ -48,7 +48,7 @@ function lossesOf(result: Result): Loss[] {
   const checks = result.checks.filter(({ part }) => !isBonus(part) && !unbegun.some(({ id }) => id === part));
   const failed = groupFailures({ ...result, checks }).map(
     ({ checks: [{ title, verdict }, ...others], lost, note }): Loss => {
-      const more = others.length === 0 ? '' : ` (and ${counted(others.length, 'more check')})`;
+      const more = others.length === 0 ? '' : ` (and ${formatCount(others.length, 'more check')})`;
       if (verdict === 'pass') return { points: lost, text: `${title}: ${note}` };
       return { points: lost, text: `${verdict === 'fail' ? 'Fails' : 'No verdict on'} “${title}”${more}` };
     },
@@ -57,7 +57,7 @@ function lossesOf(result: Result): Loss[] {
   return [
     ...failed,
     ...unbegun.map(({ title, points, of }) => ({ points: of - points, text: `Not begun: ${title}` })),
-    { points: sumOf(skipped), text: `for ${counted(skipped.length, 'check')} that did not run` },
+    { points: sumOf(skipped), text: `for ${formatCount(skipped.length, 'check')} that did not run` },
   ]
     .filter(({ points }) => points > 0)
     .sort((a, b) => b.points - a.points);

@@ -2,7 +2,7 @@ import type { Course } from '../../course/policy/course.ts';
 import { gradeLines, type LabGrade, labLine } from '../../course/policy/grades/lab-grade.ts';
 import { extraDayName } from '../../course/policy/grades/late-text.ts';
 import { Rational } from '../../course/policy/rational.ts';
-import { counted } from '../../plain-text.ts';
+import { formatCount } from '../../plain-text.ts';
 
 /**
  * What extra days do to the lab grade, such as `mean 93, minus 10 for 2 extra days: 83`. Undefined if the student has no extra
@@ -18,7 +18,7 @@ export function formatSum(
   const before = roundedDown(mean);
   const after = roundedDown(grade);
   const sumWith = (cost: Rational): string =>
-    `mean ${before.toDecimal()}, minus ${cost.toDecimal()} for ${counted(extraDays, extraDayName(course))}: ${after.toDecimal()}`;
+    `mean ${before.toDecimal()}, minus ${cost.toDecimal()} for ${formatCount(extraDays, extraDayName(course))}: ${after.toDecimal()}`;
   if (slipCost.exceeds(mean)) return `${sumWith(slipCost)} (a grade is never below 0)`;
   // The cost is the difference of the rounded numbers, so that the sum adds up as it is shown.
   const sum = sumWith(before.minus(after));

@@ -10,7 +10,7 @@ import { withSandbox } from '../../jail/open.ts';
 import { checkPermissions } from '../../jail/permissions.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { Result } from '../../judging/result/schema.ts';
-import { counted } from '../../plain-text.ts';
+import { formatCount } from '../../plain-text.ts';
 import { UnavailableSubmission, UnreadableSubmission } from '../../submissions/selection.ts';
 import { UsageError, unlessInvalid } from '../../usage-error.ts';
 import { findStudent, openBook } from '../gradebook/book/book.ts';
@@ -184,7 +184,7 @@ function printRegrades({ store, labOf, termsOf }: Batch, rows: readonly Submissi
     return (old && whyGradeAgain(old, labOf(row), termsOf(labOf(row)))) ?? [];
   });
   for (const [reason, same] of groupBy(reasons, (one) => one))
-    console.log(`Grading ${counted(same.length, 'submission')} again, because ${reason}.`);
+    console.log(`Grading ${formatCount(same.length, 'submission')} again, because ${reason}.`);
 }
 
 /** The ungraded rows that count. Grading doesn't need a roster or dates, so there may be none. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { parseJson } from '../../files/json.ts';
 import { isFinal } from '../../judging/result/final.ts';
 import { type Result, StoredResult } from '../../judging/result/schema.ts';
-import { counted } from '../../plain-text.ts';
+import { formatCount } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { checksHere } from '../gradebook/age/results.ts';
 import { privateFolderAt } from '../gradebook/folder/location.ts';
@@ -125,7 +125,7 @@ function writeAll(store: ResultStore, found: ReadonlyMap<string, Found>): string
   }
   const left = found.size - taken.size;
   return [
-    `Merged ${counted(taken.size, 'result')} into ${out}`,
+    `Merged ${formatCount(taken.size, 'result')} into ${out}`,
     ...(replaced === 0 ? [] : [`${replaced} replaced results that were graded differently`]),
     ...(left === 0 ? [] : [`${left} skipped, because the existing results are more reliable`]),
   ].join('; ');

@@ -1,6 +1,6 @@
 import { isFinal, wasJudged } from '../../judging/result/final.ts';
 import type { Result } from '../../judging/result/schema.ts';
-import { counted, plainText } from '../../plain-text.ts';
+import { formatCount, plainText } from '../../plain-text.ts';
 import { canRedraw } from '../../terminal-text.ts';
 import { findIdentical, formatIdentical } from '../gradebook/results/identical.ts';
 import type { SubmissionRow } from '../gradebook/tables/submissions.ts';
@@ -51,7 +51,7 @@ export class BatchProgress {
   begins(left: number, jobs: number): void {
     const there = this.#total - left;
     this.#say(
-      `${counted(left, 'submission')} to grade, ${jobs} at a time${there === 0 ? '' : `; ${there} already graded`}`,
+      `${formatCount(left, 'submission')} to grade, ${jobs} at a time${there === 0 ? '' : `; ${there} already graded`}`,
     );
     this.#begun = performance.now();
     this.#left = left;
@@ -72,7 +72,7 @@ export class BatchProgress {
   /** Called before `count` rows get `factor` times the random runs. */
   beginsSearch(count: number, factor: number): void {
     this.#say(
-      `${counted(count, 'submission')} would pass: searching for safety violations with ${factor} times the runs`,
+      `${formatCount(count, 'submission')} would pass: searching for safety violations with ${factor} times the runs`,
     );
     this.#begun ||= performance.now();
     this.#searchCount = count;
@@ -95,7 +95,7 @@ export class BatchProgress {
     const seconds = this.#begun === 0 ? 0 : Math.round((performance.now() - this.#begun) / 1000);
     if (this.#total > 0 || this.#searchCount === 0)
       this.#say(
-        `${counted(this.#total, 'submission')}: ${count('graded')} graded, ${count('reused')} with the same files as another, ${count('cached')} already graded, ${count('failed')} failed (${seconds} s)`,
+        `${formatCount(this.#total, 'submission')}: ${count('graded')} graded, ${count('reused')} with the same files as another, ${count('cached')} already graded, ${count('failed')} failed (${seconds} s)`,
       );
     for (const { row, result, error } of open) {
       const why =

@@ -2,7 +2,7 @@ import { commandLine } from '../../course/command-line.ts';
 import { needsApproval } from '../../course/policy/approval.ts';
 import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
-import { counted, plainText } from '../../plain-text.ts';
+import { formatCount, plainText } from '../../plain-text.ts';
 import { dueAt } from '../gradebook/age/moments.ts';
 import { whyNotEnough } from '../gradebook/attention/decisions/approvals.ts';
 import { approvalSummary, formatApproval } from '../gradebook/scores/verdict.ts';
@@ -59,7 +59,7 @@ export function WaitingCounts({ view }: { readonly view: View }) {
   if (book.course.approval === undefined) return null;
   const links = labs.flatMap(({ id, owners }) => {
     const count = owners.flatMap(({ labs }) => labs).filter(({ assessment }) => assessment.isWaiting).length;
-    const text = `${counted(count, 'student')} in ${labName(id)}`;
+    const text = `${formatCount(count, 'student')} in ${labName(id)}`;
     return count === 0 ? [] : [{ text, href: `${view.up}labs/${id}.html#waiting` }];
   });
   return (

@@ -1,7 +1,7 @@
 import { explain } from '../../feedback/explanation/explanation.ts';
 import { ExplanationView } from '../../feedback/viewer/explanation/explanation-view.tsx';
 import type { CheckFailure, CheckResult } from '../../judging/result/schema.ts';
-import { counted, plainText } from '../../plain-text.ts';
+import { formatCount, plainText } from '../../plain-text.ts';
 import type { FailureGroup } from '../grade-report/failures.ts';
 import type { OpenRequest } from '../gradebook/attention/finding.ts';
 import type { OwnerWork } from '../gradebook/book/work.ts';
@@ -87,7 +87,7 @@ function Explained({
       <ExplanationView explanation={explanation} files={files} context={CONTEXT} />
       {explanation.calls.length > 0 || counterexample.length === 0 ? null : (
         <details>
-          <summary>The run: {counted(counterexample.length, 'line')}</summary>
+          <summary>The run: {formatCount(counterexample.length, 'line')}</summary>
           <pre>{plainText(counterexample.join('\n'))}</pre>
         </details>
       )}

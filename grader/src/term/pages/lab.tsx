@@ -3,7 +3,7 @@ import { givenScore, scoreOf } from '../../course/policy/grades/grades.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
-import { counted } from '../../plain-text.ts';
+import { formatCount } from '../../plain-text.ts';
 import { groupFailures } from '../grade-report/failures.ts';
 import { LimitMark, StillReleased } from '../grade-report/score.tsx';
 import { studentPath } from '../grade-report/student-path.ts';
@@ -36,7 +36,7 @@ export function labPage(view: View, lab: LabEntry): Page {
   const { term } = view;
   const statistics = labStatistics(term, lab.id);
   const number = labNumber(lab.id);
-  const owners = counted(lab.owners.length, lab.work === 'group' ? 'group' : 'student');
+  const owners = formatCount(lab.owners.length, lab.work === 'group' ? 'group' : 'student');
   const submitted = lab.owners.filter(hasSubmitted).length;
   return {
     title: `Lab ${number}`,

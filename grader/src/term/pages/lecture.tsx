@@ -6,7 +6,7 @@ import { Prose } from '../../feedback/viewer/code/prose.tsx';
 import { ExplanationView } from '../../feedback/viewer/explanation/explanation-view.tsx';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { failuresInOrder } from '../../judging/points/next-failure.ts';
-import { counted, plainText } from '../../plain-text.ts';
+import { formatCount, plainText } from '../../plain-text.ts';
 import { attemptsIn, ORAL_KINDS } from '../gradebook/tables/attempts.ts';
 import type { LabEntry } from '../gradebook/term.ts';
 import { groupBy } from '../lookup.ts';
@@ -119,7 +119,7 @@ function Example({
       <h2>
         {labName(lab)}, {id}: <Prose text={text} />
         <small>
-          {counted(owners.length, 'submission')}
+          {formatCount(owners.length, 'submission')}
           {broken.length > 0 && ` · broke ${broken.join(', ')}`}
         </small>
       </h2>

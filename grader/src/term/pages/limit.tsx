@@ -1,4 +1,4 @@
-import { counted, plainText } from '../../plain-text.ts';
+import { formatCount, plainText } from '../../plain-text.ts';
 import type { Graded } from '../gradebook/results/results.ts';
 import { liftCommand } from '../gradebook/scores/limit-text.ts';
 import type { OwnerEntry } from '../gradebook/term.ts';
@@ -23,7 +23,7 @@ export function LimitCard({ view, owner: { work, labs }, graded }: LimitProps) {
     <section class="failure">
       <header class="why">
         <h3>
-          {counted(limit.pointsBefore, 'point')}, limited to {limit.points}
+          {formatCount(limit.pointsBefore, 'point')}, limited to {limit.points}
           {isCostly ? ' until this is fixed' : ', but staff lifted the limit'}
         </h3>
         <p>

@@ -2,7 +2,7 @@
 
 import { commandLine } from '../../course/command-line.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
-import { counted, plainText } from '../../plain-text.ts';
+import { formatCount, plainText } from '../../plain-text.ts';
 import { type Category, needsAttention } from '../gradebook/attention/finding.ts';
 import { traitsOf } from '../gradebook/attention/kinds.ts';
 import { isNote, type ListedFinding, listedAs } from '../gradebook/attention/list.ts';
@@ -80,7 +80,9 @@ function Cases(props: ListProps) {
       <h2>
         Needs attention
         {held.size === 0 ? null : (
-          <small>{counted(held.size, 'student is', 'students are')} held back until this is settled</small>
+          <small>
+            {formatCount(held.size, 'student is', 'students are')} held back until this is settled
+          </small>
         )}
       </h2>
       {findings.length + warnings.length === 0 ? <p class="soft">Nothing.</p> : null}

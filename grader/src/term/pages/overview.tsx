@@ -2,7 +2,7 @@ import { freeDaysLeft, givenScore } from '../../course/policy/grades/grades.ts';
 import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
-import { counted, plainText } from '../../plain-text.ts';
+import { formatCount, plainText } from '../../plain-text.ts';
 import { LimitMark, StillReleased } from '../grade-report/score.tsx';
 import { studentPath } from '../grade-report/student-path.ts';
 import { formatFinal, Passed } from '../grade-report/verdicts.tsx';
@@ -46,7 +46,7 @@ export function overviewPage(view: View): Page {
       <>
         <h1>Overview</h1>
         <p class="soft">
-          {counted(students.length, 'student')} · {passed} passed the lab part · mean lab grade{' '}
+          {formatCount(students.length, 'student')} · {passed} passed the lab part · mean lab grade{' '}
           {mean(scores)?.toFixed2() ?? '–'}, median {median(scores)?.toFixed2() ?? '–'}
         </p>
         <LastRun failure={readRuns(term.book.folder).failure} />
@@ -114,7 +114,7 @@ function LabsTable({ view }: { readonly view: View }) {
         {
           title: 'All',
           fit: 'w',
-          cell: ({ owners, work }) => counted(owners.length, work === 'group' ? 'group' : 'student'),
+          cell: ({ owners, work }) => formatCount(owners.length, work === 'group' ? 'group' : 'student'),
           sort: ({ owners }) => owners.length,
         },
         ...OWNER_FILTERS.map(({ title, holds }) => ({

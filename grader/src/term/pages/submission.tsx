@@ -3,7 +3,7 @@ import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { wasJudged } from '../../judging/result/final.ts';
 import type { CheckResult } from '../../judging/result/schema.ts';
-import { counted, plainText } from '../../plain-text.ts';
+import { formatCount, plainText } from '../../plain-text.ts';
 import { groupFailures } from '../grade-report/failures.ts';
 import { Score } from '../grade-report/score.tsx';
 import { slipColumns } from '../grade-report/slip-columns.ts';
@@ -207,7 +207,7 @@ function CheckList({ title, checks }: { readonly title: string; readonly checks:
   return (
     <details>
       <summary>
-        {title}: {counted(checks.length, 'check')}
+        {title}: {formatCount(checks.length, 'check')}
       </summary>
       <ul class="plain">
         {checks.map((check) => (

@@ -3,7 +3,7 @@
 import { FILE } from '../../course/course-here.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { quote } from '../../course/shell-text.ts';
-import { counted } from '../../plain-text.ts';
+import { formatCount } from '../../plain-text.ts';
 import { formatChange } from '../gradebook/age/rule-changes.ts';
 import type { LabFacts, TermFacts } from './facts.ts';
 import { lacksRepositories } from './lab-plan.ts';
@@ -48,7 +48,7 @@ export function taskText(term: TermFacts, job: Job): string {
   const [{ task, closesAt = 0 }] = job;
   const labs = labsOf(term, job);
   const owners = job.flatMap((step) => step.owners);
-  const students = counted(loginsIn(job).length, 'student');
+  const students = formatCount(loginsIn(job).length, 'student');
   const names = someNames(loginsIn(job));
   switch (task) {
     case 'collect':
@@ -56,13 +56,13 @@ export function taskText(term: TermFacts, job: Job): string {
     case 'withdraw':
       return `withdraw the old access of ${names}`;
     case 'grade':
-      return `grade ${counted(owners.length, 'submission')}`;
+      return `grade ${formatCount(owners.length, 'submission')}`;
     case 'release':
-      return `release ${counted(job.flatMap(({ logins }) => logins).length, 'score')}`;
+      return `release ${formatCount(job.flatMap(({ logins }) => logins).length, 'score')}`;
     case 'tell':
       return `tell ${students} whether they pass`;
     case 'publish':
-      return `publish ${counted(owners.length, 'page')}`;
+      return `publish ${formatCount(owners.length, 'page')}`;
     case 'archive-again':
       return 'finish the term in its own folder, and make a new archive';
     case 'settle-rules':
@@ -70,7 +70,7 @@ export function taskText(term: TermFacts, job: Job): string {
     case 'fetch-again':
       return `fetch the work of ${someNames(owners)} again, or say that no more will come`;
     case 'decide':
-      return `decide ${counted(owners.length, 'case')}`;
+      return `decide ${formatCount(owners.length, 'case')}`;
     case 'unblock':
       return `look at ${students} held back in ${labNames(labs)}`;
     case 'fix-files':
@@ -114,7 +114,7 @@ export function taskText(term: TermFacts, job: Job): string {
     case 'prepare-exam':
       return `prepare the oral exam of ${students}`;
     case 'fix-roster':
-      return `fix ${counted(term.gapCount, 'problem')} of the roster`;
+      return `fix ${formatCount(term.gapCount, 'problem')} of the roster`;
     case 'enter-approval':
       return `record the approvals for ${names}`;
     case 'enter-exam':

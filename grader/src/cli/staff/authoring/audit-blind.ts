@@ -6,7 +6,7 @@ import { readBlindBugs } from '../../../authoring/lab/blind-bugs.ts';
 import type { Lab } from '../../../course/catalogue.ts';
 import type { Course } from '../../../course/policy/course.ts';
 import { withSandbox } from '../../../jail/open.ts';
-import { counted } from '../../../plain-text.ts';
+import { formatCount } from '../../../plain-text.ts';
 import { Slots } from '../../../term/grading/slots.ts';
 import { table } from '../../../terminal-text.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -73,7 +73,7 @@ export function formatRates(fates: readonly Fates[]): string {
   const inCheck = fates.map(({ check }) => check);
   const inGrading = fates.flatMap(({ official }) => official);
   return table([
-    [counted(fates.length, 'bug'), ...FATES, 'noticed'],
+    [formatCount(fates.length, 'bug'), ...FATES, 'noticed'],
     row('--check', inCheck),
     row(`grading, ${SECRET_SEEDS.length} seeds`, inGrading),
   ]);

@@ -36,7 +36,7 @@ import { type Lab, readLabOf } from '../../../course/catalogue.ts';
 import type { Course } from '../../../course/policy/course.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../../course/policy/pass-mark.ts';
-import { counted } from '../../../plain-text.ts';
+import { formatCount } from '../../../plain-text.ts';
 import { canRedraw, table, terminalOf } from '../../../terminal-text.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { formatMatrix } from '../../deprecated/audit-matrix.ts';
@@ -182,7 +182,7 @@ async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promis
     ...strictMarkNotes(audited, mark),
     ...ungatedPartNotes(lab),
     ...(store.reusedCount > 0
-      ? [`Reused ${counted(store.reusedCount, 'outcome')} of unchanged checks.`]
+      ? [`Reused ${formatCount(store.reusedCount, 'outcome')} of unchanged checks.`]
       : []),
   ])
     console.log(line);
@@ -201,7 +201,7 @@ async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promis
   console.log(
     faults.length === 0
       ? `No problems with the checks of ${lab.manifest.id} (${seconds} s).`
-      : counted(faults.length, 'problem'),
+      : formatCount(faults.length, 'problem'),
   );
   return faults.length === 0 ? 0 : 1;
 }
@@ -231,7 +231,7 @@ async function soakCommand(lab: Lab, last: number, options: AuditCommand): Promi
   }
   const wrongStepCount = all.filter(({ isWrongStep }) => isWrongStep).length;
   console.log(
-    `${lab.manifest.id}, ${counted(drawn.implementations, 'safe implementation')}, seeds ${from} to ${last} and ${counted(replayed.failures, 'failing run')} of seeded bugs: ${counted(drawn.runs + replayed.runs, 'run')}, ${counted(all.length - wrongStepCount, 'failure')}, ${counted(wrongStepCount, 'wrong step')}`,
+    `${lab.manifest.id}, ${formatCount(drawn.implementations, 'safe implementation')}, seeds ${from} to ${last} and ${formatCount(replayed.failures, 'failing run')} of seeded bugs: ${formatCount(drawn.runs + replayed.runs, 'run')}, ${formatCount(all.length - wrongStepCount, 'failure')}, ${formatCount(wrongStepCount, 'wrong step')}`,
   );
   return all.length === 0 ? 0 : 1;
 }
@@ -253,7 +253,7 @@ async function varyCommand(lab: Lab, seedCount: number, options: AuditCommand): 
     console.log(`✗ ${miss}`);
   }
   console.log(
-    `${lab.manifest.id}, ${counted(bugs.length, 'unsafe bug')} with ${counted(seedCount, 'other seed')} and with other delays: ${counted(missCount, 'problem')}`,
+    `${lab.manifest.id}, ${formatCount(bugs.length, 'unsafe bug')} with ${formatCount(seedCount, 'other seed')} and with other delays: ${formatCount(missCount, 'problem')}`,
   );
   return missCount === 0 ? 0 : 1;
 }
@@ -287,7 +287,7 @@ async function busyCommand(labs: readonly Lab[], course: Course, selection: Sele
     console.log(`✗ ${id} (${firstDifference(idle, busy)})\n    idle: ${text(idle)}\n    busy: ${text(busy)}`);
   }
   console.log(
-    `${counted(implementations, 'implementation')}, ${counted(outcomes, 'outcome')}: ${counted(differences.length, 'difference')} between an idle and a busy machine`,
+    `${formatCount(implementations, 'implementation')}, ${formatCount(outcomes, 'outcome')}: ${formatCount(differences.length, 'difference')} between an idle and a busy machine`,
   );
   return differences.length === 0 ? 0 : 1;
 }

@@ -19,7 +19,7 @@ import { sha256 } from '../../../files/hash.ts';
 import { isInside, realPath } from '../../../files/real-path.ts';
 import { finishFolder, isEmptyFolder, writeFolder } from '../../../files/staging.ts';
 import { git, line } from '../../../git.ts';
-import { counted } from '../../../plain-text.ts';
+import { formatCount } from '../../../plain-text.ts';
 import { announceTermRules, type TermRules } from '../../../term/gradebook/age/student-rules.ts';
 import { privateFolderPath } from '../../../term/gradebook/folder/location.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -81,7 +81,7 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
   for (const note of notes) console.log(note);
   const size = [...tree.values()].reduce((sum, content) => sum + content.length, 0);
   console.log(
-    `${relative(process.cwd(), out) || '.'}: ${labs.map(({ manifest }) => manifest.id).join(', ')}, ${counted(tree.size, 'file')}, ${(size / 1e6).toFixed(1)} MB, commit ${line(git(out, ['rev-parse', '--short=12', 'HEAD']))}`,
+    `${relative(process.cwd(), out) || '.'}: ${labs.map(({ manifest }) => manifest.id).join(', ')}, ${formatCount(tree.size, 'file')}, ${(size / 1e6).toFixed(1)} MB, commit ${line(git(out, ['rev-parse', '--short=12', 'HEAD']))}`,
   );
   return 0;
 }
@@ -106,7 +106,7 @@ function createSite(
   const site = siteTree(title, labs, assignment, readSecrets(root, privateFolder));
   writeSite(folder, site);
   const shown = relative(process.cwd(), folder) || '.';
-  return `${shown}: ${labs.map(({ manifest }) => manifest.id).join(', ')}, ${counted(site.size, 'page')}\nOpen this page in a browser:  ${join(shown, INDEX)}`;
+  return `${shown}: ${labs.map(({ manifest }) => manifest.id).join(', ')}, ${formatCount(site.size, 'page')}\nOpen this page in a browser:  ${join(shown, INDEX)}`;
 }
 
 /** `npm run handout -- --update DIR`: updates the labs that the clone has, and adds those in `--lab`. */
@@ -145,7 +145,7 @@ async function updateCommand(
   if (update.commit === undefined) console.log(`${folder} is up to date.`);
   else
     console.log(
-      `${folder}: updated ${counted(update.changed.length, 'file')}, commit ${update.commit.slice(0, 12)}`,
+      `${folder}: updated ${formatCount(update.changed.length, 'file')}, commit ${update.commit.slice(0, 12)}`,
     );
   return 0;
 }

@@ -13,7 +13,7 @@ import { isSelfStudy, SELF_STUDY_LABS } from '../../../course/self-study.ts';
 import { quote } from '../../../course/shell-text.ts';
 import { isInside, realPath } from '../../../files/real-path.ts';
 import { finishFolder, isEmptyFolder, writeFolder } from '../../../files/staging.ts';
-import { counted } from '../../../plain-text.ts';
+import { formatCount } from '../../../plain-text.ts';
 import { UsageError } from '../../../usage-error.ts';
 
 /** `npm run learn`: creates a learner's repository, or updates it. Returns the exit code. */
@@ -51,7 +51,7 @@ export function learnCommand(named: string): number {
   console.log(
     changed.length === 0
       ? `${named} is up to date.`
-      : `Updated ${counted(changed.length, 'file')} in ${named}.`,
+      : `Updated ${formatCount(changed.length, 'file')} in ${named}.`,
   );
   const needsPackages = changed.includes('package-lock.json') || !existsSync(join(folder, 'node_modules'));
   printNext(...(needsPackages ? ['npm ci'] : []), 'npm start');

@@ -4,7 +4,7 @@ import { hashJson } from '../../../course/checks-hash.ts';
 import { localTime } from '../../../course/policy/dates.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { isLostToDays } from '../../../course/policy/what-if/repairs.ts';
-import { counted } from '../../../plain-text.ts';
+import { formatCount } from '../../../plain-text.ts';
 import { readiness, unreleased } from '../../../term/gradebook/actions/release.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
 import { formatScore } from '../../../term/gradebook/scores/score.ts';
@@ -43,7 +43,7 @@ function firstRelease(term: Term, lab: string, own: readonly StudentLabEntry[]):
   const { heldBack } = readiness(term, lab);
   const passCount = own.filter(({ assessment }) => assessment.line.passed).length;
   return [
-    counted(own.length, 'student'),
+    formatCount(own.length, 'student'),
     labName(lab),
     `first release: ${passCount} with enough points${heldBack === 0 ? '' : `; ${heldBack} more held back`}`,
   ];

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { readCourseHere } from '../../../course/course-here.ts';
 import { now } from '../../../files/times.ts';
-import { counted, plainText } from '../../../plain-text.ts';
+import { formatCount, plainText } from '../../../plain-text.ts';
 import { settingName } from '../../../term/gradebook/age/rule-changes.ts';
 import {
   applyChanges,
@@ -68,7 +68,7 @@ function formatEffects(folder: string, { course }: Policy): string {
   const lines = [...groupBy(affected, ({ ruleEffects }) => ruleEffects.join('; '))].map(
     ([effects, same]) => `  ${same.map(({ student }) => student.login).join(', ')}  ${plainText(effects)}`,
   );
-  return [`A yes affects ${counted(affected.length, 'grade')}:`, ...lines].join('\n');
+  return [`A yes affects ${formatCount(affected.length, 'grade')}:`, ...lines].join('\n');
 }
 
 /** Without a record of what students have heard, a moved deadline would count as known. */

@@ -2,7 +2,7 @@ import { basename, dirname, join } from 'node:path';
 import { besideFile } from '../../../course/output-file.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import { writeOutputs } from '../../../files/outputs.ts';
-import { counted, plainText } from '../../../plain-text.ts';
+import { formatCount, plainText } from '../../../plain-text.ts';
 import { gradeItems, isMoodleImport, moodleImport } from '../../../platforms/moodle/import.ts';
 import { readBook } from '../../../term/gradebook/book/book.ts';
 import { outsideRepository, privateFolderAt } from '../../../term/gradebook/folder/location.ts';
@@ -66,7 +66,9 @@ export const MOODLE_COMMAND: Command = command({
     );
     for (const [path, file] of files)
       if (file !== undefined)
-        console.log(`Wrote ${file.items.join(', ')} for ${counted(file.studentCount, 'student')} to ${path}`);
+        console.log(
+          `Wrote ${file.items.join(', ')} for ${formatCount(file.studentCount, 'student')} to ${path}`,
+        );
     if (rest.size > 0)
       console.log(
         'Import each file. They are separate because some students lack a score, and an empty cell erases a grade.',

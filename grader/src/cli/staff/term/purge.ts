@@ -1,5 +1,5 @@
 /** `npm run purge`: lists or deletes old data about people. */
-import { counted, plainText } from '../../../plain-text.ts';
+import { formatCount, plainText } from '../../../plain-text.ts';
 import { type PurgePlan, planPurge, purge } from '../../../term/gradebook/actions/purge.ts';
 import { describeLeft } from '../../../term/gradebook/actions/purge-left.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
@@ -33,7 +33,7 @@ function purgeFolder(folder: string, before: string, shouldDelete: boolean): num
   };
   const plan = shouldDelete ? changeFolder(folder, planAndPurge) : planPurge(folder, before, course);
   const hasOld = plan.paths.length + plan.rewritten.size > 0;
-  for (const [file, { rows }] of plan.rewritten) console.log(`${counted(rows, 'row')} of ${file}`);
+  for (const [file, { rows }] of plan.rewritten) console.log(`${formatCount(rows, 'row')} of ${file}`);
   for (const path of plan.paths) console.log(plainText(path));
   if (hasOld && !shouldDelete) {
     console.log('Nothing was deleted yet. To delete it, add --yes.');

@@ -7,7 +7,7 @@ import type { DatedCourse } from '../../../course/policy/course.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { withScratch } from '../../../files/scratch.ts';
 import { toUtc } from '../../../files/times.ts';
-import { counted, plainText } from '../../../plain-text.ts';
+import { formatCount, plainText } from '../../../plain-text.ts';
 import { findAccounts, requireListedAccounts } from '../../../platforms/github/accounts.ts';
 import { Refused } from '../../../platforms/github/api.ts';
 import type { Repository } from '../../../platforms/github/client.ts';
@@ -173,7 +173,7 @@ export async function repositoriesCommand(
   if (existing.size === 0) rememberOrganization(folder, organization, job.filled);
   const attention = problemCount === 0 ? '' : `; ${problemCount} need attention`;
   console.log(
-    `${org}: ${counted(targets.length, 'repository', 'repositories')}, ${changedCount} ${isDryRun ? 'would change' : 'changed'}${attention}`,
+    `${org}: ${formatCount(targets.length, 'repository', 'repositories')}, ${changedCount} ${isDryRun ? 'would change' : 'changed'}${attention}`,
   );
   if (what === 'update') return Number(problemCount > 0);
   if (!isDryRun) {

@@ -1,7 +1,7 @@
 import { groupsOf } from 'harness/trace';
 import { Fragment, type JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { counted, formatNumber, label } from '../../../plain-text.ts';
+import { formatCount, formatNumber, label } from '../../../plain-text.ts';
 import { EditorLink, Highlighted, type StudentFiles } from '../code/code-view.tsx';
 import { callersOf, type Frame, type Frames, isSameFunction } from './frames.ts';
 import { type ListedLine, listingOf, type Statement } from './listing.ts';
@@ -125,7 +125,7 @@ function Listing(props: Props): JSX.Element {
                 aria-expanded={isOpen}
                 onClick={() => setOpened(isOpen ? opened.filter((one) => one !== i) : [...opened, i])}
               >
-                {`${counted(lines.length, 'line')} did not run`}
+                {`${formatCount(lines.length, 'line')} did not run`}
               </button>
             )}
             {(!isFolded || isOpen) && lines.map((line) => <Line key={line.number} line={line} {...props} />)}

@@ -2,7 +2,7 @@ import { line } from 'd3-shape';
 import type { HistoryReport } from 'harness/trace';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import { counted, label } from '../../../plain-text.ts';
+import { formatCount, label } from '../../../plain-text.ts';
 import { BOX, layOutHistory } from './layout.ts';
 
 /** Shows a history that is not linearizable: as a diagram, and as a list of the longest valid order. */
@@ -42,8 +42,10 @@ export function HistoryView({ history }: { readonly history: HistoryReport }): J
         <span>
           {[
             `Each row is a client, and each box an operation from call to return. The line connects the longest valid order.`,
-            history.omittedCount > 0 ? `Not shown: ${counted(history.omittedCount, 'other operation')}.` : '',
-            layout.hidden > 0 ? `Hidden: ${counted(layout.hidden, 'operation')} on other objects.` : '',
+            history.omittedCount > 0
+              ? `Not shown: ${formatCount(history.omittedCount, 'other operation')}.`
+              : '',
+            layout.hidden > 0 ? `Hidden: ${formatCount(layout.hidden, 'operation')} on other objects.` : '',
           ].join(' ')}
         </span>
       </div>

@@ -1,6 +1,6 @@
 import { scaleLinear } from 'd3-scale';
 import type { CostReport } from 'harness/runtime';
-import { counted } from '../../../plain-text.ts';
+import { formatCount } from '../../../plain-text.ts';
 import { DataTable } from '../page/data-table.tsx';
 import { renderFile } from '../page/document.tsx';
 import { SCRIPT } from '../page/script.ts';
@@ -39,8 +39,8 @@ export function renderCostPage(title: string, { unit, nodes, counts, workloads }
     <main>
       <h1>{title}</h1>
       <p>
-        Measured with {counted(nodes, 'node')} on this machine. In each round, all clients send one {unit} at
-        the same moment. The counts are averages for one {unit}.
+        Measured with {formatCount(nodes, 'node')} on this machine. In each round, all clients send one {unit}{' '}
+        at the same moment. The counts are averages for one {unit}.
       </p>
       <div class="plots">
         {quantities.map((quantity) => (

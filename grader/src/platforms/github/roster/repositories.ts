@@ -12,7 +12,7 @@ import { readManifest, updateHandout } from '../../../authoring/handout/update.t
 import { MANIFEST, type Tree } from '../../../course/assignment-manifest.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { GitError, git, line } from '../../../git.ts';
-import { counted, plainText } from '../../../plain-text.ts';
+import { formatCount, plainText } from '../../../plain-text.ts';
 import { accessOf } from '../../../term/gradebook/book/access.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
 import { commandOf, type GivenOptions } from '../../../term/gradebook/remedies/command.ts';
@@ -285,7 +285,7 @@ async function pushUpdate(
       );
       if (commit === undefined) return { changes: [], problems: [] };
       const problems = changedByStudent.map((path) => `the student had changed ${path}`);
-      const files = counted(changed.length, 'file');
+      const files = formatCount(changed.length, 'file');
       if (!isDryRun) git(folder, ['push', '-q', url, `${commit}:refs/heads/${branch}`], { env });
       const unrecorded = isDryRun ? [] : added.filter((lab) => !isHandedOut(book, lab));
       for (const lab of unrecorded) recordSeen(book.folder, [{ lab, what: 'github' }]);

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { render } from 'preact-render-to-string';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { hintsOf, KINDS } from '../../../feedback/questions/question.ts';
-import { counted, label, plainText } from '../../../plain-text.ts';
+import { formatCount, label, plainText } from '../../../plain-text.ts';
 import { GradeReport } from '../../grade-report/grade-report.tsx';
 import { Ratings } from '../../grade-report/ratings.tsx';
 import { studentPath } from '../../grade-report/student-path.ts';
@@ -286,7 +286,7 @@ function Overview({ session: { sitting, agenda, draft } }: { readonly session: S
         <button type="button" class="primary" {...doing({ type: 'show', id: next.id })}>
           {Object.keys(draft.answers).length > 0
             ? 'Continue'
-            : `Start: ${counted(agenda.plan.length, 'question')}`}
+            : `Start: ${formatCount(agenda.plan.length, 'question')}`}
         </button>
       )}
       {agenda.plan.length > 0 && next === undefined && (

@@ -8,7 +8,7 @@ import { withSandbox } from '../../../jail/open.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
 import { isPublicFailure } from '../../../judging/points/limit.ts';
 import type { Result } from '../../../judging/result/schema.ts';
-import { counted } from '../../../plain-text.ts';
+import { formatCount } from '../../../plain-text.ts';
 import type { WantedComparison } from '../repair/comparison.ts';
 import { askSandbox } from '../runs.ts';
 
@@ -70,7 +70,7 @@ export async function judgeRepair(
   const { problem, records } = await withSandbox(kind, (sandbox) =>
     askSandbox(sandbox, request, (record) => {
       if (record.type === 'compared' && record.on === 'shown' && record.comparison.type === 'as-good')
-        onRunRight({ verdict: `Running ${counted(compare.ids.length, 'check')}… This ${success}.` });
+        onRunRight({ verdict: `Running ${formatCount(compare.ids.length, 'check')}… This ${success}.` });
     }),
   );
   if (problem?.isOfCode) return { verdict: `The code can't run: ${problem.text}`, isRight: false };

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readInput } from '../../../files/limits.ts';
 import { writeFile } from '../../../files/write.ts';
-import { counted, plainText } from '../../../plain-text.ts';
+import { formatCount, plainText } from '../../../plain-text.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { awaitedBy } from '../age/awaited.ts';
 import { requireWaitIsOver } from '../age/early.ts';
@@ -157,7 +157,7 @@ export function wasRevealed({ book }: Term, lab: string): boolean {
 
 /** Describes a release for staff, with the students who were held back. */
 export function describeRelease({ release: { lab, by, reveal, scores = {} }, heldBack }: Released): string[] {
-  const count = counted(Object.keys(scores).length, 'student');
+  const count = formatCount(Object.keys(scores).length, 'student');
   return [
     `${by} released ${lab} to ${count}${reveal ? ', with hidden checks' : ''}.`,
     ...heldBack.map(({ login, reasons }) => `Held back: ${login}: ${reasons.join('; ')}`),

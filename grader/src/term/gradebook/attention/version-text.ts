@@ -1,7 +1,7 @@
 /** How findings name a submission. */
 import { localTime } from '../../../course/policy/dates.ts';
 import type { Submission } from '../../../course/policy/submissions.ts';
-import { counted } from '../../../plain-text.ts';
+import { formatCount } from '../../../plain-text.ts';
 import type { Book, OwnerWork } from '../book/book.ts';
 import { folderKey, type SubmissionRow } from '../tables/submissions.ts';
 import type { Remedy } from './remedy.ts';
@@ -27,7 +27,7 @@ function nameOf({ course }: Book, commit: string, at: string | undefined): strin
 export function formatVersion(book: Book, work: OwnerWork, submission: Submission): string {
   const { first, points } = submission;
   const limited = (first.limit?.pointsBefore ?? 0) > points ? ' (limited)' : '';
-  return `${versionName(book, work, submission)} has ${counted(points, 'point')}${limited}`;
+  return `${versionName(book, work, submission)} has ${formatCount(points, 'point')}${limited}`;
 }
 
 /** The id by which `choices.csv` and commands know the submission of a row. */

@@ -3,7 +3,7 @@
 import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import { localTime } from '../../../course/policy/dates.ts';
 import { LAB_ID, labName, parseLabId } from '../../../course/policy/lab-id.ts';
-import { counted } from '../../../plain-text.ts';
+import { formatCount } from '../../../plain-text.ts';
 import { groupBy } from '../../lookup.ts';
 import {
   type AdjustmentChange,
@@ -21,7 +21,7 @@ export function describeRowsPlainly(changes: readonly RowChange[], timeZone: str
     ...ofTables.filter(({ type }) => type === 'removed').map(describe),
     ...[...groupBy(added, ({ table }) => table)].flatMap(([table, rows]) =>
       rows.length > MAX_LISTED_ADDITIONS
-        ? `Recorded ${counted(rows.length, nounOf(table))}`
+        ? `Recorded ${formatCount(rows.length, nounOf(table))}`
         : rows.map(describe),
     ),
     // A revocation shows in the row that it revokes.
@@ -100,7 +100,7 @@ export function adjustmentText({ kind, value }: Pick<Adjustment, 'kind' | 'value
   const texts: Readonly<Record<Adjustment['kind'], string>> = {
     points: `${number > 0 ? '+' : ''}${points}`,
     misconduct: value === '' ? 'a misconduct case' : `a score of ${points} for misconduct`,
-    'late-registration': `${counted(number, 'free day')} for a late registration`,
+    'late-registration': `${formatCount(number, 'free day')} for a late registration`,
     'lift-limit': 'no safety limit',
     approved: 'an approval',
     'not-approved': 'an attempt without approval',

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { type Adjustment, notRevoked } from '../../../course/policy/adjustments.ts';
-import { counted } from '../../../plain-text.ts';
+import { formatCount } from '../../../plain-text.ts';
 import { groupBy } from '../../lookup.ts';
 import type { Book } from '../book/book.ts';
 import { misnamedFiles } from '../folder/misnamed-files.ts';
@@ -118,7 +118,7 @@ export function describeRows(changes: readonly RowChange[]): string[] {
     ...removed.map(({ table, cells }) => `Removed from ${table}: ${describeCells(cells)}`),
     ...[...groupBy(added, ({ table }) => table)].flatMap(([table, rows]) =>
       rows.length > MAX_LISTED_ADDITIONS
-        ? `Added ${counted(rows.length, 'row')} to ${table}.`
+        ? `Added ${formatCount(rows.length, 'row')} to ${table}.`
         : rows.map(({ cells }) => `Added to ${table}: ${describeCells(cells)}`),
     ),
     ...changes.filter((one) => 'row' in one).map(describeAdjustment),

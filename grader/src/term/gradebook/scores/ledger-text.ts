@@ -5,7 +5,7 @@ import { hasGradedLabs, isFailedByDays, isPractice } from '../../../course/polic
 import { extraDayName, tooLateText } from '../../../course/policy/grades/late-text.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { lateSentences } from '../../../course/policy/late-wording.ts';
-import { counted, plainText } from '../../../plain-text.ts';
+import { formatCount, plainText } from '../../../plain-text.ts';
 import { type Release, releaseFor } from '../tables/releases.ts';
 import { describeLimit } from './limit-text.ts';
 import { formatScore, type ShownScore, shownScore } from './score.ts';
@@ -34,7 +34,7 @@ export function ledgerText(course: DatedCourse, grades: Grades, releases: readon
       ];
     }),
     '',
-    free === 0 ? `${counted(extraDays, 'late day')} charged.` : balance,
+    free === 0 ? `${formatCount(extraDays, 'late day')} charged.` : balance,
   ];
   if (grade === undefined || mean === undefined) return [...lines, noGradeText(course)];
   const calculation =
@@ -77,7 +77,7 @@ function labLine(
   if (adjustment.isCarried) return `${name}  carried over from an earlier term.`;
   const again = resits.map(
     ({ until, cap }) =>
-      `, resit until ${plainTime(until)}${cap === undefined ? '' : ` for at most ${counted(cap, 'point')}`}`,
+      `, resit until ${plainTime(until)}${cap === undefined ? '' : ` for at most ${formatCount(cap, 'point')}`}`,
   );
   const extended = `${dueDates.extension === undefined ? '' : ' (extended)'}${again.join('')}`;
   const due = `${name}  due ${plainTime(dueDates.deadline.local)}${extended}`;

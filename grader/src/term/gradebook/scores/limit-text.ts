@@ -3,7 +3,7 @@ import { isSanction } from '../../../course/policy/adjustments.ts';
 import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { Rational } from '../../../course/policy/rational.ts';
-import { counted } from '../../../plain-text.ts';
+import { formatCount } from '../../../plain-text.ts';
 
 /** Why a score is limited, or no longer is. The student may read it. Undefined if the limit makes no difference. */
 export function describeLimit({ limit, adjustment: { setTo } }: LabAssessment): string | undefined {
@@ -11,7 +11,7 @@ export function describeLimit({ limit, adjustment: { setTo } }: LabAssessment): 
   const { points, pointsBefore, text, liftedBy, isCostly } = limit;
   if (liftedBy !== undefined) return `Staff lifted the limit of ${points} points: ${liftedBy.reason}`;
   return isCostly
-    ? `${counted(pointsBefore, 'point')}, limited to ${points} until this is fixed: ${text}`
+    ? `${formatCount(pointsBefore, 'point')}, limited to ${points} until this is fixed: ${text}`
     : undefined;
 }
 

@@ -3,7 +3,7 @@ import type { Course } from '../../../course/policy/course.ts';
 import { deductionOf, givenScore, type LabAssessment } from '../../../course/policy/grades/grades.ts';
 import { passes, passMarkOf } from '../../../course/policy/pass-mark.ts';
 import { Rational } from '../../../course/policy/rational.ts';
-import { counted } from '../../../plain-text.ts';
+import { formatCount } from '../../../plain-text.ts';
 import { forLogin, type Release, type ReleasedScore, type Verdict } from '../tables/releases.ts';
 import { approvalSummary, formatApproval, VERDICT_TEXTS, verdictOf } from './verdict.ts';
 
@@ -29,7 +29,7 @@ export function releasedScore(assessment: LabAssessment): ReleasedScore {
 export function formatScore(score: ReleasedScore): string {
   const { points = 'no', days, deducted, oralNotPassed, exempt, verdict, approval } = score;
   if (exempt) return 'exempt';
-  const late = days === undefined ? '' : `, ${counted(days, 'day')} charged`;
+  const late = days === undefined ? '' : `, ${formatCount(days, 'day')} charged`;
   const cost = deducted === undefined ? '' : ` (${deducted} deducted)`;
   return [
     `${points} ${points === '1' ? 'point' : 'points'}${limitSuffix(score)}${late}${cost}`,

@@ -1,5 +1,5 @@
 import type { LabAssessment } from '../../../course/policy/grades/grades.ts';
-import { counted } from '../../../plain-text.ts';
+import { formatCount } from '../../../plain-text.ts';
 import type { ReleasedApproval, Verdict } from '../tables/releases.ts';
 
 export const VERDICT_TEXTS: Readonly<Record<Verdict | 'open', string>> = {
@@ -44,5 +44,5 @@ export function approvalSummary({ approval }: LabAssessment): ReleasedApproval |
 export function formatApproval({ state, attemptsLeft = 0 }: ReleasedApproval, isWaiting: boolean): string {
   if (state === 'approved') return 'approved';
   if (state === 'rejected') return 'not approved (no attempts left)';
-  return `${isWaiting ? VERDICT_TEXTS.waiting : 'not approved yet'} (${counted(attemptsLeft, 'attempt')} left)`;
+  return `${isWaiting ? VERDICT_TEXTS.waiting : 'not approved yet'} (${formatCount(attemptsLeft, 'attempt')} left)`;
 }

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { commandLine } from '../../../course/command-line.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
-import { counted } from '../../../plain-text.ts';
+import { formatCount } from '../../../plain-text.ts';
 import { needsRelease, unreleased } from '../../gradebook/actions/release.ts';
 import { waitText } from '../../gradebook/age/early.ts';
 import { waitsForRules } from '../../gradebook/age/rules.ts';
@@ -29,7 +29,7 @@ export function ReleaseForm({ view, lab }: { readonly view: View; readonly lab: 
       <input type="hidden" name="form" value={randomUUID()} />
       <input type="hidden" name="shown" value={checksumOfRelease(view.term, lab.id)} />
       <button type="submit" class="primary">
-        Release {counted(unreleased(view.term, lab.id).length, 'result')} of {labName(lab.id)}
+        Release {formatCount(unreleased(view.term, lab.id).length, 'result')} of {labName(lab.id)}
       </button>{' '}
       <small class="soft">
         Students see them after <code>{commandLine('deadline')}</code>.

@@ -4,7 +4,7 @@ import { extraDayName } from '../../../course/policy/grades/late-text.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { markText, passMarkOf } from '../../../course/policy/pass-mark.ts';
 import { Rational } from '../../../course/policy/rational.ts';
-import { counted } from '../../../plain-text.ts';
+import { formatCount } from '../../../plain-text.ts';
 import { pointsOf } from '../../gradebook/scores/score.ts';
 import type { ReleasedScore } from '../../gradebook/tables/releases.ts';
 
@@ -24,7 +24,7 @@ export function labGradeSection(course: Course, scores: ReadonlyMap<string, Rele
   const day = extraDayName(course);
   const cost = slipCost.equals(Rational.ZERO)
     ? undefined
-    : `for ${counted(extraDays, day)}: ${slipCost.toFixed2()}`;
+    : `for ${formatCount(extraDays, day)}: ${slipCost.toFixed2()}`;
   if (mean === undefined || grade === undefined) {
     const isGradeToCome = course.labs.some(({ id, weight }) => weight !== undefined && !scores.has(id));
     return isGradeToCome && cost !== undefined ? ['', `Deduction from the lab grade so far, ${cost}`] : [];

@@ -12,7 +12,7 @@ import { isPractice } from '../../../course/policy/grades/lab-grade.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { type LedgerLine, slipLedger } from '../../../course/policy/ledger.ts';
 import { escapeInline } from '../../../feedback/formats/markdown-text.ts';
-import { counted } from '../../../plain-text.ts';
+import { formatCount } from '../../../plain-text.ts';
 import { runningUntil } from '../../gradebook/age/moments.ts';
 import type { Book } from '../../gradebook/book/book.ts';
 import { formatScore, releasedVerdict } from '../../gradebook/scores/score.ts';
@@ -84,7 +84,7 @@ function releasedSection(book: Book, student: StudentEntry, released: readonly R
     ...student.grades.labs.flatMap(({ lab, resits }) =>
       resits.flatMap(({ until, cap }) => [
         '',
-        `Resit of ${labName(lab)}: until ${plainTime(until)}${cap === undefined ? '' : `, for at most ${counted(cap, 'point')}`}.`,
+        `Resit of ${labName(lab)}: until ${plainTime(until)}${cap === undefined ? '' : `, for at most ${formatCount(cap, 'point')}`}.`,
       ]),
     ),
     ...(exam === undefined ? [] : ['', `Oral exam: ${exam.outcome}. ${escapeInline(exam.comment)}`.trim()]),

@@ -9,7 +9,7 @@ import { markText, passMarkOf } from '../../../course/policy/pass-mark.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import { freeDaysUsed } from '../../../course/policy/what-if/repairs.ts';
 import { formatDate } from '../../../course/rules/rules.ts';
-import { counted } from '../../../plain-text.ts';
+import { formatCount } from '../../../plain-text.ts';
 import { editedRules, waitsForRules } from '../../gradebook/age/rules.ts';
 import type { Book } from '../../gradebook/book/book.ts';
 import type { StudentEntry, StudentLabEntry } from '../../gradebook/term.ts';
@@ -95,7 +95,7 @@ function outcomeText(book: Book, student: StudentEntry, { lost }: Known): readon
 
 function latenessText({ labs }: LabGrade, lab: string): string[] {
   const { days = 0, free = 0 } = labs.find((line) => line.lab === lab)?.ledger ?? {};
-  const used = free > 0 ? `, and uses ${counted(free, 'free slip day')}` : '';
+  const used = free > 0 ? `, and uses ${formatCount(free, 'free slip day')}` : '';
   return days === 0 ? [] : [`${labName(lab)} counts as ${dayCount(days)} late${used}.`];
 }
 
@@ -111,7 +111,7 @@ function freeDaysText({ slipDays: { free } }: DatedCourse, grade: LabGrade): str
   const left = free - freeDaysUsed(grade);
   return free === 0
     ? []
-    : [`You have ${counted(left, 'free slip day')}${left < free ? ' left' : ''} for the whole term.`];
+    : [`You have ${formatCount(left, 'free slip day')}${left < free ? ' left' : ''} for the whole term.`];
 }
 
 /** Why the late days on this page may still change. */

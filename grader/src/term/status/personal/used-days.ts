@@ -3,7 +3,7 @@
 import { daysLateOf, dueDatesOf } from '../../../course/policy/grades/due-dates.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { GOING_BACK } from '../../../course/rules/time-rule.ts';
-import { counted } from '../../../plain-text.ts';
+import { formatCount } from '../../../plain-text.ts';
 import type { Book } from '../../gradebook/book/book.ts';
 import { pendingRows } from '../../gradebook/book/pending.ts';
 import type { StudentLabEntry } from '../../gradebook/term.ts';
@@ -48,7 +48,9 @@ export function usedDaysOfGroup(book: Book, members: readonly StudentLabEntry[])
 /** Sentences for a page or a mention. A group reads no number. */
 export function usedDaysText({ course }: Book, used: UsedDays | undefined, isPersonal: boolean): string[] {
   if (used === undefined || used.days === 0) return [];
-  const cost = isPersonal ? counted(used.days, 'late day') : 'late days of each member for whom it is late';
+  const cost = isPersonal
+    ? formatCount(used.days, 'late day')
+    : 'late days of each member for whom it is late';
   const text =
     course.counts === 'best'
       ? `Your last submission for ${labName(used.lab)} has code from after the deadline. If it counts as your best one, it uses ${cost}.`

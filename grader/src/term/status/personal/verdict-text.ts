@@ -11,7 +11,7 @@ import { escapeInline } from '../../../feedback/formats/markdown-text.ts';
 import { toUtc } from '../../../files/times.ts';
 import { endedPublicly } from '../../../judging/result/audience.ts';
 import type { CheckResult, Result } from '../../../judging/result/schema.ts';
-import { counted } from '../../../plain-text.ts';
+import { formatCount } from '../../../plain-text.ts';
 import { freeUntil } from '../../gradebook/age/moments.ts';
 import { hasRepository } from '../../gradebook/age/sources.ts';
 import type { Book } from '../../gradebook/book/book.ts';
@@ -96,5 +96,5 @@ function publicText(result: Result): string {
   const isUnloaded = checks.some((check) => check.id === result.limit?.check && failedToLoad(check));
   const limit =
     result.limit && !isUnloaded ? `, and the safety limit of ${result.limit.points} points applies` : '';
-  return `It fails ${checks.length - passed.length} of the ${counted(checks.length, 'public check')}${limit}.`;
+  return `It fails ${checks.length - passed.length} of the ${formatCount(checks.length, 'public check')}${limit}.`;
 }

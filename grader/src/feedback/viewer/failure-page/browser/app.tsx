@@ -1,7 +1,7 @@
 import { formatStep } from 'harness/trace';
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { counted, label } from '../../../../plain-text.ts';
+import { formatCount, label } from '../../../../plain-text.ts';
 import { Prose } from '../../code/prose.tsx';
 import { MAX_SENTENCE } from '../../explanation/explanation-view.tsx';
 import { HistoryView } from '../../history/history-view.tsx';
@@ -84,8 +84,8 @@ function partsOf({ trace, explanation, history }: PageData): readonly (readonly 
   const { length, steps } = trace;
   const whole =
     steps.length < length
-      ? `${steps.length.toLocaleString('en-US')} of ${counted(length, 'step')}`
-      : `Whole run: ${counted(length, 'step')}`;
+      ? `${steps.length.toLocaleString('en-US')} of ${formatCount(length, 'step')}`
+      : `Whole run: ${formatCount(length, 'step')}`;
   return [
     ...(explanation?.picture ? [['excerpt', 'Key steps'] as const] : []),
     ['whole', whole],

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll each pane
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { counted, plainText } from '../../../../plain-text.ts';
+import { formatCount, plainText } from '../../../../plain-text.ts';
 import type { Explanation } from '../../../explanation/explanation.ts';
 import { Prose } from '../../code/prose.tsx';
 import { DebuggerView } from '../../debugger/debugger-view.tsx';
@@ -135,7 +135,7 @@ function Prints({
   const text = useMemo(() => plainText(lines.join('\n')), [lines]);
   return (
     <details class="prints" open={isOpen}>
-      <summary>{`Your code printed ${counted(lines.length, 'line')}`}</summary>
+      <summary>{`Your code printed ${formatCount(lines.length, 'line')}`}</summary>
       <pre>{text}</pre>
     </details>
   );

@@ -4,7 +4,7 @@ import { localTime } from '../../../../course/policy/dates.ts';
 import { daysLate } from '../../../../course/policy/lateness.ts';
 import { candidatesAmong } from '../../../../course/policy/what-if/candidates.ts';
 import { isInWindow } from '../../../../course/policy/windows.ts';
-import { counted } from '../../../../plain-text.ts';
+import { formatCount } from '../../../../plain-text.ts';
 import type { Book, OwnerWork } from '../../book/book.ts';
 import { versionsOf } from '../../book/pending.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
@@ -51,7 +51,7 @@ export function otherFileTimes({ work, assessment }: StudentLab, book: Book): Fo
     if (!isCounted && roles.get(redated) !== 'decisive') return [];
     const isAccepted = isCounted || assessment.windows.some((window) => isInWindow(window, timesOf(row)));
     const text =
-      `the newest file of ${rowName(book, row)} dates from ${localTime(writtenAt, course.timeZone)}, which gives ${counted(days, 'late day')} instead of ${charged}` +
+      `the newest file of ${rowName(book, row)} dates from ${localTime(writtenAt, course.timeZone)}, which gives ${formatCount(days, 'late day')} instead of ${charged}` +
       (isAccepted ? '' : '; it would no longer be too late, and could replace better work');
     return [
       {

@@ -9,7 +9,7 @@ import { hasCommit, limitedScore } from '../../../../course/policy/limit.ts';
 import { markText, passes, passMarkOf } from '../../../../course/policy/pass-mark.ts';
 import type { Submission } from '../../../../course/policy/submissions.ts';
 import { quote } from '../../../../course/shell-text.ts';
-import { counted } from '../../../../plain-text.ts';
+import { formatCount } from '../../../../plain-text.ts';
 import type { Book } from '../../book/book.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
 import { isAttempt } from '../../tables/adjustment-rows.ts';
@@ -26,7 +26,7 @@ export function whyNoAttempt(course: Course, { lab, approval }: LabAssessment): 
   if (state === 'approved') return `${lab} is already approved (${attempts.at(-1)?.id})`;
   return attempts.length === course.approval?.attempts
     ? `no attempt is left (approval.attempts allows ${attempts.length} for each lab)`
-    : `no attempt is left (approval.retriesPerTerm allows ${counted(course.approval?.retriesPerTerm ?? 0, 'repeated attempt')} in all labs together)`;
+    : `no attempt is left (approval.retriesPerTerm allows ${formatCount(course.approval?.retriesPerTerm ?? 0, 'repeated attempt')} in all labs together)`;
 }
 
 /** Why the work that counts, or the commit that was shown, can't be approved. */

@@ -7,7 +7,7 @@ import { isChosen } from '../../../../course/policy/grades/choice.ts';
 import { lastInstant } from '../../../../course/policy/lateness.ts';
 import { isBy } from '../../../../course/policy/submissions.ts';
 import { listFiles } from '../../../../files/list.ts';
-import { counted } from '../../../../plain-text.ts';
+import { formatCount } from '../../../../plain-text.ts';
 import { groupBy } from '../../../lookup.ts';
 import { sameName } from '../../../names.ts';
 import type { Book, OwnerWork } from '../../book/book.ts';
@@ -69,7 +69,7 @@ function nameOf({ id }: Pick<Upload, 'id'>): string {
 /** `100 points on Mon 3 February 2020 12:00`. An assumed time would mislead, so the id stands in for it. */
 function withPoints(book: Book, upload: Upload): string {
   const { graded, note, row } = upload;
-  const points = graded ? counted(graded.result.points, 'point') : 'not graded';
+  const points = graded ? formatCount(graded.result.points, 'point') : 'not graded';
   const isKnown = row.submittedAt !== undefined && !(note.isTimeAssumed && note.at === row.submittedAt);
   return `${points} ${isKnown ? `on ${formatTimes(book, [row.submittedAt])}` : `in ${nameOf(upload)}`}`;
 }

@@ -3,7 +3,7 @@ import { Temporal } from 'temporal-polyfill';
 import { plainTime } from '../../../../course/policy/dates.ts';
 import { daysLate } from '../../../../course/policy/lateness.ts';
 import { isBy } from '../../../../course/policy/submissions.ts';
-import { counted } from '../../../../plain-text.ts';
+import { formatCount } from '../../../../plain-text.ts';
 import type { Book } from '../../book/book.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
 import { isUpload, type SubmissionRow } from '../../tables/submissions.ts';
@@ -98,7 +98,7 @@ function otherLateness(status: Status, { work, assessment }: StudentLab, book: B
     return undefined;
   const { shift } = worksheetOf(book, lab);
   const size = Math.abs(shift);
-  const amount = size % 60 === 0 ? counted(size / 60, 'hour') : counted(size, 'minute');
+  const amount = size % 60 === 0 ? formatCount(size / 60, 'hour') : formatCount(size, 'minute');
   return {
     kind: 'other-lateness',
     subject: at,

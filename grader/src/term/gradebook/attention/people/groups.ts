@@ -5,7 +5,7 @@ import { lastInstant } from '../../../../course/policy/lateness.ts';
 import { isBy } from '../../../../course/policy/submissions.ts';
 import { isOldReasonForGroup } from '../../../../files/formats/gradebook.ts';
 import { parseLocalTime } from '../../../../files/times.ts';
-import { counted } from '../../../../plain-text.ts';
+import { formatCount } from '../../../../plain-text.ts';
 import { NO_REQUEST, subjectOf } from '../../book/answers.ts';
 import { basisOf } from '../../book/basis.ts';
 import type { Book } from '../../book/book.ts';
@@ -70,7 +70,7 @@ function hasFittedExtension({ assessment }: StudentLab, { course }: Book, group:
 function standing({ login, assessment, work }: StudentLab): string {
   const { points } = releasedScore(assessment);
   if (points !== undefined)
-    return `${login} now has a score of ${points} and ${counted(assessment.daysLate, 'late day')}`;
+    return `${login} now has a score of ${points} and ${formatCount(assessment.daysLate, 'late day')}`;
   return work.ungraded.length > 0 ? 'the new work is not graded yet' : `${login} now has no points`;
 }
 
