@@ -18,7 +18,7 @@ export default defineConfig({
   plugins: [givenFiles],
   resolve: {
     alias: {
-      'harness/author': join(harness, 'programs/author.ts'),
+      'harness/author': join(harness, 'author.ts'),
       'harness/student': join(harness, 'student.ts'),
     },
   },

@@ -1,19 +1,14 @@
-import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { build } from 'esbuild';
 import { type BuiltFile, DIST, ROOT } from './bundle.ts';
 import { declarationsOf } from './declarations.ts';
 
-/** dist/lib/: the entry points of the harness as JavaScript with declarations, for projects that install the package. */
+const ENTRIES = ['harness/src/student.ts', 'harness/src/author.ts'];
+
+/** dist/lib/: what students and lab authors import, as JavaScript with declarations, for projects that install the package. */
 export async function buildLibrary(): Promise<BuiltFile[]> {
-  const { exports } = JSON.parse(readFileSync(join(ROOT, 'harness', 'package.json'), 'utf8'));
-  const entries = Object.values<string>(exports).map((path) => join('harness', path));
   const { outputFiles } = await build({
-    entryPoints: entries.map((path) => {
-      const out = basename(path, '.ts');
-      // Labs of earlier releases import it too.
-      return { in: join(ROOT, out === 'author' ? 'harness/src/programs/author.ts' : path), out };
-    }),
+    entryPoints: ENTRIES,
     outdir: join(DIST, 'lib'),
     absWorkingDir: ROOT,
     write: false,
@@ -28,7 +23,7 @@ export async function buildLibrary(): Promise<BuiltFile[]> {
   });
   return [
     ...outputFiles.map(({ path, text }): BuiltFile => [`lib/${basename(path)}`, text]),
-    ...Object.entries(declarationsOf(...entries)).map(
+    ...Object.entries(declarationsOf(...ENTRIES)).map(
       ([path, text]): BuiltFile => [path.replace('harness/src', 'lib/types'), text],
     ),
   ];

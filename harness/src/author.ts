@@ -18,7 +18,7 @@ export { GuaranteeMonitor } from './checks/guarantee-monitor.ts';
 export { type Choices, Interleaving, interleavings } from './checks/interleaving.ts';
 export { type Body, type CheckText, checksOf, labTest } from './checks/lab-test.ts';
 export { listener, type ObservedCall } from './checks/listener.ts';
-export { defineLab, type LabManifest as CurrentLabManifest, type PartInput } from './checks/manifest.ts';
+export { defineLab, type LabManifest, type PartInput } from './checks/manifest.ts';
 export { optionalFeature } from './checks/optional-feature.ts';
 export { adversaryOf, scenariosOf } from './checks/own-scenario.ts';
 export { property, series } from './checks/property.ts';
@@ -26,7 +26,6 @@ export { requirement } from './checks/requirement.ts';
 export { type ScenarioOptions, simulate } from './checks/simulate.ts';
 export type { Students } from './checks/students.ts';
 export { type ClusterDefinition, defineCluster } from './cluster/definition.ts';
-export * from './deprecated/author.ts';
 export type {
   CheckedGuarantee,
   Explained,
@@ -47,6 +46,7 @@ export type { Predicate, WorldView } from './explore/worlds/property.ts';
 export { agreement, type Decision } from './guarantees/agreement.ts';
 export { exactlyOnce } from './guarantees/exactly-once.ts';
 export { linearizabilityOfEvents } from './guarantees/linearizability.ts';
+export { linearizability } from './guarantees/linearizability-of-operations.ts';
 export { termination } from './guarantees/termination.ts';
 export { validity } from './guarantees/validity.ts';
 export { emittedValues, type NodeValue, requestedValues } from './guarantees/values.ts';
@@ -69,7 +69,7 @@ export type { Answer, Clients, ClientsOptions } from './sim/clients.ts';
 export type { OwnMoves } from './sim/faults/adversary.ts';
 export type { AdversaryFault } from './sim/faults/adversary-plan.ts';
 export { type AdversaryOptions, adversaries } from './sim/faults/random-adversaries.ts';
-export type { FaultKind } from './sim/faults/random-schedules.ts';
+export { type FaultKind, type ScheduleOptions, schedules } from './sim/faults/random-schedules.ts';
 export { nodeCountOf, type Reign, type ReignDice, type ReignsOptions, reigns } from './sim/faults/reigns.ts';
 export type { Fault, Schedule } from './sim/faults/schedule.ts';
 export type { ClientMark, Monitor, ObservedStep, Violation, Witness } from './sim/monitors/monitor.ts';
@@ -83,8 +83,11 @@ export type { RunView, ShownLog } from './sim/traces/run-view.ts';
 export type { CalmEnding, Holds, MovingLimit, TimeLimit } from './sim/waiting.ts';
 export {
   type DatagramConditions,
+  datagramConditions,
   RELIABLE,
   type TcpConditions,
+  type TcpOptions,
+  tcpConditions,
 } from './sockets/conditions.ts';
 export { ConnectionClosed } from './sockets/errors.ts';
 export type { StudentProcess } from './sockets/student-process.ts';
@@ -150,7 +153,7 @@ export type { AdversaryPlan, Move } from './sim/faults/adversary-plan.ts';
 export type { Conditions, Delay } from './sim/network/network.ts';
 export type { LinkFault } from './sim/network/network-change.ts';
 export type { JsonValue, LogEntry, LogWords, TraceStep } from './sim/traces/trace.ts';
-export type { Break, Corruption, Direction, Fate, OldFate } from './sockets/conditions.ts';
+export type { Break, Corruption, Direction, Fate } from './sockets/conditions.ts';
 export type { HttpResponse } from './sockets/http-request.ts';
 export type { RemoteError, Reply } from './sockets/protocol.ts';
 export type { ProcessListener } from './sockets/runner-process.ts';

@@ -2,12 +2,11 @@
 
 export { ExpectedCheck, Requirement } from './checks/expected.ts';
 export { formatLoggedValue } from './checks/format-value.ts';
-export { Mode } from './checks/manifest.ts';
+export { LabManifest, Mode } from './checks/manifest.ts';
 export { COMMANDS as CLUSTER_COMMANDS } from './cluster/command.ts';
 export { CostReport } from './cluster/load/cost-report.ts';
 export { Measurement } from './cluster/load/throughput.ts';
 export { type ClusterJob, ClusterRecording } from './cluster/records.ts';
-export { LabManifest } from './deprecated/manifest.ts';
 export { CallPlace, Chain, type Disk, type Recording, Restart } from './diagnose/chain-records.ts';
 export { scaleDelays } from './diagnose/delays.ts';
 export {

@@ -251,7 +251,7 @@ const LAYERS = {
   'grader/src/term': 'report pages status exam grade-report similarity grading gradebook',
   'grader/src/term/gradebook': 'effects remedies actions attention age scores book tables results folder',
   'harness/src':
-    'programs deprecated judge diagnose cluster interactive run guarantees checks explore evidence sim sockets linearizability load node system',
+    'programs judge diagnose cluster interactive run guarantees checks explore evidence sim sockets linearizability load node system',
 };
 
 it.each(Object.entries(LAYERS))('the folders of %s import only downwards', (folder, layers) => {

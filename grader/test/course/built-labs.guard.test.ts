@@ -115,6 +115,12 @@ describe('a broken lab', () => {
     ['an unknown part', HIDDEN, check('secret', 'other'), `${HIDDEN}:3:`],
     ['an invalid field', `${LAB}/lab.ts`, MANIFEST.replace('seed: 1', "seed: 'x'"), /lab\.ts:2:\d+ `seed`/],
     ['the id of another lab', `${LAB}/lab.ts`, MANIFEST.replace("'lab12'", "'lab3'"), `${LAB}/lab.ts:3 `],
+    [
+      'an export that the harness lacks',
+      CHECK,
+      "import { labTest, tell } from 'harness/author';\nlabTest('later', () => tell('hi'));",
+      `${CHECK}:2:\\d+ harness/author has no export .tell.`,
+    ],
     ['an exit', CHECK, 'process.exit(0);', LAB],
     ['a number that is used twice', 'labs/lab12-copy/lab.ts', MANIFEST, 'labs/lab12-copy'],
   ])('names the place of %s', (_what, path, text, place) => {

@@ -39,9 +39,7 @@ it('has the command, the entry points, the manual, the public labs and the templ
   const wanted = [
     'CHANGELOG.md',
     ...Object.values(manifest.bin),
-    ...Object.keys(readJson('harness/package.json').exports).flatMap((name) =>
-      Object.values(manifest.exports[name]),
-    ),
+    ...['./student', './author'].flatMap((name) => Object.values(manifest.exports[name])),
     ...['docs', 'labs', 'skeletons', 'grader/course-template', 'grader/lab-template'].flatMap((folder) =>
       listFiles(join(root, folder)).map((path) => `${folder}/${path}`),
     ),

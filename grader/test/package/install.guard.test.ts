@@ -144,11 +144,8 @@ describe('the tool, installed from a git URL', () => {
     const code = `
       import { Node } from '${TOOL.name}/student';
       import { defineLab } from '${TOOL.name}/author';
-      import { toolRoot } from '${TOOL.name}/runtime';
-      import '${TOOL.name}/files';
-      import '${TOOL.name}/trace';
       // @ts-expect-error
-      toolRoot().missing;
+      defineLab.missing;
       console.log(typeof Node, typeof defineLab);`;
     for (const name of ['use.mjs', 'typed.mts']) writeFileSync(join(home, name), code);
     expect((await run(home, ['node', 'use.mjs'])).stdout).toBe('function function');

@@ -1,6 +1,7 @@
+/** Reads and validates the requirements of a handout, and the scored checks that test them. */
 import * as z from 'zod';
 import { kindOf } from './lab-test.ts';
-import { type BundledFile, type LoadedChecks, loadChecks } from './load-checks.ts';
+import { type BundledFile, loadChecks } from './load-checks.ts';
 import type { LabManifest } from './manifest.ts';
 
 /** A numbered requirement of a handout. */
@@ -35,11 +36,7 @@ export type ExpectedCheck = z.infer<typeof ExpectedCheck>;
 export function expectedChecks(
   manifest: LabManifest,
   requirements: readonly Requirement[],
-  files: readonly (BundledFile & {
-    readonly hidden: boolean;
-    /** Scored checks that the file declares with `labTest`. */
-    readonly listed?: LoadedChecks['specs'];
-  })[],
+  files: readonly (BundledFile & { readonly hidden: boolean })[],
   author: object,
 ): readonly ExpectedCheck[] {
   const seen = new Set<string>();
@@ -49,12 +46,10 @@ export function expectedChecks(
     const { specs, bodies, declared } = loadChecks([file], author, (id) =>
       declarations.set(id, new Error('declared here')),
     );
-    return [...(file.listed ?? []), ...specs].map((spec) => {
+    return specs.map((spec) => {
       const at = `${file.name}: check ${spec.id}`;
       const invalid = (message: string) => new Error(message, { cause: declarations.get(spec.id) });
-      const body = bodies.get(spec.id);
-      if (body === undefined) throw invalid(`${at} is in the manifest, but no check file declares it`);
-      const kind = kindOf(body);
+      const kind = kindOf(bodies.get(spec.id));
       const parsed = ExpectedCheck.safeParse({ ...spec, hidden: file.hidden, kind });
       if (!parsed.success) throw invalid(`${at}: ${z.prettifyError(parsed.error)}`);
       const { id } = parsed.data;

@@ -1,10 +1,11 @@
-import type {
-  CheckedGuarantee,
-  Explained,
-  FactObserver,
-  SafetyGuarantee,
+/** Judges guarantees during a simulated run, and finds the steps that show a violation. */
+import {
+  type CheckedGuarantee,
+  type Explained,
+  eventsBehind,
+  type FactObserver,
+  type SafetyGuarantee,
 } from '../explore/checked-guarantee.ts';
-import { type FactReader, factsFor, secondFormOf } from '../explore/fact-forms.ts';
 import { keyOf } from '../explore/tables/interner.ts';
 import type { Step } from '../explore/worlds/step.ts';
 import type { Guarantee } from '../node/guarantee.ts';
@@ -30,8 +31,8 @@ class Facts {
       const before = this.all;
       this.all = this.observer.next(before, step);
       if (this.all === before) return;
-      const second = secondFormOf(this.all);
-      for (const fact of second ? this.all.concat(second.facts) : this.all)
+      const events = eventsBehind(this.all);
+      for (const fact of events ? this.all.concat(events) : this.all)
         if (!this.#origins.has(fact)) this.#origins.set(fact, observed);
       return;
     }
@@ -44,24 +45,15 @@ class Facts {
     }
   }
 
-  /** All facts, in the form that `reader` is written for. */
-  #formFor(reader: FactReader): readonly unknown[] {
-    return factsFor(this.all, reader, this);
-  }
-
-  read<T>(reader: (facts: readonly unknown[]) => T): T {
-    return reader(this.#formFor(reader));
-  }
-
   explained(guarantee: SafetyGuarantee): Explained<unknown> | undefined {
     if (this.#explained?.guarantee !== guarantee || this.#explained.all !== this.all)
-      this.#explained = { guarantee, all: this.all, result: this.read((all) => guarantee.explain?.(all)) };
+      this.#explained = { guarantee, all: this.all, result: guarantee.explain?.(this.all) };
     return this.#explained.result;
   }
 
   /** The steps that added the facts that a guarantee names, or else the fewest with which it is still broken in the same way. */
   witnesses(guarantee: SafetyGuarantee): readonly Witness[] {
-    let needed = this.#formFor((all) => guarantee.holds(all));
+    let needed = this.all;
     const verdict = guarantee.holds(needed);
     if (verdict === true) return [];
     const named = this.explained(guarantee)?.facts.flatMap(({ fact, isEffect, mark }) => {
@@ -115,9 +107,7 @@ export class GuaranteeMonitor implements Monitor {
   }
 
   explanation(id: string): string | undefined {
-    const broken = this.#safety(id).find(
-      ({ guarantee, facts }) => facts.read((all) => guarantee.holds(all)) !== true,
-    );
+    const broken = this.#safety(id).find(({ guarantee, facts }) => guarantee.holds(facts.all) !== true);
     return broken?.facts.explained(broken.guarantee)?.text;
   }
 
@@ -141,13 +131,12 @@ export class GuaranteeMonitor implements Monitor {
 }
 
 function verdictOf(guarantee: CheckedGuarantee, facts: Facts): Verdict {
-  if (guarantee.kind === 'progress')
-    return (up, nodes) => facts.read((all) => guarantee.holds(all, up, nodes));
+  if (guarantee.kind === 'progress') return (up, nodes) => guarantee.holds(facts.all, up, nodes);
   // Most steps add no fact, so the last verdict still applies.
   let judged: readonly unknown[] | undefined;
   let verdict: true | string = true;
   return () => {
-    if (judged !== facts.all) verdict = facts.read((all) => guarantee.holds(all));
+    if (judged !== facts.all) verdict = guarantee.holds(facts.all);
     judged = facts.all;
     return verdict;
   };

@@ -1,3 +1,4 @@
+/** What a lab's `lab.ts` declares. */
 import * as z from 'zod';
 import { Guarantee } from '../node/guarantee.ts';
 
@@ -84,14 +85,9 @@ export const LabManifest = z.strictObject({
 });
 export type LabManifest = z.infer<typeof LabManifest>;
 
-export interface PartInput extends z.input<typeof PartEntry> {
-  /** @deprecated Declare checks with `checksOf`. */
-  readonly checks?: readonly object[];
-}
+export type PartInput = z.input<typeof PartEntry>;
 
 /** Declares a lab. Throws a `ZodError` that names an invalid field. */
-export function defineLab(
-  manifest: Omit<z.input<typeof LabManifest>, 'parts'> & { parts: PartInput[] },
-): LabManifest {
+export function defineLab(manifest: z.input<typeof LabManifest>): LabManifest {
   return LabManifest.parse(manifest);
 }

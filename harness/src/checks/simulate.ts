@@ -1,9 +1,12 @@
+/** `simulate`, with which a check starts a simulated run. */
+
 import { type Focus, formatRun, type RunReport, reportRun } from '../evidence/run-report.ts';
 import type { CheckedGuarantee } from '../explore/checked-guarantee.ts';
 import type { NodeHandlers } from '../node/handlers.ts';
+import { type OptionNames, requireKnownOptions } from '../node/known-options.ts';
 import type { Env, NodeId } from '../node/node.ts';
 import { Simulation } from '../sim/engine/simulation.ts';
-import { type Schedule, STABLE } from '../sim/faults/schedule.ts';
+import { type Fault, type Schedule, STABLE } from '../sim/faults/schedule.ts';
 import { type Ending, Findings } from '../sim/findings.ts';
 import type { Monitor } from '../sim/monitors/monitor.ts';
 import { type Situation, SituationWatch } from '../sim/monitors/situations.ts';
@@ -46,13 +49,49 @@ export interface ScenarioOptions<S> {
   readonly waitsInFull?: boolean;
   /** Always record a trace, for benchmarks. */
   readonly traced?: boolean;
-  /** @deprecated Use `maxSteps`. */
-  readonly mostSteps?: number;
-  /** @deprecated Use `shownSteps`. */
-  readonly tellsLast?: number;
-  /** @deprecated Use `isLossless`. */
-  readonly losesNothing?: boolean;
 }
+
+const OPTIONS: OptionNames<ScenarioOptions<unknown>> = {
+  nodes: true,
+  schedule: true,
+  node: true,
+  guarantees: true,
+  monitors: true,
+  explainers: true,
+  situations: true,
+  laterStage: true,
+  conditions: true,
+  seed: true,
+  maxSteps: true,
+  maxBytes: true,
+  shownSteps: true,
+  isLossless: true,
+  waitsInFull: true,
+  traced: true,
+};
+const SCHEDULE: OptionNames<Schedule> = {
+  kind: true,
+  nodes: true,
+  ids: true,
+  seed: true,
+  conditions: true,
+  faults: true,
+  clockRates: true,
+  stableAt: true,
+  adversary: true,
+};
+const FAULT: OptionNames<Fault> = {
+  type: true,
+  at: true,
+  for: true,
+  node: true,
+  afterEffects: true,
+  groups: true,
+  from: true,
+  to: true,
+  direction: true,
+  ms: true,
+};
 
 /**
  * Runs nodes of the submission in the simulator:
@@ -67,6 +106,9 @@ export interface ScenarioOptions<S> {
  */
 export function simulate<S>(options: ScenarioOptions<S>): Scenario {
   const { schedule, guarantees = [], explainers = [], maxSteps } = options;
+  requireKnownOptions('`simulate`', options, OPTIONS);
+  requireKnownOptions('a schedule', schedule ?? {}, SCHEDULE);
+  for (const fault of schedule?.faults ?? []) requireKnownOptions('a fault', fault, FAULT);
   const watcher = new GuaranteeMonitor(guarantees);
   const run = currentRun();
   // An adversary goes on from wrong steps, even in a run that passes.

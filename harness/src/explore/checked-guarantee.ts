@@ -1,3 +1,4 @@
+/** A guarantee with the code that collects and judges its facts. */
 import type { Effect } from '../node/effect.ts';
 import type { Guarantee } from '../node/guarantee.ts';
 import type { NodeId } from '../node/node.ts';
@@ -6,6 +7,16 @@ import type { Collection, StateMachine } from './worlds/observer.ts';
 
 /** Collects the facts of a run from its steps. Observers with the same name count as one. */
 export type FactObserver<F> = Collection<F> | StateMachine<readonly F[]>;
+
+/**
+ * The name of a hidden field in which a list of facts can keep the events that it sums up. `explain` may name those events too. The
+ * model checker compares the field, so worlds with other events stay apart.
+ */
+export const EVENTS = 'events';
+
+export function eventsBehind(facts: readonly unknown[]): readonly unknown[] | undefined {
+  return Reflect.get(facts, EVENTS);
+}
 
 export interface SafetyGuarantee<F = unknown> extends Guarantee {
   readonly kind: 'safety';

@@ -1,6 +1,13 @@
 import { ExplorationRun } from './exploration-run.ts';
 import type { Result } from './result.ts';
-import type { Exploration, Goal, SearchStage, Setup, Stage } from './stage.ts';
+import {
+  type Exploration,
+  type Goal,
+  requireKnownStage,
+  type SearchStage,
+  type Setup,
+  type Stage,
+} from './stage.ts';
 import type { InspectableNode } from './worlds/setup.ts';
 
 /**
@@ -39,16 +46,19 @@ export class Stages {
 
   /** Adds a stage that ends at `goal`. */
   reach(goal: Goal, stage: Stage): Stages {
+    requireKnownStage(stage);
     return new Stages(this.#setup, [...this.#previous, { goal, stage }]);
   }
 
   /** Runs the search. The last stage searches for a violation, like `explore`. */
   explore(stage: Stage): Result {
+    requireKnownStage(stage);
     return new ExplorationRun(this.#setup, [...this.#previous, { stage }]).result();
   }
 
   /** Runs the search. The last stage searches for a path, like `canReach`. */
   canReach(goal: Goal, stage: Stage): Result {
+    requireKnownStage(stage);
     return new ExplorationRun(this.#setup, [...this.#previous, { goal, stage }]).result();
   }
 }

@@ -31,12 +31,6 @@ export type SearchFailure = { readonly steps: readonly Step[] } & (
       readonly event: Event | 'inspect';
       readonly error: unknown;
     }
-  /** @deprecated No search fails for this reason. */
-  | {
-      readonly type: 'non-determinism';
-      readonly node: NodeId;
-      readonly event: Event;
-    }
   /** No path leads to the goal. `steps` lead to one of the worlds farthest from the start. */
   | { readonly type: 'unreached'; readonly goal: string; readonly start: StartState }
   /** There are fewer than `minWorlds` worlds. `steps` lead to one of the worlds farthest from the start. */

@@ -1,6 +1,7 @@
+/** The options of an exploration, and the model and bounds that follow from them. */
+import { type OptionNames, requireKnownOptions } from '../node/known-options.ts';
 import type { NodeId } from '../node/node.ts';
 import type { CheckedGuarantee } from './checked-guarantee.ts';
-import { factsFor } from './fact-forms.ts';
 import type { WalkOptions } from './fresh/random-walks.ts';
 import type { Links, NetworkKind } from './networks/network.ts';
 import type { SearchOrder } from './search/search.ts';
@@ -28,9 +29,10 @@ export interface Setup<N extends InspectableNode = InspectableNode> {
 /** A setup as a check runs it. */
 export type HostedSetup = Setup & { readonly host?: SearchHost | undefined };
 
-export type CrashLimit =
-  | { /** How many crashes there can be in a run. */ readonly max: number }
-  | { /** @deprecated Use `max`. */ readonly most: number; readonly max?: number };
+export interface CrashLimit {
+  /** How many crashes there can be in a run. */
+  readonly max: number;
+}
 
 /** Possible events, properties to check, and the extent of the search. */
 export interface Stage {
@@ -59,13 +61,37 @@ export interface Stage {
   readonly limit?: { readonly worlds?: number };
   /** A search fails if neither it nor random walks find so many worlds. Otherwise, nodes that do nothing would pass. */
   readonly minWorlds?: number;
-  /** @deprecated Use `minWorlds`. */
-  readonly fewest?: number;
-  /** @deprecated Not called: counted budgets stop a handler that doesn't return. */
-  readonly guard?: (run: () => void) => void;
 }
 
 export type Exploration<N extends InspectableNode = InspectableNode> = Setup<N> & Stage;
+
+const OPTIONS: OptionNames<Exploration> = {
+  nodes: true,
+  make: true,
+  network: true,
+  events: true,
+  observers: true,
+  constants: true,
+  guarantees: true,
+  invariants: true,
+  within: true,
+  links: true,
+  timers: true,
+  crashes: true,
+  drops: true,
+  search: true,
+  bound: true,
+  limit: true,
+  minWorlds: true,
+};
+const CRASHES: OptionNames<NonNullable<Stage['crashes']>> = { max: true, nodes: true, restarts: true };
+
+export function requireKnownStage(stage: Stage): void {
+  // The first stage is the same object as the setup, to which the judge adds the host.
+  const { host: _, ...options }: Stage & Pick<HostedSetup, 'host'> = stage;
+  requireKnownOptions('an exploration', options, OPTIONS);
+  requireKnownOptions('`crashes`', stage.crashes ?? {}, CRASHES);
+}
 
 /** A stage that searches for `goal`, or for violations only. */
 export interface SearchStage {
@@ -76,11 +102,10 @@ export interface SearchStage {
 /** A guarantee as an invariant, or as the goal of `canReach`. The search must have the guarantee or its observer. */
 export function invariantOf(guarantee: CheckedGuarantee, name: string = guarantee.title): Invariant {
   const holds: Predicate = ({ nodes, isUp, observed }) => {
-    const judge = (facts: readonly unknown[]): true | string =>
-      guarantee.kind === 'safety'
-        ? guarantee.holds(facts)
-        : guarantee.holds(facts, nodes.filter(isUp), nodes);
-    return judge(factsFor(observed(guarantee.observer.name) as readonly unknown[], judge));
+    const facts = observed(guarantee.observer.name) as readonly unknown[];
+    return guarantee.kind === 'safety'
+      ? guarantee.holds(facts)
+      : guarantee.holds(facts, nodes.filter(isUp), nodes);
   };
   return { name, holds, guarantee };
 }

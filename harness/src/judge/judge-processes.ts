@@ -4,6 +4,7 @@ import { CallLog } from '../checks/call-log.ts';
 import type { Body } from '../checks/lab-test.ts';
 import type { Property } from '../checks/property.ts';
 import { Students } from '../checks/students.ts';
+import { UnknownOption } from '../node/known-options.ts';
 import { type Output, truncated } from '../run/captured-console.ts';
 import { describeFailure } from '../run/describe-error.ts';
 import type { Failure } from '../run/failure.ts';
@@ -188,7 +189,7 @@ export async function judgeTask(
   };
   const { hasUsedProcess } = runner;
   if (error === undefined) return { outcome: { ...used, verdict: 'pass' }, timedOut: false, hasUsedProcess };
-  if (error instanceof MachineError) {
+  if (error instanceof MachineError || error instanceof UnknownOption) {
     const outcome: Outcome = { ...used, verdict: 'inconclusive', cause: 'not-run', reason: error.message };
     return { outcome, timedOut: false, hasUsedProcess };
   }
@@ -267,7 +268,7 @@ class ProcessRunner {
     try {
       await whole.withTimeout('the check did not end', Promise.resolve(body(students)));
     } catch (error) {
-      if (error instanceof MachineError) {
+      if (error instanceof MachineError || error instanceof UnknownOption) {
         await scope.close();
         throw error;
       }

@@ -8,6 +8,7 @@ import { LinearizabilityUnknown } from '../linearizability/history-report.ts';
 import { loadFactory, lockRealm, type RealmOptions } from '../load/realm.ts';
 import { startWatchdog } from '../load/watchdog.ts';
 import { type Counter, counter, forgetLoops } from '../node/counter.ts';
+import { UnknownOption } from '../node/known-options.ts';
 import { markIdle, onProgress } from '../node/progress.ts';
 import { describeFailure } from '../run/describe-error.ts';
 import type { Failure } from '../run/failure.ts';
@@ -246,6 +247,9 @@ async function runCheck(
     }
     if (error instanceof Inconclusive || error instanceof LinearizabilityUnknown) {
       return end({ verdict: 'inconclusive', cause: 'search', reason: error.message });
+    }
+    if (error instanceof UnknownOption) {
+      return end({ verdict: 'inconclusive', cause: 'not-run', reason: error.message });
     }
     // Errors of a submission are caught within a run, so this one is a bug of the check or the judge.
     return end({ verdict: 'fail', failure: describeFailure(error, new CallLog()) });

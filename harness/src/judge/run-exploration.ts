@@ -111,8 +111,6 @@ function describeResult(
         ...{ kind, message: node + message, frames },
       };
     }
-    case 'non-determinism':
-      return { kind: 'thrown', ...common, message: result.summary };
   }
 }
 

@@ -1,5 +1,6 @@
 /** A cluster of real processes: the coordinator or, with the argument `node`, one of its nodes. */
 
+import * as author from '../author.ts';
 import { runCluster } from '../cluster/coordinator.ts';
 import { measureLoad } from '../cluster/load/measure-load.ts';
 import { CommandError } from '../cluster/mistakes.ts';
@@ -7,7 +8,6 @@ import { runNode } from '../cluster/node-process.ts';
 import { ClusterJob } from '../cluster/records.ts';
 import { ignoreClosedOutput } from '../system/closed-pipe.ts';
 import { lineReader, RECORD_FD } from '../system/json-lines.ts';
-import * as author from './author.ts';
 
 async function coordinate(): Promise<void> {
   ignoreClosedOutput();

@@ -1,12 +1,12 @@
 /** Used by the build and by `--test`: reads the checks that a lab's files declare. */
 
+import * as author from '../author.ts';
 import type { ExpectedCheck } from '../checks/expected.ts';
 import { kindOf } from '../checks/lab-test.ts';
 import { type BundledFile, loadChecks } from '../checks/load-checks.ts';
-import * as author from './author.ts';
 
 export { expectedChecks, requirementsIn } from '../checks/expected.ts';
-export { LabManifest, listedChecks } from '../deprecated/manifest.ts';
+export { LabManifest } from '../checks/manifest.ts';
 export { author };
 
 /** The scenarios in a student's test file. */

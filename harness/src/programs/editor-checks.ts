@@ -6,8 +6,7 @@ import { join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Vitest from 'vitest';
 import { setRegistrar } from '../checks/lab-test.ts';
-import type { Mode } from '../checks/manifest.ts';
-import { LabManifest, listedChecks } from '../deprecated/manifest.ts';
+import { LabManifest, type Mode } from '../checks/manifest.ts';
 import { bundleForModes, exportsFor, problemsIn } from '../judge/bundles.ts';
 import { judgeTask } from '../judge/judge-processes.ts';
 import { runBody } from '../judge/run-body.ts';
@@ -66,7 +65,7 @@ export async function registerChecks(
     return found;
   }
 
-  setRegistrar((id, body, spec = listedChecks(manifest).find((listed) => listed.id === id)) => {
+  setRegistrar((id, body, spec) => {
     const mode = manifest.parts.find((part) => part.id === spec?.part)?.mode ?? 'simulated';
     test(id, async () => {
       const program = bundles.get('processes');

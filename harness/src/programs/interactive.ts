@@ -3,6 +3,7 @@
  * JSON line each.
  */
 
+import * as author from '../author.ts';
 import type { Exploration } from '../checks/exploration.ts';
 import type { Body } from '../checks/lab-test.ts';
 import { loadChecks } from '../checks/load-checks.ts';
@@ -18,7 +19,6 @@ import { markIdle, markProgress, onProgress } from '../node/progress.ts';
 import { RunFailed, Subject, type SubjectBody } from '../run/subject.ts';
 import { Trace } from '../sim/traces/trace.ts';
 import { RECORD_FD, readLines, writeRecord } from '../system/json-lines.ts';
-import * as author from './author.ts';
 
 /** As in the judge. */
 const STACK_FRAMES = 50;

@@ -3,10 +3,10 @@
  * one at a time. An empty line ends them, and a job that `isKept` can be followed by another.
  */
 
+import * as author from '../author.ts';
 import { judge } from '../judge/judge.ts';
 import { Job } from '../judge/records.ts';
 import { lineReader } from '../system/json-lines.ts';
-import * as author from './author.ts';
 
 const nextLine = lineReader(0);
 const parseJob = (line: string): Job => Job.parse(JSON.parse(line));

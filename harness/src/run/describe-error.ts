@@ -10,6 +10,7 @@ import { type Frame, submissionFrames, wholeStack } from '../load/stack.ts';
 import { EndlessLoop } from '../node/counter.ts';
 import { EnvError, TooManyEffects } from '../node/env-error.ts';
 import { broken } from '../node/guarantee.ts';
+import { UnknownOption } from '../node/known-options.ts';
 import { MessageError } from '../node/message.ts';
 import { HandlerError, PropertyViolation, TooManySteps, WrongCount } from '../sim/engine/errors.ts';
 import type { Simulation } from '../sim/engine/simulation.ts';
@@ -161,6 +162,9 @@ function describe(error: unknown, verb: 'threw' | 'rejected with' = 'threw'): De
       history: report,
       ...broken(claim, "no order of the clients' operations explains their answers"),
     };
+  }
+  if (error instanceof UnknownOption) {
+    return { kind: 'check', message: error.message, frames: [], isMistakeOfLab: true };
   }
   if (error instanceof LinearizabilityUnknown) {
     return { kind: 'property', message: error.message, frames: [], undecided: true };

@@ -108,6 +108,8 @@ export const Failure = z.object({
   history: HistoryReport.optional(),
   /** The search for a linearization reached its limit: no verdict. */
   undecided: z.literal(true).optional(),
+  /** The check passed an unknown option to the harness: no verdict. */
+  isMistakeOfLab: z.literal(true).optional(),
   /** The property needs a network that delivers messages. */
   liveness: z.literal(true).optional(),
 });

@@ -1,5 +1,7 @@
 /** Network conditions as plain data, so that a property can generate, shrink and print them. */
+
 import fc, { type Arbitrary } from 'fast-check';
+import { type OptionNames, requireKnownOptions } from '../node/known-options.ts';
 
 export type Direction = 'to-server' | 'to-client';
 
@@ -42,9 +44,8 @@ export interface TcpConditions {
 export const RELIABLE: TcpConditions = { pieces: [], latency: 0, bandwidth: 0, breaks: [], corruptions: [] };
 
 /** What happens to a datagram. `delay`: the next datagram overtakes it. */
-export type Fate = 'deliver' | 'drop' | 'duplicate' | 'delay' | OldFate;
-/** Deprecated names, in the same order. */
-export type OldFate = 'pass' | 'lose' | 'twice' | 'later';
+export type Fate = (typeof FATES)[number];
+export const FATES = ['deliver', 'drop', 'duplicate', 'delay'] as const;
 
 export interface DatagramConditions {
   /** The fates of the first datagrams to the server. Later ones are delivered. */
@@ -56,10 +57,18 @@ export interface DatagramConditions {
 
 export const RELIABLE_DATAGRAMS: DatagramConditions = { toServer: [], toClient: [], latency: 0 };
 
+export interface TcpOptions {
+  /** The size of the largest piece, in bytes. Default 40. */
+  readonly maxPiece?: number;
+  /** In ms. Default 0. */
+  readonly maxLatency?: number;
+}
+
+const TCP_OPTIONS: OptionNames<TcpOptions> = { maxPiece: true, maxLatency: true };
+
 /** Generates random pieces and latencies. Shrinks toward `RELIABLE`. */
-export function tcpConditions(
-  options: { readonly maxPiece?: number; readonly maxLatency?: number } = {},
-): Arbitrary<TcpConditions> {
+export function tcpConditions(options: TcpOptions = {}): Arbitrary<TcpConditions> {
+  requireKnownOptions('`tcpConditions`', options, TCP_OPTIONS);
   const { maxPiece = 40, maxLatency = 0 } = options;
   return fc.record({
     pieces: fc.array(fc.integer({ min: 1, max: maxPiece }), { maxLength: 6 }),
@@ -71,7 +80,8 @@ export function tcpConditions(
 }
 
 /** Generates random fates. Shrinks toward delivering every datagram. */
-export function datagramConditions(): Arbitrary<DatagramConditions> {
-  const fates = fc.array(fc.constantFrom<Fate>('deliver', 'drop', 'duplicate', 'delay'), { maxLength: 8 });
+export function datagramConditions(options: Record<string, never> = {}): Arbitrary<DatagramConditions> {
+  requireKnownOptions('`datagramConditions`', options, {});
+  const fates = fc.array(fc.constantFrom(...FATES), { maxLength: 8 });
   return fc.record({ toServer: fates, toClient: fates, latency: fc.constant(0) });
 }

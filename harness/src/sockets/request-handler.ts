@@ -82,8 +82,9 @@ export function createRequestHandler(platform: Platform): RequestHandler {
   });
 
   /** See `RunContext`. */
-  const createContext = () => {
-    const current = {
+  const createContext = () =>
+    Object.freeze({
+      __proto__: null,
       lab,
       state: {},
       emit: (value: unknown) => reply({ type: 'emitted', value }),
@@ -92,10 +93,7 @@ export function createRequestHandler(platform: Platform): RequestHandler {
         return require(name);
       },
       copyForLab: (value: unknown) => labCodec.decode(labCodec.encode(value)),
-    };
-    const { state: kept, emit: tell, copyForLab: theirs } = current;
-    return Object.freeze({ __proto__: null, ...current, kept, tell, theirs });
-  };
+    });
   let context = createContext();
 
   function handle(request: Request): void {

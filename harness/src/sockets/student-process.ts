@@ -39,12 +39,6 @@ export interface RunContext<S, State> {
   require(name: string): unknown;
   /** Copies JSON or bytes, with the prototypes that the submission's own objects have. */
   copyForLab<T>(value: T): T;
-  /** @deprecated Use `state`. */
-  readonly kept: State;
-  /** @deprecated Use `emit`. */
-  tell(value: unknown): void;
-  /** @deprecated Use `copyForLab`. */
-  theirs<T>(value: T): T;
 }
 
 const MAX_OUTPUT = 1024 * 1024;
@@ -149,17 +143,7 @@ export class StudentProcess<S, State = Record<string, unknown>> implements Proce
     );
   }
 
-  /** @deprecated Use `drainInput`. */
-  turn(): Promise<void> {
-    return this.drainInput();
-  }
-
-  /** @deprecated Use `next`. */
-  told(): readonly unknown[] {
-    return this.#emitted.splice(0);
-  }
-
-  /** @deprecated Failures name the last export that a check used. */
+  /** The export of the submission that the check used last. */
   get used(): string | undefined {
     return this.#scope.lastExport;
   }

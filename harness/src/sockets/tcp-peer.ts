@@ -98,11 +98,6 @@ export class TcpPeer {
     return this.#end ?? '';
   }
 
-  /** @deprecated Use `closed`. */
-  over(problem: string): Promise<string> {
-    return this.closed(problem);
-  }
-
   get isOpen(): boolean {
     return this.#end === undefined;
   }

@@ -142,11 +142,6 @@ export class TcpProxy {
     this.#state.resumed = this.#nextResume();
   }
 
-  /** @deprecated Use `openConnections`. */
-  get open(): number {
-    return this.openConnections;
-  }
-
   async close(): Promise<void> {
     if (this.#closing.signal.aborted) return;
     this.#closing.abort();

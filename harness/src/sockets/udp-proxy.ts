@@ -1,5 +1,6 @@
 import type { RemoteInfo, Socket } from 'node:dgram';
-import { type DatagramConditions, type Fate, RELIABLE_DATAGRAMS } from './conditions.ts';
+import { UnknownOption } from '../node/known-options.ts';
+import { type DatagramConditions, FATES, type Fate, RELIABLE_DATAGRAMS } from './conditions.ts';
 import { LOOPBACK, requirePort } from './loopback.ts';
 import { bindUdp, failOnError, untilListening } from './own-sockets.ts';
 import type { Scope } from './scope.ts';
@@ -24,13 +25,13 @@ class UdpPipe {
 
   forward(bytes: Buffer): void {
     const fate = this.#fates[this.#count++] ?? 'deliver';
-    if (fate === 'drop' || fate === 'lose') return;
-    if (fate === 'delay' || fate === 'later') {
+    if (fate === 'drop') return;
+    if (fate === 'delay') {
       this.#delay(bytes);
       return;
     }
     this.#deliver(bytes);
-    if (fate === 'duplicate' || fate === 'twice') this.#deliver(bytes);
+    if (fate === 'duplicate') this.#deliver(bytes);
     for (const deliver of this.#delayed.splice(0)) deliver();
   }
 
@@ -93,6 +94,11 @@ export class UdpProxy {
     conditions: DatagramConditions = RELIABLE_DATAGRAMS,
   ): Promise<UdpProxy> {
     requirePort(target);
+    for (const fate of [...conditions.toServer, ...conditions.toClient])
+      if (!FATES.includes(fate))
+        throw new UnknownOption(
+          `Unknown fate \`${fate}\` of \`udpProxy\`. The fates are ${FATES.join(', ')}.`,
+        );
     const proxy = new UdpProxy(scope, target, conditions);
     await untilListening(proxy.#socket);
     return proxy;

@@ -1,17 +1,15 @@
-/** `linearizability()` serves labs that read operations, and labs of release 10, which read events. */
+/** `linearizability()` judges all replies, although its observer holds operations. */
 import assert from 'node:assert';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { LinearizabilityUnknown } from '../../src/linearizability/history-report.ts';
 import {
-  canReach,
   explore,
   formatValue,
   GuaranteeMonitor,
   linearizability,
   linearizabilityOfEvents,
   register,
-} from '../../src/programs/author.ts';
+} from '../../src/author.ts';
 
 const options = {
   model: register,
@@ -131,49 +129,6 @@ describe('all replies are judged', () => {
   });
 });
 
-describe('a lab of release 10', () => {
-  const hasNoFailure = (events) => events.every(({ type }) => type !== 'failed') || 'failed';
-  const wrapped = ({ observer }) => ({
-    name: 'wrapped',
-    start: [],
-    next: (all, step) => observer.next(all, step),
-  });
-
-  it.each(
-    Object.entries({
-      types: hasNoFailure,
-      'the last event': (events) => `${events.at(-1)?.type} of ${events.length}`,
-      'long logs only': (events) => events.length < 3 || events.map(({ type }) => type).join(),
-      copies: (events) => hasNoFailure(events.map((one, time) => ({ ...one, time }))),
-      JSON: (events) => !JSON.stringify(events).includes('"done"') || 'done',
-      'a selection, to judge it': (events) =>
-        OPERATIONS.holds(events.filter(({ type }) => type !== 'failed')),
-    }),
-  )('can read %s', (_, holds) => {
-    const law = fc.property(runs, (steps) => {
-      const [actual, expected] = [OPERATIONS, EVENTS].map((one) => {
-        const monitor = monitorAfter(steps, own(holds, one.observer));
-        return [monitor.holds({ id: 'own' }), monitor.witnesses('own')];
-      });
-      expect(actual).toEqual(expected);
-      expect(verdictOf(own(holds, wrapped(OPERATIONS)), steps)).toBe(expected[0]);
-    });
-    fc.assert(law, { seed: 1 });
-  });
-
-  it('can count events in a run in which it reads types', () => {
-    const count = own((events) => `${events.length}`, OPERATIONS.observer, 'count');
-    const monitor = monitorAfter(REPEATED, own(hasNoFailure), count);
-    expect([monitor.holds({ id: 'own' }), monitor.holds(count)]).toEqual([true, '3']);
-  });
-
-  it('gets no verdict, but the name of the new function, if it runs the observer itself', () => {
-    const read = () => hasNoFailure(factsOf(REPEATED));
-    expect(read).toThrow(LinearizabilityUnknown);
-    expect(read).toThrow('`linearizabilityOfEvents()`');
-  });
-});
-
 describe('the model checker', () => {
   // The node's state never changes, so only the observer can tell that the second copy got another answer.
   const setup = {
@@ -185,7 +140,6 @@ describe('the model checker', () => {
     events: [0, 1].map((node) => ({ node, client: 100, request: { type: 'read' } })),
   };
   const { observer } = OPERATIONS;
-  const answerCount = (events) => events.filter(({ type }) => type === 'done').length;
 
   it('judges a repeated reply', () => {
     const within = (world) =>
@@ -201,15 +155,5 @@ describe('the model checker', () => {
     };
     const worldsWith = (one) => explore({ ...setup, observers: [one] }).worlds;
     expect([observer, nested].map(worldsWith)).toEqual([EVENTS.observer, EVENTS.observer].map(worldsWith));
-  });
-
-  it('gives events to the guarantees, invariants and goals of release 10', () => {
-    const text = (events) => answerCount(events) < 2 || 'twice';
-    const invariant = { name: 'once', holds: (world) => text(world.observed(observer.name)) };
-    const goal = { name: 'twice', holds: (world) => answerCount(world.observed(observer.name)) === 2 };
-    const watched = { ...setup, observers: [observer] };
-    expect(explore({ ...setup, guarantees: [own(text)] }).failure?.message).toBe('twice');
-    expect(explore({ ...watched, invariants: [invariant] }).failure?.message).toBe('twice');
-    expect(canReach(goal, watched).verdict).toBe('pass');
   });
 });

@@ -1,5 +1,4 @@
-import { checksOf, expect, fc, formatCount, property } from 'harness/author';
-import { expectFields } from '../../paxos-common/expect-fields.ts';
+import { checksOf, expect, expectFields, fc, formatCount, property } from 'harness/author';
 import { formatNodeCount } from '../../paxos-common/node-count.ts';
 import { withSetup } from '../../paxos-common/setup-calls.ts';
 import { type Lab4, NO_ROUND, NO_VALUE, type PromiseReport, quorumOf } from './interface.ts';

@@ -1,5 +1,4 @@
-import { checksOf, expect, fc, property, requirement } from 'harness/author';
-import { expectFields } from '../../paxos-common/expect-fields.ts';
+import { checksOf, expect, expectFields, fc, property, requirement } from 'harness/author';
 import { withSetup } from '../../paxos-common/setup-calls.ts';
 import { type Accept, type Lab5, type Prepare, request } from './interface.ts';
 import { type AcceptorInput, acceptorAnswer } from './support/oracle.ts';

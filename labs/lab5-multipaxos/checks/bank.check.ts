@@ -1,7 +1,6 @@
-import { checksOf, fc, property } from 'harness/author';
+import { checksOf, expectFields, fc, property } from 'harness/author';
 import { execute } from '../../bank-common/bank-model.ts';
 import { balance, deposit, transfer, withdrawal } from '../../bank-common/transactions.ts';
-import { expectFields } from '../../paxos-common/expect-fields.ts';
 import { withSetup } from '../../paxos-common/setup-calls.ts';
 import type { Lab5, Transaction } from './interface.ts';
 

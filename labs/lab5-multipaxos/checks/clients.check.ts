@@ -1,7 +1,6 @@
-import { checksOf, type NodeId, requirement } from 'harness/author';
+import { checksOf, expectFields, type NodeId, requirement } from 'harness/author';
 import { formatRequest } from '../../bank-common/format-order.ts';
 import { balance, deposit, deposits, refused, withdrawal } from '../../bank-common/transactions.ts';
-import { expectFields } from '../../paxos-common/expect-fields.ts';
 import { type Lab5, request, type Value } from './interface.ts';
 import { answers, type Bank, MAX_REACTION, SOON, send, serve, waitFor } from './runs.ts';
 import { expectAnswer, expectOneBank, expectProgress, mustServe } from './support/expectations.ts';

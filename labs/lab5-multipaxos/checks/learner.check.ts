@@ -1,5 +1,4 @@
-import { checksOf, expect, fc, property, requirement } from 'harness/author';
-import { expectFields } from '../../paxos-common/expect-fields.ts';
+import { checksOf, expect, expectFields, fc, property, requirement } from 'harness/author';
 import { formatNodeCount } from '../../paxos-common/node-count.ts';
 import { type Lab5, type Learn, quorumOf, request } from './interface.ts';
 import { type LearnerInput, learnerAnswer } from './support/oracle.ts';

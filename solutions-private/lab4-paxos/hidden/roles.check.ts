@@ -1,4 +1,4 @@
-import { checksOf, fc, property } from 'harness/author';
+import { checksOf, expectFields, fc, property } from 'harness/author';
 import {
   type Lab4,
   type Learn,
@@ -13,7 +13,6 @@ import {
   expectLearnerAnswers,
   increaseCrnd,
 } from '../../../labs/lab4-paxos/checks/support/role-answers.ts';
-import { expectFields } from '../../../labs/paxos-common/expect-fields.ts';
 
 const acceptor = checksOf<Lab4>('acceptor');
 const proposer = checksOf<Lab4>('proposer');

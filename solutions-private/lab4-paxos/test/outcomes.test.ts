@@ -1,6 +1,6 @@
-import { type Effect, fc, type ObservedStep } from 'harness/author';
+import { type Effect, fc, GuaranteeMonitor, type ObservedStep } from 'harness/author';
 import { expect, it } from 'vitest';
-import { OutcomeObserver } from '../../../labs/lab4-paxos/checks/support/outcomes.ts';
+import { safetyOf } from '../../../labs/lab4-paxos/checks/support/outcomes.ts';
 
 function step(node: number, effect: Effect): ObservedStep {
   return { node, time: 0, event: { type: 'timer', name: 'any' }, effects: [effect], done: 1 };
@@ -20,9 +20,12 @@ const crash = (node: number): ObservedStep => ({
 const chosen = [vote(0, 0, 'a'), vote(1, 0, 'a')];
 
 function brokenBy(steps: readonly ObservedStep[]) {
-  const observer = new OutcomeObserver(3, ['a', 'b']);
-  for (const one of steps) observer.add(one);
-  return (['agreement', 'validity', 'durability'] as const).filter((id) => observer[id] !== true);
+  const guarantees = safetyOf(3, ['a', 'b']);
+  const monitor = new GuaranteeMonitor(guarantees);
+  for (const one of steps) monitor.step(one);
+  // A run reports the first guarantee that is broken.
+  const broken = guarantees.find((one) => monitor.holds(one) !== true);
+  return broken === undefined ? [] : [broken.id];
 }
 
 it.each([

@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { type BuildOptions, build, type Plugin } from 'esbuild';
+import { requireAuthorExports } from './author-exports.ts';
 import { labImports } from './imports.ts';
 import { Inputs } from './inputs.ts';
 
@@ -64,6 +65,8 @@ export class LabBundler {
     });
     const textOf = (ending: string) => outputFiles.find(({ path }) => path.endsWith(ending))?.text ?? '';
     this.sourceMaps.set(name, textOf('.map'));
-    return { name, code: textOf('.cjs') };
+    const code = textOf('.cjs');
+    requireAuthorExports(name, code);
+    return { name, code };
   }
 }

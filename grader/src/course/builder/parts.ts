@@ -47,26 +47,22 @@ interface BuiltLab {
 }
 
 async function buildLab(bundler: LabBundler, folder: string, isForStaff: boolean): Promise<BuiltLab> {
-  const { author, expectedChecks, listedChecks, requirementsIn } = harness();
+  const { author, expectedChecks, requirementsIn } = harness();
   const { inputs } = bundler;
   const manifest = await readManifest(bundler, folder);
   const requirements = requirementsIn(readFileSync(inputs.require(`labs/${folder}/README.md`), 'utf8'));
   const [open, hidden] = [`labs/${folder}/checks`, `solutions-private/${folder}/hidden`];
   const hasHidden = isForStaff && inputs.add(hidden);
 
-  const files = [{ ...(await bundler.checks(open)), hidden: false, listed: listedChecks(manifest) }];
-  if (hasHidden) {
-    const list = `${hidden}/lab.ts`;
-    const listed = inputs.add(list) ? listedChecks(await defaultExport<LabManifest>(bundler, list)) : [];
-    files.push({ ...(await bundler.checks(hidden)), hidden: true, listed });
-  }
+  const files = [{ ...(await bundler.checks(open)), hidden: false }];
+  if (hasHidden) files.push({ ...(await bundler.checks(hidden)), hidden: true });
   const expected = expectedChecks(manifest, requirements, files, author);
 
   // Together, they load what they share only once. But processes of a submission may run next to the public checks alone.
   const checks =
     hasHidden && manifest.processes === undefined
       ? [{ ...(await bundler.checks(open, hidden)), hidden: true }]
-      : files.map(({ listed: _, ...file }) => file);
+      : files;
   const cluster = `labs/${folder}/cluster.ts`;
   return {
     manifest,

@@ -1,3 +1,4 @@
+/** The originals of the starter files that students must not change. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { courseRoot } from './installation.ts';
@@ -15,12 +16,9 @@ export function originalsPath(folder: string): string {
 
 /** Reads the originals of a lab's given files. Throws a `SubmissionError` if one is lost. */
 export function readOriginals({ folder, given }: GivenPaths, root: string = courseRoot()): SourceFile[] {
-  const file = join(root, originalsPath(folder));
-  const texts = readTexts(file);
+  const texts = readTexts(join(root, originalsPath(folder)));
   return given.map((path) => {
-    // Labs of releases 1 and 2 lack the file. Staff have the solution that it is generated from.
-    const source = join(root, 'solutions-private', folder, 'solution', path);
-    const text = !existsSync(file) && existsSync(source) ? readFileSync(source, 'utf8') : texts?.[path];
+    const text = texts?.[path];
     if (typeof text === 'string') return { path, text };
     throw new SubmissionError(
       `Can't read the original of ${path} from ${originalsPath(folder)}. Restore that file with git (its authors: \`npm run skeletons\`).`,

@@ -44,13 +44,6 @@ export function encodeState(
   return encoder.encode(root);
 }
 
-const ignoredGetters = new WeakSet<object>();
-
-/** Declares that a getter of the harness hides no state, so that a value with it can be compared exactly. */
-export function ignoreGetter(getter: () => unknown): void {
-  ignoredGetters.add(getter);
-}
-
 /**
  * The encodings, by order, of frozen arrays and plain objects that hold only primitives and other such values. They can't change, so they
  * are encoded only once.
@@ -214,10 +207,7 @@ class Encoder {
 
   #property(object: object, name: PropertyKey): string {
     const property = getOwnPropertyDescriptor(object, name);
-    if (property?.writable === undefined)
-      return property?.get && ignoredGetters.has(property.get)
-        ? 'A'
-        : this.#partial('a getter or setter', 'A');
+    if (property?.writable === undefined) return this.#partial('a getter or setter', 'A');
     const text = this.encode(property.value);
     return property.writable && property.enumerable && property.configurable
       ? text

@@ -1,4 +1,7 @@
+/** Draws the network conditions and faults of random runs. */
+
 import fc, { type Arbitrary } from 'fast-check';
+import { type OptionNames, requireKnownOptions } from '../../node/known-options.ts';
 import type { Conditions, Delay } from '../network/network.ts';
 import type { Fault, Schedule } from './schedule.ts';
 
@@ -31,6 +34,14 @@ export interface ScheduleOptions {
   readonly longestDelay?: number;
 }
 
+const OPTIONS: OptionNames<ScheduleOptions> = {
+  nodes: true,
+  faults: true,
+  stableWithin: true,
+  correct: true,
+  longestDelay: true,
+};
+
 const MAX_OF_A_KIND = 3;
 const NORMAL: Delay = { min: 1, max: 10, shape: 'even' };
 
@@ -39,6 +50,7 @@ const NORMAL: Delay = { min: 1, max: 10, shape: 'even' };
  * times and nodes. Shrinks toward fewer nodes, kinds and faults, shorter times and a stable network.
  */
 export function schedules(options: ScheduleOptions): Arbitrary<Schedule> {
+  requireKnownOptions('`schedules`', options, OPTIONS);
   const { stableWithin, longestDelay = 100 } = options;
   const [minNodes, maxNodes] = options.nodes;
   const at = fc.integer({ min: 0, max: stableWithin });

@@ -1,6 +1,6 @@
 import type { Effect } from '../../node/effect.ts';
 import type { NodeEvent } from '../../node/handlers.ts';
-import type { NodeId, Value } from '../../node/node.ts';
+import type { NodeId } from '../../node/node.ts';
 import type { RunView } from '../traces/run-view.ts';
 
 /** One step of a node, as a monitor sees it. */
@@ -53,16 +53,6 @@ export interface Violation {
   readonly contradicts?: Witness | undefined;
   /** The earlier step with the mistake. `effect` is about it. */
   readonly cause?: ObservedStep;
-  /** @deprecated Ignored: reports follow the values themselves. */
-  readonly wrong?: Value;
-  /** @deprecated Ignored. */
-  readonly expected?: Value;
-  /** @deprecated Ignored. */
-  readonly ignored?: Value;
-  /** @deprecated Ignored. */
-  readonly isIncomplete?: true;
-  /** @deprecated Ignored. */
-  readonly forgotten?: readonly Value[];
   /** The rule requires progress: it only holds while the network delivers messages. */
   readonly liveness?: true;
   /** For a liveness rule: message types and timers, such as heartbeats, whose steps the counterexample omits. The `background` of a view replaces it. */

@@ -14,8 +14,6 @@ export interface Rule<H> {
    * reported if its check passes.
    */
   readonly explains?: readonly string[];
-  /** @deprecated No report shows it. Write a comment instead. */
-  readonly statement?: string;
   /** Where to look in the code when the rule is broken. */
   readonly hint: string;
   /** Returns the mistake if `step` breaks the rule. `history` ends before this step. */

@@ -8,10 +8,8 @@ import {
   type Effect,
   formatNodes,
   formatValue,
-  GuaranteeMonitor,
   type NodeId,
   type NodeValue,
-  type ObservedStep,
   requestedValues,
   type SafetyGuarantee,
   type Step,
@@ -151,28 +149,4 @@ export function safetyOf(nodeCount: number, forged: readonly Value[] = []): read
     durabilityOf(nodeCount),
     agreementOf(nodeCount),
   ];
-}
-
-/** @deprecated Use `validityOf`. */
-export function areProposed(decided: readonly VoteOrDecision[], proposed: readonly Value[]): true | string {
-  return validityOf(proposed).holds(decided);
-}
-
-/** @deprecated Pass `safetyOf` to `simulate`. */
-export class OutcomeObserver {
-  validity: true | string = true;
-  agreement: true | string = true;
-  durability: true | string = true;
-  private readonly monitor: GuaranteeMonitor;
-
-  constructor(nodeCount: number, proposed: readonly string[] = []) {
-    this.monitor = new GuaranteeMonitor(safetyOf(nodeCount, proposed));
-  }
-
-  add(step: ObservedStep): void {
-    this.monitor.step(step);
-    this.validity = this.monitor.holds(VALIDITY);
-    this.durability = this.monitor.holds(DURABILITY);
-    if (this.durability === true) this.agreement = this.monitor.holds(AGREEMENT);
-  }
 }

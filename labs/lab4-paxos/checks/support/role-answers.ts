@@ -2,8 +2,7 @@
  * Compares the answers of the roles with the oracle. A wrong answer is attributed to the requirement that it breaks, whichever check
  * sees it, so that one mistake is charged once. An answer may have further fields.
  */
-import { expect, requirement } from 'harness/author';
-import { expectFields } from '../../../paxos-common/expect-fields.ts';
+import { expect, expectFields, requirement } from 'harness/author';
 import { formatNodeCount } from '../../../paxos-common/node-count.ts';
 import type { Lab4, Learn, Learner, Proposer } from '../interface.ts';
 import { type AcceptorInput, acceptorAnswer, isLearnable, learnerAnswer } from './oracle.ts';

@@ -1,1 +1,0 @@
-export { expectFields } from 'harness/author';
