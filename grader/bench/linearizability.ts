@@ -1,13 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import {
-  casRegister,
-  checkLinearizability,
-  keyValue,
-  parseEtcdLog,
-  parseKeyValueLog,
-  toolRoot,
-} from 'harness/runtime';
+import { casRegister, checkLinearizability, keyValue, toolRoot } from 'harness/runtime';
+import { parseEtcdLog } from './histories/etcd-log.ts';
+import { parseKeyValueLog } from './histories/key-value-log.ts';
 
 const WARM_UP_RUNS = 10;
 const RUNS = 9;

@@ -1,6 +1,6 @@
-import type { KeyValueInput } from './key-value.ts';
+/** Parses Porcupine's logs of a key-value store, for the benchmark of the linearizability checker. */
+import type { History, KeyValueInput } from 'harness/runtime';
 import { LogError } from './log-error.ts';
-import type { History } from './operation.ts';
 import { ProcessLog } from './process-log.ts';
 
 type Field = string | number | null;

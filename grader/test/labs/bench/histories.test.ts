@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { parseEtcdLog } from '../../src/linearizability/etcd-log.ts';
-import { parseKeyValueLog } from '../../src/linearizability/key-value-log.ts';
-import { LogError } from '../../src/linearizability/log-error.ts';
+import { parseEtcdLog } from '../../../bench/histories/etcd-log.ts';
+import { parseKeyValueLog } from '../../../bench/histories/key-value-log.ts';
+import { LogError } from '../../../bench/histories/log-error.ts';
 
 const etcd = (...events: string[]) =>
   events

@@ -1,7 +1,7 @@
+/** Parses Jepsen's logs of etcd, for the benchmark of the linearizability checker. */
+import type { CasRegisterInput, History, RegisterValue } from 'harness/runtime';
 import { LogError } from './log-error.ts';
-import type { History } from './operation.ts';
 import { ProcessLog } from './process-log.ts';
-import type { CasRegisterInput, RegisterValue } from './register.ts';
 
 /** A line of Jepsen, and the events among them. All other lines are noise. */
 const LINE = /^INFO\s+jepsen\.util\s+-\s+(.*)$/;

@@ -1,5 +1,6 @@
+/** Pairs the calls and returns of a log into a history. */
+import type { History, Operation } from 'harness/runtime';
 import { LogError } from './log-error.ts';
-import type { History, Operation } from './operation.ts';
 
 /** A call without a return. */
 interface Call<Input> {
