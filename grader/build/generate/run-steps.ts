@@ -29,7 +29,7 @@ export function runSteps(
     print(`There is nothing to generate for "${unknown}". Choose from: ${[...known].join(', ')}.`);
     return 2;
   }
-  const chosen = steps.filter((step) => (words.length > 0 ? words.includes(step.word) : !step.isOnlyByWord));
+  const chosen = steps.filter((step) => words.length === 0 || words.includes(step.word));
   try {
     requireUnedited(
       root,

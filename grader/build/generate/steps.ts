@@ -19,8 +19,6 @@ export interface Step {
   readonly duration?: string;
   /** What to check if its files change. */
   readonly review?: string;
-  /** A run without words leaves it out. */
-  readonly isOnlyByWord?: boolean;
 }
 
 const byTests = (...filters: string[]): string[] => [
@@ -50,15 +48,6 @@ export function stepsOf(root: string): Step[] {
       outputs: ['grader/test/gradebook/age/*.txt', 'grader/test/term-model/transcripts/*.txt'],
       // People write the commands in these files, and the step renews only what they print.
       replaced: () => [],
-    },
-    {
-      word: 'release',
-      title: 'Lists of released files',
-      args: ['grader/bin/list-release.mjs'],
-      outputs: ['grader/course-template/released/*', 'solutions-private/releases/*'],
-      // The lists only grow.
-      replaced: () => [],
-      isOnlyByWord: true,
     },
   ];
 }

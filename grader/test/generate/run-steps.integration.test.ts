@@ -12,7 +12,7 @@ const step = (word, more = {}) => ({
   outputs: [word],
   ...more,
 });
-const STEPS = [step('lab1', { review: 'Read it.' }), step('lab12'), step('release', { isOnlyByWord: true })];
+const STEPS = [step('lab1', { review: 'Read it.' }), step('lab12'), step('terms')];
 
 function generate(words, steps = STEPS, root = scratchFolder()) {
   git(root, ['init', '--quiet']);
@@ -22,11 +22,11 @@ function generate(words, steps = STEPS, root = scratchFolder()) {
 }
 
 it.each([
-  [[], ['lab1', 'lab12']],
+  [[], ['lab1', 'lab12', 'terms']],
   [['lab1'], ['lab1']],
   [
-    ['release', 'lab1'],
-    ['lab1', 'release'],
+    ['terms', 'lab1'],
+    ['lab1', 'terms'],
   ],
 ])('runs the steps of the words %j, and names what they wrote', (words, written) => {
   expect(generate(words)).toEqual({
@@ -40,7 +40,7 @@ it('runs nothing if a word is unknown', () => {
   expect(generate(['lab1', 'lab'])).toEqual({
     exitCode: 2,
     written: [],
-    text: expect.stringMatching(/"lab".*lab1, lab12, release/),
+    text: expect.stringMatching(/"lab".*lab1, lab12, terms/),
   });
 });
 

@@ -15,11 +15,6 @@ it('writes each kind of file that .gitattributes says it does', () => {
   expect(written).toEqual(expect.arrayContaining(section.match(/(?<=^\/)\S+/gm)));
 });
 
-it('extends the lists of released files only when asked to', () => {
-  const listing = steps.filter(({ outputs }) => outputs.join().includes('release'));
-  expect(listing).toMatchObject([{ word: 'release', isOnlyByWord: true }]);
-});
-
 it("checks a lab's examples and pictures for edits before the first step", () => {
   const replaced = steps.find(({ word }) => word === 'lab3').replaced();
   for (const ending of [/examples\.json$/, /\.svg$/])

@@ -15,13 +15,14 @@ import fc from 'fast-check';
 import { unzipSync } from 'fflate';
 import { toolRoot } from 'harness/runtime';
 import { beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { extendLists } from '../../build/generate/release-lists.ts';
 import { readAll, TARBALL } from '../../src/authoring/course/course-files.ts';
 import { createCourse } from '../../src/authoring/course/create-course.ts';
 import { requireNamedTool } from '../../src/authoring/course/installed-tool.ts';
-import { releasedIds } from '../../src/authoring/course/released.ts';
+import { COPIES, ORIGIN } from '../../src/authoring/course/received.ts';
+import { requireOnlyStarterCode } from '../../src/authoring/lab/starter-code.ts';
 import { updateCommand } from '../../src/cli/staff/authoring/update.ts';
-import { TOOL } from '../../src/course/tool.ts';
+import { listFiles } from '../../src/files/list.ts';
+import { Written } from '../../src/files/written.ts';
 import { git } from '../../src/git.ts';
 import { writeInto } from '../gradebook/folders.ts';
 import { scratchFolder } from '../scratch-folder.ts';
@@ -42,7 +43,22 @@ const RELEASED = [
 ];
 const read = (root, path) => readFileSync(join(root, path), 'utf8');
 const edit = (root, path, from, to) => writeFileSync(join(root, path), read(root, path).replace(from, to));
-const update = (course, staff, yes = true) => updateCommand(course, { staff, yes }, tarballOf(staff));
+const HIDDEN = `solutions-private/${LAB}/hidden/a.check.ts`;
+
+function update(course, staff, yes = true) {
+  // As if `skeletons` had generated them.
+  const written = Written.ofCourse(staff);
+  for (const [path, content] of readAll(staff, 'skeletons')) written.add(join(staff, path), content);
+  return updateCommand(course, { staff, yes }, tarballOf(staff));
+}
+
+/** Makes a course look as version 11 created it. */
+function removeCopies(course) {
+  const { version, commits } = JSON.parse(read(course, ORIGIN));
+  const origin = { schema: 'lab-origin/5', version, commits: commits.map((id) => id.slice(0, 12)) };
+  writeInto(course, { [ORIGIN]: JSON.stringify(origin) });
+  for (const path of COPIES) rmSync(join(course, path));
+}
 
 function commit(folder) {
   git(folder, ['init', '-q']);
@@ -50,18 +66,11 @@ function commit(folder) {
   git(folder, ['-c', 'user.name=n', '-c', 'user.email=e', 'commit', '-qm', 'next']);
 }
 
-function release(folder) {
-  extendLists(folder);
-  commit(folder);
-}
-
 const released = scratchFolder();
 beforeAll(() => {
   for (const path of RELEASED) cpSync(join(toolRoot(), path), join(released, path), { recursive: true });
-  // Otherwise the tool's own repository would supply the released text.
-  edit(released, SOLUTION, /^/, '// Released.\n');
+  writeInto(released, { '.gitignore': '.lab/\n', [HIDDEN]: 'first\n' });
   commit(released);
-  release(released);
 });
 
 function cloneOf(folder) {
@@ -121,7 +130,6 @@ it("merges the tool's changes with those of the course, and refuses to run over 
     /deleted: labs\S+labels\.ts.*conflict: labs\S+lab\.ts.*their scores: lab3.*Nothing was written/s,
   );
   expect(read(course, HANDOUT)).not.toContain('A new last line');
-  expect(printed()).not.toContain('next release');
 
   expect(await update(course, staff)).toBe(1);
   expect(read(course, HANDOUT)).toMatch(/^# Our lab.*A new last line/s);
@@ -135,7 +143,6 @@ it("merges the tool's changes with those of the course, and refuses to run over 
   requireNamedTool(course);
   expect(read(course, 'package-lock.json')).toContain(`"resolved": "file:${TARBALL}"`);
 
-  release(staff);
   edit(staff, MANIFEST, 'title:', '// Later.\n  title:');
   commit(staff);
   await expect(update(course, staff)).rejects.toThrow(/still have conflict markers:\n {2}labs\S+lab\.ts/);
@@ -154,6 +161,7 @@ it('keeps the edits of the checkout that a course came from, also in a file that
   commit(theirs);
   edit(theirs, HANDOUT, '# Lab 3', '# Not committed');
   const course = await courseOf(theirs);
+  git(ours, ['fetch', '-q', theirs]);
   const moved = SOLUTION.replace('mon-', 'moved-');
   renameSync(join(ours, SOLUTION), join(ours, moved));
   commit(ours);
@@ -188,14 +196,12 @@ it.each(['lab7-own', OURS])('skips our new lab for as long as the course has its
   for (const version of ['first', 'second']) {
     writeInto(staff, labFiles(OURS, version, ['lab.ts', 'b.ts', `${version}.ts`]));
     commit(staff);
-    release(staff);
     expect(await update(course, staff)).toBe(0);
     expect(lab7In(course)).toEqual(own);
   }
   expect(printed().split(`skipped: our ${OURS}, because the course has its own lab7`)).toHaveLength(3);
 
   for (const top of PARENTS) rmSync(join(course, top, folder), { recursive: true });
-  // As an interrupted update leaves it.
   writeInto(course, labFiles(OURS, 'second', ['lab.ts']));
   expect(await update(course, staff)).toBe(0);
   expect(lab7In(course)).toEqual(lab7In(staff));
@@ -206,7 +212,6 @@ it('gives a course only the own lab of a clone that also has ours', async () => 
   const staff = cloneOf(released);
   writeInto(staff, labFiles(OURS, 'first'));
   commit(staff);
-  release(staff);
   const own = labFiles('lab7-own', 'own');
   writeInto(staff, own);
   const course = await courseOf(staff);
@@ -221,7 +226,7 @@ it("brings a rewritten handout with its pictures, and shows the course's edit of
   const pictures = `labs/${LAB}/pictures`;
   writeInto(staff, { [HANDOUT]: '# Lab 3\n\n## The rules by topic\n\nAsk an assistant.\n' });
   rmSync(join(staff, pictures), { recursive: true });
-  release(staff);
+  commit(staff);
   const course = await courseOf(staff);
   edit(course, HANDOUT, 'an assistant', 'Kari in room 12');
   for (const path of [HANDOUT, pictures])
@@ -235,51 +240,83 @@ it("brings a rewritten handout with its pictures, and shows the course's edit of
   expect(read(course, `${pictures}/leader-node.svg`)).toBe(read(staff, `${pictures}/leader-node.svg`));
 });
 
-it.each(['our commit', 'a fork'])(
-  'brings later fixes to a course from %s between two releases',
-  async (source) => {
-    const [ours, fork] = checkouts();
-    const [fixed, dropped, added, own] = ['fixed', 'dropped', 'added', 'own'].map((name) =>
-      [`labs/${LAB}/checks`, `solutions-private/${LAB}/hidden`].map((folder) => `${folder}/${name}.ts`),
-    );
-    const write = (folder, paths, text) =>
-      writeInto(folder, Object.fromEntries(paths.map((path) => [path, text])));
-    write(ours, fixed, 'faulty');
-    write(ours, dropped, 'dropped');
-    edit(ours, SOLUTION, 'Released', 'Between');
-    commit(ours);
-    git(fork, ['pull', '-q']);
-    write(fork, own, 'own');
-    edit(fork, SOLUTION, /$/, '// Theirs.\n');
-    if (source === 'a fork') commit(fork);
-    const course = await courseOf(fork);
-    write(ours, fixed, 'fixed');
-    write(ours, added, 'added');
-    for (const path of dropped) rmSync(join(ours, path));
-    edit(ours, SOLUTION, 'Between', 'Fixed');
-    await update(course, ours, false);
-    expect(printed()).toContain('wait for our next release');
-    release(ours);
-
-    expect(await update(course, ours)).toBe(0);
-    for (const [text, paths] of Object.entries({ fixed, added, own }))
-      expect(paths.map((path) => read(course, path))).toEqual([text, text]);
-    expect(dropped.filter((path) => existsSync(join(course, path)))).toEqual([]);
-    expect(read(course, SOLUTION)).toBe(`${read(ours, SOLUTION)}// Theirs.\n`);
-  },
-);
-
-it('keeps an edit that restores an earlier text of ours', async () => {
-  const staff = cloneOf(released);
-  const earlier = read(staff, MANIFEST);
-  edit(staff, MANIFEST, /seed: \d+/, 'seed: 200');
-  release(staff);
+it.each([
+  ['a new', 'our commit'],
+  ['a new', 'a fork'],
+  ['an older', 'our commit'],
+  ['an older', 'a fork'],
+])('brings later changes to %s course from %s', async (age, source) => {
+  const [ours, fork] = checkouts();
+  const staff = source === 'a fork' ? fork : ours;
+  const [fixed, dropped, added, undone] = ['fixed', 'dropped', 'added', 'undone'].map((name) =>
+    [`labs/${LAB}/checks`, `solutions-private/${LAB}/hidden`].map((folder) => `${folder}/${name}.ts`),
+  );
+  const write = (folder, paths, text) =>
+    writeInto(folder, Object.fromEntries(paths.map((path) => [path, text])));
+  write(staff, undone, 'earlier');
+  commit(staff);
+  write(staff, undone, 'later');
+  write(staff, fixed, 'faulty');
+  write(staff, dropped, 'to be dropped');
+  commit(staff);
   const course = await courseOf(staff);
-  writeInto(course, { [MANIFEST]: earlier });
-  edit(staff, MANIFEST, /^/, '// New.\n');
-  release(staff);
+  if (age === 'an older') removeCopies(course);
+  write(course, undone, 'earlier');
+  write(staff, fixed, 'fixed');
+  write(staff, added, 'added');
+  for (const path of dropped) rmSync(join(staff, path));
+  commit(staff);
+
   expect(await update(course, staff)).toBe(0);
-  expect(read(course, MANIFEST)).toBe(`// New.\n${earlier}`);
+  for (const [text, paths] of Object.entries({ fixed, added, earlier: undone }))
+    expect(paths.map((path) => read(course, path))).toEqual([text, text]);
+  expect(dropped.filter((path) => existsSync(join(course, path)))).toEqual([]);
+  for (const path of undone) expect(printed()).toContain(`  ${path}`);
+});
+
+it('needs no history, and keeps private text only in solutions-private/', async () => {
+  const staff = cloneOf(released);
+  rmSync(join(staff, '.git'), { recursive: true });
+  const course = await courseOf(staff);
+  edit(course, SOLUTION, /$/, '// Ours.\n');
+  for (const text of ['// First secret.\n', '// Second secret.\n']) {
+    edit(staff, SOLUTION, /^/, text);
+    expect(await update(course, staff)).toBe(0);
+    expect(read(course, SOLUTION)).toBe(`${read(staff, SOLUTION)}// Ours.\n`);
+  }
+  // Plain text in the archives is also what the scan for secrets needs.
+  expect(listFiles(course).filter((path) => read(course, path).includes('First secret'))).toEqual([
+    'solutions-private/before-update-2.zip',
+    SOLUTION,
+    'solutions-private/received.zip',
+  ]);
+
+  writeInto(course, { [COPIES[1]]: 'cut off' });
+  await expect(update(course, staff)).rejects.toThrow(/received\.zip is damaged/);
+});
+
+it('ignores the copies of an update that was undone with git', async () => {
+  const staff = cloneOf(released);
+  const course = await courseOf(staff);
+  removeCopies(course);
+  commit(course);
+  writeInto(staff, { [HIDDEN]: 'second\n' });
+  commit(staff);
+  await update(course, staff);
+  git(course, ['restore', '.']);
+  expect(await update(course, staff)).toBe(0);
+  expect(read(course, HIDDEN)).toBe('second\n');
+});
+
+it('accepts the starter code that a course received, and takes no work from a clone', async () => {
+  const staff = cloneOf(released);
+  const path = `skeletons/${LAB}/earlier.ts`;
+  writeInto(staff, { [path]: '// Of an earlier version.\n' });
+  const course = await courseOf(staff);
+  requireOnlyStarterCode(course);
+  for (const folder of [course, staff]) edit(folder, path, /$/, '// My work.\n');
+  expect(() => requireOnlyStarterCode(course)).toThrow(path);
+  await expect(updateCommand(course, { staff, yes: true }, tarballOf(staff))).rejects.toThrow(path);
 });
 
 it('refuses only the uncommitted edits that it would touch', async () => {
@@ -318,32 +355,39 @@ it('saves an uncommitted tarball that it deletes, even if package.json names ano
   expect(Buffer.from(saved[fork]).toString()).toBe('their fork');
 });
 
-it('marks each difference as a conflict only where the released text is missing', async () => {
-  const [ours, theirs] = checkouts();
-  edit(theirs, SOLUTION, /$/, '// Ours.\n');
-  edit(theirs, HANDOUT, /$/, 'Office hours.\n');
-  writeInto(theirs, { 'labs/lab7-own/lab.ts': 'own' });
-  rmSync(join(theirs, 'labs/lab6-raft'), { recursive: true });
-  const course = await courseOf(theirs);
-  for (const path of [SOLUTION, MANIFEST, 'labs/lab6-raft/lab.ts']) edit(ours, path, /^/, '// New.\n');
-  rmSync(join(ours, '.git'), { recursive: true });
+it('marks each difference as a conflict only where neither the tarball nor the commit has the file', async () => {
+  const staff = cloneOf(released);
+  const dropped = HIDDEN.replace('a.check', 'dropped.check');
+  writeInto(staff, { [HIDDEN]: 'second\n', [dropped]: 'dropped\n', 'solutions-private/lab6-raft/a': 'a' });
+  commit(staff);
+  const download = cloneOf(staff);
+  rmSync(join(download, '.git'), { recursive: true });
+  const course = await courseOf(download);
+  removeCopies(course);
+  // This text is in our history too.
+  writeInto(course, { [HIDDEN]: 'first\n' });
+  edit(course, HANDOUT, /$/, 'Office hours.\n');
+  for (const top of ['labs', 'solutions-private'])
+    rmSync(join(course, top, 'lab6-raft'), { recursive: true });
+  for (const path of [HANDOUT, 'labs/lab6-raft/lab.ts']) edit(staff, path, /^/, '// New.\n');
+  rmSync(join(staff, dropped));
+  commit(staff);
 
-  expect(await update(course, ours)).toBe(1);
-  expect(printed()).toContain(
-    `are kept:\n  ${HANDOUT}\n  labs/lab7-own/\n  ${SOLUTION}\nThe released text of some`,
-  );
-  expect(read(course, SOLUTION)).toContain('<<<<<<< course\n// Ours.\n=======\n>>>>>>> tool');
-  expect(read(course, HANDOUT)).toBe(read(theirs, HANDOUT));
-  expect(read(course, MANIFEST)).toBe(read(ours, MANIFEST));
-  expect(existsSync(join(course, 'labs/lab6-raft'))).toBe(false);
-  expect(Object.keys(unzipSync(readFileSync(join(course, 'vendor/before-update-1.zip'))))).toContain(TARBALL);
+  expect(await update(course, staff)).toBe(1);
+  expect(printed().match(/(?<=conflict: ).*/g)).toEqual([HIDDEN, dropped]);
+  expect(printed()).toContain('each difference in them is a conflict');
+  expect(read(course, HIDDEN)).toBe('<<<<<<< course\nfirst\n=======\nsecond\n>>>>>>> tool\n');
+  expect(read(course, HANDOUT)).toBe(`${read(staff, HANDOUT)}Office hours.\n`);
+  expect(listFiles(course).filter((path) => path.includes('lab6-raft'))).toEqual([]);
+  const saved = unzipSync(readFileSync(join(course, 'solutions-private/before-update-1.zip')));
+  expect(Object.keys(saved)).toContain(TARBALL);
 
-  rmSync(join(course, 'vendor/origin.json'));
-  await expect(update(course, ours)).rejects.toThrow(/origin\.json is missing/);
+  rmSync(join(course, ORIGIN));
+  await expect(update(course, staff)).rejects.toThrow(/origin\.json is missing/);
 });
 
-it.each(['our clone', 'a copy without history', 'the fork, reset to our files'])(
-  "never loses text that we didn't release, in an update from %s",
+it.each(['our clone', 'our clone, which has fetched the fork'])(
+  'never loses the edits of a fork or a course, in an update from %s',
   async (source) => {
     const file = fc.record({
       folder: fc.constantFrom(`labs/${LAB}`, `skeletons/${LAB}`, `solutions-private/${LAB}`),
@@ -361,7 +405,7 @@ it.each(['our clone', 'a copy without history', 'the fork, reset to our files'])
     });
     const [ours, fork] = checkouts();
     for (const { isReleased, path, text } of files) if (isReleased) writeInto(ours, { [path]: text });
-    release(ours);
+    commit(ours);
     git(fork, ['pull', '-q']);
     const editIn = (folder, who) => {
       for (const { editor, path, text, own } of files)
@@ -372,13 +416,13 @@ it.each(['our clone', 'a copy without history', 'the fork, reset to our files'])
     editIn(fork, 'uncommitted');
     const course = await courseOf(fork);
     editIn(course, 'course');
-    const staff = source.startsWith('the fork') ? fork : ours;
+    const staff = ours;
+    if (source.includes('fetched')) git(ours, ['fetch', '-q', fork]);
     for (const { path, place, next } of files) {
       rmSync(join(staff, path), { force: true });
       if (next !== '') writeInto(staff, { [place]: next });
     }
     commit(staff);
-    if (source.startsWith('a copy')) rmSync(join(staff, '.git'), { recursive: true });
 
     await update(course, staff);
     for (const { editor, path, place, next, own } of files) {
@@ -391,27 +435,6 @@ it.each(['our clone', 'a copy without history', 'the fork, reset to our files'])
     }
   },
 );
-
-it('knows the files of each release with `init`, and the private ones only with a staff checkout', () => {
-  for (const version of [
-    '0.1.0',
-    '4.0.0',
-    '5.0.0',
-    '6.0.0',
-    '7.0.0',
-    '8.0.0',
-    '9.0.0',
-    '10.0.0',
-    TOOL.version,
-  ]) {
-    const has = (staff) =>
-      [HANDOUT, SOLUTION].map((path) => releasedIds(version, staff, new Map(), new Map()).has(path));
-    expect([has(undefined), has(toolRoot())], version).toEqual([
-      [true, false],
-      [true, true],
-    ]);
-  }
-});
 
 it("doesn't bring back a lab whose number the course has given to one of its own", async () => {
   const staff = cloneOf(released);
@@ -429,7 +452,7 @@ it('follows a file that we moved and rewrote, and keeps the bytes of those that 
     (name) => `labs/${LAB}/checks/${name}`,
   );
   writeInto(staff, { [before]: 'a\nb\nc\n' });
-  release(staff);
+  commit(staff);
   const course = await courseOf(staff);
   edit(course, before, 'a', 'edited');
   writeFileSync(join(course, own), "import './old.ts'; // blå", 'latin1');

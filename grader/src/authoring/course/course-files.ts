@@ -1,3 +1,4 @@
+/** Lists the files that the tool gives a course, and reads a course's own files in the same form. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { toolRoot } from 'harness/runtime';
@@ -38,7 +39,18 @@ const COPIED = [
 const NOT_MERGED = ['labs/course.json', 'package.json'];
 const GENERATED = /^(node_modules|\.git|\.lab|\.DS_Store)$|\.log$/;
 /** They test the tool, and import its sources. */
-const TOOL_TESTS = /^solutions-private\/[^/]+\/test\//;
+export const TOOL_TESTS: RegExp = /^solutions-private\/[^/]+\/test\//;
+/** The copies that `init` and `update` keep of private files. */
+const PRIVATE_COPY = /^solutions-private\/(received|unfinished-update|before-update-\d+)\.zip$/;
+
+export function isPrivate(path: string): boolean {
+  return path.startsWith(`${PRIVATE}/`);
+}
+
+/** Where a course keeps a copy of these files. Private text never leaves its folder. */
+export function folderForCopyOf(paths: readonly string[]): string {
+  return paths.some(isPrivate) ? PRIVATE : 'vendor';
+}
 
 /** The files of a new course, except the tarball and the lock file. Throws `UsageError` if `staff` has no private part. */
 export function courseFiles(staff: string | undefined, policy?: PolicyName, tool = toolRoot()): CourseFiles {
@@ -115,7 +127,7 @@ export function readTree(root: string, paths: readonly string[]): Tree {
 export function treeOf(files: readonly (readonly [string, Buffer | string])[]): Tree {
   return new Map(
     files
-      .filter(([path]) => !NOT_MERGED.includes(path))
+      .filter(([path]) => !NOT_MERGED.includes(path) && !PRIVATE_COPY.test(path))
       .map(([path, content]) => {
         const bytes = Buffer.from(content);
         return [

@@ -1,3 +1,4 @@
+/** Writes a new course for `init`. */
 import { existsSync, lstatSync, realpathSync, statSync } from 'node:fs';
 import { dirname, resolve, sep } from 'node:path';
 import { toolRoot } from 'harness/runtime';
@@ -10,8 +11,9 @@ import { type CourseFiles, courseFiles, sourceOfLabs, TARBALL } from './course-f
 import { courseLock, LOCK_FILE } from './course-packages.ts';
 import { packTool } from './pack-tool.ts';
 import type { PolicyName } from './policies.ts';
+import { recordOf } from './received.ts';
 import { formatSkipped, SKIPPED } from './skipped-labs.ts';
-import { ORIGIN, originText } from './update-base.ts';
+import { currentCommit } from './source-clone.ts';
 
 /** Creates a course in a new or empty folder. If that fails, nothing remains of it. Finishes one that was interrupted. */
 export async function createCourse(
@@ -23,10 +25,11 @@ export async function createCourse(
   if (finishFolder(folder)) return;
   checkTarget(folder);
   const files = courseFiles(staff, policy);
+  for (const [path, content] of recordOf(files, currentCommit(staff))) files.set(path, content);
   const skipped = displacedLabs(sourceOfLabs(staff));
   if (skipped.length > 0) files.set(SKIPPED, formatSkipped(skipped));
   const tarball = await pack();
-  files.set(ORIGIN, originText(staff)).set(TARBALL, tarball).set(COURSE_ID_FILE, newCourseIdText());
+  files.set(TARBALL, tarball).set(COURSE_ID_FILE, newCourseIdText());
   files.set(LOCK_FILE, courseLock(String(files.get('package.json')), tarball));
   // Packing takes seconds.
   checkTarget(folder);

@@ -1,161 +1,145 @@
 /**
- * What an update merges from: our files as we released them. An edit of the course's staff in it would be reverted, so a file counts
- * only if it has the id in our list, or if the update doesn't change it.
+ * Finds the base of an update: the files as the course received them. They are in the course's record, or else in the commit and the
+ * tarball that it came from. The course's own files are never a source, and where there is no base, each difference is a conflict.
  */
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { execaSync } from 'execa';
-import { toolRoot } from 'harness/runtime';
-import * as z from 'zod';
-import { TOOL } from '../../course/tool.ts';
-import { formatJson, readJson } from '../../files/json.ts';
+import { extract } from 'tar/extract';
+import { sha256 } from '../../files/hash.ts';
+import { readJson } from '../../files/json.ts';
 import { withScratch } from '../../files/scratch.ts';
-import { git, ifInGit, line } from '../../git.ts';
+import { git, ifInGit } from '../../git.ts';
 import { UsageError } from '../../usage-error.ts';
-import { type CourseFiles, courseFiles, readTree, TEMPLATE, tarballOf, treeOf } from './course-files.ts';
+import {
+  type CourseFiles,
+  courseFiles,
+  isPrivate,
+  readTree,
+  TEMPLATE,
+  TOOL_TESTS,
+  tarballOf,
+  treeOf,
+} from './course-files.ts';
 import { namedTool } from './installed-tool.ts';
-import { blobId, releasedIds } from './released.ts';
+import type { Tree } from './merge-trees.ts';
+import { COPIES, damaged, ORIGIN, Origin, readZip } from './received.ts';
+import { cloneOf, commitIn, commonCommit, historyOf } from './source-clone.ts';
 
-export const ORIGIN = 'vendor/origin.json';
-/** Version 4 stored the base itself, with the edits of the staff's checkout. */
+/** Version 4 kept one copy of all files. */
 export const OLD_BASE = 'vendor/base.zip';
-const SCHEMA = 'lab-origin/5';
 const RESTORE = 'Restore it from git or a backup.';
+const LAB_FILE = /^(labs\/|skeletons\/|solutions-private\/lab)/;
 
-const Origin = z.object({
-  schema: z.literal(SCHEMA),
-  version: z.string().regex(/^\d+\.\d+\.\d+$/),
-  /** The commit that the files came from, if any. Version 5 also listed its ancestors. */
-  commits: z.array(z.string().regex(/^[0-9a-f]{12,}$/)),
-});
-type Origin = z.infer<typeof Origin>;
-
-/** The contents of `ORIGIN` for a course that gets its files now. */
-export function originText(staff: string | undefined): string {
-  const commits = historyOf(staff).commits.slice(0, 1);
-  return formatJson({ schema: SCHEMA, version: TOOL.version, commits } satisfies Origin);
-}
+type Source = Omit<Origin, 'schema'>;
 
 export interface Base {
   readonly files: CourseFiles;
-  /** Files of the course that are neither as we released them, nor as in the new version. */
-  readonly unreleased: readonly string[];
-  /** Files whose released text is nowhere to be found. Their base is empty, so each difference is a conflict. */
-  readonly unavailable: readonly string[];
-  /** Whether the course came with files that no release lists and that differ now. They may be ours, from after the last release. */
-  readonly hasUnlistedOrigin: boolean;
+  /** Files of the course that are neither as in the base, nor as in the new version. */
+  readonly edited: readonly string[];
+  /** Files of the course whose base is unknown. */
+  readonly unknown: readonly string[];
 }
 
 /** The base from which the course `root` gets the files `next`. Throws `UsageError`. */
 export function baseOf(root: string, staff: string | undefined, next: CourseFiles): Base {
   const origin = originOf(root);
-  const [before, after] = [treeOf([...receivedFiles(root, staff, origin)]), treeOf([...next])];
-  const ids = releasedIds(origin.version, staff, before, readTree(root, [...next.keys()]));
-  const own = readTree(root, [...ids.keys(), ...next.keys()]);
-  const contents = new Map([...before, ...after, ...own].map(([, content]) => [blobId(content), content]));
-  for (const folder of [root, staff ?? [], toolRoot()].flat()) {
-    const wanted = [...ids.values()].filter((id) => !contents.has(id));
-    for (const content of readBlobs(folder, wanted)) contents.set(blobId(content), content);
-  }
-  const unchanged = new Map([...before].filter(([path, content]) => after.get(path)?.equals(content)));
-  const changed = [...ids].filter(([path]) => !unchanged.has(path));
-  return {
-    files: new Map([
-      ...unchanged,
-      ...changed.map(([path, id]) => [path, contents.get(id) ?? Buffer.alloc(0)] as const),
-    ]),
-    unreleased: [...own]
-      .filter(([path, content]) => ids.get(path) !== blobId(content) && !after.get(path)?.equals(content))
-      .map(([path]) => path),
-    unavailable: changed.filter(([, id]) => !contents.has(id)).map(([path]) => path),
-    hasUnlistedOrigin:
-      origin.version === TOOL.version &&
-      [...before].some(([path, content]) => !unchanged.has(path) && ids.get(path) !== blobId(content)),
+  const clone = cloneOf(staff);
+  const [recorded] = origin.commits;
+  const commit = clone && recorded && commitIn(clone, recorded);
+  const filesAt = (id: string | undefined): Tree =>
+    clone === undefined || id === undefined
+      ? new Map()
+      : unpack(git(clone, ['archive', '--prefix=package/', id]), `commit ${id}`, staff !== undefined);
+  const received = receivedFiles(root, origin, staff !== undefined, () => filesAt(commit));
+  const after = treeOf([...next]);
+  const own = readTree(root, [...received.keys(), ...after.keys()]);
+
+  // The course may have come with edits that this clone never had, as from a fork. With those in the base, the merge would undo them.
+  const history = clone === undefined ? undefined : historyOf(clone);
+  const common = clone && commit && commonCommit(clone, commit);
+  const isOtherBranch = recorded !== undefined && (commit === undefined || common !== commit);
+  const isEdit = (path: string, content: Buffer): boolean => {
+    const text = after.get(path);
+    if (history === undefined || history.hasText(content) || text?.equals(content)) return false;
+    // The history says nothing about a file that isn't committed in the clone, or that `init` rewrites.
+    return isOtherBranch || text === undefined || history.hasText(text);
   };
+  const edits = new Set([...received].filter(([path, text]) => isEdit(path, text)).map(([path]) => path));
+  const beforeEdits = edits.size === 0 ? [] : [...filesAt(common)].filter(([path]) => edits.has(path));
+
+  const knownParts = new Set([...received.keys()].map(isPrivate));
+  const unknown = [...own.keys()].filter(
+    (path) => !knownParts.has(isPrivate(path)) || (edits.has(path) && common === undefined),
+  );
+  // Without a base, a file that we have deleted would stay as the course's own. An empty one makes it a conflict.
+  const dropped = unknown.filter(
+    (path) => !after.has(path) && history?.paths.has(path) && LAB_FILE.test(path) && !TOOL_TESTS.test(path),
+  );
+  const files = new Map([
+    ...[...received].filter(([path]) => !edits.has(path)),
+    ...beforeEdits,
+    ...dropped.map((path) => [path, Buffer.alloc(0)] as const),
+  ]);
+  const edited = [...own]
+    .filter(([path, content]) => ![files, after].some((tree) => tree.get(path)?.equals(content)))
+    .map(([path]) => path);
+  return { files, edited, unknown };
 }
 
-/** What the course last got, as far as its tarball and its commit show. */
-function receivedFiles(
-  root: string,
-  staff: string | undefined,
-  { version, commits }: Omit<Origin, 'schema'>,
-): CourseFiles {
+/** The public files, and the private ones, each from the first source that has them. */
+function receivedFiles(root: string, origin: Source, hasStaff: boolean, committed: () => Tree): Tree {
+  const isWanted = (path: string): boolean => hasStaff || !isPrivate(path);
+  if (existsSync(join(root, OLD_BASE)))
+    return treeOf([...readZip(join(root, OLD_BASE))].filter(([path]) => isWanted(path)));
+  const copies = COPIES.filter(isWanted);
+  const missing = copies.filter((copy) => !(copy in origin.copies && existsSync(join(root, copy))));
+  const kept = copies
+    .filter((copy) => !missing.includes(copy))
+    .flatMap((copy) => {
+      const file = join(root, copy);
+      if (sha256(readFileSync(file)) !== origin.copies[copy]) throw damaged(file);
+      return [...readZip(file)];
+    });
+  if (missing.length === 0) return new Map(kept);
+  const missingParts = new Set(missing.map(isPrivate));
+  const rebuilt = [...(missingParts.has(false) ? packedFiles(root, origin.version) : []), ...committed()];
+  return new Map([...rebuilt.filter(([path]) => missingParts.has(isPrivate(path))), ...kept]);
+}
+
+function packedFiles(root: string, version: string): Tree {
   const tarball = tarballOf(version);
   const path = join(root, tarball);
   const packed = existsSync(path) ? readFileSync(path) : ifInGit(root, 'show', `HEAD:./${tarball}`);
-  const history = historyOf(staff);
-  const [commit = ''] = commits;
-  const committed = history.commits.includes(commit)
-    ? unpack(
-        git(history.folder, ['archive', '--format=tgz', '--prefix=package/', commit]),
-        staff !== undefined,
-      )
-    : [];
-  return new Map([...(packed === undefined ? [] : unpack(packed, false)), ...committed]);
-}
-
-/** The contents with these ids that the repository of `folder` has. */
-function readBlobs(folder: string, ids: readonly string[]): Buffer[] {
-  if (ids.length === 0 || ifInGit(folder, 'rev-parse', '--git-dir') === undefined) return [];
-  const output = git(folder, ['cat-file', '--batch=%(objectsize)'], { input: `${ids.join('\n')}\n` });
-  const blobs: Buffer[] = [];
-  for (let at = 0; at < output.length; ) {
-    const start = output.indexOf('\n', at) + 1;
-    const size = Number(output.toString('latin1', at, start));
-    if (!Number.isNaN(size)) blobs.push(output.subarray(start, start + size));
-    at = Number.isNaN(size) ? start : start + size + 1;
-  }
-  return blobs;
+  return packed === undefined ? new Map() : unpack(packed, path, false);
 }
 
 /** The files of earlier versions come first: after `git restore`, they are back, and a new `ORIGIN` is still there. */
-function originOf(root: string): Omit<Origin, 'schema'> {
-  if (existsSync(join(root, OLD_BASE))) return { commits: [], version: '4.0.0' };
+function originOf(root: string): Source {
+  if (existsSync(join(root, OLD_BASE))) return { version: '4.0.0', commits: [], copies: {} };
   const hasOrigin = existsSync(join(root, ORIGIN));
   if (existsSync(join(root, tarballOf('0.1.0'))) || (!hasOrigin && namedTool(root)?.version === '0.1.0'))
-    return { commits: [], version: '0.1.0' };
+    return { version: '0.1.0', commits: [], copies: {} };
   if (!hasOrigin)
     throw new UsageError(`Nothing was written, because ${join(root, ORIGIN)} is missing. ${RESTORE}`);
   return readJson(join(root, ORIGIN), Origin, { advice: RESTORE });
 }
 
-/** The commits of the staff's checkout, or else of the tool's, newest first. */
-function historyOf(staff: string | undefined): {
-  readonly folder: string;
-  readonly commits: readonly string[];
-} {
-  for (const folder of [staff ?? [], toolRoot()].flat()) {
-    // An installed tool lies in the repository of a course, and a staff folder may have only solutions.
-    const log = ['.git', 'grader'].every((name) => existsSync(join(folder, name)))
-      ? ifInGit(folder, 'rev-list', '--topo-order', 'HEAD')
-      : undefined;
-    if (log !== undefined)
-      return {
-        folder,
-        commits: line(log)
-          .split('\n')
-          .map((id) => id.slice(0, 12)),
-      };
-  }
-  return { folder: '', commits: [] };
-}
-
 /** The files of a course that the tool in this archive would create. */
-function unpack(archive: Buffer, hasSolutions: boolean): CourseFiles {
+function unpack(archive: Buffer, name: string, hasSolutions: boolean): Tree {
   return withScratch('base', (scratch) => {
-    const tool = join(scratch, 'package');
-    mkdirSync(tool);
-    const { failed, stderr, shortMessage } = execaSync('tar', ['-xzf', '-'], {
-      cwd: scratch,
-      input: archive,
-      reject: false,
-    });
-    if (failed)
+    const file = join(scratch, 'archive');
+    writeFileSync(file, archive);
+    try {
+      extract({ file, cwd: scratch, sync: true, strict: true, preserveOwner: false });
+    } catch (error) {
       throw new UsageError(
-        `Nothing was written, because the course's earlier tool can't be unpacked: ${stderr || shortMessage}`,
+        `Nothing was written, because ${name} can't be unpacked: ${(error as Error).message}. ${RESTORE}`,
       );
-    // The first tool with `init` had another layout. The course's own files then identify its commit.
+    }
+    const tool = join(scratch, 'package');
+    // The first tool with `init` had another layout.
     if (!existsSync(join(tool, TEMPLATE))) return new Map();
-    return courseFiles(hasSolutions ? tool : undefined, undefined, tool);
+    const staff = hasSolutions && existsSync(join(tool, 'solutions-private')) ? tool : undefined;
+    return treeOf([...courseFiles(staff, undefined, tool)]);
   });
 }

@@ -1,19 +1,17 @@
 /**
  * Merges the tool's changes to labs, solutions and workflows into a course.
  *
- * `course-files.ts` says what a course gets today. `update-base.ts` rebuilds what it last got from us, with the lists of
- * `released.ts`. `merge-trees.ts` lets git merge both with the course's own files, and this file plans and writes the result.
+ * `course-files.ts` says what a course gets today, and `update-base.ts` what it got last time. `merge-trees.ts` lets git merge both
+ * with the course's own files. This file plans the result, and `pending-update.ts` writes it.
  */
 
-import { existsSync, readdirSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { zipSync } from 'fflate';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { discoverLabs, isInLabs, numberOfFolder } from '../../course/lab-folders.ts';
 import { OPTIONAL_LABS } from '../../course/optional-labs.ts';
 import { byLabNumber } from '../../course/policy/lab-id.ts';
 import { formatPaths, notCommitted } from '../../files/outputs.ts';
 import { replaceFiles } from '../../files/staging.ts';
-import { writeFile } from '../../files/write.ts';
 import { ifInGit } from '../../git.ts';
 import { COURSE_ID_FILE, newCourseIdText } from '../../term/gradebook/folder/course-id.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -21,6 +19,7 @@ import type { Packages } from '../lock-file.ts';
 import { placeContainerFiles } from './container-files.ts';
 import {
   type CourseFiles,
+  folderForCopyOf,
   isTarballOfTool,
   PRIVATE_README,
   readTree,
@@ -30,8 +29,10 @@ import {
 import { LOCK_FILE } from './course-packages.ts';
 import { hasConflict, mergeTrees, type Tree } from './merge-trees.ts';
 import { withMovedImports } from './moved-imports.ts';
+import { writeUpdate } from './pending-update.ts';
+import { COPIES, zipOf } from './received.ts';
 import { formatSkipped, readSkipped, SKIPPED } from './skipped-labs.ts';
-import { OLD_BASE, ORIGIN } from './update-base.ts';
+import { OLD_BASE } from './update-base.ts';
 
 export interface FileUpdate {
   readonly path: string;
@@ -45,9 +46,9 @@ export interface FileUpdate {
 const LAB_FOLDER = /^(labs|skeletons|solutions-private)\/(lab\d+)-[^/]+/;
 
 /** What must change in the course `root`. Throws `UsageError` if an earlier update has left conflicts. */
-export function planUpdate(root: string, released: CourseFiles, current: CourseFiles): FileUpdate[] {
-  const skipped = labsToSkip(root, released, current);
-  const base = placeContainerFiles(root, withoutLabs(released, [...skipped, ...readSkipped(root)]));
+export function planUpdate(root: string, received: CourseFiles, current: CourseFiles): FileUpdate[] {
+  const skipped = labsToSkip(root, received, current);
+  const base = placeContainerFiles(root, withoutLabs(received, [...skipped, ...readSkipped(root)]));
   const next = placeContainerFiles(root, withoutLabs(current, skipped));
   const own = readTree(root, [...base.keys(), ...next.keys()]);
   const open = [...own].filter(([, content]) => hasConflict(content)).map(([path]) => path);
@@ -57,8 +58,11 @@ export function planUpdate(root: string, released: CourseFiles, current: CourseF
   // A course without our solutions gets them. Otherwise, a lab that it has deleted stays deleted.
   const isSolution = (path: string): boolean => path.startsWith('solutions-private/lab');
   const hasSolutions = [...base.keys()].some((path) => isSolution(path) && !isMissing(path));
+  const knownParts = new Set([...base.keys()].map(partOfLab));
   const isWanted = (path: string): boolean =>
-    !isMissing(path) || (isSolution(path) && !hasSolutions && !isMissing(path.replace(/^[^/]+/, 'labs')));
+    isSolution(path) && (!knownParts.has(partOfLab(path)) || !hasSolutions)
+      ? !isMissing(path.replace(/^[^/]+/, 'labs'))
+      : !isMissing(path);
   const given = treeOf([...next].filter(([path]) => isWanted(path)));
   const isNew = (path: string): boolean => path === PRIVATE_README && !hasSolutions && !own.has(path);
   const merged = mergeTrees(
@@ -82,8 +86,8 @@ export function planUpdate(root: string, released: CourseFiles, current: CourseF
 }
 
 /** Our optional labs whose number the course uses for a lab that it didn't get from us. */
-export function labsToSkip(root: string, released: CourseFiles, current: CourseFiles): string[] {
-  const base = withoutLabs(released, readSkipped(root));
+export function labsToSkip(root: string, received: CourseFiles, current: CourseFiles): string[] {
+  const base = withoutLabs(received, readSkipped(root));
   const own = readTree(root, ['labs']);
   return OPTIONAL_LABS.filter((ours) => {
     const number = numberOfFolder(ours);
@@ -92,7 +96,7 @@ export function labsToSkip(root: string, released: CourseFiles, current: CourseF
     const isReceived = ['lab.ts', 'README.md'].some((name) => base.has(`labs/${ours}/${name}`));
     // A course that still has our lab, renamed or beside its own, gets its updates.
     if (used !== ours) return !isReceived || deletedParts(base, own).has(`labs/lab${number}`);
-    // An interrupted update has left only files that are equal to ours.
+    // A lab whose files are all equal to ours is ours.
     const given = treeOf([...current].filter(([path]) => isInLabs(path, [ours])));
     return !isReceived && [...own].some(([path, content]) => given.get(path)?.equals(content) === false);
   });
@@ -148,11 +152,13 @@ export function uncommitted(root: string, updates: readonly FileUpdate[]): strin
 
 /** Saves the files that these updates touch. Returns the path of the archive. */
 export function backUp(root: string, updates: readonly FileUpdate[]): string {
-  const files = touchedBy(root, updates).map((path) => [path, readFileSync(join(root, path))]);
+  const paths = touchedBy(root, updates);
+  const zip = zipOf(paths.map((path) => [path, readFileSync(join(root, path))]));
   let count = 1;
-  const path = (): string => `vendor/before-update-${count}.zip`;
-  while (existsSync(join(root, path()))) count++;
-  writeFile(join(root, path()), zipSync(Object.fromEntries(files)));
+  const path = (): string => `${folderForCopyOf(paths)}/before-update-${count}.zip`;
+  // An update that was interrupted may have saved the same files.
+  while (existsSync(join(root, path())) && !readFileSync(join(root, path())).equals(zip)) count++;
+  replaceFiles(root, [[path(), zip]], 'private');
   return path();
 }
 
@@ -176,33 +182,30 @@ export function affectedLabs(root: string, updates: readonly FileUpdate[]): stri
 interface Given {
   readonly packages: Packages;
   readonly tarball: Buffer;
-  readonly origin: string;
+  /** The new base. */
+  readonly record: CourseFiles;
   readonly skipped: readonly string[];
 }
 
-/** Deletes files only when all others are written, and advances the base last. So an update that is interrupted can be repeated. */
 export function applyUpdate(
   root: string,
   updates: readonly FileUpdate[],
-  { packages, tarball, origin, skipped }: Given,
+  { packages, tarball, record, skipped }: Given,
 ): void {
-  const files = updates.flatMap(({ path, content }) =>
-    content === undefined ? [] : [[path, content] as const],
+  const written: CourseFiles = new Map(record);
+  for (const { path, content } of updates) if (content !== undefined) written.set(path, content);
+  if (skipped.length > 0) written.set(SKIPPED, formatSkipped(skipped));
+  if (!existsSync(join(root, COURSE_ID_FILE))) written.set(COURSE_ID_FILE, newCourseIdText());
+  written.set(TARBALL, tarball).set(LOCK_FILE, packages.lock).set('package.json', packages.manifest);
+  const deleted = updates.flatMap(({ path, how, from }) => (how === 'deleted' ? path : (from ?? [])));
+  const outdated = [SKIPPED, OLD_BASE, ...COPIES, ...tarballsIn(root)].filter((path) =>
+    existsSync(join(root, path)),
   );
-  replaceFiles(root, files, 'ordinary');
-  for (const { path, how, from } of updates) {
-    const gone = how === 'deleted' ? path : from;
-    if (gone !== undefined) remove(root, gone);
-  }
-  writeFile(join(root, TARBALL), tarball);
-  writeFile(join(root, LOCK_FILE), packages.lock);
-  writeFile(join(root, 'package.json'), packages.manifest);
-  if (skipped.length > 0) writeFile(join(root, SKIPPED), formatSkipped(skipped));
-  else rmSync(join(root, SKIPPED), { force: true });
-  if (!existsSync(join(root, COURSE_ID_FILE))) writeFile(join(root, COURSE_ID_FILE), newCourseIdText());
-  writeFile(join(root, ORIGIN), origin);
-  for (const path of [OLD_BASE, ...tarballsIn(root)])
-    if (path !== TARBALL) rmSync(join(root, path), { force: true });
+  writeUpdate(root, written, [...deleted, ...outdated], conflictsOf(updates));
+}
+
+export function conflictsOf(updates: readonly FileUpdate[]): string[] {
+  return updates.filter(({ how }) => how === 'conflict').map(({ path }) => path);
 }
 
 /** The course's copies of the tool, which an update replaces. */
@@ -211,15 +214,4 @@ export function tarballsIn(root: string): string[] {
   return (existsSync(vendor) ? readdirSync(vendor) : [])
     .map((name) => `vendor/${name}`)
     .filter(isTarballOfTool);
-}
-
-/** Also removes the folders that become empty: that of a variant would still count as one. */
-function remove(root: string, path: string): void {
-  rmSync(join(root, path));
-  for (
-    let folder = dirname(path);
-    folder !== '.' && readdirSync(join(root, folder)).length === 0;
-    folder = dirname(folder)
-  )
-    rmdirSync(join(root, folder));
 }

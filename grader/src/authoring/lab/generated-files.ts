@@ -2,12 +2,11 @@
 import { existsSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { toolRoot } from 'harness/runtime';
-import { listFiles } from '../../files/list.ts';
 import { type Destination, notCommitted, requireReplaceable } from '../../files/outputs.ts';
 import { replaceFiles } from '../../files/staging.ts';
 import { Written } from '../../files/written.ts';
 import { unlessInvalid } from '../../usage-error.ts';
-import { blobId, readSnapshots, type Snapshot } from '../course/released.ts';
+import { readCopies } from '../course/received.ts';
 import { templateFiles } from './lab-template.ts';
 import { parseName } from './new-lab.ts';
 import type { Outdated } from './skeletons.ts';
@@ -48,31 +47,16 @@ export function requireUnedited(root: string, paths: readonly string[]): void {
     .map((path) => path.replaceAll(sep, '/'))
     .filter((path) => existsSync(join(root, path)));
   const open = notCommitted(root, existing);
-  const released = open.length === 0 ? [] : releasedSnapshots(root);
+  const received = open.length === 0 ? undefined : readCopies(root);
   const isReceived = (path: string): boolean => {
     const content = readFileSync(join(root, path));
-    const id = blobId(content);
     return (
-      released.some((snapshot) => snapshot.get(path) === id) ||
-      isInTool(root, path, content) ||
-      isFromTemplate(path, content)
+      received?.get(path)?.equals(content) || isInTool(root, path, content) || isFromTemplate(path, content)
     );
   };
   requireReplaceable(
     to,
     open.filter((path) => !isReceived(path)).map((path) => ({ path })),
-  );
-}
-
-function releasedSnapshots(root: string): Snapshot[] {
-  const folders = [
-    join(toolRoot(), 'grader/course-template/released'),
-    ...new Set([root, toolRoot()].map((one) => join(one, 'solutions-private/releases'))),
-  ];
-  return folders.flatMap((folder) =>
-    listFiles(folder)
-      .filter((name) => /^(files-)?[\d.]+\.json$/.test(name))
-      .flatMap((name) => readSnapshots(join(folder, name))),
   );
 }
 

@@ -5,30 +5,29 @@ import { originalsPath, toolRoot } from 'harness/runtime';
 import * as z from 'zod';
 import { numberOfFolder } from '../../course/lab-folders.ts';
 import { quote } from '../../course/shell-text.ts';
+import { sha256 } from '../../files/hash.ts';
 import { readJson, writeJson } from '../../files/json.ts';
-import { listFiles } from '../../files/list.ts';
 import { realPath } from '../../files/real-path.ts';
 import { Written } from '../../files/written.ts';
 import { plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { readAll, treeOf } from '../course/course-files.ts';
-import { blobId, readSnapshots } from '../course/released.ts';
+import { readCopies } from '../course/received.ts';
 import { isFromTemplate } from './generated-files.ts';
 import { HANDWRITTEN, skeletonOf } from './skeletons.ts';
 
 type Files = readonly (readonly [path: string, content: Buffer])[];
 
-/** The ids of a package's starter code. A package has no solutions to compare with. */
+/** The hashes of a package's starter code. A package has no solutions to compare with. */
 const PACKED = 'dist/starter-code.json';
-const RELEASED = 'grader/course-template/released';
 
 /** Throws `UsageError` if one of these files of the course or tool `root` is in `skeletons/`, and isn't starter code. */
 export function requireStarterCode(root: string, files: Files): void {
-  const received = receivedIds();
+  const received = receivedHashes(root);
   const written = Written.ofCourse(root);
   const isStarterCode = (path: string, content: Buffer): boolean =>
     content.length === 0 ||
-    received.has(blobId(content)) ||
+    received.has(sha256(content)) ||
     written.has(join(root, path), content) ||
     isFromTemplate(path, content) ||
     [root, toolRoot()].some((source) => isGenerated(source, path, content));
@@ -46,21 +45,23 @@ export function requireOnlyStarterCode(...roots: readonly string[]): void {
 /** Prepares the tool's checkout for `npm pack`. Throws `UsageError` if the package would contain someone's work. */
 export function recordPackedStarterCode(): void {
   requireOnlyStarterCode(toolRoot());
-  writeJson(join(toolRoot(), PACKED), [...treeOf(skeletonsOf(toolRoot())).values()].map(blobId).sort());
+  writeJson(
+    join(toolRoot(), PACKED),
+    [...treeOf(skeletonsOf(toolRoot())).values()].map((content) => sha256(content)).sort(),
+  );
 }
 
 function skeletonsOf(root: string): Files {
   return existsSync(join(root, 'skeletons')) ? readAll(root, 'skeletons') : [];
 }
 
-/** The starter code of this package and of all releases. Paths don't count, because a course may rename a lab. */
-function receivedIds(): ReadonlySet<string> {
+/** The starter code of this package, and that which the course received. Paths don't count, because a course may rename a lab. */
+function receivedHashes(root: string): ReadonlySet<string> {
   const packed = join(toolRoot(), PACKED);
-  const ids = new Set(existsSync(packed) ? readJson(packed, z.array(z.string())) : []);
-  for (const name of listFiles(join(toolRoot(), RELEASED)))
-    for (const snapshot of readSnapshots(join(toolRoot(), RELEASED, name)))
-      for (const [path, id] of snapshot) if (path.startsWith('skeletons/')) ids.add(id);
-  return ids;
+  return new Set([
+    ...(existsSync(packed) ? readJson(packed, z.array(z.string())) : []),
+    ...[...readCopies(root)].flatMap(([path, text]) => (path.startsWith('skeletons/') ? sha256(text) : [])),
+  ]);
 }
 
 /** Reads no manifest, because only the labs of the current course can be built. */

@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { toolRoot } from 'harness/runtime';
 import { expect, it } from 'vitest';
-import { blobId } from '../../../src/authoring/course/released.ts';
+import { recordOf } from '../../../src/authoring/course/received.ts';
 import { renewFiles } from '../../../src/authoring/lab/generated-files.ts';
 import { templateFiles } from '../../../src/authoring/lab/lab-template.ts';
 import { parseName } from '../../../src/authoring/lab/new-lab.ts';
@@ -24,10 +24,10 @@ function courseWith(files) {
 it.each([
   ['init', SHIPPED, readFileSync(join(toolRoot(), SHIPPED), 'utf8')],
   ['new-lab', OWN, templateFiles(parseName('lab12-echo')).get(OWN)],
-  ['a release', OWN, 'released'],
+  ['an earlier version', OWN, 'received'],
 ])('renews starter code from %s again and again without git, until someone edits it', (_, path, text) => {
-  const list = JSON.stringify([{ [OWN]: blobId(Buffer.from('released')) }]);
-  const root = courseWith({ [path]: text, 'solutions-private/releases/files-1.0.0.json': list });
+  const record = recordOf(new Map([[OWN, 'received']]), undefined);
+  const root = courseWith({ [path]: text, ...Object.fromEntries(record) });
   for (const next of ['first', 'second']) renewFiles(root, [{ path, text: next }]);
   expect(readFileSync(join(root, path), 'utf8')).toBe('second');
   writeFileSync(join(root, path), `${text}// my work`);

@@ -1,15 +1,20 @@
+/** The command `update`: shows the plan, asks, and writes it. */
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { toolRoot } from 'harness/runtime';
-import { courseFiles } from '../../../authoring/course/course-files.ts';
+import { courseFiles, sourceOfLabs } from '../../../authoring/course/course-files.ts';
 import { LOCK_FILE, renewedPackages } from '../../../authoring/course/course-packages.ts';
 import { isNewerThanRunning, namedTool, requireNamedTool } from '../../../authoring/course/installed-tool.ts';
 import { packTool } from '../../../authoring/course/pack-tool.ts';
+import { finishUpdate } from '../../../authoring/course/pending-update.ts';
+import { recordOf } from '../../../authoring/course/received.ts';
+import { currentCommit } from '../../../authoring/course/source-clone.ts';
 import {
   affectedLabs,
   applyUpdate,
   backUp,
+  conflictsOf,
   type FileUpdate,
   labsToSkip,
   planUpdate,
@@ -18,7 +23,7 @@ import {
   uncommitted,
   withoutLabs,
 } from '../../../authoring/course/update.ts';
-import { baseOf, originText } from '../../../authoring/course/update-base.ts';
+import { baseOf } from '../../../authoring/course/update-base.ts';
 import { requireOnlyStarterCode } from '../../../authoring/lab/starter-code.ts';
 import { numberOfFolder } from '../../../course/lab-folders.ts';
 import { OPTIONAL_LABS } from '../../../course/optional-labs.ts';
@@ -34,11 +39,8 @@ interface UpdateOptions {
   readonly yes: boolean;
 }
 
-const WITHOUT_BASE = `The released text of some edited files is missing, so each difference in them is a conflict.
-For fewer conflicts, --staff must name a git clone of the tool with its whole history (git fetch --unshallow).`;
-
-const UNLISTED_ORIGIN = `The course came with changes that no release has, so they count as your edits.
-If they are ours, decline or undo this update, and wait for our next release. It knows all our commits, and updates those files too.`;
+const WITHOUT_BASE = `Some files have no known base, so each difference in them is a conflict.
+If the course came from a clone or a fork, name that one with --staff, with its whole history (git fetch --unshallow).`;
 
 /** `ds-labs update`: moves the course `root` to the running tool. The exit code is 1 if something is left to do by hand. */
 export async function updateCommand(
@@ -48,6 +50,12 @@ export async function updateCommand(
 ): Promise<number> {
   if (realpathSync(root) === realpathSync(toolRoot()))
     throw new UsageError('This course is a checkout of the tool. Update it with `git pull`.');
+  const finished = finishUpdate(root);
+  if (finished !== undefined) {
+    console.log(`Finished the interrupted update to version ${plainText(finished.version)}.`);
+    for (const path of finished.conflicts) console.log(plainText(`conflict: ${path}`));
+    return printNextSteps(finished.conflicts.length);
+  }
   // An update never goes back.
   if (isNewerThanRunning(namedTool(root)?.version ?? '')) requireNamedTool(root);
   const hasSolutions = hasOurSolutions(root);
@@ -68,7 +76,8 @@ export async function updateCommand(
     throw new UsageError(
       'Nothing was written, because git merges the files, and it is missing. Install it first.',
     );
-  requireOnlyStarterCode(toolRoot());
+  requireOnlyStarterCode(toolRoot(), sourceOfLabs(staff));
+  const record = recordOf(next, currentCommit(staff));
   const base = baseOf(root, staff, next);
   const updates = planUpdate(root, base.files, next);
   const isInGit = requireCommitted(root, updates);
@@ -76,14 +85,16 @@ export async function updateCommand(
   const skipped = labsToSkip(root, base.files, next);
   for (const folder of skipped)
     console.log(`skipped: our ${folder}, because the course has its own lab${numberOfFolder(folder)}`);
-  if (base.unreleased.length > 0) {
+  const withoutBase = updates
+    .flatMap(({ how, path, from }) => (how === 'conflict' ? (from ?? path) : []))
+    .filter((path) => base.unknown.includes(path));
+  const kept = base.edited.filter((path) => !withoutBase.includes(path));
+  if (kept.length > 0) {
     console.log("These files and edits aren't from our release, so they are kept:");
-    for (const line of describeKept(base.unreleased, [...withoutLabs(next, skipped).keys()]))
+    for (const line of describeKept(kept, [...withoutLabs(next, skipped).keys()]))
       console.log(`  ${plainText(line)}`);
   }
-  if (updates.some(({ how, path, from }) => how === 'conflict' && base.unavailable.includes(from ?? path)))
-    console.log(WITHOUT_BASE);
-  if (base.hasUnlistedOrigin) console.log(UNLISTED_ORIGIN);
+  if (withoutBase.length > 0) console.log(WITHOUT_BASE);
   for (const line of describeContainer(updates)) console.log(line);
   if (!hasSolutions && staff !== undefined)
     console.log('--staff adds our solutions, so keep the course private.');
@@ -108,8 +119,12 @@ export async function updateCommand(
     );
   else if (uncommitted(root, replaced)?.length)
     console.log(`The earlier tarball isn't committed, so it is saved in ${backUp(root, replaced)}.`);
-  applyUpdate(root, updates, { packages, tarball, origin: originText(staff), skipped });
-  const open = updates.filter(({ how }) => how === 'conflict').length;
+  applyUpdate(root, updates, { packages, tarball, record, skipped });
+  return printNextSteps(conflictsOf(updates).length);
+}
+
+/** Returns the exit code. */
+function printNextSteps(open: number): number {
   const todo = ` Settle the ${counted(open, 'conflict')} above: choose between <<<<<<< and >>>>>>>, or move the file out of the course. A picture has no markers: keep the one that you want.`;
   console.log(`Updated.${open === 0 ? '' : todo} Then run this, and commit the result:\n  npm install`);
   return open === 0 ? 0 : 1;
