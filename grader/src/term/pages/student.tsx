@@ -8,7 +8,7 @@ import { requiredExam } from '../../course/policy/grades/outlook.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { lateSentences } from '../../course/policy/late-wording.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
-import { counted, plainText } from '../../plain-text.ts';
+import { formatCount, plainText } from '../../plain-text.ts';
 import { lostPoints } from '../grade-report/lost-points.ts';
 import { Score } from '../grade-report/score.tsx';
 import { slipColumns } from '../grade-report/slip-columns.ts';
@@ -82,7 +82,7 @@ export function studentPage(view: View, entry: StudentEntry): Page {
           .filter(({ line, isOpen }) => !isOpen && isFailedByDays(course, line))
           .map(({ lab, line }) => (
             <p class="notice">
-              {labName(lab)} is not passed because of {counted(line.ledger.extra, extraDayName(course))}.
+              {labName(lab)} is not passed because of {formatCount(line.ledger.extra, extraDayName(course))}.
             </p>
           ))}
         {rules.length > 0 && (
@@ -177,7 +177,7 @@ function GradeCalculation({ view, grades }: { readonly view: View; readonly grad
           <PolicyLink view={view} path="slipDays.pointsPerExtraDay">
             {grade.slipCost.toFixed2()}
           </PolicyLink>{' '}
-          for <a href="#ledger">{counted(grade.extraDays, extraDayName(view.term.book.course))}</a>:{' '}
+          for <a href="#ledger">{formatCount(grade.extraDays, extraDayName(view.term.book.course))}</a>:{' '}
           <strong>{grade.grade.toFixed2()}</strong>
         </>
       ) : (

@@ -6,7 +6,7 @@ import { tooLateText } from '../../../../course/policy/grades/late-text.ts';
 import type { Submission } from '../../../../course/policy/submissions.ts';
 import { withWork } from '../../../../course/policy/what-if/edits.ts';
 import { isInWindow } from '../../../../course/policy/windows.ts';
-import { counted as countOf } from '../../../../plain-text.ts';
+import { formatCount as countOf } from '../../../../plain-text.ts';
 import type { Book } from '../../book/book.ts';
 import { pendingRows } from '../../book/pending.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
