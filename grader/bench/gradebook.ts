@@ -20,9 +20,9 @@ function commandTask(line: string): Task {
 
 const TASKS: Readonly<Record<string, Task>> = {
   // The first change upgrades the folder to the format of the checkout, so the other tasks don't include this.
-  'first change': commandTask('report release --lab 1 --by TA'),
+  'first change': commandTask('release --lab 1 --by TA'),
   slip: commandTask('slip --student student0 --at 2020-04-16T12:00'),
-  release: commandTask('report release --lab 5 --by TA'),
+  release: commandTask('release --lab 5 --by TA'),
   'served edit': (checkout, folder) => measureEdit(checkout, folder, 'submissions/lab5-group0.html'),
   report: commandTask('report'),
 };

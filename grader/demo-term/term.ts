@@ -55,12 +55,7 @@ export function createTerm(
 }
 
 /** `npm run demo -- term`. Returns the exit code. */
-export async function demoTerm(
-  ownCourse: Course,
-  out: string | undefined,
-  size: TermSize,
-  sandbox: 'bubblewrap' | 'none' = 'bubblewrap',
-): Promise<number> {
+export async function demoTerm(ownCourse: Course, out: string | undefined, size: TermSize): Promise<number> {
   const folder = outsideRepository(
     out ?? join(demoFolder(), `distributed-systems-labs-term-${process.getuid?.() ?? 0}`),
   );
@@ -72,12 +67,12 @@ export async function demoTerm(
     console.log(`Without submissions, because they are not in this repository: ${missing.join(', ')}.`);
   createTerm(folder, course, labs, size);
   // The results that a synthetic term keeps are no reason to ask about its checks.
-  await batch(course, { private: folder, sandbox, pseudonyms: false, ask: async () => true });
+  await batch(course, { private: folder, sandbox: 'bubblewrap', pseudonyms: false, ask: async () => true });
   const book = readBook(folder, course);
   const examined = examinedStudent(termOf(book));
   if (examined !== undefined) {
     console.log(`\nPreparing the oral exam of ${examined.name}.`);
-    await oralCommand({ book, student: examined.login, pdf: false, sandbox });
+    await oralCommand({ book, student: examined.login, pdf: false, sandbox: 'bubblewrap' });
   }
   const { folder: report, term } = writeTermReport(
     readBook(folder, course),

@@ -10,7 +10,7 @@ import { isSelfStudy, SELF_STUDY_COMMANDS } from '../course/self-study.ts';
 import { exitIfOutOfDescriptors, systemFault } from '../files/system-fault.ts';
 import { plainText } from '../plain-text.ts';
 import { UsageError } from '../usage-error.ts';
-import { generalCommands } from './commands.ts';
+import { GENERAL_COMMANDS } from './commands.ts';
 import { aboutTool, requireCommand } from './parsing/about.ts';
 import { addCommands, type Command } from './parsing/command.ts';
 import { recoverOptions } from './parsing/npm-options.ts';
@@ -35,7 +35,7 @@ export async function execute(
     return 0;
   }
   const [name = ''] = args;
-  const commands = [...(hasCourse() ? labCommands() : []), ...generalCommands(execute)];
+  const commands = [...(hasCourse() ? labCommands() : []), ...GENERAL_COMMANDS];
   const names = isAlone
     ? [...labCommands().map(nameOf), ...SELF_STUDY_COMMANDS]
     : [...new Set([...commands.map(nameOf), ...STAFF_SCRIPTS])];
@@ -44,7 +44,6 @@ export async function execute(
   // Students don't wait for the code of these.
   if (STAFF_SCRIPTS.includes(name) && !commands.some((one) => nameOf(one) === name)) {
     const { TERM_COMMANDS } = await import('./staff/term/report.ts');
-    if (name === 'report') requireCommand(args[1], TERM_COMMANDS.map(nameOf));
     commands.push(...TERM_COMMANDS);
   }
   const parser = yargs([...recoverOptions(commands, args)])
@@ -60,11 +59,6 @@ export async function execute(
     .fail((message, error) => {
       if (error !== undefined && error.name !== 'YError') throw error;
       throw new UsageError(error === undefined ? `${message}. See --help.` : error.message);
-    })
-    .command('report', false, async (group) => {
-      const { REPORT_COMMANDS } = await import('./staff/term/report.ts');
-      addCommands(group, REPORT_COMMANDS.map(withNextStep).map(withEscapes).map(change), done, 'report');
-      return group;
     })
     .demandCommand(1, `Choose a command: ${names.join(', ')}`);
   addCommands(parser, commands.map(withNextStep).map(withEscapes).map(change), done);

@@ -1,11 +1,10 @@
-/** The commands besides those of labs and `report`. Each loads its code only when it runs. */
+/** The commands besides those of the labs and of staff/term/report.ts. Each loads its code only when it runs. */
 import { courseRoot } from 'harness/runtime';
 import { POLICIES } from '../authoring/course/policies.ts';
 import type { Lab } from '../course/catalogue.ts';
 import { readCourseHere } from '../course/course-here.ts';
 import { parseLabs } from '../course/parse-labs.ts';
 import { UsageError } from '../usage-error.ts';
-import { commitDate, movedToReport, OLD_GRADE_COMMANDS, OLD_OPTIONS } from './deprecated/command-line.ts';
 import { type Command, command, flag, integer, text } from './parsing/command.ts';
 import { BY, COLUMN, DOWNLOAD, LABS, ORGANIZATION, PRIVATE, SANDBOX } from './parsing/options.ts';
 
@@ -15,10 +14,7 @@ async function policyAt(folder: string | undefined) {
   return readPolicy(privateFolderAt(folder));
 }
 
-/** `execute` runs another command line, for commands that have moved. */
-export const generalCommands = (
-  execute: (args: readonly string[]) => Promise<number>,
-): readonly Command[] => [
+export const GENERAL_COMMANDS: readonly Command[] = [
   command({
     name: 'learn <folder>',
     purpose:
@@ -81,12 +77,11 @@ export const generalCommands = (
       students: { ...integer('students', 2, 'term: the number of students (default: 60)') },
       groups: integer('groups', 1, 'term: the number of groups (default: 25)'),
       seed: integer('seed', 0, 'term: the seed that everything is drawn from (default: 0)'),
-      ...OLD_OPTIONS.demo,
     }),
-    run: async ({ what, out, students = 60, groups = 25, seed = 0, direct }) => {
+    run: async ({ what, out, students = 60, groups = 25, seed = 0 }) => {
       if (what === 'term') {
         const { demoTerm } = await import('../../demo-term/term.ts');
-        return demoTerm(readCourseHere(), out, { students, groups, seed }, direct ? 'none' : 'bubblewrap');
+        return demoTerm(readCourseHere(), out, { students, groups, seed });
       }
       const { demo } = await import('./staff/demo.ts');
       return demo(readCourseHere());
@@ -103,7 +98,6 @@ export const generalCommands = (
         mayBeEmpty: true as const,
       },
       total: flag('Include all begun labs, and report their total points as GitHub Classroom reads them'),
-      ...OLD_OPTIONS.feedback,
     }),
     run: async ({ lab, total }) => {
       const { feedback } = await import('./student/feedback.ts');
@@ -211,9 +205,8 @@ export const generalCommands = (
         ...integer('timeout', 2, "the assignment's timeout in minutes (default: 10)"),
         needs: ['gradescope'],
       },
-      ...OLD_OPTIONS.handout,
     }),
-    run: async ({ out, update, site, message, date, lab, private: folder, gradescope, hidden, timeout }) => {
+    run: async ({ out, update, site, message, lab, private: folder, gradescope, hidden, timeout }) => {
       const { handoutCommand } = await import('./staff/authoring/handout.ts');
       return handoutCommand(courseRoot(), {
         out,
@@ -223,7 +216,6 @@ export const generalCommands = (
         gradescope,
         hidden,
         timeout,
-        date: date && commitDate(date),
         labs: lab,
         private: folder,
       });
@@ -321,7 +313,6 @@ export const generalCommands = (
         needs: ['mutate'],
       },
       busy: flag('Instead, compare the results of an idle machine with those of a busy one'),
-      ...OLD_OPTIONS.audit,
     }),
     run: async ({ lab, labs = lab, from = 1, ...options }) => {
       if (labs === undefined) throw new UsageError('The argument <labs> is missing. See --help.');
@@ -339,7 +330,6 @@ export const generalCommands = (
       'merge DIR…': 'Merge the results of several runs with --shard',
       seeds: 'Draw the secret seeds',
     },
-    deprecatedWords: OLD_GRADE_COMMANDS,
     example: 'batch --lab 3 --jobs 4',
     options: () => ({
       submissions: {
@@ -362,11 +352,8 @@ export const generalCommands = (
         'batch: grade this many submissions at a time (default: one more than there are cores)',
       ),
       pseudonyms: flag('batch: print pseudonyms instead of names'),
-      ...OLD_OPTIONS.grade,
     }),
     run: async ({ lab, ...args }) => {
-      const moved = movedToReport(args);
-      if (moved !== undefined) return execute(moved);
       const { gradeWhat } = await import('./staff/term/grade-what.ts');
       return gradeWhat({ ...args, labs: lab });
     },

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { aboutTool } from '../../src/cli/parsing/about.ts';
-import { REPORT_COMMANDS } from '../../src/cli/staff/term/report.ts';
+import { TERM_COMMANDS } from '../../src/cli/staff/term/report.ts';
 import { COMMAND_NAMES } from '../../src/course/command-list.ts';
 import { runCommand } from '../run-command.ts';
 
@@ -11,21 +11,19 @@ const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
   scripts: Record<string, string>;
 };
 
-/** Every npm script that runs bin/run.mjs, and the commands of `report`. */
-const COMMANDS = [
-  ...Object.values(scripts).flatMap((script) => /^node grader\/bin\/run\.mjs (\S+)$/.exec(script)?.[1] ?? []),
-  ...REPORT_COMMANDS.flatMap(({ name }) => (name === '$0' ? [] : [`report ${name.split(' ')[0]}`])),
-];
+/** Every npm script that runs bin/run.mjs. */
+const COMMANDS = Object.values(scripts).flatMap(
+  (script) => /^node grader\/bin\/run\.mjs (\S+)$/.exec(script)?.[1] ?? [],
+);
 
 it('lists every command', () => {
-  expect(COMMANDS).toEqual(expect.arrayContaining(['lab1', 'demo', 'collect', 'report', 'report canvas']));
+  expect(COMMANDS).toEqual(expect.arrayContaining(['lab1', 'demo', 'collect', 'report', 'canvas']));
 });
 
 it.each(COMMANDS)('%s --help prints usage, purpose, options and an example', async (command) => {
-  const words = command.split(' ');
-  const { stdout, stderr, exitCode } = await runCommand(root, ...words, '--help');
+  const { stdout, stderr, exitCode } = await runCommand(root, command, '--help');
   expect([exitCode, stderr]).toEqual([0, '']);
-  const usageStart = `npm run ${[words[0], '--', ...words.slice(1)].join(' ')}`;
+  const usageStart = `npm run ${command} --`;
   const [usage = '', purpose = ''] = stdout.split('\n\n');
   expect(usage.startsWith(`${usageStart} `)).toBe(true);
   expect(purpose).toMatch(/^[A-Z].*\.$/s);
@@ -44,7 +42,7 @@ it('begins with the commands of an ordinary term, and lists each command once', 
 });
 
 it('offers several labs only in commands that take several', () => {
-  const oneLab = REPORT_COMMANDS.filter(({ run }) => /\blabId\b/.test(String(run)));
+  const oneLab = TERM_COMMANDS.filter(({ run }) => /\blabId\b/.test(String(run)));
   expect(oneLab.map(({ name }) => name)).toEqual(expect.arrayContaining(['similarity', 'confirm']));
   for (const { name, options, example } of oneLab)
     expect(`${options().lab.describe} ${example}`, name).not.toMatch(/\d,\d|labs/);

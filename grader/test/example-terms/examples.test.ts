@@ -55,27 +55,21 @@ describe.each([POINTS, APPROVAL, AUTUMN])('a term under the policy $policy', (te
       .sort();
 
   let folder: string;
-  async function report(args: string[], expected = 0) {
-    const { exitCode, stdout, stderr } = await runCommand(
-      process.cwd(),
-      'report',
-      ...args,
-      '--private',
-      folder,
-    );
-    expect(exitCode, `report ${args.join(' ')}\n${stdout}\n${stderr}`).toBe(expected);
+  async function run(args: string[], expected = 0) {
+    const { exitCode, stdout, stderr } = await runCommand(process.cwd(), ...args, '--private', folder);
+    expect(exitCode, `${args.join(' ')}\n${stdout}\n${stderr}`).toBe(expected);
   }
 
   beforeAll(async () => {
     folder = privateFolderOf(term);
     for (const [login, { commands = [], refused = [] }] of students)
       for (const [index, command] of [...commands, ...refused].entries())
-        await report(
+        await run(
           [...command.split(' '), '--student', login, '--reason', `Reason ${index}`, '--by', 'ta'],
           index < commands.length ? 0 : 2,
         );
-    for (const lab of LABS) await report(['release', '--lab', String(lab), '--by', 'ta']);
-    await report([]);
+    for (const lab of LABS) await run(['release', '--lab', String(lab), '--by', 'ta']);
+    await run(['report']);
   });
 
   it('has the expected grades in grades.csv', () => {
@@ -113,13 +107,13 @@ describe.each([POINTS, APPROVAL, AUTUMN])('a term under the policy $policy', (te
 
   it('gives Canvas the same scores', async () => {
     const out = join(scratchFolder(), 'filled.csv');
-    await report(['canvas', join(folder, 'export.csv'), '--out', out]);
+    await run(['canvas', join(folder, 'export.csv'), '--out', out]);
     expect(cellsOf(table(out), 'SIS User ID').filter((cell) => !cell.endsWith(': '))).toEqual(exported);
   });
 
   it('gives Moodle the same scores, without EX or empty cells', async () => {
     const out = scratchFolder();
-    await report(['moodle', '--out', join(out, 'moodle.csv')]);
+    await run(['moodle', '--out', join(out, 'moodle.csv')]);
     const rows = readdirSync(out)
       .filter((file) => file.endsWith('.csv'))
       .flatMap((file) => table(out, file));

@@ -26,8 +26,8 @@ import { lostFields, unpack } from './releases.ts';
 const text = (...path: string[]) => readFileSync(join(...path), 'utf8');
 const json = (...path: string[]) => JSON.parse(text(...path));
 
-async function report(term: string, ...args: string[]) {
-  const { exitCode, stderr } = await runCommand(term, 'report', ...args, '--private', term);
+async function run(term: string, ...args: string[]) {
+  const { exitCode, stderr } = await runCommand(term, ...args, '--private', term);
   expect(exitCode, stderr).toBe(0);
 }
 
@@ -106,7 +106,7 @@ describe.each([
     const archive = join(term, 'archive', '2020');
     const contents = () => listFiles(archive).map((path) => [path, text(archive, path)]);
     const archived = contents();
-    await report(archive, '--out', join(home, 'out'));
+    await run(archive, 'report', '--out', join(home, 'out'));
     // The term of version 4 went on after it was archived.
     expect(gradesIn(join(home, 'out'))).toEqual(gradesIn(version < 4 ? home : join(home, 'archive-report')));
     expect(contents()).toEqual(archived);
@@ -114,7 +114,7 @@ describe.each([
     // The labs' checks have changed since, which rightly holds back a lab that records its checks.
     const seen = join(term, 'seen.jsonl');
     if (version >= 6) writeFileSync(seen, text(seen).replace(/^.*"what":"checks".*\n/gm, ''));
-    await report(term);
+    await run(term, 'report');
     const expected = gradesIn(home);
     // Lab 5 was never collected, so it stays open, and only the archive has final grades.
     if (version < 3)
@@ -128,10 +128,10 @@ describe.each([
     const [before, after] = [json(home, 'report.json'), json(term, 'report/report.json')];
     // It came from the checkout's course.json, and the term's own file has none.
     delete before.course.$schema;
+    // Each result has its `firstViolation` instead.
+    for (const lab of before.labs) delete lab.firstWrongSteps;
     after.students.push(...json(home, 'out/report.json').students);
     expect(lostFields(before, after)).toEqual([]);
-    for (const [i, { firstWrongSteps }] of before.labs.entries())
-      if (version === 1) expect(after.labs[i].firstWrongSteps).toEqual(firstWrongSteps);
   });
 
   it('loses no value of a result in an upgrade', async () => {
@@ -140,7 +140,7 @@ describe.each([
       const { isComplete, digest } = readResultFile(path);
       return { path, before: isComplete ? json(path) : JSON.parse(readOriginal(path, digest).toString()) };
     });
-    await report(term, 'upgrade');
+    await run(term, 'upgrade');
     expect(results).toHaveLength(resultCount);
     for (const { path, before } of results)
       expect(lostValues(before, loadResult(path, readResultFile(path))), path).toEqual([]);
@@ -149,7 +149,7 @@ describe.each([
   it('gets only the passes, once, when the same oral marks are imported again', async () => {
     const { term } = unpack(version);
     const imported = async () => {
-      await report(term, 'oral', 'import', join(term, 'oral', 'marking.csv'));
+      await run(term, 'oral', 'import', join(term, 'oral', 'marking.csv'));
       return text(term, 'adjustments.csv');
     };
     const before = text(term, 'adjustments.csv');
@@ -221,7 +221,7 @@ it.each([
 
 it('keeps the letters of version 5, and asks for none of its decisions again', async () => {
   const { term } = unpack(5);
-  await report(term);
+  await run(term, 'report');
   expect(json(term, 'report/report.json').students).toMatchObject([
     { login: 'ada', letter: 'C', labPartPassed: true, finalPassed: true },
     ...['bob', 'cyd', 'dan'].map((login) => ({
@@ -245,7 +245,7 @@ it.each([
 ])('continues an exam from a draft of version %i', async (version, login) => {
   const { term: folder } = unpack(version);
   const { schema: _, ...saved } = json(folder, `oral/drafts/${login}/034fc48ba584.json`);
-  await report(folder, 'upgrade');
+  await run(folder, 'upgrade');
   const term = termOf(readBook(folder, readPolicy(folder).course));
   const entry = term.students.find(({ student }) => student.login === login);
   assert(entry);
@@ -260,7 +260,7 @@ it('shows the recorded run of an oral question whose check is gone', async () =>
   const { term } = unpack(1);
   const { stdout, stderr, exitCode } = await runCommand(
     term,
-    ...'report oral replay lab4/south/cyd --question 6 --private .'.split(' '),
+    ...'oral replay lab4/south/cyd --question 6 --private .'.split(' '),
   );
   expect([exitCode, stderr]).toEqual([0, expect.stringContaining('from the packet')]);
   expect(stdout).toContain('prepare');

@@ -138,13 +138,12 @@ describe('npm run deadline', () => {
     expect(request.state).toBe('open');
 
     await run(
-      'report',
       'adjust',
       ...['--student', 'zoe', '--lab', '1', '--points', '+5', '--by', 'ta', '--reason', 'You are right'],
     );
     // The new score isn't released yet.
     const before = published();
-    await run('report', 'publish', '--lab', '1');
+    await run('publish', '--lab', '1');
     expect(published()).toEqual(before);
 
     const { exitCode } = await deadline();

@@ -19,7 +19,7 @@ const outcome = (term) => {
   return [labPartPassed, finalPassed, letter];
 };
 const score = (term) => Number(term.ada().grades.labs[0].line.counted.toDecimal());
-const report = (term, ...args) => runCommand(term.folder, 'report', ...args, '--private', term.folder);
+const run = (term, ...args) => runCommand(term.folder, ...args, '--private', term.folder);
 
 describe('a finding that could change a score', () => {
   it('holds back a late version that is worse, until staff decide', () => {
@@ -138,7 +138,7 @@ it.each([
 
 describe('a resit', () => {
   const resit = async (term, ...more) =>
-    report(
+    run(
       term,
       'resit',
       ...'--student ada --lab 3 --until 2020-03-20T23:59 --reason r --by ta'.split(' '),
@@ -220,14 +220,14 @@ describe('a file from another program', () => {
 
   it('has its unused columns named', async () => {
     const term = new Uploads().write('exemptions.csv', 'lab,login,reason,until\n3,ada,ill,May\n');
-    const { stdout, stderr } = await report(term);
+    const { stdout, stderr } = await run(term, 'report');
     expect(stdout + stderr).toContain('exemptions.csv: these columns are not used: until');
   });
 
   it('keeps the joiners in names', async () => {
     const name = 'علی\u200cرضا';
     const term = new Uploads({}, { 'roster.csv': `name,studentId,login,email,section\n${name},1,ada,,\n` });
-    await report(term);
+    await run(term, 'report');
     expect(term.read('report/csv/grades.csv')).toContain(name);
   });
 

@@ -7,8 +7,8 @@ import { folderWith, ROSTER, resultFiles } from './folders.ts';
 import { course2020, POLICY_2020 } from './records.ts';
 
 export const PROGRAM = join(import.meta.dirname, '..', '..', 'bin', 'run.mjs');
-export const ADJUST = 'report adjust --student ada --lab 3 --points 0.25 --reason r'.split(' ');
-export const RELEASE = 'report release --lab 3'.split(' ');
+export const ADJUST = 'adjust --student ada --lab 3 --points 0.25 --reason r'.split(' ');
+export const RELEASE = 'release --lab 3'.split(' ');
 
 /** A term in which Ada has 80 points in Lab 3. */
 export const smallTerm = () =>

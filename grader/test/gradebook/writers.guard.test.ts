@@ -74,17 +74,17 @@ it.each(['--no-rebase', '--rebase'])('the work of two assistants merges with git
       'm.csv': `packet,outcome,points,reason,by\nlab3/ada/ada,passed,5,good,${by}\n`,
     });
     await succeed(folder, ...ADJUST, '--by', by);
-    await succeed(folder, 'report', 'oral', 'import', join(sheet, 'm.csv'));
+    await succeed(folder, 'oral', 'import', join(sheet, 'm.csv'));
     await succeed(folder, ...RELEASE, '--by', by);
     await succeed(folder, 'report');
     await commit(folder);
   }
   await git(two, 'pull', how, '--no-edit');
-  await succeed(two, ...'report confirm --student ada --lab 3 --reason twice --by ta'.split(' '));
+  await succeed(two, ...'confirm --student ada --lab 3 --reason twice --by ta'.split(' '));
   await succeed(two, ...RELEASE, '--by', 'both');
   // Both adjustments count, and the oral exam counts once.
   expect(read(two).releases.map(({ scores }) => scores.ada.points)).toEqual(['85.25', '85.25', '85.5']);
-  const revoke = 'report adjust --student ada --kind revoke --value a1 --reason r --by ta'.split(' ');
+  const revoke = 'adjust --student ada --kind revoke --value a1 --reason r --by ta'.split(' ');
   expect((await run(two, ...revoke)).stderr).toContain('a1 is ambiguous');
 });
 

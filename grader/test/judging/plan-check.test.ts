@@ -77,11 +77,9 @@ describe('a replay', () => {
     expect(plan({ type: 'replay', failure: old }, labWith('rp-durable', 'rp-power-cut')).runs.failure).toBe(
       old,
     );
-    const { checks } = plan(
-      { type: 'check', only: 'rp-power-cut' },
-      labWith('rp-durable', 'rp-lost'),
-    ).scoring;
-    expect(checks).toMatchObject([{ id: 'rp-durable' }]);
+    expect(() => plan({ type: 'check', only: 'rp-power-cut' }, labWith('rp-durable'))).toThrow(
+      /matches no check/,
+    );
   });
 
   it.each([

@@ -212,16 +212,16 @@ describe('a course without our solutions', () => {
     });
 
     it("Canvas's export and oral marks", async () => {
-      await inTerm('report canvas ../term/canvas-export.csv --out ../filled.csv');
+      await inTerm('canvas ../term/canvas-export.csv --out ../filled.csv');
       expect(readFileSync(join(home, 'filled.csv'), 'utf8')).toMatch(/1001,,A,100/);
-      await inTerm('report oral import ../term/oral/marking.csv');
+      await inTerm('oral import ../term/oral/marking.csv');
     });
 
     it('git bundles, to grade and to compare them', async () => {
       const { stdout } = await inTerm('grade ../term/handed-in/lab1-ada.bundle --lab 1 --json');
       const { points, of } = JSON.parse(stdout);
       expect([points, of > 60]).toEqual([of, true]);
-      await inTerm('report similarity --lab 4 --out ../similar');
+      await inTerm('similarity --lab 4 --out ../similar');
       expect(readdirSync(join(home, 'similar'), { recursive: true }).join()).toContain('pair-001.html');
     });
 

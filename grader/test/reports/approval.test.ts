@@ -100,7 +100,7 @@ describe('an attempt', () => {
     const run = (...more) =>
       runCommand(
         process.cwd(),
-        ...'report approve --student g1 --lab 3 --by ta --private'.split(' '),
+        ...'approve --student g1 --lab 3 --by ta --private'.split(' '),
         folder,
         ...more,
       );

@@ -73,7 +73,7 @@ describe('filling in a Canvas export', () => {
   });
 
   it('copies no cell into a file with one lab', () => {
-    const filled = fillCanvas(term(), encode(EXPORT), 'export.csv', new Map(), false, ['lab3']);
+    const filled = fillCanvas(term(), encode(EXPORT), 'export.csv', new Map(), ['lab3']);
     expect(filled.copiedCount).toBe(0);
     expect(filled.text.split('\r\n').slice(2)).toEqual([expect.stringMatching(/Ada.*C",80$/), '']);
   });

@@ -25,7 +25,7 @@ async function moodle(args, files = {}, out = scratchFolder()) {
     ),
     ...files,
   });
-  const run = await runCommand(out, 'report', 'moodle', '--out', 'm.csv', '--private', folder, ...args);
+  const run = await runCommand(out, 'moodle', '--out', 'm.csv', '--private', folder, ...args);
   return {
     ...run,
     out,
@@ -96,6 +96,6 @@ it.each([
 
 it('writes into the private folder by default', async () => {
   const { folder, out, files } = await moodle([]);
-  await runCommand(out, 'report', 'moodle', '--private', folder);
+  await runCommand(out, 'moodle', '--private', folder);
   expect(readFileSync(`${folder}/exports/moodle.csv`, 'utf8')).toBe(files['m.csv']);
 });

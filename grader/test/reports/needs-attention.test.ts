@@ -103,9 +103,9 @@ it('links a submission of an earlier year to its comparison, and lets staff dism
     ...FILES,
     'similarity/lab3/report.json': JSON.stringify({ schema: 'similarity/1', threshold: 0.5, pairs }),
   });
-  const run = (...args) => runCommand(folder, 'report', ...args, '--private', folder);
-  expect((await run()).stdout).toContain('90% of the code');
+  const run = (...args) => runCommand(folder, ...args, '--private', folder);
+  expect((await run('report')).stdout).toContain('90% of the code');
   expect(readFileSync(join(folder, 'report/index.html'), 'utf8')).toContain('pair-001.html">2019/x<');
   await run(...'similarity --lab 3 --dismiss north,2019/x --reason same --by ta'.split(' '));
-  expect((await run()).stdout).not.toContain('90% of the code');
+  expect((await run('report')).stdout).not.toContain('90% of the code');
 });

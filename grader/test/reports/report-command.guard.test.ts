@@ -30,18 +30,18 @@ describe('npm run report', () => {
     expect(text('report', 'ledgers', 'ada.txt')).toContain('5 days left');
 
     const change = ['--student', 'ada', '--kind', 'points', '--lab', '3', '--value', '-5'];
-    expect(await succeed('report', 'adjust', ...change, '--reason', 'agreed', '--by', 'ta')).toContain('a1');
-    expect(await succeed('report', 'release', '--lab', '3', '--by', 'ta')).toMatch(/^ta released lab3/);
+    expect(await succeed('adjust', ...change, '--reason', 'agreed', '--by', 'ta')).toContain('a1');
+    expect(await succeed('release', '--lab', '3', '--by', 'ta')).toMatch(/^ta released lab3/);
 
     const filled = join(folder, 'filled.csv');
-    await succeed('report', 'canvas', join(folder, 'canvas.csv'), '--out', filled);
+    await succeed('canvas', join(folder, 'canvas.csv'), '--out', filled);
     expect(text('filled.csv')).toContain('A,5,1001,,A,75\n');
 
-    const exported = JSON.parse(await succeed('report', 'student', 'ada'));
+    const exported = JSON.parse(await succeed('student', 'ada'));
     expect(exported.adjustments).toMatchObject([{ id: expect.stringMatching(/^a1-/), value: '-5' }]);
-    await succeed('report', 'archive', '--to', join(folder, 'archive', '2020'));
+    await succeed('archive', '--to', join(folder, 'archive', '2020'));
     expect(existsSync(join(folder, 'archive', '2020', 'SHA256SUMS'))).toBe(true);
-    const purge = ['report', 'purge', '--before', '2020-01-01', '--yes'];
+    const purge = ['purge', '--before', '2020-01-01', '--yes'];
     expect(await run(...purge, '--private', folder)).toMatchObject({
       exitCode: 1,
       stdout: expect.stringMatching(/canvas\.csv.*filled\.csv/s),
@@ -62,7 +62,7 @@ describe('npm run report', () => {
       ...resultFiles({ lab: 'lab4', owner: 'North', at: oslo('2020-02-20T12:00'), points: 80 }),
     });
     const change = ['--student', 'north', '--lab', '4', '--points', '+5', '--reason', 'r', '--by', 'ta'];
-    const { stdout, stderr } = await run('report', 'adjust', ...change, '--private', folder);
+    const { stdout, stderr } = await run('adjust', ...change, '--private', folder);
     expect(stderr).toBe('');
     expect(stdout.replace(/-n1-\S+(?=:)/g, '').split('\n')).toEqual([
       'Recorded as a1: points +5 in lab4 for ada',
@@ -114,8 +114,8 @@ describe('invalid input', () => {
     ['report --private FOLDER/nowhere', /nowhere/],
     ['report --private FOLDER --out FOLDER/file', /file.*ENOTDIR/],
     [`report --private FOLDER --out ${import.meta.dirname}/x`, /inside the repository/],
-    ['report adjust --private FOLDER --student ada', /--help/],
-    ['report student ada --private FOLDER --out FOLDER/results', /results is a folder/],
+    ['adjust --private FOLDER --student ada', /--help/],
+    ['student ada --private FOLDER --out FOLDER/results', /results is a folder/],
     ['report whatever --private FOLDER', /whatever/],
     ['slip --private FOLDER', /student/],
     ['slip --private FOLDER --student ada --at soon', /--at .*"soon"/],

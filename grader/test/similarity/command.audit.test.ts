@@ -23,7 +23,7 @@ async function compareLab4(earlier?: string) {
   return JSON.parse(read('similarity/lab4/report.json'));
 }
 
-describe('npm run report -- similarity', () => {
+describe('npm run similarity', () => {
   it('lists a copy first', async () => {
     const { pairs } = await compareLab4();
     expect(pairs).toHaveLength(3);

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { type LabManifest, originalsPath, readOriginals, SubmissionError } from 'harness/runtime';
 import type { Tree } from '../../course/assignment-manifest.ts';
-import { formatJson } from '../../files/json.ts';
 import { listFiles } from '../../files/list.ts';
 import { plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -77,12 +76,11 @@ function essentialFiles(root: string, { folder, given, exports }: Outline): stri
   ];
 }
 
-/** Labs of releases 1 and 2 have their originals only in the solution. */
+/** Throws `UsageError` unless the file has the original of each given file. */
 function originalsOf(root: string, lab: Outline): Buffer {
   try {
-    const texts = Object.fromEntries(readOriginals(lab, root).map(({ path, text }) => [path, text]));
-    const file = join(root, originalsPath(lab.folder));
-    return isFile(file) ? readFileSync(file) : Buffer.from(formatJson(texts));
+    readOriginals(lab, root);
+    return readFileSync(join(root, originalsPath(lab.folder)));
   } catch (error) {
     throw error instanceof SubmissionError ? new UsageError(error.message) : error;
   }

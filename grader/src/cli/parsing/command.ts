@@ -1,3 +1,5 @@
+/** Declares commands and their options, and hands them to yargs. */
+
 import type { ArgumentsCamelCase, Argv, InferredOptionTypes, Options } from 'yargs';
 import { commandPrefix } from '../../course/command-line.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -13,19 +15,15 @@ export type Option = Options & {
   readonly mayBeEmpty?: true;
   /** The option is only valid with one of these. Its description begins with them. */
   readonly needs?: readonly string[];
-  /** For a deprecated option: the option that gets its value. */
-  readonly renamedTo?: string;
 };
 
 /** A command of `npm run`. `--help` prints everything except `run`. */
 export interface Command<O extends Readonly<Record<string, Option>> = Readonly<Record<string, Option>>> {
-  /** The name and arguments for yargs, such as `audit <lab>`. `$0` runs if a group is used without a command. */
+  /** The name and arguments for yargs, such as `audit <lab>`. */
   readonly name: string;
   readonly purpose: string;
-  /** Descriptions of special arguments, or of the other commands of a group. */
+  /** Descriptions of special arguments. */
   readonly words?: Readonly<Record<string, string>>;
-  /** Deprecated `words`, in one line. */
-  readonly deprecatedWords?: string;
   /** What follows `npm run NAME --` in an example. */
   readonly example: string;
   /** Also run if npm kept the options. Some may be lost then, so commands that change grades or repositories must not set it. */
@@ -41,20 +39,15 @@ export function command<O extends Readonly<Record<string, Option>>>(declared: Co
   return declared;
 }
 
-/** Adds commands to `parser`: directly, or to a group such as `report`. `done` receives the exit code. */
+/** Adds commands to `parser`. `done` receives the exit code. */
 export function addCommands(
   parser: Argv,
   commands: readonly Command[],
   done: (exitCode: number) => void,
-  group?: string,
 ): void {
   for (const one of commands) {
     const [name = '', ...positionals] = one.name.split(' ');
-    const typed = [
-      commandPrefix(group ?? name),
-      ...(group === undefined || name === '$0' ? [] : [name]),
-    ].join(' ');
-    if (name === '$0') parser.usage(`${typed} [options]\n\n${one.purpose}`);
+    const typed = commandPrefix(name);
     parser.command(
       // Arguments are optional for yargs, because it doesn't name a missing one.
       one.name.replace(/<(.+)>/, '[$1]'),
@@ -64,12 +57,10 @@ export function addCommands(
         const required = options.filter(([key, { demandOption }]) => demandOption && !isPositional(one, key));
         const usage = [typed, ...positionals, ...required.map(([key]) => `--${key} …`), '[options]'];
         (builder as Argv & UsageConfiguration).usageConfiguration({ 'hide-types': true });
-        // yargs prints its own heading for `$0` unless the usage is set before this builder runs.
-        if (name !== '$0') builder.usage(`${usage.join(' ')}\n\n${one.purpose}`);
+        builder.usage(`${usage.join(' ')}\n\n${one.purpose}`);
         builder.example(`${typed} ${one.example}`, '');
         if (one.words !== undefined) {
           const rows = Object.entries(one.words).map(([word, what]) => `  ${word}\t  ${what}`);
-          if (one.deprecatedWords !== undefined) rows.push(`Deprecated: ${one.deprecatedWords}`);
           builder.epilogue(`Commands:\n${rows.join('\n')}`);
         }
         for (const [key, declared] of options) {
@@ -90,7 +81,6 @@ export function addCommands(
           if (option.type === 'string' && option.array !== true && option.coerce === undefined)
             checkText(key, args[key], option.mayBeEmpty === true);
           checkNeeds(typed, key, option, args);
-          useDeprecated(key, option, args);
         }
         done(await one.run(args));
       },
@@ -125,15 +115,6 @@ function checkNeeds(
   const isGiven = (name: string) => args[name] !== undefined && args[name] !== false;
   if (needs === undefined || !isGiven(key) || needs.some(isGiven)) return;
   throw new UsageError(`--${key} requires ${listOf(needs)}:  ${typed} --${needs[0]} --${key}`);
-}
-
-function useDeprecated(key: string, { deprecated, renamedTo }: Option, args: Record<string, unknown>): void {
-  if (deprecated === undefined || args[key] === undefined) return;
-  if (renamedTo !== undefined) {
-    if (args[renamedTo] !== undefined) throw new UsageError(`Use either --${renamedTo} or --${key}.`);
-    args[renamedTo] = args[key];
-  }
-  console.error(`--${key} is deprecated: ${deprecated}.`);
 }
 
 function listOf(options: readonly string[]): string {

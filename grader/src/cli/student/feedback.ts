@@ -1,3 +1,5 @@
+/** `npm run feedback`, which the workflow of a student's repository runs at each push. */
+
 import { randomUUID } from 'node:crypto';
 import { appendFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -18,7 +20,6 @@ import type { CheckEvent } from '../../judging/judge/events.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { latenessNow } from '../../judging/score/lateness-now.ts';
 import { terminalOf } from '../../terminal-text.ts';
-import { OLD_FEEDBACK_FILES } from '../deprecated/command-line.ts';
 import { begunLabs } from './changed-labs.ts';
 import { sourceOf } from './check-screen.ts';
 import { exitCode } from './lab.ts';
@@ -72,7 +73,6 @@ export async function feedback(
     for (const [name, format] of Object.entries({
       'result.json': 'json',
       'classroom50.json': 'classroom50',
-      ...OLD_FEEDBACK_FILES,
     } as const))
       writeFile(
         join(root, '.lab', 'feedback', result.lab.id, name),

@@ -1,3 +1,5 @@
+/** `npm run labN`: its options, and which code runs for each. */
+
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { courseRoot, dropSecretVariables, secretsInReach } from 'harness/runtime';
@@ -49,7 +51,6 @@ const OPTIONS = {
   watch: { ...flag('start again whenever a file changes'), needs: CHECK_OR_EXPLORE },
   only: {
     ...text('use only checks with a word that starts with this text, or a stage, such as stage2'),
-    mayBeEmpty: true as const,
     needs: [...CHECK_OR_EXPLORE, 'test'],
   },
   runs: {
@@ -139,8 +140,6 @@ export function labCommands(): Command[] {
         return labCommand(lab, courseOf(args.impl), {
           ...args,
           own: typeof own === 'string' ? own : undefined,
-          // The editor's tasks of earlier versions pass an empty text.
-          only: args.only === '' ? undefined : args.only,
         });
       },
     }),

@@ -1,4 +1,5 @@
-import { withOldFields } from '../../judging/deprecated/result-fields.ts';
+/** The formats of `--format`, in which other programs read a result. */
+
 import type { Result } from '../../judging/result/schema.ts';
 import { annotations } from './annotations.ts';
 import { classroomRunnerLines } from './classroom-runner.ts';
@@ -32,7 +33,7 @@ export interface FormatContext {
 export function formatResult(result: Result, format: Format, context: FormatContext): string {
   switch (format) {
     case 'json':
-      return JSON.stringify(withOldFields(result), null, 2);
+      return JSON.stringify(result, null, 2);
     case 'markdown':
       return markdown([result]).trimEnd();
     case 'annotations':

@@ -1,3 +1,5 @@
+/** Finds the checks that `--only` or a saved failure names. */
+
 import type { ExpectedCheck, JudgedLab } from '../../course/catalogue.ts';
 import { commandLine } from '../../course/command-line.ts';
 import { successorOf } from '../../files/formats/replaced-checks.ts';
@@ -16,8 +18,6 @@ export function chooseChecks(lab: JudgedLab, only: string | undefined): readonly
     stage === undefined ? [check.id, check.title, check.part].some(matches) : check.stage === stage.id,
   );
   if (chosen.length > 0) return chosen;
-  const successor = lab.expected.find(({ id }) => id === successorOf(lab.manifest.id, wanted));
-  if (successor !== undefined) return [successor];
   const list = lab.expected.map((check) => check.id).join('\n  ');
   throw new UsageError(`--only ${only} matches no check of this lab. The checks are:\n  ${list}`);
 }

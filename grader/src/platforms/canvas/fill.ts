@@ -40,7 +40,7 @@ const UNASSIGNED = /^n\/a$/i;
 
 /**
  * Turns a Canvas export into a file with the released scores. Canvas imports every cell, even an empty one, so columns and rows
- * without a score are left out. Exempt students get `EX`. An existing `EX` stays, unless `shouldReplaceEx`. `columns` and `only`
+ * without a score are left out. Exempt students get `EX`. An existing `EX` stays. `columns` and `only`
  * are as for `findTargets`. `file` is the name of the export in errors. Throws `UsageError` if the export or `columns` is invalid.
  */
 export function fillCanvas(
@@ -48,7 +48,6 @@ export function fillCanvas(
   bytes: Uint8Array,
   file: string,
   columns: ReadonlyMap<string, string>,
-  shouldReplaceEx = false,
   only?: readonly string[],
 ): Filled {
   const sheet = readExport(bytes, file);
@@ -74,7 +73,7 @@ export function fillCanvas(
     outdated.push(...outdatedNotes(entry, target.lab));
     const cells = values.get(row) ?? new Map<number, string>();
     values.set(row, cells.set(target.column, old));
-    if (isNew && /^ex$/i.test(old) && !shouldReplaceEx) {
+    if (isNew && /^ex$/i.test(old)) {
       skipped.push(`${where}: the cell is EX; to replace it by ${text}, clear it in Canvas first`);
       return;
     }

@@ -1,3 +1,5 @@
+/** Writes results to the private folder or to the folder of `--out`, and keeps those that they replace. */
+
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import * as z from 'zod';
@@ -6,7 +8,6 @@ import { sha256 } from '../../files/hash.ts';
 import { formatJson, parseValidJson } from '../../files/json.ts';
 import { readInput } from '../../files/limits.ts';
 import { writeFile } from '../../files/write.ts';
-import { withOldFields } from '../../judging/deprecated/result-fields.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { UsageError } from '../../usage-error.ts';
 import { outsideRepository } from '../gradebook/folder/location.ts';
@@ -77,7 +78,7 @@ export class ResultStore {
       const reason = current && reasonToKeep(current.result, result);
       if (reason !== undefined) return reason;
       const { before } = this.#written.get(name) ?? { before: this.#inTerm(name) ?? current?.result };
-      if (this.#isComplete) replace(path, current, formatJson(withOldFields(result)));
+      if (this.#isComplete) replace(path, current, formatJson(result));
       else {
         const bytes = original ?? Buffer.from(JSON.stringify(result));
         keepOriginal(path, bytes);

@@ -11,7 +11,6 @@ import type { StudentEntry, Term } from '../gradebook/term.ts';
 import { checkStatistics } from '../pages/statistics/statistics.ts';
 import { commandsOf } from '../status/next-step.ts';
 import { statusOf } from '../status/status.ts';
-import { firstWrongSteps } from './deprecated/report-fields.ts';
 
 /**
  * The report as JSON. Grades are exact fractions in lowest terms, such as `610/9`, and also rounded as on the pages.
@@ -31,7 +30,6 @@ export function reportJson(term: Term): string {
       id: lab.id,
       released: lab.release !== undefined,
       checks: checkStatistics(lab),
-      firstWrongSteps: firstWrongSteps(lab),
       owners: lab.owners.map(({ work, counted }) => ({
         owner: work.owner,
         members: work.members,

@@ -1,6 +1,5 @@
 import * as z from 'zod';
 import { formatJson, parseValidJson } from '../../files/json.ts';
-import { withOldFields } from '../../judging/deprecated/result-fields.ts';
 import { forStudent, revealed } from '../../judging/result/audience.ts';
 import { isAboutCopying } from '../gradebook/attention/finding.ts';
 import { isAccountOf } from '../gradebook/book/access.ts';
@@ -15,7 +14,6 @@ import { readUploads } from '../gradebook/tables/uploads.ts';
 import { readWritten } from '../gradebook/tables/written-grades.ts';
 import { type StudentLabEntry, termOf } from '../gradebook/term.ts';
 import { sameName } from '../names.ts';
-import { classroomGrades } from './deprecated/report-fields.ts';
 import { studentJson } from './json.ts';
 import { earlierRowsOf, oralOf, similarityOf } from './person-files.ts';
 
@@ -108,7 +106,6 @@ export function personJson(book: Book, login: string): string {
       .filter((one) => isOwn(one.login))
       .map(({ at, assignment, lab, value }) => ({ at, assignment, lab, value })),
     moodleStatuses: statuses?.filter((one) => isOwn(one.login)),
-    classroom: classroomGrades(book.folder, student.login),
     labs: own.map(({ lab, owner, submissions, graded, ungraded }) => ({
       lab,
       owner,
@@ -124,7 +121,7 @@ export function personJson(book: Book, login: string): string {
       ungraded: ungraded.map(({ commit, submittedAt, source }) => ({ commit, submittedAt, source })),
       results: graded
         .map(({ load }) => load())
-        .map((result) => withOldFields(isRevealed(lab) ? revealed(result) : forStudent(result))),
+        .map((result) => (isRevealed(lab) ? revealed(result) : forStudent(result))),
     })),
     regradeRequests: book.regradeRequests.filter(({ by }) => book.enrollment.byLogin.get(by) === student),
     oral: oralOf(book, student.login),

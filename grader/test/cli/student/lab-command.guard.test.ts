@@ -45,11 +45,6 @@ describe('npm run lab3 -- --check', () => {
     expect(exitCode).toBe(0);
   });
 
-  it('runs all checks if --only is empty, as in the editor', async () => {
-    const { result } = await check('--solution', '--only', '');
-    expect(result).toMatchObject({ points: 100, of: 100, provisional: false });
-  });
-
   it('tries new seeds with --runs, for no points', async () => {
     const { result } = await check(
       '--solution',

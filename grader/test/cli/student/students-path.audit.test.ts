@@ -52,8 +52,6 @@ it.each(labNumbers())('passes the solution of Lab %i', (lab) => expectExitCode(0
 
 it('shows an example', () => expectExitCode(0, 'lab4', '--example'));
 
-it("accepts the empty --only of the editor's task", () => expectExitCode(0, 'lab3', '--check', '--only='));
-
 it('saves and replays a failure', async () => {
   const folder = copySolution(home, 4);
   replaceIn(folder, 'proposer.ts', 'val = promise.vval;', '');

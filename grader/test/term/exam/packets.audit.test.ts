@@ -7,7 +7,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vites
 import yargs from 'yargs';
 import { addCommands } from '../../../src/cli/parsing/command.ts';
 import { oralCommand, replayCommand } from '../../../src/cli/staff/term/oral.ts';
-import { REPORT_COMMANDS } from '../../../src/cli/staff/term/report.ts';
+import { TERM_COMMANDS } from '../../../src/cli/staff/term/report.ts';
 import type { Packet } from '../../../src/term/exam/packet.ts';
 import { readBook } from '../../../src/term/gradebook/book/book.ts';
 import { personJson } from '../../../src/term/report/person.ts';
@@ -208,7 +208,7 @@ describe('creating packets again', () => {
     const words = command.replaceAll('&#39;', "'").match(/'[^']*'|\S+/g) ?? [];
     const onExit = vi.fn();
     const parser = yargs(['oral', ...words.map((word) => word.replaceAll("'", ''))]);
-    addCommands(parser, REPORT_COMMANDS, onExit, 'report');
+    addCommands(parser, TERM_COMMANDS, onExit);
     log.mockClear();
     await parser.parseAsync();
     expect(onExit).toHaveBeenCalledWith(0);

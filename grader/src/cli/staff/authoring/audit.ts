@@ -39,7 +39,6 @@ import { passMarkOf } from '../../../course/policy/pass-mark.ts';
 import { formatCount } from '../../../plain-text.ts';
 import { canRedraw, table, terminalOf } from '../../../terminal-text.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { formatMatrix } from '../../deprecated/audit-matrix.ts';
 import { blindCommand } from './audit-blind.ts';
 import { type MutateCommand, mutateCommand } from './audit-mutate.ts';
 
@@ -68,13 +67,11 @@ interface AuditCommand extends Selection, MutateCommand {
   readonly busy?: boolean;
   /** Count the mutants whose changed line is on the first screen, instead of the audit. */
   readonly lines?: boolean;
-  /** Run all checks on each mutant. */
-  readonly full?: boolean | undefined;
 }
 
 /** `npm run audit`: tests the checks of some labs. Returns the exit code. */
 export async function auditCommand(course: Course, options: AuditCommand): Promise<number> {
-  if (options.quick && (options.exact || options.full))
+  if (options.quick && options.exact)
     throw new UsageError('--quick skips checks, and --exact runs them all. Use one of them.');
   const modes = [
     'mutate',
@@ -140,13 +137,7 @@ async function linesCommand(lab: Lab, selection: Selection): Promise<number> {
 
 async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promise<number> {
   const begun = performance.now();
-  const {
-    full = false,
-    exact = false,
-    points: isPointsOnly = false,
-    quick: isQuick = false,
-    jobs: workers,
-  } = options;
+  const { exact = false, points: isPointsOnly = false, quick: isQuick = false, jobs: workers } = options;
   const includes = parseSelection(options);
   if (!implementations(lab).some(includes)) {
     const name = options.only === undefined ? [] : [`"${options.only}" in its name`];
@@ -157,7 +148,7 @@ async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promis
   const { passAbove } = mark;
   const store = new OutcomeStore(lab);
   const audited = await audit(lab, passAbove, {
-    full: full || exact,
+    full: exact,
     includes,
     isPointsOnly,
     isQuick,
@@ -172,7 +163,6 @@ async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promis
     console.log(pointsTable(audited.filter(({ kind }) => kind !== 'mutant')));
     if (situations.length > 0) console.log(`\n${situationTable(situations)}`);
     if (mutants.length > 0) console.log(`\n${mutantTable(mutants, terminal)}\n`);
-    if (full) console.log(formatMatrix(lab, mutants));
     if (mutants.length > 0) console.log(mutantSummary(mutants));
   }
   if (isQuick && remember(lab, audited)) console.log(`Updated ${rememberedFile(lab)}.`);

@@ -38,8 +38,6 @@ interface HandoutOptions extends GradescopeOptions {
   readonly labs?: string | undefined;
   /** The private folder. The assignment repository must not contain any data from it. */
   readonly private?: string | undefined;
-  /** The date of the commit, in ISO 8601. */
-  readonly date?: string | undefined;
 }
 
 /** `npm run handout`: writes the assignment repository or the site, or updates a student's clone. Returns the exit code. */
@@ -74,7 +72,7 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
   const tree = await handoutTree(root, labs, term);
   const secrets = readSecrets(root, options.private);
   const write = (folder: string) => {
-    writeRepository(folder, tree, commitMessage(tree, labs), options.date);
+    writeRepository(folder, tree, commitMessage(tree, labs));
     rejectLeaks(findLeaksInRepository(folder, secrets));
   };
   writeFolder(realPath(out), write, 'ordinary');
@@ -130,7 +128,7 @@ async function updateCommand(
     term?.course,
   );
   const tree = await safeHandoutTree(root, labsOf(labs.map(labNumber), term), options.private);
-  const update = updateHandout(folder, tree, options.date, options.message);
+  const update = updateHandout(folder, tree, undefined, options.message);
   for (const id of added) console.log(`Added ${labName(id)}.`);
   for (const id of removed)
     console.log(

@@ -20,7 +20,6 @@ interface CanvasOptions {
   readonly out?: string | undefined;
   readonly private?: string | undefined;
   readonly column?: readonly string[] | undefined;
-  readonly replaceEx?: boolean | undefined;
   /** The columns to fill, such as `lab3`, or `labs` for the lab grade. Default: all. */
   readonly only?: readonly string[] | undefined;
 }
@@ -32,7 +31,7 @@ export interface CanvasFile {
   check(course: Course): void;
 }
 
-export function openCanvas({ file, out: to, replaceEx, ...named }: CanvasOptions): CanvasFile {
+export function openCanvas({ file, out: to, ...named }: CanvasOptions): CanvasFile {
   const [column = [], only] = [withLabIds(named.column), withLabIds(named.only)];
   const columns = new Map(column.map(parseColumn));
   const bytes = readInput(file, 'table');
@@ -62,7 +61,7 @@ export function openCanvas({ file, out: to, replaceEx, ...named }: CanvasOptions
       for (const message of missing) console.log(plainText(`Warning: ${file}: ${message}`));
     },
     write(term: Term): number {
-      const filled = fillCanvas(term, bytes, file, columns, replaceEx, only);
+      const filled = fillCanvas(term, bytes, file, columns, only);
       const { folder } = term.book;
       if (filled.unrecorded.length === 0 || isArchive(folder)) output.write(filled.text);
       else

@@ -1,3 +1,5 @@
+/** Chooses what `npm run grade` does, by its first argument. */
+
 import { BrokenLab } from '../../../course/built-labs.ts';
 import { hasSockets, listedLabNumbers, readLabOf } from '../../../course/catalogue.ts';
 import { parseLabs } from '../../../course/parse-labs.ts';
@@ -61,7 +63,6 @@ export async function gradeWhat(options: WhatOptions): Promise<number> {
       for (const [name, isGiven] of Object.entries({
         commit: options.commit !== undefined,
         json: options.json,
-        audience: options.audience === 'student',
       })) {
         if (isGiven) throw new UsageError(`--${name} can't be used with batch.`);
       }

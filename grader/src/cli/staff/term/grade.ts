@@ -1,5 +1,7 @@
+/** `npm run grade` for submissions that are named on the command line. */
+
 import { existsSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { hasSockets, type Lab } from '../../../course/catalogue.ts';
 import { gradingLabs } from '../../../course/parse-labs.ts';
 import type { Course } from '../../../course/policy/course.ts';
@@ -11,7 +13,6 @@ import { kindOf } from '../../../jail/kind.ts';
 import { withSandbox } from '../../../jail/open.ts';
 import { checkPermissions } from '../../../jail/permissions.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
-import { withOldFields } from '../../../judging/deprecated/result-fields.ts';
 import type { Result } from '../../../judging/result/schema.ts';
 import { plainText } from '../../../plain-text.ts';
 import type { Overlay } from '../../../submissions/overlay.ts';
@@ -27,14 +28,12 @@ import { gradeLab } from '../../../term/grading/grade.ts';
 import type { Provenance, Terms } from '../../../term/grading/official-result.ts';
 import { adoptChecksFor, askingAboutChecks, checksOf } from '../../../term/grading/replaced-checks.ts';
 import { formatKept } from '../../../term/grading/replacement.ts';
-import { pathOf } from '../../../term/grading/result-path.ts';
 import { ResultStore } from '../../../term/grading/result-store.ts';
 import { describeChanges } from '../../../term/grading/score-changes.ts';
 import { searchForHarm, UnfinishedSearch } from '../../../term/grading/search.ts';
 import { toolHash } from '../../../term/grading/tool-hash.ts';
 import { type Terminal, terminalOf } from '../../../terminal-text.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { type Audience, shownTo, writeForStudent } from '../../deprecated/audience.ts';
 import { exitCode } from '../../student/lab.ts';
 import { askInTerminal } from '../ask.ts';
 
@@ -48,7 +47,6 @@ export interface GradeOptions {
   readonly private?: string | undefined;
   readonly sandbox: 'bubblewrap' | 'none';
   readonly json: boolean;
-  readonly audience?: Audience;
 }
 
 /**
@@ -75,19 +73,14 @@ async function gradeAll(course: Course, labs: readonly Lab[], options: GradeOpti
     options.sandbox,
     async (sandbox) => {
       const terms = termsOf(course, options, sandbox);
-      const all: object[] = [];
+      const all: Result[] = [];
       let code = 0;
       const submitted: Parameters<typeof findIdentical>[0][number][] = [];
       const take = (path: string, result: Result, isAvailable: boolean) => {
         submitted.push({ lab: result.lab.id, owner: path, name: plainText(path), result });
         code = Math.max(code, exitCode(result));
-        all.push(withOldFields(shownTo(options.audience, result)));
+        all.push(result);
         // Write each result at once, in case a later submission fails.
-        if (options.audience === 'student') {
-          if (isAvailable && options.out !== undefined)
-            writeForStudent(join(options.out, pathOf(result)), result);
-          return;
-        }
         const reason = isAvailable ? store?.write(result) : undefined;
         if (reason === undefined) return;
         console.error(plainText(`Needs attention: ${result.lab.id} ${path}  ${formatKept(reason)}`));
@@ -193,10 +186,7 @@ async function gradeOne(
       overlay instanceof UnreadableSubmission
         ? scored
         : await searched(sandbox, lab, overlay, scored, options);
-    if (!options.json)
-      process.stdout.write(
-        `${resultText(shownTo(options.audience, result), { terminal, isReport: true })}\n\n`,
-      );
+    if (!options.json) process.stdout.write(`${resultText(result, { terminal, isReport: true })}\n\n`);
     take(result, !(overlay instanceof UnavailableSubmission));
   }
 }

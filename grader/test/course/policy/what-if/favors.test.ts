@@ -148,8 +148,7 @@ describe('in a term', () => {
   it('a resit can begin in the past', async () => {
     const term = new Uploads().upload('lab3', ON_TIME, 20).upload('lab3', '2020-02-24T12:00', 100);
     const args = '--student ada --lab 3 --until 2020-02-25T23:59 --cap 70 --reason r --by ta'.split(' ');
-    const resit = (...more) =>
-      runCommand(term.folder, 'report', 'resit', ...args, ...more, '--private', term.folder);
+    const resit = (...more) => runCommand(term.folder, 'resit', ...args, ...more, '--private', term.folder);
     expect((await resit()).stderr).toContain('--from');
     expect((await resit('--from', '2020-02-26 00:00')).stderr).toContain('--from must be before --until');
     expect((await resit('--from', '2020-02-24 12:00')).stdout).toMatch(/from .*24 February 2020 12:00 until/);

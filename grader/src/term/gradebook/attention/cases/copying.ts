@@ -54,7 +54,7 @@ export function identicalCopies(book: Book, lab: string, owners: readonly string
   return shared.at(-1) ?? [];
 }
 
-/** The pairs above the threshold of the last `report similarity`, unless their code is identical. */
+/** The pairs above the threshold of the last `similarity`, unless their code is identical. */
 export function similarCode(one: StudentLab, book: Book): Shared[] {
   if (isDecided(one)) return [];
   const identical = identicalCode(one, book);
