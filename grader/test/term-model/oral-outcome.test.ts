@@ -109,7 +109,7 @@ it('leaves a grade of an earlier version final, until the sheet changes', () => 
   one.fill('failed,2020-05-10,').write(FORMAT_FILE, one.read(FORMAT_FILE).replace(/\b12\b/, '11'));
   expect(one.outcome).toEqual({ isFinal: true, passed: true });
   one.decide('note', 'lab3', '');
-  expect(one.read('seen.jsonl')).toContain('before-12');
+  expect(one.read('waivers.jsonl')).toContain('read-marks');
   expect(one.outcome).toEqual({ isFinal: true, passed: true });
   expect(one.fill('failed,2020-05-11,').outcome.isFinal).toBe(false);
 });

@@ -17,7 +17,7 @@ import { editedRules, waitsForRules } from '../gradebook/age/rules.ts';
 import type { Unseen } from '../gradebook/age/sources.ts';
 import { isUnderway, knowsItsAge, seenIn, sourcesOf } from '../gradebook/age/sources.ts';
 import { canBeSettled } from '../gradebook/attention/finding.ts';
-import { wasFinalTerm } from '../gradebook/attention/holds/open-cases.ts';
+import { areGapsWaived } from '../gradebook/attention/holds/waived-findings.ts';
 import { traitsOf } from '../gradebook/attention/kinds.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import { isArchive } from '../gradebook/folder/folder-format.ts';
@@ -73,7 +73,7 @@ export interface LabFacts {
   readonly hadTimes: boolean;
   readonly lacksGroups: boolean;
   readonly waitsForRules: boolean;
-  /** Earlier releases didn't record what they published, and collecting comes first. */
+  /** False if the term has no record of collecting or publishing. Collecting then comes first. */
   readonly knowsPages: boolean;
   readonly entries: readonly EntryFacts[];
 }
@@ -138,7 +138,7 @@ function termFacts(term: Term): TermFacts {
     hasWarnings: book.warnings().length > 0,
     gapCount:
       gaps.length === 0 ||
-      wasFinalTerm(
+      areGapsWaived(
         book,
         term.students.flatMap((one) => one.labs),
       )

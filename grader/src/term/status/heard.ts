@@ -110,7 +110,7 @@ function recordedFor(
     : lines.sort(byTime).flatMap(({ hash }) => (hash ? hash.split(' ') : []));
 }
 
-/** Earlier versions, and terms without `earlyVerdict`, publish without notifications. A page has the facts from before it. */
+/** Pages can be published without notifications, as in terms without `earlyVerdict`. A page has the facts from before it. */
 function wasPublished(term: Term, entry: OwnerEntry, one: StudentLabEntry, kind: Topic['kind']): boolean {
   const { book } = term;
   const {
@@ -124,7 +124,7 @@ function wasPublished(term: Term, entry: OwnerEntry, one: StudentLabEntry, kind:
   const times = [entry, one].flatMap((own) => lastLine(book, own, ['pages', 'notices'])?.at ?? []);
   const isEarlier = (fact: { readonly at: string }): boolean =>
     times.some((at) => recordedAt(fact, book.course.timeZone) <= Date.parse(at));
-  // The earliest versions recorded neither what they published, nor the details of a release.
+  // A release without details comes with no record of its pages, so it counts as published.
   const releases = book.releases.filter(
     times.length > 0 ? isEarlier : ({ details }) => details === undefined,
   );

@@ -8,7 +8,7 @@
 import { hashJson } from '../../course/checks-hash.ts';
 import { waitsForRules } from '../gradebook/age/rules.ts';
 import { hasRepository, seenIn } from '../gradebook/age/sources.ts';
-import { wasFinalGrade } from '../gradebook/age/was-final.ts';
+import { isWaivedInGrade } from '../gradebook/age/waived.ts';
 import { answersTo, requestsOf } from '../gradebook/book/answers.ts';
 import type { Book, OwnerWork } from '../gradebook/book/book.ts';
 import { oncePerBook, oncePerLab } from '../gradebook/book/once-per-lab.ts';
@@ -98,18 +98,18 @@ function isRecorded(book: Book, { lab, owner }: OwnerWork, what: Seen['what'], s
     .some((line) => line.what === what && line.hash?.startsWith(start));
 }
 
-/** Whether her labs were over before version 9, which hashes notices differently. */
+/** Notices tell of work that came too late, so a student whose labs were closed without that condition gets no new ones. */
 function wasFinished(book: Book, { labs }: StudentEntry): boolean {
   const required = labs.filter((one) => isRequired(book, one));
   const [first] = labs;
   return (
     first !== undefined &&
     required.every((one) => isAsReleased(one) && !one.awaited) &&
-    wasFinalGrade(book, first, 'ignoredWork')
+    isWaivedInGrade(book, first, 'ignored-work')
   );
 }
 
-/** Pages that an earlier version published aren't outdated once no more work is awaited. */
+/** Pages without a record of their notices aren't outdated once no more work is awaited. */
 function hasNotices(book: Book, { work, members, labs }: OwnerEntry): boolean {
   if (!hasPlace(book, work) || members.every((one) => wasFinished(book, one))) return false;
   if (isRecorded(book, work, 'notices') || labs.some((one) => isVerdict(noticeOf(book, one)))) return true;

@@ -15,7 +15,7 @@ import {
   sourcesOf,
   type Unseen,
 } from './sources.ts';
-import { wasClosedWith } from './was-final.ts';
+import { isWaivedInLab } from './waived.ts';
 
 /** Undefined if the private folder has all work that can count. */
 export function awaitedBy(book: Book, one: StudentLab): Unseen | undefined {
@@ -44,7 +44,7 @@ export function awaitedBy(book: Book, one: StudentLab): Unseen | undefined {
 function lastPush(book: Book, one: StudentLab): number {
   const { assessment, work } = one;
   const [end, closes] = [lastAccepted(assessment), assessment.dueDates.closes.epochMilliseconds];
-  if (closes <= end || wasClosedWith(book, one, 'ignoredWork', [])) return end;
+  if (closes <= end || isWaivedInLab(book, one, 'ignored-work')) return end;
   const accepted = work.pushes.filter((row) =>
     assessment.windows.some((window) => isInTime(timesOf(row), window)),
   );

@@ -14,7 +14,6 @@ import { commandLine } from '../../../course/command-line.ts';
 import { FILE, textHere } from '../../../course/course-here.ts';
 import { type DatedCourse, hasDates, readCourse, readDatedCourse } from '../../../course/policy/course.ts';
 import { dueDatesOf } from '../../../course/policy/grades/due-dates.ts';
-import { DEFAULT_SEARCH_FACTOR } from '../../../course/policy/search-factor.ts';
 import { formatJson } from '../../../files/json.ts';
 import { readText } from '../../../files/text.ts';
 import { writeFile } from '../../../files/write.ts';
@@ -24,6 +23,7 @@ import { type Book, readBook } from '../book/book.ts';
 import { oncePerBook } from '../book/once-per-lab.ts';
 import { addLines, changeFolder } from '../tables/change.ts';
 import { DECLINED_RULES, hasSavedRules, isOtherTerm, RELEASED_COURSE, readPolicy } from '../tables/policy.ts';
+import { upgradeDeclinedRule } from '../upgrade/decisions.ts';
 import { dueAt, freeUntil } from './moments.ts';
 import { changesBetween, formatChange, type RuleChange, withChanges } from './rule-changes.ts';
 
@@ -46,9 +46,9 @@ export function readEditedRules({
   const here = readCourse(textHere(), FILE);
   if (!hasDates(here)) return UNEDITED;
   const path = join(folder, DECLINED_RULES);
-  const lines = existsSync(path) ? readText(path, 'log').split(/\r?\n/) : [];
+  const lines = existsSync(path) ? readText(path, 'log').split(/\r?\n/).map(upgradeDeclinedRule) : [];
   const all = changesBetween(course, here);
-  const declined = all.filter((change) => linesFor(change).some((line) => lines.includes(line)));
+  const declined = all.filter((change) => lines.includes(JSON.stringify(change)));
   const undecided = all.filter((change) => !declined.includes(change));
   if (undecided.length === 0) return { ...UNEDITED, declined };
   // An error in the edited rules is shown after the answer, and must not prevent the question.
@@ -57,13 +57,6 @@ export function readEditedRules({
     .map(({ id }) => id)
     .filter((lab) => passedMoments(course, lab, now) !== passedMoments(edited, lab, now));
   return { undecided, declined, waitingLabs };
-}
-
-/** The lines that decline a change. Version 8 left out the default of `searchFactor`. */
-function linesFor(change: RuleChange): string[] {
-  const asInVersion8 = (_: string, value: unknown): unknown =>
-    change.path[0] === 'searchFactor' && value === DEFAULT_SEARCH_FACTOR ? undefined : value;
-  return [JSON.stringify(change), JSON.stringify(change, asInVersion8)];
 }
 
 /** How many of a lab's deadline, release and close have passed. They come in this order. */

@@ -10,12 +10,10 @@ import { byLogin, byOwner } from '../../lookup.ts';
 import type { Book } from '../book/book.ts';
 import { oncePerBook, oncePerLab } from '../book/once-per-lab.ts';
 import type { OwnerWork } from '../book/work.ts';
-import { formatVersionOf, isArchive } from '../folder/folder-format.ts';
-import { isSighting } from '../results/inherited.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
 import { isFromPlatform } from '../tables/push-history.ts';
 import type { Source } from '../tables/seen.ts';
-import { isSource, readSeen } from '../tables/seen.ts';
+import { isSighting, isSource, readSeen } from '../tables/seen.ts';
 import { isUpload, timesOf } from '../tables/submissions.ts';
 
 /** Work that may exist, or still come, without being in the private folder. */
@@ -49,7 +47,7 @@ export const sourcesOf = oncePerLab((book, lab): readonly Source[] => {
   return hasRepositories || isRecorded('github') || searches.length > 0 ? ['github'] : [];
 });
 
-/** Earlier releases recorded no times. Their terms keep all values until they are collected again. */
+/** False if the term has collected work, but has no record of when. It keeps all values until it is collected again. */
 export const knowsItsAge = oncePerBook((book) => {
   const { lines } = seenIn(book);
   return (
@@ -58,15 +56,15 @@ export const knowsItsAge = oncePerBook((book) => {
   );
 });
 
-/** Versions 1 to 3 counted a lab that nobody collected as not handed in, and their archives keep these grades. */
+/** Whether any work of the lab was collected or entered. */
 export const isUnderway = oncePerLab(
-  ({ folder, work, searches }, lab) =>
-    (isArchive(folder) && formatVersionOf(folder) < 4) ||
+  ({ waivers, work, searches }, lab) =>
+    waivers.some(({ waives }) => waives.includes('collected-labs')) ||
     searches.some((one) => one.lab === lab && !one.isPending) ||
     work.some((one) => one.lab === lab && one.pushes.length + one.graded.length > 0),
 );
 
-/** Whether this version of the tool has collected any lab, or is about to. */
+/** Whether a collection of any lab is recorded, or the first one is about to come. */
 const collectsWork = oncePerBook(
   (book) =>
     seenIn(book).lines.some(({ what }) => isSource(what)) ||

@@ -10,6 +10,7 @@ import { PrivateFolderError, requireValid } from '../folder/folder-errors.ts';
 import { isArchive } from '../folder/folder-format.ts';
 import { misnamedAdvice } from '../folder/misnamed-files.ts';
 import type { ListResults, ResultFolder } from '../results/results.ts';
+import { readWaivers, type Waiver } from '../results/waivers.ts';
 import { readAdjustments } from '../tables/adjustment-rows.ts';
 import { fromCanvas, isCanvasExport } from '../tables/canvas-groups.ts';
 import { type Collected, readCollected, type Search } from '../tables/collected.ts';
@@ -40,6 +41,7 @@ import {
 } from '../tables/rows.ts';
 import { readSubmissions, type SubmissionRow } from '../tables/submissions.ts';
 import { titlesOfStudents } from '../tables/title-rows.ts';
+import { waiversOfOldFolder } from '../upgrade/waivers.ts';
 
 /** Columns that the exports of GitHub Classroom always have. */
 const OF_CLASSROOM =
@@ -63,6 +65,7 @@ export interface Facts {
   readonly marks: readonly Marks[];
   readonly marksErrors: ValidationErrors;
   readonly releases: readonly Release[];
+  readonly waivers: readonly Waiver[];
   readonly enrollment: Enrollment;
   /** The ignored rows of students who left. */
   readonly formerRows: readonly {
@@ -118,7 +121,8 @@ export function openFacts(
   requireValid(folder, errors);
   const collected = readCollected(folder);
   const releases = readReleases(folder, course, errors);
-  const enrollment = readEnrollment(folder, course, roster, collected, releases, errors);
+  const waivers = [...readWaivers(folder), ...waiversOfOldFolder(folder)];
+  const enrollment = readEnrollment(folder, course, roster, collected, releases, waivers, errors);
   const { students, renames, loginNow, isFormer, ids } = enrollment;
   const known = { course, students: enrollment.byLogin };
   type Parse<T> = (table: Table, names: KnownNames, errors: ValidationErrors) => T;
@@ -172,7 +176,7 @@ export function openFacts(
     const isGroup = [...groups, ...collected.searches].some(
       (one) => one.lab === lab && sameName(one.owner, name),
     );
-    return isGroup || enrollment.wasTypedBefore(name, lab) ? name : login;
+    return isGroup || enrollment.isPlainName(name, lab) ? name : login;
   };
   const readOwnerRows = <T>(file: string, parse: Parse<T>): T => {
     const ownerIn = ({ cell }: Row): string => ownerFor(parseLabId(cell('lab')), cell('owner'));
@@ -223,6 +227,7 @@ export function openFacts(
     confirmations: readStudentRows('confirmations.csv', readConfirmations),
     assigned: readOwnerRows('repositories.csv', readAssignedRepositories).map(withOwnerNow).filter(hasOwner),
     releases: releasesNow,
+    waivers,
     enrollment,
     formerRows,
     collected,

@@ -1,3 +1,5 @@
+/** The format of a private folder. Only `upgrade/` asks for its version. */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
@@ -29,7 +31,7 @@ export function isOlderThan(folder: string, version: number, revision = 0): bool
   return own === version ? readJson(join(folder, FORMAT_FILE), Format).revision < revision : own < version;
 }
 
-/** Whether a folder needs no upgrade. A rule about earlier versions must name its version with `isOlderThan`. */
+/** Whether a folder needs no upgrade. */
 export function hasCurrentFormat(folder: string): boolean {
   return !isOlderThan(folder, FORMAT_VERSION, FORMAT.revision);
 }

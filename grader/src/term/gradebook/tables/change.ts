@@ -1,3 +1,5 @@
+/** Changes of the private folder, and what happens before each of them. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ValidationErrors } from '../../../files/csv.ts';
@@ -8,8 +10,9 @@ import { UsageError } from '../../../usage-error.ts';
 import { FORMAT, FORMAT_FILE, hasCurrentFormat, isArchive } from '../folder/folder-format.ts';
 import { isChanging, JOURNAL, withJournal } from '../folder/journal.ts';
 import { CRON_LOG, EXPORTS } from '../folder/output.ts';
-import { snapshotLines } from '../results/inherited.ts';
 import { migrateResults } from '../results/migrate.ts';
+import { WAIVERS_FILE } from '../results/waivers.ts';
+import { waiversOfOldFolder } from '../upgrade/waivers.ts';
 import { DECIDED_TABLES, readDecidedTable, tablesIn } from './decided.ts';
 import { LOG_FILE } from './decision-log.ts';
 import { HISTORY_FILE, rosterChanges } from './people/roster-history.ts';
@@ -24,7 +27,7 @@ const GIT_SETTINGS: Readonly<Record<string, readonly string[]>> = {
     '/canvas.jsonl merge=union',
     '/seen.jsonl merge=union',
     `*${WRITTEN_FILE} merge=union`,
-    ...[...Object.keys(DECIDED_TABLES), LOG_FILE, HISTORY_FILE, DECLINED_RULES].map(
+    ...[...Object.keys(DECIDED_TABLES), LOG_FILE, HISTORY_FILE, DECLINED_RULES, WAIVERS_FILE].map(
       (file) => `/${file} merge=union`,
     ),
   ],
@@ -62,7 +65,7 @@ export function changeFolder<T>(folder: string, work: () => T): T {
   });
 }
 
-/** Upgrades a folder, also files that an earlier release added after its first upgrade. */
+/** Upgrades a folder, also results that were copied into it since its upgrade. */
 export function upgradeFolder(folder: string): void {
   const wasCurrent = hasCurrentFormat(folder);
   changeFolder(folder, () => {
@@ -73,7 +76,8 @@ export function upgradeFolder(folder: string): void {
 function upgrade(folder: string): void {
   keepReleasedCourse(folder);
   migrateResults(folder);
-  addLines(join(folder, 'seen.jsonl'), snapshotLines(folder));
+  const waivers = waiversOfOldFolder(folder).map((one) => JSON.stringify(one));
+  addLines(join(folder, WAIVERS_FILE), waivers);
   writeJson(join(folder, FORMAT_FILE), FORMAT);
 }
 

@@ -3,7 +3,7 @@ import { parseLabId } from '../../../course/policy/lab-id.ts';
 import type { Row, Table, ValidationErrors } from '../../../files/csv.ts';
 import { once } from '../../lookup.ts';
 import { NameMap } from '../../names.ts';
-import { typedBefore } from '../results/inherited.ts';
+import { nameStamp, type Waiver } from '../results/waivers.ts';
 import type { Collected } from './collected.ts';
 import { readDecidedTable, tablesIn } from './decided.ts';
 import { People } from './people/people.ts';
@@ -37,7 +37,8 @@ export interface Enrollment {
   readonly questions: Questions;
   /** The logins that the roster has had. */
   readonly notedLogins: readonly string[];
-  readonly wasTypedBefore: ReturnType<typeof typedBefore>;
+  /** Whether a waiver says that this typed name is no student id: as an owner in `lab`, or else as a leaver or a new name. */
+  readonly isPlainName: (name: string, lab?: string) => boolean;
   /** The rows of `left.csv` that have the id of a student who is still graded. */
   readonly unusedLeavers: readonly Row[];
 }
@@ -48,6 +49,7 @@ export function readEnrollment(
   roster: Roster,
   { accounts }: Collected,
   releases: readonly Release[],
+  waivers: readonly Waiver[],
   errors: ValidationErrors,
 ): Enrollment {
   const table = (file: string, found: ValidationErrors = errors): Table =>
@@ -69,10 +71,11 @@ export function readEnrollment(
     () => leftNames(tablesIn(folder)),
   );
   const questions = new Questions(tablesIn(folder), ids, history);
-  const wasTypedBefore = typedBefore(folder);
+  const isPlainName = (name: string, lab?: string): boolean =>
+    waivers.some(({ names }) => names?.includes(nameStamp(name, lab)));
   const loginFor = (name: string): string => {
     const login = ids.loginFor(name);
-    return login !== name && wasTypedBefore(name) ? name : login;
+    return login !== name && isPlainName(name) ? name : login;
   };
   const written = readDecidedTable(folder, 'left.csv', errors);
   const isStudent = (name: string): boolean =>
@@ -152,7 +155,7 @@ export function readEnrollment(
     ids,
     questions,
     notedLogins: history.map(({ login }) => login.toLowerCase()),
-    wasTypedBefore,
+    isPlainName,
     unusedLeavers,
   };
 }

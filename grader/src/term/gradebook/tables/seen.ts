@@ -7,35 +7,22 @@ import { parseValidJson } from '../../../files/json.ts';
 import { readInput } from '../../../files/limits.ts';
 import { writeFile } from '../../../files/write.ts';
 import { UsageError } from '../../../usage-error.ts';
+import { SNAPSHOTS } from '../upgrade/waivers.ts';
 import { changeFolder } from './change.ts';
 
 export const SEEN_FILE = 'seen.jsonl';
+
+const SIGHTINGS = ['github', 'download', 'covered', 'checks', 'pages', 'notices', 'news', 'handout'] as const;
 
 const Line = z.strictObject({
   lab: z.string(),
   /**
    * `github` and `download` are sources of work. `checks`: the lab was graded. `pages`: a release was published. `notices`: so were verdicts and costs.
-   * `handout`: the lab has repositories that the tool didn't create. `inherited`, `upgraded`, `before-9`, `typed-before-10`, `before-11` and `before-12`: see `results/inherited.ts`.
+   * `handout`: the lab has repositories that the tool didn't create.
    * `covered`: the last download that covered this owner was collected. The line without an owner is about the lab's last download.
    * `news`: see `status/heard.ts`. `failed`: `deadline` couldn't do these `tasks`.
    */
-  what: z.enum([
-    'github',
-    'download',
-    'covered',
-    'checks',
-    'pages',
-    'notices',
-    'news',
-    'handout',
-    'inherited',
-    'upgraded',
-    'before-9',
-    'typed-before-10',
-    'before-11',
-    'before-12',
-    'failed',
-  ]),
+  what: z.enum([...SIGHTINGS, 'failed', ...SNAPSHOTS]),
   /** Without an owner, the line only says that the lab has this source. */
   owner: z.string().optional(),
   at: z.iso.datetime().optional(),
@@ -55,6 +42,11 @@ export type Source = 'github' | 'download';
 
 export function isSource(what: Seen['what']): what is Source {
   return what === 'github' || what === 'download';
+}
+
+/** Whether a line records something that was seen or done, unlike that of a failed step. */
+export function isSighting({ what }: Seen): boolean {
+  return SIGHTINGS.some((one) => one === what);
 }
 
 /** One command reads the file many times. */

@@ -6,10 +6,8 @@
 import { isPractice } from '../../../../course/policy/grades/lab-grade.ts';
 import { lastInstant } from '../../../../course/policy/lateness.ts';
 import { isBy } from '../../../../course/policy/submissions.ts';
-import { wasClosedWith, wasFinalGrade } from '../../age/was-final.ts';
 import type { Book } from '../../book/book.ts';
 import { pendingRows } from '../../book/pending.ts';
-import { stampOf } from '../../results/inherited.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
 import type { Observation } from '../../tables/collected.ts';
 import type { Found } from '../finding.ts';
@@ -29,7 +27,7 @@ export function unmergedWork(one: StudentLab, book: Book): Found[] {
   return unmergedBranches(book, one).map(({ kind, name, commit, clone, pushedAt }) => ({
     kind,
     subject: commit,
-    category: hasFailed(book, one) && !wasFinalWithout(book, one, commit) ? undefined : 'note',
+    category: hasFailed(book, one) ? undefined : 'note',
     text: `the branch “${name}” has work that is not on the default branch`,
     remedies: [
       enterWork(clone, commit, pushedAt, `Grade “${name}”`),
@@ -43,11 +41,4 @@ function hasFailed({ course, now }: Book, { assessment, work }: StudentLab): boo
   if (line.passed || isPractice(course, lab)) return false;
   const isDue = !isBy(now, lastInstant(dueDates.deadline));
   return isDue && pendingRows(course, assessment, work).length === 0;
-}
-
-/** Version 8 overlooked branches that were older than a submission. Those that it asked about still need their answer. */
-function wasFinalWithout(book: Book, one: StudentLab, commit: string): boolean {
-  return (
-    wasFinalGrade(book, one, 'ignoredWork') && !wasClosedWith(book, one, 'ignoredWork', [stampOf(commit)])
-  );
 }

@@ -1,7 +1,6 @@
 /** A typed row that counts for no one may have the work of a student who fails without it. */
 import { gradesOf } from '../../../../course/policy/grades/grades.ts';
 import { sameName } from '../../../names.ts';
-import { wasFinalGrade } from '../../age/was-final.ts';
 import type { Book } from '../../book/book.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
 import type { Found } from '../finding.ts';
@@ -22,7 +21,6 @@ export function unusedFurtherWork(one: StudentLab, book: Book): Found[] {
 function rowsThatMayHelp(one: StudentLab, book: Book): Found[] {
   const { login, work, assessment } = one;
   const rows = book.unusedRows().filter(({ lab, owner }) => {
-    if (book.enrollment.wasTypedBefore(owner, lab) && wasFinalGrade(book, one, 'typedRows')) return false;
     // If the name is right, the lab may be wrong.
     if (lab !== work.lab) return sameName(owner, work.owner);
     const student = book.enrollment.byLogin.get(book.enrollment.ids.loginFor(owner));

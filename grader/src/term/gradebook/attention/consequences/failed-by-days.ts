@@ -16,7 +16,6 @@ import { isInWindow } from '../../../../course/policy/windows.ts';
 import { counted } from '../../../../plain-text.ts';
 import { runningUntil } from '../../age/moments.ts';
 import { knowsItsAge } from '../../age/sources.ts';
-import { wasFinalGrade } from '../../age/was-final.ts';
 import type { Book } from '../../book/book.ts';
 import { type ListedVersion, pendingRows, versionsOf } from '../../book/pending.ts';
 import { type StudentLab, studentLab } from '../../scores/student-lab.ts';
@@ -36,7 +35,6 @@ export function failedByDays(own: StudentLab, book: Book): Found[] {
   const grades = gradesOf(book.course, book.recordOf(login));
   const [latest] = grades.labs.toSorted((a, b) => daysOf(b) - daysOf(a));
   if (latest?.lab !== assessment.lab || !failsOnlyByDays(book, grades)) return [];
-  if (wasFinalGrade(book, own, 'lateDays')) return [];
   const days = grades.labs.reduce((sum, one) => sum + daysOf(one), 0);
   return [
     {
@@ -61,7 +59,7 @@ export function failedByClosing(own: StudentLab, book: Book): Found[] {
     const score = scoreIn(lab);
     return score === undefined ? onTime(counting) : { kind: 'handed-in', score, days: 0 };
   });
-  if (!isSaved || failsOnlyByDays(book, grades) || wasFinalGrade(book, own, 'ignoredWork')) return [];
+  if (!isSaved || failsOnlyByDays(book, grades)) return [];
   const { row, submission } = ignored.version;
   const lastEnd = Math.max(...assessment.windows.map(({ end }) => end.epochMilliseconds));
   const name = row ? rowName(book, row) : submission && versionName(book, work, submission);

@@ -4,7 +4,6 @@ import { commandLine } from '../../../../course/command-line.ts';
 import { notRevoked } from '../../../../course/policy/adjustments.ts';
 import { quote } from '../../../../course/shell-text.ts';
 import { type Row, readExactFile, tableFiles } from '../../../../files/csv.ts';
-import { isInherited, stampsIn, wasClosedWith, wasReleasedWith } from '../../age/was-final.ts';
 import type { Book } from '../../book/book.ts';
 import { importsOf, type Mark, markIn, sameExam } from '../../book/marking-sheet.ts';
 import { oncePerBook } from '../../book/once-per-lab.ts';
@@ -44,16 +43,8 @@ function isRecorded(book: Book, row: Row, mark: Mark): boolean {
   return Number(last?.value) === Number(mark.points) && notRevoked(imports).some((one) => one === last);
 }
 
-/** Whether an earlier version released or closed the lab beside this very sheet. The first versions recorded no passes. */
-function wasSettled(book: Book, one: StudentLab): boolean {
-  const { sheet } = stampsIn(book, one.work.lab);
-  if (!isInherited(book, 'importedMarks', sheet)) return false;
-  return wasReleasedWith(book, one, 'importedMarks', []) || wasClosedWith(book, one, 'importedMarks', []);
-}
-
 export function unimportedMarks(one: StudentLab, book: Book): Found[] {
   const own = unimportedIn(book).filter(({ login = one.login }) => login === one.login);
-  if (own.length === 0 || wasSettled(book, one)) return [];
   return own.map(({ path, problem }) => ({
     kind: 'unread-file',
     subject: problem,

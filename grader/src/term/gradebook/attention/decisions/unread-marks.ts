@@ -2,7 +2,6 @@
 import { finalParts } from '../../../../course/policy/grades/final-grade.ts';
 import { passes } from '../../../../course/policy/pass-mark.ts';
 import { columnKey } from '../../../../files/csv.ts';
-import { isInherited, stampsIn, wasFinalGrade } from '../../age/was-final.ts';
 import type { Book } from '../../book/book.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
 import type { Found } from '../finding.ts';
@@ -20,12 +19,8 @@ export function unreadMarks(one: StudentLab, book: Book): Found[] {
   });
   const isAttempt = (key: string): boolean =>
     parts.some(({ name }) => OF_ATTEMPT.test(key) || key.includes(columnKey(name)));
-  const wasFinal =
-    isInherited(book, 'importedMarks', stampsIn(book, one.work.lab).term) &&
-    wasFinalGrade(book, one, 'importedMarks') &&
-    one.release !== undefined;
   return marks.ignored
-    .filter((column) => !wasFinal && (hasFailed || isAttempt(columnKey(column))))
+    .filter((column) => hasFailed || isAttempt(columnKey(column)))
     .map((column) => ({
       kind: 'unread-file',
       subject: `marks.csv ${column}`,

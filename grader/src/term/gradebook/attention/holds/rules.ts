@@ -61,6 +61,7 @@ import {
   unknownVersion,
 } from '../versions/versions.ts';
 import { waitOf } from '../waiting.ts';
+import { findUnwaived } from './waived-findings.ts';
 
 interface Rule {
   readonly category: Category;
@@ -156,8 +157,7 @@ export function findingsOf(
 }
 
 function apply(rule: Rule, one: StudentLab, book: Book): Finding[] {
-  return rule
-    .find(one, book)
+  return findUnwaived(rule.find, one, book)
     .map((found) => weighMissingWork(found, one.assessment))
     .flatMap(({ subject = '', category = rule.category, remedies = [], ...found }) => {
       const key = `${found.kind} ${subject}`.trim();

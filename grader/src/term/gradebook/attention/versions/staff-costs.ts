@@ -7,10 +7,8 @@ import { daysLate } from '../../../../course/policy/lateness.ts';
 import type { Submission } from '../../../../course/policy/submissions.ts';
 import { betterWork, isBetter, outcomeIn } from '../../../../course/policy/what-if/better-work.ts';
 import { isInWindow } from '../../../../course/policy/windows.ts';
-import { wasReleasedWith } from '../../age/was-final.ts';
 import type { Book } from '../../book/book.ts';
 import { wasEverMember } from '../../book/membership.ts';
-import { stampOf } from '../../results/inherited.ts';
 import { type StudentLab, studentLab } from '../../scores/student-lab.ts';
 import type { Found } from '../finding.ts';
 import type { Remedy } from '../remedy.ts';
@@ -24,8 +22,6 @@ export function hiddenWork(one: StudentLab, book: Book): Found[] {
   const carried = assessment.adjustment.rows.findLast(({ kind }) => kind === 'carried-over');
   if (carried === undefined || assessment.exemption !== undefined) return [];
   if (work.pushes.length + work.submissions.length === 0 || Number(carried.value) >= FULL_POINTS) return [];
-  const stamps = work.graded.map(({ path }) => stampOf(path));
-  if (wasReleasedWith(book, one, 'carriedWork', stamps)) return [];
 
   const { course } = book;
   const record = book.recordOf(login);
