@@ -67,7 +67,7 @@ export function storedPicture(
   return { nodes, unit: stored[0]?.unit ?? 'ms', needsTimes: true, values: [], rows };
 }
 
-/** Undefined if the rows are not of this trace: earlier releases stored it with other numbers. */
+/** Undefined if the rows are not of this trace. A stored trace may number its steps differently. */
 function drawnFrom(stored: readonly StoredRow[], trace: Trace): Picture | undefined {
   const groups = stored.flatMap(({ steps }): Group[] => {
     const [first, ...others] = trace.steps.filter(({ step }) => steps.includes(step));

@@ -61,7 +61,7 @@ function placeText(
   if (main === undefined) return paragraph(terminal, place.text, INDENT);
   const location = `${INDENT}${pathOf(main.path)}:${main.line}`;
   const heading = location + dim(place.text && `, ${captionOf(place)}`);
-  // In results of earlier versions, a place can have lines of several files.
+  // In a stored result, a place can have lines of several files.
   const lines = place.lines.filter(({ path, code, fn }) => (fn || path === main.path) && code !== '');
   return [
     // A path that we wrap can't be clicked.

@@ -2,6 +2,9 @@ import { each, isFields, rename, update } from './fields.ts';
 import { upgradeReplay } from './replay.ts';
 import { upgradeTrace } from './trace.ts';
 
+/** These only lack optional fields of today's format. */
+export const OLD_SCORES = ['lab-scores/3', 'lab-scores/5', 'lab-scores/6', 'lab-scores/8'] as const;
+
 /** Converts the failure of a check from any version. */
 export function upgradeFailure(failure: unknown): unknown {
   if (!isFields(failure) || !('story' in failure)) return failure;

@@ -193,7 +193,7 @@ function chargeWrongSteps(
   return [...charges.values()];
 }
 
-/** Whether it is a wrong step that is not dangerous and costs nothing. In a result of version 8 or earlier, such a step has its cost. */
+/** Whether it is a wrong step that is not dangerous and costs nothing. If a stored result charged for such a step, it keeps that cost. */
 export function isWarning(
   { points, check, failure }: Deduction,
   { checks }: Pick<Result, 'checks'>,

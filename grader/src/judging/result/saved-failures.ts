@@ -17,7 +17,7 @@ const SavedFailure = z.strictObject({
   schema: z.literal(SCHEMA),
   lab: z.string(),
   check: z.string(),
-  /** The folder whose code failed, relative to the one with `.lab/`. Earlier versions saved none, so their failures count for all. */
+  /** The folder whose code failed, relative to the one with `.lab/`. Without it, the failure counts for all folders. */
   folder: z.string().optional(),
   /** Whether it was found in an unscored run. */
   fresh: z.boolean(),

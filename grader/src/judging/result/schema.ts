@@ -46,7 +46,7 @@ const Suspect = z.object({
   /**
    * `repair`: changing the line repairs the failure. `omission`: so does a new statement next to it. `removal`: it removed what a stalled
    * handler looks for. `frozen`: it kept the frozen value that the run tried to change. `missing`: it looked up an absent entry.
-   * Only a suspect with evidence is marked; those of earlier versions have none.
+   * Only a suspect with evidence is marked.
    */
   evidence: z.enum(['repair', 'omission', 'removal', 'frozen', 'missing']).optional(),
   /** The line was edited since the student's last check. */
@@ -61,7 +61,7 @@ const Hint = z.object({
   message: z.string(),
   /** The function or method around it. */
   fn: z.string().optional(),
-  /** `ran`: with its fix, the run of the failure that suspects this line passes. Only earlier versions write `unmatched`. */
+  /** `ran`: with its fix, the run of the failure that suspects this line passes. `unmatched` occurs only in stored results. */
   evidence: z.enum(['unmatched', 'ran']).optional(),
   isChanged: z.literal(true).optional(),
 });
@@ -253,7 +253,7 @@ const Grading = z.object({
     files: Digest,
     /** The same without line ends and trailing spaces, to find identical submissions. Absent for untouched starter code. */
     code: Digest.optional(),
-    /** The same without comments and formatting. Absent for unreadable submissions, and before release 3. */
+    /** The same without comments and formatting. Absent for unreadable submissions, and in some stored results. */
     syntax: Digest.optional(),
     /** SHA-256 of checks, manifests and given files, and of the built harness and grader. */
     checks: z.string(),

@@ -114,7 +114,7 @@ export function hashOf({ files }: Pick<Contents, 'files'>): string {
   return sha256(JSON.stringify(hashes.sort()));
 }
 
-/** The hash that a folder's files would get today. Earlier versions skipped fewer files and restored fewer names. */
+/** The hash that a folder's files would get today. A stored copy may have files that are skipped now, or names that are not restored. */
 export function hashOfFolder(folder: string, { platform }: Upload): string {
   const all = listFiles(folder).map((path): File => [path, readFileSync(join(folder, path))]);
   const files = writableFiles(all, new Set());

@@ -43,7 +43,7 @@ function ageOf(
   const hash = hashJson(keys).slice(0, 12);
   const same = seenIn(book).lines.filter((line) => line.lab === lab && line.hash === hash);
   const given = same.flatMap((line) => line.at ?? []);
-  // A download that version 6 believed stays believed.
+  // A download whose time is recorded as proven stays so.
   const isFileDate = same.every((line) => line.isFileDate) || undefined;
   const isNew = keys.some((key) => !known.some((note) => note.key === key));
   if (given.length === 0 && !isNew) return [];

@@ -65,7 +65,7 @@ function pointsHeadline({ value }: Decision): string {
 
 export function isPosted(answer: Decision, comments: readonly Comment[]): boolean {
   const posted = comments.map(({ body }) => body?.replaceAll('\r\n', '\n').trim());
-  // Release 2 posted the reason without escapes.
+  // A comment that has the reason without escapes counts too.
   return [pointsHeadline(answer), UNCHANGED, MIXED].some((headline) =>
     [escapeLines, String].some((format) => posted.includes(commentFor(answer, headline, format))),
   );

@@ -221,7 +221,7 @@ function merge(
   );
 }
 
-/** Version 8 stored some pushes to other branches as submissions. They stay, but aren't part of the default branch's history. */
+/** A stored submission may be a push to another branch. It stays, but isn't part of the default branch's history. */
 function isOfOtherBranch({ commit, submittedAt }: Pushed, all: readonly PushEvent[] = []): boolean {
   const same = all.filter((one) => one.commit === commit && one.at === submittedAt);
   return same.length > 0 && same.every(({ otherBranch }) => otherBranch !== undefined);
@@ -229,7 +229,7 @@ function isOfOtherBranch({ commit, submittedAt }: Pushed, all: readonly PushEven
 
 /**
  * Only a late push needs the time of its files. A row that was stored without one may be part of a grade, so it stays as it is,
- * unless version 8 left its time open for staff.
+ * unless staff still have an open question about its merge.
  */
 function needsFileTime(
   line: SubmissionLine,

@@ -40,7 +40,7 @@ export function keepStoredTimes(book: Book, work: Owner, found: readonly Submiss
     const isLater = writtenAt !== stored && rowOf(line)?.writtenBy === undefined && wasCorrected(book, work);
     if (isEarlier || isLater) otherTimes.push({ kind: 'other-file-time', name: commit, pushedAt, writtenAt });
   }
-  // Earlier versions stored no pushers, and the scores that they released stand.
+  // A row that was stored without its pusher gets none after a release, so that the released score stands.
   const kept = [...lines.values()].map((line) => {
     const row = line.writtenBy === undefined ? undefined : rowOf(line);
     const isSettled =

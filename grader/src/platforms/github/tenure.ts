@@ -76,7 +76,7 @@ export async function findMembers(
   const lastSeen = seenIn(book)
     .of(lab, owner)
     .find(({ what }) => what === 'github')?.at;
-  // Earlier versions recorded no start, and the scores that they released stand.
+  // A known member gets no start after a release, so that the released score stands.
   const isReleased = book.releases.some((one) => one.lab === lab);
   const all: Member[] = known.map((one) => (isReleased ? one : withStart(book, lab, one, created)));
   for (const login of added) {

@@ -6,7 +6,7 @@ import type { StudentLabEntry } from '../gradebook/term.ts';
 /** Whether the result that counts was released to her. A later one may have other checks. */
 export function isReleased({ release, login, graded, score }: StudentLabEntry): boolean {
   if (release === undefined) return false;
-  // Releases of earlier versions don't name their results.
+  // If a release doesn't name its results, an unchanged score has to do.
   if (release.results === undefined) return score.status === 'released';
   return forLogin(release.results, login) === graded?.digest;
 }

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import * as z from 'zod';
 import { HINTS, type Question } from '../../feedback/questions/question.ts';
+import { upgradeDraft } from '../../files/formats/draft.ts';
 import { anyVersion } from '../../files/formats/versions.ts';
 import { sha256 } from '../../files/hash.ts';
 import { readJson } from '../../files/json.ts';
@@ -54,16 +55,9 @@ export function draftsOf(folder: string, login: string): readonly Draft[] {
 }
 
 export function readDraftFile(file: string): Draft {
-  return readJson(file, z.preprocess(withRefusal, anyVersion(SCHEMA, Draft)), {
+  return readJson(file, z.preprocess(upgradeDraft, anyVersion(SCHEMA, Draft)), {
     advice: 'Move it out of this folder to start the exam again.',
   });
-}
-
-/** Format 5 doesn't say whether an outcome was refused, so one that wasn't recorded may have been. */
-function withRefusal(json: unknown): unknown {
-  const { schema, outcome, recordedAs } = Object(json);
-  const isUnrecorded = schema === 'oral-draft/5' && outcome !== '' && recordedAs === undefined;
-  return isUnrecorded ? { ...Object(json), isRefused: true } : json;
 }
 
 export function draftFolder(folder: string, login: string): string {

@@ -27,7 +27,7 @@ const Exam = z.object({
   /** Why questions or data are missing. */
   missing: z.array(z.string()).readonly(),
   questions: z.array(Question).readonly(),
-  /** Decides which lab gets which kind of question. Packets of earlier releases have none. */
+  /** Decides which lab gets which kind of question. */
   turn: z.int().nonnegative().optional(),
   /** The seed of the questions. */
   seed: z.int(),
@@ -36,7 +36,7 @@ const Exam = z.object({
 });
 export type Exam = z.infer<typeof Exam>;
 
-/** Undefined if there is no packet, or one from before version 4. */
+/** Undefined if there is no packet, or it lacks the fields of an exam. */
 export function readExam(file: string): Exam | undefined {
   if (!existsSync(file)) return undefined;
   const exam = Exam.safeParse(upgradePacket(readFields(file))).data;
@@ -70,7 +70,7 @@ function readFields(file: string): Record<string, unknown> {
   return json;
 }
 
-/** Version 4 has a run, but no story. */
+/** A question that has a run, but no story, shows the steps of that run. */
 function withSteps(question: Question): Question {
   const { kind, story, run } = question;
   const isTold = story !== undefined || (kind !== 'planted-bug' && kind !== 'failed-check');

@@ -30,7 +30,7 @@ export interface Exemption {
 /** A decision by staff about which submission counts. */
 export interface Choice {
   readonly commit: string;
-  /** The work that its author saw. Typed rows, and those of earlier releases, have none. */
+  /** The work that its author saw. Typed rows have none, and other stored rows may lack it too. */
   readonly basis?: string | undefined;
   readonly reason: string;
   readonly source: string;

@@ -9,7 +9,7 @@ import { childrenOf } from './archive.ts';
 /** How deep in each folder we write. Below that are archives and students' files, which are deleted only as a whole. */
 const DEPTHS = new Map(Object.entries({ uploads: 3, oral: 3, similarity: 2, archive: 1 }));
 
-/** Earlier versions prepared a folder such as `report` in `report-XXXXXX`, and moved the old one there. */
+/** A private folder may still have a half-written or replaced copy of a folder such as `report`, in `report-XXXXXX`. */
 const HALF_WRITTEN = /^(report|(similarity|uploads|archive)[\\/].+)-\w{6}$/;
 
 /** Their paths in the private folder `folder`. */

@@ -75,7 +75,7 @@ export function wereReplaced(
   });
 }
 
-/** Undefined if only earlier releases graded the lab. No change of the checks outdates an archive or another term. */
+/** Undefined if there is no record of the checks that graded the lab. No change of the checks outdates an archive or another term. */
 const todaysChecks = oncePerLab((book, lab) => {
   const last = seenIn(book)
     .of(lab, '')

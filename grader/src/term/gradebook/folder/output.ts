@@ -47,7 +47,7 @@ export function amendReport(folder: string, name: string, change: (html: string)
   const old = existsSync(path) ? readFileSync(path, 'utf8') : '';
   const html = change(old);
   const written = Written.inFolder(folder);
-  // A record would hide that the other pages are from an earlier release.
+  // A record would hide that the other pages were written without one.
   const isEarlier = written.isEmpty && existsSync(join(folder, 'report.json'));
   if (written.has(path, old) || (old === '' && !isEarlier)) written.add(path, html);
   writeFile(path, html);

@@ -42,7 +42,7 @@ export function searchedSoFar({ grading }: Result): number {
 
 /**
  * Whether a result would pass, and has had a shorter search for harm than the course asks for. `isPassed`: it does so with points from
- * staff, or a lifted limit. Results of release 4 and earlier need no search.
+ * staff, or a lifted limit. A result without a `searchFactor` needs no search.
  */
 export function needsSearch(result: Result, course: Pick<Course, 'searchFactor'>, isPassed = false): boolean {
   return (

@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { type Fields, isFields } from '../../../files/formats/fields.ts';
-import { upgradeResult } from '../../../files/formats/result.ts';
+import { OLD_SCORES, upgradeResult } from '../../../files/formats/result.ts';
 import { anyVersion } from '../../../files/formats/versions.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { formatJson, parseJson } from '../../../files/json.ts';
@@ -11,8 +11,7 @@ import { CheckFailure, type CheckResult, Result, StoredResult } from '../../../j
 import { readOriginal } from './originals.ts';
 
 const SCORES = 'lab-scores/10';
-/** Earlier versions only lack optional fields. */
-const KNOWN_SCORES = z.literal(['lab-scores/3', 'lab-scores/5', 'lab-scores/6', 'lab-scores/8', SCORES]);
+const KNOWN_SCORES = z.literal([...OLD_SCORES, SCORES]);
 
 const UntracedFailure = CheckFailure.omit({ replay: true, history: true, ignored: true }).extend({
   run: CheckFailure.shape.run.unwrap().omit({ trace: true, evidence: true }).optional(),

@@ -149,7 +149,7 @@ export function keepCourse(folder: string, { $schema: _, ...course }: DatedCours
   if (ownPolicyFile(folder) === undefined) writeJson(join(folder, RELEASED_COURSE), course);
 }
 
-/** `keepCourse` for a term that an earlier version of the tool has released. */
+/** `keepCourse` for a term that has releases, but no saved rules. */
 export function keepReleasedCourse(folder: string): void {
   if (ownPolicyFile(folder) !== undefined || !existsSync(join(folder, 'releases.jsonl'))) return;
   if (hasDates(readCourseHere())) keepCourse(folder, readPolicy(folder).course);
@@ -163,7 +163,7 @@ export function ownPolicyFile(folder: string): string | undefined {
   return ['course.json', RELEASED_COURSE].map((name) => join(folder, name)).find(existsSync);
 }
 
-/** Earlier versions didn't save the dates of a term. Late days in a lab without late submissions show that the dates have changed. */
+/** In a released term without saved rules, late days in a lab without late submissions show that the dates have changed. */
 function requireSameTerm(folder: string, course: DatedCourse): void {
   const releases = readReleases(folder, course, []);
   if (releases.length === 0) return;

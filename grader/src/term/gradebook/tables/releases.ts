@@ -43,7 +43,7 @@ export const ReleasedScore = z.strictObject({
   limitLifted: z.literal(true).optional(),
   oralNotPassed: z.literal(true).optional(),
   exempt: z.literal(true).optional(),
-  /** Absent for exempt students, and in releases of earlier versions. */
+  /** Absent for exempt students. If another score has none, it follows from the points. */
   verdict: Verdict.optional(),
   approval: ReleasedApproval.optional(),
 });
@@ -62,9 +62,9 @@ export const Release = z.strictObject({
   held: z.array(z.string()).optional(),
   /** The released scores by lowercase login. A release without scores applies to all students. */
   scores: z.record(z.string(), ReleasedScore).optional(),
-  /** The digest of the result behind each score, by lowercase login. Absent in releases of earlier versions. */
+  /** The digest of the result behind each score, by lowercase login. */
   results: z.record(z.string(), z.string()).optional(),
-  /** By lowercase login: see `scores/score-details.ts`. Absent in releases of earlier versions. */
+  /** By lowercase login: see `scores/score-details.ts`. */
   details: z.record(z.string(), ScoreDetails).optional(),
   /** Higher than that of all releases that the folder had then. It orders releases after a merge, whatever the clocks say. */
   sequence: z.int().positive().optional(),

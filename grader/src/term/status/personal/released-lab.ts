@@ -41,7 +41,7 @@ export function releasedWork({ folder }: Book, one: ReleasedLab): ReleasedWork |
   const { results } = one.release;
   const digest = forLogin(results, one.lab.login);
   if (results !== undefined && digest === undefined) return {};
-  // Releases of earlier versions don't name their results.
+  // If a release doesn't name its results, an unchanged score has to do.
   if (results === undefined ? isCurrent(one) : digest === graded?.digest) {
     const { submission } = assessment.counted;
     return { load: graded?.load, commit: submission?.first.commit, at: submission?.at?.toString() };

@@ -50,7 +50,7 @@ export function vanishedScores(one: StudentLab, book: Book): Found[] {
   const lost = released.minus(scoreOf(assessment) ?? released);
   if (!lost.exceeds(Rational.ZERO)) return [];
   const { points: current } = releasedScore(assessment);
-  // Points can come from an adjustment alone. Old releases don't say so.
+  // Points can come from an adjustment alone. A release that doesn't name its results doesn't say so.
   const hadResult = release?.results ? forLogin(release.results, login) !== undefined : current === undefined;
   const isPending = work.ungraded.some(
     (row) => row.submittedAt === undefined || isInWindow(firstAttempt(dueDates), timesOf(row)),

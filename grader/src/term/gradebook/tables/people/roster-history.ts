@@ -29,7 +29,7 @@ const Line = z.strictObject({
 });
 type Line = z.infer<typeof Line>;
 
-/** With the changes that are not noted yet. `accounts` are from `collected.json`, which is all that earlier versions noted. */
+/** With the changes that are not noted yet. `accounts` are from `collected.json`, and stand in for rows that the history lacks. */
 export function readRosterHistory(
   folder: Folder,
   roster: readonly Identity[],
