@@ -56,8 +56,8 @@ describe('archive', () => {
       expect.stringMatching(/bob.*\.gz$/),
       'roster-history.jsonl',
       'roster.csv',
-      'seen.jsonl',
       'submissions.csv',
+      'waivers.jsonl',
       'format.json',
       'course.json',
     ]);

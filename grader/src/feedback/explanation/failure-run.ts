@@ -30,7 +30,7 @@ export function failurePicture(failure: CheckFailure, format: Format): Picture |
   return keyPicture({ ...run, keys: fewer, storyEnd: wrong });
 }
 
-/** A whole run needs no stored counts. Of a shortened run that an earlier version stored, the inputs are unknown. */
+/** A whole run needs no stored counts. Of a shortened run that was stored without them, the inputs are unknown. */
 export function inboxIn({ run }: CheckFailure): Run['inbox'] {
   const { trace, evidence, firstViolation, shownSteps = [] } = run ?? {};
   if (evidence?.inbox !== undefined) {
@@ -82,7 +82,7 @@ function isSetUp({ event, effects, time }: TraceStep): boolean {
   return event.type === 'start' && !event.again && !effects.some(isOutput);
 }
 
-/** Results of earlier versions have no evidence. */
+/** For a stored result that has no evidence. */
 function lastSteps(failure: CheckFailure, steps: readonly TraceStep[]): readonly KeyStep[] {
   const [wrong, harm] = [failure.run?.firstViolation?.step, harmOf(failure)?.step];
   const keys = steps

@@ -29,7 +29,7 @@ export function publishToFolder(term: Term, labs: readonly string[]): void {
   for (const lab of term.labs.filter(({ id }) => labs.includes(id))) {
     const out = join(folder, 'feedback', lab.id);
     const owners = lab.owners.filter(({ work }) => !hasRepository(term.book, work));
-    // Earlier versions kept the Markdown in `students/`.
+    // Without `sources/`, the published Markdown is in `students/`.
     const sources = join(out, existsSync(join(out, 'sources')) ? 'sources' : 'students');
     const students = studentPages(term, lab, uploads, sources);
     if (students.size === 0) {

@@ -65,7 +65,7 @@ export function verdictPage(
   published: string | undefined,
 ): string | undefined {
   const isDue = book.course.earlyVerdict && owner.labs.some((one) => !one.release && noticeOf(book, one));
-  // Earlier versions wrote no mark.
+  // A page without the mark has no result either while nothing is released.
   const hasNoResult =
     published?.trimEnd().endsWith(UNRELEASED) ||
     (book.course.earlyVerdict && owner.labs.every((one) => !one.release));

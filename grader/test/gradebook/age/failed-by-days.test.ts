@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { release } from '../../../src/term/gradebook/actions/release.ts';
 import { upgradeFolder } from '../../../src/term/gradebook/tables/change.ts';
@@ -63,6 +65,49 @@ it('keeps a confirmation pending that version 8 asked for', () => {
   expect(outcome(term)).toEqual(OPEN);
   upgradeFolder(term.folder);
   expect(outcome(term)).toEqual(OPEN);
+});
+
+it.each([
+  ['03-01', FAILED],
+  ['02-25', OPEN],
+])('gives a folder that is only read the outcome of its upgrade (collected on %s)', (day, expected) => {
+  const term = lateTerm(80, day).write('format.json', '{"schema":"lab-private-folder/7"}');
+  const isStored = () => existsSync(join(term.folder, 'waivers.jsonl'));
+  const converted = term.book().waivers;
+  expect([outcome(term), isStored()]).toEqual([expected, false]);
+  upgradeFolder(term.folder);
+  expect([outcome(term), isStored(), term.book().waivers]).toEqual([expected, true, converted]);
+});
+
+it('keeps a failure final by the snapshot of an earlier upgrade, and no other', () => {
+  const term = lateTerm(80).write('format.json', '{"schema":"lab-private-folder/7"}');
+  const snapshots = term
+    .book()
+    .waivers.filter(({ lab }) => lab)
+    .map(
+      ({ lab, collectedAt: at, facts: hash }) => `${JSON.stringify({ lab, what: 'upgraded', at, hash })}\n`,
+    );
+  term.write('format.json', '{"schema":"lab-private-folder/11"}');
+  expect(outcome(term)).toEqual(OPEN);
+  term.write('seen.jsonl', term.read('seen.jsonl') + snapshots.join(''));
+  expect(outcome(term)).toEqual(FAILED);
+  expect(outcome(upgraded(term, 11))).toEqual(FAILED);
+  expect(term.read('seen.jsonl')).toContain('"upgraded"');
+  expect(outcome(term.write('waivers.jsonl', ''))).toEqual(OPEN);
+});
+
+it.each([
+  [7, FAILED],
+  [11, OPEN],
+])('keeps the outcome in an archive of format %d', (version, expected) => {
+  const term = lateTerm(80).write('format.json', `{"schema":"lab-private-folder/${version}"}`);
+  expect(outcome(term.write('SHA256SUMS', ''))).toEqual(expected);
+});
+
+it('refuses a damaged waiver', () => {
+  expect(() => lateTerm(80).write('waivers.jsonl', '\n{"lab"').book()).toThrow(
+    'waivers.jsonl, line 2 is damaged',
+  );
 });
 
 /** Both labs are punctual and closed. */

@@ -20,6 +20,7 @@ import { deletePath } from '../folder/journal.ts';
 import { CRON_LOG, EXPORTS } from '../folder/output.ts';
 import { TERM_RECORD } from '../folder/term-record.ts';
 import { originalsOf } from '../results/originals.ts';
+import { WAIVERS_FILE } from '../results/waivers.ts';
 import { changeFolder } from '../tables/change.ts';
 import { COLLECTED_FILE } from '../tables/collected.ts';
 import { LOG_FILE } from '../tables/decision-log.ts';
@@ -69,7 +70,15 @@ export const GENERATED = ['report', 'oral', 'similarity', 'feedback', EXPORTS];
 const COPIES = /-filled\.csv(\.written)?$|\.scratch$/;
 
 /** What the tool notes about a term. The next term in the same folder must not inherit it. */
-export const SETTINGS = [DECLINED_RULES, RELEASED_COURSE, TERM_RECORD, SEEN_FILE, HISTORY_FILE, FORMAT_FILE];
+export const SETTINGS = [
+  DECLINED_RULES,
+  RELEASED_COURSE,
+  TERM_RECORD,
+  SEEN_FILE,
+  HISTORY_FILE,
+  WAIVERS_FILE,
+  FORMAT_FILE,
+];
 
 const MARKING_SHEETS = [join('oral', 'marking.csv'), join('oral', 'marking.xlsx')];
 

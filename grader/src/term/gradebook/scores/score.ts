@@ -73,7 +73,7 @@ export function shownScore(
   return { status: isUnchanged(released, current) ? 'released' : 'changed', released, current };
 }
 
-/** Earlier versions stored no verdict, and never failed a lab for its slip days. */
+/** A score that was released without a verdict stands for any verdict, except a failure by slip days. */
 function isUnchanged(released: ReleasedScore, current: ReleasedScore): boolean {
   const { verdict, ...rest } = current;
   return isDeepStrictEqual(
@@ -91,7 +91,7 @@ export function releasedVerdict(
   if (released === undefined || released.exempt) return undefined;
   if (status === 'released') return current.verdict;
   if (released.verdict !== undefined) return released.verdict;
-  // Earlier versions always compared the score before the deduction.
+  // Without a released verdict, the score before the deduction decides.
   const points = Rational.sum(
     [released.points, released.deducted].flatMap((one) => pointsOf({ points: one }) ?? []),
   );
