@@ -91,7 +91,11 @@ function fromVersion(folder: string, seen: readonly Seen[]): Waiver[] {
   const collections = seen.filter(({ what, at }) => at && (what === 'github' || what === 'download'));
   const requests = parseValidJson(textOf(folder, 'regrade-requests.json'), Requests) ?? [];
   const { searches = [] } = parseValidJson(textOf(folder, 'collected.json'), Observations) ?? {};
-  const labs = new Set([...graded, ...[...collections, ...releases].map(({ lab }) => lab)]);
+  // A term that collects no work can release a lab that has only points from staff.
+  const labs = new Set([
+    ...graded,
+    ...(collections.length > 0 ? collections : releases).map(({ lab }) => lab),
+  ]);
   const ofLabs = [...labs].map((lab): Waiver => {
     const isOwn = (one: { readonly lab: string }): boolean => one.lab === lab;
     // The date of a file closes no lab.
