@@ -249,7 +249,8 @@ const LAYERS = {
   'grader/src': 'cli platforms authoring term feedback judging submissions jail course files',
   'grader/src/judging': 'explain remember score judge load plan hints points result',
   'grader/src/term': 'report pages status exam grade-report similarity grading gradebook',
-  'grader/src/term/gradebook': 'effects remedies actions attention age scores book tables results folder',
+  'grader/src/term/gradebook':
+    'effects remedies actions attention age scores book tables upgrade results folder',
   'harness/src':
     'programs judge diagnose cluster interactive run guarantees checks explore evidence sim sockets linearizability load node system',
 };
