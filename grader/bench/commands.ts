@@ -4,7 +4,6 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { toolRoot } from 'harness/runtime';
-import { baseOf } from '../src/authoring/audit/lines.ts';
 import {
   type Implementation,
   implementations,
@@ -19,6 +18,7 @@ import { UsageError } from '../src/usage-error.ts';
 import { compare } from './compare.ts';
 import { withHabits } from './habits.ts';
 import { readMistakes } from './lines/mistakes.ts';
+import { baseOf } from './lines/reports.ts';
 
 export const program = (root: string = toolRoot()): string => join(root, 'grader', 'bin', 'run.mjs');
 

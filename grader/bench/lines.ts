@@ -2,10 +2,10 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Fault, measureMarks } from '../src/authoring/audit/lines.ts';
 import { type Lab, labNumbers, readLab } from '../src/course/catalogue.ts';
 import { UsageError } from '../src/usage-error.ts';
 import { readHeldOutMistakes, readMistakes } from './lines/mistakes.ts';
+import { type Fault, measureMarks } from './lines/reports.ts';
 
 const SETS: Readonly<Record<string, (lab: Lab) => readonly Fault[]>> = {
   'Mistakes that reports are fitted to': (lab) =>

@@ -13,6 +13,7 @@ export async function runBench(what: string, options: BenchOptions): Promise<num
     bugs: async () => (await import('./bugs.ts')).benchBugs(options),
     watch: async () => (await import('./watch.ts')).benchWatch(only),
     lines: async () => (await import('./lines.ts')).benchLines(labs, only),
+    busy: async () => (await import('./busy.ts')).benchBusy(labs, only),
     start: async () => (await import('./commands.ts')).benchStart(),
     grade: async () => (await import('./commands.ts')).benchGrade(labs),
     oral: async () => (await import('./commands.ts')).benchOral(labs, against),

@@ -2,10 +2,10 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { withOriginals } from 'harness/runtime';
 import * as z from 'zod';
-import type { Fault } from '../../src/authoring/audit/lines.ts';
 import { Mutant } from '../../src/authoring/lab/mutants.ts';
 import { type Lab, privateFolder } from '../../src/course/catalogue.ts';
 import { readJson } from '../../src/files/json.ts';
+import type { Fault } from './reports.ts';
 
 /** A student's mistake in one place of the variant or alternative `base`. */
 const Mistake = Mutant.pick({ name: true, file: true, edits: true }).extend({

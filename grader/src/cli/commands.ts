@@ -280,12 +280,6 @@ export const GENERAL_COMMANDS: readonly Command[] = [
         'Instead, run safe solutions with this many seeds, and in the failing runs of seeded bugs',
       ),
       from: integer('from', 1, '--soak: begin with this seed (default: 1)'),
-      hits: integer(
-        'hits',
-        1,
-        'Instead, count for how many of so many seeds random runs show each unsafe bug',
-      ),
-      lines: flag('Instead, count how many of the lines that --check marks are near the change of a mutant'),
       vary: integer(
         'vary',
         1,
@@ -312,7 +306,6 @@ export const GENERAL_COMMANDS: readonly Command[] = [
         ...text('take the changes, and the harm found so far, from a file of --save'),
         needs: ['mutate'],
       },
-      busy: flag('Instead, compare the results of an idle machine with those of a busy one'),
     }),
     run: async ({ lab, labs = lab, from = 1, ...options }) => {
       if (labs === undefined) throw new UsageError('The argument <labs> is missing. See --help.');
@@ -395,15 +388,18 @@ export const GENERAL_COMMANDS: readonly Command[] = [
           'bugs',
           'watch',
           'lines',
+          'busy',
         ] as const,
         demandOption: true,
         describe: 'What to measure',
       },
       students: integer('students', 2, 'gradebook: the size of the class (default: 200 and 2000)'),
       against: text('gradebook, check, oral: also measure this other checkout, and print the ratios'),
-      lab: text('check, grade, sim, bugs, lines, push, oral: measure only these labs, such as 4 or 4,5'),
+      lab: text(
+        'check, grade, sim, bugs, lines, busy, push, oral: measure only these labs, such as 4 or 4,5',
+      ),
       only: text(
-        'check, bugs, lines: use only seeded bugs whose name contains this text, or one of several, such as a,b',
+        'check, bugs, lines, busy: use only seeded bugs whose name contains this text, or one of several, such as a,b',
       ),
       seeds: integer('seeds', 1, 'bugs: the number of searches for each bug (default: 3)'),
       budget: integer('budget', 1, 'bugs: the handler calls after which a search gives up (default: 200000)'),
@@ -416,8 +412,8 @@ export const GENERAL_COMMANDS: readonly Command[] = [
       };
       allow({ students }, 'gradebook');
       allow({ against }, 'gradebook', 'check', 'oral');
-      allow({ lab }, 'check', 'grade', 'sim', 'bugs', 'lines', 'push', 'oral');
-      allow({ only }, 'check', 'bugs', 'watch', 'lines');
+      allow({ lab }, 'check', 'grade', 'sim', 'bugs', 'lines', 'busy', 'push', 'oral');
+      allow({ only }, 'check', 'bugs', 'watch', 'lines', 'busy');
       allow({ seeds, budget }, 'bugs');
       const labs = lab === undefined ? undefined : parseLabs(lab);
       const { benchCommand } = await import('./staff/authoring/bench.ts');

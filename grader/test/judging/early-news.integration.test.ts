@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { readMistakes } from '../../bench/lines/mistakes.ts';
-import { baseOf } from '../../src/authoring/audit/lines.ts';
+import { baseOf } from '../../bench/lines/reports.ts';
 import { mutated } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { readCourseHere } from '../../src/course/course-here.ts';

@@ -1,7 +1,7 @@
 /** The rules of Lab 7 change no points, so no audit notices if they stop explaining. */
 import { expect, it } from 'vitest';
 import { readMistakes } from '../../bench/lines/mistakes.ts';
-import { baseOf } from '../../src/authoring/audit/lines.ts';
+import { baseOf } from '../../bench/lines/reports.ts';
 import { implementations } from '../../src/authoring/audit/runs/implementations.ts';
 import { bundled, judgeMany } from '../../src/authoring/audit/runs/judge-many.ts';
 import { readBlindBugs } from '../../src/authoring/lab/blind-bugs.ts';

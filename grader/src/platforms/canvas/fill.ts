@@ -1,5 +1,5 @@
 import { Rational } from '../../course/policy/rational.ts';
-import { counted } from '../../plain-text.ts';
+import { formatCount } from '../../plain-text.ts';
 import type { WrittenGrade } from '../../term/gradebook/tables/written-grades.ts';
 import type { StudentEntry, Term } from '../../term/gradebook/term.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -104,7 +104,7 @@ export function fillCanvas(
   const messages = targets.map((target) => {
     const before = counts.written;
     for (const entry of term.students) fillCell(entry, target);
-    return `${target.title}: wrote ${counted(counts.written - before, 'score')} to column "${target.name}"`;
+    return `${target.title}: wrote ${formatCount(counts.written - before, 'score')} to column "${target.name}"`;
   });
   const filledCells = [...values.values()].flatMap((cells) => [...cells.keys()]);
   const filledColumns = [...new Set(filledCells)];

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readMistakes } from '../../../bench/lines/mistakes.ts';
-import { baseOf, changedLines, countMarks, judgeReport } from '../../../src/authoring/audit/lines.ts';
+import { baseOf, changedLines, countMarks, judgeReport } from '../../../bench/lines/reports.ts';
 import { mutated } from '../../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../../src/course/catalogue.ts';
 import { reportFaults } from './report-faults.ts';

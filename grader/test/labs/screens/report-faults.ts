@@ -1,4 +1,4 @@
-import type { MarkCounts } from '../../../src/authoring/audit/lines.ts';
+import type { MarkCounts } from '../../../bench/lines/reports.ts';
 
 const MIN_RIGHT_SHARE = 0.9;
 

@@ -6,7 +6,7 @@ import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { readMistakes } from '../../../bench/lines/mistakes.ts';
-import { countMarks, type MarkedReport, reportOf } from '../../../src/authoring/audit/lines.ts';
+import { countMarks, type MarkedReport, reportOf } from '../../../bench/lines/reports.ts';
 import { privateFolder, readLab } from '../../../src/course/catalogue.ts';
 import { expectGenerated, withoutHandoutLines } from '../../generate/advice.ts';
 import { HANG_MS } from '../guard-lab.ts';

@@ -3,7 +3,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { it } from 'vitest';
 import { readMistakes } from '../../../bench/lines/mistakes.ts';
-import { reportOf } from '../../../src/authoring/audit/lines.ts';
+import { reportOf } from '../../../bench/lines/reports.ts';
 import { labNumbers, privateFolder, readLab } from '../../../src/course/catalogue.ts';
 import { expectTranscript } from './screen-tests.ts';
 

@@ -1,12 +1,7 @@
-import { isDeepStrictEqual } from 'node:util';
-import type { Outcome } from 'harness/runtime';
 import { audit } from '../../../authoring/audit/audit.ts';
-import { compareUnderLoad } from '../../../authoring/audit/busy.ts';
 import { luckyCatches } from '../../../authoring/audit/changes/vary.ts';
 import { classFaults, strictMarkNotes } from '../../../authoring/audit/classes.ts';
 import { auditFaults } from '../../../authoring/audit/faults.ts';
-import { hitRates } from '../../../authoring/audit/hit-rates.ts';
-import { measureMarks } from '../../../authoring/audit/lines.ts';
 import { proofFaults } from '../../../authoring/audit/proofs.ts';
 import { reachFaults, reachSummary } from '../../../authoring/audit/reach.ts';
 import { listRequirements, requirementFaults } from '../../../authoring/audit/requirements.ts';
@@ -37,7 +32,7 @@ import type { Course } from '../../../course/policy/course.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../../course/policy/pass-mark.ts';
 import { formatCount } from '../../../plain-text.ts';
-import { canRedraw, table, terminalOf } from '../../../terminal-text.ts';
+import { canRedraw, terminalOf } from '../../../terminal-text.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { blindCommand } from './audit-blind.ts';
 import { type MutateCommand, mutateCommand } from './audit-mutate.ts';
@@ -59,33 +54,17 @@ interface AuditCommand extends Selection, MutateCommand {
   readonly soak?: number | undefined;
   /** The first of these seeds, to continue an earlier run. */
   readonly from: number;
-  /** Try so many seeds on each unsafe implementation, instead of the audit. */
-  readonly hits?: number | undefined;
   /** Try so many other seeds, and other delays, on each unsafe implementation, instead of the audit. */
   readonly vary?: number | undefined;
-  /** Compare the results of an idle and of a busy machine, instead of the audit. */
-  readonly busy?: boolean;
-  /** Count the mutants whose changed line is on the first screen, instead of the audit. */
-  readonly lines?: boolean;
 }
 
 /** `npm run audit`: tests the checks of some labs. Returns the exit code. */
 export async function auditCommand(course: Course, options: AuditCommand): Promise<number> {
   if (options.quick && options.exact)
     throw new UsageError('--quick skips checks, and --exact runs them all. Use one of them.');
-  const modes = [
-    'mutate',
-    'blind',
-    'vary',
-    'lines',
-    'hits',
-    'soak',
-    'busy',
-    'requirements',
-    'quick',
-  ] as const;
+  const modes = ['mutate', 'blind', 'vary', 'soak', 'requirements', 'quick'] as const;
   const [mode, other] = modes.filter((key) => options[key]);
-  if ((mode === 'mutate' || mode === 'blind' || mode === 'vary' || mode === 'lines') && other !== undefined)
+  if ((mode === 'mutate' || mode === 'blind' || mode === 'vary') && other !== undefined)
     throw new UsageError(`Use either --${mode} or --${other}.`);
   if (mode === 'mutate' && options.class !== undefined)
     throw new UsageError('--mutate changes only correct solutions. Select them with --only, not --class.');
@@ -105,8 +84,6 @@ export async function auditCommand(course: Course, options: AuditCommand): Promi
     return 0;
   }
   if (options.blind === true) return blindCommand(labs, course, options);
-  if (options.busy === true) return busyCommand(labs, course, options);
-  if (options.hits !== undefined) return hitsCommand(labs, options.hits, options);
   let exitCode = 0;
   for (const lab of labs) {
     exitCode = Math.max(exitCode, await testLab(lab, course, options));
@@ -122,17 +99,7 @@ function testLab(lab: Lab, course: Course, options: AuditCommand): Promise<numbe
   if (options.mutate !== undefined) return mutateCommand(lab, course, options);
   if (options.vary !== undefined) return varyCommand(lab, options.vary, options);
   if (options.soak !== undefined) return soakCommand(lab, options.soak, options);
-  return options.lines ? linesCommand(lab, options) : auditLab(lab, course, options);
-}
-
-async function linesCommand(lab: Lab, selection: Selection): Promise<number> {
-  const mutants = implementations(lab)
-    .filter(parseSelection(selection))
-    .flatMap(({ mutant }) => mutant ?? []);
-  if (mutants.length === 0)
-    throw new UsageError(`No mutant of ${lab.manifest.id} matches. Check --only and --class.`);
-  await measureMarks(lab, mutants);
-  return 0;
+  return auditLab(lab, course, options);
 }
 
 async function auditLab(lab: Lab, course: Course, options: AuditCommand): Promise<number> {
@@ -246,49 +213,4 @@ async function varyCommand(lab: Lab, seedCount: number, options: AuditCommand): 
     `${lab.manifest.id}, ${formatCount(bugs.length, 'unsafe bug')} with ${formatCount(seedCount, 'other seed')} and with other delays: ${formatCount(missCount, 'problem')}`,
   );
   return missCount === 0 ? 0 : 1;
-}
-
-async function hitsCommand(labs: readonly Lab[], seedCount: number, options: AuditCommand): Promise<number> {
-  for (const lab of labs) {
-    const bugs = unsafeBugs(lab, options);
-    const rows = (await hitRates(lab, bugs, seedCount, options.jobs)).map(({ name, hits }) => [
-      name,
-      `${hits.length} of ${seedCount}`,
-      [...new Set(hits)].join(', '),
-    ]);
-    console.log(table([[lab.manifest.id, 'seeds', 'first shown by'], ...rows]));
-  }
-  return 0;
-}
-
-async function busyCommand(labs: readonly Lab[], course: Course, selection: Selection): Promise<number> {
-  const { implementations, outcomes, differences } = await compareUnderLoad(
-    labs,
-    course,
-    parseSelection(selection),
-  );
-  const text = (outcome: Outcome | undefined) =>
-    outcome === undefined
-      ? 'not run'
-      : [outcome.verdict, outcome.reason ?? outcome.failure?.message, `${outcome.runs} runs`]
-          .filter(Boolean)
-          .join(', ');
-  for (const { id, idle, busy } of differences) {
-    console.log(`✗ ${id} (${firstDifference(idle, busy)})\n    idle: ${text(idle)}\n    busy: ${text(busy)}`);
-  }
-  console.log(
-    `${formatCount(implementations, 'implementation')}, ${formatCount(outcomes, 'outcome')}: ${formatCount(differences.length, 'difference')} between an idle and a busy machine`,
-  );
-  return differences.length === 0 ? 0 : 1;
-}
-
-/** The path of the first field that differs, such as `failure.run.steps`. */
-function firstDifference(a: unknown, b: unknown, path = ''): string {
-  const keys = new Set([...Object.keys(Object(a)), ...Object.keys(Object(b))]);
-  for (const key of keys) {
-    const [left, right] = [Reflect.get(Object(a), key), Reflect.get(Object(b), key)];
-    if (!isDeepStrictEqual(left, right))
-      return firstDifference(left, right, path === '' ? key : `${path}.${key}`);
-  }
-  return path;
 }

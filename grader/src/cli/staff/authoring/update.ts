@@ -30,7 +30,7 @@ import { OPTIONAL_LABS } from '../../../course/optional-labs.ts';
 import { TOOL } from '../../../course/tool.ts';
 import { COMPOSE_FILE, SECOND_COMPOSE_FILE } from '../../../course-container.ts';
 import { ifInGit } from '../../../git.ts';
-import { counted, plainText } from '../../../plain-text.ts';
+import { formatCount, plainText } from '../../../plain-text.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { askInTerminal } from '../ask.ts';
 
@@ -125,7 +125,7 @@ export async function updateCommand(
 
 /** Returns the exit code. */
 function printNextSteps(open: number): number {
-  const todo = ` Settle the ${counted(open, 'conflict')} above: choose between <<<<<<< and >>>>>>>, or move the file out of the course. A picture has no markers: keep the one that you want.`;
+  const todo = ` Settle the ${formatCount(open, 'conflict')} above: choose between <<<<<<< and >>>>>>>, or move the file out of the course. A picture has no markers: keep the one that you want.`;
   console.log(`Updated.${open === 0 ? '' : todo} Then run this, and commit the result:\n  npm install`);
   return open === 0 ? 0 : 1;
 }
@@ -148,7 +148,9 @@ function describe(updates: readonly FileUpdate[]): string[] {
   const having = (how: FileUpdate['how']): FileUpdate[] => updates.filter((one) => one.how === how);
   const counts = (['added', 'changed', 'moved'] as const).flatMap((how) => {
     const tops = new Set(having(how).map(({ path }) => path.split('/')[0]));
-    return tops.size === 0 ? [] : `${how}: ${counted(having(how).length, 'file')} in ${[...tops].join(', ')}`;
+    return tops.size === 0
+      ? []
+      : `${how}: ${formatCount(having(how).length, 'file')} in ${[...tops].join(', ')}`;
   });
   const listed = (['deleted', 'merged', 'conflict'] as const).flatMap((how) =>
     having(how).map(({ path, from }) => `${how}: ${path}${from === undefined ? '' : ` (was ${from})`}`),

@@ -2,7 +2,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { outputFile } from '../../../course/output-file.ts';
 import type { Course } from '../../../course/policy/course.ts';
 import { readInput } from '../../../files/limits.ts';
-import { counted, plainText } from '../../../plain-text.ts';
+import { formatCount, plainText } from '../../../plain-text.ts';
 import { findTargets } from '../../../platforms/canvas/columns.ts';
 import { isFilledExport, readExport } from '../../../platforms/canvas/export.ts';
 import { fillCanvas } from '../../../platforms/canvas/fill.ts';
@@ -77,11 +77,13 @@ export function openCanvas({ file, out: to, ...named }: CanvasOptions): CanvasFi
         ...filled.skipped.map((message) => `skipped: ${message}`),
       ])
         console.log(plainText(line));
-      console.log(`Wrote ${counted(filled.written, 'score')} to ${out}; ${filled.kept} were already there.`);
+      console.log(
+        `Wrote ${formatCount(filled.written, 'score')} to ${out}; ${filled.kept} were already there.`,
+      );
       for (const message of filled.warnings) console.log(plainText(`Warning: ${message}`));
       if (filled.copiedCount > 0)
         console.log(
-          `Warning: some students lack a score in one of the columns, so the file repeats ${counted(filled.copiedCount, 'cell')} of the export. The import reverts later changes to them. Use a fresh export, or fill one column at a time with \`report canvas --only\`.`,
+          `Warning: some students lack a score in one of the columns, so the file repeats ${formatCount(filled.copiedCount, 'cell')} of the export. The import reverts later changes to them. Use a fresh export, or fill one column at a time with \`report canvas --only\`.`,
         );
       return filled.undeliveredCount;
     },

@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { OWN_CODE_VARIABLE, type SourceFile, toolRoot, withOriginals } from 'harness/runtime';
-import { type Lab, privateFolder } from '../../course/catalogue.ts';
-import { withScratch } from '../../files/scratch.ts';
-import { writeTree } from '../../files/write.ts';
-import { UsageError } from '../../usage-error.ts';
-import { readBase } from '../lab/designs.ts';
-import { type Mutant, mutated } from '../lab/mutants.ts';
-import { readPrivateCode } from '../lab/sources.ts';
+import { readBase } from '../../src/authoring/lab/designs.ts';
+import { type Mutant, mutated } from '../../src/authoring/lab/mutants.ts';
+import { readPrivateCode } from '../../src/authoring/lab/sources.ts';
+import { type Lab, privateFolder } from '../../src/course/catalogue.ts';
+import { withScratch } from '../../src/files/scratch.ts';
+import { writeTree } from '../../src/files/write.ts';
+import { UsageError } from '../../src/usage-error.ts';
 
 const MAX_LINES_OF_CODE = 8;
 /** In lines from the fault: for a line that shows it, and for a mark that is right. */

@@ -1,11 +1,14 @@
+/** `npm run bench -- busy`: tests that a busy machine gets the same outcomes as an idle one. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { isDeepStrictEqual } from 'node:util';
 import type { Outcome } from 'harness/runtime';
-import type { Lab } from '../../course/catalogue.ts';
-import type { Course } from '../../course/policy/course.ts';
-import { passMarkOf } from '../../course/policy/pass-mark.ts';
-import { type Audited, type AuditOptions, audit } from './audit.ts';
-import { type Filter, implementations } from './runs/implementations.ts';
+import { type Audited, type AuditOptions, audit } from '../src/authoring/audit/audit.ts';
+import { type Filter, implementations, parseSelection } from '../src/authoring/audit/runs/implementations.ts';
+import { type Lab, labNumbers, readLab } from '../src/course/catalogue.ts';
+import { readCourseHere } from '../src/course/course-here.ts';
+import type { Course } from '../src/course/policy/course.ts';
+import { passMarkOf } from '../src/course/policy/pass-mark.ts';
+import { formatCount } from '../src/plain-text.ts';
 
 /** An outcome that depends on how busy the machine is. */
 interface Difference {
@@ -15,7 +18,7 @@ interface Difference {
   readonly busy: Outcome | undefined;
 }
 
-export interface Comparison {
+interface Comparison {
   readonly implementations: number;
   readonly outcomes: number;
   readonly differences: readonly Difference[];
@@ -26,15 +29,46 @@ const BUSY_LOOPS = 8;
 const BUSY_WORKERS = 6;
 const MAX_MUTANTS = 15;
 
+/** Returns exit code 1 if an outcome differs. */
+export async function benchBusy(labs: readonly number[] = labNumbers(), only?: string): Promise<number> {
+  const { implementations, outcomes, differences } = await compareUnderLoad(
+    labs.map(readLab),
+    readCourseHere(),
+    parseSelection({ only }),
+  );
+  for (const { id, idle, busy } of differences)
+    console.log(
+      `✗ ${id} (${firstDifference(idle, busy)})\n    idle: ${formatOutcome(idle)}\n    busy: ${formatOutcome(busy)}`,
+    );
+  console.log(
+    `${formatCount(implementations, 'implementation')}, ${formatCount(outcomes, 'outcome')}: ${formatCount(differences.length, 'difference')} between an idle and a busy machine`,
+  );
+  return differences.length === 0 ? 0 : 1;
+}
+
+function formatOutcome(outcome: Outcome | undefined): string {
+  if (outcome === undefined) return 'not run';
+  return [outcome.verdict, outcome.reason ?? outcome.failure?.message, `${outcome.runs} runs`]
+    .filter(Boolean)
+    .join(', ');
+}
+
+/** The path of the first field that differs, such as `failure.run.steps`. */
+function firstDifference(a: unknown, b: unknown, path = ''): string {
+  const keys = new Set([...Object.keys(Object(a)), ...Object.keys(Object(b))]);
+  for (const key of keys) {
+    const [left, right] = [Reflect.get(Object(a), key), Reflect.get(Object(b), key)];
+    if (!isDeepStrictEqual(left, right))
+      return firstDifference(left, right, path === '' ? key : `${path}.${key}`);
+  }
+  return path;
+}
+
 /**
  * Runs all checks on the reference, the variants and some mutants twice, the second time with busy loops running beside them.
  * Everything but times must be equal.
  */
-export async function compareUnderLoad(
-  labs: readonly Lab[],
-  course: Course,
-  includes: Filter,
-): Promise<Comparison> {
+async function compareUnderLoad(labs: readonly Lab[], course: Course, includes: Filter): Promise<Comparison> {
   const samples = labs.map((lab) => ({ lab, names: sampleOf(lab, includes) }));
   const judge = async (options: AuditOptions) => {
     const outcomes = new Map<string, Outcome>();
