@@ -13,7 +13,7 @@ import { lastInstant } from '../../../../course/policy/lateness.ts';
 import { Rational } from '../../../../course/policy/rational.ts';
 import { isBy } from '../../../../course/policy/submissions.ts';
 import { isInWindow } from '../../../../course/policy/windows.ts';
-import { counted } from '../../../../plain-text.ts';
+import { formatCount } from '../../../../plain-text.ts';
 import { runningUntil } from '../../age/moments.ts';
 import { knowsItsAge } from '../../age/sources.ts';
 import type { Book } from '../../book/book.ts';
@@ -40,7 +40,7 @@ export function failedByDays(own: StudentLab, book: Book): Found[] {
     {
       kind: 'failed-by-days',
       subject: String(days),
-      text: `${login} has enough points, but fails the course because of ${counted(days, 'late day')}`,
+      text: `${login} has enough points, but fails the course because of ${formatCount(days, 'late day')}`,
       remedies: REMEDIES,
     },
   ];
