@@ -17,6 +17,7 @@ import {
   hardestQuarter,
   median,
 } from './bugs/efforts.ts';
+import { withPlainSchedules } from './bugs/plain-schedules.ts';
 import { adversaryChecks, search } from './bugs/search.ts';
 
 interface Row {
@@ -62,13 +63,13 @@ async function measure(
   if (checks.length === 0) return mutants.map(({ name, shownBy }) => ({ name, shownBy }));
   const bugs: Bundles[] = [];
   for (const { name, files } of mutants) bugs.push(await bundled(lab, name, files));
-  const searchAll = async (plainSchedules: boolean) => {
+  const searchAll = async (searched: Lab) => {
     const bySeed: (readonly Effort[])[] = [];
     for (let seed = 1; seed <= seedCount; seed++)
-      bySeed.push(await search(lab, checks, bugs, { seed, budget, plainSchedules }));
+      bySeed.push(await search(searched, checks, bugs, { seed, budget }));
     return (i: number) => median(bySeed.flatMap((efforts) => efforts[i] ?? []));
   };
-  const [random, adversary] = [await searchAll(true), await searchAll(false)];
+  const [random, adversary] = [await searchAll(withPlainSchedules(lab)), await searchAll(lab)];
   return mutants.map(({ name, shownBy }, i) => ({
     name,
     shownBy,

@@ -82,8 +82,6 @@ const Effort = z.object({
   stopsAtFailedSeed: z.boolean().optional(),
   /** The maximum number of runs of a property for each seed. */
   maxRuns: z.int().positive().optional(),
-  /** Replace each adversary by faults that are drawn before the run, to compare the two. */
-  plainSchedules: z.boolean().optional(),
   /** Stop a loop early if it was endless in an earlier check. This is faster, but wrong if the same loop is only long in the later check. */
   remembersLoops: z.boolean().optional(),
   /** Report failures as they were found, without shrinking or a trace. */

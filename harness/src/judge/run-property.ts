@@ -4,9 +4,8 @@ import type { RunSummary } from '../checks/call-log.ts';
 import { OptionalFeature } from '../checks/optional-feature.ts';
 import type { Property } from '../checks/property.ts';
 import { type Failure, isUnsafe } from '../run/failure.ts';
-import { withoutAdversary } from '../sim/faults/random-adversaries.ts';
 import { Reigns } from '../sim/faults/reigns.ts';
-import { hasAdversary, isSchedule } from '../sim/faults/shrink.ts';
+import { hasAdversary } from '../sim/faults/shrink.ts';
 import { stream } from '../sim/random/random.ts';
 import { explained, explainFailure } from './explain-failure.ts';
 import { findHarm, findHarmInRound, graver, isFinal } from './find-harm.ts';
@@ -148,18 +147,18 @@ class PropertyRun {
   }
 
   #draw(index: number): Round {
-    const { maxRuns = this.body.runs, plainSchedules } = this.options;
+    const { maxRuns = this.body.runs } = this.options;
     const seed = index === 0 ? this.seed : stream(this.seed, `round ${index}`).next() % 2 ** 31;
     const samples = fc.sample(fc.tuple(...this.#arbitraries), {
       seed,
       numRuns: Math.min(this.body.runs, maxRuns),
     });
-    return { seed, samples: plainSchedules ? samples.map(withPlainSchedule) : samples };
+    return { seed, samples };
   }
 
   /** Whether a run can be continued in other ways. */
   #isSteered(samples: readonly Values[]): boolean {
-    return this.#reigns !== undefined || this.options.plainSchedules === true || samples.some(hasAdversary);
+    return this.#reigns !== undefined || samples.some(hasAdversary);
   }
 
   #newSearch(): HarmSearch {
@@ -192,8 +191,4 @@ class PropertyRun {
       await shrinkValues(runs, found, fc.tuple(...shrinking), origin),
     );
   }
-}
-
-function withPlainSchedule(values: Values): unknown[] {
-  return values.map((value) => (isSchedule(value) ? withoutAdversary(value) : value));
 }

@@ -37,7 +37,7 @@ it('stops each implementation at its own finding', async () => {
 });
 
 it('counts the handler calls of all checks until safety breaks, within the budget', async () => {
-  const within = (budget) => search(lab, checks, [bundles], { seed: 1, budget, plainSchedules: false });
+  const within = (budget) => search(lab, checks, [bundles], { seed: 1, budget });
   expect(await within(6)).toEqual([{ calls: 6, isFound: true }]);
   expect(await within(5)).toEqual([{ calls: 5, isFound: false }]);
 });

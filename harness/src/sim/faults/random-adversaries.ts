@@ -1,6 +1,5 @@
 import fc, { type Arbitrary } from 'fast-check';
 import { type AdversaryFault, DEFAULT_FAULTS } from './adversary-plan.ts';
-import { type FaultKind, schedules } from './random-schedules.ts';
 import { type Schedule, STABLE } from './schedule.ts';
 
 export interface AdversaryOptions {
@@ -38,15 +37,4 @@ export function adversaries(options: AdversaryOptions): Arbitrary<Schedule> {
     stableAt: duration,
     adversary: { faults: [...faults], timeout, seeds: [{ step: 0, seed }] },
   }));
-}
-
-/** A schedule of the same size whose faults are drawn before the run, to measure what the adversary adds. */
-export function withoutAdversary(schedule: Schedule): Schedule {
-  const { adversary, nodes, stableAt, seed } = schedule;
-  if (adversary === undefined) return schedule;
-  const faults = adversary.faults
-    .filter((fault) => fault !== 'late-requests')
-    .flatMap((fault): FaultKind[] => (fault === 'isolate' ? ['isolate', 'partition', 'one-way'] : [fault]));
-  const plain = fc.noBias(schedules({ nodes: [nodes, nodes], faults, stableWithin: stableAt }));
-  return fc.sample(plain, { seed, numRuns: 1 })[0] as Schedule;
 }
