@@ -43,7 +43,15 @@ export {
 } from './judge/judge-process.ts';
 export { KeptJudge } from './judge/kept-judge.ts';
 export { JUDGE_HEAP_MIB } from './judge/node-options.ts';
-export { Budgets, budgetsOf, type Finding, InconclusiveCause, type Job, Outcome } from './judge/records.ts';
+export {
+  Budgets,
+  budgetsOf,
+  type CheckJob,
+  type Finding,
+  InconclusiveCause,
+  type JobCode,
+  Outcome,
+} from './judge/records.ts';
 export { type Judgement, runChecks, type SupervisorOptions } from './judge/supervisor.ts';
 export { checkLinearizability } from './linearizability/check.ts';
 export { HistoryReport } from './linearizability/history-report.ts';

@@ -40,10 +40,7 @@ export async function findHarm(
     if (knownSteps > 0) stepsLeft -= Math.max(steps - stuckSteps, MIN_RUN_STEPS);
     search?.add(candidate, leads);
     if (failure === undefined) continue;
-    if (found === undefined || gravityOf(failure) > gravityOf(found.failure)) {
-      found = { values, failure };
-      runs.usage.stepsToFailure = runs.usage.steps;
-    }
+    found = graver(found, { values, failure });
     if (isFinal(failure) || isDeferred) break;
   }
   if (isDeferred)

@@ -16,7 +16,7 @@ import type { Program } from '../sockets/student-process.ts';
 import { wireTime } from '../sockets/wire/clock.ts';
 import { isMachineBusy } from '../system/machine-load.ts';
 import { explainRun } from './explain-sockets.ts';
-import type { Job, JudgeRecord, Outcome } from './records.ts';
+import type { CheckJob, JudgeRecord, Outcome } from './records.ts';
 import { isSettled, type Task, tasksOf } from './tasks.ts';
 
 /** Checks mostly wait, so several run concurrently. */
@@ -54,7 +54,7 @@ interface ProcessOutcome {
  * verdict, except with `failsSilence`.
  */
 export async function judgeProcesses(
-  job: Job,
+  job: CheckJob,
   bodies: ReadonlyMap<string, Body<unknown>>,
   program: string,
   write: (record: JudgeRecord) => void,
@@ -114,7 +114,7 @@ export async function judgeProcesses(
 }
 
 /** With `stopAt`, the checks of each submission must run one after the other. */
-function groupTasks(job: Job, bodies: ReadonlyMap<string, unknown>): (readonly Task[])[] {
+function groupTasks(job: CheckJob, bodies: ReadonlyMap<string, unknown>): (readonly Task[])[] {
   const tasks = tasksOf(job).filter(({ check }) => bodies.has(check));
   if (tasks.every(({ id }) => job.stopAt?.[id] === undefined)) return tasks.map((task) => [task]);
   return [...new Set(tasks.map(({ name }) => name))].map((name) =>
@@ -123,7 +123,7 @@ function groupTasks(job: Job, bodies: ReadonlyMap<string, unknown>): (readonly T
 }
 
 type TaskOptions = Pick<
-  Job,
+  CheckJob,
   | 'exports'
   | 'returns'
   | 'launcher'

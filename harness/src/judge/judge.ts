@@ -1,8 +1,8 @@
+/** What a judge process does with its job. */
 import { fileURLToPath } from 'node:url';
 import { CallLog } from '../checks/call-log.ts';
 import type { Body } from '../checks/lab-test.ts';
 import { loadChecks } from '../checks/load-checks.ts';
-import type { DiagnosisRequest, MutationRequest } from '../diagnose/records.ts';
 import type { Load } from '../diagnose/trials.ts';
 import { LinearizabilityUnknown } from '../linearizability/history-report.ts';
 import { loadFactory, lockRealm, type RealmOptions } from '../load/realm.ts';
@@ -17,7 +17,7 @@ import { RECORD_FD, writeRecord } from '../system/json-lines.ts';
 import { narrowCalls } from './narrow-calls.ts';
 import { withSmallYoungSpace } from './node-options.ts';
 import { withPrints } from './record-prints.ts';
-import type { Job, JudgeRecord, Outcome } from './records.ts';
+import type { CheckJob, Job, JobCode, JudgeRecord, Outcome } from './records.ts';
 import { runBody } from './run-body.ts';
 import { Inconclusive } from './run-exploration.ts';
 import type { PutOffRuns } from './run-property.ts';
@@ -34,52 +34,37 @@ const MAX_HEAP_SHARE = 0.5;
 export interface Input {
   /** A further check of the current job. */
   readonly nextId: () => string | undefined;
-  readonly nextJob: () => Job | undefined;
+  readonly nextJob: () => CheckJob | undefined;
 }
+
+type JobOf<Kind extends Job['kind']> = Extract<Job, { kind: Kind }>;
+type Bodies = ReadonlyMap<string, Body<unknown>>;
 
 /** What all jobs of a process share. */
 interface Shared {
-  readonly bodies: ReadonlyMap<string, Body<unknown>>;
+  readonly bodies: Bodies;
   /** The loaded submissions, by name. */
   readonly subjects: Map<string, Subject | Failure>;
   readonly putOff: PutOffRuns | undefined;
 }
 
-/** Runs the checks of a job and writes their records. `author` is the module `harness/author` for check files. */
+/** Does a job and writes its records. `author` is the module `harness/author` for check files. */
 export async function judge(job: Job, author: object, input: Input): Promise<void> {
   onProgress(() => write({ type: 'alive' }));
   Error.stackTraceLimit = STACK_FRAMES;
   const { bodies, declared } = loadChecks(job.checks, author);
   write({ type: 'declared', checks: declared });
-  if (job.mode === 'processes') {
+  if (job.kind === 'diagnose') {
+    await diagnoseFailure(job, bodies);
+  } else if (job.kind === 'mutate') {
+    await listMutations(job, bodies);
+  } else if (job.kind === 'plant') {
+    await plantBugs(job, bodies, author);
+  } else if (job.mode === 'processes') {
     const { judgeProcesses } = await import('./judge-processes.ts');
     await judgeProcesses(job, bodies, fileURLToPath(new URL('./runner.cjs', import.meta.url)), write);
-  } else if (job.diagnose !== undefined) {
-    await diagnoseFailure(job, job.diagnose, bodies);
-  } else if (job.mutate !== undefined) {
-    await listMutations(job, job.mutate, bodies);
-  } else if (job.plant !== undefined) {
-    const { plant } = await import('../diagnose/questions/plant.ts');
-    const { pursuitWith } = await import('./pursuit.ts');
-    const { handoutTest } = await import('./handout-messages.ts');
-    const isInHandout = handoutTest(job.plant.labels, author);
-    const [seed = 0] = job.seeds;
-    Error.stackTraceLimit = 0;
-    await watch(job);
-    write({
-      type: 'planted',
-      planting: await plant(
-        job.plant,
-        job.submission,
-        bodies,
-        seed,
-        loaderFor(job),
-        pursuitWith(seed),
-        isInHandout,
-      ),
-    });
   } else {
-    if (job.locked) await watch(job);
+    if (job.locked) await watch(job.limitMs, job.locate);
     if (job.locked) lockRealm(realmOptions(job));
     const keepsRuns = job.isKept === true && job.others === undefined;
     const shared: Shared = { bodies, subjects: new Map(), putOff: keepsRuns ? new Map() : undefined };
@@ -91,44 +76,56 @@ export async function judge(job: Job, author: object, input: Input): Promise<voi
   process.exit(0);
 }
 
-async function diagnoseFailure(
-  job: Job,
-  request: DiagnosisRequest,
-  bodies: ReadonlyMap<string, Body<unknown>>,
-): Promise<void> {
+async function diagnoseFailure(job: JobOf<'diagnose'>, bodies: Bodies): Promise<void> {
   const { diagnose } = await import('../diagnose/excerpt/diagnose.ts');
-  await watch(job);
+  await watch(job.limitMs);
   const diagnosis = await withSmallYoungSpace(() =>
-    diagnose(request, job.submission, bodies, job.seeds[0] ?? 0, loaderFor(job)),
+    diagnose(job.request, job.submission, bodies, job.seed, loaderFor(job)),
   );
   if (diagnosis !== undefined) write({ type: 'diagnosed', diagnosis });
 }
 
-async function listMutations(
-  job: Job,
-  request: MutationRequest,
-  bodies: ReadonlyMap<string, Body<unknown>>,
-): Promise<void> {
+async function listMutations(job: JobOf<'mutate'>, bodies: Bodies): Promise<void> {
   const { mutations } = await import('../diagnose/mutations.ts');
-  for (const mutation of await mutations(request, job.submission, bodies, job.seeds[0] ?? 0, loaderFor(job)))
+  for (const mutation of await mutations(job.request, job.submission, bodies, job.seed, loaderFor(job)))
     write({ type: 'mutation', mutation });
 }
 
-function loaderFor(job: Job): Load {
+async function plantBugs(job: JobOf<'plant'>, bodies: Bodies, author: object): Promise<void> {
+  const { plant } = await import('../diagnose/questions/plant.ts');
+  const { pursuitWith } = await import('./pursuit.ts');
+  const { handoutTest } = await import('./handout-messages.ts');
+  const { request, submission, seed } = job;
+  const isInHandout = handoutTest(request.labels, author);
+  Error.stackTraceLimit = 0;
+  await watch(job.limitMs);
+  const planting = await plant(
+    request,
+    submission,
+    bodies,
+    seed,
+    loaderFor(job),
+    pursuitWith(seed),
+    isInHandout,
+  );
+  write({ type: 'planted', planting });
+}
+
+function loaderFor(job: JobCode): Load {
   return (code, counter) => {
     const factory = loadFactory(code, job.exports, realmOptions(job), counter);
     return () => new Subject(factory, job.exports, job.mode, false, job.returns);
   };
 }
 
-async function watch({ limitMs, locate }: Job): Promise<void> {
+async function watch(limitMs: number, locate?: CheckJob['locate']): Promise<void> {
   const maxBytes = locate && locate.heapMiB * 1024 * 1024 * MAX_HEAP_SHARE;
   const started = startWatchdog({ fd: RECORD_FD, maxCpuMs: limitMs, maxBytes });
   // A run can use up the memory before the thread has started, but not the time.
   if (locate !== undefined) await started;
 }
 
-function realmOptions({ locked, mode }: Job): RealmOptions {
+function realmOptions({ locked, mode }: JobCode): RealmOptions {
   return { locked, promises: mode !== 'simulated' };
 }
 
@@ -144,7 +141,11 @@ async function judgeLaterJobs(declared: readonly string[], shared: Shared, input
   }
 }
 
-async function judgeChecks(job: Job, { bodies, subjects, putOff }: Shared, { nextId }: Input): Promise<void> {
+async function judgeChecks(
+  job: CheckJob,
+  { bodies, subjects, putOff }: Shared,
+  { nextId }: Input,
+): Promise<void> {
   const stopped = new Set<string>();
   const ids = [...job.ids];
   for (let id = ids.shift() ?? nextId(); id !== undefined; id = ids.shift() ?? nextId()) {
@@ -185,7 +186,7 @@ function write(record: JudgeRecord): void {
 }
 
 /** Loads a submission, or returns why that fails. Its files run later. */
-function loadSubmission(code: string, job: Job, counter?: Counter): Subject | Failure {
+function loadSubmission(code: string, job: CheckJob, counter?: Counter): Subject | Failure {
   try {
     const factory = loadFactory(code, job.exports, realmOptions(job), counter);
     return new Subject(factory, job.exports, job.mode, job.countsSituations, job.returns);
@@ -197,7 +198,7 @@ function loadSubmission(code: string, job: Job, counter?: Counter): Subject | Fa
 async function runCheck(
   { id, check }: Task,
   body: Body<unknown>,
-  job: Job,
+  job: CheckJob,
   subject: Subject,
   putOff: PutOffRuns | undefined,
 ): Promise<Outcome> {
@@ -213,7 +214,6 @@ async function runCheck(
       ...(usage.steps === 0 ? {} : { steps: usage.steps }),
       ...(usage.newSteps ? { newSteps: usage.newSteps } : {}),
       ...(usage.worlds === 0 ? {} : { worlds: usage.worlds }),
-      ...(usage.stepsToFailure ? { stepsToFailure: usage.stepsToFailure } : {}),
       ...(usage.isOutdated && { isOutdated: true }),
       ...(usage.needsSearch !== undefined && { needsSearch: usage.needsSearch }),
       ...(usage.endangered && { endangered: usage.endangered }),

@@ -3,7 +3,7 @@ import type { Body } from '../checks/lab-test.ts';
 import type { Failure } from '../run/failure.ts';
 import type { Subject } from '../run/subject.ts';
 import { Transcript } from '../run/transcript.ts';
-import type { Job, Outcome } from './records.ts';
+import type { CheckJob, Outcome } from './records.ts';
 import { Runs } from './runs.ts';
 import { findFailure, type Input } from './shrink-failure.ts';
 
@@ -17,7 +17,7 @@ export async function withPrints(
   outcome: Outcome,
   body: Body<unknown>,
   subject: Subject,
-  job: Job,
+  job: CheckJob,
 ): Promise<Outcome> {
   const { id, failure, verdict } = outcome;
   const hasPrinted = subject.console.takeHasPrinted();
@@ -48,7 +48,12 @@ export async function withPrints(
 }
 
 /** Empty if the values of the failed run are not plain data. */
-function inputsOf(id: string, body: Body<unknown>, failure: Failure | undefined, job: Job): readonly Input[] {
+function inputsOf(
+  id: string,
+  body: Body<unknown>,
+  failure: Failure | undefined,
+  job: CheckJob,
+): readonly Input[] {
   const whole = (values: readonly unknown[]): Input => ({ values, lost: [], stopAtViolation: false });
   if (failure?.replay !== undefined) return [failure.replay];
   if (typeof body !== 'object' || body.kind !== 'property') return [whole([])];

@@ -1,3 +1,4 @@
+/** What a judge process is asked, and the records with which it answers. */
 import * as z from 'zod';
 import { Mode } from '../checks/manifest.ts';
 import {
@@ -16,12 +17,10 @@ import { StallSchema } from '../sockets/reply-schema.ts';
 const Finding = z.enum(['wrong-step', 'failure', 'unsafe']);
 export type Finding = z.infer<typeof Finding>;
 
-/** The code that a judge process loads, and its limits. */
-const Code = z.object({
+/** What each job has: the code that a judge process loads, and its limits. */
+const JobCode = z.object({
   /** The bundled submission, an expression that evaluates to its factory. */
   submission: z.string(),
-  /** More submissions by name, for an audit: the id `name/check` runs a check on one of them. */
-  others: z.record(z.string(), z.string()).optional(),
   /** Maps each export that checks use to the student file that should have it. */
   exports: z.record(z.string(), z.string()),
   /** As in the manifest. */
@@ -34,6 +33,13 @@ const Code = z.object({
   limitMs: z.number(),
   /** Lock the realm. False only for debugging, where the result does not count. */
   locked: z.boolean(),
+});
+export type JobCode = z.infer<typeof JobCode>;
+
+/** How the process that runs checks is set up. */
+const Setup = z.object({
+  /** More submissions by name, for an audit: the id `name/check` runs a check on one of them. */
+  others: z.record(z.string(), z.string()).optional(),
   /** The command line before `node …` that starts a student's process in a jail. */
   launcher: z.array(z.string()).readonly().optional(),
   /** Find the line at which a run uses up the memory. `heapMiB` is the memory limit. */
@@ -62,12 +68,6 @@ const Plan = z.object({
   replays: z.record(z.string(), z.array(Replay)).optional(),
   /** By id: skip the remaining checks of the same submission after this finding, or a worse one. */
   stopAt: z.record(z.string(), Finding).optional(),
-  /** Search for the cause of a failure, instead of running `ids`. */
-  diagnose: DiagnosisRequest.optional(),
-  /** List changes to the submission, instead of running `ids`. */
-  mutate: MutationRequest.optional(),
-  /** List bugs to put into the submission, instead of running `ids`. */
-  plant: PlantRequest.optional(),
 });
 
 /** How hard it searches, and how much it reports. */
@@ -103,8 +103,28 @@ const Effort = z.object({
 });
 export type Effort = z.infer<typeof Effort>;
 
+/** The default kind, which runs checks. Only this job has outcomes, so only it decides points. */
+export const CheckJob = JobCode.extend({
+  kind: z.literal('checks').optional(),
+  ...Setup.shape,
+  ...Plan.shape,
+  ...Effort.shape,
+});
+export type CheckJob = z.infer<typeof CheckJob>;
+
+/** The other jobs watch the submission in runs with one seed, which they can't do in a student's process. */
+const Observation = JobCode.extend({ mode: Mode.exclude(['processes']), seed: z.int() });
+
 /** The input of a judge process. */
-export const Job = z.object({ ...Code.shape, ...Plan.shape, ...Effort.shape });
+export const Job = z.discriminatedUnion('kind', [
+  CheckJob,
+  /** Searches for the cause of a failure. */
+  Observation.extend({ kind: z.literal('diagnose'), request: DiagnosisRequest }),
+  /** Lists changes to the submission, for `audit --mutate`. */
+  Observation.extend({ kind: z.literal('mutate'), request: MutationRequest }),
+  /** Lists bugs to put into the submission, for exams and quizzes. */
+  Observation.extend({ kind: z.literal('plant'), request: PlantRequest }),
+]);
 export type Job = z.infer<typeof Job>;
 
 /** What a check used. These numbers are the same on every machine. */
@@ -153,8 +173,6 @@ export const Outcome = z.object({
   endangered: z.array(z.string()).readonly().optional(),
   /** Some run failed for which no optional part is to blame. The reported run can be a graver one, for which such a part is. */
   failsWithoutPart: z.literal(true).optional(),
-  /** Simulated steps until the failure was first seen. */
-  stepsToFailure: z.int().optional(),
   /** Of a check that passed: runs with a wrong step that did no harm, one for each requirement. */
   wrongSteps: z.array(Failure).readonly().optional(),
   /** Why the check is inconclusive. `reason` is a sentence for people. */

@@ -7,7 +7,7 @@ import { RunFailed, type Subject } from '../run/subject.ts';
 import { Reigns } from '../sim/faults/reigns.ts';
 import { addTrace, explained } from './explain-failure.ts';
 import { findHarm } from './find-harm.ts';
-import type { Job } from './records.ts';
+import type { CheckJob } from './records.ts';
 import { Inconclusive, runExploration } from './run-exploration.ts';
 import { type PropertyOptions, runProperty } from './run-property.ts';
 import { Runs, type Usage } from './runs.ts';
@@ -16,7 +16,7 @@ import { findFailure } from './shrink-failure.ts';
 export interface BodyOptions extends PropertyOptions {
   /** A property is run with each seed, until one shows harm. */
   readonly seeds: readonly number[];
-  readonly safety?: Job['safety'];
+  readonly safety?: CheckJob['safety'];
   /** Runs to repeat instead of random ones. */
   readonly replays?: readonly Replay[] | undefined;
 }

@@ -17,8 +17,6 @@ export interface Usage {
   /** The ids of the guarantees that the wrong steps of its runs endanger. */
   endangered?: readonly string[];
   failsWithoutPart?: true;
-  /** The steps until the failure was first seen. */
-  stepsToFailure?: number;
   /** Of the runs that passed. */
   reigns?: RunSummary['reigns'];
   situations?: RunSummary['situations'];
@@ -84,7 +82,6 @@ export class Runs {
       return summary;
     } catch (error) {
       if (!(error instanceof RunFailed)) throw error;
-      this.usage.stepsToFailure ??= this.usage.steps;
       this.#hasJustFailed = true;
       if (error.failure.guarantee?.part === undefined) {
         this.usage.failsWithoutPart = true;

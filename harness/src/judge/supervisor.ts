@@ -3,7 +3,7 @@ import { formatSilence } from '../system/machine-load.ts';
 import { CheckQueue, MAX_BREAKDOWNS } from './check-queue.ts';
 import { type JudgeProcessOptions, runJudgeProcess, type StoppedCheck } from './judge-process.ts';
 import type { KeptJudge } from './kept-judge.ts';
-import type { InconclusiveCause, Job, Outcome } from './records.ts';
+import type { CheckJob, InconclusiveCause, Outcome } from './records.ts';
 
 export interface Judgement {
   readonly outcomes: readonly Outcome[];
@@ -41,7 +41,7 @@ const MAX_STOPPED_AGAIN = 3;
  * rest. Only the records of a judge count, not its output or exit code, and wall-clock time never makes a check fail. Throws
  * `NotExamined` if no judge starts.
  */
-export async function runChecks(job: Job, options: SupervisorOptions): Promise<Judgement> {
+export async function runChecks(job: CheckJob, options: SupervisorOptions): Promise<Judgement> {
   const supervisor = new Supervisor(job, options);
   if (options.isSeparate !== true) await supervisor.runTogether();
   else if (job.mode === 'processes' && job.ids.length > 1) await supervisor.run(job, options);
@@ -50,7 +50,7 @@ export async function runChecks(job: Job, options: SupervisorOptions): Promise<J
 }
 
 class Supervisor {
-  readonly #job: Job;
+  readonly #job: CheckJob;
   readonly #options: SupervisorOptions;
   readonly #outcomes = new Map<string, Outcome>();
   /** Checks that were stopped, and whose end hasn't been reported yet. */
@@ -58,7 +58,7 @@ class Supervisor {
   #declared: readonly string[] | undefined;
   #starts = 0;
 
-  constructor(job: Job, options: SupervisorOptions) {
+  constructor(job: CheckJob, options: SupervisorOptions) {
     this.#job = job;
     this.#options = options;
   }
@@ -70,7 +70,7 @@ class Supervisor {
 
   /** Runs one judge process, and keeps its outcomes. */
   async run(
-    job: Job,
+    job: CheckJob,
     options: SupervisorOptions,
     nextId?: () => string | undefined,
     kept?: KeptJudge,
@@ -185,7 +185,7 @@ class Supervisor {
     const { onProgress: _, ...options } = this.#options;
     // The memory of a process that waits would add to that of the new one.
     await options.kept?.close(options.guardMs);
-    const alone: Job = { ...this.#job, ids: [id], locate: { heapMiB: options.heapMiB } };
+    const alone: CheckJob = { ...this.#job, ids: [id], locate: { heapMiB: options.heapMiB } };
     const { outcomes, stoppedChecks, breakdown } = await this.run(alone, options);
     const [stopped] = stoppedChecks;
     if (stopped === undefined) return outcomes[0] ?? (breakdown && notRun(id, breakdown.message));

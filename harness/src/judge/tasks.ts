@@ -1,5 +1,5 @@
 import { hasFinding } from './findings.ts';
-import type { Job, Outcome } from './records.ts';
+import type { CheckJob, Outcome } from './records.ts';
 
 /** One check to run on one submission. */
 export interface Task {
@@ -12,12 +12,12 @@ export interface Task {
   readonly code: string;
 }
 
-export function tasksOf(job: Job): readonly Task[] {
+export function tasksOf(job: CheckJob): readonly Task[] {
   return job.ids.flatMap((id) => taskOf(id, job) ?? []);
 }
 
 /** The task with an id of `job`, or `undefined` if the job has no such submission. */
-export function taskOf(id: string, { submission, others }: Job): Task | undefined {
+export function taskOf(id: string, { submission, others }: CheckJob): Task | undefined {
   if (others === undefined) return { id, check: id, name: '', code: submission };
   const at = id.indexOf('/');
   const name = id.slice(0, at);
@@ -26,7 +26,7 @@ export function taskOf(id: string, { submission, others }: Job): Task | undefine
 }
 
 /** Whether the remaining checks of the submission are skipped after this outcome. */
-export function isSettled(outcome: Outcome, { stopAt }: Job): boolean {
+export function isSettled(outcome: Outcome, { stopAt }: CheckJob): boolean {
   const finding = stopAt?.[outcome.id];
   return finding !== undefined && hasFinding(outcome, finding);
 }

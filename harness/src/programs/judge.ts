@@ -5,16 +5,15 @@
 
 import * as author from '../author.ts';
 import { judge } from '../judge/judge.ts';
-import { Job } from '../judge/records.ts';
+import { CheckJob, Job } from '../judge/records.ts';
 import { lineReader } from '../system/json-lines.ts';
 
 const nextLine = lineReader(0);
-const parseJob = (line: string): Job => Job.parse(JSON.parse(line));
 
-void judge(parseJob(nextLine() ?? ''), author, {
+void judge(Job.parse(JSON.parse(nextLine() ?? '')), author, {
   nextId: () => nextLine() || undefined,
   nextJob: () => {
     const line = nextLine();
-    return line === undefined ? undefined : parseJob(line);
+    return line === undefined ? undefined : CheckJob.parse(JSON.parse(line));
   },
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Body } from '../../src/checks/lab-test.ts';
 import { judgeProcesses } from '../../src/judge/judge-processes.ts';
-import { Job, type Outcome } from '../../src/judge/records.ts';
+import { CheckJob, type Outcome } from '../../src/judge/records.ts';
 import { builtFile } from '../../src/load/source/installation.ts';
 import { WireLog } from '../../src/sockets/wire/log.ts';
 import { bundleProgram } from '../sockets/student.ts';
@@ -9,7 +9,7 @@ import { bundleProgram } from '../sockets/student.ts';
 const LIMIT_MS = 200;
 
 /** Judges checks that never end. Returns their outcomes, and how often each one ran. */
-async function judgeHanging(ids: readonly string[], isBusy: boolean, options: Partial<Job> = {}) {
+async function judgeHanging(ids: readonly string[], isBusy: boolean, options: Partial<CheckJob> = {}) {
   const { code, files } = await bundleProgram('export const a = 1;', 'a');
   const runs = Object.fromEntries(ids.map((id) => [id, 0]));
   const bodies = new Map<string, Body<unknown>>(
@@ -24,7 +24,7 @@ async function judgeHanging(ids: readonly string[], isBusy: boolean, options: Pa
       },
     ]),
   );
-  const job = Job.parse({
+  const job = CheckJob.parse({
     ...{ submission: code, exports: files, checks: [], ids: [...ids], seeds: [1], limitMs: LIMIT_MS },
     ...{ locked: true, mode: 'processes', ...options },
   });

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { execa } from 'execa';
-import type { Job, Outcome } from '../../src/judge/records.ts';
+import type { CheckJob, Outcome } from '../../src/judge/records.ts';
 import { type Judgement, runChecks, type SupervisorOptions } from '../../src/judge/supervisor.ts';
 import { bundleSubmission } from '../../src/load/bundle.ts';
 import { builtFile } from '../../src/load/source/installation.ts';
@@ -21,7 +21,7 @@ export interface Judged extends Judgement {
 }
 
 interface Options {
-  readonly job?: Partial<Job>;
+  readonly job?: Partial<CheckJob>;
   readonly supervisor?: Partial<SupervisorOptions>;
   readonly judge?: typeof runChecks;
 }

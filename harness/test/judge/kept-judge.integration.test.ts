@@ -1,7 +1,7 @@
 /** A kept judge process gives the outcomes of a new one, with less work. */
 import { expect, it } from 'vitest';
 import { KeptJudge } from '../../src/judge/kept-judge.ts';
-import type { Job, Outcome } from '../../src/judge/records.ts';
+import type { CheckJob, Outcome } from '../../src/judge/records.ts';
 import { type Judgement, runChecks } from '../../src/judge/supervisor.ts';
 import { judgeTexts } from './judge-texts.ts';
 
@@ -44,11 +44,11 @@ const checks = `
   labTest('hoards', (student) => { student.hoard(); });
 `;
 
-const USUAL: Partial<Job> = { ids: ['risky', 'count'], defersSearch: true };
-const SEARCH: Partial<Job> = { ids: ['risky', 'count'] };
+const USUAL: Partial<CheckJob> = { ids: ['risky', 'count'], defersSearch: true };
+const SEARCH: Partial<CheckJob> = { ids: ['risky', 'count'] };
 
 /** Runs the jobs one after the other, and returns the judgment of the last. */
-function judgeInTurn(jobs: readonly Partial<Job>[]): ReturnType<typeof judgeTexts> {
+function judgeInTurn(jobs: readonly Partial<CheckJob>[]): ReturnType<typeof judgeTexts> {
   const judge: typeof runChecks = async (job, options) => {
     const kept = new KeptJudge();
     const judgments: Judgement[] = [];
@@ -60,7 +60,7 @@ function judgeInTurn(jobs: readonly Partial<Job>[]): ReturnType<typeof judgeText
   return judgeTexts(submission, checks, { judge, job: { exports, skipsExplaining: true } });
 }
 
-const countIn = async (jobs: readonly Partial<Job>[]): Promise<number> =>
+const countIn = async (jobs: readonly Partial<CheckJob>[]): Promise<number> =>
   Number((await judgeInTurn(jobs)).outcome('count').failure.message.match(/\d+/)[0]);
 const withoutTime = ({ ms: _, ...outcome }: Outcome): Omit<Outcome, 'ms'> => outcome;
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { Job } from '../../src/judge/records.ts';
+import type { CheckJob } from '../../src/judge/records.ts';
 import { type Judgement, runChecks } from '../../src/judge/supervisor.ts';
 import { bundleSubmission } from '../../src/load/bundle.ts';
 import { builtFile } from '../../src/load/source/installation.ts';
@@ -22,7 +22,7 @@ interface Stop {
 async function judge(
   submission: string,
   checks: string,
-  job: Partial<Job> = {},
+  job: Partial<CheckJob> = {},
   stop?: Stop,
   { isSeparate = false, program = builtFile('judge.cjs') } = {},
 ) {

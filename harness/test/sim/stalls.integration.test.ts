@@ -1,6 +1,6 @@
 /** A stall hides no harm. */
 import { expect, it } from 'vitest';
-import type { Job } from '../../src/judge/records.ts';
+import type { CheckJob } from '../../src/judge/records.ts';
 import { type Judged, judgeTexts } from '../judge/judge-texts.ts';
 
 const submission = `
@@ -41,7 +41,7 @@ const checks = `
   labTest('safe', stuckFirst({ stalls: 1000, rules: [RISKY] }));
 `;
 
-const judge = (job: Partial<Job>): Promise<Judged> =>
+const judge = (job: Partial<CheckJob>): Promise<Judged> =>
   judgeTexts(submission, checks, { job: { skipsExplaining: true, ...job } });
 const brokenIn = ({ outcomes }: Judged): unknown[] => outcomes.map(({ failure }) => failure?.guarantee?.id);
 
@@ -67,7 +67,7 @@ it('stops at a stall if the search is put off, and says so', async () => {
 });
 
 it('waits out only the first stall, except in rounds without a budget', async () => {
-  const stepsWith = async (job: Partial<Job>): Promise<number | undefined> =>
+  const stepsWith = async (job: Partial<CheckJob>): Promise<number | undefined> =>
     (await judge({ ids: ['safe'], ...job })).outcome('safe')?.steps;
   expect(await stepsWith({})).toBeLessThan(250);
   expect(await stepsWith({ extraRounds: 1, seeksOnlyHarm: true })).toBeGreaterThan(1000);

@@ -8,11 +8,11 @@
 import {
   type Bundles,
   bundleForModes,
+  type CheckJob,
   hasFinding,
   inProcess,
   inspectStructure,
   isBlocking,
-  type Job,
   type Outcome,
   promisesAllowed,
 } from 'harness/runtime';
@@ -100,7 +100,7 @@ export async function audit(
   const planned: Planned[] = [];
   for (const one of all)
     planned.push({ one, bundles: await bundled(lab, placeOf(one), one.files), checks: lab.expected });
-  const judge = (entries: readonly Planned[], job: Partial<Job>) =>
+  const judge = (entries: readonly Planned[], job: Partial<CheckJob>) =>
     judgeMany(lab, entries, job, workers, store);
 
   const first = await judge(

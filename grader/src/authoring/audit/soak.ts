@@ -1,5 +1,5 @@
 /** Looks for runs in which the checks accuse safe code. */
-import type { Job, Outcome, Replay } from 'harness/runtime';
+import type { CheckJob, Outcome, Replay } from 'harness/runtime';
 import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
 import { type Filter, type Implementation, implementations, isCorrect } from './runs/implementations.ts';
 import { bundled, type Entry, judgeMany, WORKERS } from './runs/judge-many.ts';
@@ -131,7 +131,7 @@ type Judged = Named & { readonly outcomes: ReadonlyMap<string, Outcome> };
 function judgeSafe(
   lab: Lab,
   entries: readonly Named[],
-  job: Partial<Job>,
+  job: Partial<CheckJob>,
   workers: number | undefined,
 ): Promise<Judged[]> {
   return judgeMany(lab, entries, { ...job, skipsExplaining: true, defersSearch: true }, workers);

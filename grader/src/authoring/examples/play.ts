@@ -1,8 +1,8 @@
 /** Finds the run of each example, and repeats it up to the harm. */
 import {
   bundleSubmission,
+  type CheckJob,
   exportsFor,
-  type Job,
   type Outcome,
   Replay,
   runChecks,
@@ -133,10 +133,10 @@ async function search(
 async function judge(
   lab: Lab,
   trials: readonly Trial[],
-  options: Partial<Pick<Job, 'seeds' | 'tracesReplays'>> = {},
+  options: Partial<Pick<CheckJob, 'seeds' | 'tracesReplays'>> = {},
 ): Promise<ReadonlyMap<Trial, Outcome | undefined>> {
   if (trials[0] === undefined) return new Map();
-  const scenarios: Job['checks'] = JSON.parse(builtPart(lab.manifest.folder, 'example') ?? '[]');
+  const scenarios: CheckJob['checks'] = JSON.parse(builtPart(lab.manifest.folder, 'example') ?? '[]');
   const checks = [...lab.checks, ...scenarios];
   const ids = trials.map(({ check }, i) => `${i}/${check}`);
   const job = createJob({ ...lab, checks }, 'simulated', trials[0].code, {

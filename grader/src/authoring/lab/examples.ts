@@ -3,8 +3,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import {
   bundleSubmission,
+  type CheckJob,
   exportsFor,
-  type Job,
   type LabManifest,
   runChecks,
   type Trace,
@@ -34,7 +34,7 @@ async function playExample(lab: Lab): Promise<Trace> {
   const { folder } = lab.manifest;
   const place = `solutions-private/${folder}/example`;
   const advice = `Write labTest('${SCENARIO}', () => { … }) with a call of simulate() in ${place}/example.check.ts, or remove \`example\` from labs/${folder}/lab.ts.`;
-  const checks: Job['checks'] = JSON.parse(builtPart(folder, 'example') ?? '[]');
+  const checks: CheckJob['checks'] = JSON.parse(builtPart(folder, 'example') ?? '[]');
   const { code } = await bundleSubmission(readReference(lab), exportsFor(lab.manifest, 'simulated'));
   const replays = { [SCENARIO]: [{ values: [null], lost: [], stopAtViolation: false }] };
   const job = createJob({ ...lab, checks }, 'simulated', code, {

@@ -15,7 +15,7 @@ import {
 import * as z from 'zod';
 import { builtPart } from '../../course/built-labs.ts';
 import { type JudgedLab, type Lab, modeOf } from '../../course/catalogue.ts';
-import { createJob, GUARD_MS, supervision } from '../../judging/judge/job.ts';
+import { createJob, GUARD_MS, jobCode, supervision } from '../../judging/judge/job.ts';
 import { reportOutcome } from '../../judging/load/locate.ts';
 import { findTypeErrors } from '../../judging/load/type-errors.ts';
 import { CheckFailure } from '../../judging/result/schema.ts';
@@ -95,7 +95,7 @@ export async function plantBugs(
 ): Promise<Plants> {
   const { code, map, loads } = await bundleSubmission(files, exportsFor(lab.manifest, 'simulated'));
   const own = files.filter(({ path }) => !lab.manifest.given.includes(path));
-  const plant = {
+  const request = {
     ...wanted,
     map,
     sources: Object.fromEntries(own.map(({ path, text }) => [path, text])),
@@ -104,7 +104,7 @@ export async function plantBugs(
     removals: Math.ceil(SPARE * wanted.removals),
   };
   const { planted, breakdown } = await runJudgeProcess(
-    createJob(lab, 'simulated', code, { plant }),
+    { kind: 'plant', ...jobCode(lab, 'simulated', code), seed: lab.manifest.seed, request },
     supervision(),
     GUARD_MS,
   );

@@ -8,7 +8,7 @@ import {
   type SupervisorOptions,
 } from 'harness/runtime';
 import { type JudgedLab, modeOf } from '../../course/catalogue.ts';
-import { createJob, GUARD_MS } from '../judge/job.ts';
+import { GUARD_MS, jobCode } from '../judge/job.ts';
 import type { Code } from '../load/load.ts';
 import type { ExplainPlan } from '../plan/plan.ts';
 import { failuresInOrder, type NextFailure, nextFailure } from '../points/next-failure.ts';
@@ -44,7 +44,7 @@ export async function addSuspects(
   const { trace, evidence, shownSteps = [] } = failure.run ?? {};
   const path = trace?.untimed && { steps: trace.steps, keys: evidence?.steps ?? [] };
   const earlier = passedEarlier(check.stage, result, options).filter((id) => modeOf(lab, id) === mode);
-  const diagnose: DiagnosisRequest = {
+  const request: DiagnosisRequest = {
     target: {
       ...failedCheck(next),
       replay: reportedReplay(failure),
@@ -63,10 +63,7 @@ export async function addSuspects(
       .flatMap(({ id }) => options.editedSincePass?.(id) ?? []),
     ...checksToCompare(next, result, lab),
   };
-  const job = createJob(lab, mode, bundle.code, {
-    seeds: [result.seed],
-    diagnose,
-  });
+  const job = { kind: 'diagnose', ...jobCode(lab, mode, bundle.code), seed: result.seed, request } as const;
   const { diagnosis } = await runJudgeProcess(job, options.supervisor, GUARD_MS);
   if (diagnosis !== undefined) addDiagnosis(failure, diagnosis, outline, options);
   return diagnosis;

@@ -1,5 +1,11 @@
 import { randomInt } from 'node:crypto';
-import { type Job, type Judgement, type Outcome, runChecks, type SupervisorOptions } from 'harness/runtime';
+import {
+  type CheckJob,
+  type Judgement,
+  type Outcome,
+  runChecks,
+  type SupervisorOptions,
+} from 'harness/runtime';
 import type { ExpectedCheck } from '../../course/catalogue.ts';
 import { isUnsafe } from '../points/limit.ts';
 import { isViolation, type SavedFailure } from '../result/saved-failures.ts';
@@ -35,7 +41,7 @@ export function together(extras: readonly Extra[]): Extra {
  * explains it. The shrunk run can't decide that, because it may lack messages that a correct node needs.
  */
 export async function repeat(
-  job: Job,
+  job: CheckJob,
   supervisor: SupervisorOptions,
   saved: readonly SavedFailure[],
 ): Promise<Judgement> {
@@ -56,7 +62,7 @@ export async function repeat(
 
 /** Makes only the run that the report showed, once, for a debugger. */
 export async function repeatOnce(
-  job: Job,
+  job: CheckJob,
   supervisor: SupervisorOptions,
   saved: SavedFailure,
   kind: ExpectedCheck['kind'] | undefined,
@@ -77,7 +83,7 @@ export async function repeatOnce(
 
 /** Repeats the original run of a saved failure, only for its verdict. */
 export async function verdictOn(
-  job: Job,
+  job: CheckJob,
   supervisor: SupervisorOptions,
   saved: SavedFailure,
 ): Promise<Outcome | undefined> {
@@ -93,7 +99,7 @@ function asShown(saved: SavedFailure): SavedFailure | undefined {
 }
 
 /** A job that repeats saved failures with their values, or with their seeds if there are no values. */
-function replayJob(job: Job, saved: readonly SavedFailure[]): Job {
+function replayJob(job: CheckJob, saved: readonly SavedFailure[]): CheckJob {
   const replays = Object.fromEntries(
     saved.flatMap(({ check, failure: { replay } }) => (replay === undefined ? [] : [[check, [replay]]])),
   );
@@ -107,7 +113,7 @@ function replayJob(job: Job, saved: readonly SavedFailure[]): Job {
 
 /** Repeats saved failures, except for those of scripted checks, which always run the same way. */
 export async function trySaved(
-  job: Job,
+  job: CheckJob,
   supervisor: SupervisorOptions,
   saved: readonly SavedFailure[],
 ): Promise<Extra> {
@@ -170,7 +176,7 @@ export function planSearch(
  * can change the schedule of a saved run, which then passes although the bug is still there.
  */
 export async function searchAgain(
-  job: Job,
+  job: CheckJob,
   supervisor: SupervisorOptions,
   saved: readonly SavedFailure[],
   checks: readonly ExpectedCheck[],
@@ -200,7 +206,7 @@ export async function searchAgain(
 }
 
 /** Runs the random checks of `job` with `seeds` new seeds. Each check stops at the first seed that fails. */
-export async function tryFresh(job: Job, supervisor: SupervisorOptions, seeds: number): Promise<Extra> {
+export async function tryFresh(job: CheckJob, supervisor: SupervisorOptions, seeds: number): Promise<Extra> {
   if (seeds === 0 || job.ids.length === 0) return NOTHING;
   const fresh = Array.from({ length: seeds }, () => randomInt(2 ** 31));
   const { outcomes } = await runChecks({ ...job, seeds: fresh, stopsAtFailedSeed: true }, supervisor);

@@ -1,9 +1,10 @@
 /** How judge processes are set up, for `--check`, official grading, the audit and recorded runs alike. */
 import {
   builtFile,
+  type CheckJob,
   CPU_LIMIT_MS,
   exportsFor,
-  type Job,
+  type JobCode,
   JUDGE_HEAP_MIB,
   type Mode,
   type SupervisorOptions,
@@ -17,13 +18,14 @@ export const GUARD_MS = 100_000;
 /** Timeouts are multiplied by this for checks that run again after a timeout. */
 export const PATIENCE = 4;
 
-/** A job for the bundled `submission`, with the public seed and the usual limits unless `fields` has others. */
-export function createJob(
-  { manifest, checks }: Pick<JudgedLab, 'manifest' | 'checks'>,
-  mode: Mode,
+type LabCode = Pick<JudgedLab, 'manifest' | 'checks'>;
+
+/** What each job for the bundled `submission` has: the code, and the usual limits. */
+export function jobCode<M extends Mode>(
+  { manifest, checks }: LabCode,
+  mode: M,
   submission: string,
-  fields: Partial<Job>,
-): Job {
+): JobCode & { mode: M } {
   return {
     submission,
     exports: exportsFor(manifest, mode),
@@ -32,9 +34,18 @@ export function createJob(
     mode,
     limitMs: mode === 'processes' ? WAIT_MS : CPU_LIMIT_MS,
     locked: true,
+  };
+}
+
+/** A job that runs checks, with the public seed and the usual limits unless `fields` has others. */
+export function createJob(lab: LabCode, mode: Mode, submission: string, fields: Partial<CheckJob>): CheckJob {
+  const { seed, guarantees } = lab.manifest;
+  return {
+    kind: 'checks',
+    ...jobCode(lab, mode, submission),
     ids: [],
-    seeds: [manifest.seed],
-    safety: manifest.guarantees?.filter(({ kind }) => kind === 'safety').map(({ id }) => id),
+    seeds: [seed],
+    safety: guarantees?.filter(({ kind }) => kind === 'safety').map(({ id }) => id),
     ...fields,
   };
 }

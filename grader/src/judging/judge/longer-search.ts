@@ -1,5 +1,5 @@
 /** The searches beyond a check's usual runs. They look only for broken safety guarantees. */
-import { hasFinding, type Job, type Judgement, type Outcome } from 'harness/runtime';
+import { type CheckJob, hasFinding, type Judgement, type Outcome } from 'harness/runtime';
 import type { ExpectedCheck, JudgedLab } from '../../course/catalogue.ts';
 import { DEFAULT_SEARCH_FACTOR } from '../../course/policy/search-factor.ts';
 import { canLimit, includesSafety, isDangerous, isLimiting, isUnsafe } from '../points/limit.ts';
@@ -7,7 +7,7 @@ import { positionOf } from '../points/next-failure.ts';
 import { merge } from './public-first.ts';
 
 /** Runs some checks of a submission. `amend` turns an outcome into that of the check so far. */
-export type Run = (changes: Partial<Job>, amend?: (outcome: Outcome) => Outcome) => Promise<Judgement>;
+export type Run = (changes: Partial<CheckJob>, amend?: (outcome: Outcome) => Outcome) => Promise<Judgement>;
 
 type Lab = Pick<JudgedLab, 'manifest'>;
 
@@ -21,7 +21,7 @@ export function searchJob(
   lab: Lab,
   checks: readonly ExpectedCheck[],
   factor: number,
-): Partial<Job> & Pick<Job, 'ids'> {
+): Partial<CheckJob> & Pick<CheckJob, 'ids'> {
   const isRequired = (check: ExpectedCheck): boolean => canLimit(lab, { ...check, hidden: false });
   const ordered = checks.toSorted(
     (a, b) =>

@@ -1,5 +1,11 @@
 /** Makes the runs that the plan asks for, with one team of judge processes for each mode. */
-import { type Job, type Judgement, type Outcome, runChecks, type SupervisorOptions } from 'harness/runtime';
+import {
+  type CheckJob,
+  type Judgement,
+  type Outcome,
+  runChecks,
+  type SupervisorOptions,
+} from 'harness/runtime';
 import type { JudgedLab } from '../../course/catalogue.ts';
 import type { Bundled } from '../load/load.ts';
 import type { Plan, Runs, ScoredRuns } from '../plan/plan.ts';
@@ -25,7 +31,7 @@ export interface Judged extends Judgement {
   /** The results of unscored runs, if there were any. */
   readonly extra?: Extra;
   /** Runs one check again in a new process, with shrinking and with these changes to its job. */
-  readonly rerun?: (id: string, changes?: Partial<Job>) => Promise<Outcome | undefined>;
+  readonly rerun?: (id: string, changes?: Partial<CheckJob>) => Promise<Outcome | undefined>;
 }
 
 type Report = (progress: Progress) => void;

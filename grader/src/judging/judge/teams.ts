@@ -1,6 +1,6 @@
 /** Divides the checks among judge processes. The checks of each mode need processes of their own, which form a team. */
 import { availableParallelism } from 'node:os';
-import { type Job, Mode, prepareJudgeProcesses, type SupervisorOptions } from 'harness/runtime';
+import { type CheckJob, Mode, prepareJudgeProcesses, type SupervisorOptions } from 'harness/runtime';
 import { type ExpectedCheck, modeOf } from '../../course/catalogue.ts';
 import type { Bundled } from '../load/load.ts';
 import type { JudgesPlan } from '../plan/plan.ts';
@@ -15,7 +15,7 @@ const MIN_CORES_FOR_TWO = 4;
 /** The checks of one mode, and how to run them. */
 export interface Team {
   readonly checks: readonly ExpectedCheck[];
-  readonly job: Job;
+  readonly job: CheckJob;
   readonly supervisor: SupervisorOptions;
 }
 

@@ -1,5 +1,5 @@
 /** All that is decided about a check before it starts. Each step gets only the parts that it uses. */
-import type { Job, SupervisorOptions } from 'harness/runtime';
+import type { CheckJob, SupervisorOptions } from 'harness/runtime';
 import type { ExpectedCheck, JudgedLab } from '../../course/catalogue.ts';
 import type { SavedFailure } from '../result/saved-failures.ts';
 import type { OwnLab } from './purpose.ts';
@@ -27,7 +27,7 @@ export interface JudgesPlan {
   readonly lab: JudgedLab;
   readonly checks: readonly ExpectedCheck[];
   /** These fields go into each job of the step `judge`. The recording of a failure and the trials of hints have jobs of their own. */
-  readonly job: Partial<Job>;
+  readonly job: Partial<CheckJob>;
   readonly supervisor: Partial<SupervisorOptions>;
   /** Multiplies the timeouts: for a silent judge, and for each event of a check with real processes. */
   readonly patience: number;

@@ -3,7 +3,7 @@ import { Mutation, runJudgeProcess, withInsertions } from 'harness/runtime';
 import * as z from 'zod';
 import type { Lab } from '../../../course/catalogue.ts';
 import { parseValidJson, readJson } from '../../../files/json.ts';
-import { createJob, GUARD_MS, supervision } from '../../../judging/judge/job.ts';
+import { GUARD_MS, jobCode, supervision } from '../../../judging/judge/job.ts';
 import { canLimit } from '../../../judging/points/limit.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { implementations } from '../runs/implementations.ts';
@@ -51,8 +51,13 @@ export async function drawSample(lab: Lab, { count, seed, only }: Sampling): Pro
     if (!isChosen || (kind !== 'reference' && kind !== 'variant')) continue;
     const { code = '', map = '' } = (await bundled(lab, name, files)).get('simulated') ?? {};
     const paths = files.map(({ path }) => path).filter((path) => !lab.manifest.given.includes(path));
-    const mutate = { base: name, map, paths, checks, only, seed, count };
-    const job = createJob(lab, 'simulated', code, { mutate });
+    const request = { base: name, map, paths, checks, only, seed, count };
+    const job = {
+      kind: 'mutate',
+      ...jobCode(lab, 'simulated', code),
+      seed: lab.manifest.seed,
+      request,
+    } as const;
     const { mutations = [], breakdown } = await runJudgeProcess(job, supervision(), GUARD_MS);
     if (breakdown !== undefined) throw new Error(`no changes to ${name}: ${breakdown.message}`);
     const lines = new Map(files.map(({ path, text }) => [path, text.split('\n')]));

@@ -1,9 +1,9 @@
 import {
   type Bundles,
   bundleForModes,
+  type CheckJob,
   type Finding,
   hasFinding,
-  type Job,
   type Mode,
   modesOf,
   type Outcome,
@@ -52,7 +52,7 @@ export async function bundled(
 export async function judgeMany<E extends Entry>(
   lab: Lab,
   entries: readonly E[],
-  job: Partial<Job>,
+  job: Partial<CheckJob>,
   workers: number = WORKERS,
   store?: OutcomeStore,
 ): Promise<(E & { readonly outcomes: Outcomes })[]> {
@@ -82,7 +82,7 @@ export async function judgeMany<E extends Entry>(
 interface Task {
   readonly entry: Entry & { readonly outcomes: Map<string, Outcome> };
   /** The job that would judge this entry alone. */
-  readonly job: Job;
+  readonly job: CheckJob;
   readonly checks: readonly ExpectedCheck[];
   readonly stored: Outcomes;
   /** The checks without a stored outcome, and their outcomes once they have run. */
@@ -116,7 +116,12 @@ function collect({ entry, job, checks, stored, fresh }: Task, store: OutcomeStor
 }
 
 /** Runs tasks in one judge process. */
-async function judgeShare(lab: Lab, mode: Mode, tasks: readonly Task[], job: Partial<Job>): Promise<void> {
+async function judgeShare(
+  lab: Lab,
+  mode: Mode,
+  tasks: readonly Task[],
+  job: Partial<CheckJob>,
+): Promise<void> {
   const runs = new Map(
     tasks.flatMap((task, i) =>
       task.toRun.map((check) => [`${i}/${check.id}` as string, { task, check }] as const),

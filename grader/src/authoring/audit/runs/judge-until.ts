@@ -1,5 +1,5 @@
 /** Judges code only until a check settles a question. */
-import { type Finding, hasFinding, type Job, type Outcome } from 'harness/runtime';
+import { type CheckJob, type Finding, hasFinding, type Outcome } from 'harness/runtime';
 import type { ExpectedCheck, Lab } from '../../../course/catalogue.ts';
 import { canLimit } from '../../../judging/points/limit.ts';
 import { type Entry, judgeMany, type Outcomes } from './judge-many.ts';
@@ -22,7 +22,7 @@ export function limited(lab: Lab): StopAt {
 export async function judgeUntil<E extends Entry>(
   lab: Lab,
   entries: readonly E[],
-  job: Partial<Job>,
+  job: Partial<CheckJob>,
   workers?: number,
 ): Promise<(E & Stopped)[]> {
   const judged: (E & Stopped)[] = [];

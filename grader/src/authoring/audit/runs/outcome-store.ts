@@ -3,7 +3,7 @@
  * the submission and the check's code, so it is stored under a hash of these. Grading never uses this store.
  */
 import { readFileSync } from 'node:fs';
-import { builtFile, type Job, type Outcome } from 'harness/runtime';
+import { builtFile, type CheckJob, type Outcome } from 'harness/runtime';
 import type { CheckHashes } from '../../../course/builder/protocol.ts';
 import { builtPart } from '../../../course/built-labs.ts';
 import { keepOnlyCached, readCached, writeCached } from '../../../course/cache.ts';
@@ -40,7 +40,7 @@ export class OutcomeStore {
   }
 
   /** Returns the known outcomes of the job's submission, by check id. */
-  read(job: Job): ReadonlyMap<string, Outcome> {
+  read(job: CheckJob): ReadonlyMap<string, Outcome> {
     const key = keyOf(job);
     const stored = readCached<Stored>(`${this.#folder}/${key}`, key) ?? [];
     const current = stored.filter(([hash, { id }]) => hash === this.#hashOf(id));
@@ -48,7 +48,7 @@ export class OutcomeStore {
   }
 
   /** Adds the outcomes that would be the same on any machine. Those of checks with real processes never are. */
-  add(job: Job, outcomes: readonly Outcome[]): void {
+  add(job: CheckJob, outcomes: readonly Outcome[]): void {
     const added = job.mode === 'processes' ? [] : outcomes.filter(isRepeatable);
     if (added.length === 0) return;
     const key = keyOf(job);
@@ -61,7 +61,7 @@ export class OutcomeStore {
   }
 }
 
-function keyOf(job: Job): string {
+function keyOf(job: CheckJob): string {
   return hashJson({ ...job, checks: [] });
 }
 

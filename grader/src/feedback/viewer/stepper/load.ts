@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { bundleForModes, type Job, SourceMap } from 'harness/runtime';
+import { bundleForModes, type CheckJob, SourceMap } from 'harness/runtime';
 import type { Lab } from '../../../course/catalogue.ts';
 import { createJob } from '../../../judging/judge/job.ts';
 import { inspect } from '../../../judging/load/load.ts';
@@ -12,7 +12,7 @@ import type { StudentCode } from '../draw-failures.ts';
 
 /** A submission that a stepper process can run. */
 export interface Loaded {
-  readonly job: Job;
+  readonly job: CheckJob;
   readonly code: StudentCode;
   readonly map: SourceMap;
   /** Finds the places of a run in the student's files. */

@@ -1,5 +1,5 @@
 /** Runs in the jail: makes the runs that decide whether a repair is right. */
-import { bundleSubmission, exportsFor, type Job, runChecks } from 'harness/runtime';
+import { bundleSubmission, type CheckJob, exportsFor, runChecks } from 'harness/runtime';
 import type { JudgedLab } from '../../../course/catalogue.ts';
 import { writeRecord } from '../../../jail/records.ts';
 import { createJob, supervision } from '../../../judging/judge/job.ts';
@@ -20,7 +20,7 @@ export async function writeComparisons(
   const countsSteps = lab.manifest.guarantees !== undefined;
   const finding = countsSteps && slips.length === 0 ? 'wrong-step' : 'failure';
   const running =
-    (fields: Partial<Job>): RunVersion =>
+    (fields: Partial<CheckJob>): RunVersion =>
     async (version, some) => {
       const job = createJob(lab, 'simulated', code[version], {
         ids: [...some],
