@@ -2,59 +2,53 @@ import { Temporal } from 'temporal-polyfill';
 import { describe, expect, it } from 'vitest';
 import { slipText } from '../../src/cli/staff/term/slip.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
-import { whatIf } from '../../src/term/gradebook/scores/what-if.ts';
 import { folderWith, ROSTER, resultFiles } from './folders.ts';
-import { course2020, daysAfter, oslo, push, recordOf } from './records.ts';
+import { course2020, daysAfter, oslo } from './records.ts';
 
 const at = (local: string) => Temporal.Instant.from(oslo(local));
 
 describe('the cost of submitting late', () => {
+  /** The lines about one lab, after these submissions of Ada. */
+  function section(lab: number, now: string, ...pushes: [lab: number, days: number, points: number][]) {
+    const results = pushes.map(([n, days, points]) => ({
+      lab: `lab${n}`,
+      at: daysAfter(`lab${n}`, days),
+      commit: `${n}`.repeat(40),
+      points,
+    }));
+    const book = readBook(folderWith({ 'roster.csv': ROSTER, ...resultFiles(...results) }), course2020);
+    const parts = slipText(book, 'ada', at(now)).join('\n').split('\n\n');
+    return parts.find((part) => part.startsWith(`Lab ${lab}:`)) ?? '';
+  }
+  const rows = (text: string) =>
+    [...text.matchAll(/\| (\w+ \d+ \w+) 23:59 \| (.*?) \|/g)].map(([, day, cost]) => `${day}: ${cost}`);
   // Four of five slip days are used. This is the example in the handout.
-  const record = recordOf({
-    lab1: [push(100, daysAfter('lab1', 4))],
-    lab2: [push(100, daysAfter('lab2', 0))],
-    lab3: [push(90, daysAfter('lab3', 0))],
-    lab4: [push(90, daysAfter('lab4', 0))],
-  });
+  const lab5 = (now: string) => section(5, now, [1, 4, 100], [2, 0, 100], [3, 0, 90], [4, 0, 90]);
 
   it('is listed for each day until submissions close', () => {
-    const rows = whatIf(course2020, record, 'lab5', at('2020-04-16T12:00'));
-    expect(rows.map(({ days, free, extra, cost }) => [days, free, extra, cost.toFixed2()])).toEqual([
-      [0, 0, 0, '0.00'],
-      [1, 1, 0, '0.00'],
-      [2, 1, 1, '5.00'],
-      [3, 1, 2, '10.00'],
-      [4, 1, 3, '15.00'],
-      [5, 1, 4, '20.00'],
-      [6, 1, 5, '25.00'],
-    ]);
-    expect(String(rows[0]?.until)).toBe('2020-04-16T21:59:59.999Z');
-    expect(String(rows[6]?.until)).toBe('2020-04-22T21:59:59.999Z');
-  });
-
-  it('includes the points below which submitting lowers the lab grade', () => {
-    const rows = whatIf(course2020, record, 'lab5', at('2020-04-17T12:00'));
-    // Six days late cost 25 points of the lab grade. Lab 5 has 40 of 90 weights, so 56.25 points make up for them.
-    expect(rows.map(({ harmfulPoints }) => harmfulPoints)).toEqual([undefined, 11, 22, 33, 44, 56]);
+    const extra = ['Sat 18', 'Sun 19', 'Mon 20', 'Tue 21', 'Wed 22'].map(
+      (day, index) => `${day} April: 1 slip day and ${5 * (index + 1)} points of your lab grade`,
+    );
+    expect(rows(lab5('2020-04-16T12:00'))).toEqual(['Fri 17 April: 1 slip day', ...extra]);
+    expect(rows(lab5('2020-04-21T12:00'))).toEqual(extra.slice(3));
+    expect(lab5('2020-04-23T00:00')).toMatch(/\n {2}submissions are closed$/);
   });
 
   it('includes slip days that later labs then lack', () => {
-    const later = recordOf({ lab4: [push(90, daysAfter('lab4', 5))] });
-    const [, second] = whatIf(course2020, later, 'lab3', at('2020-02-21T12:00'));
-    expect(second).toMatchObject({ days: 2, extra: 0, totalExtra: 2 });
-    expect(second?.cost.toFixed2()).toBe('10.00');
+    expect(rows(section(3, '2020-02-21T12:00', [4, 5, 90]))[1]).toBe(
+      'Sat 22 February: 10 points of your lab grade',
+    );
   });
 
   it('is the full cost even before the first submission', () => {
-    const [first] = whatIf(course2020, recordOf({}), 'lab1', at('2020-02-02T12:00'));
-    expect(first).toMatchObject({ days: 10, extra: 5 });
-    expect(first?.cost.toFixed2()).toBe('25.00');
+    expect(rows(section(1, '2020-02-02T12:00'))[0]).toBe(
+      'Sun 2 February: all 5 slip days and 25 points of your lab grade',
+    );
   });
 
-  it('is empty after submissions close and for an exempt lab', () => {
-    expect(whatIf(course2020, record, 'lab5', at('2020-04-23T00:00'))).toEqual([]);
-    const exemptions = [{ lab: 'lab5', reason: '', source: '' }];
-    expect(whatIf(course2020, { ...record, exemptions }, 'lab5', at('2020-04-01T00:00'))).toEqual([]);
+  it('allows for another failed lab, but not for one without a result', () => {
+    expect(section(2, '2020-01-31T12:00', [1, 0, 10])).toContain('Lab 1 and Lab 2 share your late days');
+    expect(section(2, '2020-01-31T12:00')).not.toContain('share');
   });
 });
 
@@ -80,8 +74,8 @@ describe('npm run slip', () => {
     expect(text).toMatch(/Lab 3 .*exempt/);
     expect(text).toMatch(/4 days late.* 2 extra/);
     expect(text).toContain('34.28 - 10.00 for extra days = 24.28');
-    expect(text).toMatch(/until Sun 19 April 2020 23:59: 3 days late.* 15\.00 off the lab grade/);
-    expect(text).toMatch(/52 points or fewer.* 6 days late/);
+    expect(text).toMatch(/Sun 19 April 23:59 \| 15 points of your lab grade/);
+    expect(text).toMatch(/After Mon 20 April 23:59, a repair costs so much/);
     expect(text).toMatch(/bob.* 1 day left/);
   });
 

@@ -5,17 +5,16 @@
  * new score is unknown, and that counts as a change too.
  */
 
-import { gradesOf, scoreOf } from '../../course/policy/grades/grades.ts';
+import { gradesOf } from '../../course/policy/grades/grades.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { unlessInvalid } from '../../usage-error.ts';
 import { awaitedBy } from './age/awaited.ts';
 import { editedRules, rulesAfter } from './age/rules.ts';
 import { BLOCKING, findingsOf } from './attention/holds/rules.ts';
-import { type Book, openBook } from './book/book.ts';
+import type { Book } from './book/book.ts';
 import { oncePerBook } from './book/once-per-lab.ts';
-import { changedValues, gradeValues, type NamedValues } from './scores/grade-values.ts';
 import { studentLab } from './scores/student-lab.ts';
-import { formatPassed } from './scores/verdict.ts';
+import { bookWith, differences, type Standing, standingOf } from './scores/what-if.ts';
 
 /** Such as `lab grade: 80.00 → 75.00`. Empty if the answer doesn't matter to this student. */
 export function ruleEffects(book: Book, login: string): string[] {
@@ -24,31 +23,25 @@ export function ruleEffects(book: Book, login: string): string[] {
   const after = edited && unlessInvalid(() => outcomeOf(edited, login));
   if (after === undefined) return ["unknown, because the edit doesn't fit the term's tables or other rules"];
   const before = outcomeOf(book, login);
-  const changed = changedValues(before.values, after.values).map(({ name, text }) => `${name}: ${text}`);
+  const changed = differences(before.standing, after.standing)
+    .filter(({ lab, name }) => lab === undefined || name === 'result')
+    .map(({ lab, name, text }) => `${lab === undefined ? name : labName(lab)}: ${text}`);
   const reopened = after.needs.filter((need) => !before.needs.includes(need));
   return [...changed, ...reopened];
 }
 
 const editedBook = oncePerBook((book): Book | undefined =>
-  unlessInvalid(() => {
-    const course = rulesAfter(book.course, editedRules(book).undecided);
-    return { ...openBook(book.folder, course), now: book.now };
-  }),
+  unlessInvalid(() => bookWith(book, { course: rulesAfter(book.course, editedRules(book).undecided) })),
 );
 
 interface Outcome {
-  /** The parts of the grade as staff read them, by name. */
-  readonly values: NamedValues;
+  readonly standing: Standing;
   /** Why scores can still change. */
   readonly needs: readonly string[];
 }
 
 function outcomeOf(book: Book, login: string): Outcome {
   const grades = gradesOf(book.course, book.recordOf(login));
-  const scores = grades.labs.map((one) => [
-    labName(one.lab),
-    `${scoreOf(one)?.toFixed2() ?? 'exempt'} (${formatPassed(one.isWaiting ? undefined : one.passed)})`,
-  ]);
   const needs = grades.labs.flatMap(({ lab }) => {
     const one = studentLab(book, login, lab, grades);
     const isHeld = findingsOf(book, one, BLOCKING).some(({ isBlocking }) => isBlocking);
@@ -57,5 +50,5 @@ function outcomeOf(book: Book, login: string): Outcome {
       ...(isHeld ? [`${labName(lab)} must be graded or reviewed again`] : []),
     ];
   });
-  return { values: { ...Object.fromEntries(scores), ...gradeValues(grades) }, needs };
+  return { standing: standingOf(book, grades), needs };
 }

@@ -1,10 +1,12 @@
+/** What grading again has changed: the scores, and the students who no longer pass. */
+
 import { gradesOf } from '../../course/policy/grades/grades.ts';
 import { passes } from '../../course/policy/pass-mark.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { counted } from '../../plain-text.ts';
 import { unlessInvalid } from '../../usage-error.ts';
-import { readBook } from '../gradebook/book/book.ts';
-import { type Graded, type ListResults, listResults } from '../gradebook/results/results.ts';
+import { type Book, openBook } from '../gradebook/book/book.ts';
+import { bookWith } from '../gradebook/scores/what-if.ts';
 import { readPolicy } from '../gradebook/tables/policy.ts';
 import { gradingOf, pathOf, resultId } from './result-path.ts';
 import type { Replacement, ResultStore } from './result-store.ts';
@@ -43,27 +45,20 @@ function formatSum(result: Result): string {
 function failingStudents(term: string | undefined, all: readonly Replacement[]): string[] | undefined {
   if (term === undefined) return undefined;
   return unlessInvalid(() => {
-    const passed = (when: keyof Replacement) =>
-      passedWith(
-        term,
-        all.map((one) => one[when]),
-      );
+    const book = openBook(term, readPolicy(term).course);
+    const passed = (when: keyof Replacement): string[] => {
+      const byPath = new Map(all.map((one) => [pathOf(one[when]), one[when]]));
+      return passedIn(bookWith(book, { result: (stored) => byPath.get(pathOf(stored)) ?? stored }));
+    };
     const after = new Set(passed('after'));
     return passed('before').filter((one) => !after.has(one));
   });
 }
 
-/** The labs and logins of the students who pass if these results replace the current ones. */
-function passedWith(term: string, instead: readonly Result[]): string[] {
-  const byPath = new Map(instead.map((result) => [pathOf(result), result]));
-  const replace = (one: Graded): Graded => ({ ...one, result: byPath.get(pathOf(one.result)) ?? one.result });
-  const results: ListResults = (...args) =>
-    listResults(...args).map((own) => ({ ...own, read: (errors) => own.read(errors).map(replace) }));
-  const book = readBook(term, readPolicy(term).course, { results });
-  return book.students.flatMap(({ login }) =>
-    gradesOf(book.course, book.recordOf(login)).labs.flatMap(({ lab, passed }) =>
-      passed ? [`${lab} ${login}`] : [],
-    ),
+/** The labs and logins of the students who pass. */
+function passedIn({ students, course, recordOf }: Book): string[] {
+  return students.flatMap(({ login }) =>
+    gradesOf(course, recordOf(login)).labs.flatMap(({ lab, passed }) => (passed ? `${lab} ${login}` : [])),
   );
 }
 

@@ -151,7 +151,7 @@ describe('a maximum of late days', () => {
         'id,login,lab,kind,value,reason,by,at\na1,ada,lab3,late-registration,1,new,ta,2020-02-01T00:00:00Z\n',
     });
     expect(term).toMatchObject({ counts: 'c', blockers: '', flags: '' });
-    expect(term.slip(3, 4)).toContain('4 days late (3 charged), at most 70 points');
+    expect(term.slip(3, 4)).toContain('| Mon 24 February 23:59 | 30% of your score in Lab 3 |');
   });
 
   it('is the reason why nothing counts', () => {
@@ -179,8 +179,8 @@ describe('a late push that fails a lab', () => {
   it('is explained and predicted by slip', () => {
     expect(afterDeadline(strict, pushes).slip(5, 0)).toMatch(/Lab 2 .*Not passed because of the extra days/);
     const text = afterDeadline(strict, [push(1, 0, 100), push(2, 2, 100)]).slip(1, 1);
-    expect(text).toMatch(/1 day late .*grade, fails lab 2/);
-    expect(text).toMatch(/at least 3 days late replaces it and fails the lab/);
+    // Even one late day takes a slip day from Lab 2, which then fails.
+    expect(text).toMatch(/^Lab 1: .*\n {2}The submission has enough points. No later work could replace it/m);
   });
 });
 
@@ -221,9 +221,9 @@ describe('the cost of late days', () => {
   });
 
   it('is listed without free days in a course that has none', () => {
-    const text = afterDeadline(best, [push(3, 1, 90)]).slip(3, 2);
-    expect(text).toContain('2 days late, at most 80 points, 76 needed to pass, up to 4.44 off the lab grade');
-    expect(text).not.toMatch(/free|extra|slip|Warning|4 days late/);
+    const text = afterDeadline(best, [push(3, 1, 50)]).slip(3, 2);
+    expect(text).toContain('| Sat 22 February 23:59 | 20% of your score in Lab 3 | 76 |');
+    expect(text).not.toMatch(/free|extra|slip|24 February/);
   });
 
   it.each([

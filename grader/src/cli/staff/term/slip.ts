@@ -1,26 +1,22 @@
+/** `slip` prints a student's late days so far, and for each lab the table of repairs from the student's own page. */
+
 import { Temporal } from 'temporal-polyfill';
+import { lastAdjustment } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { dayCount, localTime, plainTime } from '../../../course/policy/dates.ts';
-import {
-  dueDatesOf,
-  freeDaysLeft,
-  gradesOf,
-  type LabAssessment,
-  type StudentRecord,
-} from '../../../course/policy/grades/grades.ts';
+import { dueDatesOf, freeDaysLeft, gradesOf } from '../../../course/policy/grades/grades.ts';
 import { isPractice } from '../../../course/policy/grades/lab-grade.ts';
-import { tooLateText } from '../../../course/policy/grades/late-text.ts';
-import { labName, labNumber } from '../../../course/policy/lab-id.ts';
-import { Rational } from '../../../course/policy/rational.ts';
+import { labName } from '../../../course/policy/lab-id.ts';
+import { lastInstant } from '../../../course/policy/lateness.ts';
+import { isBy } from '../../../course/policy/submissions.ts';
+import { offerFor } from '../../../course/policy/what-if/repairs.ts';
 import { parseInstant } from '../../../files/times.ts';
 import { plainText } from '../../../plain-text.ts';
 import { type Book, findStudent, openBook } from '../../../term/gradebook/book/book.ts';
 import { ledgerText } from '../../../term/gradebook/scores/ledger-text.ts';
-import { type LateDay, whatIf } from '../../../term/gradebook/scores/what-if.ts';
+import { releaseFor } from '../../../term/gradebook/tables/releases.ts';
+import { explainedTable, whyNoRepair } from '../../../term/status/personal/repair-table.ts';
 import { UsageError } from '../../../usage-error.ts';
-
-/** The days that are listed for a lab, besides the last one. */
-const MAX_DAYS = 8;
 
 export function slipCommand(
   course: DatedCourse,
@@ -43,82 +39,49 @@ export function slipText(book: Book, login: string, now: Temporal.Instant): stri
     '',
     ...ledgerText(course, gradesOf(course, record), book.releases),
     '',
-    `Cost of submitting after ${localTime(now, course.timeZone)}:`,
+    `Cost of submitting late after ${localTime(now, course.timeZone)}, as on the student's page, but including draft scores:`,
     ...course.labs.flatMap(({ id, title }) => [
       '',
       `${labName(id)}: ${title}, due ${plainTime(dueDatesOf(course, id, record.extensions).deadline.local)}`,
-      ...costLines(course, record, id, now),
+      ...costLines(book, student.login, id, now).map((line) => `  ${line}`),
       ...partnerLines(book, id, student.login),
     ]),
   ];
 }
 
-function costLines(course: DatedCourse, record: StudentRecord, lab: string, now: Temporal.Instant): string[] {
-  if (record.exemptions.some((one) => one.lab === lab)) return ['  exempt'];
+function costLines(book: Book, login: string, lab: string, now: Temporal.Instant): string[] {
+  const { course } = book;
+  const record = book.recordOf(login);
+  const { labs } = gradesOf(course, record);
+  const own = labs.find((one) => one.lab === lab);
+  if (own === undefined || own.exemption !== undefined) return ['exempt'];
   if (isPractice(course, lab))
-    return [`  practice: ${course.slipDays.free === 0 ? 'late days cost nothing' : 'uses no slip days'}`];
-  const days = whatIf(course, record, lab, now);
-  const last = days.at(-1);
-  const own = gradesOf(course, record).labs.find((one) => one.lab === lab);
-  const closing =
-    own === undefined || course.slipDays.maxLateDays === undefined
-      ? []
-      : [`  A push ${tooLateText(course, own.dueDates)} is ignored.`];
-  if (last === undefined) return ['  submissions are closed', ...closing];
-  const listed = days.slice(0, MAX_DAYS);
-  const isHarmful = ({ harmfulPoints, days: late }: LateDay) => harmfulPoints !== undefined && late > 0;
-  const harmful = listed.findLast(isHarmful) ?? days.findLast(isHarmful);
-  const hasSubmission = own?.line.work.kind === 'handed-in';
+    return [`practice: ${course.slipDays.free === 0 ? 'late days cost nothing' : 'uses no slip days'}`];
+  if (lastAdjustment(own).setTo !== undefined) return ['staff have fixed the score'];
+  if (!own.windows.some(({ end }) => isBy(now.toString(), end))) return ['submissions are closed'];
+  // A lab without a result may only wait to be collected or graded.
+  const failed = labs.filter(
+    ({ lab: id, line, dueDates }) =>
+      !line.passed &&
+      !isPractice(course, id) &&
+      !isBy(now.toString(), lastInstant(dueDates.deadline)) &&
+      (line.work.kind === 'handed-in' || releaseFor(book.releases, id, login) !== undefined),
+  );
+  const offer = offerFor(
+    course,
+    record,
+    lab,
+    failed.map((one) => one.lab),
+  );
+  const repairs = offer.repairs.filter(({ by }) => isBy(now.toString(), by));
+  if (repairs.length === 0 && own.line.passed)
+    return ['The submission has enough points. No later work could replace it and still pass the labs.'];
+  if (repairs.length === 0) return [whyNoRepair(course, lab, offer)];
   return [
-    ...listed.map((day) => costLine(course, lab, day)),
-    ...(days.length > MAX_DAYS ? ['  …', costLine(course, lab, last)] : []),
-    ...closing,
-    ...(hasSubmission ? replacementLines(course, own, days) : []),
-    ...(harmful === undefined ? [] : warningLines(harmful, hasSubmission, course.timeZone)),
-  ];
-}
-
-/** What a new push does to the submission that counts now. */
-function replacementLines(course: DatedCourse, own: LabAssessment, days: readonly LateDay[]): string[] {
-  if (own.choice !== undefined)
-    return [`  A new push doesn't count while ${own.choice.source} chooses a commit.`];
-  if (course.counts === 'best')
-    return ['  A new push counts, and has this cost, only if it is the best submission.'];
-  const failing = days.find(({ failedLabs }) => failedLabs.includes(own.lab));
-  if (failing === undefined || !own.line.passed) return [];
-  return [
-    `  Warning: the current submission passes. New code that is at least ${dayCount(failing.days)} late replaces it and fails the lab.`,
-  ];
-}
-
-function costLine(course: DatedCourse, lab: string, day: LateDay): string {
-  const { days, until, free, extra, totalExtra, cost, maxScore, pointsToPass, failedLabs } = day;
-  const end = `  until ${localTime(until, course.timeZone)}`;
-  if (days === 0) return `${end}: on time`;
-  const later = totalExtra > extra ? `, ${totalExtra - extra} more extra in later labs` : '';
-  const charged = extra < days ? ` (${extra} charged)` : '';
-  const used = course.slipDays.free === 0 ? charged : ` (${free} free, ${extra} extra${later})`;
-  const bound = course.slipDays.percentPerExtraDay ? 'up to ' : '';
-  const effects = [
-    ...(maxScore === undefined ? [] : [`at most ${maxScore.toDecimal()} points`]),
-    ...(pointsToPass === undefined ? [] : [`${pointsToPass} needed to pass`]),
-    ...(cost.exceeds(Rational.ZERO) ? [`${bound}${cost.toFixed2()} off the lab grade`] : []),
-    ...failedLabs.map((id) => `fails ${id === lab ? 'the lab' : `lab ${labNumber(id)}`}`),
-  ];
-  return `${end}: ${dayCount(days)} late${used}, ${effects.join(', ') || 'no cost'}`;
-}
-
-function warningLines(
-  { harmfulPoints, until, days }: LateDay,
-  hasSubmission: boolean,
-  timeZone: string,
-): string[] {
-  const points = harmfulPoints === 100 ? 'any number of points' : `${harmfulPoints} points or fewer`;
-  const alternative = hasSubmission ? 'than the current submission' : 'than without a submission';
-  return [
-    '  Warning: submitting late can lower the lab grade.',
-    `  A submission with ${points}, ${dayCount(days)} late (${localTime(until, timeZone)}), results in a lower grade ${alternative}.`,
-    ...(hasSubmission ? [] : ['  But a lab without a submission is not passed.']),
+    ...explainedTable(course, record, lab, { ...offer, repairs }, 'submit').flatMap((text) =>
+      text.split('\n'),
+    ),
+    ...(own.choice ? [`A new push doesn't count while ${own.choice.source} chooses a commit.`] : []),
   ];
 }
 

@@ -78,7 +78,7 @@ export function freeDaysUsed({ labs }: LabGrade): number {
 }
 
 /** Those of the `failed` labs whose late days grow along with those of `lab`. A resit has none. */
-export function rivalsOf(
+function rivalsOf(
   course: DatedCourse,
   record: StudentRecord,
   lab: string,
@@ -203,4 +203,20 @@ export function repairsOf(
     if (repair) repairs.set(end.epochMilliseconds, repair);
   }
   return [...repairs.values()].sort((a, b) => Temporal.Instant.compare(a.by, b.by));
+}
+
+/** The repairs of one lab, past ones included, and the other failed labs whose late days they allow for. */
+export interface Offer {
+  readonly repairs: readonly Repair[];
+  readonly rivals: readonly string[];
+}
+
+export function offerFor(
+  course: DatedCourse,
+  record: StudentRecord,
+  lab: string,
+  failed: readonly string[],
+): Offer {
+  const rivals = rivalsOf(course, record, lab, failed);
+  return { rivals, repairs: repairsOf(course, record, lab, rivals) };
 }

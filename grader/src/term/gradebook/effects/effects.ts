@@ -9,14 +9,20 @@ import { labName, parseLabId } from '../../../course/policy/lab-id.ts';
 import { unlessInvalid } from '../../../usage-error.ts';
 import { groupBy } from '../../lookup.ts';
 import { membersOf } from '../actions/adjust.ts';
+import { needsAttention } from '../attention/finding.ts';
 import type { Book } from '../book/book.ts';
-import { changedValues } from '../scores/grade-values.ts';
+import {
+  type Difference,
+  differences,
+  type LabStanding,
+  type Standing,
+  standingOf,
+} from '../scores/what-if.ts';
 import { changeFolder } from '../tables/change.ts';
-import { type StudentEntry, termOf } from '../term.ts';
+import { type StudentEntry, type StudentLabEntry, termOf } from '../term.ts';
 import { aimOf, type Medium, REMARKS } from './no-effect.ts';
 import { describeRowsPlainly } from './plain-rows.ts';
 import { changedRows, describeRows, type RowChange, storedRows } from './row-changes.ts';
-import { type LabStanding, type Standing, standingOf } from './standing.ts';
 
 /** The student or group that a decision names. Either text can be empty. Without a name, it can touch the whole class. */
 export interface Subject {
@@ -61,7 +67,7 @@ export function withEffects<T>(
     const oldStandings = new Map(
       studentsOf(old, subject).map((entry) => [
         entry.student.login,
-        unlessInvalid(() => standingOf(old, entry)),
+        unlessInvalid(() => standingWithStates(old, entry)),
       ]),
     );
     const result = decide();
@@ -74,7 +80,7 @@ export function withEffects<T>(
       (entry): Compared => ({
         entry,
         before: standings.get(entry.student.login),
-        after: unlessInvalid(() => standingOf(book, entry)),
+        after: unlessInvalid(() => standingWithStates(book, entry)),
       }),
     );
     const gone = [...oldStandings.keys()].filter((login) => loginNow(login) === undefined);
@@ -101,24 +107,33 @@ function studentsOf(book: Book, { name, lab }: Subject): readonly StudentEntry[]
   return students.filter(({ student: { login } }) => named.includes(login) || partners.includes(login));
 }
 
+function standingWithStates(book: Book, { grades, labs }: StudentEntry): Standing {
+  return standingOf(book, grades, new Map(labs.map((one) => [one.work.lab, stateOf(one)])));
+}
+
+function stateOf({ blockers, isFinal }: StudentLabEntry): LabStanding['state'] {
+  if (blockers.some(needsAttention)) return 'held back';
+  if (blockers.length > 0) return 'waiting';
+  return isFinal ? 'final' : 'open';
+}
+
 function changesOf({ entry, before, after }: Compared): Effect[] {
   const { login } = entry.student;
   if (after === undefined)
     return [{ login, text: 'the effect is unknown, because of an error that `report` shows' }];
-  const ofLabs = [...after.labs].flatMap(([lab, now]) =>
-    labChanges(before?.labs.get(lab), now).map((text) => ({ login, lab, text })),
-  );
-  const grades = changedValues(before?.grades ?? {}, after.grades).map(({ name, text }) => `${name} ${text}`);
+  const changes = differences(before ?? { labs: after.labs, grades: {} }, after);
+  const describe = ({ name, text }: Difference): string => `${name} ${text}`;
+  const ofLabs = [...after.labs].flatMap(([lab, { score }]) => {
+    const old = before?.labs.get(lab);
+    if (old === undefined) return { login, lab, text: `score unknown → ${score}` };
+    // Staff should see the score that they let through.
+    const suffix = old.state === 'held back' && old.score === score ? `, with ${score}` : '';
+    return changes
+      .filter((one) => one.lab === lab && one.name !== 'result')
+      .map((one) => ({ login, lab, text: describe(one) + (one.name === 'state' ? suffix : '') }));
+  });
+  const grades = changes.filter(({ lab }) => lab === undefined).map(describe);
   return grades.length === 0 ? ofLabs : [...ofLabs, { login, text: grades.join('; ') }];
-}
-
-function labChanges(before: LabStanding | undefined, after: LabStanding): string[] {
-  if (before === undefined) return [`score unknown → ${after.score}`];
-  // Staff should see the score that they let through.
-  const isLetThrough = before.state === 'held back' && before.score === after.score;
-  return changedValues(before, after).map(({ name, text }) =>
-    name === 'state' && isLetThrough ? `${name} ${text}, with ${after.score}` : `${name} ${text}`,
-  );
 }
 
 /** Why rows didn't change what they aim at. */

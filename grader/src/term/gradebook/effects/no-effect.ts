@@ -3,10 +3,10 @@
 import type { Adjustment, AdjustmentKind } from '../../../course/policy/adjustments.ts';
 import { plainTime } from '../../../course/policy/dates.ts';
 import { isCutByCap, liftCommand } from '../scores/limit-text.ts';
+import type { LabStanding } from '../scores/what-if.ts';
 import type { StudentLabEntry } from '../term.ts';
 import { adjustmentText } from './plain-rows.ts';
 import type { AdjustmentChange, RowChange, TableChange } from './row-changes.ts';
-import type { LabStanding } from './standing.ts';
 
 /** Where effects are shown. Only the terminal needs ids and commands. */
 export type Medium = 'page' | 'terminal';

@@ -1,8 +1,7 @@
 /** What a grade would become. Computed in memory from one student's record, so a page can show many. */
 
 import type { AdjustmentKind } from '../../../course/policy/adjustments.ts';
-import { plainTime } from '../../../course/policy/dates.ts';
-import { gradesOf, type StudentRecord } from '../../../course/policy/grades/grades.ts';
+import type { StudentRecord } from '../../../course/policy/grades/grades.ts';
 import { distinctSubmissions } from '../../../course/policy/submissions.ts';
 import {
   submissionsIn,
@@ -12,10 +11,9 @@ import {
   withWork,
 } from '../../../course/policy/what-if/edits.ts';
 import { parseArrival } from '../../../files/times.ts';
-import { groupBy } from '../../lookup.ts';
 import { rowsOfferedFor } from '../attention/collecting/file-times.ts';
 import type { Book } from '../book/book.ts';
-import { describeScore } from '../scores/score.ts';
+import { describeScores } from '../scores/what-if.ts';
 import type { Step } from './action.ts';
 import { missingFields, type Offer } from './offers.ts';
 
@@ -24,26 +22,6 @@ export function previewOf(book: Book, offer: Offer, lab: string): string | undef
   if (missingFields(offer).some((field) => field !== 'reason')) return undefined;
   const records = offer.logins.flatMap((login) => recordAfter(book, book.recordOf(login), offer) ?? []);
   return records.length === 0 ? undefined : describeScores(book, records, lab, offer.type === 'extension');
-}
-
-/** The scores in a lab, with names only if they differ. */
-export function describeScores(
-  { course }: Book,
-  records: readonly StudentRecord[],
-  lab: string,
-  hasDeadline = false,
-): string {
-  const scores = groupBy(records, (record) => {
-    const assessment = gradesOf(course, record).labs.find((one) => one.lab === lab);
-    if (assessment === undefined) return 'exempt';
-    const deadline = hasDeadline ? `due ${plainTime(assessment.dueDates.deadline.local)}, ` : '';
-    return `${deadline}${describeScore(assessment)}`;
-  });
-  return [...scores]
-    .map(([text, same]) =>
-      scores.size === 1 ? text : `${same.map(({ login }) => login).join(', ')}: ${text}`,
-    )
-    .join('; ');
 }
 
 function recordAfter(

@@ -1,117 +1,132 @@
-import { Temporal } from 'temporal-polyfill';
-import { FULL_POINTS } from '../../../course/catalogue.ts';
-import { adjustedScore, inForce, labAdjustment } from '../../../course/policy/adjustments.ts';
-import type { DatedCourse } from '../../../course/policy/course.ts';
-import { dueDatesOf, gradesOf, type StudentRecord } from '../../../course/policy/grades/grades.ts';
-import {
-  gradeLabs,
-  type LabGrade,
-  type LabLine,
-  labLine,
-  type Work,
-} from '../../../course/policy/grades/lab-grade.ts';
-import { daysLate, lastInstant } from '../../../course/policy/lateness.ts';
-import { Rational } from '../../../course/policy/rational.ts';
-import { distinctSubmissions } from '../../../course/policy/submissions.ts';
+/**
+ * Answers "What if?" for staff: edit a copy of the book, derive the grades as usual, and word the difference.
+ *
+ * `bookWith` edits the rules and the results. An edit for one student needs only a copy of that student's record, which
+ * `course/policy/what-if/edits.ts` makes. A decision is its own edit: `../effects/` reads the book before and after it.
+ */
 
-/** The cost of submitting a lab a given number of days late. */
-export interface LateDay {
-  readonly days: number;
-  /** The last instant of this day. */
-  readonly until: Temporal.Instant;
-  /** The free and extra days that this lab would use. */
-  readonly free: number;
-  readonly extra: number;
-  /** The additional extra days of all labs, because later labs have fewer free days left. */
-  readonly totalExtra: number;
-  /** The deduction from the lab grade, compared with the same submission on time. */
-  readonly cost: Rational;
-  /** With at most this many points, submitting would lower the lab grade. Undefined if it never would. */
-  readonly harmfulPoints: number | undefined;
-  /** What the extra days leave of a full score. Undefined if they take nothing from it. */
-  readonly maxScore: Rational | undefined;
-  /** The fewest points that pass, if extra days raise them. */
-  readonly pointsToPass: number | undefined;
-  /** The labs that these days fail, even with full points in this one. */
-  readonly failedLabs: readonly string[];
+import type { DatedCourse } from '../../../course/policy/course.ts';
+import { localTime, plainTime } from '../../../course/policy/dates.ts';
+import {
+  type Grades,
+  gradesOf,
+  type LabAssessment,
+  type StudentRecord,
+  scoreOf,
+} from '../../../course/policy/grades/grades.ts';
+import type { Resit } from '../../../course/policy/resits.ts';
+import type { Result } from '../../../judging/result/schema.ts';
+import { groupBy } from '../../lookup.ts';
+import { type Book, openBook } from '../book/book.ts';
+import { type ListResults, listResults } from '../results/results.ts';
+import { describeScore } from './score.ts';
+import { formatPassed } from './verdict.ts';
+
+interface Edits {
+  readonly course?: DatedCourse;
+  /** Replaces a stored result. */
+  readonly result?: (stored: Result) => Result;
 }
 
-const ALL_POINTS = Array.from({ length: FULL_POINTS + 1 }, (_, points) => points);
+/** Nothing is written. Like any open book, the copy throws `PrivateFolderError` where it doesn't fit the tables. */
+export function bookWith(book: Book, { course = book.course, result = (stored) => stored }: Edits): Book {
+  const results: ListResults = (...args) =>
+    listResults(...args).map((own) => ({
+      ...own,
+      read: (errors) => own.read(errors).map((one) => ({ ...one, result: result(one.result) })),
+    }));
+  return { ...openBook(book.folder, course, { results }), now: book.now };
+}
 
-/**
- * The cost of submitting `lab` on each day from `now` until submissions close. Empty if they are closed or the student is
- * exempt. Assumes that the new submission counts, and that other labs get none.
- */
-export function whatIf(
-  course: DatedCourse,
-  record: StudentRecord,
-  lab: string,
-  now: Temporal.Instant,
-): readonly LateDay[] {
-  const adjustment = labAdjustment(inForce(record.adjustments), lab);
-  const { deadline, cutoff } = dueDatesOf(course, lab, record.extensions, adjustment.forgivenDays);
-  if (record.exemptions.some((one) => one.lab === lab) || Temporal.Instant.compare(now, cutoff) > 0)
-    return [];
-  const grades = gradesOf(course, record);
-  const current = new Map(grades.labs.map((one): [string, Work] => [one.lab, one.line.work]));
-  const workWith = (points: number, days: number): Work => ({
-    kind: 'handed-in',
-    score: adjustedScore(Rational.of(points), adjustment),
-    days: Math.max(0, days - adjustment.forgivenDays),
-  });
-  const submit = (points: number, days: number): LabGrade => {
-    if (course.counts !== 'best') return gradeLabs(course, new Map(current).set(lab, workWith(points, days)));
-    // With fewer free days, another submission can be the best in a later lab.
-    const at = lastInstant(deadline, days).toString();
-    const submissions = distinctSubmissions([
-      { commit: 'new', files: 'new', at, timeSource: 'push', sequence: 0, points },
-    ]);
-    const choice = { commit: 'new', reason: '', source: '' };
-    return gradesOf(course, { ...record, work: new Map(record.work).set(lab, { submissions, choice }) })
-      .grade;
+/** Texts for staff, by name. A value that doesn't exist is undefined. */
+type Values = Readonly<Record<string, string | undefined>>;
+
+export type LabStanding = {
+  readonly deadline: string;
+  readonly resit: string | undefined;
+  readonly score: string;
+  /** The part of `score` that enters the grades, such as `80.00 (passed)`. */
+  readonly result: string;
+  readonly state: 'held back' | 'waiting' | 'open' | 'final' | undefined;
+};
+
+/** What the report shows about a student, as texts that can be compared. */
+export interface Standing {
+  readonly labs: ReadonlyMap<string, LabStanding>;
+  readonly grades: Values;
+}
+
+/** A lab's state depends on its findings, so the caller gives it in `states`. */
+export function standingOf(
+  book: Book,
+  grades: Grades,
+  states?: ReadonlyMap<string, LabStanding['state']>,
+): Standing {
+  return {
+    labs: new Map(grades.labs.map((one) => [one.lab, labStanding(book, one, states?.get(one.lab))])),
+    grades: {
+      'lab grade': grades.grade.grade?.toFixed2(),
+      'lab part': formatPassed(grades.labPartPassed),
+      'final grade': grades.final?.toFixed2(),
+      letter: grades.letter,
+      course: formatPassed(grades.finalPassed),
+    },
   };
-  const lineIn = ({ labs }: LabGrade): LabLine | undefined => labs.find((one) => one.lab === lab);
-  const minPassing = (line: LabLine | undefined, days: number): number | undefined =>
-    line?.passed
-      ? ALL_POINTS.find((points) => labLine(course, lab, workWith(points, days), line.ledger).passed)
-      : undefined;
-  const gradeOf = ({ grade }: LabGrade) => grade ?? Rational.ZERO;
-  const unbounded = ({ mean, slipCost }: LabGrade): Rational => mean?.minus(slipCost) ?? Rational.ZERO;
-  const onTime = submit(FULL_POINTS, 0);
-  const usualPassing = minPassing(lineIn(onTime), 0);
-  const currentGrade = gradeOf(grades.grade);
-  // Where the best submission counts, a worse one replaces nothing.
-  const isSafe = course.counts === 'best' && current.get(lab)?.kind === 'handed-in';
-  const rows: LateDay[] = [];
-  for (let days = daysLate(deadline, now); ; days++) {
-    const end = lastInstant(deadline, days);
-    const isLast = Temporal.Instant.compare(end, cutoff) >= 0;
-    const late = submit(FULL_POINTS, days);
-    const line = lineIn(late);
-    const ledger = line?.ledger;
-    const passing = minPassing(line, days);
-    const isReduced = line?.work.kind === 'handed-in' && line.counted?.equals(line.work.score) === false;
-    let harmfulPoints: number | undefined;
-    for (const points of isSafe ? [] : ALL_POINTS) {
-      // More points never lower the grade.
-      if (gradeOf(submit(points, days)).compare(currentGrade) >= 0) break;
-      harmfulPoints = points;
-    }
-    rows.push({
-      days,
-      until: isLast ? cutoff : end,
-      free: ledger?.free ?? 0,
-      extra: ledger?.extra ?? 0,
-      totalExtra: late.extraDays - onTime.extraDays,
-      // Not the difference of the grades, which can't be lower than 0.
-      cost: unbounded(onTime).minus(unbounded(late)),
-      harmfulPoints,
-      maxScore: isReduced ? line.counted : undefined,
-      pointsToPass: passing === usualPassing ? undefined : passing,
-      failedLabs: late.labs
-        .filter(({ passed }, index) => !passed && onTime.labs[index]?.passed)
-        .map((one) => one.lab),
-    });
-    if (isLast) return rows;
-  }
+}
+
+function labStanding(book: Book, one: LabAssessment, state?: LabStanding['state']): LabStanding {
+  return {
+    deadline: plainTime(one.dueDates.deadline.local),
+    resit: one.resits.map((resit) => describeResit(book, resit)).join(' and ') || undefined,
+    score: describeScore(one),
+    result: `${scoreOf(one)?.toFixed2() ?? 'exempt'} (${formatPassed(one.isWaiting ? undefined : one.passed)})`,
+    state,
+  };
+}
+
+function describeResit({ course }: Book, { from, until, cap }: Resit): string {
+  // Its start is the last instant before it.
+  const start = localTime(from.add({ milliseconds: 1 }), course.timeZone);
+  return `from ${start} until ${plainTime(until)}${cap === undefined ? '' : `, for at most ${cap} points`}`;
+}
+
+export interface Difference {
+  /** Undefined for a grade of the whole term. */
+  readonly lab: string | undefined;
+  readonly name: string;
+  /** Such as `80.00 → 75.00`. */
+  readonly text: string;
+}
+
+/** Those of the labs come first. */
+export function differences(before: Standing, after: Standing): Difference[] {
+  const among = (lab: string | undefined, old: Values = {}, now: Values = {}): Difference[] =>
+    Object.keys({ ...old, ...now })
+      .filter((name) => old[name] !== now[name])
+      .map((name) => ({ lab, name, text: `${old[name] ?? 'none'} → ${now[name] ?? 'none'}` }));
+  const labs = [...new Set([...before.labs.keys(), ...after.labs.keys()])];
+  return [
+    ...labs.flatMap((lab) => among(lab, before.labs.get(lab), after.labs.get(lab))),
+    ...among(undefined, before.grades, after.grades),
+  ];
+}
+
+/** The scores in a lab, with names only if they differ. */
+export function describeScores(
+  book: Book,
+  records: readonly StudentRecord[],
+  lab: string,
+  hasDeadline = false,
+): string {
+  const scores = groupBy(records, (record) => {
+    const assessment = gradesOf(book.course, record).labs.find((one) => one.lab === lab);
+    if (assessment === undefined) return 'exempt';
+    const { deadline, score } = labStanding(book, assessment);
+    return hasDeadline ? `due ${deadline}, ${score}` : score;
+  });
+  return [...scores]
+    .map(([text, same]) =>
+      scores.size === 1 ? text : `${same.map(({ login }) => login).join(', ')}: ${text}`,
+    )
+    .join('; ');
 }

@@ -5,10 +5,10 @@ import { isBy } from '../../../course/policy/submissions.ts';
 import {
   costsPoints,
   isLostToDays,
+  type Offer,
+  offerFor,
   type Repair,
   repairAt,
-  repairsOf,
-  rivalsOf,
 } from '../../../course/policy/what-if/repairs.ts';
 import type { Book } from '../../gradebook/book/book.ts';
 import { oncePerLab } from '../../gradebook/book/once-per-lab.ts';
@@ -17,12 +17,6 @@ import { knownTo } from './known.ts';
 import { loadErrors } from './load-errors.ts';
 import { isFailing, isFixed, isRequired, noticeOf } from './notices.ts';
 import { ownHolds } from './own-holds.ts';
-
-/** The repairs of one lab, past ones included, and the other failed labs whose late days they allow for. */
-interface Offer {
-  readonly repairs: readonly Repair[];
-  readonly rivals: readonly string[];
-}
 
 /** The student and staff get a reminder this long before her last chance ends. */
 export const REMINDER_MS = 48 * 3_600_000;
@@ -35,8 +29,7 @@ export function offerOf(book: Book, student: StudentEntry, lab: string): Offer {
   if (cached !== undefined) return cached;
   const { record } = knownTo(book, student);
   const failed = student.labs.flatMap((one) => (isFailing(noticeOf(book, one)) ? one.work.lab : []));
-  const rivals = rivalsOf(book.course, record, lab, failed);
-  const offer = { rivals, repairs: repairsOf(book.course, record, lab, rivals) };
+  const offer = offerFor(book.course, record, lab, failed);
   offersIn(book, lab).set(student, offer);
   return offer;
 }
