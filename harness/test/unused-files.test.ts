@@ -8,7 +8,6 @@ const root = join(import.meta.dirname, '..', '..');
 
 /** Source files that stay although no program imports them, each with its reason. */
 const EXCEPTIONS: Readonly<Record<string, string>> = {
-  'grader/src/authoring/audit/hit-rates.ts': 'serves only tests, and belongs in grader/test/labs/',
   'grader/src/css.d.ts': 'gives a type to imported styles',
   'grader/src/files/fs-native-extensions.d.ts': 'gives types to a package that has none',
   'harness/src/programs/vitest-setup.ts': "is loaded by labs/vitest.config.ts for students' own tests",

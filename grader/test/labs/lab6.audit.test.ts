@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { hitRates } from '../../src/authoring/audit/hit-rates.ts';
 import { implementations } from '../../src/authoring/audit/runs/implementations.ts';
 import { readDesigns } from '../../src/authoring/lab/designs.ts';
 import { readMutants } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { auditLab } from './audit-lab.ts';
+import { hitRates } from './hit-rates.ts';
 
 auditLab(6, ['half-is-a-majority']);
 

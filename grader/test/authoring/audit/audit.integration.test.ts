@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { search } from '../../../bench/bugs/search.ts';
-import { hitRates } from '../../../src/authoring/audit/hit-rates.ts';
 import { bundled, judgeMany } from '../../../src/authoring/audit/runs/judge-many.ts';
+import { hitRates } from '../../labs/hit-rates.ts';
 
 const code = `const { labTest, simulate } = require('harness/author');
 for (const [id, kind] of [['passes'], ['stuck', 'progress'], ['unsafe', 'safety'], ['last']]) {

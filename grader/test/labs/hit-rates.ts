@@ -1,9 +1,10 @@
+/** Measures with how many seeds the random runs of a lab show a bug. */
 import { hasFinding } from 'harness/runtime';
-import type { Lab } from '../../course/catalogue.ts';
-import { canLimit } from '../../judging/points/limit.ts';
-import type { Implementation } from './runs/implementations.ts';
-import { bundled, type Entry, judgeMany } from './runs/judge-many.ts';
-import { likeliestFirst } from './runs/plan.ts';
+import type { Implementation } from '../../src/authoring/audit/runs/implementations.ts';
+import { bundled, type Entry, judgeMany } from '../../src/authoring/audit/runs/judge-many.ts';
+import { likeliestFirst } from '../../src/authoring/audit/runs/plan.ts';
+import type { Lab } from '../../src/course/catalogue.ts';
+import { canLimit } from '../../src/judging/points/limit.ts';
 
 export interface HitRate {
   readonly name: string;
