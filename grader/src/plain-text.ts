@@ -1,5 +1,5 @@
 /** Makes names, numbers and untrusted text fit for printing. */
-export { formatCount, formatCount as counted, formatNumber } from 'harness/trace';
+export { formatCount, formatNumber } from 'harness/trace';
 
 /** Control characters, invisible characters, and characters that change the direction of text. */
 const UNPRINTABLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;

@@ -3,7 +3,7 @@
 import { gradesOf } from '../../course/policy/grades/grades.ts';
 import { passes } from '../../course/policy/pass-mark.ts';
 import type { Result } from '../../judging/result/schema.ts';
-import { counted } from '../../plain-text.ts';
+import { formatCount } from '../../plain-text.ts';
 import { unlessInvalid } from '../../usage-error.ts';
 import { type Book, openBook } from '../gradebook/book/book.ts';
 import { bookWith } from '../gradebook/scores/what-if.ts';
@@ -24,7 +24,7 @@ export function describeChanges(store: ResultStore, pseudonymOf?: (owner: string
     const grading = gradingOf(after);
     const what =
       pseudonymOf?.(grading.owner) ??
-      `${grading.owner} ${resultId(grading).slice(0, 12)}  from ${before.points}${formatSum(before)} to ${counted(after.points, 'point')}${formatSum(after)}`;
+      `${grading.owner} ${resultId(grading).slice(0, 12)}  from ${before.points}${formatSum(before)} to ${formatCount(after.points, 'point')}${formatSum(after)}`;
     return `Score changed: ${after.lab.id} ${what}`;
   });
   const failing = failingStudents(store.term, all) ?? failingOwners(changed);

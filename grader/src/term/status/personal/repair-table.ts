@@ -8,7 +8,7 @@ import { byLabNumber, labName } from '../../../course/policy/lab-id.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import { neededPoints } from '../../../course/policy/what-if/needed-points.ts';
 import type { Offer, Repair } from '../../../course/policy/what-if/repairs.ts';
-import { counted } from '../../../plain-text.ts';
+import { formatCount } from '../../../plain-text.ts';
 
 const LIST = new Intl.ListFormat('en-GB');
 
@@ -107,12 +107,12 @@ function costText(course: DatedCourse, { slipDays, gradeCost, scoreCosts, resit 
   };
   const all = slipDays > 1 && slipDays === free ? 'all ' : '';
   const parts = [
-    ...(slipDays > 0 ? [all + counted(slipDays, 'slip day')] : []),
+    ...(slipDays > 0 ? [all + formatCount(slipDays, 'slip day')] : []),
     ...loss('lab grade', gradeCost),
     ...[...scoreCosts].flatMap(([lab, cost]) => loss(`score in ${labName(lab)}`, cost)),
   ];
   const cost = parts.join(' and ') || 'nothing';
   if (resit === undefined) return cost;
-  const cap = resit.cap === undefined ? '' : `, for at most ${counted(resit.cap, 'point')}`;
+  const cap = resit.cap === undefined ? '' : `, for at most ${formatCount(resit.cap, 'point')}`;
   return `${cost}, in the resit after ${shortTime(course, resit.from)}${cap}`;
 }
