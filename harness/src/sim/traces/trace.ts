@@ -96,8 +96,6 @@ const TraceEvent = z.discriminatedUnion('type', [
   /** With `isOver`, the fault that `change` began ends. */
   z.strictObject({
     type: z.literal('network'),
-    /** @deprecated Only in printed results; use `change`. */
-    what: z.string().optional(),
     change: NetworkChange,
     isOver: z.literal(true).optional(),
   }),
@@ -197,8 +195,6 @@ export const TraceStep = z.strictObject({
   /** The nodes that are down after the step. Only a shortened trace needs it. */
   down: z.array(NodeId).readonly().optional(),
   details: StepDetails.optional(),
-  /** @deprecated Only in printed results; use `details`. */
-  inside: StepDetails.optional(),
 });
 
 /** The steps of one run, version 1: for reports, diagrams, replays and exports. Times are virtual, in ms. */
