@@ -2,8 +2,8 @@
  * Tests a lab's checks on code that is known to be right or wrong.
  *
  * `runs/` lists these implementations, plans their checks and judges them. This file collects the results. `faults.ts` and
- * `classes.ts` say what is wrong with them, and `tables.ts` formats them. Other kinds of audit, such as `soak.ts` and
- * `hit-rates.ts`, use `runs/` directly. So does `changes/`, which alters the code first.
+ * `classes.ts` say what is wrong with them, and `tables.ts` formats them. Other kinds of audit, such as `soak.ts`,
+ * use `runs/` directly. So does `changes/`, which alters the code first.
  */
 import {
   type Bundles,
