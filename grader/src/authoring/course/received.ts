@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { unzipSync, zipSync } from 'fflate';
 import * as z from 'zod';
 import { TOOL } from '../../course/tool.ts';
+import { OLD_ORIGIN } from '../../files/formats/versions.ts';
 import { sha256 } from '../../files/hash.ts';
 import { formatJson } from '../../files/json.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -20,7 +21,7 @@ const NAME = 'received.zip';
 export const COPIES: readonly string[] = [`vendor/${NAME}`, `solutions-private/${NAME}`];
 
 export const Origin = z.object({
-  schema: z.enum(['lab-origin/5', SCHEMA]),
+  schema: z.enum([OLD_ORIGIN, SCHEMA]),
   version: z.string().regex(/^\d+\.\d+\.\d+$/),
   /** The commit that the files came from, if any. Version 5 also listed its ancestors. */
   commits: z.array(z.string().regex(/^[0-9a-f]{12,}$/)),

@@ -8,6 +8,9 @@ import { isFields, type Upgrade } from './fields.ts';
  */
 export const FORMAT_VERSION = 12;
 
+/** Today's schema of `origin.json` also reads this format. */
+export const OLD_ORIGIN = 'lab-origin/5';
+
 function parseName(schemaName: unknown): { format: string; version: number } | undefined {
   const [, format, version] =
     (typeof schemaName === 'string' && /^([a-z-]{1,40})\/([1-9]\d{0,8})$/.exec(schemaName)) || [];
