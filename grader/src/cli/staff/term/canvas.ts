@@ -83,7 +83,7 @@ export function openCanvas({ file, out: to, ...named }: CanvasOptions): CanvasFi
       for (const message of filled.warnings) console.log(plainText(`Warning: ${message}`));
       if (filled.copiedCount > 0)
         console.log(
-          `Warning: some students lack a score in one of the columns, so the file repeats ${formatCount(filled.copiedCount, 'cell')} of the export. The import reverts later changes to them. Use a fresh export, or fill one column at a time with \`report canvas --only\`.`,
+          `Warning: some students lack a score in one of the columns, so the file repeats ${formatCount(filled.copiedCount, 'cell')} of the export. The import reverts later changes to them. Use a fresh export, or fill one column at a time with \`canvas --only\`.`,
         );
       return filled.undeliveredCount;
     },
