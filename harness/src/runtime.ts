@@ -3,11 +3,10 @@
 export { ExpectedCheck, Requirement } from './checks/expected.ts';
 export { formatLoggedValue } from './checks/format-value.ts';
 export { LabManifest, Mode } from './checks/manifest.ts';
-export { COMMANDS as CLUSTER_COMMANDS } from './cluster/command.ts';
 export { CostReport } from './cluster/load/cost-report.ts';
 export { Measurement } from './cluster/load/throughput.ts';
 export { type ClusterJob, ClusterRecording } from './cluster/records.ts';
-export { CallPlace, Chain, type Disk, type Recording, Restart } from './diagnose/chain-records.ts';
+export { CallPlace, Chain, type Disk, Restart } from './diagnose/chain-records.ts';
 export { scaleDelays } from './diagnose/delays.ts';
 export {
   type Diagnosis,
@@ -36,11 +35,7 @@ export {
 } from './judge/bundles.ts';
 export { changedFunctions } from './judge/changed-functions.ts';
 export { hasFinding } from './judge/findings.ts';
-export {
-  type JudgeProcessOptions,
-  prepareJudgeProcesses,
-  runJudgeProcess,
-} from './judge/judge-process.ts';
+export { prepareJudgeProcesses, runJudgeProcess } from './judge/judge-process.ts';
 export { KeptJudge } from './judge/kept-judge.ts';
 export { JUDGE_HEAP_MIB } from './judge/node-options.ts';
 export {
@@ -87,15 +82,15 @@ export {
   type Submission,
   SubmissionError,
 } from './load/source/submission.ts';
-export { type Place, SourceMap } from './load/source-map.ts';
+export { SourceMap } from './load/source-map.ts';
 export { SUBMISSION_URL, submissionFrames } from './load/stack.ts';
 export { isBlocking } from './load/structure/structure-error.ts';
-export { checkTypes, GUARD_MS as TYPES_GUARD_MS, STUDENT_COMPILER_OPTIONS } from './load/type-check.ts';
+export { checkTypes, STUDENT_COMPILER_OPTIONS } from './load/type-check.ts';
 export { CPU_LIMIT_MS, formatStall } from './load/watchdog.ts';
-export { BrokenGuarantee, Guarantee } from './node/guarantee.ts';
+export { BrokenGuarantee } from './node/guarantee.ts';
 export type { Value } from './node/node.ts';
 export { differenceOf, formatBoth } from './run/difference.ts';
-export { Difference, type Failure, isUnsafe, Replay, StopCause } from './run/failure.ts';
+export { Difference, isUnsafe, Replay, StopCause } from './run/failure.ts';
 export { type SituationCount, sumSituations } from './sim/monitors/situations.ts';
 export { fromJson, Trace, TraceStep } from './sim/traces/trace.ts';
 export { StallSchema } from './sockets/reply-schema.ts';

@@ -7,13 +7,12 @@ export { MAX_ROWS, stepsToShow } from './evidence/shown.ts';
 export { groupBy, groupsOf, isLost, nameOf, sendOf } from './evidence/steps.ts';
 export type { Choice } from './explore/choice.ts';
 export type { PositionView } from './interactive/interactive-run.ts';
-export type { SessionView } from './interactive/session.ts';
 export type { SearchReport } from './interactive/violation-search.ts';
 export type { HistoryReport } from './linearizability/history-report.ts';
 export { formatCount, formatNumber } from './node/format-count.ts';
 export type { FieldRow } from './node/state/fields.ts';
-export { type Branch, formatTree, hasNamedFields, type Tree } from './node/state/tree.ts';
-export type { LinkFault, NetworkChange } from './sim/network/network-change.ts';
+export { formatTree, hasNamedFields, type Tree } from './node/state/tree.ts';
+export type { NetworkChange } from './sim/network/network-change.ts';
 export { happenedBefore, renumber, runsHandler, typeOf } from './sim/traces/causal-past.ts';
 export { beginsCut, cutBehind, withDownNodes } from './sim/traces/faults.ts';
 export {
@@ -21,7 +20,6 @@ export {
   formatEffect,
   formatKeys,
   formatMessage,
-  formatNetworkChange,
   formatStep,
   formatStepWithEffects,
   formatTrace,

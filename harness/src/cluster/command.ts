@@ -50,9 +50,6 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ['crash', 'kill'],
 ]);
 
-/** Help for the commands that all labs have. */
-export const COMMANDS = formatHelp({});
-
 export function formatHelp({ words = {}, leaderOf }: LabConsole): string {
   const [name, word] = Object.entries(words)[0] ?? [];
   const rows: (readonly [string, string])[] = [

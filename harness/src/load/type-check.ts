@@ -11,7 +11,7 @@ import { isCode, type Submission } from './source/submission.ts';
 import { describeTypeError, withoutConsequences } from './type-advice.ts';
 
 /** Stops a type check that would never end, in ms. The reference takes less than a second. */
-export const GUARD_MS = 60_000;
+const GUARD_MS = 60_000;
 
 /** The settings in which the students' compiler differs from ours: it demands no style. */
 export const STUDENT_COMPILER_OPTIONS = {

@@ -62,7 +62,7 @@ export function formatStep({ node, event }: TraceStep, format: MessageFormat = f
 }
 
 /** Formats a change of the network: `partition 0 1 | 2`. */
-export function formatNetworkChange(change: NetworkChange): string {
+function formatNetworkChange(change: NetworkChange): string {
   switch (change.type) {
     case 'partition':
       return `partition ${formatGroups(change.groups)}`;
