@@ -173,6 +173,26 @@ it('keeps the edits of the checkout that a course came from, also in a file that
   expect(read(course, 'labs/lab7-own/lab.ts')).toBe('own');
 });
 
+it.each(['a branch', 'uncommitted files'])('keeps a change of ours undone, as in %s', async (source) => {
+  const staff = cloneOf(released);
+  const isBranch = source === 'a branch';
+  writeInto(staff, { [HIDDEN]: 'second\n' });
+  commit(staff);
+  git(staff, ['checkout', '-qb', 'theirs']);
+  writeInto(staff, { [HIDDEN]: 'first\n' });
+  if (isBranch) {
+    rmSync(join(staff, SOLUTION));
+    commit(staff);
+  }
+  const course = await courseOf(staff);
+  git(staff, ['checkout', '-qf', '-']);
+
+  expect(await update(course, staff)).toBe(0);
+  expect(read(course, HIDDEN)).toBe('first\n');
+  expect(printed()).toContain(`  ${HIDDEN}`);
+  expect(existsSync(join(course, SOLUTION))).toBe(!isBranch);
+});
+
 const OURS = 'lab7-transactions';
 const PARENTS = ['labs', 'skeletons', 'solutions-private'];
 const labFiles = (folder, text, names = ['lab.ts', 'b.ts']) =>

@@ -5,7 +5,7 @@ import { git, ifInGit, line } from '../../git.ts';
 import { blobIds } from '../../submissions/overlay.ts';
 import { sourceOfLabs } from './course-files.ts';
 
-/** All that the clone's current commit and its ancestors contain. */
+/** The paths that some commits have changed, and their texts before and after. */
 export interface History {
   readonly paths: ReadonlySet<string>;
   hasText(content: Buffer): boolean;
@@ -37,14 +37,16 @@ export function commonCommit(clone: string, commit: string): string | undefined 
   return id && line(id);
 }
 
-/** Undefined if the clone has only a part of its history. */
-export function historyOf(clone: string): History | undefined {
+/** All commits up to the current one, or those after `since`. Undefined if the clone has only a part of its history. */
+export function historyOf(clone: string, since?: string): History | undefined {
   if (line(git(clone, ['rev-parse', '--is-shallow-repository'])) === 'true') return undefined;
-  const log = git(clone, ['log', '--format=', '--raw', '--root', '-m', '--no-abbrev', '--no-renames', '-z']);
-  const changes = [...log.toString().matchAll(/:\d+ \d+ \w+ (\w+) [A-Z]\0([^\0]+)\0/g)];
-  const ids = new Set(changes.map(([, id]) => id));
+  const range = since === undefined ? 'HEAD' : `${since}..HEAD`;
+  const options = ['--format=', '--raw', '--root', '-m', '--no-abbrev', '--no-renames', '-z'];
+  const log = git(clone, ['log', ...options, range, '--']);
+  const changes = [...log.toString().matchAll(/:\d+ \d+ (\w+) (\w+) [A-Z]\0([^\0]+)\0/g)];
+  const ids = new Set(changes.flatMap(([, before, after]) => [before, after]));
   return {
-    paths: new Set(changes.map(([, , path = '']) => path)),
+    paths: new Set(changes.map(([, , , path = '']) => path)),
     hasText: (content) => blobIds(content).some((id) => ids.has(id)),
   };
 }

@@ -58,14 +58,19 @@ export function baseOf(root: string, staff: string | undefined, next: CourseFile
   const history = clone === undefined ? undefined : historyOf(clone);
   const common = clone && commit && commonCommit(clone, commit);
   const isOtherBranch = recorded !== undefined && (commit === undefined || common !== commit);
+  // A text from before the common commit is an edit too: it undoes one of our changes.
+  const later = clone && common ? historyOf(clone, common) : history;
   const isEdit = (path: string, content: Buffer): boolean => {
     const text = after.get(path);
-    if (history === undefined || history.hasText(content) || text?.equals(content)) return false;
+    const isOurs = (LAB_FILE.test(path) ? later : history)?.hasText(content);
+    if (history === undefined || isOurs || text?.equals(content)) return false;
     // The history says nothing about a file that isn't committed in the clone, or that `init` rewrites.
     return isOtherBranch || text === undefined || history.hasText(text);
   };
   const edits = new Set([...received].filter(([path, text]) => isEdit(path, text)).map(([path]) => path));
-  const beforeEdits = edits.size === 0 ? [] : [...filesAt(common)].filter(([path]) => edits.has(path));
+  const isDeleted = (path: string): boolean => isOtherBranch && LAB_FILE.test(path) && !received.has(path);
+  const shared = edits.size > 0 || isOtherBranch ? [...filesAt(common)] : [];
+  const beforeEdits = shared.filter(([path]) => edits.has(path) || isDeleted(path));
 
   const knownParts = new Set([...received.keys()].map(isPrivate));
   const unknown = [...own.keys()].filter(
