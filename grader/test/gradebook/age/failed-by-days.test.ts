@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { release } from '../../../src/term/gradebook/actions/release.ts';
+import { completionKey } from '../../../src/term/gradebook/age/sources.ts';
 import { upgradeFolder } from '../../../src/term/gradebook/tables/change.ts';
 import { recordSeen } from '../../../src/term/gradebook/tables/seen.ts';
 import { confirm } from '../confirm.ts';
@@ -58,6 +59,25 @@ it.each([6, 7, 8])('keeps only a failure that was final before the upgrade from 
   const passed = upgraded(lateTerm(90), version);
   passed.decide('points', 'lab3', '-5');
   expect(outcome(passed)).toEqual(OPEN);
+});
+
+it('asks about a failure that comes from points after the upgrade, also in a lab without work', () => {
+  const slipDays = { free: 2, pointsPerExtraDay: 10, mode: 'lab-grade' };
+  const term = new Uploads({ slipDays, finalGrade: { labs: 100 } }).at('2020-03-02T12:00');
+  term.upload('lab3', '2020-02-12T12:00', 90).decide('points', 'lab4', '90');
+  const key = completionKey(term.ada().labs[1].assessment);
+  term.write('confirmations.csv', `login,lab,anomaly,reason,by,at\nada,lab4,${key},none,ta,${AUTHOR.at}\n`);
+  collect(term, '03-01');
+  const releaseBoth = (at: string) => {
+    for (const lab of ['lab3', 'lab4']) release(term.book(), { ...AUTHOR, lab, at, reveal: false });
+  };
+  releaseBoth(AUTHOR.at);
+  expect(outcome(upgraded(term, 7))).toEqual([true, 'C']);
+  term.decide('points', 'lab4', '-5');
+  releaseBoth('2020-03-02T11:00:00Z');
+  expect(outcome(term)).toEqual(OPEN);
+  confirm(term.book(), ['ada'], { ...AUTHOR, reason: 'We talked' });
+  expect(outcome(term)).toEqual(FAILED);
 });
 
 it('keeps a confirmation pending that version 8 asked for', () => {

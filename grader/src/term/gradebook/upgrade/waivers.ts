@@ -116,7 +116,7 @@ function fromVersion(folder: string, seen: readonly Seen[]): Waiver[] {
     };
   });
   const { complete, term, sheet } = stampsOf(folder, '');
-  const facts = [complete, term, sheet].join(' ');
+  const facts = [complete, term, sheet, ...releases.map(({ at }) => stampOf(at))].join(' ');
   // A lab without any record is closed only if staff said that no more work comes.
   const ofOthers: Waiver = { waives, collectedAt: NEVER, facts, names };
   // The first versions imported no passes, and those in the sheet would hold back such a lab too.
