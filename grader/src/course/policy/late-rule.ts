@@ -39,7 +39,7 @@ export function lateRuleOf(course: Course, lab: string): LateRule | undefined {
   };
 }
 
-export function canFailByDays(course: Course, lab: string): boolean {
+function canFailByDays(course: Course, lab: string): boolean {
   return (lateRuleOf(course, lab)?.fails ?? 'never') !== 'never';
 }
 

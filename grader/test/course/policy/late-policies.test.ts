@@ -180,7 +180,7 @@ describe('a late push that fails a lab', () => {
     expect(afterDeadline(strict, pushes).slip(5, 0)).toMatch(/Lab 2 .*Not passed because of the extra days/);
     const text = afterDeadline(strict, [push(1, 0, 100), push(2, 2, 100)]).slip(1, 1);
     // Even one late day takes a slip day from Lab 2, which then fails.
-    expect(text).toMatch(/^Lab 1: .*\n {2}The submission has enough points. No later work could replace it/m);
+    expect(text).toMatch(/^Lab 1: .*\n {2}The submission has enough points. No late work could replace it/m);
   });
 });
 

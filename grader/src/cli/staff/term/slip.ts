@@ -75,7 +75,7 @@ function costLines(book: Book, login: string, lab: string, now: Temporal.Instant
   );
   const repairs = offer.repairs.filter(({ by }) => isBy(now.toString(), by));
   if (repairs.length === 0 && own.line.passed)
-    return ['The submission has enough points. No later work could replace it and still pass the labs.'];
+    return ['The submission has enough points. No late work could replace it and still pass the labs.'];
   if (repairs.length === 0) return [whyNoRepair(course, lab, offer)];
   return [
     ...explainedTable(course, record, lab, { ...offer, repairs }, 'submit').flatMap((text) =>
