@@ -130,6 +130,8 @@ describe.each([
     delete before.course.$schema;
     // Each result has its `firstViolation` instead.
     for (const lab of before.labs) delete lab.firstWrongSteps;
+    // It was a what-if across labs, which no grade depended on.
+    for (const student of before.students) delete student.best;
     after.students.push(...json(home, 'out/report.json').students);
     expect(lostFields(before, after)).toEqual([]);
   });
