@@ -143,6 +143,11 @@ export class StudentProcess<S, State = Record<string, unknown>> implements Proce
     );
   }
 
+  /** The export of the submission that the check used last. */
+  get used(): string | undefined {
+    return this.#scope.lastExport;
+  }
+
   /** Returns the next value that the process emits. `problem` describes a timeout. */
   async next(problem: string): Promise<unknown> {
     await this.#scope.withTimeout(
