@@ -124,6 +124,20 @@ it.each([
   expect(outcome(term.write('SHA256SUMS', ''))).toEqual(expected);
 });
 
+it('opens a folder that has the snapshots of format 12', () => {
+  const term = lateTerm(90).write('format.json', '{"schema":"lab-private-folder/12","revision":0}');
+  const snapshot = { lab: 'lab3', what: 'before-12', at: AUTHOR.at, hash: 'abc' };
+  term.write('seen.jsonl', `${term.read('seen.jsonl')}${JSON.stringify(snapshot)}\n`);
+  upgradeFolder(term.folder);
+  expect(term.book().waivers).toContainEqual({
+    lab: 'lab3',
+    waives: ['read-marks'],
+    collectedAt: AUTHOR.at,
+    facts: 'abc',
+  });
+  expect(outcome(term)).toEqual([true, 'C']);
+});
+
 it('refuses a damaged waiver', () => {
   expect(() => lateTerm(80).write('waivers.jsonl', '\n{"lab"').book()).toThrow(
     'waivers.jsonl, line 2 is damaged',

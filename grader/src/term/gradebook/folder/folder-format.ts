@@ -9,7 +9,7 @@ import { readJson } from '../../../files/json.ts';
 /** The version of a private folder. Folders of versions 1 and 2 don't have this file. */
 export const FORMAT_FILE = 'format.json';
 /** A course can follow the repository between releases, so `revision` counts the upgrades within a version. */
-export const FORMAT = { schema: `lab-private-folder/${FORMAT_VERSION}`, revision: 0 } as const;
+export const FORMAT = { schema: `lab-private-folder/${FORMAT_VERSION}`, revision: 1 } as const;
 
 const Format = z.object({
   schema: z.string().regex(/^lab-private-folder\/\d+$/),

@@ -14,8 +14,15 @@ import { now } from '../../../files/times.ts';
 import { hasCurrentFormat, isArchive, isOlderThan } from '../folder/folder-format.ts';
 import { type Condition, nameStamp, stampOf, stampsOf, textOf, type Waiver } from '../results/waivers.ts';
 
-/** The lines by which upgrades up to version 11 noted the facts of each lab. They stay in `seen.jsonl`, but only this file reads them. */
-export const SNAPSHOTS = ['inherited', 'upgraded', 'before-9', 'typed-before-10', 'before-11'] as const;
+/** The lines by which earlier upgrades noted the facts of each lab. They stay in `seen.jsonl`, but only this file reads them. */
+export const SNAPSHOTS = [
+  'inherited',
+  'upgraded',
+  'before-9',
+  'typed-before-10',
+  'before-11',
+  'before-12',
+] as const;
 
 interface Added {
   readonly condition: Condition;
@@ -31,7 +38,7 @@ const ADDED: readonly Added[] = [
   { condition: 'ignored-work', version: 9, snapshot: 'before-9' },
   { condition: 'used-rows', version: 10, snapshot: 'typed-before-10' },
   { condition: 'carried-score', version: 11, snapshot: 'before-11' },
-  { condition: 'read-marks', version: 12 },
+  { condition: 'read-marks', version: 12, snapshot: 'before-12' },
 ];
 
 /** No version applied these to a term that had recorded no times. */
