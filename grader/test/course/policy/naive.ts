@@ -80,6 +80,14 @@ export function roundDown(points: number): string {
   return (Math.floor(points * 100 + 1e-9) / 100).toFixed(2);
 }
 
+/** All ways to take one option from each list. */
+export function combinations<T>(lists: readonly (readonly T[])[]): T[][] {
+  return lists.reduce<T[][]>(
+    (chosen, list) => chosen.flatMap((some) => list.map((one) => [...some, one])),
+    [[]],
+  );
+}
+
 export function naivePasses(course: NaiveCourse, points: number, passAt = course.passAt): boolean {
   return passAt === undefined ? points > Number(course.passAbove) : points >= passAt;
 }
