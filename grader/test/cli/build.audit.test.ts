@@ -1,4 +1,4 @@
-import { cpSync, statSync, symlinkSync, utimesSync } from 'node:fs';
+import { cpSync, existsSync, statSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
@@ -44,6 +44,9 @@ it('builds dist/ again only after a source has changed', async () => {
   expect(statSync(stamp).mtimeMs).toBe(before);
 
   setStampTime(0);
+  const leftover = join(copy, 'dist', 'leftover.bytecode');
+  writeFileSync(leftover, '');
   replaceIn(copy, 'grader/src/cli/student/describe.ts', "'Parts'", "'New heading'");
   expect(await describeLab3()).toContain('New heading');
+  expect(existsSync(leftover)).toBe(false);
 });
