@@ -3,6 +3,7 @@ import { EVENTS, type Explained, eventsBehind, type SafetyGuarantee } from '../e
 import type { StateMachine } from '../explore/worlds/observer.ts';
 import type { Step } from '../explore/worlds/step.ts';
 import type { History, Operation } from '../linearizability/operation.ts';
+import { refusedField } from '../node/known-options.ts';
 import type { ClientEvent } from './client-log.ts';
 import { type LinearizabilityOptions, linearizabilityOfEvents } from './linearizability.ts';
 import { eventsOfHistory, historyAfter } from './operation-history.ts';
@@ -11,6 +12,11 @@ type Log<I, O> = readonly ClientEvent<I, O>[];
 
 /** For each operation that an observer has made, a log that has all its answers. */
 const logsByOperation = new WeakMap<object, Log<unknown, unknown>>();
+
+/** A guarantee that takes operations for events would find none of any type, and so would always hold. */
+const NO_TYPE = refusedField(
+  'The facts of `linearizability()` are operations, which have no `type`. For events, use `linearizabilityOfEvents()`.',
+);
 
 /**
  * Judges as `linearizabilityOfEvents` does, but its observer holds operations. Each lasts from the first arrival of its request to its
@@ -30,7 +36,7 @@ export function linearizability<Input, Output, State>(
     const changedIds = new Set<unknown>(log.slice(oldLog.length).map(({ id }) => id));
     const operations = history.map((one) => {
       if (logsByOperation.has(one) && !changedIds.has(one.id)) return one;
-      const copy = { ...one };
+      const copy = Object.defineProperty({ ...one }, 'type', NO_TYPE);
       logsByOperation.set(copy, log);
       return copy;
     });

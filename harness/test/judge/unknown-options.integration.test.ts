@@ -64,3 +64,39 @@ it('gives no verdict for an unknown fate of a datagram', async () => {
   );
   expect(reasonsOf(judged)).toEqual({ proxy: 'Unknown fate `lose` of `udpProxy`' });
 });
+
+it('gives no verdict for a guarantee that takes operations for events', async () => {
+  const judged = await judgeTexts(
+    `import { Node } from 'harness/student';
+    export class Subject extends Node { onStart() {} onMessage() {} onRequest() {} }`,
+    `import { exploration, explore, labTest, linearizability, register, simulate } from 'harness/author';
+    const order = linearizability({ model: register, call: () => ({ clientSeq: 1, input: { type: 'read' } }), answer: () => undefined });
+    const sharing = (holds) => [order, { id: 'own', title: 'Own', kind: 'safety', observer: order.observer, holds }];
+    const run = (holds) => () => {
+      const run = simulate({ nodes: [1], node: (student, env) => new student.Subject(env), guarantees: sharing(holds) });
+      run.start();
+      run.request(101, 1, { type: 'read' });
+      run.runFor(10);
+    };
+    const search = (holds) => exploration((student) => explore({
+      nodes: 2,
+      network: { kind: 'unordered', duplicates: false },
+      make: (env) => new student.Subject(env),
+      events: [{ node: 1, client: 101, request: { type: 'read' } }],
+      guarantees: sharing(holds),
+    }));
+    const byInput = (facts) => facts.every(({ input }) => input.type === 'read') || 'wrong';
+    const byType = (facts) => facts.every(({ type }) => type !== 'call') || 'wrong';
+    labTest('run-of-operations', run(byInput));
+    labTest('search-of-operations', search(byInput));
+    labTest('run', run(byType));
+    labTest('search', search(byType));`,
+  );
+  const refusal = 'The facts of `linearizability()` are operations, which have no `type`';
+  expect(reasonsOf(judged)).toEqual({
+    'run-of-operations': 'pass',
+    'search-of-operations': 'pass',
+    run: refusal,
+    search: refusal,
+  });
+});

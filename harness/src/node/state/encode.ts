@@ -1,4 +1,5 @@
 import { types } from 'node:util';
+import { isRefusedField } from '../known-options.ts';
 import { forEachElement, forEachEntry } from './collections.ts';
 import { Layout, quoted } from './layout.ts';
 import { Legend } from './legend.ts';
@@ -207,7 +208,8 @@ class Encoder {
 
   #property(object: object, name: PropertyKey): string {
     const property = getOwnPropertyDescriptor(object, name);
-    if (property?.writable === undefined) return this.#partial('a getter or setter', 'A');
+    if (property?.writable === undefined)
+      return isRefusedField(property) ? '' : this.#partial('a getter or setter', 'A');
     const text = this.encode(property.value);
     return property.writable && property.enumerable && property.configurable
       ? text
