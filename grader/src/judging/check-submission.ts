@@ -54,7 +54,7 @@ export async function checkSubmission(
   const { search, ...explained } = await explain(scored, examined, plan, { memory, signal: listener.signal });
 
   // Hints take a second more, in which the student may stop the command. So the failures are saved first.
-  remember(memory, explained.result, explained.judged.extra, plan.memory);
+  remember(memory, explained.result, explained.judged, plan.memory);
   const result = await withHints(explained.result, lab, code, { ...search, earlyHints: review.earlyHints });
   const passedBefore = memory.comparable?.brokenByEdit(result.checks) ?? [];
   return { ...explained, result, passedBefore, isDrawn: plan.explaining.isDrawn };

@@ -215,8 +215,7 @@ it.each([
   const from = join(home, 'failures', `lab${lab}-${check}`);
   cpSync(join(from, 'failure.json'), join(home, '.lab', `lab${lab}-${check}.json`));
   const args = ['--replay', check, '--impl', join(from, 'submission'), '--json'];
-  const { stdout, stderr } = await runCommand(home, `lab${lab}`, ...args);
-  expect(stderr.includes('delays differ')).toBe(version === 1);
+  const { stdout } = await runCommand(home, `lab${lab}`, ...args);
   const { checks } = StoredResult.parse(JSON.parse(stdout));
   expect(checks.find(({ id }) => id === check)).toMatchObject({ failure: { kind: 'property' } });
 });

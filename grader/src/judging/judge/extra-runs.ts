@@ -10,6 +10,7 @@ import type { ExpectedCheck } from '../../course/catalogue.ts';
 import { isUnsafe } from '../points/limit.ts';
 import { isViolation, type SavedFailure } from '../result/saved-failures.ts';
 import { asDrawn, shownReplay } from '../result/saved-runs.ts';
+import { confirmPassed } from './changed-checks.ts';
 
 /** The results of unscored runs: repeated failures and new seeds. */
 export interface Extra {
@@ -36,11 +37,20 @@ export function together(extras: readonly Extra[]): Extra {
   };
 }
 
+/** Repeats a saved failure. If it passes and the checks have changed, its whole check must pass too. */
+export async function repeat(
+  job: CheckJob,
+  supervisor: SupervisorOptions,
+  saved: SavedFailure,
+): Promise<Judgement> {
+  return confirmPassed(await repeatRuns(job, supervisor, [saved]), job, supervisor, [saved]);
+}
+
 /**
- * Repeats saved failures. The original run decides whether a failure still occurs. If it does, the shrunk run
+ * Repeats saved runs. The original run decides whether a failure still occurs. If it does, the shrunk run
  * explains it. The shrunk run can't decide that, because it may lack messages that a correct node needs.
  */
-export async function repeat(
+async function repeatRuns(
   job: CheckJob,
   supervisor: SupervisorOptions,
   saved: readonly SavedFailure[],
@@ -60,7 +70,7 @@ export async function repeat(
   return { ...judged, outcomes };
 }
 
-/** Makes only the run that the report showed, once, for a debugger. */
+/** Makes only the run that the report showed, once, for a debugger. Changed checks confirm a pass without it. */
 export async function repeatOnce(
   job: CheckJob,
   supervisor: SupervisorOptions,
@@ -70,8 +80,14 @@ export async function repeatOnce(
   const replay = shownReplay(saved, kind);
   const once = replay === undefined ? saved : { ...saved, failure: { ...saved.failure, replay } };
   const judged = await runChecks({ ...replayJob(job, [once]), runsOnce: true }, supervisor);
-  if (saved.wrongStep === undefined || replay?.stopAtViolation !== true) return judged;
-  // The run was ended at a wrong step that doesn't fail its check.
+  const isCutShort = saved.wrongStep !== undefined && replay?.stopAtViolation === true;
+  // A second process would wait for another debugger.
+  const { inspect: _, ...unattended } = supervisor;
+  return confirmPassed(isCutShort ? asWrongStep(judged) : judged, job, unattended, [saved]);
+}
+
+/** Corrects the verdict of a run that was ended at a wrong step that doesn't fail its check. */
+function asWrongStep(judged: Judgement): Judgement {
   const outcomes = judged.outcomes.map(
     ({ failure, ...rest }): Outcome =>
       failure?.kind === 'property' && failure.guarantee === undefined
@@ -81,14 +97,15 @@ export async function repeatOnce(
   return { ...judged, outcomes };
 }
 
-/** Repeats the original run of a saved failure, only for its verdict. */
+/** Like `repeat`, but only for the verdict. */
 export async function verdictOn(
   job: CheckJob,
   supervisor: SupervisorOptions,
   saved: SavedFailure,
 ): Promise<Outcome | undefined> {
-  return (await runChecks({ ...replayJob(job, [asDrawn(saved)]), skipsExplaining: true }, supervisor))
-    .outcomes[0];
+  const quick = { ...job, skipsExplaining: true };
+  const judged = await runChecks(replayJob(quick, [asDrawn(saved)]), supervisor);
+  return (await confirmPassed(judged, quick, supervisor, [saved])).outcomes[0];
 }
 
 /** A failure that was saved unshrunk is found again with its seed, which shrinks it. Undefined if `asDrawn` does that already. */
@@ -98,15 +115,13 @@ function asShown(saved: SavedFailure): SavedFailure | undefined {
   return asDrawn(saved).failure.replay === undefined ? undefined : { ...saved, failure };
 }
 
-/** A job that repeats saved failures with their values, or with their seeds if there are no values. */
+/** A job that repeats saved failures with their values, or with their seeds if there are no values that fit. */
 function replayJob(job: CheckJob, saved: readonly SavedFailure[]): CheckJob {
   const replays = Object.fromEntries(
     saved.flatMap(({ check, failure: { replay } }) => (replay === undefined ? [] : [[check, [replay]]])),
   );
   const seedsOf = Object.fromEntries(
-    saved.flatMap(({ check, failure: { seed, replay } }) =>
-      seed === undefined || replay !== undefined ? [] : [[check, [seed]]],
-    ),
+    saved.flatMap(({ check, failure: { seed } }) => (seed === undefined ? [] : [[check, [seed]]])),
   );
   return { ...job, ids: saved.map(({ check }) => check), replays, seedsOf };
 }
@@ -125,7 +140,10 @@ export async function trySaved(
     return replay === undefined ? seed !== undefined : replay.values.length > 0;
   });
   if (tried.length === 0) return NOTHING;
-  const { outcomes } = await repeat(job, { ...supervisor, workers: 1 }, tried);
+  const alone = { ...supervisor, workers: 1 };
+  // The whole checks have just run with the seed of the job.
+  const ofOtherSeeds = tried.filter(({ failure: { seed } }) => seed !== undefined && seed !== job.seeds[0]);
+  const { outcomes } = await confirmPassed(await repeatRuns(job, alone, tried), job, alone, ofOtherSeeds);
   return {
     seeds: 0,
     replayed: tried.length,

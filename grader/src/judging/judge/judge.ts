@@ -42,7 +42,7 @@ export async function judge(
     listener.report({ type: 'loaded', code });
     const judged = (await attempt?.finish()) ?? allBlocked(plan.judges.checks, code);
     if ('failure' in plan.runs && isOutdated(plan.runs.failure, judged)) {
-      const text = `${plan.runs.failure.check} has changed since this failure was saved, so the whole check runs.`;
+      const text = `the checks have changed since this failure was saved, so all of ${plan.runs.failure.check} ran.`;
       listener.report({ type: 'note', text });
     }
     return judged;

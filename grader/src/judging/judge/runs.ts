@@ -130,16 +130,16 @@ async function reportVerdict(team: Team, failure: SavedFailure, report: Report):
 
 async function runSaved(team: Team, failure: SavedFailure, report: Report): Promise<Judged> {
   const { job, checks, supervisor } = team;
-  const repeated = await repeat(job, reporting(team, report), [failure]);
+  const repeated = await repeat(job, reporting(team, report), failure);
   // A scripted check has only one run, so it has nothing else to search.
   const searching = checks.filter(({ kind }) => kind !== 'example');
   const soFar = { scored: [], others: repeated.outcomes };
   const search = await searchAgain(job, supervisor, [failure], searching, soFar);
   if (search === NOTHING) return repeated;
   // Unless the search found another run, the prints of the saved one are of interest.
-  const output = repeated.outcomes[0]?.output ?? '';
+  const { output = '', isOutdated } = repeated.outcomes[0] ?? {};
   const outcomes = search.outcomes.map(({ outcome }) =>
-    outcome.verdict === 'pass' ? { ...outcome, output } : outcome,
+    outcome.verdict === 'pass' ? { ...outcome, output, isOutdated } : outcome,
   );
   return { ...repeated, outcomes, extra: search };
 }

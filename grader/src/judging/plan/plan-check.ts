@@ -122,10 +122,6 @@ function planReplay(lab: JudgedLab, rules: Rules, purpose: ReplayFailure): Draft
   // One repeated run says nothing about the score of the lab.
   plan.scoring.safetyLimit = false;
   markAsUnofficial(plan, 'only a saved failure was repeated');
-  if (failure.hasOtherDelays && !failure.isOutdated)
-    plan.notes.push(
-      'an earlier version saved this run, so its message delays differ now. If it passes, run --check too.',
-    );
   return { ...plan, runs: { type: 'saved', failure } };
 }
 

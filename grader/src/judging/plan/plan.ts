@@ -44,7 +44,7 @@ export type Runs =
   | ScoredRuns
   /** Only the further rounds, up to `factor` rounds in all. They report nothing but harm. */
   | { readonly type: 'harm'; readonly factor: number }
-  /** The saved run. If it passes now, its check searches for the same violation again. */
+  /** The saved run. If it passes now, a changed check runs whole, and a check searches for the same violation again. */
   | { readonly type: 'saved'; readonly failure: SavedFailure }
   /** Only the run that the report of this failure showed, and only once. */
   | { readonly type: 'shown'; readonly failure: SavedFailure };

@@ -6,7 +6,7 @@ import {
   type SavedFailure,
   type SavedFailures,
 } from '../result/saved-failures.ts';
-import type { CheckResult, Result } from '../result/schema.ts';
+import type { CheckFailure, Result } from '../result/schema.ts';
 
 /** Saves new failures and wrong steps, and deletes those that are fixed. `saved`: those from before this result. */
 export function rememberFailures(
@@ -25,7 +25,7 @@ export function rememberFailures(
       tries.length === 0 ? before?.fresh !== true : tries.every(({ outcome }) => outcome.verdict === 'pass');
     if (verdict === 'fail' && failure !== undefined) {
       if (!isUnwritten(check)) memory.save(id, false, failure, wasViolation);
-    } else if (other !== undefined) memory.save(id, true, other.failure, wasViolation);
+    } else if (other !== undefined) memory.save(id, true, withSeed(other.failure, before), wasViolation);
     else if (verdict === 'pass' && isFixed && extra?.postponed?.includes(id) !== true) memory.forget(id);
   }
   for (const { check, wrongStep } of saved) {
@@ -35,23 +35,28 @@ export function rememberFailures(
   rememberWrongSteps(memory, result);
 }
 
-/** A replay keeps its saved run, but it can find new ones. */
-export function rememberReplay(memory: SavedFailures, result: Result, replayed: SavedFailure): void {
+/** A replay keeps its saved run, unless that is unshrunk or the whole check had to run. It can also find new ones. */
+export function rememberReplay(
+  memory: SavedFailures,
+  result: Result,
+  replayed: SavedFailure,
+  hasRunWhole: boolean,
+): void {
   for (const { id, failure } of result.extra?.failures ?? []) memory.save(id, true, failure, true);
-  rememberWrongSteps(memory, result);
-  const failed = result.checks.find(({ verdict }) => verdict === 'fail');
-  rememberShrunk(memory, replayed, failed);
+  rememberWrongSteps(memory, result, replayed);
+  const check = result.checks.find(({ verdict }) => verdict === 'fail');
+  if (check?.failure?.run === undefined || isUnwritten(check)) return;
+  if (hasRunWhole || replayed.failure.run?.isUnshrunk)
+    memory.replace(replayed, check.id, withSeed(check.failure, replayed));
 }
 
-/** Replaces a failure that was saved unshrunk by that of its replay. */
-function rememberShrunk(memory: SavedFailures, saved: SavedFailure, check: CheckResult | undefined): void {
-  if (saved.failure.run?.isUnshrunk !== true || check?.failure?.run === undefined || isUnwritten(check))
-    return;
-  memory.save(check.id, saved.fresh, { seed: saved.failure.seed, ...check.failure }, isViolation(saved));
+/** A repeated run doesn't know its seed, which a replay needs once the checks change. */
+function withSeed(failure: CheckFailure, repeated: SavedFailure | undefined): CheckFailure {
+  return { ...failure, seed: failure.seed ?? repeated?.failure.seed };
 }
 
-function rememberWrongSteps(memory: SavedFailures, result: Result): void {
+function rememberWrongSteps(memory: SavedFailures, result: Result, replayed?: SavedFailure): void {
   for (const { requirement, check, failure } of result.deductions ?? []) {
-    if (failure !== undefined) memory.saveWrongStep(requirement, check, failure);
+    if (failure !== undefined) memory.saveWrongStep(requirement, check, withSeed(failure, replayed));
   }
 }

@@ -1,7 +1,7 @@
 /** What a check knows of earlier ones, and the step that leaves its own findings in `.lab/`. No points depend on either. */
 import type { Submission } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
-import type { Extra } from '../judge/extra-runs.ts';
+import type { Judged } from '../judge/runs.ts';
 import type { MemoryPlan } from '../plan/plan.ts';
 import { wasJudged } from '../result/final.ts';
 import { type SavedFailure, SavedFailures } from '../result/saved-failures.ts';
@@ -23,7 +23,7 @@ export interface Memory {
 
 export function recall(lab: Lab, { folder, files }: Submission, plan: MemoryPlan): Memory {
   const { id } = lab.manifest;
-  const store = new SavedFailures(id, folder);
+  const store = new SavedFailures(id, folder, lab);
   const history =
     plan.history === 'none' ? undefined : new LastChecks('.lab', { id, hash: lab.hash }, folder, files);
   const failures =
@@ -40,10 +40,11 @@ export function recall(lab: Lab, { folder, files }: Submission, plan: MemoryPlan
 export function remember(
   { store, saved, comparable }: Memory,
   result: Result,
-  extra: Extra | undefined,
+  { outcomes, extra }: Pick<Judged, 'outcomes' | 'extra'>,
   { failures }: MemoryPlan,
 ): void {
   if (failures.type === 'all') rememberFailures(store, result, extra, saved);
-  if (failures.type === 'replayed') rememberReplay(store, result, failures.failure);
+  const hasRunWhole = outcomes.some(({ isOutdated }) => isOutdated);
+  if (failures.type === 'replayed') rememberReplay(store, result, failures.failure, hasRunWhole);
   if (wasJudged(result)) comparable?.save(result.checks);
 }

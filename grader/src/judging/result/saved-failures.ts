@@ -2,6 +2,8 @@ import { existsSync, readdirSync, realpathSync, rmSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { Requirement } from 'harness/runtime';
 import * as z from 'zod';
+import type { JudgedLab } from '../../course/catalogue.ts';
+import { TOOL } from '../../course/tool.ts';
 import { upgradeSavedFailure } from '../../files/formats/check-values.ts';
 import { anyVersion } from '../../files/formats/versions.ts';
 import { sha256 } from '../../files/hash.ts';
@@ -10,13 +12,15 @@ import { plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { CheckFailure } from './schema.ts';
 
-const SCHEMA = 'lab-failure/10';
+const SCHEMA = 'lab-failure/12';
 
 /** A saved failure: enough to repeat it exactly and to draw it. */
 const SavedFailure = z.strictObject({
   schema: z.literal(SCHEMA),
   lab: z.string(),
   check: z.string(),
+  /** The `versionOfChecks` that found the failure. Without it, the checks count as changed. */
+  checksVersion: z.string().optional(),
   /** The folder whose code failed, relative to the one with `.lab/`. Without it, the failure counts for all folders. */
   folder: z.string().optional(),
   /** Whether it was found in an unscored run. */
@@ -36,6 +40,18 @@ export type SavedFailure = z.infer<typeof SavedFailure>;
 /** Whether the check broke a guarantee. Then one passing run doesn't show that it is fixed. */
 export function isViolation({ failure, hidesViolation }: SavedFailure): boolean {
   return failure.guarantee !== undefined || hidesViolation === true;
+}
+
+type CheckCode = Pick<JudgedLab, 'checks'>;
+
+/** Changes with the code of a lab's checks, and with the tool that runs them. */
+function versionOfChecks({ checks }: CheckCode): string {
+  return sha256(JSON.stringify([TOOL.version, checks.map(({ code }) => code)]));
+}
+
+/** If so, the saved values may stand for another run now, such as another script of a series. */
+export function haveChecksChanged({ checksVersion }: SavedFailure, now: CheckCode): boolean {
+  return checksVersion !== versionOfChecks(now);
 }
 
 /** A check can see several wrong steps, so they are saved under this name instead of its id. */
@@ -63,11 +79,14 @@ export class SavedFailures {
   readonly #folder = join(process.cwd(), '.lab');
   readonly #lab: string;
   readonly #codeFolder: string;
+  readonly #checks: CheckCode | undefined;
   /** These are never deleted: another release may be able to read them. */
   readonly #unreadable = new Set<string>();
 
-  constructor(lab: string, codeFolder: string) {
+  /** `checks`: those that find the failures to save. */
+  constructor(lab: string, codeFolder: string, checks?: CheckCode) {
     this.#lab = lab;
+    this.#checks = checks;
     const real = (path: string): string => (existsSync(path) ? realpathSync.native(path) : path);
     this.#codeFolder = relative(real(process.cwd()), real(codeFolder)).replaceAll(sep, '/');
   }
@@ -142,31 +161,30 @@ export class SavedFailures {
   }
 
   save(check: string, fresh: boolean, failure: CheckFailure, wasViolation = false): void {
-    const saved: SavedFailure = {
-      schema: SCHEMA,
-      lab: this.#lab,
-      check,
-      folder: this.#codeFolder,
-      fresh,
-      failure,
-    };
-    writeJson(
-      this.#path(check),
-      wasViolation && !isViolation(saved) ? { ...saved, hidesViolation: true } : saved,
-    );
+    this.#write(this.#create(check, fresh, failure), wasViolation);
+  }
+
+  /** Saves the failure that a replay of `replayed` has found. That may be another bug, so it keeps the old version of the checks. */
+  replace(replayed: SavedFailure, check: string, failure: CheckFailure): void {
+    const { fresh, checksVersion } = replayed;
+    this.#write({ ...this.#create(check, fresh, failure), checksVersion }, isViolation(replayed));
   }
 
   saveWrongStep(requirement: string, check: string, failure: CheckFailure): void {
-    const saved: SavedFailure = {
-      schema: SCHEMA,
-      lab: this.#lab,
-      check,
-      folder: this.#codeFolder,
-      fresh: false,
-      failure,
-      wrongStep: requirement,
-    };
+    const saved = { ...this.#create(check, false, failure), wrongStep: requirement };
     writeJson(this.#path(nameOfWrongStep(requirement)), saved);
+  }
+
+  #create(check: string, fresh: boolean, failure: CheckFailure): SavedFailure {
+    const checksVersion = this.#checks && versionOfChecks(this.#checks);
+    return { schema: SCHEMA, lab: this.#lab, check, checksVersion, folder: this.#codeFolder, fresh, failure };
+  }
+
+  #write(saved: SavedFailure, wasViolation: boolean): void {
+    writeJson(
+      this.#path(saved.check),
+      wasViolation && !isViolation(saved) ? { ...saved, hidesViolation: true } : saved,
+    );
   }
 
   forget(check: string): void {

@@ -175,7 +175,7 @@ export async function replayCommand(
     for (const line of formatTrace(trace)) console.log(plainText(line));
   };
   const isRemoved = !lab.expected.some((check) => check.id === run.scenario);
-  if (failing === undefined || isRemoved || isOutdated || hasOtherDelays) {
+  const printSaved = (): number => {
     if (run.trace === undefined)
       throw new UsageError(
         `The run of question ${number} can't be repeated, and ${file} doesn't have its steps. Choose another with --question.`,
@@ -185,7 +185,8 @@ export async function replayCommand(
     );
     print(run.trace);
     return 0;
-  }
+  };
+  if (failing === undefined || isRemoved || isOutdated || hasOtherDelays) return printSaved();
   try {
     const { trace } = run;
     const steps = trace?.steps.map((one) => stepKey(one, trace));
@@ -194,6 +195,8 @@ export async function replayCommand(
       const { judged: files } = await readGradedFiles(sandbox, source, commit, lab);
       return (await runInSandbox(sandbox, lab, change ? withChange(files, change) : files, [wanted])).runs[0];
     });
+    // The code is that of the packet, so only a changed check lets its failing run pass.
+    if (repeated?.verdict === 'pass') return printSaved();
     if (repeated === undefined || 'reason' in repeated)
       throw new UsageError(`The run can't be repeated: ${repeated?.reason}`);
     print(repeated.trace);
@@ -202,7 +205,7 @@ export async function replayCommand(
       !startsAlike(run.trace, run.until ?? Number.POSITIVE_INFINITY, repeated.trace)
     )
       console.error(
-        'Warning: this run differs from the one in the packet, because the tool has changed. Write the packet again before an exam.',
+        'Warning: this run differs from the one in the packet, because the tool or the check has changed. Write the packet again before an exam.',
       );
     if (repeated.broken !== undefined) console.log(plainText(repeated.broken));
   } catch (error) {

@@ -126,7 +126,7 @@ export class Stepping {
     if (this.#current === undefined) return { error: 'there is nothing to save' };
     const { check, failure, run } = this.#current;
     if (run.view.after !== undefined) return { error: "a timed run can't be saved" };
-    const saved = new SavedFailures(this.#lab.manifest.id, this.#loaded.code.folder);
+    const saved = new SavedFailures(this.#lab.manifest.id, this.#loaded.code.folder, this.#lab);
     const command = this.#again(saved.fileOf(check));
     saved.save(check, true, failure);
     const picture = saved.pictureOf(check);
