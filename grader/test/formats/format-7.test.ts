@@ -27,7 +27,9 @@ it.each([
   ],
 ])('reads %s/%d as its latest version, and refuses a newer one', (format, version, read, data) => {
   const named = (number) => ({ ...data, schema: `${format}/${number}` });
-  expect(read(fileWith(named(version)))).toEqual(named({ 'oral-draft': 8, 'oral-packet': 12 }[format] ?? 10));
+  expect(read(fileWith(named(version)))).toEqual(
+    named({ 'oral-draft': 8, 'oral-packet': 12, 'lab-failure': 12 }[format] ?? 10),
+  );
   expect(() => read(fileWith(named(13)))).toThrow('update the tool');
 });
 
