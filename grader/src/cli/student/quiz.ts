@@ -31,10 +31,7 @@ export async function quiz(lab: Lab, folder: string, seed = randomInt(2 ** 31)):
     throw new UsageError(
       `${labName(id)} has no quiz: questions come from simulated runs, and its checks have none.`,
     );
-  const [answerFile, askedFile] = [
-    join('.lab', `${id}-quiz-answer.txt`),
-    join('.lab', `${id}-quiz-asked.txt`),
-  ];
+  const askedFile = join('.lab', `${id}-quiz-asked.txt`);
   const asked = existsSync(askedFile) ? readFileSync(askedFile, 'utf8').split(/\r?\n/).filter(Boolean) : [];
   const files = [
     ...readSubmission(folder, patterns).files.filter(({ path }) => !given.includes(path)),
@@ -66,24 +63,25 @@ export async function quiz(lab: Lab, folder: string, seed = randomInt(2 ** 31)):
   const terminal = terminalOf(process.stdout);
   const lines = [formatQuestion(question, terminal), ''];
   if (question.kind === 'planted-bug' && question.change !== undefined) {
-    const copy = unusedFolder(`.lab/${id}-quiz`);
+    const copy = unusedPath(`.lab/${id}-quiz`);
     writeTree(copy, new Map(withChange(files, question.change).map(({ path, text }) => [path, text])));
     lines.push(`The changed code is in ${copy}/. Repair it there, until it scores the same as your code:`);
     lines.push(`  ${commandLine(id, `--check --impl ${copy}`, separator())}`);
   }
   const story = explanationOfKey(question);
   const run = story && formatStory(story, terminalOf({}));
+  const answerFile = unusedPath(join('.lab', `${id}-quiz-answer`), '.txt');
   writeFile(answerFile, `${plainText([...question.good, ...(run ? ['', run] : [])].join('\n'))}\n`);
   writeFile(askedFile, `${[...asked, ...namesOf(question)].join('\n')}\n`);
   console.log([...lines, `The answer is in ${answerFile}.`].join('\n'));
   return 0;
 }
 
-/** The folders of earlier questions have the student's repairs. */
-function unusedFolder(first: string): string {
-  let folder = first;
-  for (let count = 2; existsSync(folder); count++) folder = `${first}-${count}`;
-  return folder;
+/** Earlier questions keep their answers, and their folders with the student's repairs. */
+function unusedPath(stem: string, ending = ''): string {
+  let path = stem + ending;
+  for (let count = 2; existsSync(path); count++) path = `${stem}-${count}${ending}`;
+  return path;
 }
 
 /** Its line, and what the student reads: changes of two lines can have the same run. */

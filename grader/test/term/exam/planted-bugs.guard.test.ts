@@ -46,9 +46,9 @@ it('asks a new question in each quiz', async () => {
   const impl = join(ROOT, 'solutions-private', lab.manifest.folder, 'solution');
   const quiz = async () => (await runCommand(home, 'lab3', '--quiz', '--impl', impl, '--seed', '1')).stdout;
   const first = await quiz();
-  const [, line, path, after] = /^Line (\d+) of (\S+) is now `(.*)`/m.exec(
-    readFileSync(join(home, '.lab/lab3-quiz-answer.txt'), 'utf8'),
-  );
+  const answerTo = (screen) => readFileSync(join(home, /The answer is in (\S+)\./.exec(screen)[1]), 'utf8');
+  const answer = answerTo(first);
+  const [, line, path, after] = /^Line (\d+) of (\S+) is now `(.*)`/m.exec(answer);
   expect(
     readFileSync(join(home, '.lab/lab3-quiz', path), 'utf8')
       .split('\n')
@@ -58,7 +58,9 @@ it('asks a new question in each quiz', async () => {
   writeFileSync(join(home, '.lab/lab3-quiz', path), 'repaired');
   const screens = [first, await quiz(), await quiz(), await quiz()];
   expect(readFileSync(join(home, '.lab/lab3-quiz', path), 'utf8')).toBe('repaired');
-  expect(new Set(screens).size).toBe(4);
+  expect(new Set(screens.map((screen) => screen.split('\n').slice(0, -1).join('\n'))).size).toBe(4);
+  expect(answerTo(first)).toBe(answer);
+  expect(answerTo(screens[1])).not.toBe(answer);
   // The others have a picture, which can be of any length.
   for (const screen of screens.slice(1, 3)) expect(screen.split('\n').length).toBeLessThanOrEqual(24);
   expect(screens[1]).toContain('send or emit');
