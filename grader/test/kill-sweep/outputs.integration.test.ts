@@ -157,13 +157,13 @@ it('an empty folder stays the same folder', () => {
 
 it('learn updates a repository with one commit', async () => {
   const version = (text: string) => {
-    const tree = treeOf(text, 'README.md');
+    const tree = treeOf(text, 'README.md', 'skeletons/a.ts');
     const manifest = {
       schema: 'lab-handout/1',
       tool: { name: 'labs', version: '1.0.0' },
       isSelfStudy: true,
       labs: [],
-      student: [],
+      student: ['skeletons'],
       given: [],
       files: hashesOf(tree),
     };
@@ -179,5 +179,6 @@ it('learn updates a repository with one commit', async () => {
       line(git(root, ['status', '--porcelain', '--ignored'])),
     ],
   });
-  expect(readFileSync(join(root, 'README.md'), 'utf8')).toBe('new');
+  for (const path of ['README.md', 'skeletons/a.ts'])
+    expect(readFileSync(join(root, path), 'utf8')).toBe('new');
 });

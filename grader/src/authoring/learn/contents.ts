@@ -3,7 +3,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { toolRoot } from 'harness/runtime';
 import type { Tree } from '../../course/assignment-manifest.ts';
-import { type ExpectedCheck, FULL_POINTS, type Lab, readLabOf } from '../../course/catalogue.ts';
+import {
+  type ExpectedCheck,
+  FULL_POINTS,
+  type Lab,
+  readLabOf,
+  readManifest,
+} from '../../course/catalogue.ts';
 import { SELF_STUDY_COMMANDS, SELF_STUDY_LABS } from '../../course/self-study.ts';
 import { quote } from '../../course/shell-text.ts';
 import { apportion } from '../../course/stages.ts';
@@ -26,6 +32,13 @@ export function learnerTree(root: string, pathFromClone: string): Tree {
     editPage: withoutCoursePassages,
     isSelfStudy: true,
   });
+}
+
+/** The files from which the checks load her code. */
+export function entryFiles(): string[] {
+  return SELF_STUDY_LABS.map(readManifest).flatMap(({ folder, exports }) =>
+    Object.values(exports).map((path) => `skeletons/${folder}/${path}`),
+  );
 }
 
 /** Scales the public checks to all points. Hidden ones stay with no points, so that the handout keeps the requirements that they test. */

@@ -1,9 +1,9 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { MANIFEST } from '../../course/assignment-manifest.ts';
 import type { Lab } from '../../course/catalogue.ts';
+import { handedOutBefore } from '../../course/handed-out.ts';
 import { anyVersion } from '../../files/formats/versions.ts';
 import { sha256 } from '../../files/hash.ts';
 import { readJson } from '../../files/json.ts';
@@ -36,15 +36,8 @@ export function begunLabs(root: string, all: readonly Lab[]): readonly Lab[] {
   );
 }
 
-/** The hashes in all versions of the manifest: an update lists new starter code, but leaves the old one in place. */
+/** The hashes in all versions of the manifest. */
 function handedOut(root: string): ReadonlySet<string> {
   const { files } = readJson(join(root, MANIFEST), anyVersion('lab-handout/1', Manifest));
-  const log = spawnSync('git', ['log', '--patch', '--format=', '--', MANIFEST], {
-    cwd: root,
-    encoding: 'utf8',
-    maxBuffer: 64 * 1024 * 1024,
-  });
-  // A downloaded assignment has no history.
-  const earlier = log.status === 0 ? log.stdout.match(/\b[0-9a-f]{64}\b/g) : null;
-  return new Set([...Object.values(files), ...(earlier ?? [])]);
+  return new Set([...Object.values(files), ...handedOutBefore(root).map(([, hash]) => hash)]);
 }

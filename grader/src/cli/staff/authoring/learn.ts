@@ -5,7 +5,7 @@ import { findLeaks } from '../../../authoring/handout/leak-scan.ts';
 import { writeRepository } from '../../../authoring/handout/repository.ts';
 import { rejectLeaks } from '../../../authoring/handout/safe-tree.ts';
 import { readSecrets } from '../../../authoring/handout/secrets.ts';
-import { learnerTree } from '../../../authoring/learn/contents.ts';
+import { entryFiles, learnerTree } from '../../../authoring/learn/contents.ts';
 import { noteLearner } from '../../../authoring/learn/learners.ts';
 import { updateLearner } from '../../../authoring/learn/update.ts';
 import { MANIFEST } from '../../../course/assignment-manifest.ts';
@@ -37,7 +37,7 @@ export function learnCommand(named: string): number {
     if (isDistant) console.log(`Where its README says PATH/TO, write ${quote(dirname(folder))}`);
     console.log(['\nNext:', `cd ${quote(named)}`, ...commands].join('\n  '));
   };
-  const update = isUpdate ? updateLearner(folder, tree, now) : undefined;
+  const update = isUpdate ? updateLearner(folder, tree, now, entryFiles()) : undefined;
   if (!isUpdate)
     writeFolder(folder, (created) => writeRepository(created, tree, 'Add the labs', now), 'ordinary');
   if (hasHiddenChecks) noteLearner(root, folder);
@@ -46,7 +46,9 @@ export function learnCommand(named: string): number {
     printNext('npm ci', 'npm start');
     return 0;
   }
-  const { changed, kept } = update;
+  const { changed, kept, restored } = update;
+  for (const path of restored)
+    console.log(`Restored your version from git, because the lab needs it: ${path}`);
   for (const path of kept) console.log(`Not updated, because it is yours: ${path}`);
   console.log(
     changed.length === 0
