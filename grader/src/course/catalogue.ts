@@ -130,8 +130,8 @@ export function exampleFile({ manifest }: Pick<Lab, 'manifest'>): string {
 }
 
 /** The folder with the staff files of a lab. It exists only in a staff checkout. */
-export function privateFolder(lab: Pick<Lab, 'manifest'>): string {
-  return join(courseRoot(), 'solutions-private', lab.manifest.folder);
+export function privateFolder(lab: Pick<Lab, 'manifest'>, root = courseRoot()): string {
+  return join(root, 'solutions-private', lab.manifest.folder);
 }
 
 /** Whether a lab runs processes of students. */

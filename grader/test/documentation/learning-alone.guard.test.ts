@@ -101,7 +101,13 @@ it('follows her from a finished lab to an unsafe one', async () => {
   const own = join(folder, 'skeletons/lab3-failure-detector');
   cpSync(solutionOf(3), own, { recursive: true });
   expect(await screen('start', 0)).toMatch(/Lab 3.* 0 of 100 points, changed since/);
-  expect(await screen('lab3 --check', 0)).toMatch(/^100 of 100 points\.$/m);
+  const finished = await screen('lab3 --check', 0);
+  expect(finished).toMatch(/^100 of 100 points\.$/m);
+  const [, cd, hidden, reference] = /^ {2}(cd .*)\n {2}(.*)\n.*reference:\n {2}(.*)/m.exec(finished);
+  expect(await shell(`ls ${reference}`, folder)).toContain('leader-node.ts');
+  const inClone = await shell(`${cd} && ${hidden}`, folder);
+  expect(inClone).toMatch(/^100 of 100 points\.$.*reference:/ms);
+  expect(inClone).not.toContain('Run the hidden checks');
   await screen('lab3 --check --only stage1', 0);
   expect(await screen('start', 0)).toMatch(/✓ Lab 3[^\n]* 100 of 100 points\n.*npm run lab4 -- --check/s);
 
@@ -133,7 +139,8 @@ it('updates her folder in the middle of her work', async () => {
   appendFileSync(join(folder, 'README.md'), 'My notes\n');
   const before = await git(folder, 'diff');
   rmSync(join(folder, 'dist/cli.cjs'));
-  expect((await command(root, 'learn', folder)).stdout).toContain('Updated 1 file');
+  rmSync(join(folder, 'skeletons/lab7-transactions/server.ts'));
+  expect((await command(root, 'learn', folder)).stdout).toContain('Updated 2 files');
   expect(await git(folder, 'diff')).toBe(before);
 });
 

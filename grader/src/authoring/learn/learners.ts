@@ -2,13 +2,14 @@
 import { lstatSync, readdirSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { LEARNERS } from 'harness/runtime';
-import { sha256 } from '../../files/hash.ts';
+import { CLONE_NOTE, learnerNoteName } from '../../course/learners-clone.ts';
 import { realPath } from '../../files/real-path.ts';
 import { replaceFiles } from '../../files/staging.ts';
 
 export function noteLearner(root: string, folder: string): void {
   const notes = join(root, LEARNERS);
-  replaceFiles(notes, [[sha256(realPath(folder)).slice(0, 16), realPath(folder)]], 'private');
+  replaceFiles(notes, [[learnerNoteName(folder), realPath(folder)]], 'private');
+  replaceFiles(folder, [[CLONE_NOTE, realPath(root)]], 'ordinary');
   // Earlier versions made links.
   for (const path of readdirSync(notes).map((name) => join(notes, name)))
     if (lstatSync(path).isSymbolicLink() && realPath(path) === realPath(folder)) unlinkSync(path);

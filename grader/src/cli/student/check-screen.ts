@@ -6,6 +6,7 @@ import { commandLine } from '../../course/command-line.ts';
 import { formatResult } from '../../feedback/formats/index.ts';
 import { formatPrints, withoutOutput } from '../../feedback/terminal/prints.ts';
 import {
+  type Links,
   type ResultOptions,
   resultBody,
   resultHead,
@@ -14,8 +15,10 @@ import {
 import type { View } from '../../feedback/terminal/watch-screen.ts';
 import type { Checked } from '../../judging/check-submission.ts';
 import type { Result } from '../../judging/result/schema.ts';
+import type { Terminal } from '../../terminal-text.ts';
 import { type CheckFlags, commandFor, formatOf } from './check-flags.ts';
 import { type NamedFailure, replayArgument } from './failure-names.ts';
+import { nextSteps } from './next-steps.ts';
 import { namedCheck, printingChecks } from './shown-prints.ts';
 import { formatContextOf } from './surroundings.ts';
 
@@ -57,7 +60,9 @@ export class CheckScreen {
 
   /** What follows the head. */
   body({ result, passedBefore }: Checked, ms: number | undefined): View {
-    return (terminal) => resultBody(result, { ...this.#options(ms), passedBefore, terminal });
+    return (terminal) =>
+      resultBody(result, { ...this.#options(ms), passedBefore, terminal }) +
+      this.#nextSteps(result, terminal);
   }
 
   whole({ result, passedBefore }: Checked, ms: number | undefined): View {
@@ -67,9 +72,15 @@ export class CheckScreen {
     return (terminal, maxHeight, links) => {
       const options = { ...this.#options(ms), passedBefore, terminal, maxHeight, links };
       const text = formatPrints(printing, terminal) + resultText(withoutOutput(result, printing), options);
-      const rows = text.split('\n');
+      const rows = (text + this.#nextSteps(result, terminal, links)).split('\n');
       return rows.slice(Math.max(0, rows.length - (maxHeight ?? rows.length))).join('\n');
     };
+  }
+
+  /** With `links`, the terminal has no shell. */
+  #nextSteps(result: Result, terminal: Terminal, links?: Links): string {
+    const text = nextSteps(this.#lab, this.#flags, result, terminal);
+    return text && `\n\n${text}${links ? '\nRun these commands in a new terminal.' : ''}`;
   }
 
   get #startsWithPrints(): boolean {

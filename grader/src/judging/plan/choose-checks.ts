@@ -6,6 +6,8 @@ import { successorOf } from '../../files/formats/replaced-checks.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { SavedFailure } from '../result/saved-failures.ts';
 
+type Stage = NonNullable<JudgedLab['manifest']['stages']>[number];
+
 /** The checks that `--only` selects, or all of them. Throws `UsageError` if it selects none. */
 export function chooseChecks(lab: JudgedLab, only: string | undefined): readonly ExpectedCheck[] {
   if (only === undefined) return lab.expected;
@@ -13,13 +15,18 @@ export function chooseChecks(lab: JudgedLab, only: string | undefined): readonly
   // The text must start a word: `tp-` doesn't select `http-counter`.
   const splitsWord = (before: string) => /[a-z0-9]{2}$/.test(before + wanted.charAt(0));
   const matches = (text: string) => !text.toLowerCase().split(wanted).slice(0, -1).every(splitsWord);
-  const stage = lab.manifest.stages?.find((_, index) => wanted === `stage${index + 1}`);
+  const stage = stageNamed(lab, only);
   const chosen = lab.expected.filter((check) =>
     stage === undefined ? [check.id, check.title, check.part].some(matches) : check.stage === stage.id,
   );
   if (chosen.length > 0) return chosen;
   const list = lab.expected.map((check) => check.id).join('\n  ');
   throw new UsageError(`--only ${only} matches no check of this lab. The checks are:\n  ${list}`);
+}
+
+/** The stage that `--only` names, as in `stage2`. */
+export function stageNamed({ manifest }: JudgedLab, only: string | undefined): Stage | undefined {
+  return manifest.stages?.find((_, index) => only?.toLowerCase() === `stage${index + 1}`);
 }
 
 /** If another check has replaced that of a saved failure, the failure becomes an outdated one of that check, which then runs whole. */

@@ -54,6 +54,14 @@ it('--watch checks again after each change, until it is interrupted', async () =
   expect((await child).signal).toBe('SIGINT');
 });
 
+it('--watch names the next stage below one that passes', async () => {
+  const { child, outputUntil } = start('--watch', '--only', 'stage2');
+  const text = await outputUntil(/Waiting for a change/);
+  child.kill('SIGINT');
+  await child;
+  expect(text).toMatch(/Next is stage 3: .* --check --watch --only stage3 --impl /s);
+});
+
 it('an interrupt also ends judge processes that are in an endless loop', { tags: ['linux'] }, async () => {
   editDetector('return this.trusted;', 'for (;;);');
   const { child } = start();
