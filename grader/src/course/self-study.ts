@@ -11,12 +11,13 @@ export const SELF_STUDY_LABS: readonly number[] = [1, 2, 3, 4, 5, 6, 7];
 /** The commands of such a repository, beside those of its labs. */
 export const SELF_STUDY_COMMANDS: readonly string[] = ['start', 'test'];
 
-/** The rules without a course: nothing is due, no score is limited, and a lab is done when it has all its points. */
+/** The rules without a course: nothing is due, unsafe code is limited, and a lab is done when it has all its points. */
 export const SELF_STUDY: Course = {
   isSelfStudy: true,
   title: 'Distributed systems',
   timeZone: 'UTC',
   passAt: 100,
+  safetyLimit: true,
   labs: SELF_STUDY_LABS.map((number) => ({
     id: `lab${number}`,
     title: `Lab ${number}`,

@@ -119,9 +119,11 @@ it('follows her from a finished lab to an unsafe one', async () => {
   const mutant = readMutants(lab).find(({ name }) => name === demo.mutant);
   applyMutant(lab, mutant, join(folder, 'skeletons/lab4-paxos'));
   expect(await screen('start', 0)).toContain('npm run lab4 -- --check');
-  const [, points] = /^(\d+) of 100 points\. A run broke a safety/m.exec(await screen('lab4 --check', 1));
-  await screen('lab4 --replay pn-races', 1);
-  expect(await screen('start', 0)).toMatch(new RegExp(`Lab 4.* ${points} of 100 points\n`));
+  expect(await screen('lab4 --check', 1)).toMatch(
+    /^\d+ points, limited to 60 because the check pn-races broke/m,
+  );
+  expect(await screen('lab4 --replay pn-races', 1)).not.toMatch(/\d+ of \d+ points/);
+  expect(await screen('start', 0)).toMatch(/Lab 4.* 60 of 100 points, unsafe in pn-races\n/);
   expect(read('.lab/lab4-pn-races.html').match(/\b(staff|grading|classroom)\b/gi)).toBeNull();
 
   writeFile(join(folder, '.lab/progress/lab4.json'), '{');

@@ -19,7 +19,7 @@ describe.each([
     { points: 11 - row.points, stage: 'second' },
     { ...row, stage: 'second' },
   ]);
-  const full = `${row.points} of ${row.points}`;
+  const full = row.points === 0 ? '' : `${row.points} of ${row.points}`;
 
   it('gives its stage a warning instead of ✗', () => {
     expect(stageList(result, terminal).split('\n')).toEqual([
@@ -30,11 +30,13 @@ describe.each([
   });
 
   it('has a warning in the list of checks', () => {
-    expect(checkList(result, terminal)).toMatch(new RegExp(`✗ c1 .* 4 of 9\n.*\n! c3 .* ${full}`));
+    expect(checkList(result, terminal)).toMatch(new RegExp(`✗ c1 .* 4 of 9\n.*\n! c3  Check 3 *${full}$`));
   });
 
   it('has a warning in the summary for CI', () => {
-    expect(markdown([{ ...result, checks: result.checks.slice(2) }])).toContain(`### ! Check c3 (${full})`);
+    expect(markdown([{ ...result, checks: result.checks.slice(2) }])).toContain(
+      `### ! Check c3${full && ` (${full})`}\n`,
+    );
   });
 });
 

@@ -19,8 +19,7 @@ it.each([
 
 it('does not call a lab passed that still needs approval', () => {
   const course = { ...course2020, approval: { attempts: 2, labs: ['lab3'] } };
-  const textOf = (lab) =>
-    formatScore({ points: 100, of: 100, outlook: 'passed', hiddenNotRun: 0, ...passTermsOf(course, lab) });
+  const textOf = (lab) => formatScore({ ...scored([{ points: 100 }]), ...passTermsOf(course, lab) });
   expect(textOf('lab3')).toContain('if an assistant approves');
   expect(textOf('lab2')).toContain(': passed');
 });

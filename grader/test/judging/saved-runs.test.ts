@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { formatSearches } from '../../src/feedback/terminal/score-text.ts';
 import { planSearch } from '../../src/judging/judge/extra-runs.ts';
 import type { SavedFailure } from '../../src/judging/result/saved-failures.ts';
 import { asDrawn } from '../../src/judging/result/saved-runs.ts';
@@ -55,12 +54,5 @@ describe('the search for saved violations', () => {
 
   it('uses the saved seed and 12 others in a replay', () => {
     expect(new Set(planSearch(gone(1).slice(0, 1), [], 1).a).size).toBe(13);
-  });
-
-  it('is reported in one line', () => {
-    const extra = { seeds: 0, replayed: 10, searched: ids, unfinished: 0, failures: [] };
-    expect(formatSearches({ extra, checks: [] })).toEqual([
-      'Probably fixed: the saved runs of 10 checks pass, and a longer search found nothing.',
-    ]);
   });
 });

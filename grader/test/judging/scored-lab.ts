@@ -61,6 +61,8 @@ export function scored(
     safetyLimit = true,
     staff = true,
     hasGuarantees = true,
+    isSelfStudy = undefined as true | undefined,
+    only = undefined as string | undefined,
   } = {},
 ): Result {
   const all = checksOf(rows);
@@ -90,8 +92,11 @@ export function scored(
     }),
   );
   const findings = { outcomes, declared: all.map(({ id }) => id) };
+  const chosen = lab.expected.filter(({ id, stage }) => [undefined, id, stage].includes(only));
   return resultOf([], {
-    ...score(lab, lab.expected, findings, { passAbove, passAt, safetyLimit }),
+    ...score(lab, chosen, findings, { passAbove, passAt, safetyLimit, isSelfStudy }),
+    ...(isSelfStudy && { isSelfStudy }),
+    ...(only && { only }),
     passAbove,
     passAt,
   });

@@ -33,6 +33,7 @@ it('names no pass mark without a course', () => {
     hiddenNotRun: 0,
     passAbove: 99,
     passAt: 100,
+    checks: [],
   } as const;
   expect(formatScore({ ...score, isSelfStudy: true })).toBe('64 of 100 points.');
   expect(formatScore(score)).toContain('You need at least 100');

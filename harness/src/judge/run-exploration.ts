@@ -10,7 +10,6 @@ import type { Result, StartState } from '../explore/result.ts';
 import { firstViolationOf, traceOf, watchPath } from '../explore/trace-of.ts';
 import type { Step } from '../explore/worlds/step.ts';
 import { LinearizabilityUnknown } from '../linearizability/history-report.ts';
-import { formatCount } from '../node/format-count.ts';
 import { broken, type Guarantee } from '../node/guarantee.ts';
 import { describeFailure } from '../run/describe-error.ts';
 import { claimsAbout, type Failure } from '../run/failure.ts';
@@ -82,10 +81,9 @@ function describeResult(
   switch (failure.type) {
     case 'invariant': {
       const { invariant, message } = failure;
-      const searched = `found among ${formatCount(result.worlds, 'world')}`;
       return {
         kind: 'property',
-        message: `${invariant}: ${message} (${searched})`,
+        message: `${invariant}: ${message}`,
         property: invariant,
         ...broken(guarantee, text ?? message),
         ...common,

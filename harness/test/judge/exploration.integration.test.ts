@@ -71,7 +71,7 @@ describe('an exploration', () => {
       verdict: 'fail',
       failure: {
         kind: 'property',
-        message: 'Agreement: two values (found among 4 worlds)',
+        message: 'Agreement: two values',
         counterexample: [
           '1.  node 0 starts → value(value: 0) to 1',
           '2.  node 1 starts → value(value: 1) to 0',

@@ -4,9 +4,9 @@ import { readOriginals } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
 import { commandLine } from '../../course/command-line.ts';
 import { formatResult } from '../../feedback/formats/index.ts';
+import type { Links } from '../../feedback/terminal/finding-text.ts';
 import { formatPrints, withoutOutput } from '../../feedback/terminal/prints.ts';
 import {
-  type Links,
   type ResultOptions,
   resultBody,
   resultHead,
@@ -101,6 +101,7 @@ export class CheckScreen {
       example: manifest.example && commandLine(manifest.id, '--example'),
       hasOtherRuns: deep === true || seed !== manifest.seed,
       verbose: verbose || replay !== undefined,
+      isReplay: this.#named?.saved !== undefined,
       hasPages: !debug && !open,
       ms,
     };

@@ -5,9 +5,10 @@ import { type Lab, labNumbers, readLab, skeletonFolder } from '../../course/cata
 import { readCourseHere } from '../../course/course-here.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { editorProblems } from '../../feedback/formats/editor-problems.ts';
+import type { Links } from '../../feedback/terminal/finding-text.ts';
 import { currentFinding } from '../../feedback/terminal/findings.ts';
 import { ProgressLine } from '../../feedback/terminal/progress.ts';
-import { isUntouched, type Links } from '../../feedback/terminal/result-text.ts';
+import { isUntouched } from '../../feedback/terminal/result-text.ts';
 import { pageAddress } from '../../feedback/viewer/page/page-address.ts';
 import { wasJudged } from '../../judging/result/final.ts';
 import type { Result } from '../../judging/result/schema.ts';

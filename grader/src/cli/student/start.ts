@@ -73,15 +73,17 @@ function standingOf(root: string, lab: Lab, isBegun: boolean): Standing {
   const folder = skeletonFolder(lab);
   const { files } = readStudentFiles(folder, lab);
   const edited = isBegun ? files.filter(({ path }) => !lab.manifest.given.includes(path)) : [];
-  const { checkedAt = 0, score, isDamaged } = readProgress(root, lab);
+  const { checkedAt = 0, score, unsafe, isDamaged } = readProgress(root, lab);
   const workedAt = Math.max(checkedAt, ...edited.map(({ path }) => statSync(join(folder, path)).mtimeMs));
+  const harm = unsafe === undefined ? '' : `, unsafe in ${unsafe}`;
   if (score === undefined) {
-    const text = workedAt === 0 ? 'not begun' : 'no full check yet';
+    const text = workedAt === 0 ? 'not begun' : `no full check yet${harm}`;
     return { lab, text: isDamaged ? 'damaged record; check again' : text, isDone: false, workedAt };
   }
   const hashes = files.map(({ path, text }) => ({ path, sha256: sha256(text) }));
   const isCurrent = score.version === versionOf(lab, hashes);
-  const text = `${score.points} of ${FULL_POINTS} points${isCurrent ? '' : ', changed since'}`;
+  const text = `${score.points} of ${FULL_POINTS} points${harm}${isCurrent ? '' : ', changed since'}`;
   const nextStage = isCurrent ? score.nextStage : undefined;
-  return { lab, text, isDone: isCurrent && score.points === FULL_POINTS, workedAt, nextStage };
+  const isDone = isCurrent && score.points === FULL_POINTS && unsafe === undefined;
+  return { lab, text, isDone, workedAt, nextStage };
 }

@@ -87,7 +87,7 @@ function toAnnotations(result: Result, folder: string): Annotation[] {
       (check): Annotation => ({
         kind: check.verdict === 'fail' ? 'error' : 'warning',
         weight: gravestChecks(result).includes(check.id) ? result.of : check.points - check.earned,
-        title: `${check.hidden ? check.title : `Check ${check.id}`} (${check.earned} of ${check.points} points)`,
+        title: `${check.hidden ? check.title : `Check ${check.id}`}${check.points === 0 ? '' : ` (${check.earned} of ${check.points} points)`}`,
         text: formatDetails(check, result),
         ...placed(annotatedPlace(explaining(check, failed, result), result)),
       }),

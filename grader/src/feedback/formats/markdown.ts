@@ -99,10 +99,11 @@ function formatHeader(result: Result, hasTitle: boolean): string {
   const deadline = formatDeadline(result);
   const warnings = formatWarnings(result);
   const title = `${labName(result.lab.id)}: ${result.lab.title}`;
+  const score = formatScore(result);
   return [
-    ...(hasTitle ? [] : [`## ${escapeInline(title)}`, '', `**${escapeInline(formatScore(result))}**`]),
+    ...(hasTitle ? [] : [`## ${escapeInline(title)}`, '', score && `**${escapeInline(score)}**`]),
     ...result.parts
-      .filter(({ id }) => !isNotBegun(id, result))
+      .filter(({ id }) => result.only === undefined && !isNotBegun(id, result))
       .map(formatForfeit)
       .flatMap((text) => (text === '' ? [] : ['', escapeInline(text)])),
     ...(deadline === '' ? [] : ['', escapeInline(deadline)]),
@@ -129,10 +130,11 @@ function formatHeader(result: Result, hasTitle: boolean): string {
 }
 
 function formatCheck(check: CheckResult, result: Result): string {
-  const symbol = CHECK_MARKS[markBeside(check.verdict, check.earned, check.points)];
+  const symbol = CHECK_MARKS[markBeside(check.verdict, [check], result)];
   // Above an explanation, the title could blame code that is right.
   const name = check.hidden ? check.title : `Check ${check.id}`;
-  const title = `${symbol} ${escapeInline(name)} (${check.earned} of ${check.points})`;
+  const points = check.points === 0 ? '' : ` (${check.earned} of ${check.points})`;
+  const title = `${symbol} ${escapeInline(name)}${points}`;
   const details = formatDetails(check, result);
   // Students see only a hint.
   return check.hidden

@@ -1,5 +1,5 @@
 import { isWarning } from '../../judging/points/deductions.ts';
-import { gravestChecks, isUnfinished, isUnsafe } from '../../judging/points/limit.ts';
+import { gravestChecks, isPremature, isUnfinished, isUnsafe } from '../../judging/points/limit.ts';
 import { failuresInOrder, nextFailure } from '../../judging/points/next-failure.ts';
 import { causesOf } from '../../judging/result/same-cause.ts';
 import { nameOfWrongStep } from '../../judging/result/saved-failures.ts';
@@ -13,8 +13,8 @@ export interface ReportItem {
   /** The check passed, but a step in it is wrong. */
   readonly isWrongStep?: boolean;
   readonly isWarning?: boolean;
-  /** Of all its checks. */
-  readonly cost: string;
+  /** The run earns no points: it had a new seed, or was saved. */
+  readonly isUnscored?: boolean;
   /** The checks with this cause. The first one explains it. */
   readonly checks: readonly CheckResult[];
 }
@@ -37,18 +37,19 @@ export function findingsOf(result: Result, next: string | undefined): readonly R
   );
   const causes = causesOf(failed, [next ?? [], grave].flat()).map(
     ({ check, others }): ReportItem => ({
-      ...{ name: check.id, check, failure: check.failure },
-      ...{ cost: lost([check, ...others]), checks: [check, ...others] },
+      name: check.id,
+      check,
+      failure: check.failure,
+      checks: [check, ...others],
     }),
   );
   const wrongSteps = (result.deductions ?? [])
     .filter(({ check }) => verdicts.get(check) === 'pass')
     .map((deduction): ReportItem => {
-      const { requirement, points, check: id, failure } = deduction;
+      const { requirement, check: id, failure } = deduction;
       return {
         name: nameOfWrongStep(requirement),
         failure,
-        cost: points === 0 ? '' : `−${points}`,
         checks: [],
         check: { id, title: '', output: '' },
         isWrongStep: true,
@@ -57,7 +58,7 @@ export function findingsOf(result: Result, next: string | undefined): readonly R
     });
   const unscored = newFailures(result).map(
     ({ id, title, failure }): ReportItem => ({
-      ...{ name: id, failure, cost: 'not scored', checks: [] },
+      ...{ name: id, failure, isUnscored: true, checks: [] },
       check: { id, title, output: '' },
     }),
   );
@@ -79,7 +80,11 @@ export function newFailures({
   });
 }
 
-export function lost(checks: readonly CheckResult[]): string {
-  const points = checks.reduce((sum, check) => sum + check.points - check.earned, 0);
-  return points === 0 ? '' : `−${points}`;
+/** The check that shows that the code is unsafe, in any run. A part that wasn't begun accuses no code. */
+export function unsafeCheck(result: Result): CheckResult | undefined {
+  const unscored = newFailures(result).filter(({ failure }) => isUnsafe({ verdict: 'fail', failure }));
+  const unsafe = result.checks.filter(
+    (check) => (isUnsafe(check) || unscored.some(({ id }) => id === check.id)) && !isPremature(check, result),
+  );
+  return unsafe.find(({ id }) => id === result.limit?.check) ?? unsafe[0];
 }

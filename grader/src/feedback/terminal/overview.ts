@@ -2,11 +2,19 @@
 import { groupsOf } from 'harness/trace';
 import stringWidth from 'string-width';
 import { isNotBegun, isUnfinished } from '../../judging/points/limit.ts';
-import { nextFailure } from '../../judging/points/next-failure.ts';
+import { totalOf } from '../../judging/points/score.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
 import { paragraph, row, type Terminal, table } from '../../terminal-text.ts';
-import { CHECK_MARKS, type CheckMark, markBeside } from '../check-marks.ts';
+import { CHECK_MARKS, type CheckMark, failsBeyondPoints, markBeside } from '../check-marks.ts';
 import { formatIds } from '../picture/node-ids.ts';
+import { currentFinding, findingsOf } from './findings.ts';
+
+/** How much a screen shows. */
+export interface Detail {
+  readonly verbose?: boolean | undefined;
+  /** The result is that of one saved run. It is explained in full, but has no points, and no details about the check. */
+  readonly isReplay?: boolean | undefined;
+}
 
 export function isInScope({ verdict }: CheckResult): boolean {
   return verdict !== 'not-run';
@@ -52,7 +60,7 @@ function gradedLaterText({ isSelfStudy }: Result): string {
 }
 
 function markOf(stage: StageLine, result: Result): CheckMark {
-  const mark = markBeside(verdictOf(stage.checks), stage.points, stage.of);
+  const mark = markBeside(verdictOf(stage.checks), stage.checks, result);
   return mark === 'pass' && isGradedLater(stage, result) ? 'not-run' : mark;
 }
 
@@ -63,11 +71,10 @@ function stagesOf({ stages = [], parts, checks: all }: Result): readonly StageLi
   const staged = checks.filter(
     ({ stage, part }) => !bonus.has(part) && stages.some(({ id }) => id === stage),
   );
-  const others = parts.map((part) => ({
-    ...part,
-    title: part.bonus ? `${part.title} (bonus)` : part.title,
-    checks: checks.filter((check) => check.part === part.id && !staged.includes(check)),
-  }));
+  const others = parts.map((part) => {
+    const own = checks.filter((check) => check.part === part.id && !staged.includes(check));
+    return { title: titleOf(part), ...totalOf(own), checks: own };
+  });
   return [
     ...stages.map((stage, i) => ({
       ...stage,
@@ -83,8 +90,9 @@ function stagesOf({ stages = [], parts, checks: all }: Result): readonly StageLi
 export function stageLine(result: Result, terminal: Terminal): string {
   const stages = stagesOf(result).filter(({ checks }) => checks.length > 0);
   const marks = stages.map((stage) => colouredMark(terminal, markOf(stage, result))).join(' ');
-  const next = stages.find(({ checks, points, of }) => points < of || verdictOf(checks) !== 'pass');
-  return paragraph(terminal, `${marks}${next ? `  ${next.title}: ${next.points} of ${next.of}` : ''}`, '  ');
+  const next = stages.find((stage) => markBeside(verdictOf(stage.checks), stage.checks, result) !== 'pass');
+  const unfinished = next && [next.title, formatShare(next.points, next.of)].filter(Boolean).join(': ');
+  return paragraph(terminal, unfinished ? `${marks}  ${unfinished}` : marks, '  ');
 }
 
 interface StageRow extends StageLine {
@@ -111,7 +119,7 @@ function joinedStages(stages: readonly StageRow[]): readonly StageRow[] {
 /** A row for each stage. Above a failure, the room goes to its explanation, and only the stages that stand out keep their own. */
 export function stageList(result: Result, terminal: Terminal): string {
   const forfeits = new Map(result.parts.map(({ id, forfeited }) => [id, forfeited]));
-  const next = nextFailure(result);
+  const next = currentFinding(result);
   const stages = stagesOf(result).map((stage): StageRow => {
     const { checks } = stage;
     const mark = markOf(stage, result);
@@ -119,6 +127,7 @@ export function stageList(result: Result, terminal: Terminal): string {
       ? checks.map(({ part }) => forfeits.get(part))
       : [];
     const isToDo = checks.length > 0 && checks.every(({ part }) => isUnfinished(part, result));
+    const failing = checks.find((check) => failsBeyondPoints(check, result));
     const notes = [
       verdictOf(checks) === 'not-run' ? 'to do' : '',
       isToDo && checks.every(({ part }) => isNotBegun(part, result)) ? 'to do' : '',
@@ -126,15 +135,18 @@ export function stageList(result: Result, terminal: Terminal): string {
       forfeit !== undefined && !isToDo ? `no points until ${forfeit.check} passes` : '',
       checks.some(({ id }) => id === next?.check.id && !next.isWarning) ? '← fix this first' : '',
       mark === 'warning' && stage.points < stage.of ? 'deduction' : '',
+      mark === 'warning' && verdictOf(checks) === 'pass' ? 'a dangerous step' : '',
       mark === 'warning' ? 'fails, but costs no more points' : '',
+      failing && stage.points === stage.of ? `${failing.id} fails` : '',
     ];
     return { ...stage, mark: isToDo ? 'not-run' : mark, note: notes.find((note) => note !== '') ?? '' };
   });
   const rows = (next === undefined || next.isWarning ? stages : joinedStages(stages)).map((stage) => {
-    const points = `${String(stage.points).padStart(2)} of ${String(stage.of).padStart(2)}`;
     return [
       `  ${colouredMark(terminal, stage.mark)} ${stage.title}`,
-      isGradedLater(stage, result) ? gradedLaterText(result) : points,
+      isGradedLater(stage, result) && stage.mark === 'not-run'
+        ? gradedLaterText(result)
+        : formatShare(stage.points, stage.of, 2),
       terminal.colour.dim(stage.note),
     ];
   });
@@ -149,41 +161,41 @@ export function stageList(result: Result, terminal: Terminal): string {
     .join('\n');
 }
 
-export function checkList(result: Result, terminal: Terminal): string {
+/** A row for each check, below the title of its part. */
+export function checkList(result: Result, terminal: Terminal, { verbose, isReplay }: Detail = {}): string {
+  const { bold, dim } = terminal.colour;
   const inScope = result.checks.filter(isInScope);
   // A single failure is explained below.
-  if (inScope.length === 1 && inScope[0]?.failure !== undefined) return '';
+  if (inScope.length === 1 && findingsOf(result, undefined).some(({ isWarning }) => !isWarning)) return '';
+  if (isReplay && result.only !== undefined)
+    return inScope.map((check) => checkRow(terminal, check, result)).join('\n');
   return result.parts
     .flatMap((part) => {
-      const checks = result.checks.filter((check) => check.part === part.id && isInScope(check));
+      const checks = inScope.filter((check) => check.part === part.id);
       if (checks.length === 0) return [];
-      return [
-        [
-          row(
-            terminal,
-            terminal.colour.bold(part.title),
-            isGradedLater(part, result) ? gradedLaterText(result) : `${part.points} of ${part.of}`,
-            '',
-          ),
-          ...checks.map((check) => {
-            const head = checkRow(
-              terminal,
-              check,
-              isGradedLater(part, result) ? '' : `${check.earned} of ${check.points}`,
-            );
-            return check.note === undefined
-              ? head
-              : `${head}\n${paragraph(terminal, terminal.colour.dim(check.note), '    ')}`;
-          }),
-        ].join('\n'),
-      ];
+      const all = totalOf(result.checks.filter((check) => check.part === part.id));
+      const points = isGradedLater(all, result) ? gradedLaterText(result) : formatShare(part.points, part.of);
+      const rows = checks.flatMap((check) => [
+        checkRow(terminal, check, result, formatShare(check.earned, check.points)),
+        ...(verbose && !isReplay && check.note ? [paragraph(terminal, dim(check.note), '    ')] : []),
+      ]);
+      return [[row(terminal, bold(titleOf(part)), points, ''), ...rows].join('\n')];
     })
     .join('\n\n');
 }
 
-export function checkRow(terminal: Terminal, check: CheckResult, right: string): string {
+export function checkRow(terminal: Terminal, check: CheckResult, result: Result, right = ''): string {
   const hidden = check.hidden ? terminal.colour.dim(' (hidden)') : '';
   const title = `${terminal.colour.bold(check.id)}  ${check.title}${hidden}`;
-  const mark = markBeside(check.verdict, check.earned, check.points);
+  const mark = markBeside(check.verdict, [check], result);
   return row(terminal, `${colouredMark(terminal, mark)} ${title}`, right, '  ');
+}
+
+/** "0 of 0" would suggest that a failure is free. */
+function formatShare(points: number, of: number, width = 0): string {
+  return of === 0 ? '' : `${String(points).padStart(width)} of ${String(of).padStart(width)}`;
+}
+
+function titleOf({ title, bonus }: Result['parts'][number]): string {
+  return bonus ? `${title} (bonus)` : title;
 }

@@ -1,27 +1,13 @@
+/** The sentences about points: the last line of a screen, and what limits, deductions and deadlines mean. */
 import { Temporal } from 'temporal-polyfill';
 import { FULL_POINTS } from '../../course/catalogue.ts';
 import { lateNotice } from '../../course/policy/late-wording.ts';
 import { markText } from '../../course/policy/pass-mark.ts';
 import { isWarning } from '../../judging/points/deductions.ts';
-import { isUnwritten, unlimitedHarm } from '../../judging/points/limit.ts';
-import type { Deduction, Result } from '../../judging/result/schema.ts';
+import { isUnsafe, isUnwritten, unlimitedHarm } from '../../judging/points/limit.ts';
+import type { CheckResult, Deduction, Result } from '../../judging/result/schema.ts';
 import { formatCount, plainText } from '../../plain-text.ts';
-import { newFailures } from './findings.ts';
-
-type Score = Pick<
-  Result,
-  | 'points'
-  | 'pointsBeforeLimit'
-  | 'limit'
-  | 'of'
-  | 'outlook'
-  | 'passAbove'
-  | 'passAt'
-  | 'needsApproval'
-  | 'isSelfStudy'
-  | 'hiddenNotRun'
-> &
-  Partial<Pick<Result, 'checks' | 'parts'>>;
+import { newFailures, unsafeCheck } from './findings.ts';
 
 /** Such as `91 points, limited to 60 until this is fixed: …`; '' if there is no limit to tell about. */
 export function formatLimit({
@@ -30,22 +16,24 @@ export function formatLimit({
   of,
   pointsBeforeLimit = points,
   hiddenNotRun,
-  checks = [],
-}: Score): string {
+  checks,
+}: Result): string {
   if (limit === undefined) return '';
-  const until = `limited to ${limit.points} until this is fixed: ${plainText(limit.text)}`;
-  if (pointsBeforeLimit > points) return `${pointsBeforeLimit} points, ${until}`;
+  const reason = `limited to ${limit.points} until this is fixed: ${plainText(limit.text)} (check ${limit.check})`;
+  if (pointsBeforeLimit > points) return `${pointsBeforeLimit} points, ${reason}`;
   // Students who are far from passing know that they have code to write.
   const isToDo = checks.some((check) => check.id === limit.check && isUnwritten(check));
   if (isToDo && points + hiddenNotRun <= limit.points) return '';
-  return `${points} of ${of} points. The score is ${until}`;
+  return `${points} of ${of} points. The score is ${reason}`;
 }
 
 /** Why an optional part earns nothing; '' if it isn't forfeited. */
 export function formatForfeit({ title, forfeited }: Result['parts'][number]): string {
   return forfeited === undefined
     ? ''
-    : sentence(`The part "${title}" earns no points until this is fixed: ${plainText(forfeited.text)}`);
+    : sentence(
+        `The part "${title}" earns no points until this is fixed: ${plainText(forfeited.text)} (check ${forfeited.check})`,
+      );
 }
 
 export function formatDeduction(deduction: Deduction, result: Pick<Result, 'checks'>): string {
@@ -58,46 +46,29 @@ export function formatDeduction(deduction: Deduction, result: Pick<Result, 'chec
 }
 
 /** What must accompany a passing score if the result shows unsafe code; otherwise ''. */
-export function formatReview({ limit, parts = [], checks = [], isSelfStudy }: Score): string {
-  if (unlimitedHarm({ limit, parts, checks }) === undefined) return '';
-  return isSelfStudy
-    ? 'A run broke a safety guarantee.'
-    : 'A run broke a safety guarantee, so staff will review a passing score.';
+export function formatReview(result: Result): string {
+  const check = unlimitedHarm(result);
+  return check === undefined ? '' : `The ${formatHarm(check)}, so staff will review a passing score.`;
 }
 
-/** What runs that don't count found out about guarantees. */
-export function formatSearches({
-  extra,
-  checks,
-  isSelfStudy,
-}: Pick<Result, 'extra' | 'checks' | 'isSelfStudy'>): string[] {
-  const { searched = [], failures = [], unfinished = 0 } = extra ?? {};
-  const again = searched.find((id) => failures.some((one) => one.id === id));
-  const passes =
-    searched.length === 1
-      ? `saved run of ${searched[0]} passes`
-      : `saved runs of ${searched.length} checks pass`;
-  const note =
-    again !== undefined
-      ? `Not fixed: the saved run of ${again} passes, but another run fails.`
-      : unfinished > 0
-        ? `The ${passes}, but a longer search may be unfinished.`
-        : `Probably fixed: the ${passes}, and a longer search found nothing.`;
-  const notes = searched.length === 0 ? [] : [note];
-  const isBroken = newFailures({ extra, checks }).some(({ failure }) => failure.guarantee !== undefined);
-  const review = isSelfStudy
-    ? ''
-    : ' Grading searches longer than --check, and staff review unsafe code that passes.';
-  return isBroken ? [...notes, `A guarantee broke in a run that is not scored.${review}`] : notes;
+function formatHarm({ id }: CheckResult): string {
+  return `check ${id} broke a safety guarantee`;
 }
 
 export function sentence(text: string): string {
   return /[.…]$/.test(text) ? text : `${text}.`;
 }
 
+/** Such as `91 of 100 points`; '' if the checks have none. A selection has the sum of its checks, whatever the limit of the lab is. */
+export function formatPoints({ points, pointsBeforeLimit = points, of, only }: Result): string {
+  return of === 0 ? '' : `${only === undefined ? points : pointsBeforeLimit} of ${of} points`;
+}
+
 /** The points, and whether they are enough to pass. */
-export function formatScore(result: Score): string {
-  const { points, of, outlook, hiddenNotRun } = result;
+export function formatScore(result: Result): string {
+  if (result.only !== undefined) return formatSelection(result, undefined);
+  if (result.isSelfStudy) return formatLearnersScore(result);
+  const { points, of, outlook, hiddenNotRun, needsApproval, lateness } = result;
   const mark = markText(result);
   const needed = `You need ${mark} of ${FULL_POINTS} to pass.`;
   const limit = formatLimit(result);
@@ -105,26 +76,73 @@ export function formatScore(result: Score): string {
     return `${sentence(limit)} ${needed}${hiddenNotRun === 0 ? '' : " Hidden checks don't lift the limit."}`;
   const score = `${points} of ${of} points`;
   const hidden = hiddenNotRun === 0 ? '' : ` Hidden checks are worth ${hiddenNotRun} more.`;
+  if (outlook !== 'passed' && outlook !== 'certain') return `${score}. ${needed}${hidden}`;
   const review = ` ${formatReview(result)}`.trimEnd();
-  if (result.isSelfStudy) return `${score}.${review}`;
-  if (result.needsApproval && (outlook === 'passed' || outlook === 'certain'))
-    return `${score}: enough to pass (${mark}), if an assistant approves the lab.${review}${hidden}`;
-  if (outlook === 'passed') return `${score}: passed (${mark}).${review}`;
-  if (outlook === 'certain') return `${score}: enough to pass (${mark}).${review}${hidden}`;
-  return `${score}. ${needed}${hidden}`;
+  const unscored = review === '' ? formatUnscored(result) : '';
+  if (unscored !== '') {
+    const risk = unsafeCheck(result) ? ' Staff review unsafe code that passes.' : '';
+    return `${score}, but ${unscored}.${risk}${hidden}`;
+  }
+  const conditions = [
+    (lateness?.days ?? 0) > 0 ? ' before late days' : '',
+    needsApproval ? ', if an assistant approves the lab' : '',
+  ].join('');
+  const verdict = outlook === 'passed' && conditions === '' ? 'passed' : 'enough to pass';
+  return `${score}: ${verdict} (${mark})${conditions}.${review}${hidden}`;
 }
 
-/** The last line of a screen, which explains the failure `explained`. A limit names its check instead of its reason. */
+/** The last line of a screen, right below the failure `explained`. A limit names its check instead of its reason. */
 export function formatShortScore(result: Result, explained: string | undefined): string {
   const { points, of, limit, pointsBeforeLimit = points } = result;
-  const isPartial = result.only !== undefined;
-  const ofChosen = `${points} of ${of} points of these checks.`;
-  if (limit === undefined || formatLimit(result) === '') return isPartial ? ofChosen : formatScore(result);
-  const until = `limited to ${limit.points} until ${limit.check === explained ? 'this is fixed' : `${limit.check} passes`}`;
-  if (isPartial) return `${ofChosen} The lab is ${until}.`;
+  if (result.only !== undefined) return formatSelection(result, explained);
+  if (limit === undefined || formatLimit(result) === '' || result.isSelfStudy) return formatScore(result);
   const score =
     pointsBeforeLimit > points ? `${pointsBeforeLimit} points,` : `${points} of ${of} points, and`;
-  return `${score} ${until}. You need ${markText(result)}.`;
+  return `${score} limited to ${limit.points} ${until(limit.check, explained)}. You need ${markText(result)}.`;
+}
+
+/** Without a course there is no pass mark, so only the points and unsafe code are left to report. */
+function formatLearnersScore(result: Result): string {
+  const { points, of, pointsBeforeLimit = points } = result;
+  const unsafe = unsafeCheck(result);
+  if (unsafe !== undefined && pointsBeforeLimit > points)
+    return `${pointsBeforeLimit} points, limited to ${points} because the ${formatHarm(unsafe)}.`;
+  const caveat = unsafe?.verdict === 'fail' ? `the ${formatHarm(unsafe)}` : formatUnscored(result);
+  return `${points} of ${of} points${caveat && `, but ${caveat}`}.`;
+}
+
+/** The points of `--only`, and what a failure costs outside of these checks. */
+function formatSelection(result: Result, explained: string | undefined): string {
+  const { limit, parts, checks } = result;
+  const points = formatPoints(result);
+  const unscored = formatUnscored(result);
+  const forfeits = parts.flatMap(({ title, forfeited }) =>
+    forfeited === undefined || checks.some((check) => check.id === forfeited.check && isUnwritten(check))
+      ? []
+      : [`The part "${title}" earns no points ${until(forfeited.check, explained)}.`],
+  );
+  return [
+    points && `${points} of these checks${unscored && `, but ${unscored}`}.`,
+    limit && formatLimit(result) && `The lab is limited to ${limit.points} ${until(limit.check, explained)}.`,
+    ...forfeits,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** A failure that the points don't show, if it is unsafe or they suggest that nothing is left to do; otherwise ''. */
+function formatUnscored(result: Result): string {
+  const failures = newFailures(result);
+  const unsafe = unsafeCheck(result);
+  if (unsafe !== undefined && !isUnsafe(unsafe))
+    return `the ${formatHarm(unsafe)} in a run that is not scored`;
+  return failures[0] !== undefined && result.points === result.of
+    ? `the check ${failures[0].id} fails in a run that is not scored`
+    : '';
+}
+
+function until(check: string, explained: string | undefined): string {
+  return check === explained ? 'until this is fixed' : `until ${check} passes`;
 }
 
 /** When the lab is due, or how late a submission would be now; '' if the deadline is not known. */

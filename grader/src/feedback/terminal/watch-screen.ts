@@ -1,6 +1,6 @@
 import { canRedraw, heightOf, type Terminal, terminalOf, truncated } from '../../terminal-text.ts';
+import type { Links } from './finding-text.ts';
 import { dimmed } from './progress.ts';
-import type { Links } from './result-text.ts';
 
 /** Formats a text in at most `height` lines, if there is a limit. */
 export type View = (terminal: Terminal, height?: number, links?: Links) => string;

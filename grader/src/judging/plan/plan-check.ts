@@ -16,7 +16,7 @@ import type {
   StudentCheck,
 } from './purpose.ts';
 
-type Rules = Pick<Course, 'safetyLimit' | 'suggestEdits' | 'searchFactor'>;
+type Rules = Pick<Course, 'safetyLimit' | 'suggestEdits' | 'searchFactor' | 'isSelfStudy'>;
 
 type Writable<T> = { -readonly [Key in keyof T]: T[Key] };
 
@@ -56,7 +56,9 @@ function usualPlan(lab: JudgedLab, rules: Rules, checks: readonly ExpectedCheck[
   const { seed, processes } = lab.manifest;
   const safetyLimit = rules.safetyLimit === true;
   const isSimulated = processes === undefined;
-  const phases = { isThrifty: safetyLimit && isSimulated, mayGoLonger: isSimulated, isPublicFirst: false };
+  // Code that fails a basic scenario isn't limited without a course, so the search for harm must go on.
+  const isThrifty = safetyLimit && isSimulated && !rules.isSelfStudy;
+  const phases = { isThrifty, mayGoLonger: isSimulated, isPublicFirst: false };
   return {
     notes: [],
     loading: { lab, own: undefined, allowsBreakpoints: false },

@@ -1,6 +1,6 @@
 import { budgetsOf } from 'harness/runtime';
 import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
-import { highestFailing, type PassMark, passes } from '../../course/policy/pass-mark.ts';
+import { highestFailing, type PassMark, type PassTerms, passes } from '../../course/policy/pass-mark.ts';
 import { sum } from '../../course/stages.ts';
 import type { ReportedOutcome } from '../result/judging-records.ts';
 import type { CheckFailure, CheckResult, Reason, Result } from '../result/schema.ts';
@@ -9,6 +9,7 @@ import {
   blamedPart,
   isAboutRequiredPart,
   isDangerous,
+  isUnsafe,
   isUnwritten,
   reasonToForfeit,
   reasonToLimit,
@@ -39,7 +40,7 @@ interface Findings {
   readonly declared: readonly string[];
 }
 
-interface ScoringRules extends PassMark {
+interface ScoringRules extends PassTerms {
   readonly safetyLimit?: boolean | undefined;
   /** Failures with other seeds never limit the score. By default, the public seed of the lab. */
   readonly seed?: number | undefined;
@@ -91,8 +92,7 @@ export function score(
   );
   const counted = checks.filter(({ id }) => counting.has(id));
   const { points: pointsBeforeLimit, of } = totalOf(counted);
-  const limit =
-    safetyLimit && weighed?.limit ? { points: highestFailing(mark), ...weighed.limit } : undefined;
+  const limit = safetyLimit && weighed?.limit ? limitFor(weighed.limit, checks, mark) : undefined;
   const points = Math.min(pointsBeforeLimit, limit?.points ?? pointsBeforeLimit);
   const hiddenNotRun = lab.staff ? 0 : lab.hiddenPoints;
   return {
@@ -123,6 +123,16 @@ export function score(
     checks,
     flags: findings === undefined ? [] : declarationFlags(chosen, declaredTimes),
   };
+}
+
+/** The limit without a course, which is that of the default course. One point below a learner's mark of 100 would look finished. */
+const SELF_STUDY_LIMIT = 60;
+
+/** A course keeps code below its pass mark. A learner has no mark to miss, so only unsafe code is limited. */
+function limitFor(reason: Reason, checks: readonly CheckResult[], terms: PassTerms): Result['limit'] {
+  if (!terms.isSelfStudy) return { points: highestFailing(terms), ...reason };
+  const isHarm = checks.some((check) => check.id === reason.check && isUnsafe(check));
+  return isHarm ? { points: SELF_STUDY_LIMIT, ...reason } : undefined;
 }
 
 /** Whether the lab is scored by outcomes. Otherwise each check earns all of its points or none. */
@@ -218,7 +228,7 @@ export function withRequirements(
   return { ...failure, requirements: [...requirements.filter(({ id }) => broken.includes(id)), ...quoted] };
 }
 
-function totalOf(checks: readonly CheckResult[]): Pick<Result, 'points' | 'of'> {
+export function totalOf(checks: readonly CheckResult[]): Pick<Result, 'points' | 'of'> {
   return { points: sum(checks.map(({ earned }) => earned)), of: sum(checks.map(({ points }) => points)) };
 }
 

@@ -70,7 +70,7 @@ describe('a limited result', () => {
   });
 
   it('shows a deduction like a failure', () => {
-    expect(print('sheet')).toMatch(/−2.*replied twice.*Text of 3\.1.*--replay requirement-3-1/s);
+    expect(print('sheet')).toMatch(/A wrong step.*replied twice.*Text of 3\.1.*--replay requirement-3-1/s);
   });
 });
 

@@ -72,5 +72,5 @@ describe('a warning comes after', () => {
 it('a wrong step that cost points in an earlier version is no warning', () => {
   const result = warnedAnd();
   const stored = { ...result, deductions: [{ ...result.deductions[0], points: 2 }] };
-  expect(print('screen', stored)).toMatch(/−2.*✗ requirement-3-1/s);
+  expect(print('screen', stored)).toMatch(/✗ requirement-3-1/s);
 });

@@ -31,7 +31,7 @@ describe('the sheet', () => {
   it('explains only the simplest failure of the first stage, and keeps the limit visible', () => {
     const text = print(staged());
     expect(text).toMatch(
-      /1\. first.*2\. second.*c1 \(−10\), c2.*▸ +7 │ code\(7\).*Is odd.*Short run.*limited to 60 until c1 passes/s,
+      /1\. first.*2\. second.*c1, c2.*▸ +7 │ code\(7\).*Is odd.*Short run.*limited to 60 until c1 passes/s,
     );
     expect(text).not.toContain('Long run');
     expect(print(staged(), { verbose: true })).toContain('Long run');

@@ -66,7 +66,7 @@ describe('the output of --check', () => {
         '',
         '  ✗ Part   0 of  7  ← fix this first',
         '',
-        'A failure in notified-once                                                    −7',
+        'A failure in notified-once',
         '',
         '  const detector = new MonLeaderDetector([0, 1, 2])',
         '  detector.suspect(2)',
@@ -148,7 +148,7 @@ describe('the output of --check', () => {
       counterexample: [],
       place: { path: 'a.ts', line: 4, column: 7, fn: 'A.b' },
     };
-    const text = print({ checks: [check({ failure }), check({ id: 'two', failure })] });
+    const text = print({ checks: [check({ failure }), check({ id: 'two', points: 0, failure })] });
     expect(text).toContain('· Part   0 of  7  to do\n\n  To do     A.b  sub/a.ts:4\n\n0 of 7 points');
   });
 
@@ -195,22 +195,20 @@ describe('the output of --check', () => {
       expect(count({ ...loop, place: undefined, lastCall }, { ...loop, place: undefined, lastCall })).toBe(1);
     });
 
-    it('and counts the other checks', () => {
+    it('and names the other checks with --verbose', () => {
       const checks = ['a', 'b', 'c'].map((id) => check({ id, failure: thrown }));
-      expect(print({ checks })).toMatch(/ 3 checks {2}−21\n.*\n✗ a /s);
+      expect(print({ checks })).not.toMatch(/Later|✗ [bc] /);
       expect(print({ checks }, 80, true)).toContain('Same bug  b, c\n');
     });
   });
 
-  it('shows why a check is inconclusive, and that the result is provisional', () => {
-    const text = print({
-      checks: [check({ verdict: 'inconclusive', reason: 'did not end within 30 s' })],
-      provisional: true,
-    });
+  it('shows why a check is inconclusive, and with --verbose that the result is provisional', () => {
+    const checks = [check({ verdict: 'inconclusive', reason: 'did not end within 30 s' })];
+    const text = print({ checks, provisional: true });
     expect(text).toContain('? notified-once');
     expect(text).toContain('did not end within 30 s');
     expect(text).toContain('--only notified-once');
-    expect(text).toContain('Provisional:');
+    expect(print({ checks, provisional: true }, 80, true)).toContain('Provisional:');
   });
 
   it('truncates output of the submission and escapes control characters', () => {
