@@ -16,6 +16,7 @@ import { RunFailed, Subject } from '../run/subject.ts';
 import { RECORD_FD, writeRecord } from '../system/json-lines.ts';
 import { narrowCalls } from './narrow-calls.ts';
 import { withSmallYoungSpace } from './node-options.ts';
+import { recordFirstRun } from './record-first-run.ts';
 import { withPrints } from './record-prints.ts';
 import type { CheckJob, Job, JobCode, JudgeRecord, Outcome } from './records.ts';
 import { runBody } from './run-body.ts';
@@ -232,12 +233,15 @@ async function runCheck(
     const wrongSteps = await runBody(body, subject, { ...job, seeds, replays, maxSteps, putOff }, usage);
     const traced = job.tracesReplays === true ? replays?.at(-1) : undefined;
     const trace = traced && (await traceRun(body, subject, traced));
+    const first = { seed: seeds[0] ?? 0, values: usage.isOutdated ? undefined : replays?.[0]?.values };
+    const recorded = job.recordsFirstRun === true ? await recordFirstRun(body, subject, first) : undefined;
     const { note } = usage;
     return end({
       verdict: 'pass',
       ...(note === undefined ? {} : { note }),
       ...(wrongSteps.length > 0 && { wrongSteps }),
       ...(trace && { trace }),
+      ...recorded,
     });
   } catch (error) {
     const seed = usage.seed === undefined ? {} : { seed: usage.seed };

@@ -10,6 +10,7 @@ import {
   PlantRequest,
 } from '../diagnose/records.ts';
 import { Failure, Replay } from '../run/failure.ts';
+import type { States } from '../sim/traces/states.ts';
 import { Trace } from '../sim/traces/trace.ts';
 import { StallSchema } from '../sockets/reply-schema.ts';
 
@@ -96,6 +97,8 @@ const Effort = z.object({
   prints: z.enum(['failures', 'all']).optional(),
   /** Also report the trace of a run in `replays` that passes. */
   tracesReplays: z.boolean().optional(),
+  /** Also report all steps and states of the first run of a check that passes. */
+  recordsFirstRun: z.boolean().optional(),
   /** Also report the functions of the submission that each check calls. */
   listsCalls: z.boolean().optional(),
   /** Also report how many runs reach each of the lab's situations. */
@@ -178,8 +181,10 @@ export const Outcome = z.object({
   /** Why the check is inconclusive. `reason` is a sentence for people. */
   cause: InconclusiveCause.optional(),
   reason: z.string().optional(),
-  /** With `tracesReplays`: the last run of a check that passed. */
+  /** With `tracesReplays`: the last run of a check that passed. With `recordsFirstRun`: its first. */
   trace: Trace.optional(),
+  /** With `recordsFirstRun`: the nodes after the steps of `trace`. */
+  states: z.custom<States>().optional(),
   /** How many reigns its runs played, and how many of them decided something. */
   reigns: z.object({ played: z.int(), decisive: z.int() }).optional(),
   /** With `countsSituations`: how many of its runs that passed reached each situation. */

@@ -7,6 +7,7 @@ import { currentFinding } from '../../feedback/terminal/findings.ts';
 import { ProgressLine } from '../../feedback/terminal/progress.ts';
 import type { View } from '../../feedback/terminal/watch-screen.ts';
 import { drawFailures } from '../../feedback/viewer/draw-failures.ts';
+import { openPassingRun } from '../../feedback/viewer/open-passing-run.ts';
 import { openPage } from '../../feedback/viewer/page/open-browser.ts';
 import { checkSubmission } from '../../judging/check-submission.ts';
 import type { CheckEvent, Progress } from '../../judging/judge/events.ts';
@@ -25,7 +26,13 @@ export type Check = (
   round: { readonly first?: SavedFailure | undefined; readonly signal?: AbortSignal },
   /** `head` comes with the points, and is the beginning of the result's `view`. */
   onProgress: (progress: Progress, head?: View) => void,
-) => Promise<{ readonly result: Result; readonly view: View; readonly belowHead: View }>;
+) => Promise<{
+  readonly result: Result;
+  readonly view: View;
+  readonly belowHead: View;
+  /** Shows the failure to fix next in a browser, or else a run that passes. */
+  readonly open: () => Promise<void>;
+}>;
 
 const WAITING =
   'Waiting for a debugger such as chrome://inspect. In VS Code, stop this, and press F5 in your file instead.';
@@ -51,7 +58,16 @@ export function checkOf(lab: Lab, course: Course, folder: string, flags: CheckFl
     if (course.isSelfStudy && folder === skeletonFolder(lab))
       recordProgress(courseRoot(), lab, checked.result);
     if (checked.isDrawn) drawFailures(lab, checked, (check) => screen.again(check));
-    return { result: checked.result, view: screen.whole(checked, ms), belowHead: screen.body(checked, ms) };
+    const open = (): Promise<void> => {
+      const page = failurePage(lab, checked.result);
+      return page === undefined ? openPassingRun(lab, checked, named?.saved) : openPage(page);
+    };
+    return {
+      result: checked.result,
+      view: screen.whole(checked, ms),
+      belowHead: screen.body(checked, ms),
+      open,
+    };
   };
 }
 
@@ -68,7 +84,7 @@ export async function checkOnce(check: Check, flags: CheckFlags): Promise<Result
     formatOf(flags) === undefined ? new ProgressLine(process.stdout, process.stderr, terminal) : undefined;
   if (flags.debug && progress !== undefined && editorDebuggerEnv() === undefined) console.log(WAITING);
   let hasHead = false;
-  const { result, view, belowHead } = await check({}, (step, head) => {
+  const { result, view, belowHead, open } = await check({}, (step, head) => {
     const text = head?.(terminal) ?? '';
     if (text !== '') {
       progress?.clear();
@@ -80,6 +96,7 @@ export async function checkOnce(check: Check, flags: CheckFlags): Promise<Result
   progress?.clear();
   const text = hasHead ? belowHead(terminal) : view(terminal);
   if (text !== '') process.stdout.write(hasHead ? `\n${text}\n` : `${text}\n`);
+  if (flags.open) await open();
   return result;
 }
 
@@ -91,10 +108,4 @@ export function failurePage(lab: Lab, result: Result): string | undefined {
     return undefined;
   const page = name && new SavedFailures(lab.manifest.id, result.submission.folder).pictureOf(name);
   return page && existsSync(page) ? page : undefined;
-}
-
-export async function openFailure(lab: Lab, result: Result): Promise<void> {
-  const page = failurePage(lab, result);
-  if (page !== undefined) await openPage(page);
-  else console.error('There is no failing run to open.');
 }

@@ -71,6 +71,7 @@ export async function runAsCluster(
     if (load && exitCode !== 0) return exitCode;
     const page = (load ? writeLoadPage : writeRunPage)(lab, job.output);
     if (open && page !== undefined) await openPage(page);
+    else if (open) console.error('There is no run to open: the cluster recorded none.');
     return exitCode;
   } finally {
     deleteFolder(home);

@@ -29,7 +29,7 @@ import type { Result } from '../../judging/result/schema.ts';
 import { terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type Command, command, flag, flagOrText, integer, text } from '../parsing/command.ts';
-import { checkOf, checkOnce, openFailure } from './check.ts';
+import { checkOf, checkOnce } from './check.ts';
 import { commandFor, formatOf } from './check-flags.ts';
 import { sourceOf } from './check-screen.ts';
 import { describeLab } from './describe.ts';
@@ -67,7 +67,7 @@ const OPTIONS = {
     needs: CHECK,
   },
   open: {
-    ...flag('show the failure or the run in your browser'),
+    ...flag('show the failure in your browser, or else a run that passes'),
     needs: [...CHECK_OR_REPLAY, 'test', 'cluster'],
   },
   debug: { ...flag('wait for a debugger (not your score)'), needs: CHECK_OR_REPLAY },
@@ -218,11 +218,7 @@ function modeOf(options: LabOptions): (typeof MODES)[number] | undefined {
 
 async function runCheck(lab: Lab, course: Course, folder: string, options: LabOptions): Promise<number> {
   const check = checkOf(lab, course, folder, options);
-  if (!options.watch) {
-    const result = await checkOnce(check, options);
-    if (options.open) await openFailure(lab, result);
-    return exitCode(result);
-  }
+  if (!options.watch) return exitCode(await checkOnce(check, options));
   if (formatOf(options) !== undefined || options.debug)
     return atEachChange(folder, () => checkOnce(check, options));
   return watchChecks(lab, course, { folder, deep: options.deep }, check);

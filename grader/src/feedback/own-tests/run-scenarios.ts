@@ -15,6 +15,7 @@ import { formatPrints } from '../terminal/prints.ts';
 import { problemBlocks } from '../terminal/problem-block.ts';
 import { warningBlocks } from '../terminal/warnings.ts';
 import { drawFailures } from '../viewer/draw-failures.ts';
+import { openPassingRun } from '../viewer/open-passing-run.ts';
 import { openPage } from '../viewer/page/open-browser.ts';
 import type { ScenarioFile } from './scenario-file.ts';
 
@@ -92,7 +93,7 @@ export async function runScenarios(
       blocks.filter((block) => block !== '').join('\n\n'),
   );
   const page = failed.map(({ id }) => memory.pictureOf(id)).find(existsSync);
-  if (options.open && page !== undefined) await openPage(page);
+  if (options.open) await (page === undefined ? openPassingRun(extended, checked) : openPage(page));
   return failed.length === 0;
 }
 

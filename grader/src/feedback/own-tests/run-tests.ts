@@ -36,6 +36,8 @@ export async function runOwnTests(
   const hasOthers = only === undefined && simulated.length < tests.length;
   const haveOthersPassed = !hasOthers || (await runVitest(folder, simulated));
   const havePassed = ids.length === 0 || (await runScenarios(lab, course, files, ids, options));
+  if (options.open && ids.length === 0)
+    console.error('There is no run to open: only scenarios are drawn, and your tests have none.');
   return havePassed && haveOthersPassed ? 0 : 1;
 }
 

@@ -117,7 +117,7 @@ export function pageOf(
 }
 
 /** What the code printed in the run, or else in its check. */
-function printsOf(trace: Trace | undefined, output = ''): readonly string[] {
+export function printsOf(trace: Trace | undefined, output = ''): readonly string[] {
   if (trace === undefined) return output.split('\n').filter((line) => line !== '');
   return trace.steps.flatMap(({ step, time, node, effects }) =>
     effects

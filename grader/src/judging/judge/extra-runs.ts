@@ -115,15 +115,19 @@ function asShown(saved: SavedFailure): SavedFailure | undefined {
   return asDrawn(saved).failure.replay === undefined ? undefined : { ...saved, failure };
 }
 
-/** A job that repeats saved failures with their values, or with their seeds if there are no values that fit. */
 function replayJob(job: CheckJob, saved: readonly SavedFailure[]): CheckJob {
+  return { ...job, ...replayOf(saved) };
+}
+
+/** The fields of a job that repeats saved failures with their values, or with their seeds if there are no values that fit. */
+export function replayOf(saved: readonly SavedFailure[]): Pick<CheckJob, 'ids' | 'replays' | 'seedsOf'> {
   const replays = Object.fromEntries(
     saved.flatMap(({ check, failure: { replay } }) => (replay === undefined ? [] : [[check, [replay]]])),
   );
   const seedsOf = Object.fromEntries(
     saved.flatMap(({ check, failure: { seed } }) => (seed === undefined ? [] : [[check, [seed]]])),
   );
-  return { ...job, ids: saved.map(({ check }) => check), replays, seedsOf };
+  return { ids: saved.map(({ check }) => check), replays, seedsOf };
 }
 
 /** Repeats saved failures, except for those of scripted checks, which always run the same way. */

@@ -62,7 +62,7 @@ describe('a failed check', () => {
     expect(result.extra?.replayed ?? 0).toBe(0);
     writeFileSync(join(home, file.replace('json', 'html')), '');
     const { stderr } = await lab3('--replay', 'ln-agreement', '--open');
-    expect(stderr).toMatch(/failure of another folder.*no failing run to open/s);
+    expect(stderr).toMatch(/failure of another folder.*no run to open/s);
     expect(readFileSync(join(home, file), 'utf8')).toBe(text);
   });
 
@@ -80,6 +80,12 @@ describe('a failed check', () => {
     const { result } = await check('--solution', '--only', 'ln-agreement');
     expect(result.extra).toMatchObject({ replayed: 1, failures: [] });
     expect(savedIn(home)).toEqual([]);
+  });
+
+  it('is shown by --open as a run that passes, once it is fixed', async () => {
+    const { stderr, exitCode } = await lab3('--solution', '--replay', file, '--open');
+    expect([exitCode, stderr]).toEqual([0, expect.stringContaining('a run of ln-agreement that passes')]);
+    expect(readFileSync(join(home, '.lab/lab3-passing-run.html'), 'utf8')).toContain('passes this run');
   });
 
   it('is repeated by --replay, which exits with 1', async () => {
