@@ -24,7 +24,7 @@ import { quote, separator } from '../../course/shell-text.ts';
 import { FORMATS as RESULT_FORMATS } from '../../feedback/formats/index.ts';
 import { formatRun, FORMATS as RUN_FORMATS } from '../../feedback/viewer/export/export.ts';
 import { wasJudged } from '../../judging/result/final.ts';
-import type { SavedFailure } from '../../judging/result/saved-failures.ts';
+import { haveChecksChanged, type SavedFailure } from '../../judging/result/saved-failures.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -275,7 +275,7 @@ export function exitCode(result: Result): number {
     : 1;
 }
 
-/** Reads a failure by its name. If none is saved, the checks look for it first. If `--check` only listed it, a replay shrinks it. */
+/** Reads a failure by its name. If none is saved, the checks look for it first. A replay shrinks it if `--check` only listed it, and finds it again if the checks have changed. */
 async function findShrunk(
   lab: Lab,
   course: Course,
@@ -285,7 +285,11 @@ async function findShrunk(
 ): Promise<SavedFailure | undefined> {
   const check = checkOf(lab, course, folder, { ...options, replay: name, only: undefined, debug: false });
   if (findNamed(lab, folder, name).saved === undefined) await check({}, () => {});
-  if (findNamed(lab, folder, name).saved?.failure.run?.isUnshrunk) await check({}, () => {});
+  const { saved, file } = findNamed(lab, folder, name);
+  // A replay doesn't write to a file that the user names.
+  const isRenewable = file === undefined && lab.expected.some(({ id }) => id === saved?.check);
+  if (saved?.failure.run?.isUnshrunk || (saved && isRenewable && haveChecksChanged(saved, lab)))
+    await check({}, () => {});
   return findNamed(lab, folder, name).saved;
 }
 

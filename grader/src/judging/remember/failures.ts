@@ -45,9 +45,9 @@ export function rememberReplay(
   for (const { id, failure } of result.extra?.failures ?? []) memory.save(id, true, failure, true);
   rememberWrongSteps(memory, result, replayed);
   const check = result.checks.find(({ verdict }) => verdict === 'fail');
-  if (check?.failure?.run === undefined || isUnwritten(check)) return;
-  if (hasRunWhole || replayed.failure.run?.isUnshrunk)
-    memory.replace(replayed, check.id, withSeed(check.failure, replayed));
+  if (check?.failure === undefined || isUnwritten(check)) return;
+  const isShrunkNow = replayed.failure.run?.isUnshrunk === true && check.failure.run !== undefined;
+  if (hasRunWhole || isShrunkNow) memory.replace(replayed, check.id, withSeed(check.failure, replayed));
 }
 
 /** A repeated run doesn't know its seed, which a replay needs once the checks change. */
