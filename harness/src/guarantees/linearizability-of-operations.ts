@@ -3,7 +3,8 @@ import { EVENTS, type Explained, eventsBehind, type SafetyGuarantee } from '../e
 import type { StateMachine } from '../explore/worlds/observer.ts';
 import type { Step } from '../explore/worlds/step.ts';
 import type { History, Operation } from '../linearizability/operation.ts';
-import { refusedField } from '../node/known-options.ts';
+import { UnknownOption } from '../node/known-options.ts';
+import { refusedField } from '../node/state/refused-field.ts';
 import type { ClientEvent } from './client-log.ts';
 import { type LinearizabilityOptions, linearizabilityOfEvents } from './linearizability.ts';
 import { eventsOfHistory, historyAfter } from './operation-history.ts';
@@ -15,7 +16,10 @@ const logsByOperation = new WeakMap<object, Log<unknown, unknown>>();
 
 /** A guarantee that takes operations for events would find none of any type, and so would always hold. */
 const NO_TYPE = refusedField(
-  'The facts of `linearizability()` are operations, which have no `type`. For events, use `linearizabilityOfEvents()`.',
+  () =>
+    new UnknownOption(
+      'The facts of `linearizability()` are operations, which have no `type`. For events, use `linearizabilityOfEvents()`.',
+    ),
 );
 
 /**

@@ -14,18 +14,3 @@ export function requireKnownOptions(place: string, options: object, known: objec
     throw new UnknownOption(`Unknown option \`${name}\` of ${place}. ${advice}`);
   }
 }
-
-const refusingGetters = new WeakSet<object>();
-
-/** A hidden field that a lab must not read. */
-export function refusedField(message: string): PropertyDescriptor {
-  const get = (): never => {
-    throw new UnknownOption(message);
-  };
-  refusingGetters.add(get);
-  return { get };
-}
-
-export function isRefusedField(field: PropertyDescriptor | undefined): boolean {
-  return field?.get !== undefined && refusingGetters.has(field.get);
-}

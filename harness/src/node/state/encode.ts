@@ -1,8 +1,8 @@
 import { types } from 'node:util';
-import { isRefusedField } from '../known-options.ts';
 import { forEachElement, forEachEntry } from './collections.ts';
 import { Layout, quoted } from './layout.ts';
 import { Legend } from './legend.ts';
+import { isRefusedField } from './refused-field.ts';
 import { shapeOf } from './shape.ts';
 
 const { getOwnPropertyDescriptor, getOwnPropertyNames, getOwnPropertySymbols, isExtensible, isFrozen } =
