@@ -4,7 +4,7 @@ export type { Chain, Recording } from './diagnose/chain-records.ts';
 export type { Evidence, Inbox, KeyStep } from './evidence/evidence.ts';
 export { failingNode, inputOf, MAX_DRAWN_INPUTS } from './evidence/inbox.ts';
 export { MAX_ROWS, stepsToShow } from './evidence/shown.ts';
-export { groupBy, groupsOf, isLost, nameOf, sendOf } from './evidence/steps.ts';
+export { groupBy, groupsOf, isCrashOrRestart, isLost, nameOf, sendOf } from './evidence/steps.ts';
 export type { Choice } from './explore/choice.ts';
 export type { PositionView } from './interactive/interactive-run.ts';
 export type { SearchReport } from './interactive/violation-search.ts';

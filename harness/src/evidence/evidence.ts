@@ -34,6 +34,8 @@ export const KeyStep = z.object({
   role: Role,
   /** The index of the effect that matters, without counting prints. */
   effect: z.int().optional(),
+  /** In a stall: the index of a lost message that its receiver never got afterwards, likewise. */
+  missed: z.int().optional(),
   /** How many turns or messages it stands for. */
   count: z.int().optional(),
   /** The requests and answers in it that the failure names. */

@@ -23,8 +23,9 @@ import { chooseSteps } from './choose.ts';
 import { Evidence, Inbox, type KeyStep, type NodeStatus } from './evidence.ts';
 import { failingNode, inboxOf } from './inbox.ts';
 import { liveFields } from './live-fields.ts';
+import { withMissed } from './missed.ts';
 import { withLosses } from './shown.ts';
-import { foreground, nameOf } from './steps.ts';
+import { foreground, isCrashOrRestart, nameOf } from './steps.ts';
 import { wholeRun } from './whole-run.ts';
 
 export const Frame = z.object({
@@ -116,7 +117,7 @@ const MAX_LINES = 200;
 
 /** Formats the steps that led to the failure. */
 export function formatRun(simulation: Simulation, focus: Focus): readonly string[] {
-  const shown = relevantTrace(simulation, focus);
+  const shown = reportedTrace(simulation, focus);
   if (shown === undefined) {
     return [
       `… a run of ${formatCount(simulation.ids.length, 'node')}: ${formatCount(simulation.steps, 'step')} in ${simulation.time} ms`,
@@ -138,7 +139,7 @@ export function formatRun(simulation: Simulation, focus: Focus): readonly string
 export function reportRun(simulation: Simulation, focus: Focus): RunReport {
   const { steps, details } = simulation;
   const { firstViolation, isUnsafe } = focus;
-  const shown = relevantTrace(simulation, focus);
+  const shown = reportedTrace(simulation, focus);
   const isShort = shown !== undefined && shown.steps.length <= MAX_REPORTED_STEPS;
   const waiting = focus.topic?.type === 'stall' ? focus.topic.waiting : undefined;
   const waitingClients =
@@ -219,6 +220,19 @@ export function reportViolation(first: FirstViolation): NonNullable<RunReport['f
   };
 }
 
+/** The relevant steps, and all crashes and restarts before the last one. Shrinking compares lengths, so only the final report adds those. */
+function reportedTrace(simulation: Simulation, focus: Focus): Trace | undefined {
+  const relevant = relevantTrace(simulation, focus);
+  const whole = simulation.details && simulation.trace?.trace();
+  if (relevant === undefined || whole === undefined) return relevant;
+  const numbers = new Set(relevant.steps.map(({ step }) => step));
+  const end = relevant.steps.at(-1)?.step ?? 0;
+  const steps = whole.steps.filter(
+    (one) => numbers.has(one.step) || (one.step < end && isCrashOrRestart(one)),
+  );
+  return { ...relevant, steps };
+}
+
 /** The steps that could have led to the harm or to the first violation. Of a long run that has neither, only those that show its failure. */
 function relevantTrace(simulation: Simulation, focus: Focus): Trace | undefined {
   const { firstViolation, isUnsafe, topic, maxSteps } = focus;
@@ -285,7 +299,13 @@ function keyStepsOf(
 ): readonly KeyStep[] {
   const { view } = simulation.monitors;
   const keys = chooseSteps(trace, topic ?? { type: 'other' }, firstViolation, view);
-  return simulation.details ? withLosses(keys, trace, view?.background) : keys;
+  if (!simulation.details) return keys;
+  const { violation, step: end = Number.POSITIVE_INFINITY } = firstViolation ?? {};
+  // A rule that blames a step needs no lost message.
+  const isStall = violation ? violation.liveness && violation.cause === undefined : topic?.type === 'stall';
+  const before = trace.steps.filter(({ step }) => step <= end);
+  const background = view?.background ?? violation?.background;
+  return withLosses(isStall ? withMissed(keys, before, background) : keys, trace, view?.background);
 }
 
 /** The evidence in the numbers of `shown`. Only a stall and a count need the steps that it leaves out. */

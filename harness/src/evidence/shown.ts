@@ -12,7 +12,8 @@
  *
  * 1 and 2 need the whole run, so the judge applies them, and a result stores their *key steps*. The others count rows, so they apply
  * when a picture is drawn, and add nothing after the last key step. An example skips 1 and 2. The picture of a failure then
- * gets all that its node received in between: see `inbox.ts`.
+ * gets all that its node received in between: see `inbox.ts`. Every picture also gets the crashes and restarts before its last row, and
+ * that of a stall the lost messages that `missed.ts` finds.
  */
 import { isFault, isIdle } from '../sim/traces/causal-past.ts';
 import { beginsCut, cutBehind } from '../sim/traces/faults.ts';

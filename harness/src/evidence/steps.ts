@@ -30,6 +30,10 @@ export function isLost(effect: TraceEffect): boolean {
   return effect.type === 'send' && effect.fate !== 'sent' && effect.fate !== 'duplicated';
 }
 
+export function isCrashOrRestart({ event }: TraceStep): boolean {
+  return event.type === 'crash' || (event.type === 'start' && event.again);
+}
+
 /** What other nodes or clients can see of a step. */
 export function outputsOf({ effects }: TraceStep): readonly TraceEffect[] {
   return effects.filter(({ type }) => type === 'send' || type === 'emit');

@@ -66,6 +66,8 @@ export function keysOf(failure: CheckFailure, { hasMarks = true } = {}): readonl
         effect,
         note: [...(hasMarks ? marksOf(key) : []), ...notes].filter(Boolean).join(', '),
         ...(key.marks && { isOfClient: true }),
+        ...(key.missed !== undefined && { missed: key.missed }),
+        ...(role === 'context' && i > 0 && !isQuoted(key, failure) && { isContext: true }),
         isBlamed,
         ...(isWrite && { isWrite }),
         isWrong: ['wrong', 'contradicted', 'threw', 'harm', 'excess'].includes(shownRole),
@@ -73,6 +75,10 @@ export function keysOf(failure: CheckFailure, { hasMarks = true } = {}): readonl
       },
     ];
   });
+}
+
+function isQuoted({ step }: KeyStep, { chain = [], run }: CheckFailure): boolean {
+  return chain.some((link) => link.step === (run?.shownSteps?.[step - 1] ?? step));
 }
 
 /** Nodes start in every run, and the arrows show what a lossy network does. */

@@ -93,7 +93,7 @@ function isRoutine(message: Sent, { keyOf }: Facts): boolean {
   return hasVoted || isPlainReply;
 }
 
-function isCutOff({ copies }: Sent): boolean {
+export function isCutOff({ copies }: Sent): boolean {
   return copies.some(({ fate }) => fate === 'cut');
 }
 

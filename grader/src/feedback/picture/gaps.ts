@@ -1,14 +1,30 @@
-/** A lane changes only in the row of the step that changes it. If that step is left out, a gap says so. */
-import { groupsOf } from 'harness/trace';
+/** A lane changes only in the row of the step that changes it. If that step or a restart is left out, a gap says so. */
+import { groupsOf, type TraceStep } from 'harness/trace';
 import { formatNodes } from './node-ids.ts';
 import type { Lane, Picture, Row } from './row.ts';
 
-/** `counts` has the texts of further gaps, by the index of the row that each precedes. */
-export function withGaps(picture: Picture, counts: ReadonlyMap<number, string> = new Map()): Picture {
+/** `counts` has the texts of further gaps, by the index of the row that each precedes. `restarts` are those without a row. */
+export function withGaps(
+  picture: Picture,
+  counts: ReadonlyMap<number, string> = new Map(),
+  restarts: readonly TraceStep[] = [],
+): Picture {
+  const skipped = restarts.map(({ node, step }) => ({
+    node,
+    index: picture.rows.findIndex(({ steps: [first] }) => first !== undefined && first.step > step),
+  }));
   const gapBefore = (i: number, lanes: readonly Lane[], rank: number): Row[] => {
     const changes = lanes.flatMap((lane, k) => {
-      const text = changeText(picture.rows[i - 1]?.lanes[k], lane, picture.words);
-      return text === '' ? [] : { node: picture.nodes[k] ?? k, text };
+      const node = picture.nodes[k] ?? k;
+      const restartCount = skipped.filter((one) => one.node === node && one.index === i).length;
+      const above = picture.rows[i - 1]?.lanes[k];
+      const text = [
+        restartCount > 0 && (restartCount === 1 ? 'restarted' : `restarted ${restartCount} times`),
+        changeText(restartCount > 0 && (above?.isDown ?? true) ? {} : above, lane, picture.words),
+      ]
+        .filter(Boolean)
+        .join(', ');
+      return text === '' ? [] : { node, text };
     });
     const does = groupsOf(changes, ({ text }) => text)
       .map((same) => `${formatNodes(same.map(({ node }) => node))}: ${same[0].text}`)

@@ -31,6 +31,10 @@ function fits(step: TraceStep, group: Group, facts: Facts): boolean {
   const [first] = group;
   if (step.node === undefined || step.event.type !== first.event.type || isMadeUp(step, facts)) return false;
   if (eventText(step, facts) !== eventText(first, facts)) return false;
+  const hasCrashed = facts.crashes.some(
+    (crash) => crash.node === step.node && first.step < crash.step && crash.step < step.step,
+  );
+  if (hasCrashed) return false;
   return [isCountedWith, isSibling].some((isAlike) => group.every((other) => isAlike(other, step, facts)));
 }
 

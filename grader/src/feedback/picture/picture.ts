@@ -1,18 +1,29 @@
 /**
  * Turns a run into the one list of rows (`row.ts`) that every report shows. All of this is pure, and also runs in the browser.
  *
- * The harness's `evidence/shown.ts` chooses the steps, and `inputs.ts` completes them. `groups.ts` joins the steps that got one
+ * The harness's `evidence/shown.ts` chooses the steps, and `inputs.ts` and `faults.ts` complete them. `groups.ts` joins the steps that got one
  * message. Each group becomes a row, with `arrows.ts`, words from `step-text.ts` and `does-text.ts`, and the nodes' values from
  * `lanes.ts`. `draw/` renders all rows as text or as SVG, and never sees the trace.
  */
-import { beginsCut, cutBehind, MAX_ROWS, stepsToShow, type TraceStep } from 'harness/trace';
+import {
+  beginsCut,
+  cutBehind,
+  groupsOf as groupsBy,
+  isLost,
+  MAX_ROWS,
+  stepsToShow,
+  type TraceStep,
+} from 'harness/trace';
 import { arrowsOf, lostArrows } from './arrows.ts';
 import { doesText } from './does-text.ts';
 import { effectsToTell, lostBy } from './effects.ts';
 import { type Facts, factsOf, isLate, isMadeUp, receivedBy, type Sent } from './facts.ts';
+import { missedIn } from './faults.ts';
 import { changeText, withGaps } from './gaps.ts';
 import { type Group, groupsOf } from './groups.ts';
 import { countedInputs, inputsToDraw } from './inputs.ts';
+import { formatIds } from './node-ids.ts';
+import { withFaults } from './room.ts';
 import { type Lane, type Picture, type Row, rowsByStep } from './row.ts';
 import type { Run } from './run.ts';
 import { eventText, oneLine } from './step-text.ts';
@@ -29,7 +40,7 @@ const KINDS: Partial<Record<TraceStep['event']['type'], Row['kind']>> = {
   network: 'network',
 };
 
-/** The key steps, what explains them, and what the failing node received in between. */
+/** The key steps, what explains them, the faults, and what the failing node received in between. */
 export function keyPicture(run: Run): Picture {
   const facts = factsOf(run, 'brief');
   const keys = run.keys.flatMap(({ step }) => facts.numbered(step) ?? []);
@@ -45,11 +56,24 @@ export function keyPicture(run: Run): Picture {
       standsOut: (step) => facts.lanes.turns.has(step) || isMadeUp(step, facts),
     },
   );
-  const { rows } = pictureOf(shown, facts);
+  return withFaults([...shown], facts, shortPicture);
+}
+
+/** These steps, and what the failing node received in between. Gaps count the `restarts` that aren't among them. */
+function shortPicture(
+  shown: readonly TraceStep[],
+  facts: Facts,
+  restarts: readonly TraceStep[] = [],
+): Picture {
+  const { rows } = pictureOf(new Set(shown), facts);
   const indexes = rowsByStep(rows);
-  const drawn = [...shown].filter(({ step }) => indexes.has(step));
+  const drawn = shown.filter(({ step }) => indexes.has(step));
   const picture = withoutBystanders(pictureOf(new Set([...drawn, ...inputsToDraw(rows, facts)]), facts));
-  return withGaps({ ...picture, background: run.background }, countedInputs(picture.rows, facts));
+  return withGaps(
+    { ...picture, background: facts.background },
+    countedInputs(picture.rows, facts),
+    restarts.filter((one) => !shown.includes(one)),
+  );
 }
 
 function rowCountOf(groups: readonly Group[], facts: Facts): number {
@@ -106,7 +130,7 @@ export function questionPicture(run: Run, groups?: readonly Group[]): Picture {
 function pictureOf(shown: ReadonlySet<TraceStep>, facts: Facts, groups = groupsOf(shown, facts)): Picture {
   const { trace, lanes } = facts;
   const ranks = new Map([...shown].map((step, i) => [step, i]));
-  const losses = lossesOf(groups, facts);
+  const losses = lossesOf(groups, shown, facts);
   const lost = new Set(losses.flat(2));
   const isDrawn = (message: Sent): boolean =>
     lost.has(message) || message.arrivals.some((one) => shown.has(one));
@@ -181,17 +205,38 @@ function timeOf(group: Group, { trace, detail, keyOf }: Facts): string {
   return [...new Set(ends.map((one) => (trace.untimed ? one?.step : one?.time)))].join('–');
 }
 
-/** By group: the lost messages that get a row of their own. Without room for that, the row of their sender names them. */
-function lossesOf(groups: readonly Group[], facts: Facts): readonly ReturnType<typeof lostBy>[] {
+/** By group: the lost messages that get a row of their own. Without room for that, the row of their sender names them, unless a stalled node missed them. */
+function lossesOf(
+  groups: readonly Group[],
+  shown: ReadonlySet<TraceStep>,
+  facts: Facts,
+): readonly ReturnType<typeof lostBy>[] {
   if (facts.detail === 'question') return [];
   const losses = groups.map((group) => lostBy(group, facts));
-  return facts.detail === 'whole' || groups.length + losses.flat().length <= MAX_ROWS ? losses : [];
+  if (facts.detail === 'whole') return losses;
+  const hasRoom = groups.length + losses.flat().length <= MAX_ROWS;
+  // The row of an arrival has crosses for the other copies, but the sender's own lane has no place for one.
+  const hasCrosses = (message: Sent): boolean =>
+    lostArrows(message).every(({ from, to }) => from !== to) &&
+    groups.some(
+      (group) =>
+        receivedBy(group[0], facts) === message && arrowsOf(group, shown, facts).some((one) => one.isLost),
+    );
+  return groups.map((group, i) => {
+    const lost = (hasRoom && losses[i]) || [];
+    const missed = missedIn(group, facts).filter(
+      (one) => lostArrows(one).length > 0 && !lost.flat().includes(one) && !hasCrosses(one),
+    );
+    return [...lost, ...groupsBy(missed, ({ text }) => text)];
+  });
 }
 
 function lostRow(messages: readonly [Sent, ...Sent[]], sender: Row): Row {
   const arrows = messages.flatMap(lostArrows);
   const text = oneLine(messages[0].text);
-  const does = arrows.length > 1 ? 'all lost' : 'lost';
+  const isPartly = messages.some(({ copies }) => !copies.every(isLost));
+  const receivers = formatIds([...new Set(arrows.map(({ to }) => to))], []);
+  const does = isPartly ? `lost to ${receivers}` : arrows.length > 1 ? 'all lost' : 'lost';
   return {
     ...sender,
     kind: 'message',

@@ -21,6 +21,10 @@ export interface Key {
   readonly isWrong?: boolean | undefined;
   /** It has a request or an answer that the failure names. Then all requests say which client sent them. */
   readonly isOfClient?: boolean | undefined;
+  /** The index of a lost message that must be drawn, without counting prints. */
+  readonly missed?: number | undefined;
+  /** It only leads to other steps, so it gives way to a fault if room is short. */
+  readonly isContext?: boolean | undefined;
   /** Its handler threw. */
   readonly isUnfinished?: boolean | undefined;
 }

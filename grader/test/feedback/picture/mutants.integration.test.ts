@@ -13,6 +13,7 @@ import { pictureLines } from '../../../src/feedback/picture/draw/text.ts';
 import { explanationText } from '../../../src/feedback/terminal/explanation-text.ts';
 import { reportOutcome } from '../../../src/judging/load/locate.ts';
 import { CheckFailure } from '../../../src/judging/result/schema.ts';
+import { untoldFaults } from './truth.ts';
 
 async function outcomesOf(lab, checkIds) {
   const shownBy = JSON.parse(readFileSync(join(privateFolder(lab), 'shown-by.json'), 'utf8'));
@@ -47,6 +48,13 @@ it.each([
     const explanation = explain(failure, undefined, { lab: lab.manifest });
     const { rows } = explanation.picture;
     const drawn = rows.flatMap(({ steps }) => steps.map(({ step }) => shownSteps[step - 1]));
+    const inWhole = rows.map((row) => ({
+      ...row,
+      steps: row.steps.map(({ step, node }) => ({ node, step: shownSteps[step - 1] })),
+    }));
+    expect(untoldFaults({ ...explanation.picture, rows: inWhole }, found.run.original), outcome.id).toEqual(
+      [],
+    );
     const undrawn = found.run.original.steps
       .filter(({ step }) => step > Math.min(...drawn) && step < Math.max(...drawn) && !drawn.includes(step))
       .filter(
@@ -75,4 +83,22 @@ it.each([
     });
     expect(narrow, outcome.id).toBe(wide);
   }
+});
+
+it('draws the lost learns of a Lab 4 node that never asks for the decision', async () => {
+  const lab = readLab(4);
+  const files = readReference(lab).map((file) => ({
+    ...file,
+    text: file.text.replaceAll('this.setCatchUpTimer();', ''),
+  }));
+  const checks = lab.expected.filter(({ id }) => id === 'pn-learns-later');
+  const [{ outcomes }] = await judgeMany(
+    lab,
+    [{ bundles: await bundled(lab, 'mute', files), checks }],
+    {},
+    1,
+  );
+  const { failure } = reportOutcome(outcomes.get('pn-learns-later'));
+  const { picture } = explain(failure, undefined, { lab: lab.manifest });
+  expect(pictureLines(picture, terminalOf(100)).join('\n')).toMatch(/^ +×.* learn\(.* lost to 0$/m);
 });
