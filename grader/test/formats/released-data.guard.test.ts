@@ -6,7 +6,7 @@ import { modeOf, readLab } from '../../src/course/catalogue.ts';
 import { listFiles } from '../../src/files/list.ts';
 import { verdictOn } from '../../src/judging/judge/extra-runs.ts';
 import { createJob, supervision } from '../../src/judging/judge/job.ts';
-import { readFailure, type SavedFailure } from '../../src/judging/result/saved-failures.ts';
+import { readFailure, type SavedFailure, versionOfChecks } from '../../src/judging/result/saved-failures.ts';
 import { StoredResult } from '../../src/judging/result/schema.ts';
 import { readStudentFiles } from '../../src/submissions/student-files.ts';
 import { readDraft } from '../../src/term/exam/room/drafts.ts';
@@ -71,7 +71,9 @@ async function outcomeOf(saved: SavedFailure, number: number, folder: string) {
   const lab = readLab(number);
   const mode = modeOf(lab, saved.check);
   const bundles = await bundleForModes(readStudentFiles(folder, lab).files, lab.manifest);
-  return verdictOn(createJob(lab, mode, bundles.get(mode).code, {}), supervision(), saved);
+  // Otherwise the whole check would find the bug, even if the saved run was converted wrongly.
+  const unchanged = { ...saved, checksVersion: versionOfChecks(lab) };
+  return verdictOn(createJob(lab, mode, bundles.get(mode).code, {}), supervision(), unchanged);
 }
 
 const EARLY_FAILURES = [

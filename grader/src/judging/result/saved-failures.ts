@@ -45,7 +45,7 @@ export function isViolation({ failure, hidesViolation }: SavedFailure): boolean 
 type CheckCode = Pick<JudgedLab, 'checks'>;
 
 /** Changes with the code of a lab's checks, and with the tool that runs them. */
-function versionOfChecks({ checks }: CheckCode): string {
+export function versionOfChecks({ checks }: CheckCode): string {
   return sha256(JSON.stringify([TOOL.version, checks.map(({ code }) => code)]));
 }
 
