@@ -90,3 +90,18 @@ it('asks about a failed check and replays its run', async () => {
   const lines = log.mock.calls.map(([line]) => String(line));
   expect(lines.slice(1, 1 + trace.steps.length)).toEqual(formatTrace(trace));
 });
+
+it('prints the steps of the packet if a changed check lets its run pass', async () => {
+  const folder = termWith('pn-duel', false);
+  const packet = await packetIn(folder, false);
+  const question = failedCheckIn(packet);
+  // The mutant passes this check, which stands for a later version of the failed one.
+  const run = { ...question.run, scenario: 'pn-undisturbed', failing: {} };
+  const changed = { ...packet, questions: [{ ...question, run }] };
+  const name = { lab: 'lab4', group: 'copy', login: 'fred' };
+  writeInto(folder, { [`${packetPath('oral', name)}.json`]: JSON.stringify(changed) });
+  const note = vi.spyOn(console, 'error').mockReturnValue();
+  await replayCommand(readBook(folder, course2020), 'lab4/copy/fred', 1, 'none');
+  expect(note).toHaveBeenCalledWith(expect.stringContaining('from the packet, not from a new run'));
+  note.mockRestore();
+});
