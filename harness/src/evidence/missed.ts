@@ -24,7 +24,9 @@ export function withMissed(
 ): readonly KeyStep[] {
   const losses = lossesOf(steps).filter(({ type }) => !background.includes(type));
   const forGood = losses.filter(({ isForGood }) => isForGood);
-  const ofType = groupsOf(forGood.length > 0 ? forGood : losses, ({ type }) => type).at(-1);
+  // A timer sends its message again, so a later one of that type makes up for it.
+  const sentOnce = losses.filter(({ sender }) => sender.event.type !== 'timer');
+  const ofType = groupsOf(forGood.length > 0 ? forGood : sentOnce, ({ type }) => type).at(-1);
   if (ofType === undefined) return keys;
   const isKey = ({ step }: TraceStep): boolean => keys.some((key) => key.step === step);
   const { sender, effect } = ofType.find((one) => isKey(one.sender)) ?? ofType[0];

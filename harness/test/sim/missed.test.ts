@@ -6,6 +6,7 @@ const move = fc.record({
   to: fc.constantFrom(1, 2, 3),
   message: fc.record({ type: fc.constantFrom('ping', 'result', 'beat'), round: fc.nat(1) }),
   isLost: fc.boolean(),
+  cause: fc.constantFrom('timer', 'scenario'),
 });
 
 /** Node 0 sends. Node 1 is up in the end, node 2 has crashed, and node 3 never starts. */
@@ -13,9 +14,9 @@ function stepsOf(moves) {
   const steps = [];
   const add = (node, event, effects = []) => steps.push({ step: steps.length + 1, node, event, effects });
   for (const node of [0, 1, 2]) add(node, { type: 'start', again: false });
-  for (const { to, message, isLost } of moves) {
+  for (const { to, message, isLost, cause } of moves) {
     const fate = to === 3 ? 'down' : isLost ? 'lost' : 'sent';
-    const send = add(0, { type: 'timer', name: 'tick' }, [{ type: 'send', to, message, fate }]);
+    const send = add(0, { type: cause, name: 'tick' }, [{ type: 'send', to, message, fate }]);
     if (fate === 'sent') add(to, { type: 'deliver', from: 0, message, send });
   }
   add(2, { type: 'crash', lost: [] });
@@ -37,8 +38,9 @@ it('marks a lost message that a running node never got, if possible of a type th
       const forGood = missed.filter(
         ({ step, type }) => !got.some((one) => one.step > step && one.event.message.type === type),
       );
+      const sentOnce = missed.filter(({ step }) => steps[step - 1].event.type !== 'timer');
       const [first, ...added] = withMissed([{ step: 1, role: 'progress' }], steps, ['beat']);
-      const allowed = (forGood.length > 0 ? forGood : missed).map(({ step }) => [
+      const allowed = (forGood.length > 0 ? forGood : sentOnce).map(({ step }) => [
         { step, role: 'context', missed: 0 },
       ]);
       expect(first).toEqual({ step: 1, role: 'progress' });
