@@ -59,6 +59,8 @@ export const Diagnosis = z.object({
   chain: Chain,
   /** The step of the last write that the excerpt quotes. */
   writeStep: z.int().optional(),
+  /** What that write took away, if it is a removal. */
+  removed: z.string().optional(),
   /** The stack at the wrong effect, the innermost call first. */
   callers: z.array(CallPlace).optional(),
   restart: Restart.optional(),

@@ -38,6 +38,8 @@ export const KeyStep = z.object({
   missed: z.int().optional(),
   /** How many turns or messages it stands for. */
   count: z.int().optional(),
+  /** What it took from the node's state that the failure then missed, such as `sessions[101]`. */
+  removed: z.string().optional(),
   /** The requests and answers in it that the failure names. */
   marks: z
     .array(z.object({ client: z.string(), name: z.string(), isAnswer: z.boolean() }))

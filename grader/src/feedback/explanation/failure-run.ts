@@ -59,7 +59,11 @@ export function keysOf(failure: CheckFailure, { hasMarks = true } = {}): readonl
     const note = isOmission ? 'progress was due here' : noteOf({ ...key, role: shownRole }, failure);
     const quoted = all.filter((one) => one.step === key.step && QUOTED_ROLES.includes(one.role));
     const isWrite = ['write', 'context'].includes(role) && quoted.some((one) => one.role === 'write');
-    const notes = new Set([note, ...quoted.map((one) => noteOf(one, failure))]);
+    const notes = new Set([
+      note,
+      ...quoted.map((one) => noteOf(one, failure)),
+      hasMarks ? removalOf(key) : '',
+    ]);
     return [
       {
         step: key.step,
@@ -115,7 +119,11 @@ function marksOf({ marks = [] }: KeyStep): readonly string[] {
   });
 }
 
-function noteOf({ role, count = 1 }: KeyStep, { guarantee }: CheckFailure): string {
+function removalOf({ removed }: KeyStep): string {
+  return removed === undefined ? '' : `removes ${removed}`;
+}
+
+function noteOf({ role, removed, count = 1 }: KeyStep, { guarantee }: CheckFailure): string {
   switch (role) {
     case 'wrong':
       return 'wrong step';
@@ -124,7 +132,7 @@ function noteOf({ role, count = 1 }: KeyStep, { guarantee }: CheckFailure): stri
     case 'contradicted':
       return 'contradicted below';
     case 'write':
-      return 'last write';
+      return removed === undefined ? 'last write' : '';
     case 'harm':
       return guarantee === undefined ? 'the check fails' : 'breaks the guarantee';
     case 'progress':

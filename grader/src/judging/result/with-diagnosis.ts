@@ -25,7 +25,7 @@ function decidingLines(chain: Chain): Chain[number]['lines'] {
 /** A repair often gives the solution away, so it needs `suggestEdits`. */
 export function addDiagnosis(
   failure: CheckFailure,
-  { chain, writeStep, callers, restart, steps, inbox, repair, isPlaceTested }: Diagnosis,
+  { chain, writeStep, removed, callers, restart, steps, inbox, repair, isPlaceTested }: Diagnosis,
   outline: Outline,
   { changed = {}, suggestEdits }: Options,
 ): void {
@@ -49,7 +49,7 @@ export function addDiagnosis(
     failure.ignored = { step, text: `${lines[0].path}:${lines[0].line} stopped it` };
   if (failure.run !== undefined && isPlaceTested) failure.run = placedAtHandler(failure.run);
   if (failure.run !== undefined)
-    failure.run = withKeys(withInbox(withSteps(failure.run, steps), inbox), steps, writeStep);
+    failure.run = withKeys(withInbox(withSteps(failure.run, steps), inbox), steps, { writeStep, removed });
 }
 
 /** Editors and pages point to the place of the wrong step, so it moves out of a method that is right. */
@@ -65,7 +65,11 @@ function placedAtHandler(run: Run): Run {
 }
 
 /** Makes key steps of the excerpt's steps. They rank after the steps that the failure consists of. */
-function withKeys(run: Run, added: readonly TraceStep[], writeStep: number | undefined): Run {
+function withKeys(
+  run: Run,
+  added: readonly TraceStep[],
+  { writeStep, removed }: Pick<Diagnosis, 'writeStep' | 'removed'>,
+): Run {
   const { evidence, shownSteps } = run;
   if (evidence === undefined) return run;
   const known = new Map(evidence.steps.map((key) => [key.step, key]));
@@ -74,8 +78,12 @@ function withKeys(run: Run, added: readonly TraceStep[], writeStep: number | und
   const write = added.find(
     ({ step, event }) => step === writeStep && (event.type !== 'start' || event.again),
   );
-  if (write !== undefined && BACKGROUND.includes(known.get(numberOf(write))?.role ?? 'context'))
-    known.set(numberOf(write), { step: numberOf(write), role: 'write' });
+  if (write !== undefined) {
+    const step = numberOf(write);
+    const old = known.get(step);
+    const key: KeyStep = old === undefined || BACKGROUND.includes(old.role) ? { step, role: 'write' } : old;
+    known.set(step, removed === undefined ? key : { ...key, removed });
+  }
   const ranked = new Set([
     ...evidence.steps.filter(({ role }) => !BACKGROUND.includes(role)).map(({ step }) => step),
     ...added.map(numberOf),

@@ -2,7 +2,7 @@
  * Repeats the run of a failure, and reports what the student's code did in it.
  *
  * `../graph/` records what each value depends on. `focus.ts` picks the expression to quote, and `origin.ts` the last write behind
- * it; both follow values with `trail.ts` and `state-reads.ts`. `quote.ts` shows them with their values. `recording.ts` keeps the code that
+ * it, or one of the `removals.ts`; both follow values with `trail.ts` and `state-reads.ts`. `quote.ts` shows them with their values. `recording.ts` keeps the code that
  * ran for the failure page.
  */
 import type { Body } from '../../checks/lab-test.ts';
@@ -16,10 +16,11 @@ import { findRepair } from '../repair.ts';
 import { type Site, Sites } from '../sites.ts';
 import type { Load } from '../trials.ts';
 import { diskAt } from './disk.ts';
-import { focusOf, wrongStepOf } from './focus.ts';
+import { type Focus, focusOf, wrongStepOf } from './focus.ts';
 import { originsOf } from './origin.ts';
 import { Quoter } from './quote.ts';
 import { recordingOf } from './recording.ts';
+import { removalsBehind } from './removals.ts';
 import { testedMethods } from './tested-methods.ts';
 import { causesOf, stackOf } from './trail.ts';
 import { Words } from './words.ts';
@@ -43,7 +44,7 @@ export async function diagnose(
   const words = new Words(run.graph, sources);
   const wrongStep = wrongStepOf(run);
   const effect = wrongStep?.asked?.during;
-  const focus = focusOf(wrongStep, run);
+  const focus = focusOf(wrongStep, run) ?? (wrongStep && atMiss(wrongStep.step, run));
   const ran = new Set(run.graph.recorder.evaluations.map(({ site }) => site).reverse());
   const suspected = causesOf([focus?.at ?? effect ?? []].flat(), run.graph).map(({ site }) => site);
   // In a stall, a change easily steers the run around its failure.
@@ -60,10 +61,12 @@ export async function diagnose(
   const evaluations = quotes.map((one) => one.evaluations);
   const steps = run.steps.filter(({ step }) => chain.some((link) => link.step === step));
   const shownSteps = [...(reported?.shownSteps ?? []), ...steps.map(({ step }) => step)];
+  const write = quotes.find(({ removed }) => removed !== undefined) ?? quotes.find(({ isWrite }) => isWrite);
   const hasAllSteps = shownSteps.every((step) => step <= run.steps.length);
   return {
     chain,
-    writeStep: quotes.find(({ isWrite }) => isWrite)?.link.step,
+    writeStep: write?.link.step,
+    removed: write?.removed,
     isPlaceTested,
     callers: effect && stackOf(effect).map((one) => words.placeOf(one)),
     restart: wrongStep && restartBefore(wrongStep.step, run),
@@ -73,6 +76,15 @@ export async function diagnose(
     recording: isDrawn ? recordingOf(run, evaluations, words) : undefined,
     repair,
   };
+}
+
+/** For a step in which no line is known to be wrong: the lookup that missed something. */
+function atMiss(step: number, run: RecordedRun): Focus | undefined {
+  const last = run.graph.recorder.evaluations.findLast(
+    ({ call }) => call.run === run.run && call.step === step,
+  );
+  const miss = last && removalsBehind([], last, run).find(({ weight }) => weight !== 'possible');
+  return miss && { at: miss.read, kind: 'value' };
 }
 
 /** Unless the step read a field that the restart changed, the disk would only distract. */

@@ -7,6 +7,7 @@
 import { differingKeys, differs, type Field, WHOLE } from '../../node/state/fields.ts';
 import { treeOf } from '../../node/state/read-tree.ts';
 import { formatParts, formatTree, type Tree } from '../../node/state/tree.ts';
+import { parsed } from '../removal/losses.ts';
 
 /** In characters, for a stored value, and for each of its parts that is shown. */
 const ROOM = 36;
@@ -83,13 +84,4 @@ function wholeTree(value: unknown): Tree {
 
 function fits(tree: Tree): boolean {
   return formatTree(tree, Number.POSITIVE_INFINITY).length <= ROOM;
-}
-
-/** A node may store `JSON.stringify(state)`. */
-function parsed(value: unknown): unknown {
-  try {
-    return typeof value === 'string' && /^[[{]/.test(value) ? JSON.parse(value) : undefined;
-  } catch {
-    return undefined;
-  }
 }

@@ -7,21 +7,38 @@ import { isData } from '../graph/brief.ts';
 import type { Graph } from '../graph/graph.ts';
 import type { RecordedRun } from '../graph/record.ts';
 import type { Evaluation } from '../graph/recorder.ts';
+import { nameOfRoutine } from '../graph/syntax.ts';
 import { decisionsOf, encloses, isConstant } from './conditions.ts';
 import type { Focus } from './focus.ts';
+import { removalsBehind } from './removals.ts';
 import { beforeCrash, type Origin, stateBehind } from './state-reads.ts';
 import { isComputation, passedRead, stackOf, trailOf } from './trail.ts';
 
-/** First the origin of a value that is known to be wrong, then writes of values that were lost or replaced, and then the latest. */
+/**
+ * The most telling first: a removal that is proven to matter or explains a value that is known to be wrong, the origin of that value, writes of values that
+ * were lost or replaced, other removals, and then the latest writes.
+ */
 export function originsOf(focus: Focus, run: RecordedRun): readonly Origin[] {
-  const passed = passedOrigin(focus, run.graph);
-  const writes = readersOf(focus, run)
+  const readers = readersOf(focus, run);
+  const writes = readers
     .flatMap((one) => stateBehind(one, run))
     .filter((one) => !isInitial(one, run))
     .sort((a, b) => weightOf(b) - weightOf(a) || b.at.end - a.at.end);
-  if (passed !== undefined) return [focus.kind === 'thrown' ? passed : beforeCrash(passed, run), ...writes];
+  const passed = passedOrigin(focus, run.graph);
+  const wrong = passed === undefined ? [] : [focus.kind === 'thrown' ? passed : beforeCrash(passed, run)];
+  const removals = focus.kind === 'unstored' ? [] : removalsBehind(readers, focus.at, run);
   // The lines of two effects that contradict each other already say enough, unless a value was lost between them.
-  return focus.kind === 'sent' && focus.contradicted ? writes.filter(isSuspect) : writes;
+  const earlier = focus.kind === 'sent' && passed === undefined ? focus.contradicted?.at : undefined;
+  const origins: readonly Origin[] = [
+    ...removals.filter(({ weight, read }) => weight === 'proven' || read === passed?.read),
+    ...wrong.filter((one) => focus.kind === 'thrown' || !isFixed(one, run.graph)),
+    ...writes.filter(isSuspect),
+    ...removals.filter(
+      ({ weight, at }) => !earlier || (weight === 'missed' && at.call.step > earlier.call.step),
+    ),
+    ...(earlier ? [] : writes),
+  ];
+  return origins.map((origin) => removals.find(({ at }) => at === origin.at) ?? origin);
 }
 
 /** The expressions whose values led to a focus. */
@@ -73,12 +90,29 @@ function wrongRead({ at, kind }: Focus, graph: Graph): Evaluation | undefined {
 }
 
 /** The value with which a field begins says nothing, unless it was computed. */
-function isInitial({ at }: Origin, run: RecordedRun): boolean {
+function isInitial(origin: Origin, run: RecordedRun): boolean {
+  if (isFixed(origin, run.graph)) return true;
+  const { at } = origin;
   const { event } = run.steps[at.call.step - 1] ?? {};
   const isOfStart = at.site.parent.type === 'PropertyDefinition' || (event?.type === 'start' && !event.again);
   return (
     isOfStart && !isComputation(at) && run.graph.readsOf(at).every((read) => isConstant(read, run.graph))
   );
+}
+
+/** Whether a constructor only kept a value in a field that no other line changes. A formula, as for a quorum, can be the mistake. */
+function isFixed({ at }: Origin, graph: Graph): boolean {
+  const { writes, sites } = graph;
+  const isFormula = (one: Evaluation): boolean =>
+    isComputation(one) || [one, one.parts?.at(-1)].some((part) => part?.site.node.type === 'CallExpression');
+  const write = writes.ofState.get(at);
+  const isConstructing = ({ call: { routine } }: Evaluation): boolean =>
+    routine.type === 'PropertyDefinition' || nameOfRoutine(routine, sites) === 'constructor';
+  if (write === undefined || !stackOf(at).some(isConstructing) || trailOf(at, graph).some(isFormula))
+    return false;
+  const end = Number.POSITIVE_INFINITY;
+  const changes = [writes.last(write.holder, write.key, end), writes.lastOf(write.value, end)];
+  return changes.every((one) => one === undefined || stackOf(one.by).some(isConstructing));
 }
 
 function weightOf(origin: Origin): number {

@@ -26,6 +26,8 @@ export interface Quote {
   readonly evaluations: readonly (Evaluation | undefined)[];
   /** It is the last write of a wrong value. */
   readonly isWrite?: boolean;
+  /** What that write took away. */
+  readonly removed?: string | undefined;
 }
 
 /** The number of lines of a place, and the rank of its main line. */
@@ -33,12 +35,17 @@ interface Size {
   readonly usual: number;
   readonly max: number;
   readonly rank: number;
+  /** The lines that called the place count toward its size, and come before its context. */
+  readonly hasCallersFirst?: boolean;
 }
 
 const MAX_CALLS = 5;
 /** An excerpt has at most 10 lines, with those that called its places. */
 const FIRST: Size = { usual: 3, max: 4, rank: 0 };
 const SECOND: Size = { usual: 2, max: 3, rank: 1 };
+/** A removal is often in a helper that does as it is told, so its callers replace context, also that of the first place. */
+const REMOVAL: Size = { usual: 2, max: 3, rank: 1, hasCallersFirst: true };
+const BESIDE_REMOVAL: Size = { usual: 2, max: 3, rank: 0 };
 const ONE_OF_THREE: Size = { usual: 1, max: 1, rank: 1 };
 const MAX_VALUES = 3;
 /** In characters. */
@@ -64,13 +71,16 @@ export class Quoter {
   ): readonly Quote[] {
     const { at, kind, answer, contradicted, written } = focus;
     const fact = written?.isEarlier ? `; the wrong step did not change ${written.field}` : '';
-    const first = kind === 'thrown' ? this.#stack(focus) : this.#place(focus, FIRST, fact);
-    const shown = isRight(at) ? [] : [{ ...first, isWrite: written !== undefined }];
-    const further = (one: Evaluation, deed: string, size: Size): readonly Quote[] => {
+    const firstPlace = (size: Size): readonly Quote[] => {
+      const first = kind === 'thrown' ? this.#stack(focus) : this.#place(focus, size, fact);
+      return isRight(at) ? [] : [{ ...first, isWrite: written !== undefined }];
+    };
+    const shown = firstPlace(FIRST);
+    const further = (one: Evaluation, deed: string, size: Size, others = shown): readonly Quote[] => {
       // The call stands for what happened in a method that is right.
       const place = stackOf(one).find((call) => !isRight(call));
-      if (place === undefined || shown.some((quote) => isQuoted(place, quote))) return [];
-      return [withoutLinesOf(shown, this.#earlier(place, at, deed, size))];
+      if (place === undefined || others.some((quote) => isQuoted(place, quote))) return [];
+      return [withoutLinesOf(others, this.#earlier(place, at, deed, size))];
     };
     if (answer) return [...shown, ...further(answer, 'answered', SECOND)];
     const otherLine = (size: Size): readonly Quote[] =>
@@ -79,8 +89,13 @@ export class Quoter {
     const size = other.length > 0 ? ONE_OF_THREE : SECOND;
     for (const origin of origins) {
       if (other.some((quote) => isQuoted(origin.at, quote))) break;
+      const { removed } = origin;
       const [write] = further(origin.at, this.#deedOf(origin), size);
-      if (write !== undefined) return [...shown, { ...write, isWrite: true }, ...otherLine(size)];
+      if (write === undefined) continue;
+      if (removed === undefined) return [...shown, { ...write, isWrite: true }, ...otherLine(size)];
+      const first = firstPlace(BESIDE_REMOVAL);
+      const [removal = write] = further(origin.at, this.#deedOf(origin), REMOVAL, first);
+      return [...first, { ...removal, isWrite: true, removed }];
     }
     return [...shown, ...other];
   }
@@ -105,17 +120,20 @@ export class Quoter {
     const [skipped] = kind === 'stop' ? skippedBy(at, graph) : [];
     const skippedLine = skipped && graph.sites.placeOf(skipped)?.line;
     const lastLine = graph.sites.placeOf(main.site.node, 'end')?.line;
+    const callers = size.hasCallersFirst
+      ? this.#twoCallersOf(main)
+      : this.#callersOf(main, kind === 'sent' && guard === undefined);
+    const room = size.hasCallersFirst ? Math.max(1, size.max - callers.length) : size.max;
     const numbers = this.#around(
       main,
       [lastLine, skippedLine, guard?.site.line, at.site.line, ...this.#localLinesOf(main)],
-      size,
+      { ...size, usual: Math.min(size.usual, room), max: room },
       kind === 'stop',
     );
     const evaluations = numbers.map((line) => (line === main.site.line ? main : this.#ranAt(line, main)));
     const lines = this.#lines(guard ? [main, guard] : [main], numbers, size.rank).map((one, i) =>
       one.line === skippedLine && !evaluations[i] ? { ...one, values: ['not reached'] } : one,
     );
-    const callers = this.#callersOf(main, kind === 'sent' && guard === undefined);
     const before = callers.flatMap((one) =>
       this.#lines([one], [one.site.line], LOWEST_RANK).map((line) => ({
         ...line,
@@ -147,6 +165,11 @@ export class Quoter {
     if (!needsCondition) return own;
     const [last] = stackOf(call).flatMap((outer) => decisionsOf(outer, this.#run));
     return last === undefined ? own : [last, ...own.filter(({ site }) => site.line !== last.site.line)];
+  }
+
+  /** The outer one first. */
+  #twoCallersOf(one: Evaluation): readonly Evaluation[] {
+    return this.#callersOf(one, false).flatMap((caller) => [...this.#callersOf(caller, false), caller]);
   }
 
   /** The lines of its own call that gave an expression its variables. */
@@ -181,7 +204,8 @@ export class Quoter {
     return lines;
   }
 
-  #deedOf({ at, read, isLost }: Origin): string {
+  #deedOf({ at, read, isLost, removed }: Origin): string {
+    if (removed !== undefined) return `removed ${removed}`;
     const { graph } = this.#run;
     const write = graph.writes.ofState.get(at);
     const isLookup = isSize(read) || withoutChain(read.site.node).type === 'CallExpression';

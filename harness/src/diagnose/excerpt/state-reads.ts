@@ -23,6 +23,8 @@ export interface Origin {
   readonly isLost?: boolean;
   /** The entry that was looked up has never been written, and `at` wrote another one. */
   readonly isOtherEntry?: boolean;
+  /** What `at` took away, such as `sessions[101]`. */
+  readonly removed?: string;
 }
 
 /** Further expressions rarely matter, and a loop has very many. */
@@ -82,7 +84,7 @@ export function readsNamedWrite(one: Evaluation, run: RecordedRun): boolean {
 }
 
 /** The earlier steps that the broken rule speaks of. */
-function namedSteps({ wrong }: RecordedRun): readonly number[] {
+export function namedSteps({ wrong }: RecordedRun): readonly number[] {
   return [wrong?.contradicted ?? [], wrong?.namedSteps ?? []].flat().map(({ step }) => step);
 }
 

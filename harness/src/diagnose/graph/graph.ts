@@ -14,6 +14,7 @@ import type { AnyNode } from 'acorn';
 import { type TraceStep, toJson } from '../../sim/traces/trace.ts';
 import { type Sites, variablesIn } from '../sites.ts';
 import { isCollection, isData } from './brief.ts';
+import { Past } from './past.ts';
 import type { Asked, Call, Evaluation, Recorder } from './recorder.ts';
 import { isRoutine, lastName, nameOfRoutine, targetOf, testsOf, withoutChain } from './syntax.ts';
 import { ALL, append, GONE, keyOf, PART, parametersOf, partAt, type Write, Writes } from './writes.ts';
@@ -22,6 +23,7 @@ export class Graph {
   readonly sites: Sites;
   readonly recorder: Recorder;
   readonly writes: Writes;
+  readonly past: Past;
   /** Those of `run` that no crash prevented. */
   readonly effects: readonly Asked[];
   readonly #steps: readonly TraceStep[];
@@ -35,6 +37,7 @@ export class Graph {
     this.sites = sites;
     this.#steps = steps;
     this.writes = new Writes(recorder, sites);
+    this.past = new Past(recorder.snapshots, this.writes);
     for (const call of recorder.calls) if (call.run === run) append(this.#calls, call.step, call);
     for (const asked of recorder.effects) if (asked.run === run) append(this.#effects, asked.step, asked);
     for (const { step, undone = 0 } of run ? steps : [])
@@ -49,6 +52,12 @@ export class Graph {
 
   evaluationsIn(step: number): readonly Evaluation[] {
     return this.callsIn(step).flatMap(({ evaluations }) => evaluations);
+  }
+
+  /** The first time after the code of a step has run. */
+  endOf(step: number): number {
+    const ends = this.evaluationsIn(step).map(({ begin, end }) => (Number.isFinite(end) ? end : begin));
+    return ends.reduce((last, end) => Math.max(last, end), this.callsIn(step).at(-1)?.begin ?? 0) + 1;
   }
 
   effectsIn(step: number): readonly Asked[] {

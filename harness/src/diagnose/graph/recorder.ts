@@ -7,6 +7,7 @@ import { ownValue } from '../../sim/engine/own-value.ts';
 import type { Insertion } from '../records.ts';
 import { isExit, isInChain, isInside, type Site, type Sites, withInsertions } from '../sites.ts';
 import { brief, isData } from './brief.ts';
+import { Snapshots } from './snapshots.ts';
 import { lastName } from './syntax.ts';
 
 /** A step of a node in a run. If `run` and `node` are absent, the check called the student's code directly. */
@@ -92,12 +93,15 @@ export class Recorder {
   readonly effects: Asked[] = [];
   readonly storageUses: StorageUse[] = [];
   readonly copies = new Map<unknown, Copy>();
+  readonly snapshots = new Snapshots();
   /** The expression that is being evaluated, or that threw. */
   open: Evaluation | undefined;
   readonly #sites: Sites;
   readonly #routines: AnyNode[] = [];
   /** All recorded sites by id: those of `#sites`, followed by those that `#holderSite` adds. */
   readonly #recorded: Site[];
+  /** By the id of a site: whether `snapshots` needs its evaluations. */
+  readonly #isWatched: readonly boolean[];
   readonly #now: () => Moment;
   readonly #texts = new Map<string, string>();
   #clock = 0;
@@ -110,6 +114,7 @@ export class Recorder {
     const insertions: Insertion[] = [];
     this.#instrument(sites.tree, 0, (at, text) => insertions.push({ at, text, order: insertions.length }));
     this.code = withInsertions(sites.textOf(sites.tree), insertions);
+    this.#isWatched = this.#recorded.map((site) => this.snapshots.watch(site, sites));
   }
 
   get isComplete(): boolean {
@@ -121,6 +126,7 @@ export class Recorder {
     if (this.evaluations.length < MAX_EVALUATIONS / 10) return;
     for (const list of [this.calls, this.evaluations, this.effects, this.storageUses]) list.length = 0;
     this.copies.clear();
+    this.snapshots.clear();
   }
 
   readonly hooks = {
@@ -165,6 +171,7 @@ export class Recorder {
       if (one.call.run !== ASIDE) {
         if (isData(value) && !Object.isFrozen(value)) one.text = this.#shared(brief(value));
         this.evaluations.push(one);
+        if (this.#isWatched[one.site.id]) this.snapshots.note(one);
       }
       this.open = one.parent ?? one.call.caller;
       return value;

@@ -52,10 +52,14 @@ export class Writes {
 
   last(holder: unknown, key: unknown, time: number): Write | undefined {
     const keys = this.#byKey.get(holder);
-    const isEarlier = ({ by }: Write): boolean => by.end < time;
-    const own = keys?.get(key)?.findLast(isEarlier);
-    const all = keys?.get(ALL)?.findLast(isEarlier);
+    const own = lastBefore(keys?.get(key), time);
+    const all = lastBefore(keys?.get(ALL), time);
     return all !== undefined && all.by.end > (own?.by.end ?? -1) ? all : own;
+  }
+
+  /** The last write to any field or entry of a holder. */
+  lastOf(holder: unknown, time: number): Write | undefined {
+    return lastBefore(this.#all.get(holder), time);
   }
 
   /** The call that declares a variable, as seen from `call`. Returns undefined for a variable of a module. */
@@ -165,6 +169,18 @@ export class Writes {
     append(this.#all, holder, write);
     this.ofState.set(by, write);
   }
+}
+
+/** A binary search, because the history of a place asks once for each of its writes. */
+function lastBefore(writes: readonly Write[] = [], time: number): Write | undefined {
+  let low = 0;
+  let high = writes.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((writes[middle] as Write).by.end < time) low = middle + 1;
+    else high = middle;
+  }
+  return writes[low - 1];
 }
 
 /** The targets of a pattern, each with the key that it takes. */

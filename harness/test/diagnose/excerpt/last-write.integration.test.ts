@@ -62,13 +62,13 @@ describe('a wrong effect', () => {
     const { chain, writeStep, steps } = await diagnoseText(lockWith(spelling), emitsTwice(inputs));
     const mainLines = chain.map(({ lines }) => lines.find(({ rank }) => rank < 2).line);
     expect(mainLines).toEqual([9, 5]);
-    expect(chain[1].text).toMatch(/^in free, which (changed|wrote|supplied) this.locks.* at 20 ms$/);
+    expect(chain[1].text).toMatch(/^in free, which removed .*locks.* at 20 ms$/);
     expect(steps.find(({ step }) => step === writeStep).time).toBe(20);
   });
 
   it('shows the line that called the write', async () => {
     expect(await chainOf(lockWith(SPELLINGS[0]), emitsTwice(inputs))).toMatch(
-      /at 20 ms\n8 │ .*this.free\(key\);\n5 │ this.locks.delete/,
+      /\n8 │ .*this.free\(key\);\n(.*\n)*5 │ this.locks.delete/,
     );
   });
 
@@ -162,7 +162,7 @@ it('two effects of one line that contradict each other show its condition instea
     (first) => ({ contradicts: first }),
   );
   const chain = await chainOf(lockWith(SPELLINGS[0]), check);
-  expect(chain.match(/^in .*/gm)).toEqual(['in onRequest', 'in free, which changed this.locks at 20 ms']);
+  expect(chain.match(/^in .*/gm)).toEqual(['in onRequest', 'in free, which removed locks.a at 20 ms']);
 });
 
 it.each([
