@@ -24,9 +24,7 @@ export function withMissed(
 ): readonly KeyStep[] {
   const losses = lossesOf(steps).filter(({ type }) => !background.includes(type));
   const forGood = losses.filter(({ isForGood }) => isForGood);
-  // A timer sends its message again, so a later one of that type makes up for it.
-  const sentOnce = losses.filter(({ sender }) => sender.event.type !== 'timer');
-  const ofType = groupsOf(forGood.length > 0 ? forGood : sentOnce, ({ type }) => type).at(-1);
+  const ofType = groupsOf(forGood.length > 0 ? forGood : losses, ({ type }) => type).at(-1);
   if (ofType === undefined) return keys;
   const isKey = ({ step }: TraceStep): boolean => keys.some((key) => key.step === step);
   const { sender, effect } = ofType.find((one) => isKey(one.sender)) ?? ofType[0];
@@ -44,18 +42,22 @@ function lossesOf(steps: readonly TraceStep[]): readonly Loss[] {
   const up = new Set<number | undefined>();
   const arrived = new Set<string>();
   const lastArrivals = new Map<string, number>();
+  const lastOfType = new Map<string, number>();
   for (const { step, node, event } of steps) {
     if (event.type === 'crash') up.delete(node);
     else up.add(node);
     if (event.type !== 'deliver') continue;
     arrived.add(JSON.stringify([event.from, node, event.message]));
     lastArrivals.set(`${node} ${nameOf(event)}`, step);
+    lastOfType.set(nameOf(event), step);
   }
   return steps.flatMap((sender) =>
     withoutPrints(sender.effects).flatMap((one, effect) => {
       if (one.type !== 'send' || !isLost(one) || !up.has(one.to)) return [];
       if (arrived.has(JSON.stringify([sender.node, one.to, one.message]))) return [];
       const type = nameOf(one);
+      // A timer's message that still goes around later is routine.
+      if (sender.event.type === 'timer' && (lastOfType.get(type) ?? 0) > sender.step) return [];
       return { sender, effect, type, isForGood: (lastArrivals.get(`${one.to} ${type}`) ?? 0) <= sender.step };
     }),
   );

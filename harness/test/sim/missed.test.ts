@@ -28,8 +28,11 @@ it('marks a lost message that a running node never got, if possible of a type th
     fc.property(fc.array(move, { maxLength: 20, size: 'max' }), (moves) => {
       const steps = stepsOf(moves);
       const got = steps.filter(({ node, event }) => node === 1 && event.type === 'deliver');
+      const isRoutine = ({ step, event, effects: [{ message }] }) =>
+        event.type === 'timer' && steps.slice(step).some((one) => one.event.message?.type === message.type);
       const missed = steps
         .filter(({ effects: [one] }) => one?.to === 1 && one.message.type !== 'beat')
+        .filter((one) => !isRoutine(one))
         .map(({ step, effects: [{ message }] }) => ({ step, ...message }))
         .filter(
           ({ type, round }) =>
@@ -38,9 +41,8 @@ it('marks a lost message that a running node never got, if possible of a type th
       const forGood = missed.filter(
         ({ step, type }) => !got.some((one) => one.step > step && one.event.message.type === type),
       );
-      const sentOnce = missed.filter(({ step }) => steps[step - 1].event.type !== 'timer');
       const [first, ...added] = withMissed([{ step: 1, role: 'progress' }], steps, ['beat']);
-      const allowed = (forGood.length > 0 ? forGood : sentOnce).map(({ step }) => [
+      const allowed = (forGood.length > 0 ? forGood : missed).map(({ step }) => [
         { step, role: 'context', missed: 0 },
       ]);
       expect(first).toEqual({ step: 1, role: 'progress' });
