@@ -54,3 +54,8 @@ it('shows the same before publication, whatever the hidden checks find', () => {
   expect([passed.score, failed.score]).toEqual([100, 70]);
   expect(shown(failed)).toEqual(shown(passed));
 });
+
+it('names the public check that limits the score', () => {
+  const result = publicly([{ points: 69 }, { points: 1, failure: UNSAFE }]);
+  expect(resultsOf(result, undefined, false).output).toMatch(/until this is fixed: .* \(check c1\)\./);
+});

@@ -100,7 +100,7 @@ describe('a limited score', () => {
       ];
     };
     for (const text of outputs())
-      expect(text.match(/91 points, limited to 60.*?nodes 0 and 2/g)).toHaveLength(1);
+      expect(text.match(/91 points, limited to 60.*?nodes 0 and 2.*?(check |#)open/g)).toHaveLength(1);
     give(folder, 'lift-limit');
     for (const text of outputs()) {
       expect(text).toContain('lifted');

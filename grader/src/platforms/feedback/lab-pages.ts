@@ -216,7 +216,7 @@ function explainLimit(
   { limit, points, pointsBeforeLimit = points }: Result,
 ): string[] {
   if (limit === undefined) return [];
-  const why = escapeInline(limit.text);
+  const why = escapeInline(`${limit.text} (check ${limit.check})`);
   if (released.every(({ score }) => score.limitLifted))
     return [`Staff lifted the limit of ${limit.points} points. Its reason was: ${why}`];
   const isCostly = pointsBeforeLimit > points || released.every(({ score }) => score.limitedTo !== undefined);

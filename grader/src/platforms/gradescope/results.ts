@@ -106,7 +106,7 @@ function notesOf(result: Result): string[] {
   return [
     limit
       ? sentence(
-          `The score is limited to ${limit.points} of ${FULL_POINTS} until this is fixed: ${plainText(limit.text)}`,
+          `The score is limited to ${limit.points} of ${FULL_POINTS} until this is fixed: ${plainText(limit.text)} (check ${limit.check})`,
         )
       : '',
     ...parts.map(formatForfeit),

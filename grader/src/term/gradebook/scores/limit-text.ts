@@ -8,10 +8,10 @@ import { formatCount } from '../../../plain-text.ts';
 /** Why a score is limited, or no longer is. The student may read it. Undefined if the limit makes no difference. */
 export function describeLimit({ limit, adjustment: { setTo } }: LabAssessment): string | undefined {
   if (limit === undefined || setTo?.exceeds(Rational.of(limit.points)) === false) return undefined;
-  const { points, pointsBefore, text, liftedBy, isCostly } = limit;
+  const { points, pointsBefore, text, check, liftedBy, isCostly } = limit;
   if (liftedBy !== undefined) return `Staff lifted the limit of ${points} points: ${liftedBy.reason}`;
   return isCostly
-    ? `${formatCount(pointsBefore, 'point')}, limited to ${points} until this is fixed: ${text}`
+    ? `${formatCount(pointsBefore, 'point')}, limited to ${points} until this is fixed: ${text} (check ${check})`
     : undefined;
 }
 
