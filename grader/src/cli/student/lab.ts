@@ -23,6 +23,7 @@ import { isLearnersLab, isSelfStudy, SELF_STUDY } from '../../course/self-study.
 import { quote, separator } from '../../course/shell-text.ts';
 import { FORMATS as RESULT_FORMATS } from '../../feedback/formats/index.ts';
 import { formatRun, FORMATS as RUN_FORMATS } from '../../feedback/viewer/export/export.ts';
+import { asFoundAgain } from '../../judging/remember/failures.ts';
 import { wasJudged } from '../../judging/result/final.ts';
 import { haveChecksChanged, type SavedFailure } from '../../judging/result/saved-failures.ts';
 import type { Result } from '../../judging/result/schema.ts';
@@ -275,7 +276,10 @@ export function exitCode(result: Result): number {
     : 1;
 }
 
-/** Reads a failure by its name. If none is saved, the checks look for it first. A replay shrinks it if `--check` only listed it, and finds it again if the checks have changed. */
+/**
+ * Reads a failure by its name. If none is saved, the checks look for it first. A replay shrinks it if `--check` only listed it, and
+ * finds it again if the checks have changed, because its values may then stand for another run.
+ */
 async function findShrunk(
   lab: Lab,
   course: Course,
@@ -286,11 +290,14 @@ async function findShrunk(
   const check = checkOf(lab, course, folder, { ...options, replay: name, only: undefined, debug: false });
   if (findNamed(lab, folder, name).saved === undefined) await check({}, () => {});
   const { saved, file } = findNamed(lab, folder, name);
-  // A replay doesn't write to a file that the user names.
-  const isRenewable = file === undefined && lab.expected.some(({ id }) => id === saved?.check);
-  if (saved?.failure.run?.isUnshrunk || (saved && isRenewable && haveChecksChanged(saved, lab)))
-    await check({}, () => {});
-  return findNamed(lab, folder, name).saved;
+  if (saved === undefined) return undefined;
+  const usesValues = options.export === undefined || options.export === 'test';
+  const isStale =
+    usesValues && haveChecksChanged(saved, lab) && lab.expected.some(({ id }) => id === saved.check);
+  if (!isStale && !saved.failure.run?.isUnshrunk) return saved;
+  const { result } = await check({}, () => {});
+  // A replay saves its failure under the check's name, which need not be the named file.
+  return file === undefined ? findNamed(lab, folder, name).saved : asFoundAgain(saved, result);
 }
 
 async function requireShrunk(...args: Parameters<typeof findShrunk>): Promise<SavedFailure> {

@@ -50,6 +50,16 @@ export function rememberReplay(
   if (hasRunWhole || isShrunkNow) memory.replace(replayed, check.id, withSeed(check.failure, replayed));
 }
 
+/** `replayed` with the run that fails in the `result` of its replay. Without one, it stays as it is. */
+export function asFoundAgain(replayed: SavedFailure, { checks, deductions = [] }: Result): SavedFailure {
+  const { isOutdated: _, hasOtherDelays: __, ...current } = replayed;
+  const found =
+    replayed.wrongStep === undefined
+      ? checks.find((check) => check.id === replayed.check && !isUnwritten(check))
+      : deductions.find(({ requirement }) => requirement === replayed.wrongStep);
+  return found?.failure === undefined ? replayed : { ...current, failure: withSeed(found.failure, replayed) };
+}
+
 /** A repeated run doesn't know its seed, which a replay needs once the checks change. */
 function withSeed(failure: CheckFailure, repeated: SavedFailure | undefined): CheckFailure {
   return { ...failure, seed: failure.seed ?? repeated?.failure.seed };

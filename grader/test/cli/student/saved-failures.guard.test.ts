@@ -111,6 +111,17 @@ describe('a failed check', () => {
     expect(stdout).toContain('sequenceDiagram');
   });
 
+  it('is found again by --export if the checks have changed, and a named file stays as it is', async () => {
+    // Under changed checks, the values may stand for a run that passes, or for none.
+    const replay = { values: [], lost: [], stopAtViolation: false };
+    const failure = { ...saved.failure, message: 'of the old checks', run: undefined, replay };
+    const old = JSON.stringify({ ...saved, checksVersion: 'other', isOutdated: true, failure });
+    writeFileSync(join(home, 'old.json'), old);
+    const { stdout, exitCode } = await lab3('--impl', broken, '--replay', 'old.json', '--export', 'test');
+    expect([exitCode, stdout]).toEqual([0, expect.stringMatching(/values: \[\n +\/\//)]);
+    expect(readFileSync(join(home, 'old.json'), 'utf8')).toBe(old);
+  });
+
   it.each(['3.4', 'requirement-3-4'])('is repeated as the wrong step %s', async (name) => {
     rmSync(join(home, file));
     writeFileSync(
