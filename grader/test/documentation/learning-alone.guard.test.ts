@@ -104,7 +104,8 @@ it('follows her from a finished lab to an unsafe one', async () => {
   const finished = await screen('lab3 --check', 0);
   expect(finished).toMatch(/^100 of 100 points\.$/m);
   const [, cd, hidden, reference] = /^ {2}(cd .*)\n {2}(.*)\n.*reference:\n {2}(.*)/m.exec(finished);
-  expect(await shell(`ls ${reference}`, folder)).toContain('leader-node.ts');
+  for (const before of ['', `${cd} && `])
+    expect(await shell(`${before}ls ${reference}`, folder)).toContain('leader-node.ts');
   const inClone = await shell(`${cd} && ${hidden}`, folder);
   expect(inClone).toMatch(/^100 of 100 points\.$.*reference:/ms);
   expect(inClone).not.toContain('Run the hidden checks');

@@ -70,9 +70,9 @@ function leftToTry(lab: Lab, flags: CheckFlags, { checks }: Result, terminal: Te
 function stepsInClone(lab: Lab, folder: string): string[] {
   const compare = (labFolder: string): string[] => [
     'Compare your code with the reference:',
-    `  ${quote(relative('', join(labFolder, 'solution')))}`,
+    `  ${quote(join(labFolder, 'solution'))}`,
   ];
-  if (lab.staff) return compare(privateFolder(lab));
+  if (lab.staff) return compare(relative('', privateFolder(lab)));
   const clone = cloneWithSolution(courseRoot(), lab);
   if (clone === undefined) return [];
   const impl = quote(relative(clone, realPath(folder)));
@@ -80,6 +80,7 @@ function stepsInClone(lab: Lab, folder: string): string[] {
     'Run the hidden checks in your clone:',
     `  cd ${quote(relative('', clone))}`,
     `  npm run ${lab.manifest.id} ${separator()} --check --impl ${impl}`,
+    // An absolute path is right both before and after the `cd`.
     ...compare(privateFolder(lab, clone)),
   ];
 }
