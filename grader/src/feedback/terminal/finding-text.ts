@@ -47,7 +47,9 @@ export function findingBlocks(
   const title = isWrongStep
     ? `A wrong step in ${check.id}`
     : `A failure in ${check.id}${checks[0]?.hidden ? dim(' (hidden)') : ''}`;
-  const right = isWarning ? 'costs no points' : isUnscored ? 'not scored' : '';
+  // The same step may fail a check that has not run.
+  const cost = result.only === undefined ? 'costs no points' : 'costs no points here';
+  const right = isWarning ? cost : isUnscored ? 'not scored' : '';
   if (failure === undefined)
     return [row(terminal, `${label}  ${isWrongStep ? title : check.title}`, right, '  ')];
   const others = verbose || isReport ? checks.slice(1).map(({ id }) => id) : [];

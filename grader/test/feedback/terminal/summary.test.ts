@@ -129,6 +129,11 @@ describe('each screen', () => {
       }
     }));
 
+  it('calls a wrong step free only if all checks have run', () =>
+    always(({ result, text }) => {
+      if (result.only !== undefined) expect(text).not.toMatch(/costs no points$/m);
+    }));
+
   it('counts worlds only with --verbose', () =>
     always(({ view, text }) => {
       if (!view.verbose || view.isReplay) expect(text).not.toContain('worlds');
