@@ -84,6 +84,12 @@ describe('the steps of a chain', () => {
     expect(run.trace.steps[1].logRange).toEqual(expected);
   });
 
+  it('keep their lost message when they become the last write', () => {
+    const evidence = { steps: [{ step: 1, role: 'context', missed: 0 }] };
+    const { run } = diagnosed({ steps: [stepOf(10, 10)], writeStep: 10 }, {}, { ...shortened, evidence });
+    expect(run.evidence.steps).toEqual([{ step: 1, role: 'write', missed: 0 }]);
+  });
+
   it('rank after the failure and before its context, and keep their roles', () => {
     expect(run.evidence.steps).toEqual([
       { step: 4, role: 'wrong' },

@@ -81,7 +81,9 @@ function withKeys(
   if (write !== undefined) {
     const step = numberOf(write);
     const old = known.get(step);
-    const key: KeyStep = old === undefined || BACKGROUND.includes(old.role) ? { step, role: 'write' } : old;
+    const lost = old?.missed === undefined ? {} : { missed: old.missed };
+    const key: KeyStep =
+      old === undefined || BACKGROUND.includes(old.role) ? { step, role: 'write', ...lost } : old;
     known.set(step, removed === undefined ? key : { ...key, removed });
   }
   const ranked = new Set([
