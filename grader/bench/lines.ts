@@ -12,7 +12,9 @@ const SETS: Readonly<Record<string, (lab: Lab) => readonly Fault[]>> = {
     readMistakes(lab).filter(({ reported }) => reported === undefined),
   'Mistakes from public repositories': (lab) =>
     readMistakes(lab).filter(({ reported }) => reported !== undefined),
-  'Held-out mistakes in untidy solutions': readHeldOutMistakes,
+  'Held-out mistakes in untidy solutions': (lab) =>
+    readHeldOutMistakes(lab).filter(({ kind }) => kind !== 'removal'),
+  'Removals in untidy solutions': (lab) => readHeldOutMistakes(lab).filter(({ kind }) => kind === 'removal'),
 };
 
 export async function benchLines(labs: readonly number[] = labNumbers(), only = ''): Promise<number> {

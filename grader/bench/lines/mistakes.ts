@@ -10,8 +10,8 @@ import type { Fault } from './reports.ts';
 /** A student's mistake in one place of the variant or alternative `base`. */
 const Mistake = Mutant.pick({ name: true, file: true, edits: true }).extend({
   base: z.string(),
-  /** A slip is a habit from another language. */
-  kind: z.enum(['slip', 'logic']),
+  /** A slip is a habit from another language. A removal destroys state that is needed later. */
+  kind: z.enum(['slip', 'logic', 'removal']),
   /** The faulty lines after the edits. For a forgotten statement: the two next to the gap. */
   lines: z.array(z.number().int().positive()).min(1),
   /** The public fix commit from which it was re-created. Reports aren't tuned for these mistakes. */
@@ -25,7 +25,7 @@ export function readMistakes(lab: Lab): readonly Mistake[] {
 }
 
 /** Their bases are untidy on purpose, so they are kept as `.txt`, which the formatter and the linter skip. */
-export function readHeldOutMistakes(lab: Lab): readonly Fault[] {
+export function readHeldOutMistakes(lab: Lab): readonly (Fault & Mistake)[] {
   const folder = join(privateFolder(lab), 'test/held-out');
   if (!existsSync(folder)) return [];
   return readJson(join(folder, 'mistakes.json'), z.array(Mistake)).map((mistake) => {
