@@ -2,8 +2,8 @@
  * Repeats the run of a failure, and reports what the student's code did in it.
  *
  * `../graph/` records what each value depends on. `focus.ts` picks the expression to quote, and `origin.ts` the last write behind
- * it, or one of the `removals.ts`; both follow values with `trail.ts` and `state-reads.ts`. `quote.ts` shows them with their values. `recording.ts` keeps the code that
- * ran for the failure page.
+ * it, or one of the `removals.ts`; both follow values with `trail.ts` and `state-reads.ts`. `misses.ts` steps in if no line is known to be
+ * wrong. `quote.ts` shows the lines with their values. `recording.ts` keeps the code that ran for the failure page.
  */
 import type { Body } from '../../checks/lab-test.ts';
 import { inboxOf } from '../../evidence/inbox.ts';
@@ -16,11 +16,12 @@ import { findRepair } from '../repair.ts';
 import { type Site, Sites } from '../sites.ts';
 import type { Load } from '../trials.ts';
 import { diskAt } from './disk.ts';
-import { type Focus, focusOf, wrongStepOf } from './focus.ts';
+import { type Focus, focusOf, type WrongStep, wrongStepOf } from './focus.ts';
+import { atMiss, deadEndOf } from './misses.ts';
 import { originsOf } from './origin.ts';
 import { Quoter } from './quote.ts';
 import { recordingOf } from './recording.ts';
-import { removalsBehind } from './removals.ts';
+import type { Origin } from './state-reads.ts';
 import { testedMethods } from './tested-methods.ts';
 import { causesOf, stackOf } from './trail.ts';
 import { Words } from './words.ts';
@@ -44,7 +45,7 @@ export async function diagnose(
   const words = new Words(run.graph, sources);
   const wrongStep = wrongStepOf(run);
   const effect = wrongStep?.asked?.during;
-  const focus = focusOf(wrongStep, run) ?? (wrongStep && atMiss(wrongStep.step, run));
+  const { focus, origins } = placesOf(wrongStep, run);
   const ran = new Set(run.graph.recorder.evaluations.map(({ site }) => site).reverse());
   const suspected = causesOf([focus?.at ?? effect ?? []].flat(), run.graph).map(({ site }) => site);
   // In a stall, a change easily steers the run around its failure.
@@ -52,7 +53,6 @@ export async function diagnose(
   const repair = canRepair
     ? await findRepair([...suspected, ...ran], request, sites, bodies, seed, load)
     : undefined;
-  const origins = focus === undefined ? [] : originsOf(focus, run);
   const quoted = [focus, focus?.contradicted, ...origins].flatMap((one) => one?.at ?? []);
   const earlier = passedEarlier.flatMap((id) => bodies.get(id) ?? []);
   const { isRight, isPlaceTested } = await testedMethods(quoted, request, run, earlier, load);
@@ -78,13 +78,18 @@ export async function diagnose(
   };
 }
 
-/** For a step in which no line is known to be wrong: the lookup that missed something. */
-function atMiss(step: number, run: RecordedRun): Focus | undefined {
-  const last = run.graph.recorder.evaluations.findLast(
-    ({ call }) => call.run === run.run && call.step === step,
-  );
-  const miss = last && removalsBehind([], last, run).find(({ weight }) => weight !== 'possible');
-  return miss && { at: miss.read, kind: 'value' };
+/** The code to quote, and the writes behind it. */
+function placesOf(
+  wrongStep: WrongStep | undefined,
+  run: RecordedRun,
+): { readonly focus?: Focus | undefined; readonly origins: readonly Origin[] } {
+  const focus = focusOf(wrongStep, run) ?? (wrongStep && atMiss(wrongStep.step, run));
+  const origins = focus === undefined ? [] : originsOf(focus, run);
+  // A step that only did nothing may be right, because the node was stuck elsewhere.
+  const isOpen = focus === undefined || (focus.kind === 'stop' && origins[0]?.removed === undefined);
+  const deadEnd = run.isStall && isOpen ? deadEndOf(run) : undefined;
+  if (deadEnd === undefined) return { focus, origins };
+  return { focus: focus ?? deadEnd.focus, origins: [deadEnd.removal, ...origins] };
 }
 
 /** Unless the step read a field that the restart changed, the disk would only distract. */

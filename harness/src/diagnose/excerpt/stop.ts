@@ -17,15 +17,19 @@ const MAX_TURNS = 20;
  */
 export function stopOf(step: number, due: string, run: RecordedRun): Evaluation | undefined {
   const { graph } = run;
-  const ways = waysTo(due, graph);
-  const leadsThere = (code: AnyNode): boolean => ways.some(({ node }) => isInside(node, code));
   const last = graph.effectsIn(step).findLast((one) => labelOf(one) === due)?.during;
   const around = (last ? stackOf(last) : []).flatMap((one) =>
     decisionsOf(one, run).filter((test) => encloses(test, one)),
   );
-  const stops = stopsIn(graph.evaluationsIn(step), run);
-  const stop = stops.findLast((test) => skippedBy(test, graph).some(leadsThere));
+  const stop = onWayTo(due, stopsIn(graph.evaluationsIn(step), run), graph).at(-1);
   return stop === undefined ? around[0] : namedTurnOf(stop, run);
+}
+
+/** Those of `stops` that skipped code which leads to an effect of the type `due`. */
+export function onWayTo(due: string, stops: readonly Evaluation[], graph: Graph): readonly Evaluation[] {
+  const ways = waysTo(due, graph);
+  const leadsThere = (code: AnyNode): boolean => ways.some(({ node }) => isInside(node, code));
+  return stops.filter((test) => skippedBy(test, graph).some(leadsThere));
 }
 
 /** In a loop: the turn with the same outcome that read what a step of the broken rule wrote. */

@@ -59,8 +59,12 @@ describe('a stall', () => {
   };
 
   it('shows no code if no step is known to be stuck', async () => {
-    expect(await chainOf(LIBRARY, reads(2))).toBe('');
+    expect(await chainOf(LIBRARY.replace("[2, 'b'], ", ''), reads(1))).toBe('');
     expect(await chainOf(LIBRARY.replace("type === 'page'", "type === 'Page'"), reads(1))).toBe('');
+  });
+
+  it('shows the line that removed what the waiting node asks for', async () => {
+    expect(await chainOf(LIBRARY, reads(2))).toMatch(/found = undefined.*which removed pages\[2\] = "b"/s);
   });
 
   it('shows no code for an ignored answer that no rule names', async () => {
