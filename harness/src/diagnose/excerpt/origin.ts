@@ -10,7 +10,7 @@ import type { Evaluation } from '../graph/recorder.ts';
 import { nameOfRoutine } from '../graph/syntax.ts';
 import { decisionsOf, encloses, isConstant } from './conditions.ts';
 import type { Focus } from './focus.ts';
-import { removalsBehind } from './removals.ts';
+import { type RemovalOrigin, removalsBehind } from './removals.ts';
 import { beforeCrash, type Origin, stateBehind } from './state-reads.ts';
 import { isComputation, passedRead, stackOf, trailOf } from './trail.ts';
 
@@ -26,11 +26,15 @@ export function originsOf(focus: Focus, run: RecordedRun): readonly Origin[] {
     .sort((a, b) => weightOf(b) - weightOf(a) || b.at.end - a.at.end);
   const passed = passedOrigin(focus, run.graph);
   const wrong = passed === undefined ? [] : [focus.kind === 'thrown' ? passed : beforeCrash(passed, run)];
-  const removals = focus.kind === 'unstored' ? [] : removalsBehind(readers, focus.at, run);
+  const removals = removalsFor(focus, readers, run);
+  const carriers = passed ? trailOf(passed.read, run.graph).flatMap((one) => run.graph.readsOf(one)) : [];
   // The lines of two effects that contradict each other already say enough, unless a value was lost between them.
   const earlier = focus.kind === 'sent' && passed === undefined ? focus.contradicted?.at : undefined;
   const origins: readonly Origin[] = [
-    ...removals.filter(({ weight, read }) => weight === 'proven' || read === passed?.read),
+    ...removals.filter(
+      ({ weight, read }) =>
+        weight === 'proven' || read === passed?.read || (weight === 'missed' && carriers.includes(read)),
+    ),
     ...wrong.filter((one) => focus.kind === 'thrown' || !isFixed(one, run.graph)),
     ...writes.filter(isSuspect),
     ...removals.filter(
@@ -39,6 +43,19 @@ export function originsOf(focus: Focus, run: RecordedRun): readonly Origin[] {
     ...(earlier ? [] : writes),
   ];
   return origins.map((origin) => removals.find(({ at }) => at === origin.at) ?? origin);
+}
+
+/** A formula with a wrong result is a suspect itself, so a miss that it doesn't directly depend on would only distract. */
+function removalsFor(
+  { at, kind }: Focus,
+  readers: readonly Evaluation[],
+  run: RecordedRun,
+): readonly RemovalOrigin[] {
+  if (kind === 'unstored') return [];
+  const isFormula = kind === 'value' && isComputation(at);
+  return removalsBehind(readers, at, run).filter(
+    ({ weight, distance }) => !isFormula || weight === 'proven' || distance === 'deciding',
+  );
 }
 
 /** The expressions whose values led to a focus. */

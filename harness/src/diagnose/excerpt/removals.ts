@@ -8,13 +8,14 @@
 import { brief, isCollection } from '../graph/brief.ts';
 import type { Graph } from '../graph/graph.ts';
 import type { RecordedRun } from '../graph/record.ts';
-import type { Evaluation } from '../graph/recorder.ts';
-import { withPrivateNames } from '../graph/syntax.ts';
+import type { Call, Evaluation } from '../graph/recorder.ts';
+import { lastName, withPrivateNames } from '../graph/syntax.ts';
+import { entryKeyOf, GONE } from '../graph/writes.ts';
 import { History, type Removal } from '../removal/history.ts';
 import { isBlank } from '../removal/losses.ts';
 import { type Access, DISK, Places } from '../removal/places.ts';
 import { namedSteps, type Origin } from './state-reads.ts';
-import { causesOf } from './trail.ts';
+import { causesOf, trailOf } from './trail.ts';
 
 /**
  * - `proven`: it undid a step that the broken rule names, or its put cost the node a value that decided the failure.
@@ -26,6 +27,7 @@ export type Weight = 'proven' | 'missed' | 'possible';
 export interface RemovalOrigin extends Origin {
   readonly removed: string;
   readonly weight: Weight;
+  readonly distance: Distance;
 }
 
 /** `deciding`: the failure's code depends on the read. `step`: it is elsewhere in that step. `earlier`: it led to that step. */
@@ -47,16 +49,21 @@ export function removalsBehind(
   const { graph } = run;
   if (!graph.recorder.snapshots.isComplete) return [];
   const { step } = last.call;
-  const inStep = graph.evaluationsIn(step).filter(({ end }) => end <= last.end);
+  const saved = onlySavedIn(step, graph);
+  const inStep = graph.evaluationsIn(step).filter((one) => one.end <= last.end && !saved.has(one));
   const earlier = causesOf([...readers, last], graph).filter(({ call }) => call.step !== step);
   const reads: Record<Distance, Iterable<Evaluation>> = {
     deciding: readsBehind(readers, graph),
     step: run.run === undefined ? [] : inStep.sort((a, b) => b.end - a.end),
-    earlier: run.run === undefined ? [] : readsBehind(earlier, graph),
+    earlier: run.run === undefined ? [] : readsBehind(earlier.flatMap(withParts), graph),
   };
   const search = new Search(run);
+  // Of misses in earlier steps, the node's own last one is nearest to the failure.
+  const isFar = ({ distance, read }: RemovalOrigin): number =>
+    Number(distance === 'earlier' && read.call.node !== last.call.node);
+  const timeOf = ({ distance, read, at }: RemovalOrigin): number => (distance === 'earlier' ? read : at).end;
   return DISTANCES.flatMap((distance) =>
-    search.among(reads[distance], distance).sort((a, b) => b.at.end - a.at.end),
+    search.among(reads[distance], distance).sort((a, b) => isFar(a) - isFar(b) || timeOf(b) - timeOf(a)),
   ).sort((a, b) => WEIGHTS.indexOf(a.weight) - WEIGHTS.indexOf(b.weight));
 }
 
@@ -79,13 +86,14 @@ class Search {
     for (const read of reads) {
       if (seen.length >= MAX_PLACES) break;
       for (const access of this.#places.accessesOf(read)) {
-        if ((needsLookup && !access.isFailedLookup) || seen.some((one) => isSame(one, access))) continue;
+        if ((needsLookup && !canMiss(access)) || seen.some((one) => isSame(one, access))) continue;
         const place = this.#places.placeOf(access);
         if (place === undefined) continue;
         seen.push(access);
         const removal = this.#historyOf(read).removalFrom(place, read);
         const weight = removal && this.#weightOf(removal, access, distance);
-        if (removal && weight) found.push({ at: removal.at, read, weight, removed: nameOf(removal) });
+        if (removal && weight)
+          found.push({ at: removal.at, read, weight, distance, removed: nameOf(removal) });
       }
     }
     return found;
@@ -99,7 +107,9 @@ class Search {
     // After items have moved, an index stands for another item.
     const hasMoved = Array.isArray(holder) && !wanted && writes.ofState.get(removal.at)?.key !== keys[0];
     const isMissed = access.isFailedLookup && !hasMoved;
-    if (distance !== 'deciding') return isMissed ? (distance === 'step' ? 'missed' : 'possible') : undefined;
+    if (distance === 'step') return isMissed ? 'missed' : undefined;
+    const isDeleted = writes.ofState.get(removal.at)?.value === GONE && !hasMoved;
+    if (distance === 'earlier') return isMissed || isDeleted ? 'possible' : undefined;
     if (removal.isOnDisk && removal.place.root !== DISK) return 'proven';
     const whole = { value: holder, time: read.end };
     const isNothing =
@@ -115,6 +125,26 @@ class Search {
   }
 }
 
+/** Code that saves the state reads all of it, and misses nothing. */
+function onlySavedIn(step: number, graph: Graph): ReadonlySet<Evaluation> {
+  const behind = (isPut: boolean): ReadonlySet<Evaluation> =>
+    readsBehind(
+      graph.effectsIn(step).flatMap(({ effect, by }) => (by && (effect.type === 'put') === isPut ? by : [])),
+      graph,
+    );
+  const used = behind(false);
+  return new Set([...behind(true)].filter((one) => !used.has(one)));
+}
+
+/** A deleted number often comes back as 0 or as an older one. */
+function canMiss({ isFailedLookup, read }: Access): boolean {
+  return isFailedLookup || (typeof read.value === 'number' && entryKeyOf(read) !== undefined);
+}
+
+function withParts(one: Evaluation): readonly Evaluation[] {
+  return [one, ...(one.parts ?? []).flatMap(withParts)];
+}
+
 function isSame(one: Access, other: Access): boolean {
   return (
     one.holder === other.holder &&
@@ -124,20 +154,33 @@ function isSame(one: Access, other: Access): boolean {
   );
 }
 
-/** Expressions with their parts, the functions that they called, and the lines of the same step that gave them their values. */
+/**
+ * Expressions with their parts, the functions that they called, and the lines of the same step that gave them their values. A missing
+ * value that came in a message is followed to its sender.
+ */
 function readsBehind(starts: readonly Evaluation[], graph: Graph): ReadonlySet<Evaluation> {
   const all = new Set(starts);
   for (const one of all) {
     if (all.size > starts.length + MAX_READS) break;
     for (const part of one.parts ?? []) all.add(part);
-    for (const call of one.callees ?? []) {
+    for (const call of decidingCalls(one)) {
       const result = graph.resultOf(call);
       if (result !== undefined) for (const own of [result, ...graph.conditionsOf(result)]) all.add(own);
     }
     const [origin] = /^(Identifier|MemberExpression)$/.test(one.site.node.type) ? graph.originsOf(one) : [];
     if (origin?.call.step === one.call.step) all.add(origin);
+    else if (origin !== undefined && (one.value === undefined || one.value === null)) {
+      const sent = trailOf(one, graph).find(({ call }) => call.node !== one.call.node);
+      if (sent !== undefined) all.add(sent);
+    }
   }
   return all;
+}
+
+/** A search that succeeds doesn't depend on the items that it passed over. */
+function decidingCalls({ site, value, callees = [], parts }: Evaluation): readonly Call[] {
+  const hasFound = value && /^(some|find|findLast)$/.test(lastName(site.node) ?? '');
+  return hasFound && isCollection(parts?.[0]?.value) ? callees.slice(-1) : callees;
 }
 
 function isName(key: unknown): key is string {

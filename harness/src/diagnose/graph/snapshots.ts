@@ -64,16 +64,16 @@ export class Snapshots {
   }
 }
 
-/** An object whose contents can be read without running code of the submission. */
+/** An object whose contents can be read without running code of the submission. The bytes of a buffer are too many. */
 export function isHolder(value: unknown): value is object {
-  return typeof value === 'object' && value !== null && !types.isProxy(value);
+  return typeof value === 'object' && value !== null && !types.isProxy(value) && !ArrayBuffer.isView(value);
 }
 
 export function snapshotOf(holder: object): Snapshot {
   // A longer array is sparse, and is copied by its keys.
   if (Array.isArray(holder) && holder.length <= MAX_COPIED_ENTRIES) {
     const items: unknown[] = [];
-    for (let i = 0; i < holder.length; i++) items.push(holder[i]);
+    for (let i = 0; i < holder.length; i++) items.push(Object.getOwnPropertyDescriptor(holder, i)?.value);
     return items;
   }
   if (types.isMap(holder)) return new Map(Map.prototype.entries.call(holder));

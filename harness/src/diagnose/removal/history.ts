@@ -25,6 +25,9 @@ export interface Removal {
   readonly isOnDisk: boolean;
 }
 
+/** What a place holds has nothing to do with what it held earlier, so the search ends. */
+const NEW = Symbol('new');
+
 /** One run of a node, from a start to the next crash. */
 interface Life {
   readonly startStep: number;
@@ -56,6 +59,7 @@ export class History {
     for (let time = read.end; ; ) {
       const life = this.#lifeAt(time);
       const removal = this.#inMemory(place, now, time, read);
+      if (removal === NEW) return undefined;
       if (removal !== undefined || life === undefined) return removal;
       time = Math.min(this.#crashBefore(life), life.begin);
       const old = this.#valueOf(place, time, read);
@@ -77,7 +81,7 @@ export class History {
   }
 
   /** Searches the life of `end`, up to that time. */
-  #inMemory(place: Place, now: Version, end: number, read: Evaluation): Removal | undefined {
+  #inMemory(place: Place, now: Version, end: number, read: Evaluation): Removal | typeof NEW | undefined {
     const { past } = this.#graph;
     const root = this.#rootAt(place.root, end, read);
     const valueAt = (time: number): Version => past.partOf({ value: root, time }, place.keys);
@@ -88,12 +92,15 @@ export class History {
     ) {
       const at = write.by;
       const old = valueAt(at.end);
-      if (!this.#canRemove(write, old)) continue;
       const left = valueAt(at.end + 1);
-      // A later line wrote this 0, so it is a value of its own, such as the id of a node.
-      if (now.value === 0 && left.value !== 0) continue;
-      const losses = this.#losses.missingIn(now, old, this.#losses.between(old, left));
+      const taken = this.#canRemove(write, old) ? this.#losses.between(old, left) : [];
+      const losses = this.#losses.missingIn(now, old, taken);
       if (losses.length > 0) return { at, place, old, losses, isOnDisk: false };
+      if (this.#isInStart(at)) continue;
+      // This 0 is a value of its own, such as the id of a node.
+      if (now.value === 0 && left.value === 0 && old.value !== 0) return NEW;
+      // The node gave up the whole collection, and later got another one under its name.
+      if (isHolder(now.value) && isHolder(old.value) && left.value === undefined) return NEW;
     }
     return undefined;
   }
@@ -102,9 +109,17 @@ export class History {
     // Counting down builds on the old value.
     const isCounting = this.#graph.updatedBy(by) || by.parts?.at(-1)?.site.node.type === 'BinaryExpression';
     if (typeof value === 'number' && isCounting) return false;
-    if (holder === old.value) return key === ALL || this.#graph.past.partOf(old, [key]).value !== undefined;
+    if (holder === old.value) {
+      const entryAt = (time: number): Version => this.#graph.past.partOf({ value: holder, time }, [key]);
+      // Comparing all entries after each write would take quadratic time.
+      return key === ALL || this.#losses.between(entryAt(by.end), entryAt(by.end + 1)).length > 0;
+    }
     // A start only replaces the blank values of a new node.
-    return !(isBlank(old.value) && this.#run.steps[by.call.step - 1]?.event.type === 'start');
+    return !(isBlank(old.value) && this.#isInStart(by));
+  }
+
+  #isInStart({ call }: Evaluation): boolean {
+    return this.#run.steps[call.step - 1]?.event.type === 'start';
   }
 
   /** The last write to one of the keys on the way to a place, or to any entry of its value. */

@@ -10,7 +10,7 @@ export interface Loss {
   readonly value: unknown;
 }
 
-/** Objects can refer to each other in a circle. */
+/** A linked list would overflow the stack. */
 const MAX_DEPTH = 6;
 
 export class Losses {
@@ -21,13 +21,20 @@ export class Losses {
     this.#past = past;
   }
 
-  between(earlier: Version, later: Version, keys: readonly unknown[] = []): readonly Loss[] {
+  between(
+    earlier: Version,
+    later: Version,
+    keys: readonly unknown[] = [],
+    seen = new Set<unknown>(),
+  ): readonly Loss[] {
     const old = decoded(earlier);
     const now = decoded(later);
     if (!isHolder(old.value) || !isHolder(now.value))
       return isLoss(old.value, now.value) ? [{ keys, value: old.value }] : [];
     // A change inside a part that both versions share is a write of its own.
     if (keys.length > MAX_DEPTH || (keys.length > 0 && old.value === now.value)) return [];
+    if (seen.has(old.value)) return [];
+    seen.add(old.value);
     const oldEntries = this.#past.entriesOf(old);
     const entries = this.#past.entriesOf(now);
     const isList = Array.isArray(old.value);
@@ -37,8 +44,13 @@ export class Losses {
       if (Object.is(entries.get(key), value) || isKept(value)) continue;
       // The items of a list move when its length changes, so their positions can't be compared.
       const other = isList && entries.size !== oldEntries.size ? undefined : entries.get(key);
-      const own = this.between({ value, time: old.time }, { value: other, time: now.time }, [...keys, key]);
-      losses.push(...own);
+      const own = this.between(
+        { value, time: old.time },
+        { value: other, time: now.time },
+        [...keys, key],
+        seen,
+      );
+      for (const loss of own) losses.push(loss);
     }
     return losses;
   }
@@ -94,14 +106,15 @@ function isLoss(old: unknown, now: unknown): boolean {
 }
 
 /** The strings, numbers and booleans in a value. They stay the same if a node stores the value in another shape. */
-export function leavesOf(value: unknown, depth = 0): readonly string[] {
+export function leavesOf(value: unknown, depth = 0, seen = new Set<unknown>()): readonly string[] {
   const own = parsed(value) ?? value;
   if (!isHolder(own)) return own === undefined || Object(own) === own ? [] : [String(own)];
-  if (depth > MAX_DEPTH) return [];
+  if (depth > MAX_DEPTH || seen.has(own)) return [];
+  seen.add(own);
   const snapshot = snapshotOf(own);
   const parts = types.isSet(own) ? snapshot.keys() : snapshot.values();
   const leaves: string[] = [];
-  for (const part of parts) for (const leaf of leavesOf(part, depth + 1)) leaves.push(leaf);
+  for (const part of parts) for (const leaf of leavesOf(part, depth + 1, seen)) leaves.push(leaf);
   return leaves;
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answers, chainOf, diagnoseText, nodeWith } from '../diagnose-text.ts';
+import { answers, chainOf, diagnoseText, nodeWith, start } from '../diagnose-text.ts';
 
 /** Request 1 gives the node something, 2 takes it away, 3 changes something else, and 0 asks for it. */
 const nodeThat = ({ fields = '', give, take, other = '', ask }, after = '') =>
@@ -151,6 +151,89 @@ it.each([
     ask,
   });
   expect((await diagnoseText(text, answers(inputs, 'kept'))).removed).toBeUndefined();
+});
+
+describe('a missing value that came in a message leads to the removal at its sender', () => {
+  const text = (onMessage) =>
+    nodeWith(`image = { size: 1 };
+    onRequest(client, { n }) {
+      if (n === 2) this.image = null;
+      if (n === 0) this.env.send(1, { type: 'image', data: this.image });
+      if (n === 3) this.use(this.copy);
+    }
+    use(image) { return image.size; }
+    onMessage(from, { data }) {
+      this.copy = data;
+      ${onMessage}
+    }`);
+  const body = () => {
+    const run = start(2);
+    for (const n of [2, 0, 3]) {
+      run.request(9, n === 3 ? 1 : 0, { type: 'n', n });
+      run.runFor(10);
+    }
+  };
+
+  it.each([
+    ['at once', 'this.use(this.copy);'],
+    ['in a later step', ''],
+  ])('if it throws %s', async (_, onMessage) => {
+    expect(await chainOf(text(onMessage), body)).toContain('in onRequest, which removed image on node 0');
+  });
+});
+
+it.each([
+  ['', [1, 2, 3, 0]],
+  [', also if a restart has made it 0', [1, 2, 'restart', 3, 0]],
+])('an earlier miss counts, unlike a former collection or a gap that is only saved%s', async (_, inputs) => {
+  const text = nodeWith(`parts = {}; out = { 7: 1 };
+    onStart() { this.seen = { 7: this.env.storage.get('seen') ?? 0 }; }
+    onRequest(client, { n }) {
+      const id = 7;
+      if (n % 2 === 1 && 5 > (this.seen[id] ?? 0)) {
+        this.parts[id] = { locks: n === 1 ? ['a'] : [] };
+        this.seen[id] = 5;
+      }
+      if (n === 2) {
+        this.parts[id].locks.pop();
+        delete this.parts[id];
+        delete this.seen[id];
+        delete this.out[id];
+      }
+      if (n !== 0) return;
+      this.env.storage.put('out', this.out[id] ?? null);
+      this.answer(this.parts[id]);
+    }
+    answer(part) {
+      if (part.locks.length === 0) this.env.emit({ type: 'is' });
+    }`);
+  expect((await diagnoseText(text, answers(inputs, 'none', {}))).removed).toBe('seen[7] = 5');
+});
+
+it('a wrong formula is not explained by a miss that only led to its condition', async () => {
+  const text = nodeWith(`here = new Set([7, 8]); away = new Set(); delay = 1;
+    onRequest(client, { n }) {
+      if (n === 2) this.here.clear();
+      if (n === 3 && !this.here.has(8)) this.away.add(8);
+      if (n === 1) this.here.add(8);
+      if (n !== 0) return;
+      if ([7, 8].some((id) => this.here.has(id) && this.away.has(id))) this.delay += 2;
+      this.env.emit({ type: 'is', value: this.delay });
+    }`);
+  const { chain, removed } = await diagnoseText(text, answers([2, 3, 1, 0], 2));
+  expect(chain[0].lines.find(({ rank }) => rank === 0).code).toContain('this.delay += 2');
+  expect(removed).toBeUndefined();
+});
+
+it.each([
+  [
+    'items that all refer to each other',
+    'for (let i = 0; i < 50; i++) this.all.push({ a: this.all, b: this.all, ...this.all })',
+  ],
+  ['an item with a getter', "Object.defineProperty(this.all, 0, { get() { throw new Error('ran'); } })"],
+])('a removal is found among %s', async (_, give) => {
+  const code = { fields: 'all = [];', other: 'this.all.push(5)', ask: 'this.all.length' };
+  await expectRemoval(nodeThat({ ...code, give, take: 'this.all = [{}]' }), [1, 3, 2, 0]);
 });
 
 it('a constructor is not quoted for keeping a value that never changes', async () => {
