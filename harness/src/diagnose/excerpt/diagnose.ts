@@ -17,7 +17,7 @@ import { type Site, Sites } from '../sites.ts';
 import type { Load } from '../trials.ts';
 import { diskAt } from './disk.ts';
 import { type Focus, focusOf, type WrongStep, wrongStepOf } from './focus.ts';
-import { atMiss, deadEndOf } from './misses.ts';
+import { atMiss, deadEndOf, missInCopy } from './misses.ts';
 import { originsOf } from './origin.ts';
 import { Quoter } from './quote.ts';
 import { recordingOf } from './recording.ts';
@@ -87,9 +87,10 @@ function placesOf(
   const origins = focus === undefined ? [] : originsOf(focus, run);
   // A step that only did nothing may be right, because the node was stuck elsewhere.
   const isOpen = focus === undefined || (focus.kind === 'stop' && origins[0]?.removed === undefined);
-  const deadEnd = run.isStall && isOpen ? deadEndOf(run) : undefined;
-  if (deadEnd === undefined) return { focus, origins };
-  return { focus: focus ?? deadEnd.focus, origins: [deadEnd.removal, ...origins] };
+  const inCopy = focus === undefined && wrongStep ? missInCopy(wrongStep.step, run) : undefined;
+  const miss = inCopy ?? (run.isStall && isOpen ? deadEndOf(run) : undefined);
+  if (miss === undefined) return { focus, origins };
+  return { focus: focus ?? miss.focus, origins: [miss.removal, ...origins] };
 }
 
 /** Unless the step read a field that the restart changed, the disk would only distract. */

@@ -4,18 +4,24 @@ import type { Graph } from '../graph/graph.ts';
 import type { RecordedRun } from '../graph/record.ts';
 import type { Evaluation } from '../graph/recorder.ts';
 import { withoutChain } from '../graph/syntax.ts';
+import { History } from '../removal/history.ts';
+import { Places } from '../removal/places.ts';
 import { isInside } from '../sites.ts';
 import { skippedBy } from './conditions.ts';
 import type { Focus } from './focus.ts';
-import { type RemovalOrigin, removalsBehind } from './removals.ts';
+import { nameOf, removalsBehind } from './removals.ts';
+import type { Origin } from './state-reads.ts';
 import { onWayTo, stopsIn } from './stop.ts';
-import { stackOf, trailOf } from './trail.ts';
+import { causesOf, stackOf, trailOf } from './trail.ts';
 
-/** A condition at which a node is stuck, and the removal of what it asks for. */
-export interface DeadEnd {
+/** Code that lacks something, and the removal of that. */
+export interface Miss {
   readonly focus: Focus;
-  readonly removal: RemovalOrigin;
+  readonly removal: Origin;
 }
+
+/** A loop has very many, and the last ones matter most. */
+const MAX_LOOKUPS = 5;
 
 /** The lookup of a step that missed something. */
 export function atMiss(step: number, run: RecordedRun): Focus | undefined {
@@ -26,11 +32,33 @@ export function atMiss(step: number, run: RecordedRun): Focus | undefined {
   return miss && { at: miss.read, kind: 'value' };
 }
 
+/** A lookup of a step that failed in a copy of another node's collection, from which that node had removed this very key. */
+export function missInCopy(step: number, run: RecordedRun): Miss | undefined {
+  const { graph } = run;
+  if (!graph.recorder.snapshots.isComplete) return undefined;
+  const places = new Places(graph);
+  const accesses = graph.evaluationsIn(step).flatMap((one) => places.accessesOf(one));
+  for (const { read, keys } of accesses.filter((one) => one.isFailedLookup).slice(-MAX_LOOKUPS)) {
+    // Further causes are other collections, whose keys mean something else.
+    const original = causesOf(read.parts?.slice(0, 1) ?? [], graph)
+      .filter(({ call }) => call.node !== read.call.node)
+      .flatMap((one) => graph.readsOf(one))
+      .flatMap((one) => places.accessesOf(one))
+      .find((one) => one.keys.length === 0);
+    if (original === undefined) continue;
+    const place = places.placeOf({ ...original, keys });
+    const taken = place && new History(original.read.call.node, run).removalFrom(place, original.read);
+    if (taken !== undefined)
+      return { focus: { at: read, kind: 'value' }, removal: { at: taken.at, read, removed: nameOf(taken) } };
+  }
+  return undefined;
+}
+
 /**
  * For a stall: the last condition that turned the failing node away for lack of a removed value, and never let it through afterwards.
  * It is in that node's own steps, or else in those that its messages caused.
  */
-export function deadEndOf(run: RecordedRun): DeadEnd | undefined {
+export function deadEndOf(run: RecordedRun): Miss | undefined {
   const failing = failingNode(run.wrong, run.keys, run.steps);
   if (failing === undefined) return undefined;
   const crashes = new Map(
@@ -50,7 +78,7 @@ export function deadEndOf(run: RecordedRun): DeadEnd | undefined {
 }
 
 /** If the broken rule says what was due, the skipped code must lead there. */
-function deadEndIn(evaluations: readonly Evaluation[], run: RecordedRun): DeadEnd | undefined {
+function deadEndIn(evaluations: readonly Evaluation[], run: RecordedRun): Miss | undefined {
   const { graph } = run;
   const due = run.wrong?.violation.due;
   const stops = stopsIn(evaluations, run);

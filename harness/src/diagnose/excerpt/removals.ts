@@ -188,7 +188,7 @@ function isName(key: unknown): key is string {
 }
 
 /** Such as `sessions[101]`, `vote = 2`, `3 entries from log.entries` or `"decision 7" on disk`. */
-function nameOf({ place, old, losses, isOnDisk }: Removal): string {
+export function nameOf({ place, old, losses, isOnDisk }: Removal): string {
   const [first] = losses;
   const isPart = first !== undefined && first.keys.length > 0;
   const count = new Set(losses.map(({ keys }) => keys[0])).size;

@@ -105,3 +105,32 @@ it('a wrong step without a wrong line is quoted at the lookup that missed a remo
   expect(await chainFor([1, 2, 0])).toMatch(/this.seen.get\(7\) = undefined.*which removed seen\[7\] = 5/s);
   expect(await chainFor([2, 0])).toBe('');
 });
+
+it.each([
+  [7, 'seen[7] = 5'],
+  [8, undefined],
+])('a lookup of %d in a copy leads only to the removal of that key by the sender', async (key, what) => {
+  const text = nodeWith(`seen = new Map();
+    onRequest(client, { n }) {
+      if (n === 1) this.seen.set(7, 5);
+      if (n === 2) this.seen.clear();
+      if (n === 3) this.env.send(1, { type: 'copy', all: [...this.seen] });
+      if (n > 0) return;
+      this.last = this.seen.get(${key});
+      this.env.emit({ type: 'is' });
+    }
+    onMessage(from, message) {
+      this.seen = new Map(message.all);
+    }`);
+  const asksCopy = () => {
+    const step = ({ event }) =>
+      event.request?.n === 0 ? { rule: 'answer', text: 'answered wrongly', handlers: [] } : undefined;
+    const run = start(2, { monitors: [{ step }] });
+    run.expectRules('Answers');
+    for (const n of [1, 2, 3, 0]) {
+      run.runFor(10);
+      run.request(9, n === 0 ? 1 : 0, { type: 'n', n });
+    }
+  };
+  expect((await diagnoseText(text, asksCopy)).removed).toBe(what);
+});
