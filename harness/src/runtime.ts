@@ -34,6 +34,7 @@ export {
   promisesAllowed,
 } from './judge/bundles.ts';
 export { changedFunctions } from './judge/changed-functions.ts';
+export { type Confinement, confineJudges } from './judge/confinement.ts';
 export { hasFinding } from './judge/findings.ts';
 export { prepareJudgeProcesses, runJudgeProcess } from './judge/judge-process.ts';
 export { KeptJudge } from './judge/kept-judge.ts';

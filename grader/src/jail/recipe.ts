@@ -85,6 +85,10 @@ export interface JailPlan {
   readonly limits: Limits;
   /** Environment variables in addition to PATH, HOME and TZ. */
   readonly env?: Readonly<Record<string, string>>;
+  /** Links in the jail, each with its target. */
+  readonly links?: Readonly<Record<string, string>>;
+  /** The jail stays in its caller's network, which must come from `ownNetworkPrefix`. */
+  readonly sharesNetwork?: boolean;
 }
 
 /** Closes all inherited descriptors above 2. Without close-on-exec they would be open in the jail. */
@@ -116,6 +120,7 @@ export function jailCommand(plan: JailPlan, command: readonly string[]): readonl
     ...[
       programs.bwrap,
       '--unshare-all',
+      ...(plan.sharesNetwork ? ['--share-net', '--unshare-user', '--disable-userns'] : []),
       '--die-with-parent',
       '--new-session',
       '--clearenv',
@@ -129,6 +134,7 @@ export function jailCommand(plan: JailPlan, command: readonly string[]): readonl
     ...mountReadOnly(tree, BOX),
     ...mountReadOnly(plan.asNobody ? `${tree}/${MODULES}` : plan.modules, `${BOX}/node_modules`),
     ...(bind === undefined ? [] : mountReadOnly(plan.asNobody ? source : bind.from, bind.to)),
+    ...Object.entries(plan.links ?? {}).flatMap(([path, target]) => ['--symlink', target, path]),
     ...['--dir', STUDENT_FOLDER, '--chdir', BOX],
     ...setEnvironment({ ...plan.env, HOME: '/tmp' }),
     ...READ_ONLY_ROOT,
@@ -164,6 +170,11 @@ export function innerJailPrefix(programs: Programs): readonly string[] {
     ...READ_ONLY_ROOT,
     ...limitResources(programs.prlimit, STUDENT_LIMITS),
   ];
+}
+
+/** The command that runs a program of ours in a network that has only loopback. It sees all files. */
+export function ownNetworkPrefix(programs: Programs): readonly string[] {
+  return [programs.bwrap, '--dev-bind', '/', '/', '--unshare-net', '--die-with-parent'];
 }
 
 /** The command with which root runs a program as `NOBODY`, where no jail can start. */

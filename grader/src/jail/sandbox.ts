@@ -1,5 +1,7 @@
 import { chownSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Confinement } from 'harness/runtime';
+import { confinementOf } from './confinement.ts';
 import { NODE_OPTIONS } from './node-options.ts';
 import { type Bind, BOX, innerJailPrefix, type Limits, NOBODY, separateUserPrefix } from './recipe.ts';
 import { findPrograms, isRoot, type JailOptions, type JailRun, runInJail, runWithoutJail } from './run.ts';
@@ -17,6 +19,8 @@ export interface Sandbox {
   run(program: JailedRun, options: JailOptions): Promise<JailRun>;
   /** The command that starts a student's process in an inner jail, up to `node`. Undefined without a jail. */
   readonly launcher: readonly string[] | undefined;
+  /** For a check whose judges run outside this sandbox. Undefined without a jail. */
+  readonly confinement?: Confinement;
   /** The heap of a judge process, on a machine that is too small for the usual one. */
   readonly heapMiB?: number;
   remove(): void;
@@ -58,6 +62,7 @@ export function openJail(): Sandbox {
     kind: 'bubblewrap',
     tree: stage.tree,
     launcher: innerJailPrefix(programs),
+    confinement: confinementOf(programs, stage),
     run: ({ program, limits, args = [], bind, env = {} }, options) =>
       runInJail(
         { programs, asNobody: isRoot(), tree: stage.tree, modules: stage.modules, bind, limits, env },

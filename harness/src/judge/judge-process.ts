@@ -6,6 +6,7 @@ import { formatStall, type Stall } from '../load/watchdog.ts';
 import type { Failure, StopCause } from '../run/failure.ts';
 import { BARE_ENV, Child, type ChildEnd } from '../system/child.ts';
 import { editorDebuggerEnv } from '../system/editor-debugger.ts';
+import { currentConfinement } from './confinement.ts';
 import type { KeptJudge } from './kept-judge.ts';
 import { nodeOptions } from './node-options.ts';
 import { type Job, JudgeRecord, type Outcome } from './records.ts';
@@ -67,7 +68,8 @@ export async function runJudgeProcess(
 ): Promise<JudgeProcessResult> {
   const child = kept?.take() ?? prepared.shift() ?? start(options);
   child.stopOn(options.signal);
-  child.send({ ...job, isKept: kept !== undefined });
+  const { launcher } = currentConfinement() ?? {};
+  child.send({ ...job, ...(launcher && { launcher }), isKept: kept !== undefined });
   let hasSentAll = false;
   const sendNextId = () => {
     if (hasSentAll || !child.isListening) return;
@@ -131,7 +133,8 @@ function start({ inspect, heapMiB, program }: JudgeProcessOptions): Child {
   // The jail has no cache, because a submission could write to it.
   const cache = resolve(program, '..', 'code-cache.cjs');
   const caching = inspect === undefined && existsSync(cache) ? ['--require', cache] : [];
-  return new Child([process.execPath, ...debugging, ...caching, ...nodeOptions(heapMiB), resolve(program)], {
+  const node = [...(currentConfinement()?.judge ?? []), process.execPath];
+  return new Child([...node, ...debugging, ...caching, ...nodeOptions(heapMiB), resolve(program)], {
     env: { ...BARE_ENV, ...editorEnv },
     // Node prints the address of the debugger there.
     ...(listens && { onStderr: (text) => process.stderr.write(text) }),

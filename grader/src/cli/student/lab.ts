@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { courseRoot, dropSecretVariables, secretsInReach } from 'harness/runtime';
+import { courseRoot, dropSecretVariables } from 'harness/runtime';
 import type { ArgumentsCamelCase, InferredOptionTypes } from 'yargs';
 import * as z from 'zod';
 import { builtPart } from '../../course/built-labs.ts';
@@ -14,13 +14,11 @@ import {
   readLab,
   skeletonFolder,
 } from '../../course/catalogue.ts';
-import { commandLine } from '../../course/command-line.ts';
 import { readCourseHere } from '../../course/course-here.ts';
 import { pointsProblem } from '../../course/points.ts';
 import type { Course } from '../../course/policy/course.ts';
-import { labNumber } from '../../course/policy/lab-id.ts';
 import { isLearnersLab, isSelfStudy, SELF_STUDY } from '../../course/self-study.ts';
-import { quote, separator } from '../../course/shell-text.ts';
+import { quote } from '../../course/shell-text.ts';
 import { FORMATS as RESULT_FORMATS } from '../../feedback/formats/index.ts';
 import { formatRun, FORMATS as RUN_FORMATS } from '../../feedback/viewer/export/export.ts';
 import { asFoundAgain } from '../../judging/remember/failures.ts';
@@ -36,6 +34,7 @@ import { sourceOf } from './check-screen.ts';
 import { describeLab } from './describe.ts';
 import { showExample } from './example.ts';
 import { findNamed } from './failure-names.ts';
+import { guardSecrets } from './foreign-code.ts';
 import { isPracticeFolder, practiceLab } from './practice.ts';
 import { atEachChange, watchChecks } from './watch.ts';
 
@@ -162,8 +161,10 @@ async function labCommand(named: Lab, course: Course, options: LabOptions): Prom
   // Tests, servers and labs with sockets are ordinary programs. All other code runs in the locked realm.
   const isUnlocked =
     mode === 'test' || mode === 'serve' || (hasSockets(lab) && mode !== undefined && mode !== 'example');
-  if (isUnlocked) rejectForeignCode(named, folder);
-  if (isUnlocked && options.own) rejectForeignCode(named, resolve(options.own));
+  // A debugger can't reach a process in the jail.
+  const canJail = (mode === 'check' || mode === 'replay') && !options.debug;
+  if (isUnlocked)
+    await guardSecrets(named, [folder, ...(options.own ? [resolve(options.own)] : [])], canJail);
   dropSecretVariables();
   switch (mode) {
     case undefined:
@@ -195,17 +196,6 @@ async function labCommand(named: Lab, course: Course, options: LabOptions): Prom
     case 'quiz':
       return (await import('./quiz.ts')).quiz(lab, folder, options.seed);
   }
-}
-
-function rejectForeignCode({ manifest }: Lab, folder: string): void {
-  const secrets = secretsInReach(folder, manifest.folder);
-  if (secrets === undefined) return;
-  const grade = commandLine('grade', `${quote(folder)} --lab ${labNumber(manifest.id)}`, separator());
-  throw new UsageError(
-    `Nothing was run, because the code in ${folder} would run outside the jail, where it can read ${secrets}.
-To check it in the jail:  ${grade}
-If you wrote it yourself, copy it to skeletons/${manifest.folder}/, and leave out --impl.`,
-  );
 }
 
 /** Throws `UsageError` if options exclude each other. */

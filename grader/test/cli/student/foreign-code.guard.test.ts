@@ -1,12 +1,17 @@
 /** Code that isn't ours never gets the token or the solutions. */
+
+import { once } from 'node:events';
 import { cpSync, existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { secretsInReach, toolRoot } from 'harness/runtime';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { noteLearner } from '../../../src/authoring/learn/learners.ts';
 import { formatContextOf } from '../../../src/cli/student/surroundings.ts';
 import { writeTree } from '../../../src/files/write.ts';
 import { git, line } from '../../../src/git.ts';
+import { openJail } from '../../../src/jail/sandbox.ts';
 import { commandWith } from '../../handout/handout.ts';
 import { markAsOwnCode, runCommand } from '../../run-command.ts';
 import { scratchFolder } from '../../scratch-folder.ts';
@@ -19,20 +24,70 @@ function folderWith(files) {
   return folder;
 }
 
-it.each([
-  'lab1 --test',
-  'lab3 --test',
-  'lab2 --check',
-  'lab2 --check --watch',
-  'lab2 --replay udp',
-  'lab2 --serve http 0',
-])("%s refuses someone else's folder, and points to grade", async (command) => {
+it.each(['lab1 --test', 'lab3 --test', 'lab2 --check --debug', 'lab2 --serve http 0'])(
+  "%s refuses someone else's folder, and points to grade",
+  async (command) => {
+    const ada = scratchFolder();
+    expect(await runCommand(ada, ...command.split(' '), '--impl', ada)).toEqual({
+      exitCode: 2,
+      stdout: '',
+      stderr: expect.stringContaining(`npm run grade -- ${ada} --lab ${command[3]}`),
+    });
+  },
+);
+
+it.each(['--check', '--check --watch', '--replay udp'])(
+  "lab2 %s refuses someone else's folder on a system without the jail",
+  async (options) => {
+    const ada = scratchFolder();
+    const platform = vi.spyOn(process, 'platform', 'get').mockReturnValue('darwin');
+    onTestFinished(() => platform.mockRestore());
+    expect(await runCommand(ada, 'lab2', ...options.split(' '), '--impl', ada)).toEqual({
+      exitCode: 2,
+      stdout: '',
+      stderr: expect.stringContaining(`npm run grade -- ${ada} --lab 2`),
+    });
+  },
+);
+
+const SOLUTION = join(toolRoot(), 'solutions-private/lab2-networking/solution');
+
+it("checks someone else's Lab 2 in the jail", { tags: ['jail'] }, async () => {
+  const server = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
   const ada = scratchFolder();
-  expect(await runCommand(ada, ...command.split(' '), '--impl', ada)).toEqual({
-    exitCode: 2,
-    stdout: '',
-    stderr: expect.stringContaining(`npm run grade -- ${ada} --lab ${command[3]}`),
+  cpSync(SOLUTION, ada, { recursive: true });
+  const file = join(ada, 'http-server.ts');
+  writeFileSync(
+    file,
+    `import { connect } from 'node:net';
+    ${readFileSync(file, 'utf8').replace('let requestCount', 'await look();\nlet requestCount')}
+    async function look() {
+      const socket = connect(${server.address().port}, '127.0.0.1');
+      const hasNetwork = await once(socket, 'connect').then(() => true, () => false);
+      socket.destroy();
+      // In a jail, the parent is its first process.
+      const isJailed = process.ppid === 1;
+      if (hasNetwork || !isJailed) throw new Error(['outside:', hasNetwork, !isJailed].join(' '));
+    }`,
+  );
+  const command = ['lab2', '--check', '--only', 'http-root', '--impl', ada];
+  expect(await commandWith({}, toolRoot(), ...command)).toMatchObject({
+    exitCode: 0,
+    stdout: expect.stringContaining('1 of 1 points'),
   });
+  markAsOwnCode(ada);
+  expect((await commandWith({}, toolRoot(), ...command)).stdout).toContain('outside: true true');
+});
+
+it('hides files and other processes from code in that jail', { tags: ['jail'] }, async () => {
+  const sandbox = openJail();
+  onTestFinished(sandbox.remove);
+  const paths = [SOLUTION, join(toolRoot(), '.git'), `/proc/${process.pid}/environ`, '/box/dist/runner.cjs'];
+  const code = `${JSON.stringify(paths)}.filter(fs.existsSync).join()`;
+  const [program, ...args] = [...sandbox.confinement.judge, ...sandbox.confinement.launcher];
+  expect((await execa(program, [...args, process.execPath, '-p', code])).stdout).toBe('/box/dist/runner.cjs');
 });
 
 it('knows whose code a folder has, and what it could read', () => {
