@@ -31,6 +31,15 @@ const SENTENCES: Record<string, [RegExp, (context: Context, ...words: string[]) 
       seen.some((one) => isNamed(one, name) && one.writes?.at(-1).step === link.step) ||
       own.some(({ changed }) => changed !== undefined && name.includes(changed)),
   ],
+  removed: [
+    /^, which removed (.*)$/,
+    ({ own, link, step }, what) => {
+      if (what.endsWith(' on disk')) return step.effects.some(({ type }) => type === 'put');
+      const main = own.filter((one) => link.lines.some(({ line, rank }) => rank < 2 && line === one.line));
+      const names = main.flatMap(({ wrote, changed }) => wrote?.key ?? changed?.replace(/^this\./, '') ?? []);
+      return names.some((name) => what.includes(name));
+    },
+  ],
   supplied: [
     /^, which supplied (.*)$/,
     ({ seen, link }, name) => seen.some((one) => isNamed(one, name) && one.step >= link.step),
