@@ -1,4 +1,5 @@
-import { tokenVariable } from 'harness/runtime';
+import { realpathSync } from 'node:fs';
+import { courseRoot, tokenVariable } from 'harness/runtime';
 import { UsageError } from '../usage-error.ts';
 import { suggestFixes } from './advice.ts';
 import { INNER_PROBE, probeJail, QUICK_PROBES } from './doctor.ts';
@@ -45,6 +46,11 @@ export async function openSandbox(kind: Sandbox['kind'], needsInner = true): Pro
 }
 
 function openJailOrAdvise(): Sandbox {
+  const course = realpathSync.native(courseRoot());
+  if (course.startsWith('/usr/'))
+    throw new UsageError(
+      `Code in the jail can read all of /usr, and so the solutions in ${course}. Move the course and its private folder out of /usr.`,
+    );
   const packages = findPackages().modules;
   const unreadable = findUnreadable(packages);
   if (unreadable !== undefined)

@@ -11,6 +11,7 @@ import { noteLearner } from '../../../src/authoring/learn/learners.ts';
 import { formatContextOf } from '../../../src/cli/student/surroundings.ts';
 import { writeTree } from '../../../src/files/write.ts';
 import { git, line } from '../../../src/git.ts';
+import { openSandbox } from '../../../src/jail/open.ts';
 import { openJail } from '../../../src/jail/sandbox.ts';
 import { commandWith } from '../../handout/handout.ts';
 import { markAsOwnCode, runCommand } from '../../run-command.ts';
@@ -88,6 +89,11 @@ it('hides files and other processes from code in that jail', { tags: ['jail'] },
   const code = `${JSON.stringify(paths)}.filter(fs.existsSync).join()`;
   const [program, ...args] = [...sandbox.confinement.judge, ...sandbox.confinement.launcher];
   expect((await execa(program, [...args, process.execPath, '-p', code])).stdout).toBe('/box/dist/runner.cjs');
+});
+
+it('opens no jail for a course that the jail would show', { tags: ['jail'] }, async () => {
+  vi.stubEnv('DS_LABS_COURSE', '/usr/share');
+  await expect(openSandbox('bubblewrap')).rejects.toThrow('Move the course');
 });
 
 it('knows whose code a folder has, and what it could read', () => {
