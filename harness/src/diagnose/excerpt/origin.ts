@@ -12,7 +12,7 @@ import { decisionsOf, encloses, isConstant } from './conditions.ts';
 import type { Focus } from './focus.ts';
 import { type RemovalOrigin, removalsBehind } from './removals.ts';
 import { beforeCrash, type Origin, stateBehind } from './state-reads.ts';
-import { isComputation, passedRead, stackOf, trailOf } from './trail.ts';
+import { isComputation, isSize, passedRead, stackOf, trailOf } from './trail.ts';
 
 /**
  * The most telling first: a removal that is proven to matter or explains a value that is known to be wrong, the origin of that value, writes of values that
@@ -35,7 +35,7 @@ export function originsOf(focus: Focus, run: RecordedRun): readonly Origin[] {
       ({ weight, read }) =>
         weight === 'proven' || read === passed?.read || (weight === 'missed' && carriers.includes(read)),
     ),
-    ...wrong.filter((one) => focus.kind === 'thrown' || !isFixed(one, run.graph)),
+    ...wrong.filter((one) => focus.kind === 'thrown' || isCounted(one) || !isFixed(one, run.graph)),
     ...writes.filter(isSuspect),
     ...removals.filter(
       ({ weight, at }) => !earlier || (weight === 'missed' && at.call.step > earlier.call.step),
@@ -130,6 +130,11 @@ function isFixed({ at }: Origin, graph: Graph): boolean {
   const end = Number.POSITIVE_INFINITY;
   const changes = [writes.last(write.holder, write.key, end), writes.lastOf(write.value, end)];
   return changes.every((one) => one === undefined || stackOf(one.by).some(isConstructing));
+}
+
+/** Whether a write took the size of a collection. If that number is known to be wrong, this line chose it. */
+function isCounted({ at }: Origin): boolean {
+  return [at, at.parts?.at(-1)].some((one) => one !== undefined && isSize(one));
 }
 
 function weightOf(origin: Origin): number {
