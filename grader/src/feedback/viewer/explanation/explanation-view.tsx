@@ -1,5 +1,4 @@
 import type { JSX } from 'preact';
-import { RANKS, rankOf } from '../../../judging/result/warning-rank.ts';
 import { abridged, label, plainText } from '../../../plain-text.ts';
 import type { Explanation } from '../../explanation/explanation.ts';
 import { listLabel, type StateTable } from '../../explanation/state-table.ts';
@@ -33,8 +32,6 @@ export function ExplanationView(props: ExplanationProps): JSX.Element {
   const { sentence, values, picture, calls, ending, chain, marks, where, rule } = props.explanation;
   const { files = {}, editorUrl, context } = props;
   const { wire = [], tables = [], callers, warning } = props.explanation;
-  // A likely typo must be seen without scrolling. Other warnings may have nothing to do with the failure.
-  const isTypo = warning !== undefined && rankOf(warning) === RANKS.typo;
   return (
     <div class="explanation">
       {sentence && (
@@ -48,7 +45,6 @@ export function ExplanationView(props: ExplanationProps): JSX.Element {
           <dd>{values.received}</dd>
         </dl>
       )}
-      {isTypo && <WarningView warning={warning} />}
       {picture && (
         <PictureView
           layout={
@@ -86,7 +82,7 @@ export function ExplanationView(props: ExplanationProps): JSX.Element {
           {props.explanation.why && <Prose text={` Why: \`${props.explanation.why}\``} />}
         </p>
       )}
-      {warning && !isTypo && <WarningView warning={warning} />}
+      {warning && <WarningView warning={warning} />}
     </div>
   );
 }

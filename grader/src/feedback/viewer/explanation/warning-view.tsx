@@ -12,9 +12,7 @@ export function WarningView({ warning }: { readonly warning: ResultProblem }): J
   const code = /^▸.*?│(.*)/m.exec(frame)?.[1]?.trim();
   return (
     <p class="warning">
-      <b>
-        {kind === 'types' ? 'Type error' : 'Warning'} in {label(path, MAX_TEXT)}:{line}
-      </b>
+      {kind === 'types' ? 'Type error' : 'Warning'} in {label(path, MAX_TEXT)}:{line}
       {code && <code class="warned">{label(code, MAX_TEXT)}</code>}{' '}
       <Prose text={`${abridged(message, MAX_TEXT)} ${instead}`} />
     </p>
