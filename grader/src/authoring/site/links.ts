@@ -58,6 +58,15 @@ export function withPictures(html: string, path: string, files: Tree): string {
   });
 }
 
+/** Lets a tap enlarge each picture that is no link. A checkbox does that without a script. */
+export function withEnlarging(html: string): string {
+  return html.replace(/<a .*?<\/a>|(<img [^>]*>)/gs, (link, picture?: string) =>
+    picture === undefined
+      ? link
+      : `<label class="figure"><span class="enlarge"><input type="checkbox"> Enlarge</span> <span class="frame" tabindex="0">${picture}</span></label>`,
+  );
+}
+
 /** As on GitHub, an address that starts with a slash starts at the root of the course. */
 function resolveAddress(address: string, from: string): string {
   const start = address.startsWith('/') ? '.' : posix.dirname(from);

@@ -1,5 +1,5 @@
 /**
- * Turns the Markdown of a course into HTML, with the anchors that GitHub gives its headings.
+ * Turns the Markdown of a course into HTML, with the anchors that GitHub gives its headings. A requirement's anchor is its number.
  * Raw HTML stays text, apart from comments and a few tags without attributes. So each tag in the result is ours, and
  * patterns can find it.
  */
@@ -37,6 +37,7 @@ export function markdownHtml(markdown: string): string {
       anchors.add(anchor);
       return `<${tag} id="${anchor}">${heading}</${tag}>`;
     })
+    .replace(/<li>(?=\s*(?:<p>)?<strong>(\d{1,3}\.\d+)<\/strong>)/g, '<li id="$1">')
     .replace(/<(pre|table)>/g, '<$1 tabindex="0">'); // They may scroll, also with the keyboard.
 }
 

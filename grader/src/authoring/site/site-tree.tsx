@@ -12,7 +12,7 @@ import { findLeaks } from '../handout/leak-scan.ts';
 import { rejectLeaks } from '../handout/safe-tree.ts';
 import type { Secrets } from '../handout/secrets.ts';
 import { REQUIREMENT } from '../handout/staged-text.ts';
-import { addressOf, type Pages, pagePath, withLinks, withPictures } from './links.ts';
+import { addressOf, type Pages, pagePath, withEnlarging, withLinks, withPictures } from './links.ts';
 import { markdownHtml, textOf } from './markdown-html.ts';
 import STYLE from './site.css?inline';
 
@@ -74,7 +74,7 @@ export function siteTree(title: string, labs: readonly Lab[], assignment: Tree, 
   const players = mapValues(examples, picturePage);
   const pages = new Map([...texts, ...players]);
   const documents = mapValues(texts, (html, path) =>
-    renderPage(title, path, withPictures(withLinks(html, path, pages), path, files)),
+    renderPage(title, path, withEnlarging(withPictures(withLinks(html, path, pages), path, files))),
   );
   return mapValues(new Map([...documents, ...players]), toBytes);
 }
