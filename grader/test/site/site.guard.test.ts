@@ -156,6 +156,23 @@ describe.each([
   });
 });
 
+it('an example links back to its requirement', async () => {
+  const { page } = await visit(fromFile('examples/lab4.html?example=4.7'), 1280, 720);
+  await page.getByRole('link', { name: 'Requirement 4.7' }).click();
+  expect(await page.locator('li:target').innerText()).toMatch(/^4\.7 /);
+});
+
+it('a tap enlarges a figure on a phone', async () => {
+  const { page } = await visit(fromFile(HANDOUT), 360, 740);
+  const figure = page.locator('img').first();
+  await figure.click();
+  expect((await figure.boundingBox()).width).toBeGreaterThan(900);
+  expect([await page.evaluate('document.documentElement.scrollWidth'), await violationsOf(page)]).toEqual([
+    360,
+    [],
+  ]);
+});
+
 it('no page scrolls sideways on a phone', async () => {
   const { page } = await visit(fromFile('index.html'), 360, 740);
   for (const path of [...textPages(), 'examples/lab5.html?example=5.8']) {

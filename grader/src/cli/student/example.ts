@@ -59,6 +59,6 @@ function writeExamples(lab: Lab, pages: readonly PageData[], first = pages[0], r
   const path = new SavedFailures(id, skeletonFolder(lab)).pictureOf(
     requirement ? `example-${requirement}` : 'example',
   );
-  writePicturePage(path, pages.length > 1 ? { ...first, examples: pages } : first);
+  writePicturePage(path, { ...first, examples: pages });
   return path;
 }

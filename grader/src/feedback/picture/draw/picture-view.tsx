@@ -52,8 +52,22 @@ export function PictureView({ layout, sight, selected, onSelect }: PictureProps)
           <Marks key={placed.index} {...{ layout, placed, selected }} />
         ))}
       </g>
+      {selected !== undefined && <Unreached layout={layout} selected={selected} />}
     </svg>
   );
+}
+
+/** Covers the rows that the run has not reached at the selected step. It is invisible unless a page gives it a fill. */
+function Unreached({
+  layout,
+  selected,
+}: {
+  readonly layout: Layout;
+  readonly selected: number;
+}): JSX.Element {
+  const last = layout.rows.findLast(({ row }) => row.steps.some(({ step }) => step <= selected));
+  const top = last ? last.y + last.height / 2 : 0;
+  return <path class="unreached-rows" fill="none" d={`M0 ${top}H${layout.width}V${layout.height}H0z`} />;
 }
 
 /** It stands above y = 0. */

@@ -22,7 +22,7 @@ export interface PageData extends StudentFiles {
   };
   /** All examples of the lab, including this one. */
   readonly examples?: readonly PageData[];
-  /** Set on a course's site. There, an example is large enough for a lecture hall, and opens at its start. */
+  /** Set on a course's site. There, an example is large enough for a lecture hall, and links to its requirements. */
   readonly site?: { readonly handoutUrl: string };
   /** Its steps have the numbers of `trace`. */
   readonly explanation?: Explanation | undefined;

@@ -1,4 +1,5 @@
 // These run as one test file, so that they share a browser.
+import './address.ts';
 import './commands.ts';
 import './debugger.ts';
 import './explanation.ts';

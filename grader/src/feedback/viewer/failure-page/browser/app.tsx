@@ -1,5 +1,5 @@
 import { formatStep } from 'harness/trace';
-import type { JSX } from 'preact';
+import { Fragment, type JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { formatCount, label } from '../../../../plain-text.ts';
 import { Prose } from '../../code/prose.tsx';
@@ -25,12 +25,15 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
   // An example has no code, so its picture gets all the room that it needs.
   const isDocked = explanation && !lesson && (debugging || (page && states));
   const hasColumns = Boolean(isDocked && (page || history));
-  const plainClass = data.site ? 'page lecture' : 'page';
+  const kinds = [isDocked && 'docked', data.site && 'lecture', (lesson || data.examples) && 'example'];
   return (
-    <main class={isDocked ? 'page docked' : plainClass}>
+    <main class={['page', ...kinds].filter(Boolean).join(' ')}>
       <header>
         <PartChoice data={data} selection={selection} />
         <Heading data={data} />
+        {selection.missingStep !== undefined && (
+          <p class="bad" role="alert">{`This run has no step ${selection.missingStep}.`}</p>
+        )}
         <ExampleMenu data={data} />
       </header>
       {history && (page === undefined || part === 'history') && <HistoryView history={history} />}
@@ -94,7 +97,7 @@ function partsOf({ trace, explanation, history }: PageData): readonly (readonly 
 }
 
 function Heading({
-  data: { lab, check, title, explanation, description, site },
+  data: { lab, check, title, explanation, description, lesson, site },
 }: {
   readonly data: PageData;
 }): JSX.Element {
@@ -103,7 +106,16 @@ function Heading({
       <p class="crumbs">
         {site ? <a href={site.handoutUrl}>{label(lab, 100)}</a> : label(lab, 100)}
         {' · '}
-        <code>{label(check, 100)}</code>
+        {site && lesson ? (
+          lesson.requirements.map(({ id }, i) => (
+            <Fragment key={id}>
+              {i > 0 && ', '}
+              <a href={`${site.handoutUrl}#${id}`}>{`Requirement ${id}`}</a>
+            </Fragment>
+          ))
+        ) : (
+          <code>{label(check, 100)}</code>
+        )}
         {site && <span class="keys"> · Step with the arrow keys</span>}
       </p>
       <h1>{label(explanation?.sentence ?? title, MAX_SENTENCE)}</h1>

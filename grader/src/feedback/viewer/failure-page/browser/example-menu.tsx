@@ -1,33 +1,72 @@
 import type { JSX, TargetedMouseEvent } from 'preact';
+import { label } from '../../../../plain-text.ts';
 import type { PageData } from '../page-data.ts';
 
-/** The example that the address names, as in `?example=4.7`. Otherwise, the run that the page was written for. */
-export function chosenPage(data: PageData): PageData {
+/** The example that the address names, as in `?example=4.7`, if it exists. Without a name, the run that the page was written for. */
+export function chosenPage(data: PageData): PageData | undefined {
   const { examples } = data;
-  const id = new URLSearchParams(location.search).get('example');
-  const chosen = examples?.find((page) => idsOf(page).some((one) => one === id));
-  return examples && chosen ? { ...chosen, examples } : data;
+  const id = namedExample();
+  if (examples === undefined || id === '') return data;
+  const chosen = examples.find((page) => idsOf(page).includes(id));
+  return chosen && { ...chosen, examples };
 }
 
-/** Links to all examples in this file. */
-export function ExampleMenu({ data: { examples, check } }: { readonly data: PageData }): JSX.Element | null {
-  if (examples === undefined) return null;
+function namedExample(): string {
+  return new URLSearchParams(location.search).get('example') ?? '';
+}
+
+/** The page for an address that names an example which this file lacks. */
+export function MissingExample({
+  data: { lab, site, examples = [] },
+}: {
+  readonly data: PageData;
+}): JSX.Element {
+  return (
+    <main class="page">
+      <header class="examples">
+        <p class="crumbs">{site ? <a href={site.handoutUrl}>{label(lab, 100)}</a> : label(lab, 100)}</p>
+        <h1>{`There is no example "${label(namedExample(), 30)}"`}</h1>
+        <p>This lab has these examples:</p>
+        <ExampleLinks examples={examples} />
+      </header>
+    </main>
+  );
+}
+
+/** Links to all examples in this file, if it has others. */
+export function ExampleMenu({
+  data: { examples = [], check },
+}: {
+  readonly data: PageData;
+}): JSX.Element | null {
+  if (examples.length <= 1) return null;
   return (
     <details class="examples">
       <summary>What goes wrong without each rule: all examples</summary>
-      <nav aria-label="Examples">
-        {examples.map((page) => (
-          <a
-            key={page.check}
-            href={`?example=${idsOf(page)[0]}`}
-            onClick={followInPlace}
-            aria-current={page.check === check ? 'page' : undefined}
-          >
-            <b>{page.lesson ? page.check : 'Correct run'}</b> {page.title}
-          </a>
-        ))}
-      </nav>
+      <ExampleLinks examples={examples} current={check} />
     </details>
+  );
+}
+
+interface LinksProps {
+  readonly examples: readonly PageData[];
+  readonly current?: string;
+}
+
+function ExampleLinks({ examples, current }: LinksProps): JSX.Element {
+  return (
+    <nav aria-label="Examples">
+      {examples.map((page) => (
+        <a
+          key={page.check}
+          href={`?example=${idsOf(page)[0]}`}
+          onClick={followInPlace}
+          aria-current={page.check === current ? 'page' : undefined}
+        >
+          <b>{page.lesson ? page.check : 'Correct run'}</b> {page.title}
+        </a>
+      ))}
+    </nav>
   );
 }
 

@@ -8,11 +8,12 @@ import LOG_STYLE from '../../logs/logs.css?inline';
 import THEME from '../../page/theme.css?inline';
 import STATE_STYLE from '../../states/states.css?inline';
 import DOCKED_STYLE from '../docked.css?inline';
+import EXAMPLE_STYLE from '../example.css?inline';
 import LECTURE_STYLE from '../lecture.css?inline';
 import type { PageData } from '../page-data.ts';
 import PAGE_STYLE from '../run-page.css?inline';
 import { App } from './app.tsx';
-import { chosenPage } from './example-menu.tsx';
+import { chosenPage, MissingExample } from './example-menu.tsx';
 
 const written = JSON.parse(document.getElementById('data')?.textContent ?? '') as PageData;
 const style = document.createElement('style');
@@ -27,6 +28,7 @@ style.textContent =
   PAGE_STYLE +
   DEBUGGER_STYLE +
   DOCKED_STYLE +
+  EXAMPLE_STYLE +
   LECTURE_STYLE;
 document.head.append(style);
 const root = document.getElementById('root');
@@ -38,6 +40,6 @@ function showChosenPage(): void {
   if (root === null || location.search === shownQuery) return;
   shownQuery = location.search;
   const data = chosenPage(written);
-  if (data.examples) document.title = `${data.check} – ${data.lab}`;
-  render(<App key={shownQuery} data={data} />, root);
+  if (written.examples) document.title = `${data?.check ?? 'No such example'} – ${(data ?? written).lab}`;
+  render(data ? <App key={shownQuery} data={data} /> : <MissingExample data={written} />, root);
 }

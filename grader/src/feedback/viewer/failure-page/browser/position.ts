@@ -1,7 +1,9 @@
-import { useLayoutEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 
-/** Browsers limit how often a page may change its address. */
-const ADDRESS_MS = 300;
+/** Browsers limit how often a page may change its address. After a burst of changes, it waits for a pause. */
+const BURST = { count: 30, ms: 10_000 };
+const PAUSE_MS = 300;
+let changeTimes: readonly number[] = [];
 
 export type Part = 'excerpt' | 'whole' | 'history';
 
@@ -13,6 +15,8 @@ export interface Position {
   readonly visit?: number | undefined;
   /** The reader jumped here, so the focus follows. */
   readonly isJump?: boolean;
+  /** It was read from the address, so the page scrolls to its step. */
+  readonly isLinked?: boolean;
 }
 
 interface Navigation {
@@ -24,19 +28,19 @@ interface Navigation {
   readonly back: (() => void) | undefined;
 }
 
-/** The position of the reader. The address keeps it, such as `#12`, `#whole-12`, or with a visit `#12-340`. */
-export function usePosition(keySteps: readonly number[]): Navigation {
+/** The position of the reader. The address keeps it, such as `#12`, `#whole-12`, `#history`, or with a visit `#12-340`. */
+export function usePosition(keySteps: readonly number[] | undefined): Navigation {
   const [position, move] = useState(readAddress);
-  const isWhole = (part: Part, step: number): boolean =>
-    keySteps.length > 0 && (part === 'whole' || !keySteps.includes(step));
-  const addressOf = ({ part, step, visit }: Position): string =>
-    step === undefined
-      ? '#'
-      : `#${isWhole(part, step) ? 'whole-' : ''}${step}${visit === undefined ? '' : `-${visit}`}`;
-  useLayoutEffect(() => {
-    if (position.step === undefined) return undefined;
-    const timer = setTimeout(() => history.replaceState(history.state, '', addressOf(position)), ADDRESS_MS);
-    return () => clearTimeout(timer);
+  const addressOf = (one: Position): string => {
+    const address = new URL(location.href);
+    address.hash = hashOf(one, keySteps);
+    return address.href;
+  };
+  useLayoutEffect(() => (position.isLinked ? undefined : replaceAddress(addressOf(position))), [position]);
+  useEffect(() => {
+    // Back from a jump returns to a line of code instead.
+    const isAtCode = position.isJump && position.visit !== undefined;
+    if (position.isLinked && position.step !== undefined && !isAtCode) scrollToSelectedRow();
   }, [position]);
   useLayoutEffect(() => {
     // Restoring the page's scroll position would hide the line that gets the focus.
@@ -58,11 +62,40 @@ export function usePosition(keySteps: readonly number[]): Navigation {
   };
 }
 
+/** A page without a picture of `keySteps` always shows the whole run, so its address needn't say so. */
+function hashOf({ part, step, visit }: Position, keySteps: readonly number[] | undefined): string {
+  const isWhole = keySteps && (part === 'whole' || (step !== undefined && !keySteps.includes(step)));
+  const name = part === 'history' ? part : isWhole ? 'whole' : undefined;
+  return [name, step, step === undefined ? undefined : visit].filter((one) => one !== undefined).join('-');
+}
+
 function readAddress(): Position {
-  const [, whole, step, visit] = /^#(whole-)?(\d+)(?:-(\d+))?$/.exec(location.hash) ?? [];
+  const [, name, step, visit] =
+    /^#(?:(whole|history)(?:-|$))?(?:(\d+)(?:-(\d+))?)?$/.exec(location.hash) ?? [];
   return {
-    part: whole === undefined ? 'excerpt' : 'whole',
+    part: name === 'whole' || name === 'history' ? name : 'excerpt',
     step: step === undefined ? undefined : Number(step),
     visit: visit === undefined ? undefined : Number(visit),
+    isLinked: true,
   };
+}
+
+/** Returns a function that cancels the change, if it has to wait. */
+function replaceAddress(address: string): (() => void) | undefined {
+  const replace = (): void => history.replaceState(history.state, '', address);
+  const now = performance.now();
+  changeTimes = changeTimes.filter((time) => now - time < BURST.ms);
+  if (changeTimes.length >= BURST.count) {
+    const timer = setTimeout(replace, PAUSE_MS);
+    return () => clearTimeout(timer);
+  }
+  changeTimes = [...changeTimes, now];
+  replace();
+  return undefined;
+}
+
+/** The picture keeps the row within its pane, but the pane may reach beyond the window. */
+function scrollToSelectedRow(): void {
+  const row = document.querySelector('.event.selected')?.getBoundingClientRect();
+  if (row && (row.top < 0 || row.bottom > innerHeight * 0.8)) scrollBy(0, row.top - innerHeight / 2);
 }

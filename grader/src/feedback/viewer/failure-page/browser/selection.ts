@@ -14,6 +14,8 @@ export interface Selection {
   readonly chosen: TraceStep | undefined;
   /** The step that is selected until the reader selects another one. */
   readonly openingStep: number | undefined;
+  /** The step that the address names, if the run has no such step. */
+  readonly missingStep: number | undefined;
   /** Absent if no code was recorded. */
   readonly debugging: Debugging | undefined;
   readonly select: (step: number) => void;
@@ -24,14 +26,20 @@ export interface Selection {
 
 export function useSelection(data: PageData, page: RunPage | undefined): Selection {
   const keySteps = keyStepsOf(data);
-  const { position, move, jump, back } = usePosition(keySteps);
+  const { position, move, jump, back } = usePosition(data.explanation?.picture && keySteps);
+  const isMissing =
+    page !== undefined &&
+    position.step !== undefined &&
+    (position.step < 1 || position.step > page.trace.length);
+  const namedStep = isMissing ? undefined : position.step;
   const frames = useMemo(() => recordedFrames(data), [data]);
   const openingStep = openingStepOf(page ?? data, keySteps, frames);
-  const step = position.step ?? openingStep;
+  const step = namedStep ?? openingStep;
 
   const isKeyStep = keySteps.includes(step ?? -1);
-  const canShowExcerpt = data.explanation?.picture && (position.step === undefined || isKeyStep);
-  const part = position.part === 'excerpt' && !canShowExcerpt ? 'whole' : position.part;
+  const canShowExcerpt = data.explanation?.picture && (namedStep === undefined || isKeyStep);
+  const namedPart = position.part === 'history' && !data.history ? 'excerpt' : position.part;
+  const part = namedPart === 'excerpt' && !canShowExcerpt ? 'whole' : namedPart;
   // Selecting a step leaves the client history, which has no steps.
   const runPart = part === 'history' ? 'excerpt' : part;
 
@@ -47,6 +55,7 @@ export function useSelection(data: PageData, page: RunPage | undefined): Selecti
     step,
     chosen: page?.trace.steps.find((one) => one.step === step),
     openingStep,
+    missingStep: isMissing ? position.step : undefined,
     debugging: frames && {
       frames,
       files: data.files,
@@ -58,7 +67,7 @@ export function useSelection(data: PageData, page: RunPage | undefined): Selecti
       onBack: back,
     },
     select: (to) => move({ part: runPart, step: to }),
-    show: (next) => move({ part: next, step: next === 'excerpt' && !isKeyStep ? undefined : position.step }),
+    show: (next) => move({ part: next, step: next === 'excerpt' && !isKeyStep ? undefined : namedStep }),
     openVisit: (to) => follow(to, visit),
   };
 }
@@ -81,14 +90,14 @@ function stepOfVisit(frames: Frames | undefined, visit: number | undefined): num
 
 /** The step that a page selects when it opens: the first of these candidates that exists. */
 function openingStepOf(
-  { trace, explanation, wrong, lesson, site }: PageData,
+  { trace, explanation, wrong, lesson }: PageData,
   keySteps: readonly number[],
   frames: Frames | undefined,
 ): number | undefined {
-  if (site && keySteps.length > 0) return Math.min(...keySteps);
+  if (lesson && keySteps.length > 0) return Math.min(...keySteps);
   return (
     stepOfVisit(frames, frames?.leads[0]) ??
-    keySteps.find((step) => step === wrong?.step && !lesson) ??
+    keySteps.find((step) => step === wrong?.step) ??
     keySteps[0] ??
     wrong?.step ??
     trace?.steps.at(explanation ? -1 : 0)?.step ??

@@ -1,0 +1,96 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { poll, violationsOf } from '../chromium.ts';
+import { CHAIN, FILES, RECORDING } from '../recording.ts';
+import { PINGED } from '../runs.ts';
+import { explanation, openPage, pictureOf, written } from './pages.ts';
+
+const failure = { trace: PINGED, explanation: { ...explanation, picture: pictureOf([10, 4, 3]) } };
+const example = {
+  ...failure,
+  lab: 'Lab 9: Test',
+  check: '9.1',
+  title: 'A ping is lost',
+  message: '',
+  lesson: { harm: 'Nobody answers.', requirements: [{ id: '9.1', text: 'Answer.' }] },
+};
+const examples = { ...example, examples: [example] };
+const selectedStep = (page) => page.locator('.event.selected').getAttribute('data-step');
+
+describe('an address', () => {
+  it('shows the same view and step after a reload, whatever the reader did', async () => {
+    const history = { operations: [], omittedCount: 0, order: [], state: '' };
+    const page = await openPage(written('reloaded', { ...failure, history }));
+    const shown = () => page.locator('.choice [aria-pressed=true], main > [role=status]').allTextContents();
+    const action = fc.constantFrom('Key steps', 'Whole run', 'Client history', 'ArrowLeft', 'End', 'c');
+    const sequences = [
+      ['Whole run'],
+      ['End', 'Key steps'],
+      ['Client history'],
+      ...fc.sample(fc.array(action, { minLength: 2, maxLength: 4 }), { seed: 1, numRuns: 6 }),
+    ];
+    for (const actions of sequences) {
+      for (const name of actions)
+        if (name.includes(' ')) await page.getByRole('button', { name }).dispatchEvent('click');
+        else await page.keyboard.press(name);
+      const before = await shown();
+      await page.reload();
+      expect(await shown(), actions.join()).toEqual(before);
+    }
+  });
+
+  it('scrolls to its step', async () => {
+    const url = written('linked', { ...example, description: 'Long. '.repeat(200) });
+    const page = await openPage(`${url}#10`, { width: 390, height: 500 });
+    await poll(async () => (await page.locator('.event.selected').boundingBox()).y).toBeLessThan(450);
+    expect(await page.evaluate('scrollY')).toBeGreaterThan(0);
+  });
+
+  it('says that the run lacks its step', async () => {
+    const page = await openPage(`${written('beyond', failure)}#99`);
+    expect(await page.getByRole('alert').textContent()).toBe('This run has no step 99.');
+    await page.keyboard.press('Home');
+    expect([await selectedStep(page), await page.getByRole('alert').count()]).toEqual(['3', 0]);
+  });
+
+  it('says that its example does not exist, and offers the others', async () => {
+    const page = await openPage(`${written('unknown', examples)}?example=<b>9.4`);
+    expect(await page.locator('h1').textContent()).toBe('There is no example "<b>9.4"');
+    expect([await page.locator('.event').count(), await violationsOf(page)]).toEqual([0, []]);
+    await page.getByRole('link', { name: '9.1 A ping is lost' }).click();
+    expect(await selectedStep(page)).toBe('3');
+  });
+});
+
+describe('the first look at a page', () => {
+  const dimmedSteps = (page) =>
+    page.$eval('.unreached-rows', (cover) =>
+      [...document.querySelectorAll('.event[data-step]')]
+        .filter(() => getComputedStyle(cover).fill !== 'none')
+        .filter((row) => row.querySelector('rect').getBBox().y >= cover.getBBox().y)
+        .map((row) => row.dataset.step),
+    );
+
+  it('has the first step of an example, and later steps are dim until they are reached', async () => {
+    const page = await openPage(written('dimmed', example));
+    expect([await selectedStep(page), await dimmedSteps(page)]).toEqual(['3', ['4', '10']]);
+    await page.keyboard.press('ArrowRight');
+    expect(await dimmedSteps(page)).toEqual(['10']);
+    await page.goto(`${written('undimmed', failure)}#3`);
+    expect(await dimmedSteps(page)).toEqual([]);
+  });
+
+  it.each([2304, 2345])('has the links of a failure above the type error %i', async (code) => {
+    const warning = { kind: 'types', path: 'a.ts', line: 1, code, message: 'Wrong.' };
+    const page = await openPage(
+      written('warned', {
+        trace: PINGED,
+        explanation: { ...explanation, chain: CHAIN, picture: pictureOf([11]), warning },
+        recording: RECORDING,
+        files: FILES,
+      }),
+    );
+    const links = await page.locator('.chain').boundingBox();
+    expect((await page.locator('.warning').boundingBox()).y).toBeGreaterThan(links.y + links.height);
+  });
+});
