@@ -22,7 +22,7 @@ function flawsOf({ id, rowCount }): Promise<string[]> {
     const overlap = (a, b) =>
       a.left < b.right && b.left < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom;
     const shapes = all('.shapes path, .shapes rect, .shapes circle').map(boxOf);
-    const texts = all('.picture text').filter((one) => one.textContent !== '');
+    const texts = all('.scroller .picture text').filter((one) => one.textContent !== '');
     const flaws = texts.flatMap((text) => {
       const box = boxOf(text);
       // A badge is opaque, and lines pass behind it.
@@ -36,9 +36,10 @@ function flawsOf({ id, rowCount }): Promise<string[]> {
         ? `crosses ${text.textContent}`
         : [];
     });
-    const picture = boxOf(all('.picture').at(-1));
+    const picture = boxOf(all('.scroller .picture').at(-1));
     if (!isWithin(picture, boxOf(all('.scroller')[0])) || picture.bottom > innerHeight)
       flaws.push(`scrolls to ${picture.right}, ${picture.bottom}`);
+    if (boxOf(all('.legend')[0]).height > 40) flaws.push('has a legend of more than two lines');
     if (all('.event').length !== rowCount || !document.title.startsWith(id)) flaws.push('is not shown');
     return flaws.map((flaw) => `${id} ${flaw}`);
   });

@@ -1,6 +1,8 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { HEADING, type Layout, layOut } from '../../../picture/draw/layout.ts';
+import LEGEND_STYLE from '../../../picture/draw/legend.css?inline';
+import { Legend } from '../../../picture/draw/legend.tsx';
 import { Heading, PictureView } from '../../../picture/draw/picture-view.tsx';
 import type { Picture } from '../../../picture/row.ts';
 
@@ -23,7 +25,7 @@ interface PaneProps {
   readonly below?: (layout: Layout) => ComponentChildren;
 }
 
-/** A picture that fits the width, and can scroll below the names of its nodes. The selected step stays visible. */
+/** A picture that fits the width, and can scroll below the names of its nodes, and its legend. The selected step stays visible. */
 export function PicturePane({ picture, selected, onSelect, below }: PaneProps): JSX.Element {
   const box = useRef<HTMLDivElement>(null);
   const [top, setTop] = useState(0);
@@ -60,18 +62,22 @@ export function PicturePane({ picture, selected, onSelect, below }: PaneProps): 
       ? { from: 0, to: layout.height }
       : { from: top - MARGIN, to: top + visible + MARGIN };
   return (
-    <div class="scroller" ref={box} onScroll={onScroll}>
-      <svg
-        class="picture names"
-        width={layout.width}
-        height={HEADING}
-        viewBox={`0 ${-HEADING} ${layout.width} ${HEADING}`}
-        aria-hidden="true"
-      >
-        <Heading layout={layout} />
-      </svg>
-      <PictureView {...{ layout, sight, selected, onSelect }} />
-      {below?.(layout)}
-    </div>
+    <>
+      <div class="scroller" ref={box} onScroll={onScroll}>
+        <svg
+          class="picture names"
+          width={layout.width}
+          height={HEADING}
+          viewBox={`0 ${-HEADING} ${layout.width} ${HEADING}`}
+          aria-hidden="true"
+        >
+          <Heading layout={layout} />
+        </svg>
+        <PictureView {...{ layout, sight, selected, onSelect }} />
+        {below?.(layout)}
+      </div>
+      <style>{LEGEND_STYLE}</style>
+      <Legend layout={layout} />
+    </>
   );
 }
