@@ -63,7 +63,7 @@ export function withEnlarging(html: string): string {
   return html.replace(/<a .*?<\/a>|(<img [^>]*>)/gs, (link, picture?: string) =>
     picture === undefined
       ? link
-      : `<label class="figure"><span class="enlarge"><input type="checkbox"> Enlarge</span> <span class="frame" tabindex="0">${picture}</span></label>`,
+      : `<label class="figure"><span class="enlarge"><input type="checkbox"> Enlarge, then swipe sideways</span> <span class="frame" tabindex="0">${picture}</span></label>`,
   );
 }
 
