@@ -10,6 +10,7 @@ import { readLab } from '../../../../src/course/catalogue.ts';
 import { runCommand } from '../../../run-command.ts';
 import { scratchFolder } from '../../../scratch-folder.ts';
 import { launch, open, poll, violationsOf } from '../chromium.ts';
+import { SCREENS, unreachableControls } from '../step-controls.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..', '..', '..');
 const program = join(root, 'grader', 'bin', 'run.mjs');
@@ -236,7 +237,8 @@ describe('the keyboard', () => {
       await poll(() => steps(page)).toBe(step);
     };
     await sendPrepares(page);
-    await button(page, 'Lose prepare(round 3) from 0 to 1').focus();
+    await button(page, 'Deliver prepare(round 3) from 0 to 1').press('Tab');
+    expect(await focus(page)).toBe('Lose prepare(round 3) from 0 to 1');
     await press('Space', 6);
     expect(await focus(page)).toBe('Deliver prepare(round 3) from 0 to 2');
     await press('Enter', 7);
@@ -366,8 +368,16 @@ it('steps through a timed run, and goes on from an earlier step', async () => {
   await poll(() => steps(page)).toBe(2);
   await button(page, 'Next step').click();
   await poll(() => steps(page)).toBe(3);
+  await page.keyboard.press('PageDown');
+  await poll(() => steps(page)).toBe(4);
   await button(page, 'crash node 0').click();
   await poll(() => page.locator('.event-crash').count()).toBe(1);
+  const count = await steps(page);
+  // The focus is now on another event, which Space must not choose.
+  await page.keyboard.press('Home');
+  await page.keyboard.press('Space');
+  expect(await page.textContent('.timeline strong')).toBe(`2 of ${count}`);
+  for (const screen of SCREENS) expect(await unreachableControls(page, screen)).toEqual([]);
   expect(complaints).toEqual([]);
   await page.close();
 });

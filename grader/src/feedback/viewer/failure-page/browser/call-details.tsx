@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { DebuggerView, type Debugging } from '../../debugger/debugger-view.tsx';
-import { useStepKeys } from './step-keys.ts';
+import { Timeline } from './timeline.tsx';
 
 interface CallProps {
   readonly debugging: Debugging;
@@ -14,24 +14,15 @@ export function CallDetails({ debugging, step, onSelect }: CallProps): JSX.Eleme
   const { byStep } = debugging.frames;
   const events = useMemo(() => [...byStep.keys()].sort((a, b) => a - b).map((step) => ({ step })), [byStep]);
   const at = events.findIndex((one) => one.step === step);
-  useStepKeys(events[at], events, undefined, onSelect);
-  const button = (name: string, text: string, to: number | undefined): JSX.Element => (
-    <button type="button" aria-label={name} disabled={to === undefined} onClick={() => onSelect(to ?? step)}>
-      {text}
-    </button>
-  );
   return (
     <aside class="side" aria-label="Selected step">
       <h2 class="step-title">
         {at === events.length - 1
           ? 'The last call of the check'
           : `An earlier call of the check (${at + 1} of ${events.length})`}
-        <span class="turner">
-          {button('Previous step', '←', events[at - 1]?.step)}
-          {button('Next step', '→', events[at + 1]?.step)}
-        </span>
       </h2>
       <DebuggerView debugging={debugging} />
+      <Timeline steps={events} selected={events[at]} onSelect={onSelect} />
     </aside>
   );
 }

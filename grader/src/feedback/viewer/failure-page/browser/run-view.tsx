@@ -7,7 +7,6 @@ import type { Picture } from '../../../picture/row.ts';
 import { type RunPage, runOf } from '../page-data.ts';
 import { causesOf } from '../related-steps.ts';
 import { PicturePane } from './picture-pane.tsx';
-import { useStepKeys } from './step-keys.ts';
 import { Timeline } from './timeline.tsx';
 
 interface RunProps {
@@ -22,19 +21,19 @@ export function KeySteps({
   chosen,
   onSelect,
 }: RunProps & { readonly picture: Picture }): JSX.Element {
-  const steps = useMemo(
-    () => picture.rows.flatMap((row) => row.steps).sort((a, b) => a.step - b.step),
-    [picture],
-  );
-  useStepKeys(chosen, steps, page.wrong?.step, onSelect);
+  const steps = useMemo(() => {
+    const drawn = new Set(picture.rows.flatMap((row) => row.steps.map(({ step }) => step)));
+    return page.trace.steps.filter(({ step }) => drawn.has(step));
+  }, [picture, page.trace]);
   return (
     <section class="pane" aria-label="Run">
       <PicturePane picture={picture} selected={chosen?.step} onSelect={onSelect} />
+      <Timeline {...{ steps, onSelect }} selected={chosen} wrong={page.wrong?.step} />
     </section>
   );
 }
 
-/** All steps, with filters and a timeline. */
+/** All steps, with filters and a search field. */
 export function WholeRun({ page, chosen, onSelect }: RunProps): JSX.Element {
   const { trace, wrong } = page;
   const [hidden, setHidden] = useState<readonly string[]>([]);
@@ -49,7 +48,6 @@ export function WholeRun({ page, chosen, onSelect }: RunProps): JSX.Element {
       .filter(({ event }) => !('message' in event && hidden.includes(typeOf(event.message))));
   }, [trace, hidden, anchor]);
   const picture = useMemo(() => wholePicture({ ...run, background: hidden }, steps), [run, hidden, steps]);
-  useStepKeys(chosen, steps, wrong?.step, onSelect);
   const toggle = (type: string): void =>
     setHidden(hidden.includes(type) ? hidden.filter((one) => one !== type) : [...hidden, type]);
   const find = (text: string): void => {

@@ -1,41 +1,45 @@
-import type { TraceStep } from 'harness/trace';
+/** The keys that step through a run. They work wherever the focus is, except where a control needs them. */
 import { useLayoutEffect } from 'preact/hooks';
 
-/** A call of a check has no event. */
-type ChosenStep = Pick<TraceStep, 'step'> & Partial<Pick<TraceStep, 'event'>>;
+const SCROLL_KEYS: readonly string[] = [' ', 'PageUp', 'PageDown'];
 
-/** Selects steps with the keyboard. `/` goes to the search field, if the page has one. */
-export function useStepKeys(
-  chosen: ChosenStep | undefined,
-  events: readonly { readonly step: number }[],
-  wrong: number | undefined,
-  select: (step: number) => void,
-): void {
+/** The reader moves the focus with Tab. `:focus-visible` can't tell: after a click, any key turns it on. */
+let isTabbing = false;
+
+function noteTabbing(event: Event): void {
+  if (event instanceof KeyboardEvent) isTabbing ||= event.key === 'Tab';
+  else isTabbing = false;
+}
+
+/** The search field needs all keys. Any other control needs its own only if it was reached with Tab. */
+function isForControl({ target, key }: KeyboardEvent): boolean {
+  if (!(target instanceof Element)) return false;
+  if (target.matches('.find')) return true;
+  if (!isTabbing) return false;
+  if (target.matches('select')) return true;
+  if (target.matches('button, summary, [role=button], [type=checkbox]')) return key === ' ';
+  const isPane = target.matches('[tabindex="0"]');
+  return isPane && SCROLL_KEYS.includes(key);
+}
+
+/** Runs the action of each key that is pressed. */
+export function useStepKeys(actions: Readonly<Record<string, () => void>>): void {
   // Not after the next frame: a second key press may come earlier.
   useLayoutEffect(() => {
-    const at = chosen === undefined ? -1 : events.findIndex(({ step }) => step >= chosen.step);
-    const later = events[Math.min(at + 1, events.length - 1)]?.step;
-    const earlier = events[at < 0 ? events.length - 1 : Math.max(at - 1, 0)]?.step;
-    const stepsByKey: Readonly<Record<string, number | undefined>> = {
-      ArrowRight: later,
-      ArrowDown: later,
-      ArrowLeft: earlier,
-      ArrowUp: earlier,
-      Home: events[0]?.step,
-      End: events.at(-1)?.step,
-      c: chosen?.event?.type === 'deliver' ? chosen.event.send : undefined,
-      w: wrong,
+    // These stay, because the reader also clicks in a view without steps. Adding them again does nothing.
+    window.addEventListener('keydown', noteTabbing, true);
+    window.addEventListener('pointerdown', noteTabbing, true);
+    const onKey = (event: KeyboardEvent): void => {
+      const action = actions[event.key];
+      if (!action || event.ctrlKey || event.metaKey || event.altKey || isForControl(event)) return;
+      // The control that was clicked last must not act too, neither when the key goes down nor when it comes up.
+      event.preventDefault();
+      event.stopPropagation();
+      if (event.type === 'keydown') action();
     };
-    const onKeyDown = (event: KeyboardEvent) => {
-      const isTyping = event.target instanceof Element && event.target.matches('input, select, textarea');
-      if (event.ctrlKey || event.metaKey || event.altKey || isTyping) return;
-      const field = event.key === '/' ? document.querySelector<HTMLInputElement>('.find') : null;
-      field?.focus();
-      const next = stepsByKey[event.key];
-      if (next !== undefined) select(next);
-      if (next !== undefined || field !== null) event.preventDefault();
-    };
-    document.addEventListener('keydown', onKeyDown);
-    return () => document.removeEventListener('keydown', onKeyDown);
-  }, [chosen, events, wrong, select]);
+    const listening = new AbortController();
+    for (const type of ['keydown', 'keyup'] as const)
+      document.addEventListener(type, onKey, { capture: true, signal: listening.signal });
+    return () => listening.abort();
+  });
 }

@@ -8,7 +8,7 @@ import { CodeView } from '../../code/code-view.tsx';
 import { excerptsOf } from '../../code/excerpts.ts';
 import { PicturePane } from '../../failure-page/browser/picture-pane.tsx';
 import { StepDetailsView } from '../../failure-page/browser/step-details.tsx';
-import { useStepKeys } from '../../failure-page/browser/step-keys.ts';
+import { Timeline } from '../../failure-page/browser/timeline.tsx';
 import { runOf } from '../../failure-page/page-data.ts';
 import { LogTable } from '../../logs/log-table.tsx';
 import { StateTable } from '../../states/state-table.tsx';
@@ -110,7 +110,7 @@ function Header({
       <nav aria-label="Run">
         {isTimed ? goTo(positions.length > 1 ? positions[0]?.at : undefined, 'Start') : null}
         {goTo(positions.at(-2)?.at, isTimed ? '← Back' : '← Undo', 'back')}
-        {goTo(next, isTimed ? 'Next step →' : 'Redo →')}
+        {isTimed ? null : goTo(next, 'Redo →')}
         {isTimed ? null : (
           <button type="button" onClick={() => act({ type: 'save' })}>
             Save
@@ -178,7 +178,7 @@ function Run({ run, act, hasCode }: PartProps & { readonly hasCode: boolean }): 
   const bug = page.place && { ...page.place, isWrong: true };
   const picture = useMemo(() => wholePicture(runOf(run.page)), [run.page]);
   const chosen = steps.find(({ step }) => step === selected);
-  useStepKeys(chosen, steps, wrong?.step, setSelected);
+  const { next } = view;
   // Selecting a step replaces controls too, and renders only this component.
   useKeptFocus();
   useFocusInView(view);
@@ -199,6 +199,13 @@ function Run({ run, act, hasCode }: PartProps & { readonly hasCode: boolean }): 
               />
             )
           }
+        />
+        <Timeline
+          steps={steps}
+          selected={chosen}
+          wrong={wrong?.step}
+          onSelect={setSelected}
+          onContinue={next === undefined ? undefined : () => act({ type: 'view', at: next })}
         />
       </section>
       <aside class="side" aria-label="Selected step">
