@@ -116,7 +116,6 @@ function Heading({
         ) : (
           <code>{label(check, 100)}</code>
         )}
-        {site && <span class="keys"> · Step with the arrow keys</span>}
       </p>
       <h1>{label(explanation?.sentence ?? title, MAX_SENTENCE)}</h1>
       {description && (
