@@ -3,6 +3,9 @@ import type { Message } from 'harness/author';
 import { ACCOUNTS, pick, type Receipt, type Request } from './checks/interface.ts';
 import { answerOf, type Input, isBalances, type Output } from './checks/support/requests.ts';
 
+/** Any server can coordinate, so a picture tells by its messages which ones do. */
+export const ROLES: Readonly<Record<string, string>> = { prepare: 'coordinator', commit: 'coordinator' };
+
 export function formatInput(input: Input): string {
   if (input.type === 'read') return `read(${input.accounts.join(', ')})`;
   if (input.type === 'move') return `move(shard ${input.shard} to node ${input.to}, epoch ${input.epoch})`;

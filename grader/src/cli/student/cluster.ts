@@ -14,7 +14,7 @@ import {
 import * as z from 'zod';
 import type { Lab } from '../../course/catalogue.ts';
 import { labName } from '../../course/policy/lab-id.ts';
-import { messageLabels, messagesIn } from '../../feedback/explanation/message-labels.ts';
+import { messageLabels, messagesIn, rolesIn } from '../../feedback/explanation/message-labels.ts';
 import { writePicturePage } from '../../feedback/viewer/failure-page/write.ts';
 import { renderCostPage } from '../../feedback/viewer/load/cost-page.tsx';
 import { renderLoadPage } from '../../feedback/viewer/load/load-page.tsx';
@@ -90,6 +90,7 @@ function writeRunPage({ manifest }: Lab, file: string): string | undefined {
     description: firstViolation && `First wrong step: node ${firstViolation.node} ${firstViolation.text}.`,
     wrong: firstViolation,
     trace,
+    roles: rolesIn(manifest.id),
     labels: messageLabels(manifest, messagesIn(trace)),
   });
   console.log(`Picture for your browser: ${page}`);

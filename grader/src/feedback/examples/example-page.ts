@@ -5,9 +5,10 @@ import type { Lab } from '../../course/catalogue.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { idsOf, type RuleExample } from '../../course/rule-examples.ts';
 import type { Explanation } from '../explanation/explanation.ts';
+import { rolesIn } from '../explanation/message-labels.ts';
 import { keyPicture } from '../picture/picture.ts';
 import type { Picture } from '../picture/row.ts';
-import { type Key, labelOf, type MessageLabels } from '../picture/run.ts';
+import { type Key, labelOf, type MessageLabels, type MessageRoles } from '../picture/run.ts';
 import type { PageData } from '../viewer/failure-page/page-data.ts';
 
 export type ExamplePage = PageData &
@@ -19,10 +20,11 @@ export function examplePage(
 ): ExamplePage {
   const { title, text, harm } = example;
   const ids = idsOf(example);
-  const { trace, labels, keys, picture } = exampleRun(example);
+  const roles = rolesIn(manifest.id);
+  const { trace, labels, keys, picture } = exampleRun(example, roles);
   const wrong = trace.steps.find(({ step }) => step === keys.find(({ isBlamed }) => isBlamed)?.step);
   return {
-    ...{ trace, labels, title, description: text },
+    ...{ trace, labels, roles, title, description: text },
     lab: `${labName(manifest.id)}: ${manifest.title}`,
     check: ids.join(', '),
     message: '',
@@ -48,6 +50,7 @@ interface ExampleRun {
 
 export function exampleRun(
   example: Pick<RuleExample, 'trace' | 'keySteps' | 'background' | 'messages'>,
+  roles?: MessageRoles,
 ): ExampleRun {
   const { keySteps, background, messages } = example;
   const trace = mapMessages(example.trace, (index) => messages[Number(index)] ?? null);
@@ -61,7 +64,13 @@ export function exampleRun(
       isBlamed: role === 'wrong',
     }),
   );
-  const picture = keyPicture({ trace, keys, background, format: (message) => labelOf(message, labels) });
+  const picture = keyPicture({
+    trace,
+    keys,
+    roles,
+    background,
+    format: (message) => labelOf(message, labels),
+  });
   return { trace, labels, keys, picture };
 }
 

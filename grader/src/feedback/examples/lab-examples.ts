@@ -6,7 +6,7 @@ import { labName } from '../../course/policy/lab-id.ts';
 import { readRuleExamples } from '../../course/rule-examples.ts';
 import { readJson } from '../../files/json.ts';
 import { UsageError } from '../../usage-error.ts';
-import { messageLabels, messagesIn } from '../explanation/message-labels.ts';
+import { messageLabels, messagesIn, rolesIn } from '../explanation/message-labels.ts';
 import type { PageData } from '../viewer/failure-page/page-data.ts';
 import { examplePage } from './example-page.ts';
 
@@ -33,6 +33,7 @@ export function correctRun(lab: Lab): PageData | undefined {
     message: '',
     trace,
     states: exampleStates(trace),
+    roles: rolesIn(id),
     labels: messageLabels(lab.manifest, messagesIn(trace)),
   };
 }

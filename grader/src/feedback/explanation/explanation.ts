@@ -15,7 +15,7 @@ import type { Picture } from '../picture/row.ts';
 import { type Compared, describeComparison } from './comparison.ts';
 import { comparisonLabeler, directCalls } from './direct-calls.ts';
 import { endingOf, failurePicture } from './failure-run.ts';
-import { labelIn } from './message-labels.ts';
+import { labelIn, rolesIn } from './message-labels.ts';
 import { type StateTable, stateTables } from './state-table.ts';
 
 type PathOf = (path: string) => string;
@@ -98,7 +98,7 @@ export function explain(
     ...(values && { values: { expected: plainText(values.expected), received: plainText(values.received) } }),
     ...(failure.kind !== 'expectation' && failure.kind !== 'property' && { isError: true }),
     rule: ruleOf(failure),
-    picture: failurePicture(failure, format),
+    picture: failurePicture(failure, format, rolesIn(lab.id)),
     calls: run?.trace === undefined ? directCalls(lab.id, failure) : [],
     ...(failure.wire && { wire: failure.wire.map(printableRow) }),
     tables: stateTables(failure),

@@ -15,11 +15,15 @@ const MAX_SHORT_ROWS = 10;
 const QUOTED_ROLES: readonly KeyStep['role'][] = ['contradicted', 'write'];
 
 /** A long picture tells the story up to the wrong step. After it, only the harm, its events, and crashes and restarts are left. */
-export function failurePicture(failure: CheckFailure, format: Format): Picture | undefined {
+export function failurePicture(
+  failure: CheckFailure,
+  format: Format,
+  roles?: Run['roles'],
+): Picture | undefined {
   const { trace, evidence } = failure.run ?? {};
   const keys = keysOf(failure);
   if (trace === undefined || keys.length === 0) return undefined;
-  const run = { trace, format, keys, background: evidence?.background, inbox: inboxIn(failure) };
+  const run = { trace, format, roles, keys, background: evidence?.background, inbox: inboxIn(failure) };
   const picture = keyPicture(run);
   const wrong = evidence?.steps.find(({ role }) => role === 'wrong')?.step;
   if (wrong === undefined || picture.rows.length <= MAX_SHORT_ROWS) return picture;

@@ -3,6 +3,7 @@ import { compileFunction } from 'node:vm';
 import { builtFile, fromJson, type LabManifest, type Trace, type Value } from 'harness/runtime';
 import type { JsonValue, TraceEffect, TraceEvent } from 'harness/trace';
 import { builtPart, labFolders } from '../../course/built-labs.ts';
+import type { MessageRoles } from '../picture/run.ts';
 
 type LabelOf = (message: Value, isDetailed: boolean) => string | undefined;
 
@@ -16,6 +17,7 @@ export interface CallTypes {
 interface Labels {
   readonly default: LabelOf;
   readonly CALLS?: ReadonlyMap<string, CallTypes>;
+  readonly ROLES?: MessageRoles;
 }
 
 /** By lab. */
@@ -29,6 +31,10 @@ export function labelIn(lab: string, message: JsonValue, isDetailed = false): st
 
 export function callTypesIn(lab: string, method: string): CallTypes | undefined {
   return labelsOf(lab)?.CALLS?.get(method);
+}
+
+export function rolesIn(lab: string): MessageRoles | undefined {
+  return labelsOf(lab)?.ROLES;
 }
 
 function labelsOf(lab: string): Labels | undefined {

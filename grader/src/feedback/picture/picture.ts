@@ -23,6 +23,7 @@ import { changeText, withGaps } from './gaps.ts';
 import { type Group, groupsOf } from './groups.ts';
 import { countedInputs, inputsToDraw } from './inputs.ts';
 import { formatIds } from './node-ids.ts';
+import { rolesOf } from './roles.ts';
 import { withFaults } from './room.ts';
 import { type Lane, type Picture, type Row, rowsByStep } from './row.ts';
 import type { Run } from './run.ts';
@@ -159,8 +160,10 @@ function pictureOf(shown: ReadonlySet<TraceStep>, facts: Facts, groups = groupsO
     return [row, ...(losses[i] ?? []).map((messages) => lostRow(messages, row))];
   });
   const hasValues = rows.some((row) => row.lanes.some(({ value }) => value !== undefined));
+  const roles = rolesOf(shown, facts.roles);
   return {
     nodes: trace.nodes,
+    ...(roles && { roles }),
     unit: trace.untimed ? 'step' : 'ms',
     needsTimes: needsTimes(rows, facts),
     slot: hasValues ? lanes.slot : undefined,

@@ -3,6 +3,8 @@ import type { Trace } from 'harness/trace';
 /** A run as plain data. All texts are one line, and safe to print. */
 export interface Picture {
   readonly nodes: readonly number[];
+  /** By node, such as `coordinator`. */
+  readonly roles?: Readonly<Record<number, string>> | undefined;
   /** Of `Row.at`: `step` in a run without a clock. */
   readonly unit: 'ms' | 'step';
   /** Whether a reader needs the times. A terminal has no room for them otherwise. */

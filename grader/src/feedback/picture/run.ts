@@ -6,6 +6,9 @@ export type Format = (message: JsonValue) => string;
 /** Short labels of messages, requests and indications, by their JSON. A lab supplies them. */
 export type MessageLabels = Readonly<Record<string, string>>;
 
+/** By the type of a message: the role of the nodes that send it. A lab supplies them. */
+export type MessageRoles = Readonly<Record<string, string>>;
+
 /** A step that a picture must show. */
 export interface Key {
   readonly step: number;
@@ -33,6 +36,7 @@ export interface Key {
 export interface Run {
   readonly trace: Trace;
   readonly format: Format;
+  readonly roles?: MessageRoles | undefined;
   /** The most important first. */
   readonly keys: readonly Key[];
   /** After this step, only key steps are drawn. */

@@ -14,7 +14,7 @@ import { readStudentFiles } from '../../submissions/student-files.ts';
 import { explain } from '../explanation/explanation.ts';
 import { keysOf } from '../explanation/failure-run.ts';
 import { likelyCauses } from '../explanation/likely-causes.ts';
-import { messageLabels, messagesIn } from '../explanation/message-labels.ts';
+import { messageLabels, messagesIn, rolesIn } from '../explanation/message-labels.ts';
 import { editorUrlOf } from './code/editor-url.ts';
 import type { PageData } from './failure-page/page-data.ts';
 import { type RecordedRun, withWholeRun } from './failure-page/whole-run.ts';
@@ -110,6 +110,7 @@ export function pageOf(
     // A page that hides the code hides its fields too.
     states: code && (recorded?.states ?? recording?.states),
     prints: printsOf(whole.trace, judged?.outcomes.find((outcome) => outcome.id === id)?.output),
+    roles: rolesIn(manifest.id),
     labels: messageLabels(manifest, messagesIn(whole.trace)),
     editorUrl: code && editorUrlOf(code.folder),
     files: Object.fromEntries(files.map(({ path, text }) => [path, text])),

@@ -5,7 +5,7 @@ import type { Explained } from '../../judging/explain/explain.ts';
 import { type PassingRun, recordPassingRun } from '../../judging/explain/passing-run.ts';
 import { type SavedFailure, SavedFailures } from '../../judging/result/saved-failures.ts';
 import { plainText } from '../../plain-text.ts';
-import { messageLabels, messagesIn } from '../explanation/message-labels.ts';
+import { messageLabels, messagesIn, rolesIn } from '../explanation/message-labels.ts';
 import { printsOf } from './draw-failures.ts';
 import type { PageData } from './failure-page/page-data.ts';
 import { writePicturePage } from './failure-page/write.ts';
@@ -39,6 +39,7 @@ function pageOf({ manifest }: Lab, { check, trace, states }: PassingRun): PageDa
     trace,
     states,
     prints: printsOf(trace),
+    roles: rolesIn(manifest.id),
     labels: messageLabels(manifest, messagesIn(trace)),
   };
 }

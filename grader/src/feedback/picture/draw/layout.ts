@@ -66,9 +66,12 @@ export function layOut(picture: Picture, maxWidth: number, spacing: keyof typeof
     held.map((value) => [value, wrap(value, Math.max(68, share - MIN_ARROW - PADDING))]),
   );
   const badgeWidth = widest([...badges.values()].flat().map(widthOf)) + PADDING;
+  const roleWidths = nodes.map((node) => widthOf(picture.roles?.[node] ?? ''));
   const pitch = Math.max(
     minPitch,
     badgeWidth + MIN_ARROW,
+    // Two roles side by side must not touch.
+    widest(roleWidths.map((width, i) => (width + (roleWidths[i + 1] ?? 0)) / 2)),
     Math.min(maxPitch, held.length > 0 ? share : 0.7 * share),
   );
   const timeEnd = PADDING + widest([picture.unit, ...rows.map(({ at }) => at)].map(widthOf));

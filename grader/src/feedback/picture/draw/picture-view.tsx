@@ -72,7 +72,7 @@ function Unreached({
 
 /** It stands above y = 0. */
 export function Heading({ layout }: { readonly layout: Layout }): JSX.Element {
-  const { nodes, unit } = layout.picture;
+  const { nodes, unit, roles } = layout.picture;
   const caption = wrap(captionOf(layout.picture), layout.width - layout.doesStart);
   return (
     <g transform="translate(0 -10)">
@@ -80,8 +80,16 @@ export function Heading({ layout }: { readonly layout: Layout }): JSX.Element {
         {unit}
       </text>
       {nodes.map((node) => (
-        <text key={node} class="name" x={layout.xOf(node)}>{`node ${node}`}</text>
+        <text key={node} class="name" x={layout.xOf(node)} y={roles && -8}>{`node ${node}`}</text>
       ))}
+      {nodes.map(
+        (node) =>
+          roles?.[node] && (
+            <text key={node} class="caption role" x={layout.xOf(node)} y={6.5} text-anchor="middle">
+              {roles[node]}
+            </text>
+          ),
+      )}
       {caption.map((line, i) => (
         <text key={line} class="caption" x={layout.doesStart} y={(i - (caption.length - 1) / 2) * BADGE_LINE}>
           {line}

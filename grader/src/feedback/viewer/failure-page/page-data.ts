@@ -1,6 +1,6 @@
 import type { HistoryReport, Recording, States, Trace } from 'harness/trace';
 import type { Explanation } from '../../explanation/explanation.ts';
-import { type Key, labelOf, type MessageLabels, type Run } from '../../picture/run.ts';
+import { type Key, labelOf, type MessageLabels, type MessageRoles, type Run } from '../../picture/run.ts';
 import type { StudentFiles } from '../code/code-view.tsx';
 
 /** The data of the page for one run, embedded as JSON. */
@@ -10,6 +10,7 @@ export interface PageData extends StudentFiles {
   readonly title: string;
   readonly trace?: Trace;
   readonly labels?: MessageLabels | undefined;
+  readonly roles?: MessageRoles | undefined;
   /** The steps of `trace` that the explanation is about. */
   readonly keys?: readonly Key[] | undefined;
   readonly prints?: readonly string[];
@@ -42,9 +43,10 @@ export interface PageData extends StudentFiles {
 
 export type RunPage = PageData & { readonly trace: Trace };
 
-export function runOf({ trace, labels, keys, wrong }: RunPage): Run {
+export function runOf({ trace, labels, roles, keys, wrong }: RunPage): Run {
   return {
     trace,
+    roles,
     format: (message) => labelOf(message, labels),
     keys: keys ?? (wrong ? [{ step: wrong.step, note: 'wrong step', isBlamed: true, isWrong: true }] : []),
   };
