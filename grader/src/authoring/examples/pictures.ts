@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { MAX_ROWS, type Trace } from 'harness/trace';
 import type { Lab } from '../../course/catalogue.ts';
 import { exampleRun } from '../../feedback/examples/example-page.ts';
+import { rolesIn } from '../../feedback/explanation/message-labels.ts';
 import { pictureLines } from '../../feedback/picture/draw/text.ts';
 import type { Picture } from '../../feedback/picture/row.ts';
 import { pictureSvg } from '../../feedback/viewer/export/svg.tsx';
@@ -65,7 +66,10 @@ function pictureOf(lab: Lab, { words, pictures }: Plan, stage: string, trace: Tr
   if (keySteps.length === 0) throw reject(`it is empty. ${advice}`);
   const unknown = keySteps.find((key) => !trace.steps.some(({ step }) => step === key.step));
   if (unknown) throw reject(`the run has no step ${unknown.step}. ${advice}`);
-  const { picture } = exampleRun({ keySteps, ...publicRun(lab, words, trace, reject) });
+  const { picture } = exampleRun(
+    { keySteps, ...publicRun(lab, words, trace, reject) },
+    rolesIn(lab.manifest.id),
+  );
   if (picture.rows.length > MAX_ROWS)
     throw reject(
       `it has ${picture.rows.length} rows, and only ${MAX_ROWS} fit on a slide. Choose fewer steps.`,

@@ -1,7 +1,7 @@
 import type { SavedFailure } from '../../../judging/result/saved-failures.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { failurePicture, keysOf } from '../../explanation/failure-run.ts';
-import { messageLabels, messagesIn } from '../../explanation/message-labels.ts';
+import { messageLabels, messagesIn, rolesIn } from '../../explanation/message-labels.ts';
 import { wholePicture } from '../../picture/picture.ts';
 import { labelOf, type Format as MessageFormat } from '../../picture/run.ts';
 import { mermaidDiagram } from './mermaid.ts';
@@ -30,10 +30,11 @@ export function formatRun({ lab, check, failure }: SavedFailure, format: Format)
       return mermaidDiagram({ trace: run.trace, wrong: run.firstViolation, labels }, message);
     case 'svg': {
       const labeled: MessageFormat = (one) => labelOf(one, labels);
+      const roles = rolesIn(lab);
       // A run that the stepper saved may have no failure.
       const picture =
-        (message !== '' && run.evidence && failurePicture(failure, labeled)) ||
-        wholePicture({ trace: run.trace, format: labeled, keys: keysOf(failure) });
+        (message !== '' && run.evidence && failurePicture(failure, labeled, roles)) ||
+        wholePicture({ trace: run.trace, format: labeled, roles, keys: keysOf(failure) });
       return `${pictureSvg(picture)}\n`;
     }
   }

@@ -104,6 +104,13 @@ describe('formatRun', () => {
     expect(svg.match(/data-step=/g)).toHaveLength(11);
   });
 
+  it('names the roles of the lab in an SVG file', () => {
+    const trace = run([
+      { node: 0, event: { type: 'start', again: false }, effects: [send(1, { type: 'prepare' })] },
+    ]);
+    expect(formatRun({ ...saved(trace), lab: 'lab7' }, 'svg')).toContain('>coordinator<');
+  });
+
   it('rejects a failure without a run', () => {
     expect(() => formatRun(saved(), 'svg')).toThrow(/pings/);
   });
