@@ -2,6 +2,7 @@
 import type { SourceFile } from 'harness/runtime';
 import type { JSX } from 'preact';
 import { labName } from '../../course/policy/lab-id.ts';
+import LEGEND_STYLE from '../../feedback/picture/draw/legend.css?inline';
 import { PICTURE_STYLE } from '../../feedback/picture/draw/style.ts';
 import {
   type Asked,
@@ -18,7 +19,8 @@ import THEME from '../../feedback/viewer/page/theme.css?inline';
 import { label } from '../../plain-text.ts';
 import QUESTION_RULES from './question.css?inline';
 
-export const QUESTION_STYLE: string = THEME + CODE_STYLE + PICTURE_STYLE + EXPLANATION_STYLE + QUESTION_RULES;
+export const QUESTION_STYLE: string =
+  THEME + CODE_STYLE + PICTURE_STYLE + LEGEND_STYLE + EXPLANATION_STYLE + QUESTION_RULES;
 
 const MAX_TOPIC = 36;
 

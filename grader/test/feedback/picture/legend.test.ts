@@ -6,6 +6,7 @@ import { layOut } from '../../../src/feedback/picture/draw/layout.ts';
 import { Legend } from '../../../src/feedback/picture/draw/legend.tsx';
 import { PictureView } from '../../../src/feedback/picture/draw/picture-view.tsx';
 import { keyPicture, wholePicture } from '../../../src/feedback/picture/picture.ts';
+import { ExplanationView } from '../../../src/feedback/viewer/explanation/explanation-view.tsx';
 import { runs } from './random-runs.ts';
 
 const render = (view, picture) => renderToString(h(view, { layout: layOut(picture, 1100) }));
@@ -40,13 +41,14 @@ const SHAPES = {
   'delayed message': (svg) => shaftsOf(svg).some(([start, end]) => start !== end),
   'lost message': has(/class="loss"/),
   'timer fires': has(/mark-timer/),
-  'local event': has(/mark-local/),
+  'start, request or other event': has(/mark-local/),
   crash: has(/mark-crash/),
   'node is down': has(/lane down/),
   'network changes': has(/class="fault"/),
   'voted for v': has(/badge c\d"/),
   'decided v': has(/badge c\d final/),
   'latest value is v': has(/lane holds/),
+  'step that goes wrong': has(/class="(event \S+ wrong|wrong-row)"/),
 };
 const shapesIn = (svg) => Object.keys(SHAPES).filter((text) => SHAPES[text](svg));
 
@@ -83,4 +85,27 @@ it('names the symbols of a picture and no others, each beside its shape', () => 
 
 it('has no legend before the first step', () => {
   expect(render(Legend, { nodes: [0, 1], unit: 'ms', values: [], rows: [] })).toBe('');
+});
+
+const trusting = {
+  nodes: [0],
+  unit: 'ms',
+  values: ['trusts 2'],
+  rows: [
+    {
+      ...{ kind: 'timer', steps: [{ step: 1, node: 0 }], at: '0', text: 'timer', does: '', note: '' },
+      ...{ arrows: [], lanes: [{ value: 'trusts 2' }] },
+    },
+  ],
+};
+
+it('speaks of outputs if the lab has no words for values', () => {
+  expect(entriesOf(trusting).map(({ text }) => text)).toEqual(['new output', 'output is unchanged']);
+});
+
+it.each([false, true])('is below the picture of an explanation (compact: %s)', (isCompact) => {
+  const explanation = { sentence: '', picture: trusting, calls: [], chain: [], marks: [] };
+  expect(renderToString(h(ExplanationView, { explanation, isCompact }))).toContain(
+    `</svg>${render(Legend, trusting)}`,
+  );
 });

@@ -66,13 +66,18 @@ function entriesOf({ words }: Picture): Record<PictureSymbol, Entry> {
       width: 28,
     },
     diamond: mark('timer fires', 'diamond'),
-    square: mark('local event', 'square'),
+    square: mark('start, request or other event', 'square'),
     crash: mark('crash', 'crash'),
     dottedLane: lane('node is down', 'dottedLane'),
     fault: { text: 'network changes', shape: <FaultLine x={-12} y={0} end={12} />, width: 24 },
-    box: box(words ? `${words.open} v` : 'announced v', 'box'),
-    filledBox: box(words ? `${words.final} v` : 'v is final', 'filledBox'),
-    thickLane: lane('latest value is v', 'thickLane'),
+    box: words ? box(`${words.open} v`, 'box', 'v') : box('new output', 'box', '…'),
+    filledBox: words ? box(`${words.final} v`, 'filledBox', 'v') : box('final output', 'filledBox', '…'),
+    thickLane: lane(words ? 'latest value is v' : 'output is unchanged', 'thickLane'),
+    wrongRow: {
+      text: 'step that goes wrong',
+      shape: <rect class="wrong-row" x={-13} y={-10} width={26} height={20} rx={6} />,
+      width: 28,
+    },
   };
 }
 
@@ -94,6 +99,10 @@ function lane(text: string, symbol: LaneSymbol): Entry {
   return { text, shape: <LaneLine symbol={symbol} x={0} y={-9} height={18} color={0} />, width: 8 };
 }
 
-function box(text: string, symbol: BoxSymbol): Entry {
-  return { text, shape: <Box symbol={symbol} x={0} y={0} lines={['v']} width={26} color={0} />, width: 28 };
+function box(text: string, symbol: BoxSymbol, content: string): Entry {
+  return {
+    text,
+    shape: <Box symbol={symbol} x={0} y={0} lines={[content]} width={26} color={0} />,
+    width: 28,
+  };
 }

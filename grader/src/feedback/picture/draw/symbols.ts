@@ -13,7 +13,8 @@ export type PictureSymbol =
   | 'arrow'
   | 'slant'
   | 'loss'
-  | 'fault';
+  | 'fault'
+  | 'wrongRow';
 
 const MARKS: Partial<Record<Row['kind'], MarkSymbol>> = { message: 'dot', timer: 'diamond', crash: 'crash' };
 
@@ -96,5 +97,6 @@ function symbolsIn(layout: Layout, placed: PlacedRow): readonly (PictureSymbol |
     ...starts.map(([origin, node]) => markOf(layout, origin, node) ?? 'ring'),
     losses.length > 0 ? 'loss' : undefined,
     hasFaultLine(placed.row) ? 'fault' : undefined,
+    placed.row.isWrong ? 'wrongRow' : undefined,
   ];
 }

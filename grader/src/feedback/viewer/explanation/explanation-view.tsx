@@ -3,6 +3,7 @@ import { abridged, label, plainText } from '../../../plain-text.ts';
 import type { Explanation } from '../../explanation/explanation.ts';
 import { listLabel, type StateTable } from '../../explanation/state-table.ts';
 import { layOut } from '../../picture/draw/layout.ts';
+import { Legend } from '../../picture/draw/legend.tsx';
 import { PictureView } from '../../picture/draw/picture-view.tsx';
 import { CodeView, type StudentFiles } from '../code/code-view.tsx';
 import { excerptsOf } from '../code/excerpts.ts';
@@ -27,11 +28,13 @@ const MAX_ROW = 300;
 const PICTURE_WIDTH = 1100;
 const COMPACT_WIDTH = 920;
 
-/** Renders the explanation of a failure. The page must include code.css, `PICTURE_STYLE` and explanation.css. */
+/** Renders the explanation of a failure. The page must include code.css, `PICTURE_STYLE`, legend.css and explanation.css. */
 export function ExplanationView(props: ExplanationProps): JSX.Element {
   const { sentence, values, picture, calls, ending, chain, marks, where, rule } = props.explanation;
   const { files = {}, editorUrl, context } = props;
   const { wire = [], tables = [], callers, warning } = props.explanation;
+  const layout =
+    picture && (props.isCompact ? layOut(picture, COMPACT_WIDTH, 'compact') : layOut(picture, PICTURE_WIDTH));
   return (
     <div class="explanation">
       {sentence && (
@@ -45,13 +48,8 @@ export function ExplanationView(props: ExplanationProps): JSX.Element {
           <dd>{values.received}</dd>
         </dl>
       )}
-      {picture && (
-        <PictureView
-          layout={
-            props.isCompact ? layOut(picture, COMPACT_WIDTH, 'compact') : layOut(picture, PICTURE_WIDTH)
-          }
-        />
-      )}
+      {layout && <PictureView layout={layout} />}
+      {layout && <Legend layout={layout} />}
       {calls.length > 0 && <Calls calls={calls} />}
       {wire.length > 0 && <WireView wire={wire} />}
       {tables.map((one) => (

@@ -1,3 +1,4 @@
+import LEGEND_STYLE from '../../picture/draw/legend.css?inline';
 import { PICTURE_STYLE } from '../../picture/draw/style.ts';
 import CODE_STYLE from '../code/code.css?inline';
 import EXPLANATION_STYLE from '../explanation/explanation.css?inline';
@@ -7,4 +8,4 @@ import THEME from './theme.css?inline';
 
 /** The style sheet of reports. */
 export const STYLE: string =
-  THEME + REPORT_STYLE + CODE_STYLE + PICTURE_STYLE + EXPLANATION_STYLE + REPORT_MEDIA_STYLE;
+  THEME + REPORT_STYLE + CODE_STYLE + PICTURE_STYLE + LEGEND_STYLE + EXPLANATION_STYLE + REPORT_MEDIA_STYLE;
