@@ -7,6 +7,7 @@ type Labeled =
   | ({ readonly type: 'promise' } & PromiseReport)
   | ({ readonly type: 'accept' | 'learn' } & Accept)
   | ({ readonly type: 'apply' | 'decision' } & Decision)
+  | { readonly type: 'decided'; readonly first: number; readonly values: readonly Value[] }
   | ({ readonly type: 'request' } & Value)
   | { readonly type: 'reply'; readonly clientId: number; readonly clientSeq: number; readonly result: Result }
   | {
@@ -43,6 +44,13 @@ export default function labelOf(message: Labeled, isDetailed = false): string | 
     case 'apply':
     case 'decision':
       return `${message.type}(slot ${message.slot}, ${formatEntry(message.val)})`;
+    // A message of the example run. A submission may have another one of that name.
+    case 'decided':
+      return Object.keys(message).length === 3 &&
+        Number.isInteger(message.first) &&
+        message.values.every(isValue)
+        ? `decided(${message.values.map((one, i) => `slot ${message.first + i}, ${formatEntry(one)}`).join('; ')})`
+        : undefined;
     case 'request':
       return formatEntry({ ...message, noop: false });
     case 'reply':

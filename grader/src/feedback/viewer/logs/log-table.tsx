@@ -35,7 +35,7 @@ export function LogTable({ trace, step }: LogTableProps): JSX.Element | null {
       <table>
         <thead>
           <tr>
-            <th scope="col">{`Sent or emitted by step ${step.step}`}</th>
+            <th scope="col">Known log</th>
             {slots.map((slot, i) => (
               <th key={slot} scope="col" class={conflicts.has(slot) ? 'bad' : ''}>
                 {slot > (slots[i - 1] ?? 0) + 1 ? '… ' : ''}
@@ -48,7 +48,7 @@ export function LogTable({ trace, step }: LogTableProps): JSX.Element | null {
           {logs.map((log) => (
             <tr key={log.node}>
               <th scope="row">
-                {`node ${log.node}`}
+                <span>{`node ${log.node}`}</span>{' '}
                 {log.snapshot === 0 ? null : (
                   <small>{`snapshot to ${slotName(log.snapshot, trace.logWords)}`}</small>
                 )}
@@ -79,7 +79,8 @@ function Cell({ log, slot, isConflict }: CellProps): JSX.Element {
   }
   return (
     <td class={`${entry.state}${changed}${isConflict && entry.state === 'final' ? ' conflict' : ''}`}>
-      {label(entry.text, 40)} <small>{label(entry.note, 80)}</small>
+      <span>{label(entry.text, 40)}</span>{' '}
+      <small>{label(entry.note, 80) + (entry.state === 'stale' ? ', unconfirmed' : '')}</small>
     </td>
   );
 }

@@ -25,6 +25,31 @@ const UNKNOWN = '…';
 /** Longer lists of timers or stored keys start folded. */
 const MAX_OPEN_KEYS = 8;
 
+/** A timer, a stored key, or a field of a node or of one of its own objects. Many timers or keys count as one. */
+export type Field = Pick<Row, 'path' | 'cells'>;
+
+/** The fields of a section. */
+export function fieldsOf(path: readonly string[], cells: readonly Cell[]): readonly Field[] {
+  const parts = partsOf(cells);
+  // The parts must tell all, which they don't if a node has `undefined` in place of an object.
+  const isWhole = (tree: Tree | undefined): boolean =>
+    tree === undefined || (typeof tree === 'object' && tree.size > 0 && omittedCount(tree) === 0);
+  const isSplit =
+    startsOpen(path, cells, parts.length) &&
+    (path.length === 1 || cells.every(({ before, after }) => isWhole(before) && isWhole(after)));
+  return isSplit ? parts.flatMap(([key, inner]) => fieldsOf([...path, key], inner)) : [{ path, cells }];
+}
+
+/** Whether no node ever changed a field. `histories` has, for each node, all values of the field's section. */
+export function isConstant({ path }: Field, histories: readonly (readonly Tree[])[]): boolean {
+  const valueIn = (section: Tree | undefined): Tree | undefined =>
+    path.slice(1).reduce((tree, key) => entriesOf(tree).get(key), section);
+  return histories.every((history) => {
+    const first = valueIn(history[0]);
+    return history.every((section) => valueIn(section) === first);
+  });
+}
+
 /** A row and all below it. `choiceAt` says whether the reader has opened or folded a row. A cell has `room` characters. */
 export function rowsOf(
   path: readonly string[],

@@ -47,10 +47,10 @@ describe('the picture of a failed check', () => {
     const side = page.getByRole('complementary', { name: 'Selected step' });
     expect(await side.locator('.listed.ran').count()).toBeGreaterThan(1);
     expect(await side.locator('.effects li').allTextContents()).toContainEqual(
-      expect.stringMatching(/^sends accept\(round \d+, "[a-z]+[\d.]*"\) to 0\b.*, 1\b.*, 2\b/),
+      expect.stringMatching(/^sends accept\(round \d+, "[a-z]+[\d.]*"\) to nodes? \d/),
     );
     const changed = page.locator('.states tr:has(.changed) th');
-    expect(await changed.allTextContents()).toContain('promises');
+    expect(await changed.allTextContents()).toContain('proposer.promises');
     expect(await page.textContent('.states')).not.toMatch(/election|timeout/);
   });
 
@@ -95,7 +95,7 @@ it('has all examples of a lab in the page of one', async () => {
   const page = await openPage(pathToFileURL(join(home, '.lab/lab4-example-4.20.html')).href);
   expect(await page.textContent('h1')).toMatch(/^Without 4.8, 4.20/);
   await page.keyboard.press('Home');
-  expect(await page.textContent('.effects')).toMatch(/^put .*sync.*sends prepare/);
+  expect(await page.textContent('.effects')).toMatch(/^saves to disk: .*sends prepare/);
   await page.click('.examples summary');
   expect(await violationsOf(page)).toEqual([]);
   await page.getByRole('link', { name: '4.14' }).click();

@@ -47,12 +47,11 @@ describe('a page', () => {
         wrong: { step: 10, node: 1, text: '' },
       }),
     );
-    const cells = page.getByRole('row', { name: '<b>' }).locator('td');
+    const cells = page.getByRole('row', { name: /^<b>/ }).locator('td');
     expect(await cells.allTextContents()).toEqual(['<i>0', '<i>9 <i>10']);
-    await page.getByRole('button', { name: 'Fields' }).click();
     await page.keyboard.press('ArrowLeft');
     expect(await page.textContent('.states')).toContain('the state before was not recorded');
-    expect(await page.locator('.states tbody tr').count()).toBe(1);
+    expect(await cells.allTextContents()).toEqual(['<i>0', '<i>9']);
     await page.keyboard.press('End');
     expect(await page.textContent('.states')).toBe('The state after step 11 was not recorded.');
   });

@@ -1,18 +1,11 @@
-import {
-  FATES,
-  formatEffect,
-  formatMessage,
-  formatStep,
-  groupsOf,
-  runsHandler,
-  type TraceStep,
-} from 'harness/trace';
+import { formatMessage, formatStep, groupsOf, runsHandler, type TraceStep } from 'harness/trace';
 import type { JSX } from 'preact';
 import { label } from '../../../../plain-text.ts';
 import { labelOf } from '../../../picture/run.ts';
 import { CodeView } from '../../code/code-view.tsx';
 import { type CodeMark, excerptsOf } from '../../code/excerpts.ts';
 import { DebuggerView, type Debugging } from '../../debugger/debugger-view.tsx';
+import { effectLines, effectTexts } from '../effect-lines.ts';
 import type { RunPage } from '../page-data.ts';
 
 interface DetailsProps {
@@ -25,7 +18,7 @@ interface DetailsProps {
   readonly onSelect: (step: number) => void;
 }
 
-/** What happened in a step: the code that ran, with its effects. */
+/** What happened in a step: its event, what it did, and then the code that ran. */
 export function StepDetailsView(props: DetailsProps): JSX.Element {
   const { page, step, onSelect, bug, debugging } = props;
   const { files = {}, editorUrl } = page;
@@ -33,28 +26,36 @@ export function StepDetailsView(props: DetailsProps): JSX.Element {
   const isWrong = page.wrong?.step === step.step;
   const marks = isWrong && bug !== undefined ? [bug, ...effectMarks(step, page)] : marksOf(step, page);
   const isRecorded = debugging?.visit !== undefined;
-  const hasCode = !isRecorded && marks.some(({ path }) => Object.hasOwn(files, path));
   const message = 'message' in event ? event.message : 'request' in event ? event.request : undefined;
-  const unplaced = hasCode ? step.effects.filter((_, i) => !placeOf(step, i)) : step.effects;
-  const effects = effectsOf(unplaced, page);
+  const lines = effectLines(step, (one) => labelOf(one, page.labels), page.explanation?.picture?.background);
   return (
     <>
       <section class="event-details">
         <h2 class="step-title">
-          <span>{titleOf(step, page)}</span>
+          <span>
+            {titleOf(step, page)}{' '}
+            {event.type !== 'deliver' || event.send === undefined ? null : (
+              <button type="button" class="link" onClick={() => onSelect(event.send ?? step.step)}>
+                {`sent in step ${event.send}`}
+              </button>
+            )}
+          </span>
           <small>{`step ${step.step}${page.trace.untimed === true ? '' : ` · ${time} ms`}`}</small>
         </h2>
+        {lines.length > 0 && (
+          <ul class="effects">
+            {lines.map((text, i) => (
+              <li key={i}>{label(text, 400)}</li>
+            ))}
+          </ul>
+        )}
         {message === undefined ||
         page.lesson ||
+        page.examples ||
         labelOf(message, page.labels) === formatMessage(message) ? null : (
           <p class="message">
-            <code>{label(formatMessage(message), 1000)}</code>
+            <code>{`received: ${label(formatMessage(message), 1000)}`}</code>
           </p>
-        )}
-        {event.type !== 'deliver' || event.send === undefined ? null : (
-          <button type="button" class="link" onClick={() => onSelect(event.send ?? step.step)}>
-            {`sent in step ${event.send}`}
-          </button>
         )}
       </section>
       {debugging && !isRecorded && runsHandler(step) && (
@@ -64,19 +65,6 @@ export function StepDetailsView(props: DetailsProps): JSX.Element {
         <DebuggerView debugging={debugging} />
       ) : (
         <CodeView excerpts={excerptsOf(files, marks)} editorUrl={editorUrl} />
-      )}
-      {effects.length === 0 ? null : (
-        <section>
-          <h2>Effects</h2>
-          <ol class="effects">
-            {effects.map((text, i) => (
-              <li key={i}>{label(text, 400)}</li>
-            ))}
-          </ol>
-        </section>
-      )}
-      {step.undone === undefined ? null : (
-        <p class="bad">{`The node crashed before ${step.undone} more of its effects.`}</p>
       )}
     </>
   );
@@ -99,7 +87,8 @@ function effectMarks(step: TraceStep, page: RunPage): CodeMark[] {
   return groupsOf(placed, ({ at }) => `${at?.path}:${at?.line}`).flatMap((same) => {
     const [{ at }] = same;
     const effects = same.map(({ effect }) => effect);
-    return at ? effectsOf(effects, page).map((note) => ({ ...at, note: label(note, 300) })) : [];
+    const notes = effectTexts(effects, (message) => labelOf(message, page.labels));
+    return at ? notes.map((note) => ({ ...at, note: label(note, 300) })) : [];
   });
 }
 
@@ -108,20 +97,4 @@ function placeOf({ details, effects, undone = 0 }: TraceStep, index: number): Co
   // Effects of the constructor come first and have no entry in `asked`, so this counts from the end.
   const at = details?.asked?.at(index - effects.length - undone);
   return at?.path === undefined ? undefined : { path: at.path, line: at.line };
-}
-
-function effectsOf(effects: TraceStep['effects'], { labels, explanation }: RunPage): string[] {
-  const sends = effects.filter((one) => one.type === 'send');
-  const sent = groupsOf(sends, ({ message }) => labelOf(message, labels));
-  return effects.flatMap((effect) => {
-    if (effect.type === 'setTimer' && explanation?.picture?.background?.includes(effect.name)) return [];
-    if (effect.type === 'emit')
-      return `emits ${labelOf(effect.indication, labels)}${effect.isLost ? FATES.lost : ''}`;
-    if (effect.type !== 'send') return formatEffect(effect);
-    // All copies are listed at the first one, so that a reader sees what was synced before.
-    const receivers = sent.find(([first]) => first === effect)?.map(({ to, fate }) => `${to}${FATES[fate]}`);
-    return receivers === undefined
-      ? []
-      : `sends ${labelOf(effect.message, labels)} to ${receivers.join(', ')}`;
-  });
 }
