@@ -1,12 +1,4 @@
-import {
-  formatTree,
-  groupsOf,
-  SECTIONS,
-  type Section,
-  type States,
-  type Tree,
-  unpackStates,
-} from 'harness/trace';
+import { formatTree, groupsOf, SECTIONS, type States, type Tree, unpackStates } from 'harness/trace';
 import type { ComponentChildren, JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { label, plainText } from '../../../plain-text.ts';
@@ -154,7 +146,7 @@ export function StateTable({ states, step, moment, hasRestart }: TableProps): JS
   );
 }
 
-type SectionField = Field & { readonly section: Section };
+type SectionField = Field & { readonly section: (typeof SECTIONS)[number] };
 
 /** Such as `acceptor.round`. */
 function nameOf({ section, path }: SectionField, hasPrefix = false): string {
