@@ -54,6 +54,22 @@ describe('the picture of a failed check', () => {
     expect(await page.textContent('.states')).not.toMatch(/election|timeout/);
   });
 
+  it('frames only the selected row, wherever the pointer and the focus are', async () => {
+    const page = await openPage(pathToFileURL(file).href);
+    await page.locator('.event[role=button]').first().click();
+    await page.keyboard.press('End');
+    const marked = await page.locator('.event').evaluateAll((rows) =>
+      rows
+        .filter((row) => {
+          const { stroke, fill } = getComputedStyle(row.querySelector('rect'));
+          const isFilled = fill !== 'rgba(0, 0, 0, 0)' && !row.matches('.wrong');
+          return stroke !== 'none' || isFilled || getComputedStyle(row).outlineStyle !== 'none';
+        })
+        .map((row) => row.matches('.selected')),
+    );
+    expect(marked).toEqual([true]);
+  });
+
   it('follows a field of a message to the line of its sender, and returns', async () => {
     const page = await openPage(pathToFileURL(file).href);
     const title = () => page.locator('.step-title').textContent();

@@ -46,7 +46,16 @@ describe('the panes of a stall with five nodes', () => {
   it('show the whole picture and the disk after a restart, without scrolling or wrapping', async () => {
     const head = ['On its disk', 'at the restart', 'stored by', 'read back'];
     const rows = [['acc', '{rnd: 5, vrnd: -1, vval: ""}', 'paxos-node.ts:99 → 70, on accept', 'yes']];
-    const restart = { ...stall, explanation: { ...stall.explanation, tables: [{ head, rows, equal: [] }] } };
+    // The rows that the step changed would come first.
+    const states = {
+      ...stall.states,
+      steps: Object.fromEntries(steps.map((step) => [step, stall.states.steps[1]])),
+    };
+    const restart = {
+      ...stall,
+      states,
+      explanation: { ...stall.explanation, tables: [{ head, rows, equal: [] }] },
+    };
     const page = await openPage(written('restart', restart), { width: 1366, height: 768 });
     expect(await page.locator('.scroller').evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
     for (const name of [/^acc /, /^vote /]) {
