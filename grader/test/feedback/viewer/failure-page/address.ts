@@ -1,5 +1,8 @@
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { poll, violationsOf } from '../chromium.ts';
 import { CHAIN, FILES, RECORDING } from '../recording.ts';
 import { PINGED } from '../runs.ts';
@@ -42,8 +45,32 @@ describe('an address', () => {
   it('scrolls to its step', async () => {
     const url = written('linked', { ...example, description: 'Long. '.repeat(200) });
     const page = await openPage(`${url}#10`, { width: 390, height: 500 });
-    await poll(async () => (await page.locator('.event.selected').boundingBox()).y).toBeLessThan(450);
-    expect(await page.evaluate('scrollY')).toBeGreaterThan(0);
+    const isInView = (row) => {
+      const { x, y, height } = row.getBoundingClientRect();
+      return row.contains(document.elementFromPoint(Math.max(0, x) + 20, y + height / 2));
+    };
+    await poll(() => page.$eval('.event.selected', isInView)).toBe(true);
+  });
+
+  it('returns to each example and its step with Back and Forward', async () => {
+    const lesson = { harm: 'Silence.', requirements: [{ id: '9.2', text: 'Ask.' }] };
+    const other = { ...example, check: '9.2', title: 'No ping', lesson };
+    // Only a served page changes its example without loading again.
+    const html = readFileSync(new URL(written('two', { ...example, examples: [example, other] })));
+    const server = createServer((_, response) => response.setHeader('content-type', 'text/html').end(html));
+    onTestFinished(() => void server.close());
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    const page = await openPage(`http://127.0.0.1:${server.address().port}/?example=9.1`);
+    const shown = async () => [(await page.title()).split(' ')[0], await selectedStep(page)];
+    await page.keyboard.press('End');
+    await page.locator('.examples summary').click();
+    await page.getByRole('link', { name: '9.2 No ping' }).click();
+    expect(await shown()).toEqual(['9.2', '3']);
+    await page.keyboard.press('ArrowRight');
+    await page.goBack();
+    await poll(shown).toEqual(['9.1', '10']);
+    await page.goForward();
+    await poll(shown).toEqual(['9.2', '4']);
   });
 
   it('says that the run lacks its step', async () => {
