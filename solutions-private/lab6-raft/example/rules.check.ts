@@ -129,7 +129,7 @@ example(
     raft.heartbeat(0, [1, 2]);
     raft.run.crash(0);
     raft.elect(4, [2, 3]);
-    raft.heartbeat(4, [1, 2, 3]);
+    raft.pastHarm(() => raft.heartbeat(4, [1, 2, 3]));
   },
   { nodes: 5 },
 );
@@ -141,7 +141,7 @@ example(
     raft.deposit(0, [1], 1);
     raft.run.crash(0);
     raft.elect(2, [3, 4]);
-    raft.deposit(2, [3, 4], 2);
+    raft.pastHarm(() => raft.deposit(2, [1, 3, 4], 2));
   },
   { nodes: 5 },
 );
@@ -158,7 +158,7 @@ example('empty-candidate', (raft) => {
   raft.deposit(0, [1], 1);
   raft.run.crash(0);
   raft.elect(2, [1]);
-  raft.deposit(2, [1], 2);
+  raft.pastHarm(() => raft.deposit(2, [1], 2));
 });
 
 example('short-candidate', (raft) => {

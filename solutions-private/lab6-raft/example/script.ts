@@ -14,6 +14,8 @@ const FIRST_CLIENT = 100;
 export class Script extends Raft {
   private isDelivered: Filter = () => true;
   private isHeld: Filter | undefined;
+  /** Set during `pastHarm`. */
+  private failures: unknown[] | undefined;
 
   constructor(setting: Setting = {}) {
     super({ delay: 1, hasDisk: true, ...setting });
@@ -24,10 +26,12 @@ export class Script extends Raft {
     });
   }
 
-  /** The candidate times out. If it wins, its first heartbeats are lost. */
+  /** The candidate times out. If it wins, its first heartbeats are lost. So are refusals, which change nothing here. */
   elect(candidate: NodeId, voters: readonly NodeId[]): void {
-    this.isDelivered = (_from, to, { type }) =>
-      type === 'vote' || (type === 'request-vote' && voters.includes(to));
+    this.isDelivered = (_from, to, message) =>
+      message.type === 'vote'
+        ? message.voteGranted === true
+        : message.type === 'request-vote' && voters.includes(to);
     this.run.fireTimer(candidate, 'election');
     this.settle();
   }
@@ -40,7 +44,7 @@ export class Script extends Raft {
 
   ask(leader: NodeId, followers: readonly NodeId[], val: Value): Value {
     this.connect(leader, followers);
-    this.send(leader, val);
+    this.attempt(() => this.send(leader, val));
     this.settle();
     return val;
   }
@@ -75,12 +79,31 @@ export class Script extends Raft {
     this.settle();
   }
 
+  /** A check fails as soon as a leader offers the wrong entry. This plays the move to its end first, so that followers take it. */
+  pastHarm(move: () => void): void {
+    this.failures = [];
+    move();
+    const [first] = this.failures;
+    this.failures = undefined;
+    if (first !== undefined) throw first;
+  }
+
+  private attempt(steps: () => void): void {
+    try {
+      steps();
+    } catch (failure) {
+      if (this.failures === undefined) throw failure;
+      this.failures.push(failure);
+    }
+  }
+
   private connect(leader: NodeId, followers: readonly NodeId[]): void {
     this.isDelivered = (_from, to) => to === leader || followers.includes(to);
   }
 
   /** Runs until only a held message is on its way. */
   private settle(): void {
-    for (let before = -1; before < this.run.delivered; this.run.runFor(1)) before = this.run.delivered;
+    for (let before = -1; before < this.run.delivered; this.attempt(() => this.run.runFor(1)))
+      before = this.run.delivered;
   }
 }

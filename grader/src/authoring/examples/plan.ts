@@ -30,6 +30,8 @@ const Entry = z.strictObject({
   seed: z.int().optional(),
   /** The default is those of a report. */
   steps: Steps.optional(),
+  /** The one of `steps` that breaks the requirement. */
+  wrong: z.int().optional(),
 });
 export type Entry = z.infer<typeof Entry>;
 

@@ -23,6 +23,7 @@ type KeyStep = RuleExample['keySteps'][number];
 const MAX_KEY_STEPS = 12;
 /** Of a longer run, only a part is published. */
 const MAX_STEPS = 60;
+const BREAKS = 'breaks the rule';
 
 export function wholeTrace({ run }: Failure): Trace {
   const trace = run?.original ?? run?.trace;
@@ -39,6 +40,8 @@ export function publish(lab: Lab, words: Words, played: Played): RuleExample {
   const unknown = keys.find((step) => !all.includes(step));
   if (unknown !== undefined)
     throw invalid(lab, entry, `the run has no step ${unknown}. Choose "steps" again.`);
+  if (entry.wrong !== undefined && entry.steps?.[entry.wrong] === undefined)
+    throw invalid(lab, entry, `"wrong" is step ${entry.wrong}, which "steps" doesn't have. Add it there.`);
   const kept =
     [
       all,
@@ -100,16 +103,17 @@ export function publicRun(
 function keyStepsOf({ entry, failure: { run, guarantee } }: Played): KeyStep[] {
   const reported = (run?.evidence?.steps ?? []).map(({ step: shown, role }): KeyStep => {
     const step = run?.shownSteps?.[shown - 1] ?? shown;
-    if (role === 'wrong') return { step, role, note: 'breaks the rule' };
+    if (role === 'wrong') return { step, role, note: BREAKS };
     return role === 'harm' && guarantee ? { step, role, note: 'breaks the guarantee' } : { step };
   });
   if (entry.steps === undefined) return reported.slice(0, MAX_KEY_STEPS).sort((a, b) => a.step - b.step);
-  // The first wrong step is left unmarked: it may be another one than the author's notes are about.
-  return Object.entries(entry.steps).map(([number, note]) => ({
-    step: Number(number),
-    ...reported.find(({ step, role }) => step === Number(number) && role === 'harm'),
-    ...(note !== '' && { note }),
-  }));
+  // The report's first wrong step may be another one than the author's notes are about. Without `wrong`, the harm is marked.
+  const harm = entry.wrong === undefined ? reported.find(({ role }) => role === 'harm') : undefined;
+  return Object.entries(entry.steps).map(([number, note]): KeyStep => {
+    const step = Number(number);
+    if (step === entry.wrong) return { step, role: 'wrong', note: note ? `${BREAKS}: ${note}` : BREAKS };
+    return { step, ...(step === harm?.step && harm), ...(note !== '' && { note }) };
+  });
 }
 
 /** Renames keys and timers. Leaves out code, state, prints, stored values, and deletions. Setting a timer shows only if time matters, and it fires on time. */

@@ -8,8 +8,9 @@ import type { Explanation } from '../explanation/explanation.ts';
 import { rolesIn } from '../explanation/message-labels.ts';
 import { keyPicture } from '../picture/picture.ts';
 import type { Picture } from '../picture/row.ts';
-import { type Key, labelOf, type MessageLabels, type MessageRoles } from '../picture/run.ts';
+import { type Key, labelOf, type MessageLabels, type MessageRoles, type Run } from '../picture/run.ts';
 import type { PageData } from '../viewer/failure-page/page-data.ts';
+import { storyPicture } from './story.ts';
 
 export type ExamplePage = PageData &
   Required<Pick<PageData, 'lesson'>> & { readonly explanation: Explanation & { readonly picture: Picture } };
@@ -18,11 +19,11 @@ export function examplePage(
   { manifest, requirements }: Pick<Lab, 'manifest' | 'requirements'>,
   example: RuleExample,
 ): ExamplePage {
-  const { title, text, harm } = example;
+  const { title, text, harm, keySteps } = example;
   const ids = idsOf(example);
   const roles = rolesIn(manifest.id);
-  const { trace, labels, keys, picture } = exampleRun(example, roles);
-  const wrong = trace.steps.find(({ step }) => step === keys.find(({ isBlamed }) => isBlamed)?.step);
+  const { trace, labels, keys, picture } = exampleRun(example, roles, storyPicture);
+  const wrong = trace.steps.find(({ step }) => step === keySteps.find(({ role }) => role === 'wrong')?.step);
   return {
     ...{ trace, labels, roles, title, description: text },
     lab: `${labName(manifest.id)}: ${manifest.title}`,
@@ -51,6 +52,7 @@ interface ExampleRun {
 export function exampleRun(
   example: Pick<RuleExample, 'trace' | 'keySteps' | 'background' | 'messages'>,
   roles?: MessageRoles,
+  draw: (run: Run) => Picture = keyPicture,
 ): ExampleRun {
   const { keySteps, background, messages } = example;
   const trace = mapMessages(example.trace, (index) => messages[Number(index)] ?? null);
@@ -61,10 +63,9 @@ export function exampleRun(
       step,
       note,
       isWrong: role !== undefined,
-      isBlamed: role === 'wrong',
     }),
   );
-  const picture = keyPicture({
+  const picture = draw({
     trace,
     keys,
     roles,

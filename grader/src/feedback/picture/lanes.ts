@@ -14,6 +14,8 @@ export interface Lanes {
   readonly before: ReadonlyMap<TraceStep, Lane>;
   /** Those of them that do more than make a value final. */
   readonly turns: ReadonlySet<TraceStep>;
+  /** The steps that announce their lane's open value again, such as a vote for it in a later round. */
+  readonly renewals: ReadonlySet<TraceStep>;
 }
 
 const MAX_VALUE = 40;
@@ -26,6 +28,7 @@ export function lanesOf(run: Run): Lanes {
   const after = new Map<number, readonly Lane[]>();
   const before = new Map<TraceStep, Lane>();
   const turns = new Set<TraceStep>();
+  const renewals = new Set<TraceStep>();
   let down: readonly number[] = [];
   const lanes = nodes.map((): Lane => ({}));
   const finals = new Map<number, string | undefined>();
@@ -57,10 +60,12 @@ export function lanesOf(run: Run): Lanes {
     const now = lanes.map((lane, i): Lane => (down.includes(nodes[i] ?? -1) ? { isDown: true } : lane));
     if (wasDown || event.type === 'crash' || old.value !== now[own]?.value) turns.add(step);
     if (turns.has(step) || old.isFinal !== now[own]?.isFinal) before.set(step, old);
+    // Each announcement gives the lane a new object.
+    else if (now[own] !== old && now[own]?.isFinal === false) renewals.add(step);
     after.set(step.step, now);
   }
   const isLog = trace.hasClients || logChanges.some((one) => 'slot' in one && one.slot !== 1);
-  return { slot: isLog ? slot : undefined, values: [...values], after, before, turns };
+  return { slot: isLog ? slot : undefined, values: [...values], after, before, turns, renewals };
 }
 
 function downAfter({ node, event }: TraceStep, down: readonly number[]): readonly number[] {

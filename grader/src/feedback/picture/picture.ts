@@ -61,7 +61,7 @@ export function keyPicture(run: Run): Picture {
 }
 
 /** These steps, and what the failing node received in between. Gaps count the `restarts` that aren't among them. */
-function shortPicture(
+export function shortPicture(
   shown: readonly TraceStep[],
   facts: Facts,
   restarts: readonly TraceStep[] = [],
@@ -142,6 +142,7 @@ function pictureOf(shown: ReadonlySet<TraceStep>, facts: Facts, groups = groupsO
     const keys = group.map(facts.keyOf);
     const arrows = arrowsOf(group, shown, facts);
     const { before, after = [] } = around[i] ?? {};
+    const renewers = group.flatMap((step) => (lanes.renewals.has(step) ? (step.node ?? []) : []));
     const row: Row = {
       kind: KINDS[first.event.type] ?? 'local',
       steps: group.map(({ step, node }) => ({ step, node })),
@@ -153,6 +154,7 @@ function pictureOf(shown: ReadonlySet<TraceStep>, facts: Facts, groups = groupsO
       isWrong: keys.some((key) => key?.isWrong),
       lanes: after,
       lanesBefore: facts.detail === 'question' ? undefined : before,
+      ...(renewers.length > 0 && facts.detail !== 'question' && { renewers }),
       rank: Math.min(...group.map((step) => ranks.get(step) ?? 0)),
     };
     if (facts.detail === 'brief')
@@ -250,5 +252,6 @@ function lostRow(messages: readonly [Sent, ...Sent[]], sender: Row): Row {
     note: '',
     isWrong: false,
     lanesBefore: sender.lanes,
+    renewers: undefined,
   };
 }

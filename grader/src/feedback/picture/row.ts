@@ -37,6 +37,8 @@ export interface Row {
   readonly lanes: readonly Lane[];
   /** Without the changes of the row's own steps. Absent in a question, whose stored rows have no gaps. */
   readonly lanesBefore?: readonly Lane[] | undefined;
+  /** The nodes that announce the value that their lane already has. */
+  readonly renewers?: readonly number[] | undefined;
   /** The most important row has the lowest rank. A page opens on it. */
   readonly rank: number;
 }

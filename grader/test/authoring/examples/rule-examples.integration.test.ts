@@ -111,6 +111,19 @@ describe('an example with only a bug and its sentences', () => {
     );
   });
 
+  it('marks only the step that its author calls wrong, which must be a key step', () => {
+    const [first, last] = publish(lab, words, played).keySteps.filter(({ role }) => role);
+    const steps = { [first.step]: 'own value', [last.step]: '' };
+    const keysWith = (wrong) =>
+      publish(lab, words, { ...played, entry: { ...entry, steps, wrong } }).keySteps;
+    expect(keysWith(first.step)).toEqual([
+      { step: first.step, role: 'wrong', note: 'breaks the rule: own value' },
+      { step: last.step },
+    ]);
+    expect(keysWith(undefined).map(({ role }) => role)).toEqual([undefined, 'harm']);
+    expect(() => keysWith(999)).toThrow('"wrong" is step 999');
+  });
+
   it.each([
     ['is hidden', { check: lab.expected.find(({ hidden }) => hidden)?.id }],
     ['unknown bug', { bug: 'none', check: 'second-leader' }],
