@@ -27,12 +27,13 @@ export function storyPicture(run: Run): Picture {
   };
   for (const step of [...shown].sort((a, b) => a.step - b.step)) {
     const next = nextAnswer(step, facts);
-    if (next) offer([next], draw([...shown]).rows.length);
+    const rowCount = draw([...shown]).rows.length;
+    if (next) offer([next], rowCount);
     const quorum = [step, ...earlierAnswers(step, facts), ...(next && shown.has(next) ? [next] : [])];
     const asked = quorum
       .flatMap((one) => facts.numbered(sendOf(one)) ?? [])
       .filter(({ event }) => event.type === 'deliver');
-    if (asked.some((one) => shown.has(one))) offer(asked, MAX_ROWS);
+    if (asked.some((one) => shown.has(one))) offer(asked, step.effects.some(isOutput) ? MAX_ROWS : rowCount);
   }
   return draw([...shown]);
 }

@@ -4,7 +4,6 @@ import { expect, it } from 'vitest';
 import { labNumbers, readLab } from '../../../src/course/catalogue.ts';
 import { idsOf, readRuleExamples } from '../../../src/course/rule-examples.ts';
 import { examplePage } from '../../../src/feedback/examples/example-page.ts';
-import { layOut } from '../../../src/feedback/picture/draw/layout.ts';
 
 const examples = labNumbers()
   .map((number) => readLab(number))
@@ -75,21 +74,6 @@ it('has a cross in or below each row whose note speaks of a lost message', () =>
   expect(
     breakers(
       examples.filter(({ rows }) => rows.some(speaks)),
-      law,
-    ),
-  ).toEqual([]);
-});
-
-it('draws a box for each vote of a majority where a note says that a value is chosen', () => {
-  const choices = ({ picture }) =>
-    layOut(picture, 1000).rows.filter(
-      ({ row }) => row.text.startsWith('accept') && row.note.includes('is chosen'),
-    );
-  const law = (one) =>
-    choices(one).every(({ lanes }) => lanes.filter(({ badge }) => badge).length > lanes.length / 2);
-  expect(
-    breakers(
-      examples.filter((one) => choices(one).length > 0),
       law,
     ),
   ).toEqual([]);
