@@ -72,7 +72,7 @@ describe('the panes of a stall with five nodes', () => {
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
     }
     expect(await page.getByRole('button', { name: 'accounts' }).count()).toBe(0);
-    for (const name of ['bank', 'accounts']) await page.getByRole('button', { name }).click();
+    for (const name of ['Unchanged', 'bank', 'accounts']) await page.getByRole('button', { name }).click();
     expect(await page.getByRole('row', { name: 'ada' }).textContent()).toBe('ada55555');
   });
 });
