@@ -3,7 +3,8 @@ import fc from 'fast-check';
 import { happenedBefore } from 'harness/trace';
 import stringWidth from 'string-width';
 import { expect, it } from 'vitest';
-import { layOut } from '../../../src/feedback/picture/draw/layout.ts';
+import { LINE, layOut } from '../../../src/feedback/picture/draw/layout.ts';
+import { widthOf } from '../../../src/feedback/picture/draw/measure.ts';
 import { pictureLines } from '../../../src/feedback/picture/draw/text.ts';
 import { keyPicture, wholePicture } from '../../../src/feedback/picture/picture.ts';
 import { rowsByStep } from '../../../src/feedback/picture/row.ts';
@@ -119,5 +120,21 @@ it('keeps every word within the terminal, and never looks like a line of code', 
     expect(lines.filter((line) => stringWidth(line) > width || /^ *\d+ +│/.test(line))).toEqual([]);
     const words = picture.rows.flatMap(({ text, does, note }) => `${text} ${does} ${note}`.split(' '));
     expect(words.filter((word) => !lines.some((line) => line.includes(word)))).toEqual([]);
+  }
+});
+
+it('keeps the lanes and all texts of a stacked picture within its width, and no text is level with an arrow', () => {
+  for (const [i, { picture }] of cases.entries()) {
+    const width = 320 + (i % 300);
+    const { rows, xOf, badgeWidth, timeEnd } = layOut(picture, width, 'stacked');
+    for (const node of picture.nodes)
+      expect(Math.min(xOf(node), width - xOf(node))).toBeGreaterThanOrEqual(badgeWidth / 2);
+    for (const { row, y, text, textY, remarks, remarksY } of rows) {
+      const lines = [...text, ...remarks.map(({ does, note }) => does + note)];
+      expect(lines.filter((line) => timeEnd + widthOf(line) > width)).toEqual([]);
+      if (row.arrows.length === 0) continue;
+      expect(y - textY).toBeGreaterThan((LINE * text.length) / 2);
+      expect(Math.abs(y - remarksY)).toBeGreaterThan((LINE * remarks.length) / 2);
+    }
   }
 });

@@ -1,18 +1,30 @@
-/** The four columns of a picture, in px: time, event, lanes, and what the nodes did. Long texts wrap, and their row grows. */
+/**
+ * Where the parts of a picture are, in px. It has four columns: time, event, lanes, and what the nodes did. A stacked picture
+ * has the texts of each row above its lanes instead. Long texts wrap, and their row grows.
+ */
 import { captionOf, type Lane, type Picture, type Row, rowsByStep } from '../row.ts';
 import { BOLD, widthOf, wrap } from './measure.ts';
 
-export interface Layout {
-  readonly picture: Picture;
+interface Columns {
+  readonly isStacked: boolean;
   readonly width: number;
-  /** Without the heading. */
-  readonly height: number;
+  /** 0 if the times are left out. */
   readonly timeEnd: number;
-  readonly textEnd: number;
-  readonly doesStart: number;
+  readonly lanesStart: number;
+  readonly lanesEnd: number;
   /** From one lane to the next. */
   readonly pitch: number;
+  readonly textWidth: number;
+  readonly doesWidth: number;
+  /** The lines of each value. */
+  readonly badges: ReadonlyMap<string, readonly string[]>;
   readonly badgeWidth: number;
+}
+
+export interface Layout extends Columns {
+  readonly picture: Picture;
+  /** Without the heading. */
+  readonly height: number;
   readonly xOf: (node: number) => number;
   readonly rows: readonly PlacedRow[];
   readonly rowOf: (step: number | undefined) => PlacedRow | undefined;
@@ -21,9 +33,12 @@ export interface Layout {
 export interface PlacedRow {
   readonly row: Row;
   readonly index: number;
-  /** Its middle. */
-  readonly y: number;
+  readonly top: number;
   readonly height: number;
+  /** The middle of its marks and arrows, of its text, and of its remarks. */
+  readonly y: number;
+  readonly textY: number;
+  readonly remarksY: number;
   readonly text: readonly string[];
   readonly remarks: readonly { readonly does: string; readonly note: string }[];
   /** A badge has the lines of a value that is new in its lane. */
@@ -45,71 +60,129 @@ const SPACINGS = {
   growing: { row: 32, minPitch: 124, maxPitch: 124 },
   compact: { row: 22, minPitch: 58, maxPitch: 58 },
 };
-const PADDING = 12;
+type Spacing = keyof typeof SPACINGS;
+export const PADDING = 12;
 const MIN_TEXT = 150;
 /** The room for an arrow between two badges. */
 const MIN_ARROW = 28;
 /** The lanes take about this part of the width. */
 const LANES_SHARE = 0.38;
 
-/** The result is wider than `maxWidth` only if the texts would be unreadable otherwise. */
-export function layOut(picture: Picture, maxWidth: number, spacing: keyof typeof SPACINGS = 'roomy'): Layout {
-  const { row: minHeight, minPitch, maxPitch } = SPACINGS[spacing];
+/** The result is wider than `maxWidth` only if the texts would be unreadable otherwise. A stacked one never is. */
+export function layOut(picture: Picture, maxWidth: number, spacing: Spacing | 'stacked' = 'roomy'): Layout {
   const { nodes, rows } = picture;
-  const widest = (widths: readonly number[]): number => widths.reduce((a, b) => Math.max(a, b), 0);
-  const named = (row: Row): Row => (spacing === 'compact' ? row : withActor(row));
+  const columns =
+    spacing === 'stacked' ? stackedColumns(picture, maxWidth) : fourColumns(picture, maxWidth, spacing);
+  const placed: PlacedRow[] = [];
+  let top = 0;
+  for (const [index, row] of rows.entries()) {
+    const lanes = lanesOf(row, placed.at(-1), nodes, columns.badges);
+    const isInBadge = !row.isWrong && lanes.some(({ value, badge }) => badge && value === row.does);
+    const named = spacing === 'compact' ? row : withActor(row);
+    const remarks = remarksOf(isInBadge ? { ...row, does: '' } : named, columns.doesWidth);
+    const content = { row, index, top, text: wrap(row.text, columns.textWidth), remarks, lanes };
+    const heights =
+      spacing === 'stacked' ? stackedRow(content, columns) : levelRow(content, SPACINGS[spacing].row);
+    placed.push({ ...content, ...heights });
+    top += heights.height;
+  }
+  const indexes = rowsByStep(rows);
+  return {
+    ...columns,
+    picture,
+    height: top,
+    xOf: (node) => Math.round(columns.lanesStart + columns.pitch * (nodes.indexOf(node) + 0.5)),
+    rows: placed,
+    rowOf: (step) => placed[indexes.get(step) ?? -1],
+  };
+}
+
+function fourColumns(picture: Picture, maxWidth: number, spacing: Spacing): Columns {
+  const { minPitch, maxPitch } = SPACINGS[spacing];
+  const { nodes, rows } = picture;
   const share = Math.floor((LANES_SHARE * maxWidth) / nodes.length);
-  const held = picture.values.filter((value) =>
-    rows.some(({ lanes }) => lanes.some((one) => one.value === value)),
-  );
-  const badges = new Map(
-    held.map((value) => [value, wrap(value, Math.max(68, share - MIN_ARROW - PADDING))]),
-  );
-  const badgeWidth = widest([...badges.values()].flat().map(widthOf)) + PADDING;
+  const { badges, badgeWidth } = badgesOf(picture, Math.max(68, share - MIN_ARROW - PADDING));
   const roleWidths = nodes.map((node) => widthOf(picture.roles?.[node] ?? ''));
   const pitch = Math.max(
     minPitch,
     badgeWidth + MIN_ARROW,
     // Two roles side by side must not touch.
     widest(roleWidths.map((width, i) => (width + (roleWidths[i + 1] ?? 0)) / 2)),
-    Math.min(maxPitch, held.length > 0 ? share : 0.7 * share),
+    Math.min(maxPitch, badges.size > 0 ? share : 0.7 * share),
   );
-  const timeEnd = PADDING + widest([picture.unit, ...rows.map(({ at }) => at)].map(widthOf));
+  const timeEnd = timeEndOf(picture);
   const room = Math.max(2 * MIN_TEXT, maxWidth - timeEnd - pitch * nodes.length - 2 * PADDING);
   const textNeed = widest(rows.map(({ text }) => widthOf(text)));
-  const doesNeed = Math.max(MIN_TEXT, widthOf(captionOf(picture)), widest(rows.map(named).map(remarkWidth)));
+  const named = spacing === 'compact' ? rows : rows.map(withActor);
+  const doesNeed = Math.max(MIN_TEXT, widthOf(captionOf(picture)), widest(named.map(remarkWidth)));
   // Every row has an event, but few have a remark, so wider events save height.
   const textRoom = spacing === 'dense' ? Math.min(0.55 * room, room - MIN_TEXT) : room / 2;
   const textWidth =
     spacing === 'growing' ? room / 2 : Math.min(textNeed, Math.max(textRoom, room - doesNeed));
   const doesWidth = Math.min(doesNeed, room - textWidth);
-  const textEnd = Math.round(timeEnd + PADDING + textWidth);
-  const doesStart = textEnd + Math.max(PADDING, pitch * nodes.length);
-  const placed: PlacedRow[] = [];
-  let bottom = 0;
-  for (const [index, row] of rows.entries()) {
-    const lanes = lanesOf(row, placed.at(-1), nodes, badges);
-    const isInBadge = !row.isWrong && lanes.some(({ value, badge }) => badge && value === row.does);
-    const remarks = remarksOf(isInBadge ? { ...row, does: '' } : named(row), doesWidth);
-    const text = wrap(row.text, textWidth);
-    const badgeHeight = BADGE_LINE * widest(lanes.map(({ badge = [] }) => badge.length));
-    const height = Math.max(
-      minHeight,
-      LINE * Math.max(text.length, remarks.length) + 4,
-      2 * Math.ceil(badgeHeight / 2) + 10,
-    );
-    placed.push({ row, index, y: bottom + height / 2, height, text, remarks, lanes });
-    bottom += height;
-  }
-  const indexes = rowsByStep(rows);
+  const lanesStart = Math.round(timeEnd + PADDING + textWidth);
+  const lanesEnd = lanesStart + Math.max(PADDING, pitch * nodes.length);
   return {
-    ...{ picture, timeEnd, textEnd, doesStart, pitch, badgeWidth },
-    width: Math.floor(doesStart + doesWidth + PADDING),
-    height: bottom,
-    xOf: (node) => Math.round(textEnd + pitch * (nodes.indexOf(node) + 0.5)),
-    rows: placed,
-    rowOf: (step) => placed[indexes.get(step) ?? -1],
+    ...{ timeEnd, lanesStart, lanesEnd, pitch, textWidth, doesWidth, badges, badgeWidth },
+    isStacked: false,
+    width: Math.floor(lanesEnd + doesWidth + PADDING),
   };
+}
+
+/** The lanes and the texts both have the whole width. As in a terminal, there are times only if a reader needs them. */
+function stackedColumns(picture: Picture, width: number): Columns {
+  const timeEnd = picture.needsTimes ? timeEndOf(picture) : 0;
+  const pitch = Math.floor((width - timeEnd) / Math.max(1, picture.nodes.length));
+  const textWidth = width - timeEnd - 2 * PADDING;
+  return {
+    ...{ width, timeEnd, pitch, textWidth },
+    ...badgesOf(picture, pitch - PADDING - 4),
+    isStacked: true,
+    lanesStart: timeEnd,
+    lanesEnd: width,
+    doesWidth: textWidth,
+  };
+}
+
+type Heights = Pick<PlacedRow, 'height' | 'y' | 'textY' | 'remarksY'>;
+type Content = Omit<PlacedRow, keyof Heights>;
+
+function levelRow({ top, text, remarks, lanes }: Content, minHeight: number): Heights {
+  const height = Math.max(minHeight, LINE * Math.max(text.length, remarks.length) + 4, badgeRoom(lanes));
+  const y = top + height / 2;
+  return { height, y, textY: y, remarksY: y };
+}
+
+/** A short remark shares the line of the text. A longer one is below the lanes. */
+function stackedRow({ row, top, text, remarks, lanes }: Content, { textWidth }: Columns): Heights {
+  const above = LINE * text.length + 3;
+  const hasBadge = lanes.some(({ badge }) => badge);
+  const band = row.kind === 'gap' ? 4 : Math.max(hasBadge ? 28 : 20, badgeRoom(lanes));
+  const [textY, y] = [top + 3 + (LINE * text.length) / 2, top + above + band / 2];
+  const isBeside =
+    remarks.length <= 1 && widthOf(row.text) + 2 * PADDING + widest(remarks.map(remarkWidth)) <= textWidth;
+  const below = isBeside ? 0 : LINE * remarks.length;
+  const remarksY = isBeside ? textY : top + above + band + below / 2 - 3;
+  return { height: above + band + below, y, textY, remarksY };
+}
+
+function widest(widths: readonly number[]): number {
+  return widths.reduce((a, b) => Math.max(a, b), 0);
+}
+
+function timeEndOf({ unit, rows }: Picture): number {
+  return PADDING + widest([unit, ...rows.map(({ at }) => at)].map(widthOf));
+}
+
+function badgesOf({ values, rows }: Picture, maxWidth: number): Pick<Columns, 'badges' | 'badgeWidth'> {
+  const held = values.filter((value) => rows.some(({ lanes }) => lanes.some((one) => one.value === value)));
+  const badges = new Map(held.map((value) => [value, wrap(value, maxWidth)]));
+  return { badges, badgeWidth: widest([...badges.values()].flat().map(widthOf)) + PADDING };
+}
+
+/** The height that the badges of a row need. */
+function badgeRoom(lanes: PlacedRow['lanes']): number {
+  return 2 * Math.ceil((BADGE_LINE * widest(lanes.map(({ badge = [] }) => badge.length))) / 2) + 10;
 }
 
 /** A color begins with a badge. */

@@ -1,7 +1,7 @@
 /** Names the symbols that a picture uses. The page must include legend.css and the styles of `PictureView`. */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import type { Picture } from '../row.ts';
+import { captionOf, type Picture } from '../row.ts';
 import type { Layout } from './layout.ts';
 import { ArrowHead, Box, FaultLine, LaneLine, LossCross, Mark, Ring, Shaft } from './symbol-shapes.tsx';
 import {
@@ -27,6 +27,7 @@ export function Legend({ layout }: { readonly layout: Layout }): JSX.Element | n
   const used: ReadonlySet<string> = useMemo(() => symbolsOf(layout), [layout]);
   const entries = Object.entries(entriesOf(layout.picture)).filter(([symbol]) => used.has(symbol));
   if (entries.length === 0) return null;
+  const caption = layout.isStacked && captionOf(layout.picture);
   return (
     <ul class="legend" aria-label="Legend">
       {entries.map(([symbol, { text, shape, width }]) => (
@@ -43,6 +44,7 @@ export function Legend({ layout }: { readonly layout: Layout }): JSX.Element | n
           {text}
         </li>
       ))}
+      {caption && <li>{caption}</li>}
     </ul>
   );
 }

@@ -1,7 +1,7 @@
 /** Draws a picture as SVG. The page must include theme.css and `PICTURE_STYLE`. */
 import type { ComponentChildren, JSX, SVGAttributes } from 'preact';
 import { captionOf, coloredPieces, type Row } from '../row.ts';
-import { BADGE_LINE, HEADING, type Layout, LINE, NOTE_GAP } from './layout.ts';
+import { BADGE_LINE, HEADING, type Layout, LINE, NOTE_GAP, PADDING } from './layout.ts';
 import { wrap } from './measure.ts';
 import { Arrows, Lanes, Marks, type RowProps } from './shapes.tsx';
 import { colorClass } from './style.ts';
@@ -29,7 +29,7 @@ export function PictureView({ layout, sight, selected, onSelect }: PictureProps)
     // biome-ignore lint/a11y/useSemanticElements: SVG has no such elements
     <svg
       xmlns="http://www.w3.org/2000/svg"
-      class="picture"
+      class={layout.isStacked ? 'picture stacked' : 'picture'}
       width={layout.width}
       height={layout.height + top}
       viewBox={`0 ${-top} ${layout.width} ${layout.height + top}`}
@@ -66,19 +66,22 @@ function Unreached({
   readonly selected: number;
 }): JSX.Element {
   const last = layout.rows.findLast(({ row }) => row.steps.some(({ step }) => step <= selected));
-  const top = last ? last.y + last.height / 2 : 0;
+  const top = last ? last.top + last.height : 0;
   return <path class="unreached-rows" fill="none" d={`M0 ${top}H${layout.width}V${layout.height}H0z`} />;
 }
 
 /** It stands above y = 0. */
 export function Heading({ layout }: { readonly layout: Layout }): JSX.Element {
   const { nodes, unit, roles } = layout.picture;
-  const caption = wrap(captionOf(layout.picture), layout.width - layout.doesStart);
+  // The legend of a stacked picture has its caption.
+  const caption = layout.isStacked ? [] : wrap(captionOf(layout.picture), layout.width - layout.lanesEnd);
   return (
     <g transform="translate(0 -10)">
-      <text class="time" x={layout.timeEnd}>
-        {unit}
-      </text>
+      {layout.timeEnd > 0 && (
+        <text class="time" x={layout.timeEnd}>
+          {unit}
+        </text>
+      )}
       {nodes.map((node) => (
         <text key={node} class="name" x={layout.xOf(node)} y={roles && -8}>{`node ${node}`}</text>
       ))}
@@ -91,7 +94,7 @@ export function Heading({ layout }: { readonly layout: Layout }): JSX.Element {
           ),
       )}
       {caption.map((line, i) => (
-        <text key={line} class="caption" x={layout.doesStart} y={(i - (caption.length - 1) / 2) * BADGE_LINE}>
+        <text key={line} class="caption" x={layout.lanesEnd} y={(i - (caption.length - 1) / 2) * BADGE_LINE}>
           {line}
         </text>
       ))}
@@ -100,8 +103,12 @@ export function Heading({ layout }: { readonly layout: Layout }): JSX.Element {
 }
 
 function Texts({ layout, placed, selected, onSelect }: RowProps & Selection): JSX.Element {
-  const { row, y, height, text, remarks, index } = placed;
-  const baseline = (i: number, count: number): number => y + 5 + (i - (count - 1) / 2) * LINE;
+  const { row, top, height, textY, remarksY, text, remarks, index } = placed;
+  const { isStacked, width, timeEnd } = layout;
+  const [textX, remarksX] = isStacked
+    ? [timeEnd + PADDING, width - PADDING]
+    : [layout.lanesStart, layout.lanesEnd];
+  const baseline = (y: number, i: number, count: number): number => y + 5 + (i - (count - 1) / 2) * LINE;
   const colored = (line: string): ComponentChildren =>
     coloredPieces(line, layout.picture.values).map((piece, i) =>
       piece.color < 0 ? (
@@ -137,19 +144,19 @@ function Texts({ layout, placed, selected, onSelect }: RowProps & Selection): JS
       {...button}
     >
       <desc>{spoken(row)}</desc>
-      <rect x={1} y={y - height / 2 + 1} width={layout.width - 2} height={height - 2} rx={6} />
-      {row.at !== layout.rows[index - 1]?.row.at && (
-        <text class="time" x={layout.timeEnd} y={y + 4}>
+      <rect x={1} y={top + 1} width={width - 2} height={height - 2} rx={6} />
+      {timeEnd > 0 && row.at !== layout.rows[index - 1]?.row.at && (
+        <text class="time" x={timeEnd} y={textY + 4}>
           {row.at}
         </text>
       )}
       {text.map((line, i) => (
-        <text key={i} class="what" x={layout.textEnd} y={baseline(i, text.length)}>
+        <text key={i} class="what" x={textX} y={baseline(textY, i, text.length)}>
           {colored(line)}
         </text>
       ))}
       {remarks.map(({ does, note }, i) => (
-        <text key={i} x={layout.doesStart} y={baseline(i, remarks.length)}>
+        <text key={i} x={remarksX} y={baseline(remarksY, i, remarks.length)}>
           {colored(does)}
           {note && (
             <tspan class="remark" dx={does ? NOTE_GAP : 0}>

@@ -13,24 +13,24 @@ export interface RowProps {
 
 export function Lanes({ layout, placed }: RowProps): JSX.Element {
   const { nodes, values } = layout.picture;
-  const { y, height, row } = placed;
+  const { top, y, height, row } = placed;
   const [upper, lower] = laneHalves(layout, placed);
-  const half = (lanes: readonly Lane[], top: number): JSX.Element[] =>
+  const half = (lanes: readonly Lane[], from: number, to: number): JSX.Element[] =>
     nodes.map((node, i) => (
       <LaneLine
         key={node}
         symbol={laneSymbol(lanes[i] ?? {})}
         x={layout.xOf(node)}
-        y={top}
-        height={height / 2}
+        y={from}
+        height={to - from}
         color={values.indexOf(lanes[i]?.value ?? '')}
       />
     ));
   return (
     <g>
-      {half(upper, y - height / 2)}
-      {half(lower, y)}
-      {hasFaultLine(row) && <FaultLine x={layout.textEnd + 12} y={y} end={layout.doesStart - 12} />}
+      {half(upper, top, y)}
+      {half(lower, y, top + height)}
+      {hasFaultLine(row) && <FaultLine x={layout.lanesStart + 12} y={y} end={layout.lanesEnd - 12} />}
     </g>
   );
 }
@@ -69,7 +69,7 @@ function Arrival({ layout, placed, arrow }: ArrowProps): JSX.Element {
   return (
     <g class="arrow">
       <Shaft
-        path={`M${start} ${origin.y}${isBent ? `L${near} ${origin.y + origin.height / 2}L${far} ${y - 8}l${4 * side} 8` : ''}L${end} ${y}`}
+        path={`M${start} ${origin.y}${isBent ? `L${near} ${origin.top + origin.height}L${far} ${y - 8}l${4 * side} 8` : ''}L${end} ${y}`}
       />
       <ArrowHead x={end} y={y} angle={angle} />
       <Ring x={xOf(from)} y={origin.y} />
@@ -83,7 +83,7 @@ function crossesBadge(layout: Layout, [top, start]: End, [bottom, end]: End): bo
   const xAt = (y: number): number =>
     start + (end - start) * Math.min(1, Math.max(0, (y - top.y) / (bottom.y - top.y)));
   return layout.rows.slice(top.index, bottom.index + 1).some((placed) => {
-    const xs = [xAt(placed.y - placed.height / 2), xAt(placed.y + placed.height / 2)];
+    const xs = [xAt(placed.top), xAt(placed.top + placed.height)];
     return layout.picture.nodes.some(
       (node) =>
         hasBadge(layout, placed, node) &&

@@ -39,15 +39,13 @@ export function DebuggerView({ debugging }: { readonly debugging: Debugging }): 
   const box = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     const line = box.current?.querySelector<HTMLElement>('[aria-current=location]');
-    const pane = box.current?.closest('.side');
+    const pane = box.current;
     if (!line || !pane) return;
-    // Only the pane scrolls, so that a phone still opens the page at its top.
+    // Only the code scrolls, so that the step's text stays in view.
     const [inner, outer] = [line.getBoundingClientRect(), pane.getBoundingClientRect()];
     if (inner.top < outer.top + outer.height / 4 || inner.bottom > outer.bottom)
       pane.scrollTop += inner.top - outer.top - outer.height / 2;
-    if (focus === undefined) return;
-    pane.scrollIntoView({ block: 'nearest' });
-    line.focus();
+    if (focus !== undefined) line.focus();
   }, [frame, focus]);
   if (frame === undefined) return null;
   const props = { debugging, visit, frame };

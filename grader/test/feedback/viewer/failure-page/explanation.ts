@@ -16,7 +16,7 @@ describe('an explanation', () => {
     const page = await openPage(url);
     const selected = () => page.locator('.event.selected').getAttribute('data-step');
     expect([await page.locator('.event').count(), await selected()]).toEqual([3, '3']);
-    expect(await page.textContent('.below')).toMatch(/node 0: leader.*<b>here/);
+    expect(await page.textContent('.notes')).toMatch(/node 0: leader.*<b>here/);
     await page
       .getByRole('button', { name: /heartbeat/ })
       .last()

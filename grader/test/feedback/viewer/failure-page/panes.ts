@@ -1,8 +1,10 @@
 import { StateRecorder } from 'harness/runtime';
 import { branchOf } from 'harness/trace';
 import { describe, expect, it } from 'vitest';
+import { textsOutOfView } from '../in-view.ts';
 import { CHAIN, FILES, RECORDING } from '../recording.ts';
 import { PINGED } from '../runs.ts';
+import { SCREENS } from '../step-controls.ts';
 import { explanation, openPage, partsOutOfView, pictureOf, written } from './pages.ts';
 
 describe('the panes of a stall with five nodes', () => {
@@ -62,6 +64,15 @@ describe('the panes of a stall with five nodes', () => {
       const { y, height } = await page.getByRole('row', { name }).boundingBox();
       expect(height).toBeLessThan(30);
       expect(y + height).toBeLessThan(768);
+    }
+  });
+
+  it.each(SCREENS)('show each step with its messages at $width×$height', async (screen) => {
+    const page = await openPage(written(`steps-${screen.width}`, stall), screen);
+    await page.keyboard.press('Home');
+    for (const step of steps) {
+      expect(await textsOutOfView(page, '.selected rect, .step-title, .effects'), `step ${step}`).toEqual([]);
+      await page.keyboard.press('ArrowRight');
     }
   });
 

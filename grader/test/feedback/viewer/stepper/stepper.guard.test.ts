@@ -10,6 +10,7 @@ import { readLab } from '../../../../src/course/catalogue.ts';
 import { runCommand } from '../../../run-command.ts';
 import { scratchFolder } from '../../../scratch-folder.ts';
 import { launch, open, poll, violationsOf } from '../chromium.ts';
+import { textsOutOfView } from '../in-view.ts';
 import { SCREENS, unreachableControls } from '../step-controls.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..', '..', '..');
@@ -377,7 +378,10 @@ it('steps through a timed run, and goes on from an earlier step', async () => {
   await page.keyboard.press('Home');
   await page.keyboard.press('Space');
   expect(await page.textContent('.timeline strong')).toBe(`2 of ${count}`);
-  for (const screen of SCREENS) expect(await unreachableControls(page, screen)).toEqual([]);
+  for (const screen of SCREENS) {
+    expect(await unreachableControls(page, screen)).toEqual([]);
+    await poll(() => textsOutOfView(page, '.selected rect, .step-title, .effects, .names .name')).toEqual([]);
+  }
   expect(complaints).toEqual([]);
   await page.close();
 });

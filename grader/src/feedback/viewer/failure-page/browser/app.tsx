@@ -2,7 +2,6 @@ import { formatStep } from 'harness/trace';
 import { Fragment, type JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { formatCount, label } from '../../../../plain-text.ts';
-import { Prose } from '../../code/prose.tsx';
 import { MAX_SENTENCE } from '../../explanation/explanation-view.tsx';
 import { HistoryView } from '../../history/history-view.tsx';
 import type { PageData, RunPage } from '../page-data.ts';
@@ -17,31 +16,29 @@ const MAX_EVENTS = 10_000;
 
 /** The page for one run. */
 export function App({ data }: { readonly data: PageData }): JSX.Element {
-  const { explanation, history, lesson, states } = data;
+  const { explanation, history, lesson } = data;
   const page = useMemo(() => runPageOf(data), [data]);
   const selection = useSelection(data, page);
-  const { part, chosen, debugging, select } = selection;
+  const { part, chosen, select } = selection;
   const picture = explanation?.picture;
-  // An example has no code, so its picture gets all the room that it needs.
-  const isDocked = explanation && !lesson && (debugging || (page && states));
-  const hasColumns = Boolean(isDocked && (page || history));
-  const kinds = [isDocked && 'docked', data.site && 'lecture', (lesson || data.examples) && 'example'];
+  const kind = lesson || data.examples ? 'example' : 'with-code';
   return (
-    <main class={['page', ...kinds].filter(Boolean).join(' ')}>
+    <main class={`page ${kind}${data.site ? ' magnified' : ''}`}>
       <header>
+        <Crumbs data={data} />
+        <ExampleMenu data={data} />
         <PartChoice data={data} selection={selection} />
-        <Heading data={data} />
+        <h1>{label(explanation?.sentence ?? data.title, MAX_SENTENCE)}</h1>
         {selection.missingStep !== undefined && (
           <p class="bad" role="alert">{`This run has no step ${selection.missingStep}.`}</p>
         )}
-        <ExampleMenu data={data} />
       </header>
       {history && (page === undefined || part === 'history') && <HistoryView history={history} />}
       {page && picture && part === 'excerpt' && (
         <KeySteps page={page} picture={picture} chosen={chosen} onSelect={select} />
       )}
       {page && part === 'whole' && <WholeRun page={page} chosen={chosen} onSelect={select} />}
-      <Panes data={data} page={page} selection={selection} hasColumns={hasColumns} />
+      <Panes data={data} page={page} selection={selection} />
       <p class="unseen" role="status">
         {chosen && `Step ${chosen.step}: ${label(formatStep(chosen), 200)}`}
       </p>
@@ -96,33 +93,21 @@ function partsOf({ trace, explanation, history }: PageData): readonly (readonly 
   ];
 }
 
-function Heading({
-  data: { lab, check, title, explanation, description, lesson, site },
-}: {
-  readonly data: PageData;
-}): JSX.Element {
+function Crumbs({ data: { lab, check, lesson, site } }: { readonly data: PageData }): JSX.Element {
   return (
-    <>
-      <p class="crumbs">
-        {site ? <a href={site.handoutUrl}>{label(lab, 100)}</a> : label(lab, 100)}
-        {' · '}
-        {site && lesson ? (
-          lesson.requirements.map(({ id }, i) => (
-            <Fragment key={id}>
-              {i > 0 && ', '}
-              <a href={`${site.handoutUrl}#${id}`}>{`Requirement ${id}`}</a>
-            </Fragment>
-          ))
-        ) : (
-          <code>{label(check, 100)}</code>
-        )}
-      </p>
-      <h1>{label(explanation?.sentence ?? title, MAX_SENTENCE)}</h1>
-      {description && (
-        <p class="why">
-          <Prose text={description} />
-        </p>
+    <p class="crumbs">
+      {site ? <a href={site.handoutUrl}>{label(lab, 100)}</a> : label(lab, 100)}
+      {' · '}
+      {site && lesson ? (
+        lesson.requirements.map(({ id }, i) => (
+          <Fragment key={id}>
+            {i > 0 && ', '}
+            <a href={`${site.handoutUrl}#${id}`}>{`Requirement ${id}`}</a>
+          </Fragment>
+        ))
+      ) : (
+        <code>{label(check, 100)}</code>
       )}
-    </>
+    </p>
   );
 }

@@ -1,3 +1,4 @@
+/** A failure without a simulation. There a step is a call of the check. */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { DebuggerView, type Debugging } from '../../debugger/debugger-view.tsx';
@@ -5,24 +6,33 @@ import { Timeline } from './timeline.tsx';
 
 interface CallProps {
   readonly debugging: Debugging;
-  readonly step: number;
-  readonly onSelect: (step: number) => void;
+  readonly step: number | undefined;
 }
 
-/** The debugger of a failure without a simulation. There a step is a call of the check. */
-export function CallDetails({ debugging, step, onSelect }: CallProps): JSX.Element {
-  const { byStep } = debugging.frames;
-  const events = useMemo(() => [...byStep.keys()].sort((a, b) => a - b).map((step) => ({ step })), [byStep]);
-  const at = events.findIndex((one) => one.step === step);
+export function CallDetails({ debugging, step }: CallProps): JSX.Element {
+  const calls = useCalls(debugging);
+  const at = calls.findIndex((one) => one.step === step);
   return (
     <aside class="side" aria-label="Selected step">
       <h2 class="step-title">
-        {at === events.length - 1
+        {at === calls.length - 1
           ? 'The last call of the check'
-          : `An earlier call of the check (${at + 1} of ${events.length})`}
+          : `An earlier call of the check (${at + 1} of ${calls.length})`}
       </h2>
       <DebuggerView debugging={debugging} />
-      <Timeline steps={events} selected={events[at]} onSelect={onSelect} />
     </aside>
   );
+}
+
+export function CallTimeline({
+  debugging,
+  step,
+  onSelect,
+}: CallProps & { readonly onSelect: (step: number) => void }): JSX.Element {
+  const calls = useCalls(debugging);
+  return <Timeline steps={calls} selected={calls.find((one) => one.step === step)} onSelect={onSelect} />;
+}
+
+function useCalls({ frames: { byStep } }: Debugging): readonly { readonly step: number }[] {
+  return useMemo(() => [...byStep.keys()].sort((a, b) => a - b).map((step) => ({ step })), [byStep]);
 }

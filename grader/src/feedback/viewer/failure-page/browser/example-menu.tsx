@@ -22,13 +22,11 @@ export function MissingExample({
   readonly data: PageData;
 }): JSX.Element {
   return (
-    <main class="page">
-      <header class="examples">
-        <p class="crumbs">{site ? <a href={site.handoutUrl}>{label(lab, 100)}</a> : label(lab, 100)}</p>
-        <h1>{`There is no example "${label(namedExample(), 30)}"`}</h1>
-        <p>This lab has these examples:</p>
-        <ExampleLinks examples={examples} />
-      </header>
+    <main class="missing examples">
+      <p class="crumbs">{site ? <a href={site.handoutUrl}>{label(lab, 100)}</a> : label(lab, 100)}</p>
+      <h1>{`There is no example "${label(namedExample(), 30)}"`}</h1>
+      <p>This lab has these examples:</p>
+      <ExampleLinks examples={examples} />
     </main>
   );
 }
@@ -42,7 +40,7 @@ export function ExampleMenu({
   if (examples.length <= 1) return null;
   return (
     <details class="examples">
-      <summary>What goes wrong without each rule: all examples</summary>
+      <summary>All examples</summary>
       <ExampleLinks examples={examples} current={check} />
     </details>
   );
@@ -76,7 +74,6 @@ function followInPlace(event: TargetedMouseEvent<HTMLAnchorElement>): void {
   event.preventDefault();
   history.pushState(null, '', event.currentTarget.href);
   window.dispatchEvent(new PopStateEvent('popstate'));
-  window.scrollTo(0, 0);
 }
 
 function idsOf({ lesson }: PageData): readonly string[] {

@@ -10,7 +10,7 @@ import { ExplanationView, Fields } from '../../explanation/explanation-view.tsx'
 import { LogTable } from '../../logs/log-table.tsx';
 import { StateTable } from '../../states/state-table.tsx';
 import type { PageData, RunPage } from '../page-data.ts';
-import { CallDetails } from './call-details.tsx';
+import { CallDetails, CallTimeline } from './call-details.tsx';
 import type { Selection } from './selection.ts';
 import { StepDetailsView } from './step-details.tsx';
 
@@ -19,27 +19,29 @@ interface Props {
   /** Absent if the page has no trace. */
   readonly page: RunPage | undefined;
   readonly selection: Selection;
-  /** The explanation is in a narrow column, so its tables are shown with the state of the nodes. */
-  readonly hasColumns: boolean;
 }
 
-/** The three panes below the picture: the explanation, the state of the nodes, and the code. */
+/** The three panes beside the picture: the explanation, the selected step with its code, and the state of the nodes. */
 export function Panes(props: Props): JSX.Element {
-  const { data, hasColumns } = props;
-  const { explanation, prints = [] } = data;
-  const nodes = <NodesPane {...props} />;
-  const code = <CodePane {...props} />;
+  const { explanation, description, prints = [] } = props.data;
+  const { step, debugging, select } = props.selection;
   return (
-    <div class="below">
-      <div class={hasColumns ? 'notes-and-code' : 'tables-and-notes'}>
+    <>
+      <div class="panes">
         <div class="notes" tabIndex={0}>
+          {description && (
+            <p>
+              <Prose text={description} />
+            </p>
+          )}
           {explanation && <Explained {...props} explanation={explanation} />}
-          {prints.length > 0 && <Prints lines={prints} isOpen={!hasColumns} />}
+          {prints.length > 0 && <Prints lines={prints} isOpen={!props.page || !explanation} />}
         </div>
-        {hasColumns ? code : nodes}
+        <StepPane {...props} />
+        <NodesPane {...props} />
       </div>
-      {hasColumns ? nodes : code}
-    </div>
+      {!props.page && debugging && <CallTimeline debugging={debugging} step={step} onSelect={select} />}
+    </>
   );
 }
 
@@ -48,7 +50,6 @@ function Explained({
   data,
   page,
   selection,
-  hasColumns,
   explanation,
 }: Props & { readonly explanation: Explanation }): JSX.Element {
   const { tables, endStep } = tablesOf(data);
@@ -68,7 +69,7 @@ function Explained({
         explanation={{
           ...explanation,
           sentence: '',
-          tables: hasColumns ? [] : tables,
+          tables: page ? [] : tables,
           picture: page ? undefined : explanation.picture,
           callers: frames?.leads.length ? undefined : explanation.callers,
         }}
@@ -141,12 +142,12 @@ function Prints({
   );
 }
 
-function NodesPane({ data, page, selection: { step, chosen }, hasColumns }: Props): JSX.Element {
+function NodesPane({ data, page, selection: { step, chosen } }: Props): JSX.Element {
   const { trace, states } = data;
   const hasRestart = trace?.steps.some(({ event }) => event.type === 'start' && event.again);
   return (
     <div class="nodes" tabIndex={0}>
-      {hasColumns && tablesOf(data).tables.map((one) => <Fields key={one.head[0]} table={one} />)}
+      {page && tablesOf(data).tables.map((one) => <Fields key={one.head[0]} table={one} />)}
       {states && step !== undefined && (
         <StateTable states={states} step={step} moment={formatMoment(data, step)} hasRestart={hasRestart} />
       )}
@@ -163,9 +164,8 @@ function formatMoment({ trace, states }: PageData, step: number): string {
   return isLastCall ? 'At the end' : 'Before the next call';
 }
 
-function CodePane({ page, selection: { step, chosen, debugging, select } }: Props): JSX.Element | null {
-  if (page === undefined)
-    return debugging ? <CallDetails debugging={debugging} step={step ?? 0} onSelect={select} /> : null;
+function StepPane({ page, selection: { step, chosen, debugging, select } }: Props): JSX.Element | null {
+  if (page === undefined) return debugging ? <CallDetails debugging={debugging} step={step} /> : null;
   return (
     <aside key={step} class="side" aria-label="Selected step" tabIndex={0}>
       {chosen === undefined ? (

@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 
 /** Browsers limit how often a page may change its address. After a burst of changes, it waits for a pause. */
 const BURST = { count: 30, ms: 10_000 };
@@ -15,7 +15,7 @@ export interface Position {
   readonly visit?: number | undefined;
   /** The reader jumped here, so the focus follows. */
   readonly isJump?: boolean;
-  /** It was read from the address, so the page scrolls to its step. */
+  /** It was read from the address, so the address stays as it is. */
   readonly isLinked?: boolean;
 }
 
@@ -37,14 +37,7 @@ export function usePosition(keySteps: readonly number[] | undefined): Navigation
     return address.href;
   };
   useLayoutEffect(() => (position.isLinked ? undefined : replaceAddress(addressOf(position))), [position]);
-  useEffect(() => {
-    // Back from a jump returns to a line of code instead.
-    const isAtCode = position.isJump && position.visit !== undefined;
-    if (position.isLinked && position.step !== undefined && !isAtCode) scrollToSelectedRow();
-  }, [position]);
   useLayoutEffect(() => {
-    // Restoring the page's scroll position would hide the line that gets the focus.
-    history.scrollRestoration = 'manual';
     const follow = (): void => move({ ...readAddress(), isJump: true });
     // Also fires when the reader edits the part after `#`.
     window.addEventListener('popstate', follow);
@@ -92,10 +85,4 @@ function replaceAddress(address: string): (() => void) | undefined {
   changeTimes = [...changeTimes, now];
   replace();
   return undefined;
-}
-
-/** The picture keeps the row within its pane, but the pane may reach beyond the window. */
-function scrollToSelectedRow(): void {
-  const row = document.querySelector('.event.selected')?.getBoundingClientRect();
-  if (row && (row.top < 0 || row.bottom > innerHeight * 0.8)) scrollBy(0, row.top - innerHeight / 2);
 }

@@ -26,10 +26,10 @@ export function KeySteps({
     return page.trace.steps.filter(({ step }) => drawn.has(step));
   }, [picture, page.trace]);
   return (
-    <section class="pane" aria-label="Run">
-      <PicturePane picture={picture} selected={chosen?.step} onSelect={onSelect} />
+    <>
+      <PicturePane {...{ picture, steps, onSelect }} selected={chosen?.step} />
       <Timeline {...{ steps, onSelect }} selected={chosen} wrong={page.wrong?.step} />
-    </section>
+    </>
   );
 }
 
@@ -60,29 +60,30 @@ export function WholeRun({ page, chosen, onSelect }: RunProps): JSX.Element {
     if (found !== undefined) onSelect(found.step);
   };
   return (
-    <section class="pane whole" aria-label="Run">
-      <div class="toolbar">
-        <fieldset class="types">
-          <legend class="unseen">Messages</legend>
-          {types.map((type) => (
-            <label key={type}>
-              <input type="checkbox" checked={!hidden.includes(type)} onChange={() => toggle(type)} />
-              {label(type, 30)}
-            </label>
-          ))}
-        </fieldset>
-        <label>
-          <input
-            type="checkbox"
-            checked={anchor !== undefined}
-            onChange={() => setAnchor(anchor ? undefined : chosen)}
-          />{' '}
-          only causes
-        </label>
-      </div>
-      <PicturePane picture={picture} selected={chosen?.step} onSelect={onSelect} />
+    <>
+      <PicturePane {...{ picture, steps, onSelect }} selected={chosen?.step}>
+        <div class="toolbar">
+          <fieldset class="types">
+            <legend class="unseen">Messages</legend>
+            {types.map((type) => (
+              <label key={type}>
+                <input type="checkbox" checked={!hidden.includes(type)} onChange={() => toggle(type)} />
+                {label(type, 30)}
+              </label>
+            ))}
+          </fieldset>
+          <label>
+            <input
+              type="checkbox"
+              checked={anchor !== undefined}
+              onChange={() => setAnchor(anchor ? undefined : chosen)}
+            />{' '}
+            only causes
+          </label>
+        </div>
+      </PicturePane>
       <Timeline {...{ steps, onSelect }} selected={chosen} wrong={wrong?.step} onFind={find} />
-    </section>
+    </>
   );
 }
 

@@ -16,7 +16,7 @@ type Message = Extract<Choice, { type: 'deliver' }>['message'];
 
 /** Everything that can happen next, in the columns of the picture: messages in flight as arrows, and the events of each node. */
 export function NextEvents({ position, layout, labels, onChoose }: NextProps): JSX.Element {
-  const { picture, width, pitch, textEnd, xOf } = layout;
+  const { picture, isStacked, pitch, lanesStart, lanesEnd, xOf } = layout;
   const section = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     const pane = section.current?.parentElement;
@@ -24,7 +24,12 @@ export function NextEvents({ position, layout, labels, onChoose }: NextProps): J
     if (pane) pane.scrollTop = pane.scrollHeight;
   }, [position]);
   return (
-    <section ref={section} class="next" style={{ minWidth: `${width}px` }} aria-label="What can happen next">
+    <section
+      ref={section}
+      class={isStacked ? 'next stacked' : 'next'}
+      style={{ '--lanes-start': `${lanesStart}px`, '--lanes-end': `${lanesEnd}px` }}
+      aria-label="What can happen next"
+    >
       {picture.nodes.map((node) => (
         <i key={node} class="line" style={{ left: `${xOf(node)}px` }} />
       ))}
@@ -38,13 +43,7 @@ export function NextEvents({ position, layout, labels, onChoose }: NextProps): J
           onChoose={onChoose}
         />
       ))}
-      <div
-        class="local"
-        style={{
-          marginLeft: `${textEnd}px`,
-          gridTemplateColumns: `repeat(${picture.nodes.length}, ${pitch}px)`,
-        }}
-      >
+      <div class="local" style={{ gridTemplateColumns: `repeat(${picture.nodes.length}, ${pitch}px)` }}>
         {position.nodes.map(({ id, isUp, timers }) => (
           <fieldset key={id} aria-label={`Node ${id}`}>
             {position.events
@@ -105,7 +104,7 @@ interface FlightProps extends Pick<NextProps, 'layout' | 'onChoose'> {
 function Flight({ flight, isUp, layout, text, onChoose }: FlightProps): JSX.Element {
   const { from, to, count } = flight;
   const message = flight.message as Message;
-  const { xOf, textEnd, doesStart } = layout;
+  const { xOf } = layout;
   const [left, right] = [Math.min(xOf(from), xOf(to)), Math.max(xOf(from), xOf(to))];
   const direction = from === to ? 'loop' : from < to ? 'right' : 'left';
   const name = `${label(text, 80)} from ${from} to ${to}`;
@@ -114,14 +113,13 @@ function Flight({ flight, isUp, layout, text, onChoose }: FlightProps): JSX.Elem
       <button
         type="button"
         class="deliver"
-        style={{ width: `${doesStart}px` }}
         aria-label={`Deliver ${name}`}
         title={isUp ? text : `Node ${to} is down`}
         disabled={!isUp}
         onClick={() => onChoose({ type: 'deliver', from, to, message })}
       >
         <i style={{ left: `${left}px`, width: `${right - left}px` }}>{from === to && '↻'}</i>
-        <span style={{ width: `${textEnd}px` }}>{`${label(text, 80)}${count > 1 ? ` ×${count}` : ''}`}</span>
+        <span>{`${label(text, 80)}${count > 1 ? ` ×${count}` : ''}`}</span>
       </button>
       {FAULTS.map(([fault, verb, icon]) => (
         <button

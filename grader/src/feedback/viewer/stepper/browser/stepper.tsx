@@ -1,3 +1,4 @@
+// biome-ignore-all lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll each pane
 import { type Choice, formatEffect, type TraceStep } from 'harness/trace';
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
@@ -31,7 +32,7 @@ export function Stepper(): JSX.Element {
     if (canContinue) ask({ type: 'search', at });
     else setSearching(false);
   }, [news]);
-  if (run === undefined) return <main class="page">{isLost ? <p class="status">{LOST}</p> : null}</main>;
+  if (run === undefined) return <main>{isLost ? <p class="status">{LOST}</p> : null}</main>;
   const act = (asked: Asked) => {
     setSearching(asked.type === 'search');
     ask(asked);
@@ -39,32 +40,39 @@ export function Stepper(): JSX.Element {
   const { search, saved, error, stopped } = news;
   return (
     <main class="page stepper" aria-busy={isBusy}>
-      <Header run={run} isSearching={isSearching} onStop={() => setSearching(false)} act={act}>
-        {run.isSolution ? (
-          <button type="button" onClick={() => setCodeShown(!isCodeShown)}>
-            {isCodeShown ? 'Hide the code' : 'Show the code'}
-          </button>
-        ) : null}
+      <Header
+        run={run}
+        isSearching={isSearching}
+        onStop={() => setSearching(false)}
+        act={act}
+        moreButtons={
+          run.isSolution && (
+            <button type="button" onClick={() => setCodeShown(!isCodeShown)}>
+              {isCodeShown ? 'Hide the code' : 'Show the code'}
+            </button>
+          )
+        }
+      >
+        <p class={`status${error === undefined && !isLost ? '' : ' bad'}`} role="status">
+          {isLost
+            ? LOST
+            : error !== undefined
+              ? label(error, 500)
+              : search !== undefined
+                ? formatSearch(search, !isSearching)
+                : stopped !== undefined
+                  ? `The run ends early: ${label(stopped, 300)}.`
+                  : ''}
+          {saved === undefined ? null : (
+            <>
+              {'Saved. See it in '}
+              <code>{plainText(saved.picture)}</code>
+              {', or continue with '}
+              <code>{plainText(saved.command)}</code>
+            </>
+          )}
+        </p>
       </Header>
-      <p class={`status${error === undefined && !isLost ? '' : ' bad'}`} role="status">
-        {isLost
-          ? LOST
-          : error !== undefined
-            ? label(error, 500)
-            : search !== undefined
-              ? formatSearch(search, !isSearching)
-              : stopped !== undefined
-                ? `The run ends early: ${label(stopped, 300)}.`
-                : ''}
-        {saved === undefined ? null : (
-          <>
-            {'Saved. See it in '}
-            <code>{plainText(saved.picture)}</code>
-            {', or continue with '}
-            <code>{plainText(saved.command)}</code>
-          </>
-        )}
-      </p>
       <Run run={run} act={act} hasCode={isCodeShown || !run.isSolution} />
     </main>
   );
@@ -80,7 +88,8 @@ interface PartProps {
 interface HeaderProps extends PartProps {
   readonly isSearching: boolean;
   readonly onStop: () => void;
-  /** More buttons, after those that change the run. */
+  /** After those that change the run. */
+  readonly moreButtons: ComponentChildren;
   readonly children: ComponentChildren;
 }
 
@@ -89,6 +98,7 @@ function Header({
   isSearching,
   onStop,
   act,
+  moreButtons,
   children,
 }: HeaderProps): JSX.Element {
   const { at, next, positions, isViolated, hasThrown } = view;
@@ -107,6 +117,22 @@ function Header({
   const violation = wrong === undefined ? message : `node ${wrong.node} ${wrong.text}`;
   return (
     <header>
+      <p class="crumbs">
+        {label(page.lab, 100)}
+        {explorations.length < 2 ? null : (
+          <select
+            aria-label="Scenario"
+            value={page.check}
+            onChange={(event) => act({ type: 'open', check: event.currentTarget.value })}
+          >
+            {explorations.map(({ id, title }) => (
+              <option key={id} value={id}>
+                {label(title, 100)}
+              </option>
+            ))}
+          </select>
+        )}
+      </p>
       <nav aria-label="Run">
         {isTimed ? goTo(positions.length > 1 ? positions[0]?.at : undefined, 'Start') : null}
         {goTo(positions.at(-2)?.at, isTimed ? '← Back' : '← Undo', 'back')}
@@ -130,34 +156,19 @@ function Header({
             Find a violation from here
           </button>
         )}
-        {children}
+        {moreButtons}
       </nav>
-      <p class="crumbs">
-        {label(page.lab, 100)}
-        {explorations.length < 2 ? null : (
-          <select
-            aria-label="Scenario"
-            value={page.check}
-            onChange={(event) => act({ type: 'open', check: event.currentTarget.value })}
-          >
-            {explorations.map(({ id, title }) => (
-              <option key={id} value={id}>
-                {label(title, 100)}
-              </option>
-            ))}
-          </select>
-        )}
-      </p>
       {isViolated ? (
         <h1 class="bad">{label(violation.charAt(0).toUpperCase() + violation.slice(1), 400)}</h1>
       ) : (
         <h1>What happens next?</h1>
       )}
-      <p class="why">
+      <span class="soft">
         {hasThrown
           ? `The run ends here. ${isTimed ? 'Go back' : 'Undo this step'} to try another one.`
           : 'Click a message to deliver it (✕ loses it, + duplicates it), or an event of a node.'}
-      </p>
+      </span>
+      {children}
     </header>
   );
 }
@@ -183,58 +194,59 @@ function Run({ run, act, hasCode }: PartProps & { readonly hasCode: boolean }): 
   useKeptFocus();
   useFocusInView(view);
   return (
-    <div class="panes">
-      <section class="pane" aria-label="Run">
-        <PicturePane
-          picture={picture}
-          selected={selected}
-          onSelect={setSelected}
-          below={(layout) =>
-            view.hasThrown ? null : (
-              <NextEvents
-                position={view.position}
-                layout={layout}
-                labels={labels}
-                onChoose={(choice) => act({ type: 'choose', at: view.at, choice })}
-              />
-            )
-          }
-        />
-        <Timeline
-          steps={steps}
-          selected={chosen}
-          wrong={wrong?.step}
-          onSelect={setSelected}
-          onContinue={next === undefined ? undefined : () => act({ type: 'view', at: next })}
-        />
-      </section>
-      <aside class="side" aria-label="Selected step">
-        {view.isViolated && wrong === undefined && bug !== undefined ? (
-          <CodeView
-            excerpts={excerptsOf(page.files ?? {}, [{ ...bug, note: page.message }])}
-            editorUrl={page.editorUrl}
-          />
-        ) : null}
-        {chosen === undefined ? null : (
-          <>
-            <StepDetailsView
-              key={`${view.at}.${chosen.step}`}
-              page={page}
-              step={chosen}
-              onSelect={setSelected}
-              bug={bug}
+    <>
+      <PicturePane
+        picture={picture}
+        steps={steps}
+        selected={selected}
+        onSelect={setSelected}
+        below={(layout) =>
+          view.hasThrown ? null : (
+            <NextEvents
+              position={view.position}
+              layout={layout}
+              labels={labels}
+              onChoose={(choice) => act({ type: 'choose', at: view.at, choice })}
             />
-            <Alternatives step={chosen} run={run} act={act} />
-          </>
-        )}
-      </aside>
-      <div class="tables">
-        {states && chosen && (
-          <StateTable states={states} step={chosen.step} moment={`After step ${chosen.step}`} />
-        )}
-        <LogTable trace={trace} step={chosen} />
+          )
+        }
+      />
+      <Timeline
+        steps={steps}
+        selected={chosen}
+        wrong={wrong?.step}
+        onSelect={setSelected}
+        onContinue={next === undefined ? undefined : () => act({ type: 'view', at: next })}
+      />
+      <div class="panes">
+        <aside class="side" aria-label="Selected step" tabIndex={0}>
+          {view.isViolated && wrong === undefined && bug !== undefined ? (
+            <CodeView
+              excerpts={excerptsOf(page.files ?? {}, [{ ...bug, note: page.message }])}
+              editorUrl={page.editorUrl}
+            />
+          ) : null}
+          {chosen === undefined ? null : (
+            <>
+              <StepDetailsView
+                key={`${view.at}.${chosen.step}`}
+                page={page}
+                step={chosen}
+                onSelect={setSelected}
+                bug={bug}
+              />
+              <Alternatives step={chosen} run={run} act={act} />
+            </>
+          )}
+        </aside>
+        <div class="nodes" tabIndex={0}>
+          {states && chosen && (
+            <StateTable states={states} step={chosen.step} moment={`After step ${chosen.step}`} />
+          )}
+          <LogTable trace={trace} step={chosen} />
+        </div>
       </div>
-    </div>
+    </>
   );
 }
 
