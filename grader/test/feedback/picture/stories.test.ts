@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { labNumbers, readLab } from '../../../src/course/catalogue.ts';
 import { idsOf, readRuleExamples } from '../../../src/course/rule-examples.ts';
 import { examplePage } from '../../../src/feedback/examples/example-page.ts';
+import { layOut } from '../../../src/feedback/picture/draw/layout.ts';
 
 const examples = labNumbers()
   .map((number) => readLab(number))
@@ -97,4 +98,9 @@ it('names the coordinator in each example of Lab 7', () => {
       law,
     ),
   ).toEqual([]);
+});
+
+it('draws both votes for the second chosen value of 4.7, although one node has voted for it before', () => {
+  const { rows } = layOut(examples.find(({ id }) => id === '4.7').picture, 1100);
+  expect(rows.at(-1).lanes.map(({ badge }) => badge)).toEqual([['"a"'], undefined, ['"a"']]);
 });

@@ -41,7 +41,7 @@ export interface PlacedRow {
   readonly remarksY: number;
   readonly text: readonly string[];
   readonly remarks: readonly { readonly does: string; readonly note: string }[];
-  /** A badge has the lines of a value that is new in its lane. */
+  /** A badge has the lines of a value that its node announces. */
   readonly lanes: readonly (Lane & { readonly badge?: readonly string[] })[];
 }
 
@@ -185,7 +185,7 @@ function badgeRoom(lanes: PlacedRow['lanes']): number {
   return 2 * Math.ceil((BADGE_LINE * widest(lanes.map(({ badge = [] }) => badge.length))) / 2) + 10;
 }
 
-/** A color begins with a badge. */
+/** A color begins with a badge, and a further vote for the same value has one too. */
 function lanesOf(
   row: Row,
   above: PlacedRow | undefined,
@@ -196,7 +196,8 @@ function lanesOf(
     const before = above?.lanes[i];
     const acts = row.steps.some(({ node }) => node === nodes[i]);
     const isNew = lane.value !== before?.value || (acts && lane.isFinal && !before?.isFinal);
-    if (lane.value === undefined || !isNew) return lane;
+    const isRenewed = row.renewers?.some((node) => node === nodes[i]);
+    if (lane.value === undefined || !(isNew || isRenewed)) return lane;
     return { ...lane, badge: badges.get(lane.value) ?? [] };
   });
 }
