@@ -3,7 +3,7 @@
  *
  * `page-data.ts` describes its data, `fit.ts` cuts that down to the size limit, and `in-page.ts` makes it safe to embed.
  * This file writes it together with the script built from `browser/`. There, `app.tsx` shows the run and the details of a
- * step, `selection.ts` decides which step that is, and `position.ts` keeps it in the address.
+ * step, `selection.ts` decides which step that is, and `position.ts` keeps it in the address. `layout.css` places the panes.
  */
 import { readFileSync } from 'node:fs';
 import { builtFile } from 'harness/runtime';

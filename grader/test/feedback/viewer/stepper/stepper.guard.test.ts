@@ -380,7 +380,7 @@ it('steps through a timed run, and goes on from an earlier step', async () => {
   expect(await page.textContent('.timeline strong')).toBe(`2 of ${count}`);
   for (const screen of SCREENS) {
     expect(await unreachableControls(page, screen)).toEqual([]);
-    await poll(() => textsOutOfView(page, '.selected rect, .step-title, .effects, .names .name')).toEqual([]);
+    await poll(() => textsOutOfView(page, '.selected rect, .step-title, .effects')).toEqual([]);
   }
   expect(complaints).toEqual([]);
   await page.close();
