@@ -109,3 +109,9 @@ it.each([false, true])('is below the picture of an explanation (compact: %s)', (
     `</svg>${render(Legend, trusting)}`,
   );
 });
+
+it('names the slot, and replaces the caption', () => {
+  const picture = { ...trusting, slot: 3, words: { open: 'appended', final: 'applied', slot: 'index' } };
+  expect(entriesOf(picture).at(-1).text).toBe('latest value is v (index 3)');
+  expect(render(PictureView, picture)).not.toContain('colors:');
+});

@@ -1,7 +1,7 @@
 /** Names the symbols that a picture uses. The page must include legend.css and the styles of `PictureView`. */
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { captionOf, type Picture } from '../row.ts';
+import { type Picture, slotName } from '../row.ts';
 import type { Layout } from './layout.ts';
 import { ArrowHead, Box, FaultLine, LaneLine, LossCross, Mark, Ring, Shaft } from './symbol-shapes.tsx';
 import {
@@ -27,7 +27,6 @@ export function Legend({ layout }: { readonly layout: Layout }): JSX.Element | n
   const used: ReadonlySet<string> = useMemo(() => symbolsOf(layout), [layout]);
   const entries = Object.entries(entriesOf(layout.picture)).filter(([symbol]) => used.has(symbol));
   if (entries.length === 0) return null;
-  const caption = layout.isStacked && captionOf(layout.picture);
   return (
     <ul class="legend" aria-label="Legend">
       {entries.map(([symbol, { text, shape, width }]) => (
@@ -44,13 +43,13 @@ export function Legend({ layout }: { readonly layout: Layout }): JSX.Element | n
           {text}
         </li>
       ))}
-      {caption && <li>{caption}</li>}
     </ul>
   );
 }
 
 /** In the order of the legend. */
-function entriesOf({ words }: Picture): Record<PictureSymbol, Entry> {
+function entriesOf({ words, slot }: Picture): Record<PictureSymbol, Entry> {
+  const place = slot === undefined ? '' : ` (${slotName(slot, words)})`;
   return {
     ring: { text: 'sends', shape: <Ring x={0} y={0} />, width: 12 },
     arrow: arrow('message', 0),
@@ -74,7 +73,7 @@ function entriesOf({ words }: Picture): Record<PictureSymbol, Entry> {
     fault: { text: 'network changes', shape: <FaultLine x={-12} y={0} end={12} />, width: 24 },
     box: words ? box(`${words.open} v`, 'box', 'v') : box('new output', 'box', '…'),
     filledBox: words ? box(`${words.final} v`, 'filledBox', 'v') : box('final output', 'filledBox', '…'),
-    thickLane: lane(words ? 'latest value is v' : 'output is unchanged', 'thickLane'),
+    thickLane: lane((words ? 'latest value is v' : 'output is unchanged') + place, 'thickLane'),
     wrongRow: {
       text: 'step that goes wrong',
       shape: <rect class="wrong-row" x={-13} y={-10} width={26} height={20} rx={6} />,

@@ -12,13 +12,18 @@ interface Selection {
   readonly onSelect?: ((step: number) => void) | undefined;
 }
 
-interface PictureProps extends Selection {
+interface HeadingProps {
   readonly layout: Layout;
+  /** Says what the colors mean, for a picture without a legend. */
+  readonly hasCaption?: boolean | undefined;
+}
+
+interface PictureProps extends HeadingProps, Selection {
   /** Only this range is drawn, in px, and without the heading. */
   readonly sight?: { readonly from: number; readonly to: number };
 }
 
-export function PictureView({ layout, sight, selected, onSelect }: PictureProps): JSX.Element {
+export function PictureView({ layout, hasCaption, sight, selected, onSelect }: PictureProps): JSX.Element {
   const { from = 0, to = layout.height } = sight ?? {};
   const rows = layout.rows.filter(({ y }) => y >= from && y <= to);
   const passing = layout.rows.filter(
@@ -37,7 +42,7 @@ export function PictureView({ layout, sight, selected, onSelect }: PictureProps)
       role="group"
       aria-label="The steps of the run"
     >
-      {!sight && <Heading layout={layout} />}
+      {!sight && <Heading {...{ layout, hasCaption }} />}
       {rows.map((placed) => (
         <Texts key={placed.index} {...{ layout, placed, selected, onSelect }} />
       ))}
@@ -65,16 +70,17 @@ function Unreached({
   readonly layout: Layout;
   readonly selected: number;
 }): JSX.Element {
-  const last = layout.rows.findLast(({ row }) => row.steps.some(({ step }) => step <= selected));
-  const top = last ? last.top + last.height : 0;
+  const last = layout.rows.findLastIndex(({ row }) => row.steps.some(({ step }) => step <= selected));
+  // The row of a lost message has no steps, and belongs to its sender above.
+  const first = layout.rows.slice(last + 1).find(({ row }) => row.kind === 'gap' || row.steps.length > 0);
+  const top = first?.top ?? layout.height;
   return <path class="unreached-rows" fill="none" d={`M0 ${top}H${layout.width}V${layout.height}H0z`} />;
 }
 
 /** It stands above y = 0. */
-export function Heading({ layout }: { readonly layout: Layout }): JSX.Element {
+export function Heading({ layout, hasCaption }: HeadingProps): JSX.Element {
   const { nodes, unit, roles } = layout.picture;
-  // The legend of a stacked picture has its caption.
-  const caption = layout.isStacked ? [] : wrap(captionOf(layout.picture), layout.width - layout.lanesEnd);
+  const caption = hasCaption ? wrap(captionOf(layout.picture), layout.width - layout.lanesEnd) : [];
   return (
     <g transform="translate(0 -10)">
       {layout.timeEnd > 0 && (
@@ -130,10 +136,7 @@ function Texts({ layout, placed, selected, onSelect }: RowProps & Selection): JS
           tabindex: 0,
           onClick: () => onSelect(next),
           onKeyDown: (event) => {
-            if (event.key !== 'Enter' && event.key !== ' ') return;
-            // Space would also scroll the row out of view.
-            event.preventDefault();
-            onSelect(next);
+            if (event.key === 'Enter') onSelect(next);
           },
         };
   return (

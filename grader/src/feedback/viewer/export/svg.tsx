@@ -10,6 +10,6 @@ const WIDTH = 1100;
 
 /** A standalone file with its styles, and without scripts. */
 export function pictureSvg(picture: Picture, maxWidth: number = WIDTH): string {
-  const svg = renderToString(<PictureView layout={layOut(picture, maxWidth)} />);
+  const svg = renderToString(<PictureView layout={layOut(picture, maxWidth)} hasCaption />);
   return svg.replace(/^<svg[^>]*>/, (tag) => `${tag}<style>${THEME}${PICTURE_STYLE}</style>`);
 }

@@ -73,9 +73,41 @@ describe('an address', () => {
     await poll(shown).toEqual(['9.2', '4']);
   });
 
-  it('says that the run lacks its step', async () => {
-    const page = await openPage(`${written('beyond', failure)}#99`);
-    expect(await page.getByRole('alert').textContent()).toBe('This run has no step 99.');
+  it('keeps the filters', async () => {
+    const odd = JSON.parse(JSON.stringify(failure).replaceAll('heartbeat', 'a&b=#%+ c'));
+    const page = await openPage(`${written('filtered', odd)}#whole-11`);
+    const shown = () => page.locator('.event, label:has(:checked), main > [role=status]').allTextContents();
+    const unfiltered = await shown();
+    await page.getByLabel('a&b=#%+ c').uncheck();
+    await page.getByLabel('only causes').check();
+    await page.keyboard.press('Home');
+    const filtered = await shown();
+    expect(filtered.length).toBeLessThan(unfiltered.length);
+    await page.reload();
+    expect(await shown()).toEqual(filtered);
+  });
+
+  it('says that a page of direct calls lacks its step', async () => {
+    const page = await openPage(
+      `${written('calls', { explanation, recording: RECORDING, files: FILES })}#999`,
+    );
+    expect(await page.getByRole('alert').textContent()).toBe('This page has no step 999.');
+  });
+
+  it('says what the page lacks or cannot read', async () => {
+    const trace = { ...PINGED, steps: PINGED.steps.filter(({ step }) => step !== 7) };
+    const url = written('beyond', { ...failure, trace });
+    const page = await openPage(url);
+    for (const [hash, lack] of [
+      ['#whole&causes=98', 'step 98'],
+      ['#7', 'step 7'],
+      ['#history', 'client history'],
+      ...['#step=abc', '#whole-x', '#whole-', '#12-', '#3&x=1'].map((one) => [one, `step or view "${one}"`]),
+      ['#99', 'step 99'],
+    ]) {
+      await page.goto(url + hash);
+      await poll(() => page.getByRole('alert').textContent()).toBe(`This page has no ${lack}.`);
+    }
     await page.keyboard.press('Home');
     expect([await selectedStep(page), await page.getByRole('alert').count()]).toEqual(['3', 0]);
   });

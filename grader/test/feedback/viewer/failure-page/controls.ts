@@ -50,6 +50,32 @@ describe('the controls', () => {
     expect(await button(page, 'Play').count()).toBe(1);
   });
 
+  it('keep playing until the reader selects a step', async () => {
+    const page = await openPage(written('controls-pause', { trace: PINGED }));
+    await page.clock.install();
+    await page.clock.pauseAt(Date.now() + 3_600_000);
+    await button(page, 'Play').click();
+    await poll(() => page.clock.runFor(300).then(() => selected(page))).toBe(3);
+    await page.locator('.event[data-step="6"]').dispatchEvent('click');
+    await page.clock.runFor(3000);
+    expect([await selected(page), await button(page, 'Play').count()]).toEqual([6, 1]);
+  });
+
+  it('step with Space while a row has the focus, and select the row with Enter', async () => {
+    const page = await openPage(written('controls-row', { trace: PINGED }));
+    await page.locator('.event[data-step="2"]').focus();
+    const keys = ['Tab', 'End', 'PageUp', 'Space', 'Enter', 'Space'];
+    expect(await stepsAfter(page, ...keys)).toEqual([1, 11, 10, 11, 3, 4]);
+  });
+
+  it('say that a search has no match, and replace its text at the next one', async () => {
+    const page = await openPage(written('controls-unfound', { trace: PINGED }));
+    await stepsAfter(page, '/', 'q', 'Enter');
+    expect(await page.getByRole('alert').textContent()).toBe('No match');
+    await stepsAfter(page, '/', ...'crash', 'Enter');
+    expect([await selected(page), await page.getByRole('alert').count()]).toEqual([6, 0]);
+  });
+
   it('follow a remote after any click, and leave the clicked control alone', async () => {
     const page = await openPage(written('controls-clicks', { trace: PINGED }));
     const filter = page.getByLabel('heartbeat');

@@ -246,7 +246,7 @@ describe('the keyboard', () => {
     expect(await focus(page)).toMatch(/^Deliver promise.* from 2 to 0/);
     expect(await violationsOf(page)).toEqual([]);
 
-    await page.locator('.event[data-step="5"]').press('Space');
+    await page.locator('.event[data-step="5"]').press('Enter');
     expect(await page.locator('.event:focus').getAttribute('aria-current')).toBe('step');
     await button(page, 'Go back to this step').focus();
     await press('Enter', 5);

@@ -29,15 +29,25 @@ export function App({ data }: { readonly data: PageData }): JSX.Element {
         <ExampleMenu data={data} />
         <PartChoice data={data} selection={selection} />
         <h1>{label(explanation?.sentence ?? data.title, MAX_SENTENCE)}</h1>
-        {selection.missingStep !== undefined && (
-          <p class="bad" role="alert">{`This run has no step ${selection.missingStep}.`}</p>
+        {selection.problem && (
+          <p class="bad" role="alert">
+            {selection.problem}
+          </p>
         )}
       </header>
       {history && (page === undefined || part === 'history') && <HistoryView history={history} />}
       {page && picture && part === 'excerpt' && (
         <KeySteps page={page} picture={picture} chosen={chosen} onSelect={select} />
       )}
-      {page && part === 'whole' && <WholeRun page={page} chosen={chosen} onSelect={select} />}
+      {page && part === 'whole' && (
+        <WholeRun
+          page={page}
+          chosen={chosen}
+          onSelect={select}
+          filters={selection.filters}
+          onFilter={selection.filter}
+        />
+      )}
       <Panes data={data} page={page} selection={selection} />
       <p class="unseen" role="status">
         {chosen && `Step ${chosen.step}: ${label(formatStep(chosen), 200)}`}

@@ -5,7 +5,18 @@ const BURST = { count: 30, ms: 10_000 };
 const PAUSE_MS = 300;
 let changeTimes: readonly number[] = [];
 
+const HASH =
+  /^#?(?:(whole|history)(?:-(?=\d)|(?=&|$)))?(?:(\d+)(?:-(\d+))?)?(?:&causes=(\d+))?((?:&hide=[^&]*)*)$/;
+
 export type Part = 'excerpt' | 'whole' | 'history';
+
+/** What the whole run leaves out. */
+export interface Filters {
+  /** Types of messages. */
+  readonly hidden: readonly string[];
+  /** Only this step and its causes are shown. */
+  readonly anchor?: number | undefined;
+}
 
 export interface Position {
   readonly part: Part;
@@ -13,6 +24,9 @@ export interface Position {
   readonly step: number | undefined;
   /** The visit in the debugger, if the reader chose one. */
   readonly visit?: number | undefined;
+  readonly filters?: Filters | undefined;
+  /** The end of the address, from `#`, if it names no position. */
+  readonly unreadable?: string;
   /** The reader jumped here, so the focus follows. */
   readonly isJump?: boolean;
   /** It was read from the address, so the address stays as it is. */
@@ -28,7 +42,10 @@ interface Navigation {
   readonly back: (() => void) | undefined;
 }
 
-/** The position of the reader. The address keeps it, such as `#12`, `#whole-12`, `#history`, or with a visit `#12-340`. */
+/**
+ * The position of the reader. The address keeps it, such as `#12`, `#whole-12`, `#history`, with a visit `#12-340`, or with
+ * filters `#whole-12&causes=15&hide=ping&hide=pong`.
+ */
 export function usePosition(keySteps: readonly number[] | undefined): Navigation {
   const [position, move] = useState(readAddress);
   const addressOf = (one: Position): string => {
@@ -56,19 +73,25 @@ export function usePosition(keySteps: readonly number[] | undefined): Navigation
 }
 
 /** A page without a picture of `keySteps` always shows the whole run, so its address needn't say so. */
-function hashOf({ part, step, visit }: Position, keySteps: readonly number[] | undefined): string {
+function hashOf({ part, step, visit, filters }: Position, keySteps: readonly number[] | undefined): string {
   const isWhole = keySteps && (part === 'whole' || (step !== undefined && !keySteps.includes(step)));
   const name = part === 'history' ? part : isWhole ? 'whole' : undefined;
-  return [name, step, step === undefined ? undefined : visit].filter((one) => one !== undefined).join('-');
+  const place = [name, step, step === undefined ? undefined : visit].filter((one) => one !== undefined);
+  const causes = filters?.anchor === undefined ? '' : `&causes=${filters.anchor}`;
+  const hidden = filters?.hidden.map((type) => `&${new URLSearchParams({ hide: type })}`) ?? [];
+  return place.join('-') + causes + hidden.join('');
 }
 
 function readAddress(): Position {
-  const [, name, step, visit] =
-    /^#(?:(whole|history)(?:-|$))?(?:(\d+)(?:-(\d+))?)?$/.exec(location.hash) ?? [];
+  const match = HASH.exec(location.hash);
+  if (match === null) return { part: 'excerpt', step: undefined, unreadable: location.hash, isLinked: true };
+  const [, name, step, visit, anchor, hidden] = match;
+  const numberOf = (digits: string | undefined): number | undefined => (digits ? Number(digits) : undefined);
   return {
-    part: name === 'whole' || name === 'history' ? name : 'excerpt',
-    step: step === undefined ? undefined : Number(step),
-    visit: visit === undefined ? undefined : Number(visit),
+    part: name === 'history' ? name : name || anchor || hidden ? 'whole' : 'excerpt',
+    step: numberOf(step),
+    visit: numberOf(visit),
+    filters: { hidden: new URLSearchParams(hidden).getAll('hide'), anchor: numberOf(anchor) },
     isLinked: true,
   };
 }

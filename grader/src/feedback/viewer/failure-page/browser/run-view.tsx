@@ -1,12 +1,13 @@
 import { formatStepWithEffects, type Trace, type TraceStep, typeOf } from 'harness/trace';
 import type { JSX } from 'preact';
-import { useMemo, useState } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 import { label } from '../../../../plain-text.ts';
 import { wholePicture } from '../../../picture/picture.ts';
 import type { Picture } from '../../../picture/row.ts';
 import { type RunPage, runOf } from '../page-data.ts';
 import { causesOf } from '../related-steps.ts';
 import { PicturePane } from './picture-pane.tsx';
+import type { Filters } from './position.ts';
 import { Timeline } from './timeline.tsx';
 
 interface RunProps {
@@ -33,12 +34,16 @@ export function KeySteps({
   );
 }
 
+interface WholeRunProps extends RunProps {
+  readonly filters: Filters;
+  readonly onFilter: (filters: Filters) => void;
+}
+
 /** All steps, with filters and a search field. */
-export function WholeRun({ page, chosen, onSelect }: RunProps): JSX.Element {
+export function WholeRun({ page, chosen, onSelect, filters, onFilter }: WholeRunProps): JSX.Element {
   const { trace, wrong } = page;
-  const [hidden, setHidden] = useState<readonly string[]>([]);
-  /** Set while only this step and its causes are shown. */
-  const [anchor, setAnchor] = useState<TraceStep | undefined>(undefined);
+  const { hidden } = filters;
+  const anchor = trace.steps.find(({ step }) => step === filters.anchor);
   const run = useMemo(() => runOf(page), [page]);
   const types = useMemo(() => messageTypes(trace), [trace]);
   const steps = useMemo(() => {
@@ -49,8 +54,11 @@ export function WholeRun({ page, chosen, onSelect }: RunProps): JSX.Element {
   }, [trace, hidden, anchor]);
   const picture = useMemo(() => wholePicture({ ...run, background: hidden }, steps), [run, hidden, steps]);
   const toggle = (type: string): void =>
-    setHidden(hidden.includes(type) ? hidden.filter((one) => one !== type) : [...hidden, type]);
-  const find = (text: string): void => {
+    onFilter({
+      hidden: hidden.includes(type) ? hidden.filter((one) => one !== type) : [...hidden, type],
+      anchor: anchor?.step,
+    });
+  const find = (text: string): boolean => {
     const matches = steps.filter((one) =>
       `${formatStepWithEffects(one, run.format)}\n${formatStepWithEffects(one)}`
         .toLowerCase()
@@ -58,6 +66,7 @@ export function WholeRun({ page, chosen, onSelect }: RunProps): JSX.Element {
     );
     const found = matches.find(({ step }) => step > (chosen?.step ?? 0)) ?? matches[0];
     if (found !== undefined) onSelect(found.step);
+    return found !== undefined;
   };
   return (
     <>
@@ -76,7 +85,7 @@ export function WholeRun({ page, chosen, onSelect }: RunProps): JSX.Element {
             <input
               type="checkbox"
               checked={anchor !== undefined}
-              onChange={() => setAnchor(anchor ? undefined : chosen)}
+              onChange={() => onFilter({ hidden, anchor: anchor ? undefined : chosen?.step })}
             />{' '}
             only causes
           </label>

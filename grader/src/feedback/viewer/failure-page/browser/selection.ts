@@ -1,9 +1,12 @@
 import type { TraceStep } from 'harness/trace';
 import { useMemo } from 'preact/hooks';
+import { label } from '../../../../plain-text.ts';
 import type { Debugging } from '../../debugger/debugger-view.tsx';
 import { type Frames, framesOf, openingVisit } from '../../debugger/frames.ts';
 import type { PageData, RunPage } from '../page-data.ts';
-import { type Part, usePosition } from './position.ts';
+import { type Filters, type Part, type Position, usePosition } from './position.ts';
+
+const NO_FILTERS: Filters = { hidden: [] };
 
 /** The part of the page and the step that the reader looks at, and the ways to change them. */
 export interface Selection {
@@ -14,12 +17,14 @@ export interface Selection {
   readonly chosen: TraceStep | undefined;
   /** The step that is selected until the reader selects another one. */
   readonly openingStep: number | undefined;
-  /** The step that the address names, if the run has no such step. */
-  readonly missingStep: number | undefined;
+  readonly filters: Filters;
+  /** Why the page doesn't show what the address names. */
+  readonly problem: string | undefined;
   /** Absent if no code was recorded. */
   readonly debugging: Debugging | undefined;
   readonly select: (step: number) => void;
   readonly show: (part: Part) => void;
+  readonly filter: (filters: Filters) => void;
   /** Opens a visit in the debugger, so that Back returns to the current one. */
   readonly openVisit: (visit: number) => void;
 }
@@ -27,12 +32,10 @@ export interface Selection {
 export function useSelection(data: PageData, page: RunPage | undefined): Selection {
   const keySteps = keyStepsOf(data);
   const { position, move, jump, back } = usePosition(data.explanation?.picture && keySteps);
-  const isMissing =
-    page !== undefined &&
-    position.step !== undefined &&
-    (position.step < 1 || position.step > page.trace.length);
-  const namedStep = isMissing ? undefined : position.step;
   const frames = useMemo(() => recordedFrames(data), [data]);
+  const isMissing = (one: number | undefined): boolean => one !== undefined && !hasStep(one, page, frames);
+  const namedStep = isMissing(position.step) ? undefined : position.step;
+  const { filters = NO_FILTERS } = position;
   const openingStep = openingStepOf(page ?? data, keySteps, frames);
   const step = namedStep ?? openingStep;
 
@@ -48,14 +51,18 @@ export function useSelection(data: PageData, page: RunPage | undefined): Selecti
   const place = step === openingStep ? data.place : undefined;
   const visit = isVisitInStep ? position.visit : frames && openingVisit(step ?? -1, frames, place);
   const follow = (to: number, from: number | undefined): void =>
-    jump({ part: runPart, step: stepOfVisit(frames, to), visit: to }, { part, step, visit: from });
+    jump(
+      { part: runPart, step: stepOfVisit(frames, to), visit: to, filters },
+      { part, step, visit: from, filters },
+    );
 
   return {
     part,
     step,
     chosen: page?.trace.steps.find((one) => one.step === step),
     openingStep,
-    missingStep: isMissing ? position.step : undefined,
+    filters,
+    problem: problemOf(position, [position.step, filters.anchor].find(isMissing), data),
     debugging: frames && {
       frames,
       files: data.files,
@@ -63,13 +70,35 @@ export function useSelection(data: PageData, page: RunPage | undefined): Selecti
       visit,
       focus: position.isJump ? position : undefined,
       onFollow: follow,
-      onTurn: (to) => move({ part, step, visit: to }),
+      onTurn: (to) => move({ part, step, visit: to, filters }),
       onBack: back,
     },
-    select: (to) => move({ part: runPart, step: to }),
-    show: (next) => move({ part: next, step: next === 'excerpt' && !isKeyStep ? undefined : namedStep }),
+    select: (to) => move({ part: runPart, step: to, filters }),
+    show: (next) =>
+      move({
+        part: next,
+        step: next === 'excerpt' && !isKeyStep ? undefined : namedStep,
+        filters: next === part ? filters : undefined,
+      }),
+    filter: (next) => move({ part, step: namedStep, visit: position.visit, filters: next }),
     openVisit: (to) => follow(to, visit),
   };
+}
+
+/** A page may hold only some steps of its run. The explanation of a stall links to the state after the last one. */
+function hasStep(step: number, page: RunPage | undefined, frames: Frames | undefined): boolean {
+  if (step === page?.trace.length && page.states?.steps[step]) return true;
+  return Boolean(frames?.byStep.has(step) || page?.trace.steps.some((one) => one.step === step));
+}
+
+function problemOf(
+  { part, unreadable }: Position,
+  missingStep: number | undefined,
+  { history }: PageData,
+): string | undefined {
+  if (unreadable !== undefined) return `This page has no step or view "${label(unreadable, 40)}".`;
+  if (part === 'history' && !history) return 'This page has no client history.';
+  return missingStep === undefined ? undefined : `This page has no step ${missingStep}.`;
 }
 
 /** The steps in the picture of the explanation, the most important first. */

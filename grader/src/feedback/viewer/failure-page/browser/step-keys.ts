@@ -15,9 +15,10 @@ function noteTabbing(event: Event): void {
 function isForControl({ target, key }: KeyboardEvent): boolean {
   if (!(target instanceof Element)) return false;
   if (target.matches('.find')) return true;
-  if (!isTabbing) return false;
+  // Enter selects a row of the picture.
+  if (!isTabbing || target.matches('.event')) return false;
   if (target.matches('select')) return true;
-  if (target.matches('button, summary, [role=button], [type=checkbox]')) return key === ' ';
+  if (target.matches('button, summary, [type=checkbox]')) return key === ' ';
   const isPane = target.matches('[tabindex="0"]');
   return isPane && SCROLL_KEYS.includes(key);
 }

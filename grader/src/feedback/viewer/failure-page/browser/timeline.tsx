@@ -1,7 +1,7 @@
 /** The controls of every view that has steps: previous, play and next, their keys, and a map of the steps. */
 import type { TraceStep } from 'harness/trace';
 import type { JSX } from 'preact';
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useStepKeys } from './step-keys.ts';
 
 /** A call of a check has no event. */
@@ -14,8 +14,8 @@ interface TimelineProps {
   readonly selected: Step | undefined;
   readonly wrong?: number | undefined;
   readonly onSelect: (step: number) => void;
-  /** Selects the next step that contains the text. Without it, there is no search field. */
-  readonly onFind?: (text: string) => void;
+  /** Selects the next step that contains the text, and says if there is one. Without it, there is no search field. */
+  readonly onFind?: (text: string) => boolean;
   /** Continues a run that goes on after the last of `steps`. */
   readonly onContinue?: (() => void) | undefined;
 }
@@ -33,20 +33,32 @@ export function Timeline({
   onContinue,
 }: TimelineProps): JSX.Element {
   const [isPlaying, setPlaying] = useState(false);
+  const [hasNoMatch, setNoMatch] = useState(false);
+  const isMovedByPlay = useRef(false);
   const field = useRef<HTMLInputElement>(null);
   const now = selected?.step ?? -1;
   const at = steps.findLastIndex(({ step }) => step <= now);
   const earlier = steps.findLast(({ step }) => step < now);
   const later = steps[at + 1];
   const advance = later ? () => onSelect(later.step) : onContinue;
-  useEffect(() => {
+  // A step can also be selected elsewhere on the page, which pauses too.
+  useLayoutEffect(() => {
+    if (!isMovedByPlay.current) setPlaying(false);
+    isMovedByPlay.current = false;
+    setNoMatch(false);
+  }, [now]);
+  useLayoutEffect(() => {
     if (!isPlaying) return undefined;
     if (advance === undefined) return setPlaying(false);
-    const timer = setTimeout(advance, PLAY_MS);
+    const timer = setTimeout(() => {
+      isMovedByPlay.current = true;
+      advance();
+    }, PLAY_MS);
     return () => clearTimeout(timer);
   });
   const play = (): void => {
-    if (!isPlaying && advance === undefined && steps[0]) onSelect(steps[0].step);
+    isMovedByPlay.current = !isPlaying && advance === undefined;
+    if (isMovedByPlay.current && steps[0]) onSelect(steps[0].step);
     setPlaying(!isPlaying);
   };
   // Stepping by hand pauses.
@@ -71,7 +83,12 @@ export function Timeline({
     End: () => go(steps.at(-1)?.step),
     c: () => go(selected?.event?.type === 'deliver' ? selected.event.send : undefined),
     w: () => go(wrong),
-    ...(onFind && { '/': () => field.current?.focus() }),
+    ...(onFind && {
+      '/': () => {
+        field.current?.focus();
+        field.current?.select();
+      },
+    }),
   });
   const parts = useMemo(() => partsOf(steps, wrong), [steps, wrong]);
   // Not `disabled`, which would take the focus from a button at the end of the run.
@@ -115,6 +132,11 @@ export function Timeline({
           </>
         )}
       </span>
+      {hasNoMatch && (
+        <strong class="bad" role="alert">
+          No match
+        </strong>
+      )}
       {onFind && (
         <input
           ref={field}
@@ -122,9 +144,10 @@ export function Timeline({
           class="find"
           aria-label="Find a step"
           placeholder="Find ( / )"
+          onInput={() => setNoMatch(false)}
           onKeyDown={({ key, isComposing, currentTarget }) => {
             if (isComposing || (key !== 'Enter' && key !== 'Escape')) return;
-            if (key === 'Enter' && currentTarget.value !== '') onFind(currentTarget.value);
+            if (key === 'Enter' && currentTarget.value !== '') setNoMatch(!onFind(currentTarget.value));
             currentTarget.blur();
           }}
         />

@@ -135,7 +135,7 @@ function Header({
       </p>
       <nav aria-label="Run">
         {isTimed ? goTo(positions.length > 1 ? positions[0]?.at : undefined, 'Start') : null}
-        {goTo(positions.at(-2)?.at, isTimed ? '← Back' : '← Undo', 'back')}
+        {goTo(positions.at(-2)?.at, '← Undo', 'back')}
         {isTimed ? null : goTo(next, 'Redo →')}
         {isTimed ? null : (
           <button type="button" onClick={() => act({ type: 'save' })}>
@@ -165,7 +165,7 @@ function Header({
       )}
       <span class="soft">
         {hasThrown
-          ? `The run ends here. ${isTimed ? 'Go back' : 'Undo this step'} to try another one.`
+          ? 'The run ends here. Undo this step to try another one.'
           : 'Click a message to deliver it (✕ loses it, + duplicates it), or an event of a node.'}
       </span>
       {children}
