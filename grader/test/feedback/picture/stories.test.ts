@@ -80,6 +80,21 @@ it('has a cross in or below each row whose note speaks of a lost message', () =>
   ).toEqual([]);
 });
 
+it('draws a box for each vote of a majority where a note says that a value is chosen', () => {
+  const choices = ({ picture }) =>
+    layOut(picture, 1000).rows.filter(
+      ({ row }) => row.text.startsWith('accept') && row.note.includes('is chosen'),
+    );
+  const law = (one) =>
+    choices(one).every(({ lanes }) => lanes.filter(({ badge }) => badge).length > lanes.length / 2);
+  expect(
+    breakers(
+      examples.filter((one) => choices(one).length > 0),
+      law,
+    ),
+  ).toEqual([]);
+});
+
 it('goes on until a node holds another value, if the title says that one is replaced', () => {
   const titled = examples.filter(({ title }) =>
     /replaces|overwrites|(then|still) replaced|entry .*lost/.test(title),
@@ -98,9 +113,4 @@ it('names the coordinator in each example of Lab 7', () => {
       law,
     ),
   ).toEqual([]);
-});
-
-it('draws both votes for the second chosen value of 4.7, although one node has voted for it before', () => {
-  const { rows } = layOut(examples.find(({ id }) => id === '4.7').picture, 1100);
-  expect(rows.at(-1).lanes.map(({ badge }) => badge)).toEqual([['"a"'], undefined, ['"a"']]);
 });
