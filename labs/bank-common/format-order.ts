@@ -15,6 +15,8 @@ export function formatEntry(val: unknown): string {
   return val.noop ? 'no-op' : `${formatOrder(val)} (${formatRequestId(val.clientId, val.clientSeq)})`;
 }
 
+export const NOTATION = '`a + 5 (100/2)` is a deposit of 5 to account a, and request 2 of client 100.';
+
 /** `100/2` is request 2 of client 100. */
 export function formatRequestId(clientId: unknown, clientSeq: unknown): string {
   return `${formatValue(clientId)}/${formatValue(clientSeq)}`;

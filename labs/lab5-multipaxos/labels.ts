@@ -2,6 +2,8 @@ import { formatEntry, formatRequestId } from '../bank-common/format-order.ts';
 import { isValue } from '../bank-common/values.ts';
 import type { Accept, Decision, Prepare, PromiseReport, Result, Value } from './checks/interface.ts';
 
+export { NOTATION } from '../bank-common/format-order.ts';
+
 type Labeled =
   | ({ readonly type: 'prepare' } & Prepare)
   | ({ readonly type: 'promise' } & PromiseReport)

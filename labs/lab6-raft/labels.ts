@@ -3,6 +3,8 @@ import { formatEntry, formatRequestId } from '../bank-common/format-order.ts';
 import { toResult } from '../bank-common/values.ts';
 import { type RaftMessage, toRaftMessage, toValue } from './checks/interface.ts';
 
+export { NOTATION } from '../bank-common/format-order.ts';
+
 /** Rows have little room. */
 const NAMES = {
   'request-vote': 'request-vote',

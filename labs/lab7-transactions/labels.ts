@@ -6,6 +6,9 @@ import { answerOf, type Input, isBalances, type Output } from './checks/support/
 /** Any server can coordinate, so a picture tells by its messages which ones do. */
 export const ROLES: Readonly<Record<string, string>> = { prepare: 'coordinator', commit: 'coordinator' };
 
+export const NOTATION =
+  '`100/2` is request 2 of client 100, `T2.1` is transaction 1 of coordinator 2, and `ann 70` is a balance. `ms` is the time between repeats.';
+
 export function formatInput(input: Input): string {
   if (input.type === 'read') return `read(${input.accounts.join(', ')})`;
   if (input.type === 'move') return `move(shard ${input.shard} to node ${input.to}, epoch ${input.epoch})`;

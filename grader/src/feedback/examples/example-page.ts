@@ -5,7 +5,7 @@ import type { Lab } from '../../course/catalogue.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { idsOf, type RuleExample } from '../../course/rule-examples.ts';
 import type { Explanation } from '../explanation/explanation.ts';
-import { rolesIn } from '../explanation/message-labels.ts';
+import { notationIn, rolesIn } from '../explanation/message-labels.ts';
 import { keyPicture } from '../picture/picture.ts';
 import type { Picture } from '../picture/row.ts';
 import { type Key, labelOf, type MessageLabels, type MessageRoles, type Run } from '../picture/run.ts';
@@ -29,7 +29,11 @@ export function examplePage(
     lab: `${labName(manifest.id)}: ${manifest.title}`,
     check: ids.join(', '),
     message: '',
-    lesson: { harm, requirements: requirements.filter(({ id }) => ids.includes(id)) },
+    lesson: {
+      harm,
+      requirements: requirements.filter(({ id }) => ids.includes(id)),
+      notation: notationIn(manifest.id),
+    },
     explanation: {
       sentence: `Without ${ids.join(', ')}: ${title}`,
       picture,

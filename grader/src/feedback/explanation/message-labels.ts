@@ -18,6 +18,7 @@ interface Labels {
   readonly default: LabelOf;
   readonly CALLS?: ReadonlyMap<string, CallTypes>;
   readonly ROLES?: MessageRoles;
+  readonly NOTATION?: string;
 }
 
 /** By lab. */
@@ -35,6 +36,11 @@ export function callTypesIn(lab: string, method: string): CallTypes | undefined 
 
 export function rolesIn(lab: string): MessageRoles | undefined {
   return labelsOf(lab)?.ROLES;
+}
+
+/** How to read the lab's labels, for someone who has not read its handout. */
+export function notationIn(lab: string): string | undefined {
+  return labelsOf(lab)?.NOTATION;
 }
 
 function labelsOf(lab: string): Labels | undefined {

@@ -97,3 +97,14 @@ it("shows Raft's five logs together on a projector", async () => {
   expect(await page.locator('.logs tbody tr').count()).toBe(5);
   expect(await textsOutOfView(page, '.logs :is(th, td)')).toEqual([]);
 });
+
+it('shows the rule of an example first, and explains the notation of its labels', async () => {
+  const { page } = opened;
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await show(page, '6.16');
+  await page.keyboard.press('End');
+  expect(await page.textContent('.lesson p')).toMatch(/^6\.16 The leader commits/);
+  expect(await textsOutOfView(page, '.lesson p:first-child')).toEqual([]);
+  expect(await page.textContent('.lesson')).toContain('request 2 of client 100');
+  expect(await page.textContent('.step-title')).toContain('from node 4');
+});

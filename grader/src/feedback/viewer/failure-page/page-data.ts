@@ -20,6 +20,7 @@ export interface PageData extends StudentFiles {
   readonly lesson?: {
     readonly harm: string;
     readonly requirements: readonly { readonly id: string; readonly text: string }[];
+    readonly notation?: string | undefined;
   };
   /** All examples of the lab, including this one. */
   readonly examples?: readonly PageData[];

@@ -80,7 +80,7 @@ function Cell({ log, slot, isConflict }: CellProps): JSX.Element {
   return (
     <td class={`${entry.state}${changed}${isConflict && entry.state === 'final' ? ' conflict' : ''}`}>
       <span>{label(entry.text, 40)}</span>{' '}
-      <small>{label(entry.note, 80) + (entry.state === 'stale' ? ', unconfirmed' : '')}</small>
+      <small>{label(entry.note, 80) + (entry.state === 'stale' ? ', may be lost' : '')}</small>
     </td>
   );
 }

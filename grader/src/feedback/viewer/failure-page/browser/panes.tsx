@@ -23,17 +23,13 @@ interface Props {
 
 /** The three panes beside the picture: the explanation, the selected step with its code, and the state of the nodes. */
 export function Panes(props: Props): JSX.Element {
-  const { explanation, description, prints = [] } = props.data;
+  const { explanation, prints = [] } = props.data;
   const { step, debugging, select } = props.selection;
   return (
     <>
       <div class="panes">
         <div class="notes" tabIndex={0}>
-          {description && (
-            <p>
-              <Prose text={description} />
-            </p>
-          )}
+          <Story data={props.data} />
           {explanation && <Explained {...props} explanation={explanation} />}
           {prints.length > 0 && <Prints lines={prints} isOpen={!props.page || !explanation} />}
         </div>
@@ -42,6 +38,31 @@ export function Panes(props: Props): JSX.Element {
       </div>
       {!props.page && debugging && <CallTimeline debugging={debugging} step={step} onSelect={select} />}
     </>
+  );
+}
+
+/** What a run without a failure shows. An example begins with its rule, which a small screen would hide otherwise. */
+function Story({ data: { description, lesson } }: Pick<Props, 'data'>): JSX.Element | null {
+  if (description === undefined && lesson === undefined) return null;
+  return (
+    <div class="lesson">
+      {lesson?.requirements.map(({ id, text }) => (
+        <p key={id}>
+          <b>{id}</b> <Prose text={text} />
+        </p>
+      ))}
+      {description && (
+        <p>
+          <Prose text={description} />
+        </p>
+      )}
+      {lesson && <p class="bad">{lesson.harm}</p>}
+      {lesson?.notation && (
+        <p class="soft">
+          <Prose text={lesson.notation} />
+        </p>
+      )}
+    </div>
   );
 }
 
@@ -83,16 +104,6 @@ function Explained({
           }
         }
       />
-      {data.lesson && (
-        <div class="lesson">
-          <p class="bad">{data.lesson.harm}</p>
-          {data.lesson.requirements.map(({ id, text }) => (
-            <p key={id}>
-              <b>{id}</b> <Prose text={text} />
-            </p>
-          ))}
-        </div>
-      )}
       {data.replay && (
         <p class="replay">
           <b>Again</b> <code>{plainText(data.replay)}</code>

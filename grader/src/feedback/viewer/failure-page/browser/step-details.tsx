@@ -1,4 +1,11 @@
-import { formatMessage, formatStep, groupsOf, runsHandler, type TraceStep } from 'harness/trace';
+import {
+  formatMessage,
+  formatStep,
+  groupsOf,
+  type JsonValue,
+  runsHandler,
+  type TraceStep,
+} from 'harness/trace';
 import type { JSX } from 'preact';
 import { label } from '../../../../plain-text.ts';
 import { labelOf } from '../../../picture/run.ts';
@@ -71,7 +78,12 @@ export function StepDetailsView(props: DetailsProps): JSX.Element {
 }
 
 function titleOf(step: TraceStep, { labels }: RunPage): string {
-  const text = formatStep(step, (message) => labelOf(message, labels));
+  const { node, event } = step;
+  const format = (message: JsonValue): string => labelOf(message, labels);
+  const text =
+    event.type === 'deliver'
+      ? `node ${node} gets ${format(event.message)} from ${event.from === node ? 'itself' : `node ${event.from}`}`
+      : formatStep(step, format);
   return label(text.charAt(0).toUpperCase() + text.slice(1), 300);
 }
 
