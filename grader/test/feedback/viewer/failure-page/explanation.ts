@@ -1,5 +1,9 @@
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
+import { ExplanationView } from '../../../../src/feedback/viewer/explanation/explanation-view.tsx';
 import type { PageData } from '../../../../src/feedback/viewer/failure-page/page-data.ts';
+import { STYLE } from '../../../../src/feedback/viewer/page/style.ts';
 import { poll, violationsOf } from '../chromium.ts';
 import { PINGED } from '../runs.ts';
 import { explanation, openPage, pictureOf, written } from './pages.ts';
@@ -45,4 +49,14 @@ describe('an explanation', () => {
     expect(await page.locator('.explained .line.wrong code').allInnerTexts()).toEqual(['two();']);
     expect(await page.locator('.explained').innerText()).toContain('gone.ts:2');
   });
+});
+
+it('keeps the symbols of a legend small in a report', async () => {
+  const view = h(ExplanationView, { explanation: { ...explanation, picture: pictureOf([1, 2, 3]) } });
+  const page = await openPage('about:blank');
+  await page.setContent(`<style>${STYLE}</style>${renderToString(view)}`);
+  const heights = await page.$$eval('.legend svg', (all) =>
+    all.map((one) => one.getBoundingClientRect().height),
+  );
+  expect([...new Set(heights)]).toEqual([18]);
 });
