@@ -13,14 +13,13 @@ import { formatNodes } from '../../picture/node-ids.ts';
 import { type Format, isOutput } from '../../picture/run.ts';
 
 /**
- * What a step saved and sent, in its order, because that decides what a crash can lose. Timers and prints follow in one
- * line, except for the timers of the `background`.
+ * What a step saved and sent, in its order, because that decides what a crash can lose. One more line has the
+ * timers, except for those of the `background`, and then the prints, which may be cut short.
  */
 export function effectLines(step: TraceStep, format: Format, background: readonly string[] = []): string[] {
   const ordered = step.effects.filter((one) => isOutput(one) || isStorage(one));
-  const others = step.effects.filter(
-    (one) => one.type === 'log' || ('name' in one && !background.includes(one.name)),
-  );
+  const timers = step.effects.filter((one) => 'name' in one && !background.includes(one.name));
+  const others = [...timers, ...step.effects.filter(({ type }) => type === 'log')];
   const lines = runsOf(ordered, (one, next) => isStorage(one) !== isStorage(next)).flatMap((run) =>
     run.some(isStorage) ? storageLine(run) : effectTexts(run, format),
   );

@@ -77,10 +77,10 @@ function Cell({ log, slot, isConflict }: CellProps): JSX.Element {
     const isCovered = log.snapshot > 0 && slot <= log.snapshot;
     return <td class={changed}>{isCovered ? <small>in the snapshot</small> : null}</td>;
   }
+  const notes = [label(entry.note, 80), entry.state === 'stale' && 'may be lost'];
   return (
     <td class={`${entry.state}${changed}${isConflict && entry.state === 'final' ? ' conflict' : ''}`}>
-      <span>{label(entry.text, 40)}</span>{' '}
-      <small>{label(entry.note, 80) + (entry.state === 'stale' ? ', may be lost' : '')}</small>
+      <span>{label(entry.text, 40)}</span> <small>{notes.filter(Boolean).join(', ')}</small>
     </td>
   );
 }

@@ -35,3 +35,11 @@ it('tells a deletion from a value, and a silent step from one that a crash ends'
   expect(lines([], { undone: 2 })).toEqual(['crashes before it finishes this step']);
   expect(lines([], { event: { type: 'crash', lost: [] } })).toEqual([]);
 });
+
+it('names timers before prints, which may be long', () => {
+  const effects = [
+    { type: 'log', text: 'here' },
+    { type: 'cancelTimer', name: 't' },
+  ];
+  expect(lines(effects).at(-1)).toBe('cancels timer "t"; prints "here"');
+});
