@@ -1,4 +1,5 @@
 import type { Page } from 'playwright-core';
+import { expect } from 'vitest';
 
 /** Runs in the page. Whether an element is whole within the window and all its panes, and below the names of the nodes. */
 function isInView(element: Element): boolean {
@@ -25,6 +26,7 @@ export async function addIsInView(page: Page): Promise<void> {
 
 /** The texts of the elements that the reader would have to scroll to. */
 export async function textsOutOfView(page: Page, selector: string): Promise<string[]> {
+  expect(await page.locator(selector).count(), selector).toBeGreaterThan(0);
   await addIsInView(page);
   return page.$$eval(selector, (all) =>
     all.filter((one) => !globalThis.isInView(one)).map((one) => one.textContent),

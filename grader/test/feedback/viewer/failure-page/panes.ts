@@ -76,6 +76,12 @@ describe('the panes of a stall with five nodes', () => {
     }
   });
 
+  it('leave room for the picture and the controls in a low window', async () => {
+    const page = await openPage(`${written('low', stall)}#whole`, { width: 683, height: 325 });
+    expect((await page.locator('.scroller').boundingBox()).height).toBeGreaterThan(100);
+    expect(await textsOutOfView(page, '.selected rect, .timeline > *')).toEqual([]);
+  });
+
   it('fit narrow windows, and unfold a given object', async () => {
     const page = await openPage(written('narrow-panes', stall));
     for (const width of [820, 390]) {
