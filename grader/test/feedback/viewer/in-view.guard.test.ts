@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { labNumbers, readLab } from '../../../src/course/catalogue.ts';
 import { readRuleExamples } from '../../../src/course/rule-examples.ts';
 import { type ExamplePage, examplePage } from '../../../src/feedback/examples/example-page.ts';
+import { correctRun } from '../../../src/feedback/examples/lab-examples.ts';
 import { writePicturePage } from '../../../src/feedback/viewer/failure-page/write.ts';
 import { scratchFolder } from '../../scratch-folder.ts';
 import { launch, type Opened, open, violationsOf } from './chromium.ts';
@@ -107,4 +108,25 @@ it('shows the rule of an example first, and explains the notation of its labels'
   expect(await textsOutOfView(page, '.lesson p:first-child')).toEqual([]);
   expect(await page.textContent('.lesson')).toContain('request 2 of client 100');
   expect(await page.textContent('.step-title')).toContain('from node 4');
+});
+
+it("has each step of a lab's correct run in view on a projector, with what it sends", async () => {
+  const runs = labNumbers().flatMap((number) => correctRun(readLab(number)) ?? []);
+  const own = await open(opened.page.context().browser(), 'about:blank');
+  await own.page.setViewportSize({ width: 1920, height: 1080 });
+  const flaws = [];
+  for (const [i, run] of runs.entries()) {
+    const path = join(scratchFolder(), `correct-${i}.html`);
+    writePicturePage(path, { ...run, site, examples: [{ ...run, site }] });
+    await own.page.goto(pathToFileURL(path).href);
+    await addIsInView(own.page);
+    const steps = run.trace.steps.map(({ step, effects }) => ({
+      step,
+      rows: [],
+      isSending: effects.some(({ type }) => type === 'send'),
+    }));
+    flaws.push(...(await own.page.evaluate(stepThrough, steps)).map((flaw) => `${run.lab} ${flaw}`));
+  }
+  expect(runs.length).toBeGreaterThan(4);
+  expect([...flaws, ...own.complaints]).toEqual([]);
 });
