@@ -81,11 +81,11 @@ async function loadPicturedTerm() {
 
 async function shootRuns() {
   const [, demo] = /browser: +(.*)/.exec(run(OUR_COURSE, 'demo'));
-  await shoot('wrong-step', pathToFileURL(demo).href, { width: 1140 }, async (page) => {
+  await shoot('wrong-step', pathToFileURL(demo).href, { width: 1140, height: 480 }, async (page) => {
     // The details of a step show what to store, which is a task.
-    await page.addStyleTag({ content: '.side,.states,.replay{display:none}' });
-    const { y, height } = await page.locator('.explained').boundingBox();
-    await page.setViewportSize({ width: 1140, height: Math.ceil(y + height) });
+    await page.addStyleTag({
+      content: '.side,.nodes,.replay{display:none} .page .notes{grid-row-end:-1;contain:size}',
+    });
   });
   run(OUR_COURSE, 'lab4', '--example');
   const example = pathToFileURL(join(home, '.lab', 'lab4-example.html')).href;
@@ -95,7 +95,7 @@ async function shootRuns() {
   await shoot(
     '../for-students/lab5',
     pathToFileURL(join(home, '.lab', 'lab5-example.html')).href,
-    { height: 940 },
+    { height: 560 },
     async (page) => {
       await page.keyboard.press('End');
       await page.waitForURL(/#\d+$/);
