@@ -1,0 +1,31 @@
+/** What the page gives the editor, and what it can ask of it. */
+import type { SourceFile } from 'harness/runtime';
+import type { Ref } from 'preact';
+import type { Exercise } from '../exercise.ts';
+
+/** A line that a failure points at. */
+export interface Mark {
+  readonly path: string;
+  /** 1-based. */
+  readonly line: number;
+  /** A few words that follow the line, such as `step 5 takes "a"`. */
+  readonly note?: string | undefined;
+}
+
+export interface EditorHandle {
+  /** Opens a file and focuses it. With a line, it also scrolls there and highlights it. */
+  reveal(path: string, line?: number): void;
+}
+
+export interface EditorProps {
+  readonly exercise: Exercise;
+  /** All files, including the given ones. A text that differs from the editor's replaces it. */
+  readonly files: readonly SourceFile[];
+  /** Gets all files after each edit, and after a file is added, renamed or deleted. */
+  readonly onChange: (files: readonly SourceFile[]) => void;
+  /** Marks follow their lines through edits, until this prop is another array. */
+  readonly marks: readonly Mark[];
+  /** Called for Ctrl+Enter or Cmd+Enter in the code. The event doesn't reach the page. */
+  readonly onCheck: () => void;
+  readonly handle: Ref<EditorHandle>;
+}
