@@ -81,10 +81,10 @@ async function loadPicturedTerm() {
 
 async function shootRuns() {
   const [, demo] = /browser: +(.*)/.exec(run(OUR_COURSE, 'demo'));
-  await shoot('wrong-step', pathToFileURL(demo).href, { width: 1140, height: 480 }, async (page) => {
+  await shoot('wrong-step', pathToFileURL(demo).href, { width: 1140, height: 520 }, async (page) => {
     // The details of a step show what to store, which is a task.
     await page.addStyleTag({
-      content: '.side,.nodes,.replay{display:none} .page .notes{grid-row-end:-1;contain:size}',
+      content: '.side,.nodes,.replay{display:none} .page .notes{grid-row-end:-1}',
     });
   });
   run(OUR_COURSE, 'lab4', '--example');
