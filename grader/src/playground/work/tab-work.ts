@@ -1,0 +1,68 @@
+/** Connects a visitor's work to this browser tab: its storage, other tabs, leaving, and crashes. */
+/// <reference lib="dom" />
+import type { Exercise } from '../exercise.ts';
+import { keysOf, newKey, prefixOf } from './versions.ts';
+import { Work } from './work.ts';
+
+/** `possible`: without HTTPS there are no locks, so a check that still runs in another tab looks like a crash. */
+export type Crash = 'certain' | 'possible';
+
+export class TabWork extends Work {
+  readonly exercise: Exercise;
+  /** Whether a check of this lab ended with its tab. Only the first page that opens afterward is told. */
+  readonly crash: Promise<Crash | undefined>;
+  readonly #markPrefix: string;
+
+  constructor(exercise: Exercise) {
+    super(exercise, () => localStorage);
+    this.exercise = exercise;
+    this.#markPrefix = prefixOf('check', exercise.site, exercise.folder);
+    // `problem` reports a browser that denies storage.
+    this.crash = findCrash(this.#markPrefix).catch(() => undefined);
+    addEventListener('storage', ({ key }) => {
+      if (!key?.startsWith('lab-probe:')) this.sync();
+    });
+    // A page in the back-forward cache gets no storage events.
+    addEventListener('pageshow', () => this.sync());
+    addEventListener('beforeunload', (event) => {
+      if (this.hasUnsaved) this.sync();
+      if (this.hasUnsaved) event.preventDefault();
+    });
+  }
+
+  /** Runs a check. A mark is stored meanwhile, and only a crash leaves it behind. */
+  async during<T>(check: () => Promise<T>): Promise<T> {
+    this.sync();
+    const key = newKey(this.#markPrefix);
+    const unmark = (): void => quietly(() => localStorage.removeItem(key));
+    const run = async (): Promise<T> => {
+      quietly(() => localStorage.setItem(key, ''));
+      addEventListener('pagehide', unmark);
+      try {
+        return await check();
+      } finally {
+        removeEventListener('pagehide', unmark);
+        unmark();
+      }
+    };
+    return isSecureContext && this.problem !== 'denied' ? navigator.locks.request(key, run) : run();
+  }
+}
+
+/** The browser releases a tab's lock when the tab dies, so a mark without its lock is a crash. */
+async function findCrash(prefix: string): Promise<Crash | undefined> {
+  const marks = keysOf(localStorage, prefix);
+  if (marks.length === 0) return undefined;
+  const held = isSecureContext ? ((await navigator.locks.query()).held ?? []) : [];
+  const left = marks.filter((key) => !held.some(({ name }) => name === key) && key in localStorage);
+  for (const key of left) localStorage.removeItem(key);
+  if (left.length === 0) return undefined;
+  return isSecureContext ? 'certain' : 'possible';
+}
+
+/** A check also runs if storage fails, which the bar already says. */
+function quietly(action: () => void): void {
+  try {
+    action();
+  } catch {}
+}
