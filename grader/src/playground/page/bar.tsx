@@ -1,0 +1,120 @@
+/** The top of the page: the way back, the stages, and the buttons that start and stop a check. */
+import type { JSX } from 'preact';
+import type { CheckMark } from '../../feedback/check-marks.ts';
+import type { Exercise } from '../exercise.ts';
+import { checkLabel, type Selection } from './selection.ts';
+
+/** How a stage did in the last check that ran all of it. */
+export interface StageState {
+  readonly mark: CheckMark;
+  readonly points: number;
+  readonly of: number;
+}
+
+export interface BarActions {
+  readonly goToStage: (stage: number) => void;
+  /** Without a word, all checks run. */
+  readonly check: (only: string | undefined) => void;
+  readonly stop: () => void;
+}
+
+interface BarProps {
+  readonly exercise: Exercise;
+  readonly selection: Selection;
+  /** By the index of the stage. */
+  readonly states?: ReadonlyMap<number, StageState>;
+  /** Present while a check runs. `planned` is 0 until its checks are known. */
+  readonly progress?: { readonly ended: number; readonly planned: number } | undefined;
+  /** Absent until the script has arrived. */
+  readonly actions?: BarActions;
+}
+
+/** The titles of all stages fit into a laptop's window, or into a wide one, if they have at most so many characters together. */
+const MAX_TITLE_CHARS = { laptop: 56, wide: 112 };
+
+const STATES: Readonly<Record<CheckMark, { readonly sign: string; readonly text: string } | undefined>> = {
+  pass: { sign: '✓', text: 'passed' },
+  fail: { sign: '✗', text: 'failed' },
+  warning: { sign: '!', text: 'has a warning' },
+  inconclusive: { sign: '?', text: 'inconclusive' },
+  'not-run': undefined,
+};
+
+export function Bar(props: BarProps): JSX.Element {
+  const { exercise, selection, progress, actions } = props;
+  const { site, title } = exercise;
+  return (
+    <>
+      <a class="skip" href="#workbench">
+        Skip to your code
+      </a>
+      <p class="where">
+        <a href={site.indexUrl} title={site.title}>
+          All labs
+        </a>
+        <span aria-hidden="true">›</span>
+        <b title={title}>{title}</b>
+      </p>
+      <Stages {...props} />
+      <div class="buttons">
+        {selection.only !== undefined && (
+          <button
+            type="button"
+            disabled={!actions}
+            aria-disabled={progress !== undefined}
+            onClick={() => progress || actions?.check(undefined)}
+          >
+            Check all
+          </button>
+        )}
+        <button
+          type="button"
+          class={progress ? 'check stop' : 'check primary'}
+          disabled={!actions}
+          aria-keyshortcuts={progress ? undefined : 'Control+Enter'}
+          onClick={() => (progress ? actions?.stop() : actions?.check(selection.only))}
+        >
+          {progress ? 'Stop' : checkLabel(exercise, selection)}
+          <small aria-hidden="true">
+            {progress ? progress.planned > 0 && `${progress.ended} of ${progress.planned}` : 'Ctrl+Enter'}
+          </small>
+        </button>
+      </div>
+    </>
+  );
+}
+
+function Stages({ exercise: { stages }, selection, states, actions }: BarProps): JSX.Element | null {
+  if (stages.length < 2) return null;
+  const length = stages.map(({ title }) => title).join('').length;
+  const room = length <= MAX_TITLE_CHARS.laptop ? 'laptop' : length <= MAX_TITLE_CHARS.wide ? 'wide' : 'none';
+  return (
+    <nav class={`stages titles-${room}`} aria-label="Stages">
+      {stages.map(({ only, title, anchor }, i) => {
+        const state = states?.get(i);
+        const shown = state && STATES[state.mark];
+        const points = state && state.of > 0 ? `${state.points} of ${state.of} points` : '';
+        return (
+          <a
+            key={only}
+            href={actions ? `?only=${encodeURIComponent(only)}` : `#${anchor}`}
+            aria-current={i === selection.stage ? 'step' : undefined}
+            title={[`${i + 1} ${title}`, shown?.text, points].filter(Boolean).join(', ')}
+            onClick={(event) => {
+              if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+              event.preventDefault();
+              actions?.goToStage(i);
+            }}
+          >
+            {i + 1} <span class="stage-title">{title}</span>
+            {shown && (
+              <span class={`sign ${state.mark}`} role="img" aria-label={shown.text}>
+                {shown.sign}
+              </span>
+            )}
+          </a>
+        );
+      })}
+    </nav>
+  );
+}

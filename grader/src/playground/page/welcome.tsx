@@ -1,0 +1,29 @@
+/** The result pane before the first check. */
+import type { JSX } from 'preact';
+import type { Exercise } from '../exercise.ts';
+import { checkLabel, type Selection } from './selection.ts';
+
+interface WelcomeProps {
+  readonly exercise: Exercise;
+  readonly selection: Selection;
+}
+
+export function Welcome({ exercise, selection }: WelcomeProps): JSX.Element {
+  return (
+    <div class="welcome">
+      <h2>Your result appears here</h2>
+      <p>
+        Write the code that the handout asks for, and press <b>{checkLabel(exercise, selection)}</b>. You can
+        press it right now, to see where to begin.
+      </p>
+      <p>If a check fails, you see what went wrong, and the lines of your code that led to it.</p>
+      <CourseNotice exercise={exercise} />
+    </div>
+  );
+}
+
+export function CourseNotice({ exercise }: { readonly exercise: Exercise }): JSX.Element | null {
+  return exercise.site.isCourse ? (
+    <p class="course-notice">Nothing is submitted from here. To submit your code, download it first.</p>
+  ) : null;
+}
