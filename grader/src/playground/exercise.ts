@@ -1,6 +1,7 @@
 /** The data that a site gives the page for solving a lab. `authoring/site/` writes it, and the page and its workers read it. */
 import type { SourceFile } from 'harness/runtime';
 import type { Lab } from '../course/catalogue.ts';
+import type { Course } from '../course/policy/course.ts';
 
 /** The JSON in the page's `<script id="exercise">`. */
 export interface Exercise {
@@ -64,8 +65,10 @@ export interface Urls {
 /** What the checking worker needs to check a lab. It has only public checks. */
 export interface CheckData {
   readonly lab: Lab;
-  /** For `readCourse`: the text of the `labs/course.json` that students have. Without it, the rules are `SELF_STUDY`. */
-  readonly courseText?: string;
+  /** The rules that the course's students have, or `SELF_STUDY`. */
+  readonly course: Course;
+  /** The requirements that have an example. */
+  readonly exampleIds: readonly string[];
   /** The lab's `labels.ts`, as CommonJS. */
   readonly labels?: string;
   /** `harness/student`, which becomes part of each bundled submission. */
