@@ -14,6 +14,7 @@ const SOURCES = [
   'package.json',
   'package-lock.json',
   'tsconfig.json',
+  'harness/package.json',
   'harness/src',
   'grader/bench',
   'grader/bin',

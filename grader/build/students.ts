@@ -64,7 +64,7 @@ export async function buildForStudents(built: readonly BuiltFile[]): Promise<Bui
       ...Object.fromEntries(programs.map(([name, text]) => [`dist/${name}`, text.replace(LINK_TO_MAP, '')])),
       [`dist/${NOTICES}`]: noticesOf(programs),
       ...starters,
-      'harness/package.json': `${JSON.stringify({ ...JSON.parse(read('harness/package.json')), exports }, null, 2)}\n`,
+      'harness/package.json': `${JSON.stringify({ ...JSON.parse(read('harness/package.json')), imports: undefined, exports }, null, 2)}\n`,
       '.editorconfig': read('.editorconfig'),
       '.gitignore': read('grader/handout/tree/.gitignore'),
       '.npmrc': read('.npmrc'),

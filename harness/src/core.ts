@@ -1,5 +1,9 @@
 /** What the grader may import both in Node and in a browser: loading and judging submissions. */
 
+export { sha256 } from '#host/hash';
+export { coreCount } from '#host/judges';
+export { loadParser } from '#host/parser';
+export { isDeepStrictEqual } from '#host/values';
 export { ExpectedCheck, Requirement } from './checks/expected.ts';
 export { formatLoggedValue } from './checks/format-value.ts';
 export { LabManifest, Mode } from './checks/manifest.ts';
@@ -29,9 +33,8 @@ export {
 } from './judge/bundles.ts';
 export { changedFunctions } from './judge/changed-functions.ts';
 export { hasFinding } from './judge/findings.ts';
-export { prepareJudgeProcesses, runJudgeProcess } from './judge/judge-process.ts';
+export { JUDGE_HEAP_MIB, prepareJudgeProcesses, runJudgeProcess } from './judge/judge-process.ts';
 export { KeptJudge } from './judge/kept-judge.ts';
-export { JUDGE_HEAP_MIB } from './judge/node-options.ts';
 export {
   Budgets,
   budgetsOf,
@@ -48,8 +51,10 @@ export { type KeyValueInput, keyValue } from './linearizability/key-value.ts';
 export type { History, Operation } from './linearizability/operation.ts';
 export { type CasRegisterInput, casRegister, type RegisterValue } from './linearizability/register.ts';
 export { type Bundle, bundleSubmission } from './load/bundle.ts';
+export { STUDENT_COMPILER_OPTIONS } from './load/compiler-options.ts';
 export { inspectStructure, type Structure } from './load/inspect-structure.ts';
 export { NotExamined, type Problem } from './load/problem.ts';
+export { basenameOf, dirnameOf, joinPath } from './load/source/paths.ts';
 export { canonicalCode, isSameCode } from './load/source/same-code.ts';
 export {
   isCode,
@@ -59,8 +64,9 @@ export {
 } from './load/source/submission.ts';
 export { SourceMap } from './load/source-map.ts';
 export { SUBMISSION_URL, submissionFrames } from './load/stack.ts';
+export { CPU_LIMIT_MS, formatSilence, formatStall } from './load/stall.ts';
 export { isBlocking } from './load/structure/structure-error.ts';
-export { CPU_LIMIT_MS, formatStall } from './load/watchdog.ts';
+export { describeTypeError, withoutConsequences } from './load/type-advice.ts';
 export { BrokenGuarantee } from './node/guarantee.ts';
 export type { Value } from './node/node.ts';
 export { differenceOf, formatBoth } from './run/difference.ts';

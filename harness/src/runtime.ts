@@ -4,10 +4,10 @@ export { CostReport } from './cluster/load/cost-report.ts';
 export { Measurement } from './cluster/load/throughput.ts';
 export { type ClusterJob, ClusterRecording } from './cluster/records.ts';
 export * from './core.ts';
+export { type Confinement, confineJudges } from './host/node/confinement.ts';
 export { StepAnswer, StepRequest } from './interactive/protocol.ts';
 export type { SessionView } from './interactive/session.ts';
 export type { SearchReport } from './interactive/violation-search.ts';
-export { type Confinement, confineJudges } from './judge/confinement.ts';
 export {
   dropSecretVariables,
   LEARNERS,
@@ -26,13 +26,13 @@ export {
   toolRoot,
 } from './load/source/installation.ts';
 export { packageFolder } from './load/source/packages.ts';
-export { readSubmission } from './load/source/submission.ts';
-export { checkTypes, STUDENT_COMPILER_OPTIONS } from './load/type-check.ts';
+export { readSubmission } from './load/source/read-submission.ts';
+export { checkTypes } from './load/type-check.ts';
 export { StallSchema } from './sockets/reply-schema.ts';
 export { BARE_ENV, Child, type ChildEnd } from './system/child.ts';
 export { editorDebuggerEnv } from './system/editor-debugger.ts';
 export { cleanUpAtExit } from './system/interrupts.ts';
-export { formatSilence, waitPatiently } from './system/machine-load.ts';
+export { waitPatiently } from './system/machine-load.ts';
 export { killGroup } from './system/process-tree.ts';
 
 /** The exports of `dist/describe-checks.cjs`. */

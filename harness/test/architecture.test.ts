@@ -252,7 +252,7 @@ const LAYERS = {
   'grader/src/term/gradebook':
     'effects remedies actions attention age scores book tables upgrade results folder',
   'harness/src':
-    'programs judge diagnose cluster interactive run guarantees checks explore evidence sim sockets linearizability load node system',
+    'programs judge diagnose cluster interactive run guarantees checks explore evidence sim sockets linearizability host load node system',
 };
 
 it.each(Object.entries(LAYERS))('the folders of %s import only downwards', (folder, layers) => {

@@ -47,10 +47,11 @@ function filesIn(folder: string): string[] {
 }
 
 function importsOf(path: string): string[] {
-  return ts
-    .preProcessFile(read(path))
-    .importedFiles.filter(({ fileName }) => fileName.startsWith('.'))
-    .map(({ fileName }) => posix.join(posix.dirname(path), fileName.replace('?inline', '')));
+  return ts.preProcessFile(read(path)).importedFiles.flatMap(({ fileName }) => {
+    if (fileName.startsWith('#host/'))
+      return ['node', 'page'].map((host) => `${fileName.replace('#host', `harness/src/host/${host}`)}.ts`);
+    return fileName.startsWith('.') ? [posix.join(posix.dirname(path), fileName.replace('?inline', ''))] : [];
+  });
 }
 
 /** The exports of the harness, and the source files that the build names as programs. */

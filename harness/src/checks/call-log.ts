@@ -1,4 +1,4 @@
-import { types } from 'node:util';
+import { types } from '#host/values';
 import type { RunReport } from '../evidence/run-report.ts';
 import { withBudget } from '../node/counter.ts';
 import type { Simulation } from '../sim/engine/simulation.ts';

@@ -1,4 +1,4 @@
-import vm from 'node:vm';
+import { runScript } from '#host/scripts';
 import { type Body, type CheckSpec, setRegistrar } from './lab-test.ts';
 
 export interface LoadedChecks {
@@ -34,9 +34,11 @@ export interface BundledFile {
   readonly code: string;
 }
 
+type CommonJs = (require: (specifier: string) => object, module: object, exports: object) => void;
+
 /** Runs a file of a lab and returns its exports. `author` is the module `harness/author`. */
 export function loadBundledFile({ name, code }: BundledFile, author: object): object {
-  const run = vm.runInThisContext(`(function (require, module, exports) {${code}\n})`, { filename: name });
+  const run = runScript(`(function (require, module, exports) {${code}\n})`, name) as CommonJs;
   const module = { exports: {} };
   const require = (specifier: string) => {
     if (specifier === 'harness/author') return author;

@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto';
+import { formatSilence } from '../load/stall.ts';
 import type { NodeId } from '../node/node.ts';
 import { Child } from '../system/child.ts';
-import { formatSilence, waitPatiently } from '../system/machine-load.ts';
+import { waitPatiently } from '../system/machine-load.ts';
 import { CommandError } from './mistakes.ts';
 import { type ClusterJob, type NodeCommand, type NodeJob, NodeRecord, type NodeStep } from './records.ts';
 

@@ -1,5 +1,5 @@
 /** Uses the changes that repair a student's code to put mistakes into correct code. */
-import { hash } from 'node:crypto';
+import { sha256 } from '#host/hash';
 import type { Body } from '../checks/lab-test.ts';
 import { SourceMap } from '../load/source-map.ts';
 import { likelyChangesAt } from './catalog.ts';
@@ -61,7 +61,7 @@ function formatEdit({ site, where, code }: Edit): string {
 
 function hashOf(change: Change): string {
   const edits = editsOf(change).map(({ site, where, code }) => [site.id, where, code]);
-  return hash('sha256', JSON.stringify(edits), 'hex').slice(0, 8);
+  return sha256(JSON.stringify(edits)).slice(0, 8);
 }
 
 /** Replacing code also undoes the changes in it. */

@@ -1,5 +1,5 @@
-import { types } from 'node:util';
 import type { AnyNode } from 'acorn';
+import { types } from '#host/values';
 import { ownValue } from '../sim/engine/own-value.ts';
 import type { Site, Sites } from './sites.ts';
 

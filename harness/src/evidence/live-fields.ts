@@ -1,4 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
+import { isDeepStrictEqual } from '#host/values';
 import { differs, entriesAt, type Field, type FieldRow, fieldsOf, rowOf } from '../node/state/fields.ts';
 import type { Simulation } from '../sim/engine/simulation.ts';
 

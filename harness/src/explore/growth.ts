@@ -1,4 +1,4 @@
-import { types } from 'node:util';
+import { types } from '#host/values';
 import { type Step as PathStep, renderPath } from '../node/state/path.ts';
 
 /** A field that grew along a path. */

@@ -1,4 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
+import { isDeepStrictEqual } from '#host/values';
 import { type Choice, formatChoice, jsonOf } from '../explore/choice.ts';
 import { FreshNodes } from '../explore/fresh/fresh-nodes.ts';
 import type { Move } from '../explore/fresh/moves.ts';

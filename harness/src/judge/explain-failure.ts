@@ -1,4 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
+import { isDeepStrictEqual } from '#host/values';
 import type { Failure, Replay } from '../run/failure.ts';
 import type { Effort } from './records.ts';
 import { type FailedRun, findFailure, type Input, inputOf, type Run, shrink } from './shrink-failure.ts';

@@ -1,27 +1,21 @@
-import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { startJudge } from '#host/judges';
 import type { Diagnosis, Mutation, Planting } from '../diagnose/records.ts';
+import type { JudgeChannel, JudgeEnd, JudgeStart } from '../host/contract.ts';
 import type { Frame } from '../load/stack.ts';
-import { formatStall, type Stall } from '../load/watchdog.ts';
+import { formatStall, type Stall } from '../load/stall.ts';
 import type { Failure, StopCause } from '../run/failure.ts';
-import { BARE_ENV, Child, type ChildEnd } from '../system/child.ts';
-import { editorDebuggerEnv } from '../system/editor-debugger.ts';
-import { currentConfinement } from './confinement.ts';
 import type { KeptJudge } from './kept-judge.ts';
-import { nodeOptions } from './node-options.ts';
 import { type Job, JudgeRecord, type Outcome } from './records.ts';
 
 /** How to start a judge process and when to stop it. */
-export interface JudgeProcessOptions {
-  /** The path of the judge program. */
-  readonly program: string;
-  readonly heapMiB: number;
-  /** Inspector address for debugging. There are no time limits then. */
-  readonly inspect?: string;
+export interface JudgeProcessOptions extends JudgeStart {
   /** Stops the process and rejects with the signal's reason. */
   readonly signal?: AbortSignal;
   readonly onProgress?: (progress: { type: 'start'; id: string } | { type: 'end'; outcome: Outcome }) => void;
 }
+
+/** The memory limit of a judge process in `--check` and in grading. */
+export const JUDGE_HEAP_MIB = 512;
 
 /** Before the first check, a judge may be silent for this many times longer: nothing of the submission can block it then. */
 const START_PATIENCE = 6;
@@ -66,17 +60,16 @@ export async function runJudgeProcess(
   nextId: () => string | undefined = () => undefined,
   kept?: KeptJudge,
 ): Promise<JudgeProcessResult> {
-  const child = kept?.take() ?? prepared.shift() ?? start(options);
+  const child = kept?.take() ?? prepared.shift() ?? startJudge(options);
   child.stopOn(options.signal);
-  const { launcher } = currentConfinement() ?? {};
-  child.send({ ...job, ...(launcher && { launcher }), isKept: kept !== undefined });
+  child.sendJob({ ...job, isKept: kept !== undefined });
   let hasSentAll = false;
   const sendNextId = () => {
     if (hasSentAll || !child.isListening) return;
     const id = nextId();
     hasSentAll = id === undefined;
     if (hasSentAll && kept === undefined) child.endInput();
-    else child.write(`${id ?? ''}\n`);
+    else child.sendId(id);
   };
   sendNextId();
 
@@ -84,7 +77,7 @@ export async function runJudgeProcess(
   const maxSilenceMs = () => guardMs * (reader.hasStarted ? 1 : START_PATIENCE);
   const guard = () => child.guard(options.inspect === undefined ? maxSilenceMs() : undefined);
   guard();
-  const end = await new Promise<ChildEnd | 'waiting'>((resolve) => {
+  const end = await new Promise<JudgeEnd | 'waiting'>((resolve) => {
     child.onRecord = (line) => {
       const record = JudgeRecord.safeParse(line);
       if (record.success) reader.take(record.data);
@@ -113,32 +106,17 @@ export async function runJudgeProcess(
 }
 
 /** Processes that wait for a job. */
-const prepared: Child[] = [];
+const prepared: JudgeChannel[] = [];
 
 /**
  * Starts processes for the next calls of `runJudgeProcess`, so that they load while the submission is bundled. Returns a function that stops
  * those that weren't used. All calls in between must have the same options.
  */
 export function prepareJudgeProcesses(count: number, options: JudgeProcessOptions): () => void {
-  for (let i = 0; i < count; i++) prepared.push(start(options));
+  for (let i = 0; i < count; i++) prepared.push(startJudge(options));
   return () => {
     for (const child of prepared.splice(0)) child.stop();
   };
-}
-
-function start({ inspect, heapMiB, program }: JudgeProcessOptions): Child {
-  const editorEnv = inspect === undefined ? undefined : editorDebuggerEnv();
-  const listens = inspect !== undefined && editorEnv === undefined;
-  const debugging = listens ? [`--inspect-brk=${inspect}`] : [];
-  // The jail has no cache, because a submission could write to it.
-  const cache = resolve(program, '..', 'code-cache.cjs');
-  const caching = inspect === undefined && existsSync(cache) ? ['--require', cache] : [];
-  const node = [...(currentConfinement()?.judge ?? []), process.execPath];
-  return new Child([...node, ...debugging, ...caching, ...nodeOptions(heapMiB), resolve(program)], {
-    env: { ...BARE_ENV, ...editorEnv },
-    // Node prints the address of the debugger there.
-    ...(listens && { onStderr: (text) => process.stderr.write(text) }),
-  });
 }
 
 /** Collects the records of one judge process. */
@@ -228,7 +206,7 @@ class RecordReader {
   }
 }
 
-function explainExit({ hasStarted, exit, stderr, isOutOfMemory }: ChildEnd, heapMiB: number): Breakdown {
+function explainExit({ hasStarted, exit, stderr, isOutOfMemory }: JudgeEnd, heapMiB: number): Breakdown {
   if (!hasStarted) return { cause: 'silence', message: `the judge process ${exit}` };
   // The submission can't write to standard error, so it can't fake this.
   if (isOutOfMemory) return { cause: 'memory', message: formatOutOfMemory(heapMiB) };

@@ -1,24 +1,22 @@
-/** What a judge process does with its job. */
-import { fileURLToPath } from 'node:url';
+/** What a judge does with its job. */
+import { nextTurn } from '#host/turns';
 import { CallLog } from '../checks/call-log.ts';
 import type { Body } from '../checks/lab-test.ts';
 import { loadChecks } from '../checks/load-checks.ts';
 import type { Load } from '../diagnose/trials.ts';
 import { LinearizabilityUnknown } from '../linearizability/history-report.ts';
 import { loadFactory, lockRealm, type RealmOptions } from '../load/realm.ts';
-import { startWatchdog } from '../load/watchdog.ts';
 import { type Counter, counter, forgetLoops } from '../node/counter.ts';
 import { UnknownOption } from '../node/known-options.ts';
 import { markIdle, onProgress } from '../node/progress.ts';
 import { describeFailure } from '../run/describe-error.ts';
 import type { Failure } from '../run/failure.ts';
 import { RunFailed, Subject } from '../run/subject.ts';
-import { RECORD_FD, writeRecord } from '../system/json-lines.ts';
+import type { JudgeHost } from './judge-host.ts';
 import { narrowCalls } from './narrow-calls.ts';
-import { withSmallYoungSpace } from './node-options.ts';
 import { recordFirstRun } from './record-first-run.ts';
 import { withPrints } from './record-prints.ts';
-import type { CheckJob, Job, JobCode, JudgeRecord, Outcome } from './records.ts';
+import type { CheckJob, Job, JobCode, Outcome } from './records.ts';
 import { runBody } from './run-body.ts';
 import { Inconclusive } from './run-exploration.ts';
 import type { PutOffRuns } from './run-property.ts';
@@ -28,15 +26,6 @@ import { traceRun } from './trace-run.ts';
 
 /** V8 keeps 10 frames by default, and each level of a rejected message has 5 frames of the harness. */
 const STACK_FRAMES = 50;
-/** A run that grows by this part of the heap is stopped while its line can still be found. */
-const MAX_HEAP_SHARE = 0.5;
-
-/** What the parent process sends after the first job. Each function waits, and returns `undefined` if there is no more. */
-export interface Input {
-  /** A further check of the current job. */
-  readonly nextId: () => string | undefined;
-  readonly nextJob: () => CheckJob | undefined;
-}
 
 type JobOf<Kind extends Job['kind']> = Extract<Job, { kind: Kind }>;
 type Bodies = ReadonlyMap<string, Body<unknown>>;
@@ -50,56 +39,57 @@ interface Shared {
 }
 
 /** Does a job and writes its records. `author` is the module `harness/author` for check files. */
-export async function judge(job: Job, author: object, input: Input): Promise<void> {
-  onProgress(() => write({ type: 'alive' }));
+export async function judge(job: Job, author: object, host: JudgeHost): Promise<void> {
+  onProgress(() => host.write({ type: 'alive' }));
   Error.stackTraceLimit = STACK_FRAMES;
   const { bodies, declared } = loadChecks(job.checks, author);
-  write({ type: 'declared', checks: declared });
+  host.write({ type: 'declared', checks: declared });
   if (job.kind === 'diagnose') {
-    await diagnoseFailure(job, bodies);
+    await diagnoseFailure(job, bodies, host);
   } else if (job.kind === 'mutate') {
-    await listMutations(job, bodies);
+    await listMutations(job, bodies, host);
   } else if (job.kind === 'plant') {
-    await plantBugs(job, bodies, author);
+    await plantBugs(job, bodies, author, host);
   } else if (job.mode === 'processes') {
-    const { judgeProcesses } = await import('./judge-processes.ts');
-    await judgeProcesses(job, bodies, fileURLToPath(new URL('./runner.cjs', import.meta.url)), write);
+    await host.judgeProcesses(job, bodies);
   } else {
-    if (job.locked) await watch(job.limitMs, job.locate);
+    if (job.locked) await host.watch(job.limitMs, job.locate);
     if (job.locked) lockRealm(realmOptions(job));
     const keepsRuns = job.isKept === true && job.others === undefined;
     const shared: Shared = { bodies, subjects: new Map(), putOff: keepsRuns ? new Map() : undefined };
-    await judgeChecks(job, shared, input);
-    if (job.isKept) await judgeLaterJobs(declared, shared, input);
+    await judgeChecks(job, shared, host);
+    if (job.isKept) await judgeLaterJobs(declared, shared, host);
   }
-  // The parent kills the process at this record, so the code cache must be saved first.
-  process.once('exit', () => write({ type: 'finished' }));
-  process.exit(0);
 }
 
-async function diagnoseFailure(job: JobOf<'diagnose'>, bodies: Bodies): Promise<void> {
+async function diagnoseFailure(job: JobOf<'diagnose'>, bodies: Bodies, host: JudgeHost): Promise<void> {
   const { diagnose } = await import('../diagnose/excerpt/diagnose.ts');
-  await watch(job.limitMs);
-  const diagnosis = await withSmallYoungSpace(() =>
+  await host.watch(job.limitMs);
+  const diagnosis = await host.runRecording(() =>
     diagnose(job.request, job.submission, bodies, job.seed, loaderFor(job)),
   );
-  if (diagnosis !== undefined) write({ type: 'diagnosed', diagnosis });
+  if (diagnosis !== undefined) host.write({ type: 'diagnosed', diagnosis });
 }
 
-async function listMutations(job: JobOf<'mutate'>, bodies: Bodies): Promise<void> {
+async function listMutations(job: JobOf<'mutate'>, bodies: Bodies, host: JudgeHost): Promise<void> {
   const { mutations } = await import('../diagnose/mutations.ts');
   for (const mutation of await mutations(job.request, job.submission, bodies, job.seed, loaderFor(job)))
-    write({ type: 'mutation', mutation });
+    host.write({ type: 'mutation', mutation });
 }
 
-async function plantBugs(job: JobOf<'plant'>, bodies: Bodies, author: object): Promise<void> {
+async function plantBugs(
+  job: JobOf<'plant'>,
+  bodies: Bodies,
+  author: object,
+  host: JudgeHost,
+): Promise<void> {
   const { plant } = await import('../diagnose/questions/plant.ts');
   const { pursuitWith } = await import('./pursuit.ts');
   const { handoutTest } = await import('./handout-messages.ts');
   const { request, submission, seed } = job;
   const isInHandout = handoutTest(request.labels, author);
   Error.stackTraceLimit = 0;
-  await watch(job.limitMs);
+  await host.watch(job.limitMs);
   const planting = await plant(
     request,
     submission,
@@ -109,7 +99,7 @@ async function plantBugs(job: JobOf<'plant'>, bodies: Bodies, author: object): P
     pursuitWith(seed),
     isInHandout,
   );
-  write({ type: 'planted', planting });
+  host.write({ type: 'planted', planting });
 }
 
 function loaderFor(job: JobCode): Load {
@@ -119,37 +109,34 @@ function loaderFor(job: JobCode): Load {
   };
 }
 
-async function watch(limitMs: number, locate?: CheckJob['locate']): Promise<void> {
-  const maxBytes = locate && locate.heapMiB * 1024 * 1024 * MAX_HEAP_SHARE;
-  const started = startWatchdog({ fd: RECORD_FD, maxCpuMs: limitMs, maxBytes });
-  // A run can use up the memory before the thread has started, but not the time.
-  if (locate !== undefined) await started;
-}
-
 function realmOptions({ locked, mode }: JobCode): RealmOptions {
   return { locked, promises: mode !== 'simulated' };
 }
 
-async function judgeLaterJobs(declared: readonly string[], shared: Shared, input: Input): Promise<void> {
+async function judgeLaterJobs(declared: readonly string[], shared: Shared, host: JudgeHost): Promise<void> {
   for (;;) {
-    write({ type: 'waiting' });
-    const job = input.nextJob();
+    host.write({ type: 'waiting' });
+    const job = await host.nextJob();
     if (job === undefined) return;
     // Loops that an earlier job stopped get their full budget again, as in a new process.
     forgetLoops();
-    write({ type: 'declared', checks: declared });
-    await judgeChecks(job, shared, input);
+    host.write({ type: 'declared', checks: declared });
+    await judgeChecks(job, shared, host);
   }
 }
 
 async function judgeChecks(
   job: CheckJob,
   { bodies, subjects, putOff }: Shared,
-  { nextId }: Input,
+  host: JudgeHost,
 ): Promise<void> {
   const stopped = new Set<string>();
   const ids = [...job.ids];
-  for (let id = ids.shift() ?? nextId(); id !== undefined; id = ids.shift() ?? nextId()) {
+  for (
+    let id = ids.shift() ?? (await host.nextId());
+    id !== undefined;
+    id = ids.shift() ?? (await host.nextId())
+  ) {
     const task = taskOf(id, job);
     if (task === undefined) continue;
     const { check, name, code } = task;
@@ -159,16 +146,16 @@ async function judgeChecks(
     // The top level of a file may run only once for all checks, so a list of calls needs its own submission.
     const subject = subjects.get(name) ?? loadSubmission(code, job, calls && listingCounter(calls));
     if (calls === undefined) subjects.set(name, subject);
-    write({ type: 'start', id });
+    host.write({ type: 'start', id });
     const outcome: Outcome =
       subject instanceof Subject
         ? await withPrints(await runCheck(task, body, job, subject, putOff), body, subject, job)
         : { id, verdict: 'fail', runs: 0, ms: 0, output: '', failure: subject };
     if (isSettled(outcome, job)) stopped.add(name);
     // Callbacks that the body left behind run now, before its verdict is written.
-    await new Promise((resolve) => setImmediate(resolve));
+    await nextTurn();
     markIdle();
-    write({ type: 'end', outcome: { ...outcome, ...(calls && { calls: [...calls] }) } });
+    host.write({ type: 'end', outcome: { ...outcome, ...(calls && { calls: [...calls] }) } });
   }
 }
 
@@ -180,10 +167,6 @@ function listingCounter(calls: Set<number>): Counter {
       counter.call(site);
     },
   });
-}
-
-function write(record: JudgeRecord): void {
-  writeRecord(record);
 }
 
 /** Loads a submission, or returns why that fails. Its files run later. */

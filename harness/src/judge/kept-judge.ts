@@ -1,24 +1,24 @@
-import type { Child } from '../system/child.ts';
+import type { JudgeChannel } from '../host/contract.ts';
 
 /**
  * Holds a judge process between jobs, so that each goes on where the last one ended: V8 has optimized the simulator by then, and the
  * process knows which runs have passed. All jobs must have the same code and limits. Their outcomes are those of a new process.
  */
 export class KeptJudge {
-  #child: Child | undefined;
+  #child: JudgeChannel | undefined;
 
   get hasProcess(): boolean {
     return this.#child !== undefined;
   }
 
   /** Takes out the process that waits for a job, if there is one. */
-  take(): Child | undefined {
+  take(): JudgeChannel | undefined {
     const child = this.#child;
     this.#child = undefined;
     return child;
   }
 
-  keep(child: Child): void {
+  keep(child: JudgeChannel): void {
     this.#child = child;
   }
 

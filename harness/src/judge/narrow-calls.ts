@@ -1,4 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
+import { isDeepStrictEqual } from '#host/values';
 import type { Body } from '../checks/lab-test.ts';
 import type { Failure } from '../run/failure.ts';
 import type { Subject, SubjectBody } from '../run/subject.ts';

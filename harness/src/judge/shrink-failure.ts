@@ -1,4 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
+import { isDeepStrictEqual } from '#host/values';
 import { PLAIN, type RunOptions } from '../checks/current-run.ts';
 import { type Failure, isUnsafe } from '../run/failure.ts';
 import { RunFailed } from '../run/subject.ts';

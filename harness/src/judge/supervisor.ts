@@ -1,5 +1,5 @@
 import { NotExamined } from '../load/problem.ts';
-import { formatSilence } from '../system/machine-load.ts';
+import { formatSilence } from '../load/stall.ts';
 import { CheckQueue, MAX_BREAKDOWNS } from './check-queue.ts';
 import { type JudgeProcessOptions, runJudgeProcess, type StoppedCheck } from './judge-process.ts';
 import type { KeptJudge } from './kept-judge.ts';

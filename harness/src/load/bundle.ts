@@ -1,6 +1,5 @@
-import { resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import type { BuildOptions } from 'esbuild';
+import { sourceUrl } from '#host/bundler';
 import { parseBundle } from './bundle-tree.ts';
 import { type Output, resolveImports, runEsbuild } from './esbuild.ts';
 import { withGuards } from './guards.ts';
@@ -185,11 +184,10 @@ function entryFor(paths: readonly string[], parameter: string): Pick<BuildOption
 function inlineMap(code: string, map: string, folder: string): string {
   const { sources, ...rest }: { sources: string[] } = JSON.parse(map);
   const onDisk = sources.map((source) =>
-    source.startsWith(SOURCE_PREFIX)
-      ? pathToFileURL(resolve(folder, source.slice(SOURCE_PREFIX.length))).href
-      : source,
+    source.startsWith(SOURCE_PREFIX) ? sourceUrl(folder, source.slice(SOURCE_PREFIX.length)) : source,
   );
-  const inline = Buffer.from(JSON.stringify({ ...rest, sources: onDisk })).toString('base64');
+  const bytes = new TextEncoder().encode(JSON.stringify({ ...rest, sources: onDisk }));
+  const inline = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
   // At the start of a line in our own bundle, Vitest would take this text for its source map.
   return [code, `//# sourceMappingURL=data:application/json;base64,${inline}`].join('\n');
 }

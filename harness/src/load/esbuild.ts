@@ -1,10 +1,9 @@
-import { readFileSync } from 'node:fs';
-import { posix } from 'node:path';
-import { type BuildOptions, type BuildResult, build, type Message, type Plugin, stop } from 'esbuild';
+import type { BuildOptions, BuildResult, Message, Plugin } from 'esbuild';
+import { build, stop, studentModule } from '#host/bundler';
 import { ALLOWED_MODULES } from './allowed-modules.ts';
 import { NotExamined, type Problem } from './problem.ts';
 import { findSimilarFile } from './similar-file.ts';
-import { builtFile } from './source/installation.ts';
+import { dirnameOf, joinPath } from './source/paths.ts';
 import { isCode } from './source/submission.ts';
 import { SOURCE_PREFIX } from './stack.ts';
 import { substituteFor } from './structure/module-substitutes.ts';
@@ -90,7 +89,9 @@ function toProblem({ pluginName, location, text, detail }: Message): Problem {
 
 /** esbuild counts columns in bytes. */
 function countCharacters(line: string, bytes: number): number {
-  return Buffer.from(line).subarray(0, bytes).toString().length;
+  return new TextDecoder('utf-8', { ignoreBOM: true }).decode(
+    new TextEncoder().encode(line).subarray(0, bytes),
+  ).length;
 }
 
 /** Resolves imports among `files`, and rejects all others. A process may also import modules for sockets. */
@@ -110,8 +111,8 @@ export function resolveImports(files: ReadonlyMap<string, string>, isProcess: bo
           const detail = substituteFor(path, isProcess ? 'process' : 'plain') ?? `Import only ${allowed}.`;
           return { errors: [{ text: `"${path}" can't be imported`, detail }] };
         }
-        const folder = importer === 'entry' || importer === '' ? '.' : posix.dirname(importer);
-        const target = posix.join(folder, path).replace(/\/$/, '');
+        const folder = importer === 'entry' || importer === '' ? '.' : dirnameOf(importer);
+        const target = joinPath(folder, path);
         const file = candidates(target).find((name) => files.has(name));
         if (file !== undefined) return { path: file, namespace: 'submission' };
         const similar = findSimilarFile(target, files.keys());
@@ -126,7 +127,7 @@ export function resolveImports(files: ReadonlyMap<string, string>, isProcess: bo
         return { contents, loader: 'ts' };
       });
       onLoad({ filter: /.*/, namespace: 'harness' }, () => ({
-        contents: readFileSync(builtFile('student.js'), 'utf8'),
+        contents: studentModule(),
         loader: 'js',
       }));
     },
@@ -140,6 +141,6 @@ function candidates(target: string): readonly string[] {
     `${target}.ts`,
     `${target}.d.ts`,
     target.replace(/\.js$/, '.ts'),
-    posix.join(target, 'index.ts'),
+    joinPath(target, 'index.ts'),
   ];
 }

@@ -1,7 +1,7 @@
-import vm from 'node:vm';
 import './ses-freeze.ts';
 import 'ses';
 import './restore-freeze.ts';
+import { runScript } from '#host/scripts';
 import { type Counter, counter as usualCounter } from '../node/counter.ts';
 import { freezeCompletely, reachableFrom } from './freeze-modules.ts';
 import { refuseGlobals, refuseLastMatch } from './refusals.ts';
@@ -105,10 +105,8 @@ export function loadFactory(
     const scope: object = Object.assign(Object.create(null), { Math });
     refuseGlobals(scope, options.promises);
     refuseUndeclaredNames(scope);
-    const evaluate: (scope: object) => Instrumented = vm.runInThisContext(
-      `(scope) => { with (scope) return ${code}\n}`,
-      { filename: SUBMISSION_URL },
-    );
+    const source = `(scope) => { with (scope) return ${code}\n}`;
+    const evaluate = runScript(source, SUBMISSION_URL) as (scope: object) => Instrumented;
     const make = evaluate(scope)(counter);
     const load = (console: object): Exports => exportsOf(make(console), exports);
     return Object.assign(load, { numbers: make({}).numbers });

@@ -1,10 +1,9 @@
-import { posix } from 'node:path';
+import { basenameOf } from './source/paths.ts';
 
 /** The file that differs from `wanted` only in case, separators, extension or folder. */
 export function findSimilarFile(wanted: string, paths: Iterable<string>): string | undefined {
   const stem = (path: string): string =>
-    posix
-      .basename(path)
+    basenameOf(path)
       .toLowerCase()
       .replace(/\..*|[-_ ]/g, '');
   return [...paths].find((path) => path !== wanted && stem(path) === stem(wanted));

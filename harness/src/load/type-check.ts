@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { execa } from 'execa';
 import { deleteFolder } from '../system/locked-files.ts';
+import { STUDENT_COMPILER_OPTIONS } from './compiler-options.ts';
 import { NotExamined, type Problem } from './problem.ts';
 import { toolRoot } from './source/installation.ts';
 import { packageFolder } from './source/packages.ts';
@@ -12,14 +13,6 @@ import { describeTypeError, withoutConsequences } from './type-advice.ts';
 
 /** Stops a type check that would never end, in ms. The reference takes less than a second. */
 const GUARD_MS = 60_000;
-
-/** The settings in which the students' compiler differs from ours: it demands no style. */
-export const STUDENT_COMPILER_OPTIONS = {
-  exactOptionalPropertyTypes: false,
-  noImplicitOverride: false,
-  noImplicitReturns: false,
-  verbatimModuleSyntax: false,
-} as const;
 
 export interface TypeCheckOptions {
   /** Whether the files run in Node, with its globals and modules. */

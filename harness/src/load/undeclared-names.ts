@@ -1,12 +1,11 @@
 /** Makes a name that nothing declares throw, as in Node. SES would read it as `undefined`. `guards.ts` keeps `typeof` working. */
-import vm from 'node:vm';
+import { languageGlobals } from '#host/scripts';
 
 let builtIns: ReadonlySet<string> | undefined;
 
 /** Whether a submission can use this name without declaring it, unless `refusals.ts` refuses it. */
 export function isBuiltIn(name: string): boolean {
-  // A new context has the globals of the language, `console` and `WebAssembly`, but none of Node.
-  builtIns ??= new Set<string>(vm.runInNewContext('Object.getOwnPropertyNames(globalThis)'));
+  builtIns ??= new Set(languageGlobals());
   return name === 'structuredClone' || (builtIns.has(name) && name !== 'WebAssembly');
 }
 

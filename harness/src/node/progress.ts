@@ -1,6 +1,6 @@
-import { performance } from 'node:perf_hooks';
+import { sharedNumber } from '#host/turns';
 
-/** What the main thread shares with the thread of `load/watchdog.ts`. Each array has one number. */
+/** What the main thread shares with the thread of `host/node/watchdog.ts`. Each array has one number. */
 export interface SharedProgress {
   /** Changes whenever the process makes progress. 0 while it waits for work, and -1 once the thread has decided to end it. */
   readonly mark: Int32Array;
@@ -10,7 +10,6 @@ export interface SharedProgress {
   readonly expiredMark: Int32Array;
 }
 
-const sharedNumber = (): Int32Array => new Int32Array(new SharedArrayBuffer(4));
 const MAX_MARK = 2 ** 30;
 const REPORT_INTERVAL_MS = 1000;
 
@@ -42,9 +41,10 @@ function setMark(next: number): void {
 
 /** Calls `report` about once a second while the process makes progress. */
 export function onProgress(report: () => void): void {
+  const clock = performance;
   let reportedAt = 0;
   listener = () => {
-    const now = performance.now();
+    const now = clock.now();
     if (now - reportedAt < REPORT_INTERVAL_MS) return;
     reportedAt = now;
     report();

@@ -14,7 +14,7 @@ import { loadFactory } from '../load/realm.ts';
 import { dropSecretVariables, secretsInReach } from '../load/source/foreign-code.ts';
 import { withOriginals } from '../load/source/given.ts';
 import { builtFile, courseRoot } from '../load/source/installation.ts';
-import { readSubmission } from '../load/source/submission.ts';
+import { readSubmission } from '../load/source/read-submission.ts';
 import { SourceMap } from '../load/source-map.ts';
 import type { Failure } from '../run/failure.ts';
 import { RunFailed, Subject } from '../run/subject.ts';

@@ -1,5 +1,5 @@
-import { types } from 'node:util';
 import { AssertionError } from 'chai';
+import { types } from '#host/values';
 import type { CallLog } from '../checks/call-log.ts';
 import { failedExpectation } from '../checks/expect.ts';
 import { MissingExport } from '../checks/exports.ts';

@@ -1,4 +1,5 @@
-import { types } from 'node:util';
+import { untilIdle } from '#host/turns';
+import { types } from '#host/values';
 import type { CallLog } from '../checks/call-log.ts';
 import { beginBudget, endBudget } from '../node/counter.ts';
 import { describeFailure } from './describe-error.ts';
@@ -54,25 +55,6 @@ export async function runPromises(start: Start, log: CallLog): Promise<Failure |
     return { ...rest, message: `unhandled rejection: ${message}` };
   }
   return isSettled ? undefined : withMismatch(describeDeadlock(log), log.mismatches);
-}
-
-/** Calls `start`, waits for all promise callbacks that it causes, and returns the rejections that nothing handled. */
-function untilIdle(start: () => void): Promise<readonly unknown[]> {
-  const rejections: unknown[] = [];
-  const onUnhandled = (error: unknown): void => {
-    rejections.push(error);
-  };
-  return new Promise((resolve) => {
-    // Between two immediates, Node runs all microtasks and reports unhandled rejections, but handles no timers or input.
-    setImmediate(() => {
-      process.on('unhandledRejection', onUnhandled);
-      start();
-    });
-    setImmediate(() => {
-      process.off('unhandledRejection', onUnhandled);
-      resolve(rejections);
-    });
-  });
 }
 
 function describeDeadlock(log: CallLog): Failure {

@@ -1,5 +1,5 @@
 /** Splits a node's memory or storage into named parts, so that a check can say which one grew. Sizes are rough, in characters. */
-import { types } from 'node:util';
+import { types } from '#host/values';
 import type { DurableStore } from '../node/durable-store.ts';
 import { keyText, kindOf, partsOf } from '../node/state/read-tree.ts';
 import { toJson } from './traces/trace.ts';

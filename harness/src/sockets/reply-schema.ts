@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import type { Stall } from '../load/watchdog.ts';
+import type { Stall } from '../load/stall.ts';
 import type { Reply } from './protocol.ts';
 
 const error = z.object({

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import type { Stall } from '../load/watchdog.ts';
+import type { Stall } from '../load/stall.ts';
 import type { Returns } from '../node/contract.ts';
 import { BARE_ENV, Child } from '../system/child.ts';
 import { editorDebuggerEnv } from '../system/editor-debugger.ts';

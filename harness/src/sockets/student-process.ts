@@ -1,4 +1,4 @@
-import { CPU_LIMIT_MS, formatStall } from '../load/watchdog.ts';
+import { CPU_LIMIT_MS, formatStall } from '../load/stall.ts';
 import type { Returns } from '../node/contract.ts';
 import { waitPatiently } from '../system/machine-load.ts';
 import { MachineError, ProcessDied, ProcessStalled, StudentError } from './errors.ts';

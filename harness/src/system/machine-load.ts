@@ -45,7 +45,3 @@ export function waitPatiently(
 export function waitOnce(ms: number, onTimeout: () => void): () => void {
   return waitPatiently(ms, onTimeout, () => false);
 }
-
-export function formatSilence(ms: number): string {
-  return `made no progress for ${ms / 1000} s, probably because the machine is busy: run it again`;
-}

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { readSubmission } from '../../src/load/source/submission.ts';
+import { readSubmission } from '../../src/load/source/read-submission.ts';
 import { checkTypes } from '../../src/load/type-check.ts';
 
 it('finds type errors in a folder that is reached through a link', async () => {

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { readSubmission } from '../../src/load/source/submission.ts';
+import { readSubmission } from '../../src/load/source/read-submission.ts';
 
 describe('readSubmission', () => {
   let folder = '';

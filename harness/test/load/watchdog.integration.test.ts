@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 
 const PROGRAM = `
 import { writeSync } from 'node:fs';
-import { startWatchdog } from '../../src/load/watchdog.ts';
+import { startWatchdog } from '../../src/host/node/watchdog.ts';
 import { markIdle, markProgress, sharedProgress } from '../../src/node/progress.ts';
 
 startWatchdog({ fd: 1, maxCpuMs: 1 }).then(() => {

@@ -8,7 +8,7 @@
  * - A missing effect that a rule names, an ignored message, or a timer that is never set again: the condition that skipped it.
  * - Messages that go back and forth, or that contradict each other: the lines that send them.
  */
-import { isDeepStrictEqual } from 'node:util';
+import { isDeepStrictEqual } from '#host/values';
 import type { KeyStep } from '../../evidence/evidence.ts';
 import { ownValue } from '../../sim/engine/own-value.ts';
 import { isData } from '../graph/brief.ts';

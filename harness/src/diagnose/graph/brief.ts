@@ -1,5 +1,5 @@
 /** Formats values for a line of code. It runs for each value of a run, so it stops early, and it calls no code of the submission. */
-import { types } from 'node:util';
+import { types } from '#host/values';
 import { ownValue } from '../../sim/engine/own-value.ts';
 
 const MAX_LENGTH = 60;

@@ -9,8 +9,8 @@
  * A part without a write of its own has the origins of the object around it.
  */
 
-import { isDeepStrictEqual } from 'node:util';
 import type { AnyNode } from 'acorn';
+import { isDeepStrictEqual } from '#host/values';
 import { type TraceStep, toJson } from '../../sim/traces/trace.ts';
 import { type Sites, variablesIn } from '../sites.ts';
 import { isCollection, isData } from './brief.ts';

@@ -1,5 +1,5 @@
 /** Tells what an object contained at any time of a recorded run, from its snapshots and its writes. */
-import { types } from 'node:util';
+import { types } from '#host/values';
 import { ownValue } from '../../sim/engine/own-value.ts';
 import { isHolder, type Snapshot, type Snapshots, snapshotOf } from './snapshots.ts';
 import { ALL, GONE, PART, type Write, type Writes } from './writes.ts';

@@ -2,8 +2,9 @@
  * Copies the contents of objects while a run is recorded, where the record of writes alone can't tell them later: before an object
  * first changes, and after a change of many entries, such as `splice`.
  */
-import { types } from 'node:util';
+
 import type { AnyNode } from 'acorn';
+import { types } from '#host/values';
 import { ownValue } from '../../sim/engine/own-value.ts';
 import type { Site, Sites } from '../sites.ts';
 import { lastName, targetOf, withoutChain } from './syntax.ts';

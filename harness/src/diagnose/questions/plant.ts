@@ -3,7 +3,7 @@
  * `twins.ts` runs the code with and without one. If it shows, `harm.ts` follows it until users would notice, `first-effect.ts` decides
  * whether a key can explain it, and `needed-steps.ts` finds the steps to show. `prediction.ts` finds steps that a mistake would change.
  */
-import { isDeepStrictEqual } from 'node:util';
+import { isDeepStrictEqual } from '#host/values';
 import type { Body } from '../../checks/lab-test.ts';
 import { kindOf } from '../../evidence/steps.ts';
 import { SourceMap } from '../../load/source-map.ts';

@@ -1,6 +1,7 @@
 /** What a step of a node depends on: each value once, as it was before the step. */
-import { types } from 'node:util';
+
 import type { AnyNode } from 'acorn';
+import { types } from '#host/values';
 import { ownValue } from '../../sim/engine/own-value.ts';
 import { brief, isCollection, isData } from '../graph/brief.ts';
 import type { Graph } from '../graph/graph.ts';

@@ -1,5 +1,5 @@
 /** Compares two versions of a value, and finds the parts that the later one lacks. */
-import { types } from 'node:util';
+import { types } from '#host/values';
 import type { Past, Version } from '../graph/past.ts';
 import { isHolder, snapshotOf } from '../graph/snapshots.ts';
 

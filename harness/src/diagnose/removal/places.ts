@@ -2,7 +2,7 @@
  * Finds the place in a node's state that an expression reads, such as `log.entries` or a key on its disk. Unlike an object, a place is
  * still the same after the node has replaced a container around it, or has restarted.
  */
-import { types } from 'node:util';
+import { types } from '#host/values';
 import { isCollection, isData } from '../graph/brief.ts';
 import type { Graph } from '../graph/graph.ts';
 import type { Evaluation } from '../graph/recorder.ts';

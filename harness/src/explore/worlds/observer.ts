@@ -1,4 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
+import { isDeepStrictEqual } from '#host/values';
 import type { Message, NodeId } from '../../node/node.ts';
 import { Interner, keyOf } from '../tables/interner.ts';
 import { PairTable } from '../tables/pair-table.ts';

@@ -1,4 +1,5 @@
-import { loadParser, syntaxErrors } from './compiler.ts';
+import { loadParser } from '#host/parser';
+import { syntaxErrors } from './compiler.ts';
 import type { Ts } from './typescript.ts';
 
 /** The parser reads each character of ordinary code a few times. */

@@ -1,17 +1,7 @@
-import { createRequire } from 'node:module';
 import type { ts as Ts } from 'ts-morph';
+import { loadParser } from '#host/parser';
 
-let loaded: typeof Ts | undefined;
 let program: Ts.Program | undefined;
-
-/** The TypeScript compiler in ts-morph, because the native compiler has no API. It is loaded at the first call. */
-export function loadParser(): typeof Ts {
-  if (loaded !== undefined) return loaded;
-  // The rest of ts-morph takes as long to load, and only hints need it.
-  const require = createRequire(createRequire(import.meta.url).resolve('ts-morph'));
-  loaded = require('@ts-morph/common/dist/typescript.js') as typeof Ts;
-  return loaded;
-}
 
 const NO_FILES: Ts.CompilerHost = {
   fileExists: () => false,

@@ -1,5 +1,5 @@
+import { loadParser } from '#host/parser';
 import { parseBounded } from './bounded-parse.ts';
-import { loadParser } from './compiler.ts';
 import type { Ts } from './typescript.ts';
 
 /** Keywords and operators that the parser stores as properties instead of children. */

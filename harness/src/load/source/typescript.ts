@@ -1,5 +1,5 @@
 import type { ts as Ts } from 'ts-morph';
-import { loadParser } from './compiler.ts';
+import { loadParser } from '#host/parser';
 
 export type { Ts };
 

@@ -1,4 +1,4 @@
-import { posix } from 'node:path';
+import { dirnameOf, joinPath } from '../source/paths.ts';
 import { shorten } from '../source/shorten.ts';
 import { type Ts, ts } from '../source/typescript.ts';
 import { substituteFor } from './module-substitutes.ts';
@@ -60,7 +60,7 @@ function checkSpecifier(specifier: Ts.Expression, { path, kind, report }: RuleCo
     );
     return;
   }
-  const target = posix.join(posix.dirname(path), specifier.text);
+  const target = joinPath(dirnameOf(path), specifier.text);
   if (target === '..' || target.startsWith('../')) {
     report(specifier, 'imports', `"${name}" is outside this lab's folder`, ALLOWED);
   }

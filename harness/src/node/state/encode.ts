@@ -1,4 +1,4 @@
-import { types } from 'node:util';
+import { types } from '#host/values';
 import { forEachElement, forEachEntry } from './collections.ts';
 import { Layout, quoted } from './layout.ts';
 import { Legend } from './legend.ts';

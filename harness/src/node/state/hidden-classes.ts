@@ -1,5 +1,5 @@
 /** Objects that a lab gives to a node, and whose state means nothing to its author, such as a scripted election. */
-import { types } from 'node:util';
+import { types } from '#host/values';
 
 const prototypes = new WeakSet<object>();
 

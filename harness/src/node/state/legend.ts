@@ -1,4 +1,4 @@
-import { types } from 'node:util';
+import { types } from '#host/values';
 import { quoted } from './layout.ts';
 import { type ClassShape, classOf } from './shape.ts';
 

@@ -1,5 +1,5 @@
 /** Reads a value of a submission into a `Tree`, without running any of its code. */
-import { types } from 'node:util';
+import { types } from '#host/values';
 import { behindFacade } from './behind-facade.ts';
 import { forEachElement, forEachEntry } from './collections.ts';
 import { hasHiddenClass } from './hidden-classes.ts';

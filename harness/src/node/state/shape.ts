@@ -1,4 +1,4 @@
-import { types } from 'node:util';
+import { types } from '#host/values';
 
 /** Any other object, such as a typed array, an iterator or an instance of a subclass of Map. */
 export interface OtherShape {

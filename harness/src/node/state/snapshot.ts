@@ -1,4 +1,4 @@
-import { types } from 'node:util';
+import { types } from '#host/values';
 import { forEachElement, forEachEntry } from './collections.ts';
 
 /** A node's state as text: the value of each field by its path, such as `acceptor.rnd`. */

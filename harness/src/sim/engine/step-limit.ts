@@ -1,4 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
+import { isDeepStrictEqual } from '#host/values';
 import { formatCount } from '../../node/format-count.ts';
 import type { Message, NodeId } from '../../node/node.ts';
 import { TooManySteps } from './errors.ts';

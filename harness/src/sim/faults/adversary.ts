@@ -1,4 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
+import { isDeepStrictEqual } from '#host/values';
 import type { Effect } from '../../node/effect.ts';
 import type { HandledEvent } from '../../node/handlers.ts';
 import type { Message, NodeId } from '../../node/node.ts';

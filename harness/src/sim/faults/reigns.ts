@@ -2,8 +2,9 @@
  * Runs that are drawn as a list of leaders. The worst bugs of consensus need several leaders in a row that each get only so far, and faults
  * at random times rarely cause that. A lab says what a reign can do; this file draws, shrinks and continues such lists.
  */
-import { isDeepStrictEqual } from 'node:util';
+
 import fc, { type Random, type Stream as Shrinks, type Value } from 'fast-check';
+import { isDeepStrictEqual } from '#host/values';
 import type { NodeId } from '../../node/node.ts';
 import { Dice } from '../random/dice.ts';
 import { type Stream, stream } from '../random/random.ts';

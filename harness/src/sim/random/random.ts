@@ -1,5 +1,5 @@
-import { hash } from 'node:crypto';
 import { xoroshiro128plusFromState } from 'pure-rand/generator/xoroshiro128plus';
+import { sha256Binary } from '#host/hash';
 
 /** A stream of 32-bit integers. The same seed gives the same numbers on every machine. */
 export interface Stream {
@@ -32,7 +32,7 @@ class HashedStream implements Stream {
 
 function generatorOf(name: string): { next(): number } {
   // One character for each byte: a Buffer takes longer to create than the hash.
-  const digest = hash('sha256', name, 'binary');
+  const digest = sha256Binary(name);
   const byte = (at: number): number => digest.charCodeAt(at);
   const word = (at: number): number =>
     byte(at) | (byte(at + 1) << 8) | (byte(at + 2) << 16) | (byte(at + 3) << 24);

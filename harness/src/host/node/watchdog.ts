@@ -4,18 +4,9 @@
  */
 import type { Debugger } from 'node:inspector';
 import { Worker } from 'node:worker_threads';
-import { type SharedProgress, sharedProgress } from '../node/progress.ts';
-import { type Frame, SUBMISSION_URL } from './stack.ts';
-
-/** The processor time that a submission may use without making progress, in ms. */
-export const CPU_LIMIT_MS = 2000;
-
-/** The last line that a stalled process writes. */
-export interface Stall {
-  readonly type: 'stalled';
-  readonly cause: 'loop' | 'memory';
-  readonly frames: readonly Frame[];
-}
+import { SUBMISSION_URL } from '../../load/stack.ts';
+import type { Stall } from '../../load/stall.ts';
+import { type SharedProgress, sharedProgress } from '../../node/progress.ts';
 
 export interface WatchdogOptions {
   /** The descriptor for the `Stall`. */
@@ -27,10 +18,6 @@ export interface WatchdogOptions {
 
 interface ThreadData extends WatchdogOptions, SharedProgress {
   readonly url: string;
-}
-
-export function formatStall(maxCpuMs: number): string {
-  return `did not return within ${maxCpuMs / 1000} s of processor time: a regular expression, a built-in function or a loop does not end`;
 }
 
 /** Starts the thread, which kills this process if it stalls. Resolves when the thread runs. Call it before the submission is loaded. */

@@ -1,8 +1,5 @@
 import { setFlagsFromString } from 'node:v8';
 
-/** The memory limit of a judge process in `--check` and in grading. */
-export const JUDGE_HEAP_MIB = 512;
-
 /**
  * Checks run for seconds, and most of their code runs rarely. By default, V8 spends a quarter of the time optimizing it. Node refuses to
  * start with an option that it doesn't know, so later versions keep their defaults.
