@@ -1,7 +1,8 @@
 import { HandoutManifest, MANIFEST } from '../course/assignment-manifest.ts';
 import { sha256 } from '../files/hash.ts';
 import { parseValidJson } from '../files/json.ts';
-import { type Entry, isFile, MAX_BYTES } from './selection.ts';
+import { MAX_BYTES } from './file-rules.ts';
+import { type Entry, isFile } from './selection.ts';
 
 /** Files that came with the assignment repository and aren't the student's, by path. */
 export interface AssignmentFiles {

@@ -11,12 +11,12 @@ import {
 import { join, posix } from 'node:path';
 import type { Lab } from '../course/catalogue.ts';
 import { compareFiles, isSmallFile, listedEntries, manifestEntry } from './assignment-files.ts';
+import { MAX_BYTES } from './file-rules.ts';
 import { blobIds, type Overlay, overlay, wantedOf } from './overlay.ts';
 import { attempt, type ReadSubmission } from './read-repository.ts';
 import {
   type Entry,
   isOfOtherLab,
-  MAX_BYTES,
   MAX_LISTING_LENGTH,
   UnavailableSubmission,
   UnreadableSubmission,

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
-import picomatch from 'picomatch';
 import { OPTIONAL_LABS } from '../course/optional-labs.ts';
+import { findClash, MAX_BYTES, MAX_FILES, matcherOf, whyBadPath } from './file-rules.ts';
 
 /** A file in the listing of a submission. */
 export interface Entry {
@@ -71,13 +71,8 @@ export class UnreadableSubmission extends Error {
 /** Thrown if the cause may be this machine or its copy of the submission, such as a missing commit. It never becomes a score. */
 export class UnavailableSubmission extends UnreadableSubmission {}
 
-const MAX_FILES = 60;
-export const MAX_BYTES = 1024 * 1024;
 /** Total length of a listing, in characters. 20,000 files with paths of 100 characters need less. */
 export const MAX_LISTING_LENGTH = 4_000_000;
-const MAX_PATH_LENGTH = 200;
-/** Never a student's file, even if the globs match. */
-const NEVER = ['**/*.test.ts', '**/*.js', '**/node_modules/**', '**/.*/**', '**/._*', '**/__MACOSX/**'];
 /** Folders of the course and its tools, whose files can be named like those of a lab. */
 export const TOOL_FOLDER: RegExp =
   /(^|\/)(harness|grader|dist|node_modules|solutions-private|__MACOSX|\.[^/]+)\/|^(labs|docs)\/(?!.*skeletons\/)/;
@@ -195,12 +190,6 @@ export function workIn(entries: readonly Entry[], lab: Wanted, prefix: string): 
     .sort();
 }
 
-function matcherOf({ files, given }: Wanted): (path: string) => boolean {
-  const isStudents = picomatch([...files], { ignore: NEVER, dot: true });
-  const others = new Set(given);
-  return (path) => isStudents(path) && !others.has(path);
-}
-
 /**
  * Selects the student's files of a lab by mode and name. `whole`: the submission may be the lab's folder itself. Throws
  * `UnreadableSubmission` if the folder is missing or ambiguous, for more than 60 files or 1 MiB, and for names that clash on some systems.
@@ -258,26 +247,5 @@ function whyNot(path: string, entry: Entry): string | undefined {
   if (entry.mode === '120000') return 'a link';
   if (entry.mode === '160000') return 'a submodule';
   if (!isFile(entry)) return 'not a regular file';
-  if (path.length > MAX_PATH_LENGTH) return 'name too long';
-  // Control and format characters such as bidirectional ones, invalid UTF-8, and what Windows doesn't allow.
-  if (/[\p{C}\p{Zl}\p{Zp}\uFFFD\\:*?"<>|]/u.test(path)) return 'invalid characters in its name';
-  if (path.split('/').some((part) => part === '' || part === '.' || part === '..')) return 'invalid path';
-  return undefined;
-}
-
-/** Two paths that are the same on some file system, or a file and a folder with the same name. */
-export function findClash(paths: readonly string[]): readonly [string, string] | undefined {
-  const seen = new Map<string, { readonly name: string; readonly path: string; readonly isFile: boolean }>();
-  for (const path of paths) {
-    const parts = path.split('/');
-    for (let i = 1; i <= parts.length; i++) {
-      const name = parts.slice(0, i).join('/');
-      const isFile = i === parts.length;
-      const key = name.normalize('NFKC').toLowerCase().toUpperCase();
-      const other = seen.get(key);
-      if (other === undefined) seen.set(key, { name, path, isFile });
-      else if (other.name !== name || other.isFile || isFile) return [other.path, path];
-    }
-  }
-  return undefined;
+  return whyBadPath(path);
 }

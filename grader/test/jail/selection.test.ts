@@ -1,13 +1,8 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  type Entry,
-  findClash,
-  select,
-  UnreadableSubmission,
-  unreadable,
-} from '../../src/submissions/selection.ts';
+import { findClash } from '../../src/submissions/file-rules.ts';
+import { type Entry, select, UnreadableSubmission, unreadable } from '../../src/submissions/selection.ts';
 
 const LAB = { id: 'lab4', folder: 'lab4-paxos', files: ['**/*.ts'], given: ['messages.ts'] };
 

@@ -10,7 +10,8 @@
  */
 
 import { posix } from 'node:path';
-import { type Entry, isFile, MAX_BYTES, TOOL_FOLDER } from '../../submissions/selection.ts';
+import { MAX_BYTES } from '../../submissions/file-rules.ts';
+import { type Entry, isFile, TOOL_FOLDER } from '../../submissions/selection.ts';
 import { compareRows, isFromPlatform } from '../../term/gradebook/tables/push-history.ts';
 import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
 import type { PushEvent, User } from './client.ts';
