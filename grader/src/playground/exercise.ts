@@ -79,6 +79,6 @@ export interface CheckData {
 export interface TypeFiles {
   /** As in `tsconfig.json`. */
   readonly compilerOptions: Readonly<Record<string, unknown>>;
-  /** `harness/src/student.ts` with its imports, and `harness/src/student-globals.d.ts`, by these paths. */
+  /** `harness/student` with its imports, the students' globals, and the standard library. */
   readonly files: readonly SourceFile[];
 }

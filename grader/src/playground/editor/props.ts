@@ -1,5 +1,5 @@
 /** What the page gives the editor, and what it can ask of it. */
-import type { SourceFile } from 'harness/runtime';
+import type { SourceFile } from 'harness/core';
 import type { Ref } from 'preact';
 import type { Exercise } from '../exercise.ts';
 
@@ -13,6 +13,8 @@ export interface Mark {
 }
 
 export interface EditorHandle {
+  /** Opens a file, and leaves the focus where it is. */
+  open(path: string): void;
   /** Opens a file and focuses it. With a line, it also scrolls there and highlights it. */
   reveal(path: string, line?: number): void;
 }
@@ -21,7 +23,7 @@ export interface EditorProps {
   readonly exercise: Exercise;
   /** All files, including the given ones. A text that differs from the editor's replaces it. */
   readonly files: readonly SourceFile[];
-  /** Gets all files after each edit, and after a file is added, renamed or deleted. */
+  /** Gets all files after each edit, and after a file is added, renamed or deleted. The next `files` must have the change. */
   readonly onChange: (files: readonly SourceFile[]) => void;
   /** Marks follow their lines through edits, until this prop is another array. */
   readonly marks: readonly Mark[];
