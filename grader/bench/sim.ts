@@ -4,8 +4,9 @@ import type { Profiler } from 'node:inspector';
 import { join } from 'node:path';
 import { bundleSubmission, runChecks, SUBMISSION_URL } from 'harness/runtime';
 import { readReference } from '../src/authoring/lab/mutants.ts';
-import { type Lab, listedLabNumbers, modeOf, readLab } from '../src/course/catalogue.ts';
+import { type Lab, listedLabNumbers, readLab } from '../src/course/catalogue.ts';
 import { readCourseHere } from '../src/course/course-here.ts';
+import { modeOf } from '../src/course/mode-of.ts';
 import { withScratch } from '../src/files/scratch.ts';
 import { createJob, supervision } from '../src/judging/judge/job.ts';
 

@@ -4,7 +4,6 @@ import {
   courseRoot,
   type ExpectedCheck as Expected,
   type LabManifest,
-  type Mode,
   type Requirement,
 } from 'harness/runtime';
 import { sha256 } from '../files/hash.ts';
@@ -111,12 +110,6 @@ function folderOf(number: number): string {
       `labs/${folder} and labs/${other} have the same number. Renumber one, or move it out of labs/.`,
     );
   return folder;
-}
-
-/** The mode of a check, which is that of its part. */
-export function modeOf(lab: Pick<Lab, 'manifest' | 'expected'>, id: string): Mode {
-  const part = lab.expected.find((check) => check.id === id)?.part;
-  return lab.manifest.parts.find((known) => known.id === part)?.mode ?? 'simulated';
 }
 
 /** The default folder for the student's files. */

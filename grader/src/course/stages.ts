@@ -1,5 +1,5 @@
 /** Applies the setting `stages` of `course.json` to a lab. */
-import type { ExpectedCheck, LabManifest } from 'harness/runtime';
+import type { ExpectedCheck, LabManifest } from 'harness/core';
 import { UsageError } from '../usage-error.ts';
 
 export type StagePoints = Readonly<Record<string, number>>;

@@ -2,7 +2,7 @@
 export const TOOL = {
   name: 'distributed-systems-labs',
   version: '11.0.0',
-  node: process.version,
+  node: typeof process === 'undefined' ? 'none' : process.version,
 } as const;
 
 /** The file in `dist/` with the licenses of the packages that are bundled there, and its first line. */

@@ -2,6 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { LastChecks } from '../../src/judging/remember/last-checks.ts';
+import { versionFile } from '../../src/judging/remember/version-file.ts';
 import { failed } from '../reports/results.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
@@ -11,7 +12,7 @@ beforeEach(() => {
 });
 
 const open = (text: string, folder = 'impl', hash = 'h') =>
-  new LastChecks(root, { id: 'lab3', hash }, folder, [{ path: 'a.ts', text }]);
+  new LastChecks(versionFile(root, { id: 'lab3', hash }, folder), [{ path: 'a.ts', text }]);
 const checksOf = (...passing: boolean[]) =>
   passing.map((passes, i) => failed(i, 1, passes ? { verdict: 'pass', earned: 1, failure: undefined } : {}));
 

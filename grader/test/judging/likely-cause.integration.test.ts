@@ -1,5 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
 import { findHints } from '../../src/judging/hints/find-hints.ts';
+import { findTypeErrors } from '../../src/judging/load/type-errors.ts';
 import { findWarnings } from '../../src/judging/load/warnings.ts';
 
 /** Each has a type error, and runs as intended. `#` makes its copies differ. */
@@ -35,7 +36,7 @@ beforeAll(async () => {
   const files = [...FILES, REPEATED];
   const entries = files.map(({ path }) => path);
   const examination = { warnings: [], problems: [], loaded: new Set(entries) };
-  const { warnings } = await findWarnings(files, { manifest: {} }, examination);
+  const { warnings } = await findWarnings(files, { manifest: {} }, examination, findTypeErrors);
   ({ errors } = findHints(files, { entries, given: [], requirements: [] }, warnings));
 });
 

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import type { Outcome } from 'harness/runtime';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { rememberFailures } from '../../src/judging/remember/failures.ts';
-import { isViolation, SavedFailures } from '../../src/judging/result/saved-failures.ts';
+import { isViolation } from '../../src/judging/result/failure-record.ts';
+import { SavedFailures } from '../../src/judging/result/saved-failures.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { broken, type Row, scored, UNSAFE } from './scored-lab.ts';
 

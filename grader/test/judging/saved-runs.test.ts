@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { planSearch } from '../../src/judging/judge/extra-runs.ts';
-import type { SavedFailure } from '../../src/judging/result/saved-failures.ts';
+import type { SavedFailure } from '../../src/judging/result/failure-record.ts';
 import { asDrawn } from '../../src/judging/result/saved-runs.ts';
 
 const saved = (failure: Partial<SavedFailure['failure']>): SavedFailure => ({

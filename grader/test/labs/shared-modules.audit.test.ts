@@ -4,7 +4,8 @@ import { bundleForModes, runChecks, withOriginals } from 'harness/runtime';
 import { describe, expect, it } from 'vitest';
 import { implementations } from '../../src/authoring/audit/runs/implementations.ts';
 import { readPrivateCode } from '../../src/authoring/lab/sources.ts';
-import { labNumbers, modeOf, privateFolder, readLab } from '../../src/course/catalogue.ts';
+import { labNumbers, privateFolder, readLab } from '../../src/course/catalogue.ts';
+import { modeOf } from '../../src/course/mode-of.ts';
 import { createJob, supervision } from '../../src/judging/judge/job.ts';
 
 /** Only a bundle that lists its constants is shared. */

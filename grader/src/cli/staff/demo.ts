@@ -5,12 +5,13 @@ import { FULL_POINTS, privateFolder, readLabOf, skeletonFolder } from '../../cou
 import type { Course } from '../../course/policy/course.ts';
 import { demoFolder } from '../../course-container.ts';
 import { resultText } from '../../feedback/terminal/result-text.ts';
-import { pageOf } from '../../feedback/viewer/draw-failures.ts';
 import { writePicturePage } from '../../feedback/viewer/failure-page/write.ts';
 import { openPage, shouldOpenUnasked } from '../../feedback/viewer/page/open-browser.ts';
+import { pageOf } from '../../feedback/viewer/page-of.ts';
 import { readJson } from '../../files/json.ts';
 import { withScratch } from '../../files/scratch.ts';
-import { type Checked, checkSubmission } from '../../judging/check-submission.ts';
+import type { Checked } from '../../judging/check.ts';
+import { checkSubmission } from '../../judging/check-submission.ts';
 import { terminalOf } from '../../terminal-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { sourceOf } from '../student/check-screen.ts';

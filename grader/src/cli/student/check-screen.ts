@@ -13,7 +13,7 @@ import {
   resultText,
 } from '../../feedback/terminal/result-text.ts';
 import type { View } from '../../feedback/terminal/watch-screen.ts';
-import type { Checked } from '../../judging/check-submission.ts';
+import type { Checked } from '../../judging/check.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import type { Terminal } from '../../terminal-text.ts';
 import { type CheckFlags, commandFor, formatOf } from './check-flags.ts';

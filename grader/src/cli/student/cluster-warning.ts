@@ -3,6 +3,7 @@ import type { Lab } from '../../course/catalogue.ts';
 import { warningBlock } from '../../feedback/terminal/problem-block.ts';
 import { searchHints } from '../../judging/explain/with-hints.ts';
 import { shownProblems } from '../../judging/load/problems.ts';
+import { findTypeErrors } from '../../judging/load/type-errors.ts';
 import { findWarnings } from '../../judging/load/warnings.ts';
 import { formatCount, plainText } from '../../plain-text.ts';
 import { shownPath } from '../../submissions/shown-path.ts';
@@ -17,7 +18,12 @@ export async function printTypeError(
   checkCommand: string,
 ): Promise<void> {
   const loaded = new Set([...loads.values()].flatMap((paths) => [...paths]));
-  const { warnings, flags } = await findWarnings(files, lab, { warnings: [], problems: [], loaded });
+  const { warnings, flags } = await findWarnings(
+    files,
+    lab,
+    { warnings: [], problems: [], loaded },
+    findTypeErrors,
+  );
   for (const flag of flags) console.error(`Note: ${plainText(flag)}`);
   if (warnings.length === 0) return;
   let causes = warnings;

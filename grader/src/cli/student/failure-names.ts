@@ -1,6 +1,7 @@
 import type { Lab } from '../../course/catalogue.ts';
 import { quote } from '../../course/shell-text.ts';
-import { nameOfWrongStep, type SavedFailure, SavedFailures } from '../../judging/result/saved-failures.ts';
+import { nameOfWrongStep, type SavedFailure } from '../../judging/result/failure-record.ts';
+import { SavedFailures } from '../../judging/result/saved-failures.ts';
 import { plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { printNote } from './notes.ts';

@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import type { Lab } from '../../course/catalogue.ts';
 import { readOwnLab } from '../../judging/load/own-lab.ts';
 import type { Asked, Purpose } from '../../judging/plan/purpose.ts';
-import type { SavedFailure } from '../../judging/result/saved-failures.ts';
+import type { SavedFailure } from '../../judging/result/failure-record.ts';
 import { type CheckFlags, formatOf } from './check-flags.ts';
 import type { NamedFailure } from './failure-names.ts';
 

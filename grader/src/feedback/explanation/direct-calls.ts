@@ -3,10 +3,11 @@
  * `acceptor.handlePrepare({"crnd": 5, "from": 2}) // → {…}` becomes `prepare(round 5) from 2  →  promise(…)`.
  */
 import type { JsonValue } from 'harness/trace';
+import type { CallTypes } from '../../host/labels.ts';
 import type { CheckFailure } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
 import { type Labeler, withBareKeys } from './comparison.ts';
-import { type CallTypes, callTypesIn, labelIn } from './message-labels.ts';
+import { callTypesIn, labelIn } from './message-labels.ts';
 
 type Fields = { readonly [field: string]: JsonValue };
 type LabelOf = (fields: Fields) => string | undefined;

@@ -6,7 +6,7 @@
  */
 
 import { type Chain, formatMessage, formatValue, type JsonValue, type Wire } from 'harness/trace';
-import { hasExample } from '../../course/rule-examples.ts';
+import { hasExample } from '#host';
 import { formatFailure } from '../../judging/result/failure-text.ts';
 import { type Mark, marksOf } from '../../judging/result/marks.ts';
 import type { CheckFailure, CheckResult, Result, ResultProblem } from '../../judging/result/schema.ts';

@@ -1,28 +1,8 @@
-import { createRequire } from 'node:module';
-import { compileFunction } from 'node:vm';
-import { builtFile, fromJson, type LabManifest, type Trace, type Value } from 'harness/runtime';
+import { fromJson, type LabManifest, type Trace } from 'harness/core';
 import type { JsonValue, TraceEffect, TraceEvent } from 'harness/trace';
-import { builtPart, labFolders } from '../../course/built-labs.ts';
+import { labelsOf } from '#host';
+import type { CallTypes, LabelOf } from '../../host/labels.ts';
 import type { MessageRoles } from '../picture/run.ts';
-
-type LabelOf = (message: Value, isDetailed: boolean) => string | undefined;
-
-/** The types of the messages that a method of a role takes and returns. */
-export interface CallTypes {
-  readonly takes?: string;
-  readonly returns: string;
-}
-
-/** What `labels.ts` of a lab exports. */
-interface Labels {
-  readonly default: LabelOf;
-  readonly CALLS?: ReadonlyMap<string, CallTypes>;
-  readonly ROLES?: MessageRoles;
-  readonly NOTATION?: string;
-}
-
-/** By lab. */
-const loaded = new Map<string, Labels | undefined>();
 
 /** The label of a message, request or indication, from the lab's `labels.ts`. */
 export function labelIn(lab: string, message: JsonValue, isDetailed = false): string | undefined {
@@ -43,15 +23,6 @@ export function notationIn(lab: string): string | undefined {
   return labelsOf(lab)?.NOTATION;
 }
 
-function labelsOf(lab: string): Labels | undefined {
-  if (!loaded.has(lab)) {
-    const folder = labFolders().find((name) => name.startsWith(`${lab}-`));
-    const code = folder === undefined ? undefined : builtPart(folder, 'labels');
-    loaded.set(lab, code === undefined ? undefined : loadLabels(code));
-  }
-  return loaded.get(lab);
-}
-
 /** The labels of messages, by their JSON. */
 export function messageLabels(
   { id }: Pick<LabManifest, 'id'>,
@@ -63,15 +34,6 @@ export function messageLabels(
     if (text !== undefined) labels[JSON.stringify(message)] = text;
   }
   return labels;
-}
-
-function loadLabels(code: string): Labels {
-  const load = createRequire(import.meta.url);
-  const imported = (name: string): unknown =>
-    name === 'harness/author' ? load(builtFile('describe-checks.cjs')).author : load(name);
-  const module = { exports: {} as Labels };
-  compileFunction(code, ['require', 'module'])(imported, module);
-  return module.exports;
 }
 
 /** All messages, requests and indications of a run. */

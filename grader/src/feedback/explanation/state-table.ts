@@ -1,5 +1,5 @@
 /** The real fields of nodes: side by side after a stall, or before and after a restart, with the disk. */
-import type { Disk } from 'harness/runtime';
+import type { Disk } from 'harness/core';
 import type { FieldRow } from 'harness/trace';
 import type { CheckFailure } from '../../judging/result/schema.ts';
 import { formatCount, label } from '../../plain-text.ts';

@@ -1,8 +1,8 @@
 import { inspect } from 'node:util';
 import type { Lab } from '../../course/catalogue.ts';
 import { commandLine } from '../../course/command-line.ts';
+import type { SavedFailure } from '../../judging/result/failure-record.ts';
 import { formatFailure } from '../../judging/result/failure-text.ts';
-import type { SavedFailure } from '../../judging/result/saved-failures.ts';
 import { plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
 import { findCheckSource } from './check-source.ts';

@@ -5,7 +5,8 @@
 
 import type { Prediction, SourceFile } from 'harness/runtime';
 import { formatMessage, type JsonValue, nameOf, type TraceStep } from 'harness/trace';
-import { type Lab, modeOf } from '../../course/catalogue.ts';
+import type { Lab } from '../../course/catalogue.ts';
+import { modeOf } from '../../course/mode-of.ts';
 import { sha256 } from '../../files/hash.ts';
 import { type Mark, marksOf } from '../../judging/result/marks.ts';
 import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';

@@ -14,7 +14,8 @@ import {
 } from 'harness/runtime';
 import * as z from 'zod';
 import { builtPart } from '../../course/built-labs.ts';
-import { type JudgedLab, type Lab, modeOf } from '../../course/catalogue.ts';
+import type { JudgedLab, Lab } from '../../course/catalogue.ts';
+import { modeOf } from '../../course/mode-of.ts';
 import { createJob, GUARD_MS, jobCode, supervision } from '../../judging/judge/job.ts';
 import { reportOutcome } from '../../judging/load/locate.ts';
 import { findTypeErrors } from '../../judging/load/type-errors.ts';

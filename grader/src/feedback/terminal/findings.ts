@@ -1,8 +1,8 @@
 import { isWarning } from '../../judging/points/deductions.ts';
 import { gravestChecks, isPremature, isUnfinished, isUnsafe } from '../../judging/points/limit.ts';
 import { failuresInOrder, nextFailure } from '../../judging/points/next-failure.ts';
+import { nameOfWrongStep } from '../../judging/result/failure-record.ts';
 import { causesOf } from '../../judging/result/same-cause.ts';
-import { nameOfWrongStep } from '../../judging/result/saved-failures.ts';
 import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
 
 /** A cause of failures, a deduction, or a failure in a run without points. */

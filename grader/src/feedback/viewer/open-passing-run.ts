@@ -1,15 +1,13 @@
 /** What `--open` does if no failure has a page: it shows a run that passes, or says why there is none. */
 import type { Lab } from '../../course/catalogue.ts';
-import { labName } from '../../course/policy/lab-id.ts';
 import type { Explained } from '../../judging/explain/explain.ts';
-import { type PassingRun, recordPassingRun } from '../../judging/explain/passing-run.ts';
-import { type SavedFailure, SavedFailures } from '../../judging/result/saved-failures.ts';
+import { recordPassingRun } from '../../judging/explain/passing-run.ts';
+import type { SavedFailure } from '../../judging/result/failure-record.ts';
+import { SavedFailures } from '../../judging/result/saved-failures.ts';
 import { plainText } from '../../plain-text.ts';
-import { messageLabels, messagesIn, rolesIn } from '../explanation/message-labels.ts';
-import { printsOf } from './draw-failures.ts';
-import type { PageData } from './failure-page/page-data.ts';
 import { writePicturePage } from './failure-page/write.ts';
 import { openPage } from './page/open-browser.ts';
+import { passingPageOf } from './page-of.ts';
 
 const NOT_SIMULATED =
   'There is no run to open: what passed used direct calls, sockets or the model checker. Only simulated runs are drawn.';
@@ -25,21 +23,6 @@ export async function openPassingRun(lab: Lab, checked: Explained, replayed?: Sa
   }
   console.error(`The page shows a run of ${plainText(run.check.id)} that passes.`);
   const path = new SavedFailures(lab.manifest.id, checked.result.submission.folder).pictureOf('passing-run');
-  writePicturePage(path, pageOf(lab, run));
+  writePicturePage(path, passingPageOf(lab, run));
   await openPage(path);
-}
-
-function pageOf({ manifest }: Lab, { check, trace, states }: PassingRun): PageData {
-  return {
-    lab: `${labName(manifest.id)}: ${manifest.title}`,
-    check: check.id,
-    title: check.title,
-    description: 'Your code passes this run.',
-    message: '',
-    trace,
-    states,
-    prints: printsOf(trace),
-    roles: rolesIn(manifest.id),
-    labels: messageLabels(manifest, messagesIn(trace)),
-  };
 }

@@ -6,8 +6,8 @@ import {
   runJudgeProcess,
   type SourceFile,
   type SupervisorOptions,
-} from 'harness/runtime';
-import { modeOf } from '../../course/catalogue.ts';
+} from 'harness/core';
+import { modeOf } from '../../course/mode-of.ts';
 import type { Hint } from '../hints/find-hints.ts';
 import { createJob, GUARD_MS } from '../judge/job.ts';
 import type { Code } from '../load/load.ts';

@@ -1,5 +1,5 @@
 /** The step that explains the failure to fix next: it shrinks its run, and records it to find its lines. The points stay. */
-import { type Diagnosis, prepareJudgeProcesses } from 'harness/runtime';
+import { type Diagnosis, prepareJudgeProcesses } from 'harness/core';
 import type { Recording } from 'harness/trace';
 import type { Judged } from '../judge/runs.ts';
 import { supervisorOf } from '../judge/teams.ts';

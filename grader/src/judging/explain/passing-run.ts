@@ -1,7 +1,7 @@
 /** Records a run that passes, for a page. It needs only the judge that made the result, and neither files nor processes of its own. */
 import type { States, Trace } from 'harness/trace';
 import { replayOf } from '../judge/extra-runs.ts';
-import type { SavedFailure } from '../result/saved-failures.ts';
+import type { SavedFailure } from '../result/failure-record.ts';
 import { asDrawn } from '../result/saved-runs.ts';
 import type { CheckResult } from '../result/schema.ts';
 import type { Explained } from './explain.ts';

@@ -2,7 +2,7 @@ import type { Lab } from '../../course/catalogue.ts';
 import type { Findings } from '../hints/find-hints.ts';
 import type { CheckEvent, Listener } from '../judge/events.ts';
 import type { Code } from '../load/load.ts';
-import { findWarnings, type Warnings } from '../load/warnings.ts';
+import { findWarnings, type TypeCheck, type Warnings } from '../load/warnings.ts';
 import type { ExplainPlan } from '../plan/plan.ts';
 import { searchHints } from './with-hints.ts';
 
@@ -13,11 +13,13 @@ import { searchHints } from './with-hints.ts';
 export class Review {
   readonly #lab: Lab;
   readonly #followsFailure: boolean;
+  readonly #findTypeErrors: TypeCheck;
   readonly #stop = new AbortController();
   #started: { readonly code: Code; readonly warnings: Promise<Warnings> } | undefined;
   #hints: Promise<Findings> | undefined;
 
-  constructor(lab: Lab, { followsFailure }: ExplainPlan) {
+  constructor(lab: Lab, { followsFailure }: ExplainPlan, findTypeErrors: TypeCheck) {
+    this.#findTypeErrors = findTypeErrors;
     this.#lab = lab;
     this.#followsFailure = followsFailure;
   }
@@ -48,7 +50,9 @@ export class Review {
   #take(event: CheckEvent): void {
     if (event.type === 'loaded') {
       const { code } = event;
-      const warnings = awaitedLater(findWarnings(code.files, this.#lab, code, this.#stop.signal));
+      const warnings = awaitedLater(
+        findWarnings(code.files, this.#lab, code, this.#findTypeErrors, this.#stop.signal),
+      );
       this.#started = { code, warnings };
     } else if (
       event.type === 'failing' &&

@@ -6,8 +6,9 @@ import {
   type Replay,
   runJudgeProcess,
   type SupervisorOptions,
-} from 'harness/runtime';
-import { type JudgedLab, modeOf } from '../../course/catalogue.ts';
+} from 'harness/core';
+import type { JudgedLab } from '../../course/catalogue.ts';
+import { modeOf } from '../../course/mode-of.ts';
 import { GUARD_MS, jobCode } from '../judge/job.ts';
 import type { Code } from '../load/load.ts';
 import type { ExplainPlan } from '../plan/plan.ts';

@@ -1,4 +1,4 @@
-import type { Diagnosis, SourceFile } from 'harness/runtime';
+import type { Diagnosis, SourceFile } from 'harness/core';
 import type { Lab } from '../../course/catalogue.ts';
 import type { LabOutline } from '../hints/code.ts';
 import type { Findings, Hint } from '../hints/find-hints.ts';

@@ -1,6 +1,6 @@
-import { join, posix } from 'node:path';
-import { isCode, type SourceFile, toolRoot } from 'harness/runtime';
+import { dirnameOf, isCode, joinPath, type SourceFile } from 'harness/core';
 import { Project, ts } from 'ts-morph';
+import { studentSources } from '#host';
 
 /** What hints need to know about a lab. */
 export interface LabOutline {
@@ -63,7 +63,7 @@ export function readCode(files: readonly SourceFile[], lab: LabOutline): Code {
   const given = new Set<ts.SourceFile>();
   for (const { path, text } of importedFiles(files, [...lab.entries, ...lab.given])) {
     // The file exists only in memory.
-    const name = join(toolRoot(), '.submission', path);
+    const name = `${studentSources().root}/.submission/${path}`;
     const tree = project.createSourceFile(name, text, { overwrite: true }).compilerNode;
     if (lab.given.includes(path)) given.add(tree);
     else own.set(tree, path);
@@ -73,7 +73,9 @@ export function readCode(files: readonly SourceFile[], lab: LabOutline): Code {
 }
 
 function createProject(): Project {
-  return new Project({
+  const { root, files } = studentSources();
+  const created = new Project({
+    useInMemoryFileSystem: files !== undefined,
     compilerOptions: {
       target: ts.ScriptTarget.ES2023,
       lib: ['lib.es2023.d.ts'],
@@ -83,9 +85,11 @@ function createProject(): Project {
       strict: true,
       noUncheckedIndexedAccess: true,
       allowImportingTsExtensions: true,
-      paths: { 'harness/student': [join(toolRoot(), 'harness/src/student.ts')] },
+      paths: { 'harness/student': [`${root}/harness/src/student.ts`] },
     },
   });
+  for (const { path, text } of files ?? []) created.getFileSystem().writeFileSync(`${root}/${path}`, text);
+  return created;
 }
 
 function importedFiles(files: readonly SourceFile[], entries: readonly string[]): ReadonlySet<SourceFile> {
@@ -94,7 +98,7 @@ function importedFiles(files: readonly SourceFile[], entries: readonly string[])
   const found = new Set(code.filter(({ path }) => entries.includes(path)));
   for (const { path, text } of found) {
     for (const { fileName } of ts.preProcessFile(text).importedFiles) {
-      const target = stem(posix.join(posix.dirname(path), fileName));
+      const target = stem(joinPath(dirnameOf(path), fileName));
       for (const file of code) if (stem(file.path) === target) found.add(file);
     }
   }

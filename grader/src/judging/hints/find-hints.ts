@@ -5,7 +5,7 @@
  * through `code.ts`, `syntax.ts` and `types.ts`, and propose a fix, which `../confirm-hint.ts` tries on the failure.
  * `type-error-causes.ts` starts from the compiler's errors instead, and moves them to their causes.
  */
-import type { SourceFile } from 'harness/runtime';
+import type { SourceFile } from 'harness/core';
 import { ts } from 'ts-morph';
 import { firstOfEachFile } from '../result/first-of-each-file.ts';
 import { byRank, RANKS, UNKNOWN_FIELD, UNKNOWN_NAME } from '../result/warning-rank.ts';

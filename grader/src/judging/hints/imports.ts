@@ -1,4 +1,3 @@
-import { posix } from 'node:path';
 import { ts } from 'ts-morph';
 import type { Code, Rule } from './code.ts';
 
@@ -29,10 +28,19 @@ export function findImport(name: ts.Node, { checker, own, given }: Code): string
     const module = checker.getSymbolAtLocation(file);
     const symbol = module && checker.tryGetMemberInModuleExports(name.getText(), module);
     if (symbol === undefined || file === name.getSourceFile()) continue;
-    const path = posix.relative(posix.dirname(name.getSourceFile().fileName), file.fileName);
-    return `import { ${prefixOf(symbol, checker)}${symbol.name} } from '${path.startsWith('../') ? '' : './'}${path}';`;
+    const path = importPath(name.getSourceFile().fileName, file.fileName);
+    return `import { ${prefixOf(symbol, checker)}${symbol.name} } from '${path}';`;
   }
   return undefined;
+}
+
+/** How the file `from` names the file `to` in an import. */
+function importPath(from: string, to: string): string {
+  const folders = from.split('/').slice(0, -1);
+  const parts = to.split('/');
+  const firstOther = folders.findIndex((folder, i) => folder !== parts[i]);
+  const shared = firstOther < 0 ? folders.length : firstOther;
+  return `${'../'.repeat(folders.length - shared) || './'}${parts.slice(shared).join('/')}`;
 }
 
 function prefixOf(symbol: ts.Symbol, checker: ts.TypeChecker): string {

@@ -5,6 +5,10 @@ import { binary, inner, methodCall, text } from './syntax.ts';
 import { declarationOf, kindOf, kindOfType } from './types.ts';
 import { ownerOf, valueAt } from './values.ts';
 
+/** The methods that read from a `Buffer`, and that a `Uint8Array` lacks or defines otherwise. */
+const BUFFER_READERS =
+  /^(toString|read(U[Ii]|I)nt8|read((U[Ii]|I)nt(16|32)?|Big(U[Ii]|I)nt64|Float|Double)[BL]E)$/;
+
 export const serverAddress: Rule = (token, code) => {
   const { parent } = token;
   const value = ts.isPropertyAccessExpression(parent) && parent.name === token ? parent.expression : token;
@@ -47,7 +51,7 @@ export const plainBytes: Rule = (token, code) => {
     return `These are bytes. \`new TextDecoder().decode(${bytes})\` returns their text.`;
   if (/^write/.test(name))
     return `Only a \`Buffer\` has such methods. Create \`${bytes}\` with \`Buffer.alloc(size)\`.`;
-  return /^(read|toString$)/.test(name) && name in Buffer.prototype
+  return BUFFER_READERS.test(name)
     ? `This needs a \`Buffer\`. Write \`Buffer.from(${bytes}).${name}(…)\`.`
     : undefined;
 };

@@ -2,14 +2,8 @@
  * Keeps a replay from passing for a bug that is still there. Changed checks may make another run of the saved values, so a saved run
  * that passes counts only if its whole check passes too, with the saved seed.
  */
-import {
-  type CheckJob,
-  type Judgement,
-  type Outcome,
-  runChecks,
-  type SupervisorOptions,
-} from 'harness/runtime';
-import { haveChecksChanged, type SavedFailure } from '../result/saved-failures.ts';
+import { type CheckJob, type Judgement, type Outcome, runChecks, type SupervisorOptions } from 'harness/core';
+import { haveChecksChanged, type SavedFailure } from '../result/failure-record.ts';
 import { asDrawn } from '../result/saved-runs.ts';
 
 /** `repeated` has the outcomes of the runs of `saved`. Returns it with those of the whole checks, where these have to run. */

@@ -1,14 +1,7 @@
-import { randomInt } from 'node:crypto';
-import {
-  type CheckJob,
-  type Judgement,
-  type Outcome,
-  runChecks,
-  type SupervisorOptions,
-} from 'harness/runtime';
+import { type CheckJob, type Judgement, type Outcome, runChecks, type SupervisorOptions } from 'harness/core';
 import type { ExpectedCheck } from '../../course/catalogue.ts';
 import { isUnsafe } from '../points/limit.ts';
-import { isViolation, type SavedFailure } from '../result/saved-failures.ts';
+import { isViolation, type SavedFailure } from '../result/failure-record.ts';
 import { asDrawn, shownReplay } from '../result/saved-runs.ts';
 import { confirmPassed } from './changed-checks.ts';
 
@@ -230,7 +223,7 @@ export async function searchAgain(
 /** Runs the random checks of `job` with `seeds` new seeds. Each check stops at the first seed that fails. */
 export async function tryFresh(job: CheckJob, supervisor: SupervisorOptions, seeds: number): Promise<Extra> {
   if (seeds === 0 || job.ids.length === 0) return NOTHING;
-  const fresh = Array.from({ length: seeds }, () => randomInt(2 ** 31));
+  const fresh = Array.from({ length: seeds }, () => Math.floor(Math.random() * 2 ** 31));
   const { outcomes } = await runChecks({ ...job, seeds: fresh, stopsAtFailedSeed: true }, supervisor);
   return { seeds, replayed: 0, outcomes: outcomes.map((outcome) => ({ outcome, saved: false })) };
 }

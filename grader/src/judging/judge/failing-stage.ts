@@ -1,4 +1,4 @@
-import type { LabManifest, Outcome } from 'harness/runtime';
+import type { LabManifest, Outcome } from 'harness/core';
 import type { ExpectedCheck } from '../../course/catalogue.ts';
 import { positionOf } from '../points/next-failure.ts';
 

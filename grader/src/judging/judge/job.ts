@@ -1,6 +1,5 @@
 /** How judge processes are set up, for `--check`, official grading, the audit and recorded runs alike. */
 import {
-  builtFile,
   type CheckJob,
   CPU_LIMIT_MS,
   exportsFor,
@@ -8,7 +7,8 @@ import {
   JUDGE_HEAP_MIB,
   type Mode,
   type SupervisorOptions,
-} from 'harness/runtime';
+} from 'harness/core';
+import { judgeProgram } from '#host';
 import type { JudgedLab } from '../../course/catalogue.ts';
 
 /** How long a check with real processes waits for each event. */
@@ -51,5 +51,5 @@ export function createJob(lab: LabCode, mode: Mode, submission: string, fields: 
 }
 
 export function supervision(options: Partial<SupervisorOptions> = {}): SupervisorOptions {
-  return { program: builtFile('judge.cjs'), heapMiB: JUDGE_HEAP_MIB, guardMs: GUARD_MS, ...options };
+  return { program: judgeProgram(), heapMiB: JUDGE_HEAP_MIB, guardMs: GUARD_MS, ...options };
 }

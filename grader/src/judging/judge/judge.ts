@@ -8,7 +8,7 @@
 import type { ExpectedCheck } from '../../course/catalogue.ts';
 import type { Bundled, Code, Loading } from '../load/load.ts';
 import type { Plan } from '../plan/plan.ts';
-import type { SavedFailure } from '../result/saved-failures.ts';
+import type { SavedFailure } from '../result/failure-record.ts';
 import type { Listener, Progress } from './events.ts';
 import { FailingStage } from './failing-stage.ts';
 import { type Judged, makeRuns } from './runs.ts';

@@ -1,5 +1,5 @@
 /** The searches beyond a check's usual runs. They look only for broken safety guarantees. */
-import { type CheckJob, hasFinding, type Judgement, type Outcome } from 'harness/runtime';
+import { type CheckJob, hasFinding, type Judgement, type Outcome } from 'harness/core';
 import type { ExpectedCheck, JudgedLab } from '../../course/catalogue.ts';
 import { DEFAULT_SEARCH_FACTOR } from '../../course/policy/search-factor.ts';
 import { canLimit, includesSafety, isDangerous, isLimiting, isUnsafe } from '../points/limit.ts';

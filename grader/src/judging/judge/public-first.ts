@@ -1,4 +1,4 @@
-import type { Outcome } from 'harness/runtime';
+import type { Outcome } from 'harness/core';
 import type { ExpectedCheck } from '../../course/catalogue.ts';
 import { isUnsafe } from '../points/limit.ts';
 import type { CheckFailure } from '../result/schema.ts';

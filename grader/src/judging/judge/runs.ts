@@ -1,15 +1,9 @@
 /** Makes the runs that the plan asks for, with one team of judge processes for each mode. */
-import {
-  type CheckJob,
-  type Judgement,
-  type Outcome,
-  runChecks,
-  type SupervisorOptions,
-} from 'harness/runtime';
+import { type CheckJob, type Judgement, type Outcome, runChecks, type SupervisorOptions } from 'harness/core';
 import type { JudgedLab } from '../../course/catalogue.ts';
 import type { Bundled } from '../load/load.ts';
 import type { Plan, Runs, ScoredRuns } from '../plan/plan.ts';
-import type { SavedFailure } from '../result/saved-failures.ts';
+import type { SavedFailure } from '../result/failure-record.ts';
 import type { Progress } from './events.ts';
 import {
   type Extra,

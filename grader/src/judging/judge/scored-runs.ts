@@ -6,7 +6,7 @@ import {
   type Outcome,
   runChecks,
   type SupervisorOptions,
-} from 'harness/runtime';
+} from 'harness/core';
 import type { ExpectedCheck, JudgedLab } from '../../course/catalogue.ts';
 import type { ScoredRuns } from '../plan/plan.ts';
 import { canLimit, isGrave, isLimiting } from '../points/limit.ts';

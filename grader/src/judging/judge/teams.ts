@@ -1,7 +1,7 @@
 /** Divides the checks among judge processes. The checks of each mode need processes of their own, which form a team. */
-import { availableParallelism } from 'node:os';
-import { type CheckJob, Mode, prepareJudgeProcesses, type SupervisorOptions } from 'harness/runtime';
-import { type ExpectedCheck, modeOf } from '../../course/catalogue.ts';
+import { type CheckJob, coreCount, Mode, prepareJudgeProcesses, type SupervisorOptions } from 'harness/core';
+import type { ExpectedCheck } from '../../course/catalogue.ts';
+import { modeOf } from '../../course/mode-of.ts';
 import type { Bundled } from '../load/load.ts';
 import type { JudgesPlan } from '../plan/plan.ts';
 import { createJob, GUARD_MS, supervision, WAIT_MS } from './job.ts';
@@ -71,6 +71,6 @@ function sharedIdsOf(
   checks: readonly ExpectedCheck[],
   { isLong }: JudgesPlan,
 ): readonly string[] | undefined {
-  if (isLong || availableParallelism() >= MIN_CORES_FOR_TWO) return undefined;
+  if (isLong || coreCount() >= MIN_CORES_FOR_TWO) return undefined;
   return checks.filter(({ kind }) => kind === 'exploration').map(({ id }) => id);
 }

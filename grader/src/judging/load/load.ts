@@ -11,8 +11,9 @@ import {
   SourceMap,
   type Structure,
   type Submission,
-} from 'harness/runtime';
-import { type JudgedLab, modeOf } from '../../course/catalogue.ts';
+} from 'harness/core';
+import type { JudgedLab } from '../../course/catalogue.ts';
+import { modeOf } from '../../course/mode-of.ts';
 import type { LoadPlan } from '../plan/plan.ts';
 import type { Outline } from '../result/outline.ts';
 import type { CheckFailure, Result } from '../result/schema.ts';

@@ -1,5 +1,5 @@
 /** The judge knows only positions in a bundle. This turns its failures into failures with places in the student's files. */
-import type { Outcome, SourceMap, Structure } from 'harness/runtime';
+import type { Outcome, SourceMap, Structure } from 'harness/core';
 import type { ReportedOutcome } from '../result/judging-records.ts';
 import type { CheckFailure } from '../result/schema.ts';
 import { chainOfSites, type QuotedCode } from '../result/site-chain.ts';

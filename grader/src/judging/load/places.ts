@@ -1,4 +1,4 @@
-import type { Outcome, SourceMap, Trace } from 'harness/runtime';
+import type { Outcome, SourceMap, Trace } from 'harness/core';
 import type { StepDetails } from 'harness/trace';
 import type { Outline } from '../result/outline.ts';
 import type { CheckFailure } from '../result/schema.ts';

@@ -9,7 +9,7 @@ import {
   problemsIn,
   type SourceFile,
   type Structure,
-} from 'harness/runtime';
+} from 'harness/core';
 import { codeFrame } from '../result/code-frame.ts';
 import { firstOfEachFile } from '../result/first-of-each-file.ts';
 import type { ResultProblem } from '../result/schema.ts';

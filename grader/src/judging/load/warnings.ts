@@ -1,14 +1,19 @@
 /** The warnings of a student's own check. No points depend on them, so official grading doesn't look for any. */
-import { NotExamined, type Problem, type SourceFile } from 'harness/runtime';
+import { NotExamined, type Problem, type SourceFile } from 'harness/core';
 import type { JudgedLab } from '../../course/catalogue.ts';
 import type { ResultProblem } from '../result/schema.ts';
 import { byRank } from '../result/warning-rank.ts';
 import type { Code } from './load.ts';
 import { shownProblems } from './problems.ts';
-import { findTypeErrors } from './type-errors.ts';
 
 /** For each file. This only bounds the work of `findHints`, which groups type errors and then keeps the first few. */
 const MAX_UNGROUPED = 1000;
+
+/** Finds the type errors in the files `only`. `node`: they may use Node's API. Throws `NotExamined` if the compiler gives no answer. */
+export type TypeCheck = (
+  files: readonly SourceFile[],
+  options: { readonly only: ReadonlySet<string>; readonly node: boolean; readonly signal?: AbortSignal },
+) => Promise<readonly Problem[]>;
 
 export interface Warnings {
   readonly warnings: ResultProblem[];
@@ -21,6 +26,7 @@ export async function findWarnings(
   files: readonly SourceFile[],
   { manifest }: JudgedLab,
   { warnings, problems, loaded }: Pick<Code, 'warnings' | 'problems' | 'loaded'>,
+  findTypeErrors: TypeCheck,
   signal?: AbortSignal,
 ): Promise<Warnings> {
   const isNew = ({ path, line }: Problem): boolean =>

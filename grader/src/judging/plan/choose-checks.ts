@@ -1,10 +1,10 @@
 /** Finds the checks that `--only` or a saved failure names. */
 
+import { commandLine } from '#host';
 import type { ExpectedCheck, JudgedLab } from '../../course/catalogue.ts';
-import { commandLine } from '../../course/command-line.ts';
 import { successorOf } from '../../files/formats/replaced-checks.ts';
 import { UsageError } from '../../usage-error.ts';
-import type { SavedFailure } from '../result/saved-failures.ts';
+import type { SavedFailure } from '../result/failure-record.ts';
 
 type Stage = NonNullable<JudgedLab['manifest']['stages']>[number];
 

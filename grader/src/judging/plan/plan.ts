@@ -1,7 +1,7 @@
 /** All that is decided about a check before it starts. Each step gets only the parts that it uses. */
 import type { CheckJob, SupervisorOptions } from 'harness/runtime';
 import type { ExpectedCheck, JudgedLab } from '../../course/catalogue.ts';
-import type { SavedFailure } from '../result/saved-failures.ts';
+import type { SavedFailure } from '../result/failure-record.ts';
 import type { OwnLab } from './purpose.ts';
 
 export interface Plan {

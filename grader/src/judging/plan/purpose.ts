@@ -1,7 +1,7 @@
 /** Why a submission is checked. Only `planCheck` looks at this. */
 import type { SourceFile, Structure } from 'harness/runtime';
+import type { SavedFailure } from '../result/failure-record.ts';
 import type { JudgingRequest } from '../result/judging-records.ts';
-import type { SavedFailure } from '../result/saved-failures.ts';
 
 export type Purpose = Asked | InDebugger | InCi | OwnTests | Demo | Official;
 

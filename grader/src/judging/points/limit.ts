@@ -1,5 +1,5 @@
 /** Which failures limit the score to the pass mark, or cost a whole part. */
-import type { Outcome } from 'harness/runtime';
+import type { Outcome } from 'harness/core';
 import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
 import { formatFailure } from '../result/failure-text.ts';
 import type { CheckFailure, CheckResult, Reason, Result } from '../result/schema.ts';

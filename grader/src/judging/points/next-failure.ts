@@ -1,7 +1,7 @@
 /** Which failure a student should fix next. */
 
+import { nameOfWrongStep } from '../result/failure-record.ts';
 import { endsAlike, mayCause } from '../result/same-cause.ts';
-import { nameOfWrongStep } from '../result/saved-failures.ts';
 import type { CheckFailure, CheckResult, Deduction, Result } from '../result/schema.ts';
 import { isWarning } from './deductions.ts';
 import { isPremature, isUnwritten } from './limit.ts';

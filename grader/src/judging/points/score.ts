@@ -1,4 +1,4 @@
-import { budgetsOf } from 'harness/runtime';
+import { budgetsOf } from 'harness/core';
 import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
 import { highestFailing, type PassMark, type PassTerms, passes } from '../../course/policy/pass-mark.ts';
 import { sum } from '../../course/stages.ts';

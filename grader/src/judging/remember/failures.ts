@@ -1,16 +1,12 @@
 import type { Extra } from '../judge/extra-runs.ts';
 import { isUnwritten } from '../points/limit.ts';
-import {
-  isViolation,
-  nameOfWrongStep,
-  type SavedFailure,
-  type SavedFailures,
-} from '../result/saved-failures.ts';
+import { isViolation, nameOfWrongStep, type SavedFailure } from '../result/failure-record.ts';
+import type { FailureStore } from '../result/failure-store.ts';
 import type { CheckFailure, Result } from '../result/schema.ts';
 
 /** Saves new failures and wrong steps, and deletes those that are fixed. `saved`: those from before this result. */
 export function rememberFailures(
-  memory: SavedFailures,
+  memory: FailureStore,
   result: Result,
   extra: Extra | undefined,
   saved: readonly SavedFailure[],
@@ -37,7 +33,7 @@ export function rememberFailures(
 
 /** A replay keeps its saved run, unless that is unshrunk or the whole check had to run. It can also find new ones. */
 export function rememberReplay(
-  memory: SavedFailures,
+  memory: FailureStore,
   result: Result,
   replayed: SavedFailure,
   hasRunWhole: boolean,
@@ -65,7 +61,7 @@ function withSeed(failure: CheckFailure, repeated: SavedFailure | undefined): Ch
   return { ...failure, seed: failure.seed ?? repeated?.failure.seed };
 }
 
-function rememberWrongSteps(memory: SavedFailures, result: Result, replayed?: SavedFailure): void {
+function rememberWrongSteps(memory: FailureStore, result: Result, replayed?: SavedFailure): void {
   for (const { requirement, check, failure } of result.deductions ?? []) {
     if (failure !== undefined) memory.saveWrongStep(requirement, check, withSeed(failure, replayed));
   }

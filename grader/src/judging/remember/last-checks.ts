@@ -1,52 +1,37 @@
 /** The student's files at earlier checks. They only help to explain a failure: points never depend on them. */
-import { existsSync } from 'node:fs';
-import { join, relative } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { diffArrays } from 'diff';
-import type { SourceFile } from 'harness/runtime';
-import * as z from 'zod';
-import { anyVersion } from '../../files/formats/versions.ts';
-import { readJson, writeJson } from '../../files/json.ts';
-import { plainText } from '../../plain-text.ts';
-import { UsageError } from '../../usage-error.ts';
+import { isDeepStrictEqual, type SourceFile } from 'harness/core';
 import type { CheckResult } from '../result/schema.ts';
 
-const SCHEMA = 'lab-last-checks/5';
+/** The texts of the files at one check, by path, and the checks that passed with them. */
+export interface Version {
+  readonly files: Readonly<Record<string, string>>;
+  readonly passed: readonly string[];
+}
 
-const Version = z.object({ files: z.record(z.string(), z.string()), passed: z.array(z.string()) });
-type Version = z.infer<typeof Version>;
-
-/** The newest version comes first. */
-const Stored = z.object({
-  schema: z.literal(SCHEMA),
-  lab: z.string(),
-  folder: z.string(),
-  versions: z.array(Version),
-});
+/** Keeps versions between checks. The newest comes first. */
+export interface VersionStore {
+  /** The notes say why versions are missing. */
+  read(): { readonly versions: readonly Version[]; readonly notes: readonly string[] };
+  write(versions: readonly Version[]): void;
+}
 
 /** After more changes than this in a file, the changed lines say nothing. */
 const MAX_EDITS = 400;
 
 export class LastChecks {
-  /** Says why earlier checks are unknown, if their file is damaged. */
-  readonly notes: string[] = [];
-  readonly #path: string;
-  /** The hash of the checks, and the student's folder. */
-  readonly #about: { readonly lab: string; readonly folder: string };
+  /** Says why earlier checks are unknown, if their record is damaged. */
+  readonly notes: readonly string[];
+  readonly #store: VersionStore;
   readonly #now: Version;
   readonly #earlier: readonly Version[];
 
-  /** `memory` is the folder `.lab`, and `files` are those that are checked now. Versions of another folder, or of other checks, don't count. */
-  constructor(
-    memory: string,
-    lab: { readonly id: string; readonly hash: string },
-    folder: string,
-    files: readonly SourceFile[],
-  ) {
-    this.#path = join(memory, 'last-checks', `${lab.id}.json`);
-    this.#about = { lab: lab.hash, folder: relative('', folder) };
+  /** `files` are those that are checked now. */
+  constructor(store: VersionStore, files: readonly SourceFile[]) {
     const texts = Object.fromEntries(files.map(({ path, text }) => [path, text]));
-    const versions = this.#read();
+    const { versions, notes } = store.read();
+    this.notes = notes;
+    this.#store = store;
     const [newest] = versions;
     const isUnchanged = newest !== undefined && isDeepStrictEqual({ ...newest.files }, texts);
     this.#now = isUnchanged ? newest : { files: texts, passed: [] };
@@ -95,19 +80,7 @@ export class LastChecks {
       for (const id of version.passed) seen.add(id);
       return i < 2 || seen.size > before;
     });
-    writeJson(this.#path, { schema: SCHEMA, ...this.#about, versions });
-  }
-
-  #read(): readonly Version[] {
-    if (!existsSync(this.#path)) return [];
-    try {
-      const { lab, folder, versions } = readJson(this.#path, anyVersion(SCHEMA, Stored), { limit: 'result' });
-      return isDeepStrictEqual({ lab, folder }, this.#about) ? versions : [];
-    } catch (error) {
-      if (!(error instanceof UsageError)) throw error;
-      this.notes.push(`can't compare with your last check. ${plainText(error.message)}`);
-      return [];
-    }
+    this.#store.write(versions);
   }
 }
 

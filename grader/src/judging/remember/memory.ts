@@ -1,16 +1,23 @@
-/** What a check knows of earlier ones, and the step that leaves its own findings in `.lab/`. No points depend on either. */
-import type { Submission } from 'harness/runtime';
+/** What a check knows of earlier ones, and the step that saves its own findings. No points depend on either. */
+import type { SourceFile } from 'harness/core';
 import type { Lab } from '../../course/catalogue.ts';
 import type { Judged } from '../judge/runs.ts';
 import type { MemoryPlan } from '../plan/plan.ts';
+import type { SavedFailure } from '../result/failure-record.ts';
+import type { FailureStore } from '../result/failure-store.ts';
 import { wasJudged } from '../result/final.ts';
-import { type SavedFailure, SavedFailures } from '../result/saved-failures.ts';
 import type { Result } from '../result/schema.ts';
 import { rememberFailures, rememberReplay } from './failures.ts';
-import { LastChecks } from './last-checks.ts';
+import { LastChecks, type VersionStore } from './last-checks.ts';
+
+/** Where a check keeps what the next one needs. */
+export interface Stores {
+  readonly failures: FailureStore;
+  readonly versions: VersionStore;
+}
 
 export interface Memory {
-  readonly store: SavedFailures;
+  readonly store: FailureStore;
   /** The failures of earlier checks that this one repeats. */
   readonly saved: readonly SavedFailure[];
   /** The files at earlier checks. */
@@ -21,11 +28,13 @@ export interface Memory {
   readonly notes: readonly string[];
 }
 
-export function recall(lab: Lab, { folder, files }: Submission, plan: MemoryPlan): Memory {
-  const { id } = lab.manifest;
-  const store = new SavedFailures(id, folder, lab);
-  const history =
-    plan.history === 'none' ? undefined : new LastChecks('.lab', { id, hash: lab.hash }, folder, files);
+export function recall(
+  lab: Lab,
+  files: readonly SourceFile[],
+  { failures: store, versions }: Stores,
+  plan: MemoryPlan,
+): Memory {
+  const history = plan.history === 'none' ? undefined : new LastChecks(versions, files);
   const failures =
     plan.failures.type === 'all' ? store.read(lab.expected.map((check) => check.id)) : undefined;
   return {

@@ -1,4 +1,4 @@
-import type { Structure } from 'harness/runtime';
+import type { Structure } from 'harness/core';
 
 /** The functions and methods of a submission. */
 export type Outline = Structure['outline'];

@@ -1,4 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
+import { isDeepStrictEqual } from 'harness/core';
 import type { CheckFailure, CheckResult } from './schema.ts';
 
 /** Checks that failed because of the same bug. The first one explains it. */

@@ -1,69 +1,20 @@
+/** Keeps saved failures in files. */
 import { existsSync, readdirSync, realpathSync, rmSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
-import { Requirement } from 'harness/runtime';
-import * as z from 'zod';
-import type { JudgedLab } from '../../course/catalogue.ts';
-import { TOOL } from '../../course/tool.ts';
 import { upgradeSavedFailure } from '../../files/formats/check-values.ts';
 import { anyVersion } from '../../files/formats/versions.ts';
 import { sha256 } from '../../files/hash.ts';
 import { readJson, writeJson } from '../../files/json.ts';
 import { plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
-import { CheckFailure } from './schema.ts';
-
-const SCHEMA = 'lab-failure/12';
-
-/** A saved failure: enough to repeat it exactly and to draw it. */
-const SavedFailure = z.strictObject({
-  schema: z.literal(SCHEMA),
-  lab: z.string(),
-  check: z.string(),
-  /** The `versionOfChecks` that found the failure. Without it, the checks count as changed. */
-  checksVersion: z.string().optional(),
-  /** The folder whose code failed, relative to the one with `.lab/`. Without it, the failure counts for all folders. */
-  folder: z.string().optional(),
-  /** Whether it was found in an unscored run. */
-  fresh: z.boolean(),
-  failure: CheckFailure,
-  /** The check passed, but a step broke this requirement. */
-  wrongStep: Requirement.shape.id.optional(),
-  /** This failure replaced a violation of a guarantee, which may not be fixed. */
-  hidesViolation: z.literal(true).optional(),
-  /** The check has changed, and has no such run anymore. */
-  isOutdated: z.literal(true).optional(),
-  /** A replay has the same faults, but other random delays and losses. */
-  hasOtherDelays: z.literal(true).optional(),
-});
-export type SavedFailure = z.infer<typeof SavedFailure>;
-
-/** Whether the check broke a guarantee. Then one passing run doesn't show that it is fixed. */
-export function isViolation({ failure, hidesViolation }: SavedFailure): boolean {
-  return failure.guarantee !== undefined || hidesViolation === true;
-}
-
-type CheckCode = Pick<JudgedLab, 'checks'>;
-
-/** Changes with the code of a lab's checks, and with the tool that runs them. */
-export function versionOfChecks({ checks }: CheckCode): string {
-  return sha256(JSON.stringify([TOOL.version, checks.map(({ code }) => code)]));
-}
-
-/** If so, the saved values may stand for another run now, such as another script of a series. */
-export function haveChecksChanged({ checksVersion }: SavedFailure, now: CheckCode): boolean {
-  return checksVersion !== versionOfChecks(now);
-}
-
-/** A check can see several wrong steps, so they are saved under this name instead of its id. */
-export function nameOfWrongStep(requirement: string): string {
-  return `requirement-${requirement.replace(/\W/g, '-')}`;
-}
+import { type CheckCode, FAILURE_SCHEMA, SavedFailure } from './failure-record.ts';
+import { FailureStore, type StoredFailures } from './failure-store.ts';
 
 /** Reads a saved failure of any version. Throws `UsageError` if the file is missing or damaged. */
 export function readFailure(path: string): SavedFailure {
   if (!existsSync(path))
     throw new UsageError(`File not found: ${path}. --check saves the failures that it finds.`);
-  return readJson(path, anyVersion(SCHEMA, SavedFailure, upgradeSavedFailure), {
+  return readJson(path, anyVersion(FAILURE_SCHEMA, SavedFailure, upgradeSavedFailure), {
     limit: 'result',
     advice:
       "The file is damaged or isn't a saved failure. Run --check, which saves the failures that it finds.",
@@ -75,20 +26,20 @@ function isUnreadable(error: unknown): error is Error {
 }
 
 /** The latest failure of each check of a lab, saved in `.lab/` in the current folder. Each folder of code has its own. */
-export class SavedFailures {
+export class SavedFailures extends FailureStore {
   readonly #folder = join(process.cwd(), '.lab');
   readonly #lab: string;
   readonly #codeFolder: string;
-  readonly #checks: CheckCode | undefined;
   /** These are never deleted: another release may be able to read them. */
   readonly #unreadable = new Set<string>();
 
   /** `checks`: those that find the failures to save. */
   constructor(lab: string, codeFolder: string, checks?: CheckCode) {
-    this.#lab = lab;
-    this.#checks = checks;
     const real = (path: string): string => (existsSync(path) ? realpathSync.native(path) : path);
-    this.#codeFolder = relative(real(process.cwd()), real(codeFolder)).replaceAll(sep, '/');
+    const folder = relative(real(process.cwd()), real(codeFolder)).replaceAll(sep, '/');
+    super({ lab, folder, checks });
+    this.#lab = lab;
+    this.#codeFolder = folder;
   }
 
   /** The file of a check's failure, relative to the current folder. */
@@ -126,10 +77,7 @@ export class SavedFailures {
   }
 
   /** Reads the saved failures of the lab, which has these checks. Each file that can't be used is skipped, and gets a note. */
-  read(checks: readonly string[]): {
-    readonly saved: readonly SavedFailure[];
-    readonly notes: readonly string[];
-  } {
+  read(checks: readonly string[]): StoredFailures {
     const notes: string[] = [];
     const saved = (existsSync(this.#folder) ? readdirSync(this.#folder) : [])
       .filter((name) => name.startsWith(`${this.#lab}-`) && name.endsWith('.json'))
@@ -160,31 +108,8 @@ export class SavedFailures {
     return relative(process.cwd(), this.#picture(check));
   }
 
-  save(check: string, fresh: boolean, failure: CheckFailure, wasViolation = false): void {
-    this.#write(this.#create(check, fresh, failure), wasViolation);
-  }
-
-  /** Saves the failure that a replay of `replayed` has found. That may be another bug, so it keeps the old version of the checks. */
-  replace(replayed: SavedFailure, check: string, failure: CheckFailure): void {
-    const { fresh, checksVersion } = replayed;
-    this.#write({ ...this.#create(check, fresh, failure), checksVersion }, isViolation(replayed));
-  }
-
-  saveWrongStep(requirement: string, check: string, failure: CheckFailure): void {
-    const saved = { ...this.#create(check, false, failure), wrongStep: requirement };
-    writeJson(this.#path(nameOfWrongStep(requirement)), saved);
-  }
-
-  #create(check: string, fresh: boolean, failure: CheckFailure): SavedFailure {
-    const checksVersion = this.#checks && versionOfChecks(this.#checks);
-    return { schema: SCHEMA, lab: this.#lab, check, checksVersion, folder: this.#codeFolder, fresh, failure };
-  }
-
-  #write(saved: SavedFailure, wasViolation: boolean): void {
-    writeJson(
-      this.#path(saved.check),
-      wasViolation && !isViolation(saved) ? { ...saved, hidesViolation: true } : saved,
-    );
+  protected write(name: string, saved: SavedFailure): void {
+    writeJson(this.#path(name), saved);
   }
 
   forget(check: string): void {

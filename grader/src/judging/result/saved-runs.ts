@@ -1,7 +1,7 @@
 /** A saved failure has two runs: the original one that the check drew, and the shrunk one that the report showed. */
-import { choicesAlong, type Replay } from 'harness/runtime';
+import { choicesAlong, type Replay } from 'harness/core';
 import type { ExpectedCheck } from '../../course/catalogue.ts';
-import type { SavedFailure } from './saved-failures.ts';
+import type { SavedFailure } from './failure-record.ts';
 
 /** The run that the report of a saved failure showed, if it can be repeated on its own. */
 export function shownReplay(

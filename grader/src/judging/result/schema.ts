@@ -14,7 +14,7 @@ import {
   Trace,
   TraceStep,
   Wire,
-} from 'harness/runtime';
+} from 'harness/core';
 import * as z from 'zod';
 import { LAB_ID } from '../../course/policy/lab-id.ts';
 import { LateRule } from '../../course/policy/late-rule.ts';

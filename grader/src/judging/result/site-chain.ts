@@ -1,5 +1,5 @@
 /** Quotes the code that a run with sockets points to. */
-import type { Chain, Outcome, SourceFile, SourceMap } from 'harness/runtime';
+import type { Chain, Outcome, SourceFile, SourceMap } from 'harness/core';
 import { functionAt, type Outline } from './outline.ts';
 
 type Sites = NonNullable<NonNullable<Outcome['failure']>['sites']>;

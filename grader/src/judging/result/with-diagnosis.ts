@@ -1,5 +1,5 @@
 /** Puts what the recording of a run found into its failure. */
-import type { Diagnosis } from 'harness/runtime';
+import type { Diagnosis } from 'harness/core';
 import type { Chain, KeyStep, TraceStep } from 'harness/trace';
 import { functionAt, type Outline } from './outline.ts';
 import type { CheckFailure, Suspect } from './schema.ts';

@@ -1,9 +1,10 @@
 /** The step that turns outcomes into a result. The rules for points are in `../points/`. */
+
+import { sha256 } from 'harness/core';
 import type { Lab } from '../../course/catalogue.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { passTermsOf } from '../../course/policy/pass-mark.ts';
 import { TOOL } from '../../course/tool.ts';
-import { sha256 } from '../../files/hash.ts';
 import type { StudentFiles } from '../../submissions/student-files.ts';
 import type { Extra } from '../judge/extra-runs.ts';
 import type { Judged } from '../judge/runs.ts';

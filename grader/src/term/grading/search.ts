@@ -1,6 +1,7 @@
 /** The longer search for harm in a submission that would pass. It changes no points. */
 import type { SourceFile } from 'harness/runtime';
-import { type ExpectedCheck, type Lab, modeOf } from '../../course/catalogue.ts';
+import type { ExpectedCheck, Lab } from '../../course/catalogue.ts';
+import { modeOf } from '../../course/mode-of.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
 import { PATIENCE } from '../../judging/judge/job.ts';
 import { blamedPart, canLimit, isUnsafe } from '../../judging/points/limit.ts';

@@ -10,7 +10,8 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { readFailure, type SavedFailure } from '../../../src/judging/result/saved-failures.ts';
+import type { SavedFailure } from '../../../src/judging/result/failure-record.ts';
+import { readFailure } from '../../../src/judging/result/saved-failures.ts';
 import { runCommand } from '../../run-command.ts';
 import { scratchFolder } from '../../scratch-folder.ts';
 import { copySolution, replaceIn, runForResult, solutionOf } from '../submissions.ts';

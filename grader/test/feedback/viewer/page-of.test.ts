@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { pageOf } from '../../../src/feedback/viewer/draw-failures.ts';
+import { pageOf } from '../../../src/feedback/viewer/page-of.ts';
 import { RECORDING } from './recording.ts';
 import { PINGED } from './runs.ts';
 
@@ -46,7 +46,7 @@ it('has the files that the recording needs, and no others', () => {
   const files = ['node.ts', 'other.ts'].map((path) => ({ path, text: '' }));
   const page = pageOf(lab, 'pings', failure, {
     replay: '',
-    code: { folder: '', files },
+    code: { files },
     recording: RECORDING,
   });
   expect([page.recording, page.files]).toEqual([RECORDING, { 'node.ts': '' }]);

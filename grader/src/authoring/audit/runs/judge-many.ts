@@ -11,7 +11,8 @@ import {
   runChecks,
   type SourceFile,
 } from 'harness/runtime';
-import { type ExpectedCheck, type Lab, modeOf } from '../../../course/catalogue.ts';
+import type { ExpectedCheck, Lab } from '../../../course/catalogue.ts';
+import { modeOf } from '../../../course/mode-of.ts';
 import { createJob, PATIENCE, supervision } from '../../../judging/judge/job.ts';
 import { UsageError } from '../../../usage-error.ts';
 import type { OutcomeStore } from './outcome-store.ts';

@@ -1,6 +1,7 @@
 /** A check that calls no changed function runs exactly as it does with the reference, so it needn't run again. */
 import { type Bundles, changedFunctions, hasFinding, type Outcome } from 'harness/runtime';
-import { type Lab, modeOf } from '../../../course/catalogue.ts';
+import type { Lab } from '../../../course/catalogue.ts';
+import { modeOf } from '../../../course/mode-of.ts';
 import type { Outcomes } from './judge-many.ts';
 
 /** Returns a function that finds the checks that a changed reference passes for this reason. `reference` was judged with `listsCalls`. */

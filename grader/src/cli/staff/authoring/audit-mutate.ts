@@ -7,7 +7,8 @@ import {
 } from '../../../authoring/audit/changes/changes.ts';
 import { MutationAudit } from '../../../authoring/audit/changes/mutate.ts';
 import { parseList } from '../../../authoring/audit/runs/implementations.ts';
-import { type Lab, modeOf } from '../../../course/catalogue.ts';
+import type { Lab } from '../../../course/catalogue.ts';
+import { modeOf } from '../../../course/mode-of.ts';
 import { outputFile } from '../../../course/output-file.ts';
 import type { Course } from '../../../course/policy/course.ts';
 import { passMarkOf } from '../../../course/policy/pass-mark.ts';

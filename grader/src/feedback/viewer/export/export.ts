@@ -1,4 +1,4 @@
-import type { SavedFailure } from '../../../judging/result/saved-failures.ts';
+import type { SavedFailure } from '../../../judging/result/failure-record.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { failurePicture, keysOf } from '../../explanation/failure-run.ts';
 import { messageLabels, messagesIn, rolesIn } from '../../explanation/message-labels.ts';

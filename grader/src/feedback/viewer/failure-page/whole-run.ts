@@ -1,4 +1,4 @@
-import type { Outcome } from 'harness/runtime';
+import type { Outcome } from 'harness/core';
 import type { Picture } from '../../picture/row.ts';
 import type { PageData } from './page-data.ts';
 

@@ -2,7 +2,7 @@ import { readFileSync, watch } from 'node:fs';
 import { builtFile } from 'harness/runtime';
 import type { Lab } from '../../../course/catalogue.ts';
 import { commandLine } from '../../../course/command-line.ts';
-import type { SavedFailure } from '../../../judging/result/saved-failures.ts';
+import type { SavedFailure } from '../../../judging/result/failure-record.ts';
 import { shownReplay } from '../../../judging/result/saved-runs.ts';
 import { plainText } from '../../../plain-text.ts';
 import { UsageError } from '../../../usage-error.ts';

@@ -8,12 +8,13 @@ import { loadingProblems } from '../../../judging/load/problems.ts';
 import { shownPath } from '../../../submissions/shown-path.ts';
 import { readWithNotices } from '../../../submissions/student-files.ts';
 import { UsageError } from '../../../usage-error.ts';
-import type { StudentCode } from '../draw-failures.ts';
+import { editorUrlOf } from '../code/editor-url.ts';
+import type { StudentCode } from '../page-of.ts';
 
 /** A submission that a stepper process can run. */
 export interface Loaded {
   readonly job: CheckJob;
-  readonly code: StudentCode;
+  readonly code: StudentCode & { readonly folder: string };
   readonly map: SourceMap;
   /** Finds the places of a run in the student's files. */
   readonly locate: Locate;
@@ -31,7 +32,7 @@ export async function loadForStepping(lab: Lab, folder: string): Promise<Loaded 
   if (bundle === undefined) throw new UsageError('This lab has no nodes to step through.');
   const map = new SourceMap(bundle.map);
   return {
-    code: { folder: resolve(folder), files: submission.files },
+    code: { folder: resolve(folder), editorUrl: editorUrlOf(resolve(folder)), files: submission.files },
     job: createJob(lab, 'simulated', bundle.code, {}),
     map,
     locate: locator(() => map, structure.outline),

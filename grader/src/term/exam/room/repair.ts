@@ -1,7 +1,8 @@
 /** Judges the repair of a bug, planted or the student's own: it is right if it ends the failure, and does no worse than the unchanged code. */
 import { isDeepStrictEqual } from 'node:util';
 import type { SourceFile } from 'harness/runtime';
-import { type ExpectedCheck, type Lab, modeOf } from '../../../course/catalogue.ts';
+import type { ExpectedCheck, Lab } from '../../../course/catalogue.ts';
+import { modeOf } from '../../../course/mode-of.ts';
 import { canRunRepair } from '../../../feedback/questions/about-code.ts';
 import type { Question } from '../../../feedback/questions/question.ts';
 import { withSandbox } from '../../../jail/open.ts';

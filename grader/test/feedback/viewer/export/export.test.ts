@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { formatRun } from '../../../../src/feedback/viewer/export/export.ts';
 import { mermaidDiagram } from '../../../../src/feedback/viewer/export/mermaid.ts';
 import { shivizLog } from '../../../../src/feedback/viewer/export/shiviz.ts';
-import type { SavedFailure } from '../../../../src/judging/result/saved-failures.ts';
+import type { SavedFailure } from '../../../../src/judging/result/failure-record.ts';
 import { PINGED, run, send } from '../runs.ts';
 
 describe('a ShiViz log', () => {
