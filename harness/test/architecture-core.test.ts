@@ -13,6 +13,11 @@ const CORE = [
   'harness/src/trace.ts',
   'harness/src/author.ts',
   'harness/src/judge/judge.ts',
+  'grader/src/judging/plan/plan-check.ts',
+  'grader/src/judging/check.ts',
+  'grader/src/judging/explain/passing-run.ts',
+  'grader/src/feedback/viewer/page-of.ts',
+  'grader/src/host/page.ts',
 ];
 
 const NODE_PACKAGES = ['esbuild', 'execa', 'chalk', 'harness/runtime', 'harness/files'];

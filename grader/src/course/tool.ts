@@ -2,7 +2,6 @@
 export const TOOL = {
   name: 'distributed-systems-labs',
   version: '11.0.0',
-  node: typeof process === 'undefined' ? 'none' : process.version,
 } as const;
 
 /** The file in `dist/` with the licenses of the packages that are bundled there, and its first line. */

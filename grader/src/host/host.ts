@@ -6,6 +6,8 @@ import type { SourceFile } from 'harness/core';
 import type { Labels } from './labels.ts';
 
 export interface Host {
+  /** For the result. */
+  readonly nodeVersion: string;
   /** The file that a judge runs. */
   judgeProgram(): string;
   /** Undefined if the lab has no `labels.ts`. */

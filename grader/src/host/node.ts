@@ -9,6 +9,8 @@ import type { Labels } from './labels.ts';
 export { commandLine } from '../course/command-line.ts';
 export { hasExample } from '../course/rule-examples.ts';
 
+export const nodeVersion: Host['nodeVersion'] = process.version;
+
 export const judgeProgram: Host['judgeProgram'] = () => builtFile('judge.cjs');
 
 export const studentSources: Host['studentSources'] = () => ({ root: toolRoot() });

@@ -24,6 +24,8 @@ function supplied(): Supplies {
   return supplies;
 }
 
+export const nodeVersion: Host['nodeVersion'] = 'none';
+
 export const judgeProgram: Host['judgeProgram'] = () => supplied().judgeUrl;
 
 export const labelsOf: Host['labelsOf'] = () => supplied().labels;
@@ -32,4 +34,7 @@ export const hasExample: Host['hasExample'] = (_lab, id) => supplied().exampleId
 
 export const commandLine: Host['commandLine'] = (name, args) => `npm run ${name} -- ${args}`;
 
-export const studentSources: Host['studentSources'] = () => ({ root: '/tool', files: supplied().studentSources });
+export const studentSources: Host['studentSources'] = () => ({
+  root: '/tool',
+  files: supplied().studentSources,
+});

@@ -4,7 +4,6 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { readLab, skeletonFolder } from '../../src/course/catalogue.ts';
-import { TOOL } from '../../src/course/tool.ts';
 import { forStudent } from '../../src/judging/result/audience.ts';
 import { groupFailures } from '../../src/term/grade-report/failures.ts';
 import { readPolicy } from '../../src/term/gradebook/tables/policy.ts';
@@ -138,7 +137,7 @@ it('grades in shards what deadline would, which keeps and searches results of an
   const needed = () => rowsToGrade(termIn(folder).book, ['lab4'], 'bubblewrap');
   const out = scratchFolder();
   expect(needed().size).toBe(1);
-  const node = vi.spyOn(TOOL, 'node', 'get').mockReturnValue('v99.0.0');
+  const node = vi.spyOn(process, 'version', 'get').mockReturnValue('v99.0.0');
   await grade(folder, { shard: '1/1', out });
   node.mockRestore();
   merge([out], { private: folder });

@@ -1,6 +1,7 @@
 /** The step that turns outcomes into a result. The rules for points are in `../points/`. */
 
 import { sha256 } from 'harness/core';
+import { nodeVersion } from '#host';
 import type { Lab } from '../../course/catalogue.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { passTermsOf } from '../../course/policy/pass-mark.ts';
@@ -35,7 +36,7 @@ export function scoreSubmission(examined: Examined, plan: ScorePlan): Result {
   const scored = score(lab, checks, { outcomes, declared: judged.declared }, { ...mark, safetyLimit, seed });
   return Result.parse({
     schema: 'lab-result/1',
-    tool: TOOL,
+    tool: { ...TOOL, node: nodeVersion },
     lab: { id: lab.manifest.id, title: lab.manifest.title, hash: lab.hash },
     submission: {
       folder: submission.folder,

@@ -55,7 +55,7 @@ export function officialResult(
   const scored = score(lab, lab.expected, isReadable ? findingsOf(lab, report) : undefined, terms);
   return Result.parse({
     schema: 'lab-result/1',
-    tool: TOOL,
+    tool: { ...TOOL, node: process.version },
     lab: { id: lab.manifest.id, title: lab.manifest.title, hash: lab.hash },
     submission: {
       folder: isReadable ? join(folder, overlay.prefix).replace(/\/$/, '') : folder,
