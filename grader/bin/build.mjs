@@ -21,6 +21,7 @@ const SOURCES = [
   'grader/build',
   'grader/demo-term',
   'grader/handout/tree/.gitignore',
+  'grader/package.json',
   'grader/src',
 ];
 
