@@ -1,13 +1,13 @@
 /** The blocks of a screen that explain one failure: a heading, the evidence, the sentence, and the command that repeats it. */
 import { hintsOfStage } from '../../course/stage-hints.ts';
-import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
+import type { CheckResult, Result } from '../../judging/result/schema.ts';
 import { formatCount, plainText } from '../../plain-text.ts';
 import { shownPath } from '../../submissions/shown-path.ts';
 import { labelled, paragraph, row } from '../../terminal-text.ts';
 import { explain } from '../explanation/explanation.ts';
 import type { TextOptions } from './excerpt-text.ts';
 import { failureText } from './explanation-text.ts';
-import type { ReportItem } from './findings.ts';
+import { costOf, type ReportItem, situationOf, titleOf } from './findings.ts';
 import { checkRow, colouredMark } from './overview.ts';
 
 /** The addresses of pages. */
@@ -37,19 +37,14 @@ export function findingBlocks(
   result: Result,
   options: FindingOptions,
 ): readonly string[] {
-  const { name, check, failure, checks, isWrongStep, isWarning, isUnscored } = finding;
+  const { name, check, failure, checks, isWrongStep, isWarning } = finding;
   const { terminal, source, verbose, isReport } = options;
   const { bold, dim } = terminal.colour;
   const label = isWarning
     ? `${colouredMark(terminal, 'warning')} ${bold(name)} (warning)`
     : `${colouredMark(terminal, checks[0]?.verdict ?? 'fail')} ${bold(name)}`;
-  // A check can fail for any reason, so its title could blame code that is right.
-  const title = isWrongStep
-    ? `A wrong step in ${check.id}`
-    : `A failure in ${check.id}${checks[0]?.hidden ? dim(' (hidden)') : ''}`;
-  // The same step may fail a check that has not run.
-  const cost = result.only === undefined ? 'costs no points' : 'costs no points here';
-  const right = isWarning ? cost : isUnscored ? 'not scored' : '';
+  const title = `${titleOf(finding)}${checks[0]?.hidden ? dim(' (hidden)') : ''}`;
+  const right = costOf(finding, result);
   if (failure === undefined)
     return [row(terminal, `${label}  ${isWrongStep ? title : check.title}`, right, '  ')];
   const others = verbose || isReport ? checks.slice(1).map(({ id }) => id) : [];
@@ -70,12 +65,6 @@ export function findingBlocks(
   const view = { terminal, source, pathOf, hints, isBrief: !verbose && !isReport, hasAllTraffic: verbose };
   const rule = explanation.rule ?? situationOf(failure, check.title);
   return [heading, ...failureText({ ...explanation, rule }, { label, command }, view)];
-}
-
-/** The title of its check says what a run was about. Direct calls and a wrong step speak for themselves. */
-function situationOf({ run, wire }: CheckFailure, title: string): string | undefined {
-  const isRun = run !== undefined || wire !== undefined;
-  return isRun && run?.firstViolation === undefined ? `The check: ${plainText(title)}.` : undefined;
 }
 
 function nextAction(

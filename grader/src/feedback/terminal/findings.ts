@@ -4,6 +4,7 @@ import { failuresInOrder, nextFailure } from '../../judging/points/next-failure.
 import { nameOfWrongStep } from '../../judging/result/failure-record.ts';
 import { causesOf } from '../../judging/result/same-cause.ts';
 import type { CheckFailure, CheckResult, Result } from '../../judging/result/schema.ts';
+import { plainText } from '../../plain-text.ts';
 
 /** A cause of failures, a deduction, or a failure in a run without points. */
 export interface ReportItem {
@@ -87,4 +88,28 @@ export function unsafeCheck(result: Result): CheckResult | undefined {
     (check) => (isUnsafe(check) || unscored.some(({ id }) => id === check.id)) && !isPremature(check, result),
   );
   return unsafe.find(({ id }) => id === result.limit?.check) ?? unsafe[0];
+}
+
+/** A check can fail for any reason, so its own title could blame code that is right. */
+export function titleOf({ check, isWrongStep }: ReportItem): string {
+  return `${isWrongStep ? 'A wrong step' : 'A failure'} in ${check.id}`;
+}
+
+/** Says so if a finding doesn't change the score; otherwise ''. */
+export function costOf({ isWarning, isUnscored }: ReportItem, { only }: Result): string {
+  // The same step may fail a check that has not run.
+  const cost = only === undefined ? 'costs no points' : 'costs no points here';
+  return isWarning ? cost : isUnscored ? 'not scored' : '';
+}
+
+/** The title of its check says what a run was about. Direct calls and a wrong step speak for themselves. */
+export function situationOf({ run, wire }: CheckFailure, title: string): string | undefined {
+  const isRun = run !== undefined || wire !== undefined;
+  return isRun && run?.firstViolation === undefined ? `The check: ${plainText(title)}.` : undefined;
+}
+
+/** A failure for each function that has no body yet, in the order of the checks. */
+export function unwrittenOf({ checks }: Result): readonly CheckFailure[] {
+  const failures = checks.flatMap(({ failure }) => (failure?.kind === 'not-implemented' ? [failure] : []));
+  return [...new Map(failures.map((failure) => [failure.message, failure])).values()];
 }

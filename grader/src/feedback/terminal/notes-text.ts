@@ -36,7 +36,7 @@ export function notesOf(result: Result, options: NoteOptions): string {
 }
 
 /** Why checks have other points than their verdicts suggest. */
-function detailsOf(result: Result): readonly string[] {
+export function detailsOf(result: Result): readonly string[] {
   const { deductions = [], parts, checks, provisional, isSelfStudy, only } = result;
   const isShared = (id: string): boolean =>
     checks.some(
@@ -52,7 +52,7 @@ function detailsOf(result: Result): readonly string[] {
 }
 
 /** The good news about saved failures. Beside any other failure it is left out, because that may be the same bug. */
-function formatFixed(result: Result): string {
+export function formatFixed(result: Result): string {
   const { searched = [], unfinished = 0 } = result.extra ?? {};
   const hasFailure =
     result.checks.some(({ verdict }) => verdict === 'fail') ||

@@ -95,7 +95,7 @@ export function stageLine(result: Result, terminal: Terminal): string {
   return paragraph(terminal, unfinished ? `${marks}  ${unfinished}` : marks, '  ');
 }
 
-interface StageRow extends StageLine {
+export interface StageRow extends StageLine {
   readonly mark: CheckMark;
   readonly note: string;
 }
@@ -116,11 +116,11 @@ function joinedStages(stages: readonly StageRow[]): readonly StageRow[] {
   });
 }
 
-/** A row for each stage. Above a failure, the room goes to its explanation, and only the stages that stand out keep their own. */
-export function stageList(result: Result, terminal: Terminal): string {
+/** Each stage with its mark, and a few words if its points don't speak for themselves. */
+export function stageRows(result: Result): readonly StageRow[] {
   const forfeits = new Map(result.parts.map(({ id, forfeited }) => [id, forfeited]));
   const next = currentFinding(result);
-  const stages = stagesOf(result).map((stage): StageRow => {
+  return stagesOf(result).map((stage): StageRow => {
     const { checks } = stage;
     const mark = markOf(stage, result);
     const [forfeit] = checks.every(({ part }) => forfeits.get(part))
@@ -141,12 +141,23 @@ export function stageList(result: Result, terminal: Terminal): string {
     ];
     return { ...stage, mark: isToDo ? 'not-run' : mark, note: notes.find((note) => note !== '') ?? '' };
   });
+}
+
+/** Such as `9 of 24`, or why the stage has no points here. The numbers are padded to `width`. */
+export function formatStagePoints(stage: StageRow, result: Result, width = 0): string {
+  return isGradedLater(stage, result) && stage.mark === 'not-run'
+    ? gradedLaterText(result)
+    : formatShare(stage.points, stage.of, width);
+}
+
+/** A row for each stage. Above a failure, the room goes to its explanation, and only the stages that stand out keep their own. */
+export function stageList(result: Result, terminal: Terminal): string {
+  const next = currentFinding(result);
+  const stages = stageRows(result);
   const rows = (next === undefined || next.isWarning ? stages : joinedStages(stages)).map((stage) => {
     return [
       `  ${colouredMark(terminal, stage.mark)} ${stage.title}`,
-      isGradedLater(stage, result) && stage.mark === 'not-run'
-        ? gradedLaterText(result)
-        : formatShare(stage.points, stage.of, 2),
+      formatStagePoints(stage, result, 2),
       terminal.colour.dim(stage.note),
     ];
   });
@@ -192,7 +203,7 @@ export function checkRow(terminal: Terminal, check: CheckResult, result: Result,
 }
 
 /** "0 of 0" would suggest that a failure is free. */
-function formatShare(points: number, of: number, width = 0): string {
+export function formatShare(points: number, of: number, width = 0): string {
   return of === 0 ? '' : `${String(points).padStart(width)} of ${String(of).padStart(width)}`;
 }
 

@@ -16,7 +16,7 @@ export interface ProblemOptions {
 const MAX_MESSAGE = 300;
 const MAX_LISTED = 5;
 
-const KINDS: Readonly<Record<ResultProblem['kind'], string>> = {
+export const KINDS: Readonly<Record<ResultProblem['kind'], string>> = {
   missing: 'missing file',
   syntax: 'syntax error',
   structure: 'not allowed here',

@@ -1,6 +1,8 @@
 import type { JSX } from 'preact';
+import { useContext } from 'preact/hooks';
 import { plainText } from '../../../plain-text.ts';
 import type { CodeLine, Excerpt } from './excerpts.ts';
+import { LineLink, OpenLine } from './line-link.tsx';
 import { Prose } from './prose.tsx';
 
 export interface StudentFiles {
@@ -43,6 +45,7 @@ interface EditorLinkProps extends Pick<StudentFiles, 'editorUrl'> {
 }
 
 export function EditorLink({ editorUrl, path, line }: EditorLinkProps): JSX.Element | null {
+  if (useContext(OpenLine)) return <LineLink {...{ path, line }}>{`go to line ${line}`}</LineLink>;
   return editorUrl === undefined ? null : (
     <a href={`${editorUrl}/${encodeURI(path)}:${line}`}>open in VS Code</a>
   );

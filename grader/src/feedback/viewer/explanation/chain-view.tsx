@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { label, plainText } from '../../../plain-text.ts';
 import { captionOf, lineLabel } from '../../explanation/excerpt-labels.ts';
 import { Highlighted } from '../code/code-view.tsx';
+import { LineLink } from '../code/line-link.tsx';
 import { Prose } from '../code/prose.tsx';
 
 /** Lets the places of a chain open their visits in the debugger. */
@@ -29,6 +30,7 @@ export function ChainView({ chain, selection }: ChainProps): JSX.Element {
     <ol class="chain" aria-label="Why the code did this">
       {chain.map(({ text, lines }, i) => {
         const main = deciding(lines);
+        const caption = captionOf({ text, lines });
         const visit = selection?.visits[i]?.[main ? lines.indexOf(main) : -1] ?? -1;
         return selection?.canOpen(visit) ? (
           <li key={i} class="linked">
@@ -45,7 +47,12 @@ export function ChainView({ chain, selection }: ChainProps): JSX.Element {
         ) : (
           <li key={i}>
             <span>
-              <Prose text={[placeOf(lines), captionOf({ text, lines })].filter(Boolean).join(', ')} />
+              {main && (
+                <LineLink path={main.path} line={main.line}>
+                  {placeOf(lines)}
+                </LineLink>
+              )}
+              <Prose text={main && caption ? `, ${caption}` : caption} />
             </span>
             {lines.map((line, k) => (
               <div key={k} class="code">
@@ -59,7 +66,8 @@ export function ChainView({ chain, selection }: ChainProps): JSX.Element {
   );
 }
 
-function deciding(lines: readonly Line[]): Line | undefined {
+/** The line that a step of the excerpt is about. */
+export function deciding(lines: readonly Line[]): Line | undefined {
   return lines.toSorted((a, b) => a.rank - b.rank)[0];
 }
 
@@ -75,7 +83,11 @@ function isReached({ values }: Line): boolean {
 function Cells({ line, path }: { readonly line: Line; readonly path: string | undefined }): JSX.Element {
   return (
     <>
-      <span class="place">{label(lineLabel(line, path), MAX_TEXT)}</span>{' '}
+      <span class="place">
+        <LineLink path={line.path} line={line.line}>
+          {label(lineLabel(line, path), MAX_TEXT)}
+        </LineLink>
+      </span>{' '}
       <span class={isReached(line) ? 'text' : 'text unreached'}>
         <Highlighted text={plainText(line.code.slice(0, MAX_TEXT))} />{' '}
         <span class="read">{label(line.values.join(', '), MAX_TEXT)}</span>
