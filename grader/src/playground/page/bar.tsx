@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import type { CheckMark } from '../../feedback/check-marks.ts';
 import type { Exercise } from '../exercise.ts';
 import { checkLabel, type Selection } from './selection.ts';
+import { Sign } from './sign.tsx';
 
 /** How a stage did in the last check that ran all of it. */
 export interface StageState {
@@ -31,14 +32,6 @@ interface BarProps {
 
 /** The titles of all stages fit into a laptop's window, or into a wide one, if they have at most so many characters together. */
 const MAX_TITLE_CHARS = { laptop: 56, wide: 112 };
-
-const STATES: Readonly<Record<CheckMark, { readonly sign: string; readonly text: string } | undefined>> = {
-  pass: { sign: '✓', text: 'passed' },
-  fail: { sign: '✗', text: 'failed' },
-  warning: { sign: '!', text: 'has a warning' },
-  inconclusive: { sign: '?', text: 'inconclusive' },
-  'not-run': undefined,
-};
 
 export function Bar(props: BarProps): JSX.Element {
   const { exercise, selection, progress, actions } = props;
@@ -92,14 +85,13 @@ function Stages({ exercise: { stages }, selection, states, actions }: BarProps):
     <nav class={`stages titles-${room}`} aria-label="Stages">
       {stages.map(({ only, title, anchor }, i) => {
         const state = states?.get(i);
-        const shown = state && STATES[state.mark];
         const points = state && state.of > 0 ? `${state.points} of ${state.of} points` : '';
         return (
           <a
             key={only}
             href={actions ? `?only=${encodeURIComponent(only)}` : `#${anchor}`}
             aria-current={i === selection.stage ? 'step' : undefined}
-            title={[`${i + 1} ${title}`, shown?.text, points].filter(Boolean).join(', ')}
+            title={[`${i + 1} ${title}`, points].filter(Boolean).join(', ')}
             onClick={(event) => {
               if (event.ctrlKey || event.metaKey || event.shiftKey) return;
               event.preventDefault();
@@ -107,11 +99,7 @@ function Stages({ exercise: { stages }, selection, states, actions }: BarProps):
             }}
           >
             {i + 1} <span class="stage-title">{title}</span>
-            {shown && (
-              <span class={`sign ${state.mark}`} role="img" aria-label={shown.text}>
-                {shown.sign}
-              </span>
-            )}
+            {state && state.mark !== 'not-run' && <Sign mark={state.mark} />}
           </a>
         );
       })}

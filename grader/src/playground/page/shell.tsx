@@ -1,4 +1,5 @@
 /** The markup and the styles that a site writes into the page's HTML. The handout can be read at once, and `main.tsx` fills the rest in place. */
+// biome-ignore-all lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll each pane
 import type { JSX } from 'preact';
 import THEME from '../../feedback/viewer/page/theme.css?inline';
 import type { Exercise } from '../exercise.ts';
@@ -25,7 +26,6 @@ export function Shell({ exercise, handout }: ShellProps): JSX.Element {
         <Bar exercise={exercise} selection={selection} />
       </header>
       <main id="screen">
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll it */}
         <article
           id="handout"
           aria-label="Handout"
@@ -41,7 +41,6 @@ export function Shell({ exercise, handout }: ShellProps): JSX.Element {
             </p>
           </div>
         </section>
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll it */}
         <section id="result" aria-label="Result" tabIndex={0}>
           <Welcome exercise={exercise} selection={selection} />
         </section>

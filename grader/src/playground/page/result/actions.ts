@@ -1,0 +1,16 @@
+/** What the result pane can ask of the rest of the page. */
+import type { PageData } from '../../../feedback/viewer/failure-page/page-data.ts';
+import type { Handout } from '../handout.ts';
+import type { Selection } from '../selection.ts';
+
+export interface ResultActions {
+  readonly handout: Handout;
+  /** Without a word, all checks run. */
+  readonly check: (only: string | undefined) => void;
+  readonly goTo: (selection: Selection) => void;
+  readonly openFailure: (name: string) => void;
+  /** Records a run of a check that passed, or without a name the first one. */
+  readonly runOf: (name: string | undefined) => Promise<PageData | undefined>;
+  /** Opens the viewer in the whole window. */
+  readonly showRun: (page: PageData, step?: number) => void;
+}

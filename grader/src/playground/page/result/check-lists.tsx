@@ -1,0 +1,127 @@
+/** The lists below the failure: the other failures, the stages, and all checks. */
+import type { JSX } from 'preact';
+import { markBeside } from '../../../feedback/check-marks.ts';
+import type { ReportItem } from '../../../feedback/terminal/findings.ts';
+import { formatShare, formatStagePoints, isInScope, stageRows } from '../../../feedback/terminal/overview.ts';
+import { Prose } from '../../../feedback/viewer/code/prose.tsx';
+import { isUnwritten } from '../../../judging/points/limit.ts';
+import { failuresInOrder } from '../../../judging/points/next-failure.ts';
+import type { Result } from '../../../judging/result/schema.ts';
+import { formatCount, plainText } from '../../../plain-text.ts';
+import { Sign } from '../sign.tsx';
+import type { ResultActions } from './actions.ts';
+import { PassingRunButton } from './passing-run.tsx';
+
+interface OthersProps {
+  readonly findings: readonly ReportItem[];
+  readonly passedBefore: readonly string[];
+  /** Whether a failure is explained above. */
+  readonly hasOpen: boolean;
+  readonly actions: ResultActions;
+}
+
+export function OtherFailures({ findings, passedBefore, hasOpen, actions }: OthersProps): JSX.Element | null {
+  if (findings.length === 0) return null;
+  return (
+    <section>
+      <h3>{hasOpen ? 'Other failures' : 'Failures for later'}</h3>
+      <ul class="rows">
+        {findings.map(({ name, check, checks, failure, isWrongStep, isWarning }) => (
+          <li key={name}>
+            <Sign mark={isWarning ? 'warning' : (checks[0]?.verdict ?? 'fail')} />
+            <button type="button" class="link grows" onClick={() => actions.openFailure(name)}>
+              {plainText(isWrongStep ? `A step breaks requirement ${failure?.requirement}` : check.title)}
+            </button>
+            {passedBefore.includes(name) && <span class="soft">passed before</span>}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/** Checks that ended without a verdict, and without a failure to explain. */
+export function Inconclusive({ result }: { readonly result: Result }): JSX.Element {
+  const checks = result.checks.filter(({ verdict, failure }) => verdict === 'inconclusive' && !failure);
+  return (
+    <>
+      {checks.map(({ id, title, reason }) => (
+        <section key={id} class="failure mild">
+          <div class="claim">
+            <h3>{`No verdict in ${id}`}</h3>
+            <p class="sentence">{`Inconclusive: ${plainText(reason ?? 'not run')}.`}</p>
+            <p>{`The check: ${plainText(title)}.`}</p>
+          </div>
+        </section>
+      ))}
+    </>
+  );
+}
+
+export function StageList({ result }: { readonly result: Result }): JSX.Element {
+  return (
+    <section>
+      <h3>Points</h3>
+      <ul class="rows">
+        {stageRows(result).map((stage) => (
+          <li key={stage.title}>
+            <Sign mark={stage.mark} />
+            <span class="grows">
+              {stage.title} <span class="soft">{stage.note}</span>
+            </span>
+            <span class="points">{formatStagePoints(stage, result)}</span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+export function CheckList({
+  result,
+  actions,
+}: {
+  readonly result: Result;
+  readonly actions: ResultActions;
+}): JSX.Element {
+  const checks = result.checks.filter(isInScope);
+  const passedCount = checks.filter(({ verdict }) => verdict === 'pass').length;
+  const failed = failuresInOrder(result).map(({ name }) => name);
+  return (
+    <details class="all-checks">
+      <summary>{`${passedCount} of ${formatCount(checks.length, 'check')} passed`}</summary>
+      <ul class="rows">
+        {checks.map((check) => (
+          <li key={check.id}>
+            <Sign
+              mark={
+                check.failure?.kind === 'not-implemented'
+                  ? 'not-run'
+                  : markBeside(check.verdict, [check], result)
+              }
+            />
+            <span class="grows">
+              <Prose text={check.title} /> <code class="soft">{check.id}</code>{' '}
+              {failed.includes(check.id) && (
+                <button type="button" class="link" onClick={() => actions.openFailure(check.id)}>
+                  explain
+                </button>
+              )}
+              {check.verdict === 'pass' && (check.steps ?? 0) > 0 && (
+                <PassingRunButton check={check.id} actions={actions}>
+                  watch
+                </PassingRunButton>
+              )}
+              {isUnwritten(check) && (
+                <span class="soft">
+                  {check.failure?.kind === 'blocked' ? 'blocked by an error' : 'to do'}
+                </span>
+              )}
+            </span>
+            <span class="points">{formatShare(check.earned, check.points)}</span>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}

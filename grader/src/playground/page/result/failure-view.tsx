@@ -1,0 +1,160 @@
+/** One failure: its sentence and rule, the ways to its line and its requirement, its picture, and the excerpt of the code. */
+import type { JSX } from 'preact';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { Explanation } from '../../../feedback/explanation/explanation.ts';
+import { layOut } from '../../../feedback/picture/draw/layout.ts';
+import { Legend } from '../../../feedback/picture/draw/legend.tsx';
+import { PictureView } from '../../../feedback/picture/draw/picture-view.tsx';
+import type { Picture } from '../../../feedback/picture/row.ts';
+import { costOf, type ReportItem, situationOf, titleOf } from '../../../feedback/terminal/findings.ts';
+import { LineLink } from '../../../feedback/viewer/code/line-link.tsx';
+import { Prose } from '../../../feedback/viewer/code/prose.tsx';
+import { ExplanationView, MAX_SENTENCE } from '../../../feedback/viewer/explanation/explanation-view.tsx';
+import type { PageData } from '../../../feedback/viewer/failure-page/page-data.ts';
+import { HistoryView } from '../../../feedback/viewer/history/history-view.tsx';
+import { formatFailure } from '../../../judging/result/failure-text.ts';
+import type { Result } from '../../../judging/result/schema.ts';
+import { label, plainText } from '../../../plain-text.ts';
+import type { OpenFailure } from '../checks.ts';
+import type { ResultActions } from './actions.ts';
+import { placeOf } from './marks.ts';
+import { Printed } from './prints.tsx';
+
+interface FailureProps {
+  readonly finding: ReportItem;
+  readonly open: OpenFailure;
+  readonly result: Result;
+  /** The index of its check's stage. */
+  readonly stage: number;
+  readonly actions: ResultActions;
+}
+
+export function FailureView(props: FailureProps): JSX.Element {
+  const { finding, open } = props;
+  const { page, isLoading } = open;
+  return (
+    <section class={finding.isWarning ? 'failure mild' : 'failure'}>
+      {page?.explanation ? (
+        <Explained {...props} page={page} explanation={page.explanation} />
+      ) : (
+        <div class="claim">
+          <h3>{titleOf(finding)}</h3>
+          <p>
+            {isLoading
+              ? 'Following the failure back…'
+              : label(finding.failure ? formatFailure(finding.failure) : finding.check.title, MAX_SENTENCE)}
+          </p>
+        </div>
+      )}
+      {finding.checks.length > 1 && (
+        <p class="soft">{`The same bug fails ${finding.checks
+          .slice(1)
+          .map(({ id }) => id)
+          .join(', ')}.`}</p>
+      )}
+    </section>
+  );
+}
+
+function Explained(
+  props: FailureProps & { readonly page: PageData; readonly explanation: Explanation },
+): JSX.Element {
+  const { finding, result, page, explanation, stage, actions } = props;
+  const { sentence, values, picture } = explanation;
+  const rule = explanation.rule ?? (finding.failure && situationOf(finding.failure, page.title));
+  const evidence = { ...explanation, sentence: '', values: undefined, picture: undefined, rule: undefined };
+  return (
+    <>
+      <div class="claim">
+        <h3>{[titleOf(finding), costOf(finding, result)].filter(Boolean).join(' · ')}</h3>
+        <ExplanationView explanation={{ sentence, values, calls: [], chain: [], marks: [] }} />
+        {rule && (
+          <p>
+            <Prose text={rule} />
+          </p>
+        )}
+        <Ways {...props} />
+      </div>
+      {picture && <FittedPicture picture={picture} onSelect={(step) => actions.showRun(page, step)} />}
+      {page.history && !picture && <HistoryView history={page.history} />}
+      <ExplanationView explanation={evidence} files={page.files} context={2} />
+      {page.prints?.length ? <Printed title="Printed in this run" lines={page.prints} isOpen /> : null}
+      {actions.handout.hasHints(stage) && (
+        <p class="soft">
+          Stuck?{' '}
+          <button type="button" class="link" onClick={() => actions.handout.showHints(stage)}>
+            The handout has hints
+          </button>
+        </p>
+      )}
+    </>
+  );
+}
+
+/** Where to go from a failure. They stand above the picture, which can be longer than the pane. */
+function Ways({ page, actions }: { readonly page: PageData; readonly actions: ResultActions }): JSX.Element {
+  const { handout } = actions;
+  const place = placeOf(page);
+  const id = page.explanation?.requirement?.id;
+  const example = id && handout.exampleOf(id);
+  return (
+    <p class="ways">
+      {place && (
+        <LineLink path={place.path} line={place.line}>
+          {`${plainText(place.path)}:${place.line}`}
+        </LineLink>
+      )}
+      {id && handout.hasRequirement(id) && (
+        <button type="button" class="link" onClick={() => handout.showRequirement(id)}>
+          {`Requirement ${id}`}
+        </button>
+      )}
+      {example && (
+        <a
+          href={example}
+          target="_blank"
+          rel="noopener"
+          title="Watch what goes wrong without this requirement"
+        >
+          Why it matters
+        </a>
+      )}
+      {(page.trace || page.recording || page.history) && (
+        <button type="button" class="step-through" onClick={() => actions.showRun(page)}>
+          {page.trace || page.history ? 'Step through the run' : 'Step through the calls'}
+        </button>
+      )}
+    </p>
+  );
+}
+
+interface PictureProps {
+  readonly picture: Picture;
+  readonly onSelect: (step: number) => void;
+}
+
+/** The picture is laid out for the width of the pane instead of being scaled, so its text stays readable. */
+function FittedPicture({ picture, onSelect }: PictureProps): JSX.Element {
+  const box = useRef<HTMLDivElement>(null);
+  const [width, setWidth] = useState(0);
+  useLayoutEffect(() => {
+    const element = box.current as HTMLDivElement;
+    // `clientWidth` may be rounded up.
+    const measure = (): void => setWidth(element.clientWidth - 1);
+    const resizes = new ResizeObserver(measure);
+    measure();
+    resizes.observe(element);
+    return () => resizes.disconnect();
+  }, []);
+  const layout = useMemo(() => {
+    if (width <= 0) return undefined;
+    const columns = layOut(picture, width, 'dense');
+    return columns.width <= width ? columns : layOut(picture, width, 'stacked');
+  }, [picture, width]);
+  return (
+    <div class="fitted" ref={box}>
+      {layout && <PictureView layout={layout} onSelect={onSelect} />}
+      {layout && <Legend layout={layout} />}
+    </div>
+  );
+}

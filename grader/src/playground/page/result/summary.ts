@@ -1,0 +1,54 @@
+/** The first line of a result. */
+import { type CheckMark, markBeside } from '../../../feedback/check-marks.ts';
+import { currentFinding } from '../../../feedback/terminal/findings.ts';
+import { isInScope, verdictOf } from '../../../feedback/terminal/overview.ts';
+import { isUnwritten } from '../../../judging/points/limit.ts';
+import { wasJudged } from '../../../judging/result/final.ts';
+import type { Result } from '../../../judging/result/schema.ts';
+import type { Exercise } from '../../exercise.ts';
+import { nameOf } from '../selection.ts';
+
+export interface Summary {
+  readonly mark: CheckMark;
+  readonly title: string;
+  /** Nothing is left to do in what was checked. A warning may remain. */
+  readonly isDone: boolean;
+}
+
+export function summaryOf(exercise: Exercise, result: Result): Summary {
+  const subject = result.only === undefined ? 'your code' : nameOf(exercise, result.only);
+  const summary = (mark: CheckMark, title: string, isDone = false): Summary => ({
+    mark,
+    title: title.replace(/^\w/, (first) => first.toUpperCase()),
+    isDone,
+  });
+  if (!wasJudged(result))
+    return summary(
+      'fail',
+      `Not checked yet: fix ${result.problems.length === 1 ? 'this problem' : 'these problems'} first`,
+    );
+  const checks = result.checks.filter(isInScope);
+  const verdict = verdictOf(checks);
+  const mark = markBeside(verdict, checks, result);
+  const finding = currentFinding(result);
+  if (mark === 'pass')
+    return summary(
+      finding ? 'warning' : 'pass',
+      finding
+        ? `${subject} passes, with a warning`
+        : result.only === undefined
+          ? 'All checks pass'
+          : `${subject} passes`,
+      true,
+    );
+  if (verdict === 'not-run') return summary(verdict, `${subject} is not written yet`);
+  if (verdict === 'inconclusive') return summary(verdict, `${subject} has no verdict yet`);
+  const isOnlyUnwritten =
+    result.problems.length === 0 && checks.every((one) => one.verdict === 'pass' || isUnwritten(one));
+  if (verdict === 'fail' && finding === undefined && isOnlyUnwritten)
+    return summary('not-run', `${subject} is not finished yet`);
+  return summary(
+    mark,
+    verdict === 'pass' && mark === 'warning' ? `${subject} has a wrong step` : `${subject} fails`,
+  );
+}
