@@ -1,9 +1,9 @@
 /** Splits the bytes of a table into rows and cells. */
 import { CsvError, type Options, parse } from 'csv-parse/sync';
 import { UsageError } from '../usage-error.ts';
+import { decodeText } from './decode.ts';
 import { type CsvRecord, findHeader, type Headed, isFilled, isKnownHeader } from './header.ts';
 import { requireSize, requireTableLines } from './limits.ts';
-import { decodeText } from './text.ts';
 import { isWorkbook, readWorkbook } from './workbook.ts';
 
 /** How a program writes CSV. Files are written back in their own style, but always as UTF-8. */

@@ -3,6 +3,8 @@ import picomatch from 'picomatch';
 
 export const MAX_FILES = 60;
 export const MAX_BYTES = 1024 * 1024;
+/** The files and folders of a listing, whether or not they are the student's. */
+export const MAX_ENTRIES = 20_000;
 const MAX_PATH_LENGTH = 200;
 /** Never a student's file, even if the globs match. */
 const NEVER = ['**/*.test.ts', '**/*.js', '**/node_modules/**', '**/.*/**', '**/._*', '**/__MACOSX/**'];

@@ -11,7 +11,7 @@ import {
 import { join, posix } from 'node:path';
 import type { Lab } from '../course/catalogue.ts';
 import { compareFiles, isSmallFile, listedEntries, manifestEntry } from './assignment-files.ts';
-import { MAX_BYTES } from './file-rules.ts';
+import { MAX_BYTES, MAX_ENTRIES } from './file-rules.ts';
 import { blobIds, type Overlay, overlay, wantedOf } from './overlay.ts';
 import { attempt, type ReadSubmission } from './read-repository.ts';
 import {
@@ -25,7 +25,7 @@ import {
 /** A folder that exceeds these limits is not a submission. */
 const LIMITS = {
   /** The number of files and folders. */
-  entries: 20_000,
+  entries: MAX_ENTRIES,
   /** The levels of nested folders. */
   depth: 50,
   /** The total size of the files that have at most 1 MiB each. */

@@ -1,4 +1,3 @@
-import { posix } from 'node:path';
 import { OPTIONAL_LABS } from '../course/optional-labs.ts';
 import { findClash, MAX_BYTES, MAX_FILES, matcherOf, whyBadPath } from './file-rules.ts';
 
@@ -82,6 +81,11 @@ export function prefixesOf({ folder }: Pick<Wanted, 'folder'>): readonly string[
   return [`skeletons/${folder}/`, `${folder}/`];
 }
 
+/** The last name in a path or prefix. The labs' page selects files too, so it can't come from Node. */
+export function basename(path: string): string {
+  return path.split('/').findLast((name) => name !== '') ?? '';
+}
+
 export function isFile({ mode }: Entry): boolean {
   return mode === '100644' || mode === '100755';
 }
@@ -102,14 +106,14 @@ export function foldersOf(entries: readonly Entry[], lab: Wanted): string[] {
   const counts = new Map<string, number>();
   for (const path of paths) {
     for (const file of required) {
-      const name = [file, posix.basename(file)].find((one) => `/${path}`.endsWith(`/${one}`));
+      const name = [file, basename(file)].find((one) => `/${path}`.endsWith(`/${one}`));
       if (name !== undefined)
         counts.set(path.slice(0, -name.length), 1 + (counts.get(path.slice(0, -name.length)) ?? 0));
     }
   }
   const isOfChecks = (prefix: string): boolean =>
     paths.has(`${prefix}lab.ts`) && `/${prefix}`.endsWith(`/labs/${lab.folder}/`);
-  const isNamed = (prefix: string): boolean => posix.basename(prefix) === lab.folder;
+  const isNamed = (prefix: string): boolean => basename(prefix) === lab.folder;
   const usual = prefixesOf(lab).filter((prefix) => entries.some(({ path }) => path.startsWith(prefix)));
   const enough = Math.min(required.length / 2, Math.max(0, ...counts.values()));
   const found = [...counts]
@@ -147,7 +151,7 @@ function placeOf(
   const folders = foldersOf(entries, lab).map((prefix) => ({
     prefix,
     work: workIn(entries, lab, prefix).join(),
-    isNamed: posix.basename(prefix) === lab.folder,
+    isNamed: basename(prefix) === lab.folder,
   }));
   const chosen = folders.find(({ work }) => work !== '') ?? folders[0];
   if (chosen === undefined) {
@@ -174,7 +178,7 @@ function withSubfolders(
     (file) => file.includes('/') && !entries.some(({ path }) => path === prefix + file),
   );
   return entries.map((entry) => {
-    const file = missing.find((one) => entry.path === prefix + posix.basename(one));
+    const file = missing.find((one) => entry.path === prefix + basename(one));
     return file === undefined ? entry : { ...entry, path: prefix + file };
   });
 }

@@ -3,7 +3,8 @@ import fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { create } from 'tar';
 import { afterEach, expect, it, vi } from 'vitest';
-import { openTarball, openZip } from '../../src/platforms/downloads/archive.ts';
+import { openZip } from '../../src/files/zip.ts';
+import { openTarball } from '../../src/platforms/downloads/archive.ts';
 import { readContents } from '../../src/platforms/downloads/contents.ts';
 import { uploadsIn } from '../../src/platforms/downloads/layout.ts';
 import { folderWith } from '../gradebook/folders.ts';
@@ -16,7 +17,10 @@ async function read(files, limits = undefined) {
   const all = await Promise.all(
     uploadsIn(download.entries).uploads.map((one) => readContents(download, one, limits)),
   );
-  return all.map(({ files, problem }) => ({ files, problem }));
+  return all.map(({ files, problem }) => ({
+    files: new Map([...files].map(([path, bytes]) => [path, Buffer.from(bytes)])),
+    problem,
+  }));
 }
 
 const contents = async (files, limits = undefined) =>

@@ -6,7 +6,7 @@ import { type BuildFailure, build, type Plugin } from 'esbuild';
 import { builtFile, courseRoot } from 'harness/runtime';
 import { givenFromOriginals } from '../../course/builder/given-imports.ts';
 import type { ExpectedCheck } from '../../course/catalogue.ts';
-import { encodingOf } from '../../files/text.ts';
+import { encodingOf } from '../../files/decode.ts';
 import { plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
 

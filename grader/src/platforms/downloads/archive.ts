@@ -2,66 +2,17 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import type { FileEntry } from '@zip.js/zip.js';
 import { listFiles } from '../../files/list.ts';
+import {
+  type Archive,
+  ArchiveError,
+  archiveOf,
+  isSkipped,
+  openZip,
+  type PackedFile,
+  requireAtMost,
+} from '../../files/zip.ts';
 import { UsageError } from '../../usage-error.ts';
-
-export interface Entry {
-  /** With forward slashes. */
-  readonly path: string;
-  /** When unpacked. */
-  readonly size: number;
-  /** Its position in the archive, which can have the same path twice. */
-  readonly index: number;
-}
-
-export interface Archive {
-  readonly entries: readonly Entry[];
-  /** Throws if one of the files is damaged. */
-  readonly read: (entries: readonly Entry[]) => Promise<(readonly [Entry, Uint8Array])[]>;
-}
-
-/** Its message is a reason for staff, which follows "can't be unpacked". */
-export class ArchiveError extends Error {}
-
-interface PackedFile {
-  readonly path: string;
-  readonly size: number;
-  readonly unpack: () => Uint8Array | Promise<Uint8Array>;
-}
-
-const SKIPPED = /(^|\/)(node_modules|\.git|\.lab|__MACOSX|\.DS_Store)(\/|$)|\/$/i;
-
-export function isSkipped(path: string): boolean {
-  return SKIPPED.test(path);
-}
-
-/** Throws if the bytes are not a zip file. Unlike fflate, this library verifies checksums, but it has no synchronous reader for tables. */
-export async function openZip(bytes: Uint8Array, maxFiles = Infinity): Promise<Archive> {
-  const { Uint8ArrayReader, ZipReader } = await import('@zip.js/zip.js');
-  const reader = new ZipReader(new Uint8ArrayReader(bytes), { useWebWorkers: false, checkCrc32: true });
-  const files: PackedFile[] = [];
-  // Names are checked for each upload, so that one of them can't spoil the whole download.
-  for await (const entry of reader.getEntriesGenerator({ filenameValidation: 'tolerant' })) {
-    const path = entry.filename.replaceAll('\\', '/');
-    if (entry.directory || isSkipped(path)) continue;
-    files.push({
-      path,
-      size: Math.max(entry.compressedSize, entry.uncompressedSize),
-      unpack: () => unzip(entry),
-    });
-    requireAtMost(maxFiles, files);
-  }
-  return archiveOf(files);
-}
-
-/** The reader verifies the checksum, and stops at the size that the archive states. */
-async function unzip(entry: FileEntry): Promise<Uint8Array> {
-  if (entry.encrypted) throw new ArchiveError('it has a password');
-  const chunks: Uint8Array[] = [];
-  await entry.getData(new WritableStream<Uint8Array>({ write: (chunk) => void chunks.push(chunk) }));
-  return Buffer.concat(chunks);
-}
 
 /** Throws if the bytes are not an intact `.tar.gz` file. Skips symbolic links and the `._` files of macOS. */
 export async function openTarball(bytes: Uint8Array, maxFiles: number, maxBytes: number): Promise<Archive> {
@@ -89,25 +40,6 @@ export async function openTarball(bytes: Uint8Array, maxFiles: number, maxBytes:
   });
   requireAtMost(maxFiles, files);
   return archiveOf(files);
-}
-
-function requireAtMost(maxFiles: number, files: readonly PackedFile[]): void {
-  if (files.length > maxFiles) throw new ArchiveError(`it has more than ${maxFiles} files`);
-}
-
-function archiveOf(files: readonly PackedFile[]): Archive {
-  return {
-    entries: files.map(({ path, size }, index) => ({ path, size, index })),
-    read: async (wanted) => {
-      const read: [Entry, Uint8Array][] = [];
-      for (const entry of wanted) {
-        const file = files[entry.index];
-        if (file === undefined) throw new Error(`${entry.path} is not in the archive`);
-        read.push([entry, await file.unpack()]);
-      }
-      return read;
-    },
-  };
 }
 
 /** Opens the zip file or folder in `--from`. Throws `UsageError`. */

@@ -7,8 +7,9 @@ import type { SourceFile } from 'harness/runtime';
 import { sha256 } from '../../files/hash.ts';
 import { listFiles } from '../../files/list.ts';
 import { withScratch } from '../../files/scratch.ts';
+import { type Archive, ArchiveError, type Entry, isSkipped, openZip } from '../../files/zip.ts';
 import { groupBy } from '../../term/lookup.ts';
-import { type Archive, ArchiveError, type Entry, isSkipped, openTarball, openZip } from './archive.ts';
+import { openTarball } from './archive.ts';
 import type { Upload } from './layout.ts';
 
 export interface Contents {

@@ -1,5 +1,5 @@
 /** The file names in the download of all submissions of an assignment. */
-import type { Entry } from './archive.ts';
+import type { Entry } from '../../files/zip.ts';
 
 /** What one student or group uploaded. */
 export interface Upload {

@@ -1,9 +1,9 @@
 /** Refuses a download in which the names of the files don't say who uploaded them. */
 import { posix } from 'node:path';
+import type { Entry } from '../../files/zip.ts';
 import { plainText } from '../../plain-text.ts';
 import { someNames } from '../../term/status/next-step.ts';
 import { UsageError } from '../../usage-error.ts';
-import type { Entry } from './archive.ts';
 import { isUnpackedUpload, type Upload } from './layout.ts';
 
 /** Canvas puts five random characters in the place of the user's id. */

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { openZip } from '../../../src/platforms/downloads/archive.ts';
+import { openZip } from '../../../src/files/zip.ts';
 import { DownloadTerm, zip } from '../download-term.ts';
 
 afterEach(() => vi.useRealTimers());
