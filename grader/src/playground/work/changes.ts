@@ -49,5 +49,15 @@ export function changesAfter(
 
 /** The changes to files that were different on the site when she began to edit them. */
 export function outdated(lab: Starter, changes: readonly Change[]): Change[] {
-  return changes.filter(({ path, base }) => lab.given.includes(path) || base !== baseOf(lab, path));
+  return changes
+    .filter(({ path, text }) => text !== textAt(lab.starter, path))
+    .filter(({ path, base }) => lab.given.includes(path) || base !== baseOf(lab, path));
+}
+
+/** Whether both lists result in the same files. */
+export function isSameWork(first: readonly Change[], second: readonly Change[]): boolean {
+  return (
+    first.length === second.length &&
+    first.every((one) => second.some(({ path, text }) => path === one.path && text === one.text))
+  );
 }

@@ -1,26 +1,29 @@
 /** Connects a visitor's work to this browser tab: its storage, other tabs, leaving, and crashes. */
-/// <reference lib="dom" />
 import type { Exercise } from '../exercise.ts';
 import { keysOf, newKey, prefixOf } from './versions.ts';
-import { Work } from './work.ts';
+import { PROBE_PREFIX, Work } from './work.ts';
 
 /** `possible`: without HTTPS there are no locks, so a check that still runs in another tab looks like a crash. */
 export type Crash = 'certain' | 'possible';
 
 export class TabWork extends Work {
   readonly exercise: Exercise;
-  /** Whether a check of this lab ended with its tab. Only the first page that opens afterward is told. */
-  readonly crash: Promise<Crash | undefined>;
+  /** Whether a check of this lab ended with its tab. The first page that opens afterward has it, until its next check. */
+  crash: Crash | undefined;
   readonly #markPrefix: string;
 
   constructor(exercise: Exercise) {
     super(exercise, () => localStorage);
     this.exercise = exercise;
     this.#markPrefix = prefixOf('check', exercise.site, exercise.folder);
-    // `problem` reports a browser that denies storage.
-    this.crash = findCrash(this.#markPrefix).catch(() => undefined);
+    if (this.problem !== 'denied') {
+      void findCrash(this.#markPrefix).then((crash) => {
+        this.crash = crash;
+        this.sync();
+      });
+    }
     addEventListener('storage', ({ key }) => {
-      if (!key?.startsWith('lab-probe:')) this.sync();
+      if (!key?.startsWith(PROBE_PREFIX)) this.sync();
     });
     // A page in the back-forward cache gets no storage events.
     addEventListener('pageshow', () => this.sync());
@@ -32,6 +35,7 @@ export class TabWork extends Work {
 
   /** Runs a check. A mark is stored meanwhile, and only a crash leaves it behind. */
   async during<T>(check: () => Promise<T>): Promise<T> {
+    this.crash = undefined;
     this.sync();
     const key = newKey(this.#markPrefix);
     const unmark = (): void => quietly(() => localStorage.removeItem(key));

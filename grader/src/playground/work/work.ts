@@ -6,7 +6,7 @@
  */
 import type { SourceFile } from 'harness/runtime';
 import type { Exercise } from '../exercise.ts';
-import { type Change, changesAfter, filesOf, outdated, type Starter } from './changes.ts';
+import { type Change, changesAfter, filesOf, isSameWork, outdated, type Starter } from './changes.ts';
 import {
   newestFirst,
   newKey,
@@ -17,6 +17,8 @@ import {
   type Version,
   writeVersion,
 } from './versions.ts';
+
+export const PROBE_PREFIX = 'lab-probe:';
 
 export type StorageProblem = 'denied' | 'full';
 
@@ -103,8 +105,7 @@ export class Work {
   /** Shows other files, and keeps the current ones as an earlier version. */
   replace(files: readonly SourceFile[]): void {
     const changes = changesAfter(this.#lab, [], files);
-    const isSame = JSON.stringify(changes) === JSON.stringify(this.changes);
-    this.#add(changes, isSame ? this.#current : undefined);
+    this.#add(changes, isSameWork(changes, this.changes) ? this.#current : undefined);
   }
 
   /** An earlier version and the current one change places. */
@@ -122,20 +123,23 @@ export class Work {
 
   /** Stores what is unsaved, and follows other tabs. Call it when storage has changed. */
   sync(): void {
-    const wasFull = this.#problem === 'full';
+    const shouldProbe = this.#problem !== undefined && !this.hasUnsaved;
     this.#problem = this.#attempt((store) => {
       this.#read(store);
-      if (!this.hasUnsaved) this.#follow();
+      if (this.#current !== undefined && !this.hasUnsaved && this.#isOnlyCopy(this.#current))
+        this.#unsaved.push(this.#current);
       for (const version of [...this.#unsaved]) {
         writeVersion(store, version);
         this.#unsaved.shift();
-        this.#stored = [version, ...this.#stored];
+        this.#stored = [version, ...this.#stored].sort(newestFirst);
       }
       for (const key of this.#superseded) store.removeItem(key);
       this.#stored = this.#stored.filter(({ key }) => !this.#superseded.has(key));
       this.#superseded.clear();
+      const [newest] = this.#stored;
+      if (newest !== undefined && newest.key !== this.#current?.key) this.#show(newest, true);
     });
-    if (wasFull) this.#problem ??= this.#probe();
+    if (shouldProbe) this.#problem ??= this.#probe();
     for (const listener of this.#listeners) listener();
   }
 
@@ -157,14 +161,9 @@ export class Work {
     this.#unreadable = unreadable;
   }
 
-  #follow(): void {
-    const [newest] = this.#stored;
-    const current = this.#current;
-    if (newest?.key === current?.key) return;
-    if (newest !== undefined && (current === undefined || newestFirst(newest, current) < 0))
-      this.#show(newest, true);
-    // Storage was cleared, so this tab has the only copy.
-    else if (current !== undefined) this.#unsaved.push(current);
+  /** A tab removes a version only after it has stored a newer one. Without either, storage was cleared. */
+  #isOnlyCopy(version: Version): boolean {
+    return !this.#stored.some((one) => one.key === version.key || newestFirst(one, version) < 0);
   }
 
   #show(version: Version, isFromOtherTab: boolean): void {
@@ -176,7 +175,7 @@ export class Work {
   /** Finds out before the next edit whether there is room for it. */
   #probe(): StorageProblem | undefined {
     return this.#attempt((store) => {
-      const key = newKey('lab-probe:');
+      const key = newKey(PROBE_PREFIX);
       store.setItem(key, JSON.stringify(this.#files));
       store.removeItem(key);
     });

@@ -1,0 +1,46 @@
+/** The zip files that a visitor can download: one lab's files, or a folder with all labs. */
+import { strToU8, unzipSync, type Zippable, zipSync } from 'fflate';
+import type { SourceFile } from 'harness/runtime';
+import type { Change } from './changes.ts';
+
+const UNIX = 3;
+const LAB_FOLDER = /^[^/]+\/skeletons\/([^/]+)\//;
+
+/** It has no folder at its top, because Windows and macOS unpack it into a folder with its name. */
+export function labZip(files: readonly SourceFile[]): Uint8Array<ArrayBuffer> {
+  return zipSync(Object.fromEntries(files.map(({ path, text }) => [path, strToU8(text)])));
+}
+
+/** Applies her changes to each lab in `zip`, the site's copy of the folder that `learn` makes. */
+export function folderZip(
+  zip: Uint8Array,
+  changesOf: (folder: string) => readonly Change[],
+): { readonly name: string; readonly bytes: Uint8Array<ArrayBuffer> } {
+  const modes = new Map<string, number>();
+  const files = unzipSync(zip, {
+    filter: ({ name, attrs }) => {
+      modes.set(name, attrs);
+      return true;
+    },
+  });
+  const paths = Object.keys(files);
+  const labs = new Map(
+    paths.flatMap((path) => {
+      const [prefix, folder] = LAB_FOLDER.exec(path) ?? [];
+      return prefix === undefined || folder === undefined ? [] : [[prefix, folder] as const];
+    }),
+  );
+  for (const [prefix, folder] of labs) {
+    for (const { path, text } of changesOf(folder)) {
+      if (text === null) delete files[prefix + path];
+      else files[prefix + path] = strToU8(text);
+    }
+  }
+  const entries: Zippable = {};
+  for (const [path, content] of Object.entries(files)) {
+    const attrs = modes.get(path);
+    entries[path] = [content, attrs ? { os: UNIX, attrs } : {}];
+  }
+  // The page waits for this, and the folder has megabytes.
+  return { name: `${paths[0]?.split('/')[0]}.zip`, bytes: zipSync(entries, { level: 1 }) };
+}
