@@ -49,7 +49,7 @@ export type JudgedLab = Pick<Lab, 'manifest' | 'expected'> & {
   readonly checks: readonly Omit<CheckFile, 'hidden'>[];
 };
 
-export const FULL_POINTS = 100;
+export { FULL_POINTS } from './policy/pass-mark.ts';
 
 /** The numbers of all labs that have a folder, even if they are broken or the course doesn't list them. */
 export function labNumbers(): number[] {

@@ -2,6 +2,8 @@ import { needsApproval } from './approval.ts';
 import type { Course } from './course.ts';
 import { Rational } from './rational.ts';
 
+export const FULL_POINTS = 100;
+
 /** What it takes to pass. With `passAt`, `passAbove` is the highest whole score that fails. */
 export interface PassMark {
   readonly passAbove: number;

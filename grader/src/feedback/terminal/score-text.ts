@@ -1,8 +1,7 @@
 /** The sentences about points: the last line of a screen, and what limits, deductions and deadlines mean. */
 import { Temporal } from 'temporal-polyfill';
-import { FULL_POINTS } from '../../course/catalogue.ts';
 import { lateNotice } from '../../course/policy/late-wording.ts';
-import { markText } from '../../course/policy/pass-mark.ts';
+import { FULL_POINTS, markText } from '../../course/policy/pass-mark.ts';
 import { isWarning } from '../../judging/points/deductions.ts';
 import { isUnsafe, isUnwritten, unlimitedHarm } from '../../judging/points/limit.ts';
 import type { CheckResult, Deduction, Result } from '../../judging/result/schema.ts';
