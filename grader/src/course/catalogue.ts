@@ -12,6 +12,7 @@ import { BrokenLab, builtPart, canBuild, labFolders } from './built-labs.ts';
 import { readCourseHere, textHere } from './course-here.ts';
 import { numberOfFolder } from './lab-folders.ts';
 import type { Course } from './policy/course.ts';
+import { FULL_POINTS } from './policy/pass-mark.ts';
 import { withStages } from './stages.ts';
 
 /** A scored check of a lab. */
@@ -49,7 +50,7 @@ export type JudgedLab = Pick<Lab, 'manifest' | 'expected'> & {
   readonly checks: readonly Omit<CheckFile, 'hidden'>[];
 };
 
-export { FULL_POINTS } from './policy/pass-mark.ts';
+export { FULL_POINTS };
 
 /** The numbers of all labs that have a folder, even if they are broken or the course doesn't list them. */
 export function labNumbers(): number[] {
