@@ -1,4 +1,4 @@
-/** The core runs in Node and in a browser, so it may reach Node only through the modules `#host/…`. */
+/** The core runs in Node and in a browser, so with the page's host, it must reach nothing of Node. */
 import { readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { join, posix } from 'node:path';
@@ -12,12 +12,13 @@ const CORE = [
   'harness/src/core.ts',
   'harness/src/trace.ts',
   'harness/src/author.ts',
-  'harness/src/judge/judge.ts',
   'grader/src/judging/plan/plan-check.ts',
   'grader/src/judging/check.ts',
   'grader/src/judging/explain/passing-run.ts',
   'grader/src/feedback/viewer/page-of.ts',
   'grader/src/host/page.ts',
+  'harness/src/page.ts',
+  'harness/src/programs/judge-worker.ts',
 ];
 
 const NODE_PACKAGES = ['esbuild', 'execa', 'chalk', 'harness/runtime', 'harness/files'];
@@ -65,8 +66,10 @@ function usesOfNode(entryPoints: readonly string[], read: (path: string) => stri
     const { modules, globals } = usesOf(path, read(path));
     const ofNode = modules.filter((name) => isBuiltin(name) || NODE_PACKAGES.includes(name));
     found.push(...[...ofNode, ...globals].map((name) => `${chain} uses ${name}`));
-    for (const name of modules.filter((one) => /^\..*\.tsx?$/.test(one))) {
-      const next = posix.join(posix.dirname(path), name);
+    for (const name of modules.filter((one) => /^#host\/|^\..*\.tsx?$/.test(one))) {
+      const next = name.startsWith('#')
+        ? `${name.replace('#host', 'harness/src/host/page')}.ts`
+        : posix.join(posix.dirname(path), name);
       if (!chains.has(next)) chains.set(next, `${chain} → ${next}`);
     }
   }
@@ -84,7 +87,7 @@ it.each([
   ['const size = Buffer.byteLength(globalThis.process.title);', ['Buffer', 'process']],
   ['const all = { setImmediate, folder: import.meta.dirname };', ['setImmediate', 'import.meta']],
   ["import type { Stats } from 'node:fs'; let bytes: Buffer;", []],
-  ["import { types } from '#host/values'; const advice = { process: 'Buffer' }.process;", []],
+  ["const advice = { process: 'Buffer' }.process;", []],
   ['pool.map((process) => process.kill());', []],
 ])('finds what `%s` uses of Node', (text, names) => {
   const files = { 'a.ts': "export const later = () => import('./b.ts');", 'b.ts': text };

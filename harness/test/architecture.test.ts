@@ -83,7 +83,7 @@ const RULES: readonly ImportRule[] = [
   { files: /^harness\/.*\.ts$/, names: [], packages: true, relative: () => /^harness\// },
   {
     files: /^grader\/.*\.(tsx?|mjs)$/,
-    names: ['harness/core', 'harness/files', 'harness/runtime', 'harness/trace'],
+    names: ['harness/core', 'harness/files', 'harness/page', 'harness/runtime', 'harness/trace'],
     packages: true,
     relative: () => /^grader\//,
   },

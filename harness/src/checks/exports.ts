@@ -1,3 +1,4 @@
+import { createProxy } from '#host/values';
 import type { Exports } from '../load/realm.ts';
 import type { CallLog } from './call-log.ts';
 import { formatLoggedValue, nameInLog } from './format-value.ts';
@@ -28,7 +29,7 @@ export function exportsObject(
   files: Readonly<Record<string, string>>,
   wrap: (value: unknown, name: string) => unknown = (value) => value,
 ): object {
-  return new Proxy(NOTHING, {
+  return createProxy(NOTHING, {
     get(_target, name) {
       if (typeof name !== 'string') return undefined;
       const value = exports(name);
@@ -54,7 +55,7 @@ export function loggedExports(
 type Callable = ((...args: unknown[]) => unknown) & (new (...args: unknown[]) => object);
 
 function loggedFunction(fn: Callable, name: string, log: CallLog): unknown {
-  return new Proxy(fn, {
+  return createProxy(fn, {
     apply: (_target, _self, args) =>
       log.call(
         name,
@@ -79,7 +80,7 @@ const instances = new WeakMap<object, object>();
 function loggedInstance(instance: object, className: string, label: string, log: CallLog): object {
   // A proxy can't wrap the functions in the fields of a frozen target.
   const target: object = Object.isExtensible(instance) ? instance : Object.create(instance);
-  const proxy: object = new Proxy(target, {
+  const proxy: object = createProxy(target, {
     get(_target, key) {
       log.lastRead = label;
       const value: unknown = Reflect.get(instance, key);

@@ -1,3 +1,4 @@
+import { createProxy } from '#host/values';
 import { type Contract, createContract, type Mismatch, type Returns } from '../node/contract.ts';
 import { dispatched, HANDLERS, type HandledEvent } from '../node/handlers.ts';
 import { formatValue } from './format-value.ts';
@@ -39,7 +40,7 @@ export class Mismatches {
     this.contract.checkExport(name, value);
     if (typeof value !== 'function' || this.#samples.has(name)) return value;
     if (this.contract.methodsOf(name).length === 0) return value;
-    const proxy: object = new Proxy(value, {
+    const proxy: object = createProxy(value, {
       construct: (_target, args, subclass) => {
         const instance: object = Reflect.construct(value, args, subclass === proxy ? value : subclass);
         this.#samples.set(name, instance);

@@ -16,6 +16,8 @@ export interface Values {
     isNativeError(value: unknown): value is Error;
     isTypedArray(value: unknown): value is NodeJS.TypedArray;
   };
+  /** As `new Proxy`. A page recognizes only the proxies that this has created. */
+  createProxy<T extends object>(target: T, handler: ProxyHandler<T>): T;
   isDeepStrictEqual(a: unknown, b: unknown): boolean;
 }
 
@@ -35,14 +37,21 @@ export interface Scripts {
   languageGlobals(): readonly string[];
 }
 
-/** `#host/turns`: the event loop, and the threads beside it. */
+/** `#host/turns`: the event loop. */
 export interface Turns {
   /** Resolves after all promise callbacks that are due. */
   nextTurn(): Promise<void>;
   /** Calls `start`, waits for all promise callbacks that it causes, and returns the rejections that nothing handled. */
   untilIdle(start: () => void): Promise<readonly unknown[]>;
-  /** An array of one number, which the thread of a watchdog can read and write. */
-  sharedNumber(): Int32Array;
+}
+
+/** `#host/progress`: the limit on the time that a submission may compute without progress. */
+export interface Progress {
+  /** Renews the limit. Each call has another mark, or 0, which suspends it. */
+  setMark(mark: number): void;
+  setInSubmission(isInside: boolean): void;
+  /** Whether the time since the current mark has run out. */
+  hasExpired(mark: number): boolean;
 }
 
 /** `#host/bundler`: compiles submissions. */

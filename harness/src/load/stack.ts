@@ -13,18 +13,19 @@ export interface Frame {
   readonly column: number;
 }
 
-const FRAME = new RegExp(
-  `^\\s*at (?:(?:async )?(?:new )?(.*?) \\()?${SUBMISSION_URL.replace('.', '\\.')}:([1-9]\\d{0,6}):([1-9]\\d{0,6})\\)?$`,
-);
+const PLACE = `${SUBMISSION_URL.replace('.', '\\.')}:([1-9]\\d{0,6}):([1-9]\\d{0,6})`;
+const FRAME = new RegExp(`^\\s*at (?:(?:async )?(?:new )?(.*?) \\()?${PLACE}\\)?$`);
+/** Firefox and Safari name no class. In Firefox, `run/<` is an anonymous function in `run`. */
+const OTHER_FRAME = new RegExp(`^(?:async\\*)?(?:[^@]*<|(?:[^@]*/)?([^@/]*))@${PLACE}$`);
 
 /**
- * Returns the frames of the submission in a V8 stack trace, innermost first, at most 20. A submission can forge stacks, so a frame is a
+ * Returns the frames of the submission in a stack trace, innermost first, at most 20. A submission can forge stacks, so a frame is a
  * hint and no proof.
  */
 export function submissionFrames(stack: string): Frame[] {
   const frames: Frame[] = [];
   for (const line of stack.split('\n')) {
-    const match = FRAME.exec(line);
+    const match = FRAME.exec(line) ?? OTHER_FRAME.exec(line);
     if (match === null) continue;
     // esbuild wraps each file in a function named `submission:file.ts`.
     const fn = (match[1] ?? '').replace(/ \[as .*\]$|^(Object\.)?submission:.*/, '').slice(0, 200);

@@ -1,23 +1,9 @@
-import { sharedNumber } from '#host/turns';
+import { hasExpired, setMark } from '#host/progress';
 
-/** What the main thread shares with the thread of `host/node/watchdog.ts`. Each array has one number. */
-export interface SharedProgress {
-  /** Changes whenever the process makes progress. 0 while it waits for work, and -1 once the thread has decided to end it. */
-  readonly mark: Int32Array;
-  /** 1 during a call into the submission. */
-  readonly inSubmission: Int32Array;
-  /** The mark after which the processor time ran out. */
-  readonly expiredMark: Int32Array;
-}
+export { setInSubmission } from '#host/progress';
 
 const MAX_MARK = 2 ** 30;
 const REPORT_INTERVAL_MS = 1000;
-
-export const sharedProgress: SharedProgress = {
-  mark: sharedNumber(),
-  inSubmission: sharedNumber(),
-  expiredMark: sharedNumber().fill(-1),
-};
 
 let mark = 0;
 let listener = (): void => {};
@@ -34,11 +20,6 @@ export function markIdle(): void {
   setMark(0);
 }
 
-/** Never returns in a process that is about to be ended: the next check would get the blame. The thread waits for processor time. */
-function setMark(next: number): void {
-  if (Atomics.exchange(sharedProgress.mark, 0, next) === -1) for (;;);
-}
-
 /** Calls `report` about once a second while the process makes progress. */
 export function onProgress(report: () => void): void {
   const clock = performance;
@@ -51,10 +32,6 @@ export function onProgress(report: () => void): void {
   };
 }
 
-export function setInSubmission(isInside: boolean): void {
-  sharedProgress.inSubmission[0] = isInside ? 1 : 0;
-}
-
 export function isOutOfTime(): boolean {
-  return Atomics.load(sharedProgress.expiredMark, 0) === mark;
+  return hasExpired(mark);
 }

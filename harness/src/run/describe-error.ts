@@ -30,7 +30,9 @@ import { withMismatch } from './with-mismatch.ts';
 
 /** Error names and messages can be of any length. */
 const MAX_TEXT = 10_000;
-const FROZEN = /object is not extensible|^Cannot (assign to read only|delete) property/;
+/** In the words of V8, and then of Firefox. */
+const FROZEN =
+  /object is not extensible|^Cannot (assign to read only|delete) property|: \w+ is not extensible$| is read-only$|with non-writable length$|can't be deleted$/;
 const FROZEN_ADVICE =
   '. Messages, stored values and env.nodes are frozen: change a copy, such as [...list] or { ...object }';
 const UNREADABLE = 'threw an error that throws when it is read';

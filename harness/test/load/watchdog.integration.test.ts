@@ -5,7 +5,8 @@ import { expect, it } from 'vitest';
 const PROGRAM = `
 import { writeSync } from 'node:fs';
 import { startWatchdog } from '../../src/host/node/watchdog.ts';
-import { markIdle, markProgress, sharedProgress } from '../../src/node/progress.ts';
+import { sharedProgress } from '../../src/host/node/progress.ts';
+import { markIdle, markProgress } from '../../src/node/progress.ts';
 
 startWatchdog({ fd: 1, maxCpuMs: 1 }).then(() => {
   markProgress();

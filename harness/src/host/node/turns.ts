@@ -1,4 +1,4 @@
-/** Node's event loop, and memory that its threads share. */
+/** Node's event loop. */
 import type { Turns } from '../contract.ts';
 
 export const nextTurn: Turns['nextTurn'] = () => new Promise((resolve) => setImmediate(resolve));
@@ -20,5 +20,3 @@ export const untilIdle: Turns['untilIdle'] = (start) => {
     });
   });
 };
-
-export const sharedNumber: Turns['sharedNumber'] = () => new Int32Array(new SharedArrayBuffer(4));

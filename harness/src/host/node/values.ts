@@ -4,3 +4,4 @@ import type { Values } from '../contract.ts';
 
 export const types: Values['types'] = exactTypes as Values['types'];
 export const isDeepStrictEqual: Values['isDeepStrictEqual'] = isEqual;
+export const createProxy: Values['createProxy'] = (target, handler) => new Proxy(target, handler);

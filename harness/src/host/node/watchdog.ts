@@ -6,7 +6,7 @@ import type { Debugger } from 'node:inspector';
 import { Worker } from 'node:worker_threads';
 import { SUBMISSION_URL } from '../../load/stack.ts';
 import type { Stall } from '../../load/stall.ts';
-import { type SharedProgress, sharedProgress } from '../../node/progress.ts';
+import { type SharedProgress, sharedProgress } from './progress.ts';
 
 export interface WatchdogOptions {
   /** The descriptor for the `Stall`. */

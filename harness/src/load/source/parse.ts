@@ -22,7 +22,8 @@ export function ignoreStackOverflow<T>(read: () => T): T | undefined {
   try {
     return read();
   } catch (error) {
-    if (!(error instanceof RangeError)) throw error;
+    // Firefox has its own class for this.
+    if (!(error instanceof Error && ['RangeError', 'InternalError'].includes(error.name))) throw error;
     // The parser keeps state of the broken file until it has parsed another one.
     createTree('');
     return undefined;

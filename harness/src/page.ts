@@ -1,0 +1,22 @@
+/** What the grader imports only in a browser, in the worker that runs `harness/core`. */
+import * as author from './author.ts';
+import { type BundledFile, loadBundledFile } from './checks/load-checks.ts';
+import { type BundlerFiles, setUpBundler } from './host/page/bundler.ts';
+import { prepareJudge } from './host/page/judges.ts';
+import { downloadParser } from './host/page/parser.ts';
+
+export interface PageHostFiles extends BundlerFiles {
+  /** The address of the judge's worker, which is also the supervisor's `program`. */
+  readonly judgeUrl: string;
+}
+
+/** Downloads and starts what the core needs. Wait for it before the first check. After a failed download, call it again. */
+export async function setUpPageHost(files: PageHostFiles): Promise<void> {
+  prepareJudge(files.judgeUrl);
+  await Promise.all([setUpBundler(files), downloadParser()]);
+}
+
+/** Runs a bundled file of a lab, such as its labels, and returns its exports. */
+export function loadLabModule(file: BundledFile): object {
+  return loadBundledFile(file, author);
+}
