@@ -1,6 +1,6 @@
 /** Collects the options and declarations with which the editor of the labs' page checks types as `--check` does. */
 import { readFileSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { basename, join, relative, sep } from 'node:path';
 import { STUDENT_COMPILER_OPTIONS } from 'harness/core';
 import { Project, ts } from 'ts-morph';
 import type { TypeFiles } from '../src/playground/exercise.ts';
@@ -23,12 +23,13 @@ export function typeFiles(): TypeFiles {
   const program = project.getProgram().compilerObject;
   const files = program
     .getSourceFiles()
+    // Our setting for JSX loads the types of Preact, which students don't use.
     .filter((file) => !program.isSourceFileFromExternalLibrary(file))
-    .map(({ fileName, text }) => ({
-      path:
-        /\/(harness\/src\/.*)/.exec(fileName.slice(ROOT.length - 1))?.[1] ??
-        `lib/${posix.basename(fileName)}`,
-      text,
+    .map((file) => ({
+      path: program.isSourceFileDefaultLibrary(file)
+        ? `lib/${basename(file.fileName)}`
+        : relative(ROOT, file.fileName).replaceAll(sep, '/'),
+      text: file.text,
     }));
   return { compilerOptions, files };
 }

@@ -25,6 +25,7 @@ export interface DocumentsListener {
   readonly onCheck: () => void;
 }
 
+/** As in `harness/core`, whose import would bring the judge into the page's own script. */
 const isCode = (path: string): boolean => path.endsWith('.ts');
 
 export class Documents {

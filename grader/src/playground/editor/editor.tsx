@@ -131,5 +131,6 @@ export function Editor(props: EditorProps): JSX.Element {
 
 /** Each edit is saved already, and the browser's dialog would save the page instead of the code. */
 function ignoreSaveKey(event: KeyboardEvent): void {
-  if ((event.ctrlKey || event.metaKey) && !event.altKey && event.key === 's') event.preventDefault();
+  if ((event.ctrlKey || event.metaKey) && !event.altKey && event.key.toLowerCase() === 's')
+    event.preventDefault();
 }

@@ -1,6 +1,7 @@
 /** A tab for each file. It shows whether the file is given, or has errors. Arrow keys choose one. */
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
+import { formatCount } from '../../plain-text.ts';
 
 /** The id of the element that shows the open file. */
 export const PANEL_ID = 'editor-panel';
@@ -44,14 +45,13 @@ export function Tabs({ tabs, openPath, onOpen }: TabsProps): JSX.Element {
           role="tab"
           aria-selected={path === openPath}
           aria-controls={PANEL_ID}
+          class={errorCount > 0 ? 'has-errors' : undefined}
+          title={errorCount > 0 ? formatCount(errorCount, 'error') : undefined}
           tabIndex={path === openPath ? 0 : -1}
           onClick={() => onOpen(path)}
         >
           {path}
           {isGiven && <small> given</small>}
-          {errorCount > 0 && (
-            <small class="bad"> {errorCount === 1 ? '1 error' : `${errorCount} errors`}</small>
-          )}
         </button>
       ))}
     </div>
