@@ -3,7 +3,7 @@ import { UsageError } from '../../usage-error.ts';
 import { type Change, filesOf, isSameWork } from './changes.ts';
 import { folderZip, labZip } from './downloads.ts';
 import { openFiles } from './open-files.ts';
-import type { TabWork } from './tab-work.ts';
+import { siteOf, type TabWork } from './tab-work.ts';
 import { prefixOf, readVersions } from './versions.ts';
 
 const KEPT = 'Your previous code is under “Earlier versions”.';
@@ -33,15 +33,14 @@ export function downloadVersion({ exercise }: TabWork, changes: readonly Change[
 }
 
 export async function downloadFolder(work: TabWork, url: string): Promise<string> {
-  const { site, folder: own } = work.exercise;
   const response = await fetch(url).catch(() => undefined);
   if (response?.ok !== true)
     throw new UsageError("The site didn't send its labs. Check your connection, or reload this page.");
   const unreadable: string[] = [];
   const changesOf = (folder: string): readonly Change[] => {
-    if (folder === own) return work.changes;
+    if (folder === work.exercise.folder) return work.changes;
     if (work.problem === 'denied') return [];
-    const stored = readVersions(localStorage, prefixOf('work', site, folder));
+    const stored = readVersions(localStorage, prefixOf('work', siteOf(work.exercise), folder));
     if (stored.unreadable.length > 0) unreadable.push(folder);
     return stored.versions[0]?.changes ?? [];
   };

@@ -75,9 +75,9 @@ export async function openFiles(
 
 function looseSource(picked: readonly File[], lab: Wanted, current: readonly SourceFile[]): Source {
   const known = [...new Set([...current.map(({ path }) => path), ...(lab.required ?? [])])];
-  // Loose files have lost their subfolders.
+  // Loose files have lost their subfolders, and Windows doesn't mind the case of a name.
   const pathOf = (name: string): string | undefined =>
-    known.includes(name) ? name : known.find((path) => basename(path) === name);
+    known.includes(name) ? name : known.find((path) => basename(path).toLowerCase() === name.toLowerCase());
   const entries = picked.map(({ name, size }, index) =>
     entryOf(pathOf(name) ?? pathOf(name.replace(COPY_NUMBER, '')) ?? name, size, index),
   );

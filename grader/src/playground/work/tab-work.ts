@@ -13,9 +13,9 @@ export class TabWork extends Work {
   readonly #markPrefix: string;
 
   constructor(exercise: Exercise) {
-    super(exercise, () => localStorage);
+    super(exercise, siteOf(exercise), () => localStorage);
     this.exercise = exercise;
-    this.#markPrefix = prefixOf('check', exercise.site, exercise.folder);
+    this.#markPrefix = prefixOf('check', siteOf(exercise), exercise.folder);
     if (this.problem !== 'denied') {
       void findCrash(this.#markPrefix).then((crash) => {
         this.crash = crash;
@@ -51,6 +51,11 @@ export class TabWork extends Work {
     };
     return isSecureContext && this.problem !== 'denied' ? navigator.locks.request(key, run) : run();
   }
+}
+
+/** Copies of a course have the same id, and one address can serve different courses in turn, so it takes both to name a site. */
+export function siteOf({ site }: Exercise): string {
+  return `${site.id} ${new URL('.', new URL(site.indexUrl, location.href)).pathname}`;
 }
 
 /** The browser releases a tab's lock when the tab dies, so a mark without its lock is a crash. */

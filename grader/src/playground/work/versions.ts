@@ -1,6 +1,5 @@
 /** The versions of a visitor's work in the browser's storage. Each has its own key, and is written once. */
 import { z } from 'zod';
-import type { Exercise } from '../exercise.ts';
 import type { Change } from './changes.ts';
 
 const SCHEMA = 'lab-work/12';
@@ -36,9 +35,9 @@ const Stored = z.strictObject({
   changes: z.array(z.strictObject({ path: Path, text: z.string().nullable(), base: z.string().nullable() })),
 });
 
-/** The beginning of the keys of one kind, for one lab of one site. */
-export function prefixOf(kind: 'work' | 'check', site: Pick<Exercise['site'], 'id'>, folder: string): string {
-  return `lab-${kind}:${JSON.stringify([site.id, folder])}:`;
+/** The beginning of a lab's keys. Sites share the storage of their origin, and `site` tells them apart. */
+export function prefixOf(kind: 'work' | 'check', site: string, folder: string): string {
+  return `lab-${kind}:${JSON.stringify([site, folder])}:`;
 }
 
 /** A key that no other tab writes. `randomUUID` doesn't exist on a site without HTTPS. */

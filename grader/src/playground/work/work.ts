@@ -40,9 +40,9 @@ export class Work {
   #problem: StorageProblem | undefined;
 
   /** `store` throws if the browser denies storage. */
-  constructor(exercise: Starter & Pick<Exercise, 'site' | 'folder'>, store: () => Store) {
+  constructor(exercise: Starter & Pick<Exercise, 'folder'>, site: string, store: () => Store) {
     this.#lab = exercise;
-    this.#prefix = prefixOf('work', exercise.site, exercise.folder);
+    this.#prefix = prefixOf('work', site, exercise.folder);
     this.#store = store;
     this.#files = exercise.starter;
     this.sync();

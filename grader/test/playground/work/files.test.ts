@@ -83,6 +83,7 @@ describe('opening loose files', () => {
     ['a clean file', file('proposer.ts', text)],
     ['a byte order mark and CRLF', file('proposer.ts', `\uFEFF${text.replaceAll('\n', '\r\n')}`)],
     ['UTF-16', file('proposer.ts', Buffer.from(`\uFEFF${text}`, 'utf16le'))],
+    ['a name in another case', file('Proposer.TS', text)],
     ['a second download', file('proposer (1).ts', text)],
   ])('reads %s', async (_, picked) => {
     expect((await open(picked)).texts).toEqual({ ...CURRENT, 'proposer.ts': text });
@@ -109,7 +110,7 @@ describe('opening', () => {
     [/different work in a\/ and b\//, [zip({ ...under('a/', SOLVED), ...under('b/', STARTER) })]],
     [/a zip file by itself/, [zip(SOLVED), file('proposer.ts')]],
     [/Two of these files are proposer\.ts/, [file('proposer.ts'), file('proposer (1).ts')]],
-    [/helper\.ts and Helper\.ts are the same file/, [file('proposer.ts'), file('Helper.ts')]],
+    [/helper\.ts and Helper\.ts are the same file/, [zip({ 'proposer.ts': '', 'Helper.ts': '' })]],
     [/Given files can't be replaced: messages\.ts/, [file('messages.ts')]],
     [/proposer\.ts is not UTF-8/, [file('proposer.ts', Buffer.from('ö', 'latin1'))]],
     [/proposer\.ts is a binary file/, [file('proposer.ts', '\0')]],

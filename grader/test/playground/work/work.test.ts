@@ -22,7 +22,7 @@ class Origin {
     this.items.delete(key);
   }
   open(exercise = OLD) {
-    return new Work(exercise, () => {
+    return new Work(exercise, exercise.site.id, () => {
       if (this.failure === 'denied') throw new DOMException('', 'SecurityError');
       return this;
     });
