@@ -1,9 +1,8 @@
 /** The zip files that a visitor can download: one lab's files, or a folder with all labs. */
-import { strToU8, unzipSync, type Zippable, zipSync } from 'fflate';
+import { strToU8, unzipSync, zipSync } from 'fflate';
 import type { SourceFile } from 'harness/runtime';
 import type { Change } from './changes.ts';
 
-const UNIX = 3;
 const LAB_FOLDER = /^[^/]+\/skeletons\/([^/]+)\//;
 
 /** It has no folder at its top, because Windows and macOS unpack it into a folder with its name. */
@@ -16,13 +15,7 @@ export function folderZip(
   zip: Uint8Array,
   changesOf: (folder: string) => readonly Change[],
 ): { readonly name: string; readonly bytes: Uint8Array<ArrayBuffer> } {
-  const modes = new Map<string, number>();
-  const files = unzipSync(zip, {
-    filter: ({ name, attrs }) => {
-      modes.set(name, attrs);
-      return true;
-    },
-  });
+  const files = unzipSync(zip);
   const paths = Object.keys(files);
   const labs = new Map(
     paths.flatMap((path) => {
@@ -36,11 +29,6 @@ export function folderZip(
       else files[prefix + path] = strToU8(text);
     }
   }
-  const entries: Zippable = {};
-  for (const [path, content] of Object.entries(files)) {
-    const attrs = modes.get(path);
-    entries[path] = [content, attrs ? { os: UNIX, attrs } : {}];
-  }
   // The page waits for this, and the folder has megabytes.
-  return { name: `${paths[0]?.split('/')[0]}.zip`, bytes: zipSync(entries, { level: 1 }) };
+  return { name: `${paths[0]?.split('/')[0]}.zip`, bytes: zipSync(files, { level: 1 }) };
 }

@@ -127,10 +127,9 @@ describe('opening', () => {
   });
 });
 
-it("puts her changes of each lab into the site's folder, and keeps its modes", () => {
-  const executable = 0o100755 * 2 ** 16;
+it("puts her changes of each lab into the site's folder", () => {
   const site = zipSync({
-    'labs/run': [strToU8('r'), { os: 3, attrs: executable }],
+    'labs/run': strToU8('r'),
     'labs/skeletons/one/a.ts': strToU8('a'),
     'labs/skeletons/one/b.ts': strToU8('b'),
     'labs/skeletons/two/a.ts': strToU8('a'),
@@ -143,8 +142,5 @@ it("puts her changes of each lab into the site's folder, and keeps its modes", (
     'labs/skeletons/one/a.ts A',
     'labs/skeletons/two/a.ts a',
     'labs/skeletons/two/new/c.ts C',
-  ]);
-  expect(Object.keys(unzipSync(bytes, { filter: ({ attrs }) => attrs === executable }))).toEqual([
-    'labs/run',
   ]);
 });

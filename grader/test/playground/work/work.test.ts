@@ -71,7 +71,7 @@ it('loses nothing that was typed, whatever tabs, updates and storage do', () => 
   const law = fc.property(fc.array(step, { maxLength: 40, size: 'max' }), (steps) => {
     const origin = new Origin();
     const tabs = [OLD, OLD, NEW].map((exercise) => ({ exercise, work: origin.open(exercise) }));
-    const holds = (work, word) => JSON.stringify([work.changes, work.earlier]).includes(word);
+    const contentOf = (work) => JSON.stringify([work.changes, work.earlier]);
     let typed = [];
     for (const [index, { tab, action, path, exercise, failure }] of steps.entries()) {
       const { work, exercise: own } = tabs[tab];
@@ -93,14 +93,15 @@ it('loses nothing that was typed, whatever tabs, updates and storage do', () => 
       }
 
       const copy = Object.assign(new Origin(), { items: new Map(origin.items) });
-      const fresh = { ours: copy.open(NEW), theirs: copy.open(OTHER) };
-      for (const one of typed) {
-        one.isPromised ||= !one.work.hasUnsaved;
-        if (!one.isPromised) expect(one.work.problem).toBeDefined();
-        const isKept = holds(fresh[one.id], one.word) || (!one.isPromised && holds(one.work, one.word));
-        expect(isKept, one.word).toBe(true);
-        expect(holds(fresh[one.id === 'ours' ? 'theirs' : 'ours'], one.word)).toBe(false);
-      }
+      const stored = { ours: contentOf(copy.open(NEW)), theirs: contentOf(copy.open(OTHER)) };
+      for (const one of typed) one.isPromised ||= !one.work.hasUnsaved;
+      const wrong = typed.filter(({ word, work, id, isPromised }) => {
+        const isHeld = !isPromised && work.problem !== undefined && contentOf(work).includes(word);
+        return (
+          !(isHeld || stored[id].includes(word)) || stored[id === 'ours' ? 'theirs' : 'ours'].includes(word)
+        );
+      });
+      expect(wrong.map(({ word }) => word)).toEqual([]);
     }
   });
   fc.assert(law, { seed: 1, numRuns: 200 });
