@@ -5,6 +5,8 @@ import { type BundlerFiles, setUpBundler } from './host/page/bundler.ts';
 import { prepareJudge } from './host/page/judges.ts';
 import { downloadParser } from './host/page/parser.ts';
 
+export { downloadParser };
+
 export interface PageHostFiles extends BundlerFiles {
   /** The address of the judge's worker, which is also the supervisor's `program`. */
   readonly judgeUrl: string;

@@ -1,4 +1,5 @@
 /** The worker in which the editor's compiler runs, so that typing never waits for it. */
+import { downloadParser } from 'harness/page';
 import type { FromWorker, ToWorker } from './language/questions.ts';
 import { LanguageService } from './language/service.ts';
 
@@ -6,7 +7,7 @@ let service: LanguageService | undefined;
 
 async function replyTo(message: ToWorker): Promise<FromWorker> {
   if (message.type === 'question') return { type: 'answer', answer: service?.answer(message) };
-  const response = await fetch(message.typesUrl);
+  const [response] = await Promise.all([fetch(message.typesUrl), downloadParser()]);
   if (!response.ok) throw new Error(`the download of the types failed with status ${response.status}`);
   service = new LanguageService(await response.json());
   return { type: 'ready' };
