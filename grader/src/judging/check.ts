@@ -6,11 +6,11 @@ import type { StudentFiles } from '../submissions/student-files.ts';
 import { UsageError } from '../usage-error.ts';
 import { type Explained, explain } from './explain/explain.ts';
 import { Review } from './explain/review.ts';
-import { withHints } from './explain/with-hints.ts';
+import { type HintSearch, withHints } from './explain/with-hints.ts';
 import type { Listener } from './judge/events.ts';
 import { judge } from './judge/judge.ts';
-import { Loading } from './load/load.ts';
-import type { TypeCheck } from './load/warnings.ts';
+import { type Code, Loading } from './load/load.ts';
+import { findWarnings, type TypeCheck, type Warnings } from './load/warnings.ts';
 import type { Plan } from './plan/plan.ts';
 import { recall, remember, type Stores } from './remember/memory.ts';
 import { scoreSubmission } from './score/score-submission.ts';
@@ -35,34 +35,76 @@ export interface Tools {
   readonly findTypeErrors: TypeCheck;
 }
 
-export async function check(
-  { lab, course, submission, plan }: CheckRequest,
-  { stores, findTypeErrors }: Tools,
+/** Looks for type errors and hints while the judges run. */
+export async function check(request: CheckRequest, tools: Tools, listener: Listener): Promise<Checked> {
+  const { lab, plan } = request;
+  const review = new Review(lab, plan.explaining, tools.findTypeErrors);
+  try {
+    const { checked, code, search } = await takeSteps(request, tools.stores, review.joining(listener), () =>
+      review.warnings(),
+    );
+    const result = await withHints(checked.result, lab, code, { ...search, earlyHints: review.earlyHints });
+    return { ...checked, result };
+  } finally {
+    review.stop();
+  }
+}
+
+/**
+ * For a host in which the compiler would block the thread that supervises the judges. `checked` has neither type warnings nor hints, and
+ * `review` returns it with both.
+ */
+export async function checkBeforeReview(
+  request: CheckRequest,
+  tools: Tools,
   listener: Listener,
-): Promise<Checked> {
+): Promise<{ readonly checked: Checked; review(): Promise<Checked> }> {
+  const { lab } = request;
+  const { checked, code, search } = await takeSteps(request, tools.stores, listener, (loaded) =>
+    findWarnings(loaded.files, lab, loaded, async () => []),
+  );
+  const review = async (): Promise<Checked> => {
+    const { warnings, flags } = await findWarnings(
+      code.files,
+      lab,
+      code,
+      tools.findTypeErrors,
+      listener.signal,
+    );
+    const warned = {
+      ...checked.result,
+      ...(warnings.length > 0 && { warnings }),
+      flags: [...checked.result.flags, ...flags],
+    };
+    return { ...checked, result: await withHints(warned, lab, code, search) };
+  };
+  return { checked, review };
+}
+
+/** All steps but the hints. Those take a second more, in which the student may stop the check, so the failures are saved first. */
+async function takeSteps(
+  { lab, course, submission, plan }: CheckRequest,
+  stores: Stores,
+  listener: Listener,
+  warningsOf: (code: Code) => Promise<Warnings>,
+): Promise<{ readonly checked: Checked; readonly code: Code; readonly search: HintSearch }> {
   const memory = recall(lab, submission.files, stores, plan.memory);
   for (const text of [...plan.notes, ...memory.notes]) listener.report({ type: 'note', text });
   listener.report({ type: 'planned', checks: plan.judges.checks.length });
   const loading = new Loading(submission, plan.loading);
 
-  const review = new Review(lab, plan.explaining, findTypeErrors);
-  const judged = await judge(loading, plan, memory.saved, review.joining(listener)).catch(
-    (error: unknown) => {
-      review.stop();
-      throw error instanceof NotExamined ? new UsageError(`${error.message} Try again.`) : error;
-    },
-  );
+  const judged = await judge(loading, plan, memory.saved, listener).catch((error: unknown) => {
+    throw error instanceof NotExamined ? new UsageError(`${error.message} Try again.`) : error;
+  });
 
   const code = await loading.code();
-  const examined = { lab, course, submission, code, judged, warnings: await review.warnings() };
+  const examined = { lab, course, submission, code, judged, warnings: await warningsOf(code) };
   const scored = scoreSubmission(examined, plan.scoring);
   listener.report({ type: 'scored', result: scored });
 
   const { search, ...explained } = await explain(scored, examined, plan, { memory, signal: listener.signal });
 
-  // Hints take a second more, in which the student may stop the command. So the failures are saved first.
   remember(memory, explained.result, explained.judged, plan.memory);
-  const result = await withHints(explained.result, lab, code, { ...search, earlyHints: review.earlyHints });
-  const passedBefore = memory.comparable?.brokenByEdit(result.checks) ?? [];
-  return { ...explained, result, passedBefore, isDrawn: plan.explaining.isDrawn };
+  const passedBefore = memory.comparable?.brokenByEdit(explained.result.checks) ?? [];
+  return { checked: { ...explained, passedBefore, isDrawn: plan.explaining.isDrawn }, code, search };
 }

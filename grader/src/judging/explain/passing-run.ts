@@ -19,12 +19,13 @@ export interface PassingRun {
 export async function recordPassingRun(
   { result, judged }: Pick<Explained, 'result' | 'judged'>,
   replayed?: SavedFailure,
+  signal?: AbortSignal,
 ): Promise<PassingRun | undefined> {
   const simulated = result.checks.filter(({ verdict, steps = 0 }) => verdict === 'pass' && steps > 0);
   for (const check of simulated.toSorted((a, b) => Number(a.hidden) - Number(b.hidden))) {
     const saved = replayed && replayOf([{ ...asDrawn(replayed), check: check.id }]);
     const once = { ...saved, recordsFirstRun: true, maxRuns: 1, defersSearch: true, prints: undefined };
-    const { trace, states } = (await judged.rerun?.(check.id, once)) ?? {};
+    const { trace, states } = (await judged.rerun?.(check.id, once, signal)) ?? {};
     if (trace !== undefined) return { check, trace, states };
   }
   return undefined;

@@ -11,7 +11,7 @@ import type { Result, ResultProblem } from '../result/schema.ts';
 import { confirmedHint } from './confirm-hint.ts';
 import type { LineSearch } from './suspects.ts';
 
-interface Options extends Pick<LineSearch, 'followsFailure' | 'supervisor' | 'changed'> {
+export interface HintSearch extends Pick<LineSearch, 'followsFailure' | 'supervisor' | 'changed'> {
   /** The lines of each file that ran in the next failure, if it was recorded. */
   readonly ran: Diagnosis['ran'] | undefined;
   /** The result of `searchHints`, if that was started earlier. */
@@ -40,7 +40,7 @@ export async function searchHints(
 }
 
 /** Moves type errors to their causes, and adds the hint that the next failure confirms. Verdicts and points stay. */
-export async function withHints(result: Result, lab: Lab, code: Code, options: Options): Promise<Result> {
+export async function withHints(result: Result, lab: Lab, code: Code, options: HintSearch): Promise<Result> {
   // The types of a rejected file mean little, and finding them can take minutes.
   if (result.problems.length > 0) return result;
   const { files, outline } = code;
@@ -87,7 +87,7 @@ export async function withHints(result: Result, lab: Lab, code: Code, options: O
   }
 }
 
-function mayHaveRun({ path, line, firstLine }: Hint, { ran }: Options): boolean {
+function mayHaveRun({ path, line, firstLine }: Hint, { ran }: HintSearch): boolean {
   if (ran === undefined || firstLine === undefined) return true;
   return ran[path]?.some((one) => firstLine <= one && one <= line) === true;
 }

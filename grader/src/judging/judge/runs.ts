@@ -24,8 +24,12 @@ import { type Team, teamsOf } from './teams.ts';
 export interface Judged extends Judgement {
   /** The results of unscored runs, if there were any. */
   readonly extra?: Extra;
-  /** Runs one check again in a new process, with shrinking and with these changes to its job. */
-  readonly rerun?: (id: string, changes?: Partial<CheckJob>) => Promise<Outcome | undefined>;
+  /** Runs one check again in a new process, with shrinking and with these changes to its job. `signal` replaces that of the check. */
+  readonly rerun?: (
+    id: string,
+    changes?: Partial<CheckJob>,
+    signal?: AbortSignal,
+  ) => Promise<Outcome | undefined>;
 }
 
 type Report = (progress: Progress) => void;
@@ -48,9 +52,11 @@ export async function makeRuns(
     declared: judged[0]?.declared ?? [],
     starts: judged.reduce((starts, one) => starts + one.starts, 0),
     ...(extras.length > 0 && { extra: together(extras) }),
-    rerun: async (id, changes) => {
+    rerun: async (id, changes, rerunSignal = signal) => {
       const team = teams.find(({ job }) => job.ids.includes(id));
-      return team && (await runChecks({ ...team.job, ids: [id], ...changes }, team.supervisor)).outcomes[0];
+      if (team === undefined) return undefined;
+      const supervisor = { ...team.supervisor, signal: rerunSignal };
+      return (await runChecks({ ...team.job, ids: [id], ...changes }, supervisor)).outcomes[0];
     },
   };
 }

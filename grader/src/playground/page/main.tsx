@@ -1,33 +1,13 @@
-/** The page for solving a lab. */
-import { createRef, render } from 'preact';
-import { Editor } from '../editor/editor.tsx';
-import type { EditorHandle, Mark } from '../editor/props.ts';
+/**
+ * The page for solving a lab: one screen with the handout, the editor and the result.
+ *
+ * `shell.tsx` is what the HTML already has, and `screen.tsx` fills it. `checks.ts` runs the checks, `handout.ts` finds places in the
+ * handout, and `result/` shows a result.
+ */
+import { Checker } from '../checking/checker.ts';
 import type { Exercise } from '../exercise.ts';
 import { TabWork } from '../work/tab-work.ts';
-import { WorkBar } from '../work/work-bar.tsx';
+import { Screen } from './screen.tsx';
 
 const exercise = JSON.parse(document.getElementById('exercise')?.textContent ?? '') as Exercise;
-const work = new TabWork(exercise);
-const handle = createRef<EditorHandle>();
-const marks: readonly Mark[] = [];
-const workbench = document.getElementById('workbench') as HTMLElement;
-workbench.replaceChildren();
-work.subscribe(draw);
-draw();
-
-function draw(): void {
-  render(
-    <>
-      <div class="editing">
-        <Editor
-          {...{ exercise, marks, handle }}
-          files={work.files}
-          onChange={(files) => work.save(files)}
-          onCheck={() => {}}
-        />
-      </div>
-      <WorkBar work={work} />
-    </>,
-    workbench,
-  );
-}
+new Screen(exercise, new TabWork(exercise), new Checker(exercise)).start();

@@ -3,6 +3,9 @@ import { messagesIn } from '../../explanation/message-labels.ts';
 import { jsonInPage } from './in-page.ts';
 import type { PageData } from './page-data.ts';
 
+/** The size of the page of a failure. */
+export const MAX_PAGE_BYTES = 3_000_000;
+
 /** In characters. The page shows no more of a sentence. */
 const MAX_TEXT = 1000;
 const MAX_CALLS = 100;
@@ -19,7 +22,7 @@ const REDUCTIONS: readonly ((page: PageData) => PageData)[] = [
 
 /** The data of a page as JSON of at most `maxBytes`. The steps of the run get the room that all else leaves. */
 export function jsonWithin(data: PageData, maxBytes: number): string {
-  const fits = (json: string): boolean => Buffer.byteLength(json) <= maxBytes;
+  const fits = (json: string): boolean => new TextEncoder().encode(json).length <= maxBytes;
   const all = jsonInPage(data);
   if (fits(all)) return all;
   const { keys, others } = stepsByNeed(data);

@@ -8,15 +8,12 @@
 import { readFileSync } from 'node:fs';
 import { builtFile } from 'harness/runtime';
 import { writeFile } from '../../../files/write.ts';
-import { jsonWithin } from './fit.ts';
+import { jsonWithin, MAX_PAGE_BYTES } from './fit.ts';
 import { jsonInPage, textInPage } from './in-page.ts';
 import type { PageData } from './page-data.ts';
 
 /** The built page without data, in `dist/`. */
 const TEMPLATE = 'picture.html';
-
-/** The size of the page of a failure. */
-const MAX_BYTES = 3_000_000;
 
 let template: string | undefined;
 
@@ -30,6 +27,8 @@ export function picturePage(data: PageData): string {
   const title = textInPage(`${data.check} – ${data.lab}`);
   // Replacement functions, because a string could contain `$&`.
   const page = template.replace('{{title}}', () => title);
-  const json = data.explanation ? jsonWithin(data, MAX_BYTES - Buffer.byteLength(page)) : jsonInPage(data);
+  const json = data.explanation
+    ? jsonWithin(data, MAX_PAGE_BYTES - Buffer.byteLength(page))
+    : jsonInPage(data);
   return page.replace('{{data}}', () => json);
 }

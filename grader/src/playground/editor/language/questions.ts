@@ -1,5 +1,5 @@
 /** What the editor asks the compiler, and the messages that carry it. Positions are offsets in a file's text. */
-import type { SourceFile } from 'harness/core';
+import type { Problem, SourceFile } from 'harness/core';
 
 export interface Span {
   readonly from: number;
@@ -11,12 +11,7 @@ export interface Place {
   readonly position: number;
 }
 
-export interface CodeError extends Span {
-  readonly path: string;
-  readonly message: string;
-  /** What to write instead. */
-  readonly instead?: string | undefined;
-}
+export type CodeError = Problem & Span;
 
 export interface Description {
   readonly signature: string;

@@ -1,5 +1,5 @@
 /** Answers the editor's questions with TypeScript's language service, on files in memory. */
-import { describeTypeError, loadParser, type Problem, withoutConsequences } from 'harness/core';
+import { describeTypeError, loadParser, withoutConsequences } from 'harness/core';
 import type { ts as Ts } from 'ts-morph';
 import type { TypeFiles } from '../../exercise.ts';
 import type { About, Answer, CodeError, Description, Kind, Place, Question, Questions } from './questions.ts';
@@ -55,7 +55,7 @@ export class LanguageService {
     const found = ofSyntax.length > 0 ? ofSyntax : this.#service.getSemanticDiagnostics(LAB + path);
     const problems = found
       .slice(0, MAX_ERRORS_IN_FILE)
-      .map(({ file, start = 0, length = 0, code, messageText }): Problem & CodeError => {
+      .map(({ file, start = 0, length = 0, code, messageText }): CodeError => {
         const { line = 0, character = 0 } = file?.getLineAndCharacterOfPosition(start) ?? {};
         const text = this.#ts.flattenDiagnosticMessageText(messageText, '\n').replaceAll(LAB, '');
         return {
