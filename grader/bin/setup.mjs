@@ -65,6 +65,11 @@ export function installPrograms() {
   return missing.length === 0;
 }
 
+/** Only `test:full` needs it. Not all systems with apt have this package, so its test is skipped without it. */
+export function installFirefox() {
+  if (!isOnPath('firefox-esr')) installWithApt(['firefox-esr']);
+}
+
 function howToInstall({ program, apt, brew }) {
   if (process.platform === 'darwin') return `brew install ${brew}`;
   // These packages have the same names in Debian and Fedora.

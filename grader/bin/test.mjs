@@ -43,8 +43,9 @@ if (command !== 'full' && fullOptions.length > 0) {
 const steps = COMMANDS[command]();
 // The quick tests install nothing: the few that need another program are skipped without it.
 if (command !== 'unit' && command !== 'all') {
-  const { installPrograms } = await import('./setup.mjs');
+  const { installFirefox, installPrograms } = await import('./setup.mjs');
   if (!installPrograms()) process.exit(1);
+  if (command === 'full') installFirefox();
 }
 if (command !== 'unit' && isStale()) await buildAll();
 const failed = steps.filter(([title, ...step]) => {

@@ -14,6 +14,7 @@ it.each<[string, Partial<System>, object]>([
   ['macOS', { platform: 'darwin' }, { linux: NOT_LINUX, prlimit: NOT_LINUX, jail: NOT_LINUX }],
   ['a system without bubblewrap', where('bwrap', undefined), { jail: 'bwrap is missing' }],
   ['a system without OpenSSL', where('openssl', undefined), { openssl: 'OpenSSL is missing' }],
+  ['a system without Firefox', where('firefox', undefined), { firefox: 'firefox-esr is missing' }],
   ['an old bubblewrap', where('--help', { status: 0, stdout: '' }), { jail: 'bubblewrap is too old' }],
   ['a system without user namespaces', where('--unshare-all', DENIED), { jail: NO_NAMESPACES }],
   ['root in a container', { isRoot: true, ...where('--mount', DENIED) }, { jail: NO_NAMESPACES }],

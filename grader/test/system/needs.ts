@@ -44,6 +44,7 @@ export function findObstacles(system: System = THIS_SYSTEM): Obstacles {
     bash: findMissing(system, 'bash', 'bash'),
     openssl: hasOpenSsl ? undefined : { reason: 'OpenSSL is missing', remedy: 'install openssl' },
     prlimit: linux ?? findMissing(system, 'prlimit', 'util-linux'),
+    firefox: findMissing(system, 'firefox-esr', 'firefox-esr'),
     jail: linux ?? findJailObstacle(system),
   };
 }
