@@ -25,9 +25,9 @@ const SOURCES = [
   'grader/src',
 ];
 
-/** Whether a source is newer than dist/. Deleting a file makes its folder newer. */
-export function isStale() {
-  const built = statSync(join(dist, 'stamp.json'), { throwIfNoEntry: false })?.mtimeMs;
+/** Whether a source is newer than dist/, or than a file there. Deleting a file makes its folder newer. */
+export function isStale(name = 'stamp.json') {
+  const built = statSync(join(dist, name), { throwIfNoEntry: false })?.mtimeMs;
   const isNewer = (path) => {
     const stats = statSync(path, { throwIfNoEntry: false });
     if (stats === undefined) return false;
@@ -39,6 +39,11 @@ export function isStale() {
 
 export async function buildAll() {
   await loadBuildFile('dist.ts').buildDist();
+}
+
+/** The scripts of a site's pages are not part of `buildAll`. */
+export async function renewPlayground() {
+  if (isStale('playground.json')) await loadBuildFile('playground.ts').buildPlayground();
 }
 
 /** The exports of a file in grader/build/. Node 20 can't import TypeScript. */
@@ -64,4 +69,5 @@ export function loadBuildFile(name) {
 }
 
 // Not awaited, because `require` can't load modules that wait.
-if (process.argv[1] === import.meta.filename) void buildAll();
+if (process.argv[1] === import.meta.filename)
+  void (process.argv[2] === 'playground' ? renewPlayground() : buildAll());

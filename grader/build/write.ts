@@ -31,6 +31,12 @@ export function writeDist(files: readonly BuiltFile[], begun: Date): void {
   utimesSync(STAMP, begun, begun);
 }
 
+/** Adds a file that is built only when it is needed. It is its own stamp, and the next build of dist/ deletes it. */
+export function writeLaterFile([name, contents]: BuiltFile, begun: Date): void {
+  replace(join(DIST, name), contents);
+  utimesSync(join(DIST, name), begun, begun);
+}
+
 /** The path, and its folders inside dist/. */
 function withFolders(path: string): string[] {
   return path === DIST ? [] : [path, ...withFolders(dirname(path))];

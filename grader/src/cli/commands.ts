@@ -189,7 +189,8 @@ export const GENERAL_COMMANDS: readonly Command[] = [
     options: () => ({
       out: text('Create the repository in this new folder'),
       update: text('Update the repository in this folder; files that belong to students are not changed'),
-      site: text('Write web pages to this folder: the handouts, their examples and the manual'),
+      site: text('Write a web site to this folder, where anyone can read and solve the labs'),
+      serve: { ...flag('serve the site on this machine, and open it'), needs: ['site'] },
       message: {
         ...text('tell the students what has changed, in the message of the commit'),
         needs: ['update'],
@@ -206,12 +207,13 @@ export const GENERAL_COMMANDS: readonly Command[] = [
         needs: ['gradescope'],
       },
     }),
-    run: async ({ out, update, site, message, lab, private: folder, gradescope, hidden, timeout }) => {
+    run: async ({ out, update, site, serve, message, lab, private: folder, gradescope, hidden, timeout }) => {
       const { handoutCommand } = await import('./staff/authoring/handout.ts');
       return handoutCommand(courseRoot(), {
         out,
         update,
         site,
+        serve,
         message,
         gradescope,
         hidden,

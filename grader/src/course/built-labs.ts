@@ -62,7 +62,7 @@ export function prebuiltFiles(
   });
 }
 
-function prebuiltPath(folder: string, part: 'lab' | 'public' | 'labels'): string {
+export function prebuiltPath(folder: string, part: 'lab' | 'public' | 'labels'): string {
   return part === 'labels' ? `labels/lab${numberOfFolder(folder)}.cjs` : `labs/${folder}.json`;
 }
 

@@ -54,8 +54,6 @@ export interface Urls {
   readonly bundler: string;
   /** `TypeFiles` as JSON. */
   readonly types: string;
-  /** The page of a run, without data. */
-  readonly viewer: string;
   /** The page with the lab's examples, if it has any. */
   readonly examples?: string;
   /** The folder that `learn` makes, as a zip file with one folder at its top. A course's site has none. */

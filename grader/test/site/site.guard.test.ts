@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { readSecrets } from '../../src/authoring/handout/secrets.ts';
-import { siteTree } from '../../src/authoring/site/site-tree.tsx';
+import { siteTree } from '../../src/authoring/site/site-tree.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { idsOf, readRuleExamples } from '../../src/course/rule-examples.ts';
 import { listFiles } from '../../src/files/list.ts';

@@ -40,6 +40,19 @@ const PUBLISHED_CODE = 'handed-out.json';
 /** Reads the secrets of the course `root`, and of the private folder, which is found as for `--private`. */
 export function readSecrets(root: string, named: string | undefined): Secrets {
   const people = privateFolderPath(named);
+  return withPeople(readLabSecrets(root), people);
+}
+
+/** Adds the personal data of a private folder, if it exists. */
+export function withPeople(secrets: Secrets, folder: string): Secrets {
+  if (!existsSync(folder)) return secrets;
+  const phrases = new Map(secrets.phrases);
+  addPeople(phrases, folder);
+  return { ...secrets, phrases };
+}
+
+/** The solutions, hidden checks and other private files of the course `root`. */
+export function readLabSecrets(root: string): Secrets {
   const short = new Map<string, string>();
   const common = new Map<string, string>();
   const variants = new Map<string, string>();
@@ -109,7 +122,6 @@ export function readSecrets(root: string, named: string | undefined): Secrets {
     phrases.delete(blobIds(readFileSync(join(root, 'skeletons', path)))[0]);
   }
   addChecks(phrases, labs);
-  if (existsSync(people)) addPeople(phrases, people);
   return {
     sequences: new Map([
       [SEQUENCE_LENGTH, short],

@@ -17,14 +17,27 @@ import { repositoryTree } from '../handout/contents.ts';
 import { withoutCoursePassages } from '../handout/course-passages.ts';
 
 const README = 'grader/handout/learner-readme.md';
+const VISITORS_README = 'grader/handout/visitor-readme.md';
 const NEEDS_COURSE = /^(\.github\/|labs\/course\.schema\.json$)/;
 
 /** `pathFromClone` leads from the clone `root` to the learner's folder. It is printed in her README. */
 export function learnerTree(root: string, pathFromClone: string): Tree {
-  const labs = SELF_STUDY_LABS.map((number) => withPublicPoints(readLabOf(undefined, number)));
   const readme = readFileSync(join(toolRoot(), README), 'utf8').replace(/@FOLDER@(\S+)/, (_, below: string) =>
     quote(pathFromClone + below),
   );
+  return selfStudyTree(root, SELF_STUDY_LABS.map(readLearnersLab), readme);
+}
+
+/** The same folder for a site's visitor, who has no clone, and only the site's labs. */
+export function visitorTree(root: string, labs: readonly Lab[]): Tree {
+  return selfStudyTree(root, labs, readFileSync(join(toolRoot(), VISITORS_README), 'utf8'));
+}
+
+export function readLearnersLab(number: number): Lab {
+  return withPublicPoints(readLabOf(undefined, number));
+}
+
+function selfStudyTree(root: string, labs: readonly Lab[], readme: string): Tree {
   return repositoryTree(root, labs, {
     ownFiles: new Map([['README.md', Buffer.from(readme)]]),
     leftOut: NEEDS_COURSE,

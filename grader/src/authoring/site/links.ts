@@ -33,8 +33,8 @@ export function addressOf(to: string, from: string): string {
     .join('/');
 }
 
-/** Points the links in `html`, which is the page `path`, at the `pages` of the site. */
-export function withLinks(html: string, path: string, pages: Pages): string {
+/** Points the links in `html`, which is the page `path`, at the `pages` of the site. `shownAt` is another page that shows this text. */
+export function withLinks(html: string, path: string, pages: Pages, shownAt: string = path): string {
   return html.replace(LINK, (link, address: string, attributes: string, text: string) => {
     if (OTHER_SITE.test(address)) return link;
     const [, file = '', query = '', anchor = ''] = /^([^?#]*)(\?[^#]*)?(?:#(.*))?$/.exec(address) ?? [];
@@ -43,8 +43,13 @@ export function withLinks(html: string, path: string, pages: Pages): string {
     if (target === undefined) return text;
     const hasAnchor = anchor !== '' && pages.get(target)?.includes(` id="${decodePercents(anchor)}"`);
     if (target === path) return hasAnchor ? `<a href="#${anchor}"${attributes}>${text}</a>` : text;
-    return `<a href="${addressOf(target, path)}${query}${hasAnchor ? `#${anchor}` : ''}"${attributes}>${text}</a>`;
+    return `<a href="${addressOf(target, shownAt)}${query}${hasAnchor ? `#${anchor}` : ''}"${attributes}>${text}</a>`;
   });
+}
+
+/** Opens each link to another page in a new tab, so that the editor and its result stay. */
+export function withNewTabs(html: string): string {
+  return html.replace(/<a href="(?!#)[^"]*"/g, '$& target="_blank"');
 }
 
 /** Embeds the pictures, since an SVG file that is opened by itself could run a script. */

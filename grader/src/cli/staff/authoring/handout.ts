@@ -1,6 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
-import { assignmentTree, handoutTree } from '../../../authoring/handout/contents.ts';
+import { relative, resolve } from 'node:path';
+import { handoutTree } from '../../../authoring/handout/contents.ts';
 import { findLeaksInRepository } from '../../../authoring/handout/leak-scan.ts';
 import { labsAfterUpdate, listedLabs, requireListed } from '../../../authoring/handout/listed-labs.ts';
 import { requirePlainClone } from '../../../authoring/handout/plain-clone.ts';
@@ -8,8 +8,6 @@ import { writeRepository } from '../../../authoring/handout/repository.ts';
 import { rejectLeaks, safeHandoutTree } from '../../../authoring/handout/safe-tree.ts';
 import { readSecrets } from '../../../authoring/handout/secrets.ts';
 import { readManifest, updateHandout } from '../../../authoring/handout/update.ts';
-import { requireSiteFolder, writeSite } from '../../../authoring/site/site-folder.ts';
-import { INDEX, siteTree } from '../../../authoring/site/site-tree.tsx';
 import type { Tree } from '../../../course/assignment-manifest.ts';
 import { type Lab, readLabOf } from '../../../course/catalogue.ts';
 import { FILE, readCourseHere } from '../../../course/course-here.ts';
@@ -24,8 +22,9 @@ import { announceTermRules, type TermRules } from '../../../term/gradebook/age/s
 import { privateFolderPath } from '../../../term/gradebook/folder/location.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type GradescopeOptions, gradescopeCommand } from './gradescope.ts';
+import { type SiteOptions, siteCommand } from './site.ts';
 
-interface HandoutOptions extends GradescopeOptions {
+interface HandoutOptions extends GradescopeOptions, SiteOptions {
   readonly gradescope?: boolean | undefined;
   /** Where to write a new assignment repository: a missing or empty folder. */
   readonly out?: string | undefined;
@@ -48,19 +47,18 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
   if (options.gradescope === true) return gradescopeCommand(root, options);
   const term = announceTermRules(privateFolderPath(options.private));
   if (options.update !== undefined) return updateCommand(root, resolve(options.update), options, term);
+  if (options.site !== undefined) {
+    requireFolderOutside(resolve(options.site), root);
+    return siteCommand(root, resolve(options.site), options, term);
+  }
   const { numbers, notes } =
     options.labs === undefined
       ? listedLabs(term?.course)
       : { numbers: requireListed(parseLabs(options.labs), term?.course), notes: [] };
   const labs = labsOf(numbers, term);
-  if (options.site !== undefined) {
-    const summary = createSite(root, resolve(options.site), labs, options.private, term);
-    console.log([...notes, summary].join('\n'));
-    return 0;
-  }
   if (options.out === undefined) {
     throw new UsageError(
-      'Choose one:\n  npm run handout -- --out DIR     write a new assignment repository\n  npm run handout -- --update DIR  update the clone of a student\n  npm run handout -- --site DIR    write the handouts and examples as web pages',
+      'Choose one:\n  npm run handout -- --out DIR     write a new assignment repository\n  npm run handout -- --update DIR  update the clone of a student\n  npm run handout -- --site DIR    write a web site for reading and solving the labs',
     );
   }
   const out = resolve(options.out);
@@ -87,24 +85,6 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
 function labsOf(numbers: readonly number[], term: TermRules | undefined): Lab[] {
   const course = term?.course ?? readCourseHere();
   return numbers.map((number) => readLabOf(course, number));
-}
-
-/** `npm run handout -- --site DIR`. Returns what to tell the user. */
-function createSite(
-  root: string,
-  folder: string,
-  labs: readonly Lab[],
-  privateFolder: string | undefined,
-  term: TermRules | undefined,
-): string {
-  requireFolderOutside(folder, root);
-  requireSiteFolder(folder, privateFolderPath(privateFolder));
-  const assignment = assignmentTree(root, labs, term);
-  const { title } = term?.course ?? readCourseHere();
-  const site = siteTree(title, labs, assignment, readSecrets(root, privateFolder));
-  writeSite(folder, site);
-  const shown = relative(process.cwd(), folder) || '.';
-  return `${shown}: ${labs.map(({ manifest }) => manifest.id).join(', ')}, ${formatCount(site.size, 'page')}\nOpen this page in a browser:  ${join(shown, INDEX)}`;
 }
 
 /** `npm run handout -- --update DIR`: updates the labs that the clone has, and adds those in `--lab`. */

@@ -7,6 +7,8 @@ interface Resources {
   readonly script?: string;
   /** The script may ask the page's server. */
   readonly isServed?: true;
+  /** The address of a script, which may load more from the page's server and start workers. */
+  readonly moduleUrl?: string;
 }
 
 /** Renders a confidential page with a footer that says so. */
@@ -20,13 +22,14 @@ export function renderDocument(title: string, body: ComponentChildren, resources
   return renderFile(title, content, resources);
 }
 
-/** Renders a page as one self-contained file that loads nothing. */
+/** Renders a page as one file. Without `moduleUrl`, it loads nothing. */
 export function renderFile(
   title: string,
   content: ComponentChildren,
-  { style, script, isServed }: Resources,
+  { style, script, isServed, moduleUrl }: Resources,
 ): string {
-  const scripts = script === undefined ? '' : " script-src 'unsafe-inline';";
+  const inline = script === undefined ? '' : " script-src 'unsafe-inline';";
+  const scripts = moduleUrl === undefined ? inline : " script-src 'self';";
   const html = render(
     <html lang="en">
       <head>
@@ -40,6 +43,7 @@ export function renderFile(
         <link rel="icon" href="data:," />
         <title>{plainText(title)}</title>
         <style dangerouslySetInnerHTML={{ __html: style }} />
+        {moduleUrl === undefined ? null : <script type="module" src={moduleUrl} />}
       </head>
       <body>
         {content}

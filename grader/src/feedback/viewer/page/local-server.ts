@@ -6,7 +6,7 @@ import type { Duplex } from 'node:stream';
 import { isInCourseContainer, MAX_PORT, publishedPorts } from '../../../course-container.ts';
 import { UsageError } from '../../../usage-error.ts';
 
-const LOOPBACK = '127.0.0.1';
+export const LOOPBACK = '127.0.0.1';
 /** With any port, because an editor may forward ours to another one. */
 const OWN_HOST = /^(127\.0\.0\.1|localhost|\[::1\])(:\d+)?$/;
 const PROXY_URL = /^https?:\/\/[^?#{}]*\{port\}[^?#{}]*$/;
@@ -135,7 +135,7 @@ async function readForm(request: IncomingMessage): Promise<URLSearchParams> {
 }
 
 /** Where a browser finds each port of this machine. Throws `UsageError`. */
-function readBase(): (port: number) => URL {
+export function readBase(): (port: number) => URL {
   // code-server would send the browser to this proxy anyway, but without the path that has our token.
   const ofEditor = process.env.VSCODE_PROXY_URI?.replaceAll('{{port}}', '{port}') ?? '';
   const pattern =
@@ -148,6 +148,10 @@ function readBase(): (port: number) => URL {
   return (port) => new URL(at(port));
 }
 
+export function isOwnHost(host: string | undefined, base: URL): boolean {
+  return host === base.host || OWN_HOST.test(host ?? '');
+}
+
 function isOwnOrigin({ headers: { host = '', origin } }: IncomingMessage, base: URL): boolean {
   return (
     origin === base.origin ||
@@ -157,7 +161,7 @@ function isOwnOrigin({ headers: { host = '', origin } }: IncomingMessage, base: 
 
 /** The requested path below the token. The comparison takes constant time, so that timing reveals nothing about the token. */
 function pathOf({ url = '', headers }: IncomingMessage, base: URL, token: string): string | undefined {
-  if (headers.host !== base.host && !OWN_HOST.test(headers.host ?? '')) return undefined;
+  if (!isOwnHost(headers.host, base)) return undefined;
   const right = Buffer.from(`/${token}/`);
   const given = Buffer.from(url.slice(0, right.length));
   if (given.length !== right.length || !timingSafeEqual(given, right)) return undefined;
