@@ -10,6 +10,8 @@ const NOTICE_FILE = /^(licen[cs]e|copying|notice)\b/i;
 export function noticesOf(built: readonly BuiltFile[]): string {
   const folders = built
     .flatMap(([, , , sources = []]) => sources)
+    // esbuild also lists the files that it leaves out for browsers.
+    .filter((path) => !path.startsWith('(disabled):'))
     .flatMap((path) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []);
   const namesByText = new Map<string, Set<string>>();
   for (const folder of [...new Set(folders)].sort().map((path) => join(ROOT, path))) {
