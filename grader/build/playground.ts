@@ -1,6 +1,5 @@
 /** Builds the scripts of the page for solving a lab. They contain a compiler and take seconds, so only a site and a package ask for them. */
-import { existsSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename } from 'node:path';
 import { build } from 'esbuild';
 import { type BuiltPage, PAGE_FILE, type Script } from '../src/authoring/site/built-page.ts';
 import { DIST, ROOT } from './bundle.ts';
@@ -21,9 +20,7 @@ export async function buildPlayground(): Promise<void> {
   // One build, so that the workers share the compiler, and a browser downloads it once.
   const { outputFiles, metafile } = await build({
     absWorkingDir: ROOT,
-    entryPoints: Object.entries(ENTRIES)
-      .filter(([, path]) => existsSync(join(ROOT, path)))
-      .map(([name, path]) => ({ in: path, out: name })),
+    entryPoints: Object.entries(ENTRIES).map(([name, path]) => ({ in: path, out: name })),
     outdir: DIST,
     entryNames: '[name]-[hash]',
     chunkNames: 'shared-[hash]',
@@ -45,6 +42,8 @@ export async function buildPlayground(): Promise<void> {
   const outputs = Object.entries(metafile.outputs);
   const outputOf = (script: Script): string =>
     basename(outputs.find(([, { entryPoint }]) => entryPoint === ENTRIES[script])?.[0] ?? '');
+  // A package can replace one of its imports with nothing in a browser.
+  const sources = Object.keys(metafile.inputs).filter((path) => !path.startsWith('(disabled):'));
   const page: BuiltPage = {
     scripts: {
       page: outputOf('page'),
@@ -54,7 +53,7 @@ export async function buildPlayground(): Promise<void> {
     },
     files: Object.fromEntries(outputFiles.map(({ path, text }) => [basename(path), text])),
     types: JSON.stringify(typeFiles()),
-    notices: noticesOf([[PAGE_FILE, '', [], Object.keys(metafile.inputs)]]),
+    notices: noticesOf([[PAGE_FILE, '', [], sources]]),
   };
   writeLaterFile([PAGE_FILE, JSON.stringify(page)], begun);
 }
