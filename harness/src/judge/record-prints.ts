@@ -7,7 +7,7 @@ import type { CheckJob, Outcome } from './records.ts';
 import { Runs } from './runs.ts';
 import { findFailure, type Input } from './shrink-failure.ts';
 
-const MAX_CHARACTERS = { failures: 16_000, all: 1_000_000 };
+const MAX_CHARACTERS = { failures: 16_000, samples: 16_000, all: 1_000_000 };
 
 /**
  * Repeats the reported run of a failed check, or the runs of one that passed, and returns the outcome with their prints as its output.
@@ -22,7 +22,8 @@ export async function withPrints(
   const { id, failure, verdict } = outcome;
   const hasPrinted = subject.console.takeHasPrinted();
   if (!hasPrinted || job.prints === undefined || verdict === 'inconclusive') return outcome;
-  if (job.prints === 'failures' && failure?.run === undefined) return outcome;
+  const isSample = job.prints === 'samples' && verdict === 'pass' && outcome.output === '';
+  if (job.prints !== 'all' && !isSample && failure?.run === undefined) return outcome;
   const transcript = new Transcript(MAX_CHARACTERS[job.prints]);
   const { printed: _, ...uncut } = outcome;
   const transcribed = (): Outcome => ({ ...(transcript.isFull ? outcome : uncut), output: transcript.text });
@@ -35,7 +36,7 @@ export async function withPrints(
     }
     return transcribed();
   }
-  const inputs = inputsOf(id, body, failure, job);
+  const inputs = inputsOf(id, body, failure, job).slice(0, isSample ? 1 : undefined);
   if (inputs.length === 0) return outcome;
   const runs = new Runs(body, subject, { runs: 0, steps: 0, worlds: 0 });
   await subject.console.transcribe(transcript, async () => {

@@ -93,8 +93,8 @@ const Effort = z.object({
   defersSearch: z.boolean().optional(),
   /** Don't shrink simulated runs. Unlike `skipsExplaining`, this keeps all that points depend on. */
   defersShrinking: z.boolean().optional(),
-  /** Repeat runs for an output with the prints of nodes: those of failures, or of all checks. */
-  prints: z.enum(['failures', 'all']).optional(),
+  /** Repeat runs for an output with the prints of nodes: those of failures, also of one run of each check that passes, or of all runs. */
+  prints: z.enum(['failures', 'samples', 'all']).optional(),
   /** Also report the trace of a run in `replays` that passes. */
   tracesReplays: z.boolean().optional(),
   /** Also report all steps and states of the first run of a check that passes. */

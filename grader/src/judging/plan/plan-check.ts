@@ -200,11 +200,12 @@ function inDebugger(plan: Draft<Runs>, address: string): Plan {
 }
 
 /** A student's own command remembers its failures, and draws them. */
-function serveStudent(plan: Draft, { own, showsPrints, shrinksAll }: Asked): void {
+function serveStudent(plan: Draft, { own, showsPrints, samplesPrints, shrinksAll }: Asked): void {
   plan.memory = { failures: { type: 'all' }, history: 'read' };
   plan.explaining.isDrawn = true;
   plan.runs.defersShrinking = !shrinksAll;
   if (showsPrints) plan.judges.job.prints = 'all';
+  else if (samplesPrints) plan.judges.job.prints = 'samples';
   plan.loading.own = own;
   if (own !== undefined) markAsUnofficial(plan, 'it used your own solution of the earlier lab');
 }

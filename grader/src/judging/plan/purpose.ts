@@ -21,6 +21,8 @@ interface StudentChoices {
   readonly own?: OwnLab | undefined;
   /** Report the prints of all checks, and not only of those that fail. */
   readonly showsPrints?: boolean | undefined;
+  /** Without `showsPrints`: also report the prints of one run of each check that passes. */
+  readonly samplesPrints?: boolean | undefined;
   /** Shrink every failure, and not only the one to fix next. */
   readonly shrinksAll?: boolean | undefined;
 }

@@ -80,9 +80,14 @@ export class LabChecks {
     return this.#failurePage(source, name, files, result);
   }
 
-  /** Only a single check repeats the runs that pass for their prints: all checks of a stage would print thousands of lines. */
+  /** Only a single check shows the prints of all its runs. Those of a whole stage would be thousands of lines. */
   #purposeOf({ only }: CheckOrder): Asked {
-    return { type: 'check', only, showsPrints: chooseChecks(this.#lab, only).length === 1 };
+    return {
+      type: 'check',
+      only,
+      showsPrints: chooseChecks(this.#lab, only).length === 1,
+      samplesPrints: true,
+    };
   }
 
   #start(
