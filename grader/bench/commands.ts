@@ -39,7 +39,7 @@ const SLOWEST_BUGS: Readonly<Record<string, string>> = {
 };
 
 /** By lab: a student's mistake in each of the first three stages, from `mistakes.json`. */
-const EARLY_MISTAKES: Readonly<Record<string, readonly string[]>> = {
+export const EARLY_MISTAKES: Readonly<Record<string, readonly string[]>> = {
   lab3: ['timer-set-with-old-delay', 'observers-get-old-leader', 'announcement-not-remembered'],
   lab4: ['promise-lacks-last-vote', 'accept-sent-as-learn', 'retry-timer-not-set'],
   lab5: ['last-reported-slot-skipped', 'only-leader-executes', 'sent-not-reset-in-new-round'],

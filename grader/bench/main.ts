@@ -9,6 +9,7 @@ export async function runBench(what: string, options: BenchOptions): Promise<num
   const { against, labs, only } = options;
   const benchmarks: Record<string, () => Promise<number>> = {
     check: async () => (await import('./commands.ts')).benchCheck(labs, against, only),
+    page: async () => (await import('./page/page.ts')).benchPage(labs),
     push: async () => (await import('./push.ts')).benchPush(labs),
     bugs: async () => (await import('./bugs.ts')).benchBugs(options),
     watch: async () => (await import('./watch.ts')).benchWatch(only),

@@ -391,6 +391,7 @@ export const GENERAL_COMMANDS: readonly Command[] = [
           'watch',
           'lines',
           'busy',
+          'page',
         ] as const,
         demandOption: true,
         describe: 'What to measure',
@@ -398,7 +399,7 @@ export const GENERAL_COMMANDS: readonly Command[] = [
       students: integer('students', 2, 'gradebook: the size of the class (default: 200 and 2000)'),
       against: text('gradebook, check, oral: also measure this other checkout, and print the ratios'),
       lab: text(
-        'check, grade, sim, bugs, lines, busy, push, oral: measure only these labs, such as 4 or 4,5',
+        'check, grade, sim, bugs, lines, busy, push, oral, page: measure only these labs, such as 4 or 4,5',
       ),
       only: text(
         'check, bugs, lines, busy: use only seeded bugs whose name contains this text, or one of several, such as a,b',
@@ -414,7 +415,7 @@ export const GENERAL_COMMANDS: readonly Command[] = [
       };
       allow({ students }, 'gradebook');
       allow({ against }, 'gradebook', 'check', 'oral');
-      allow({ lab }, 'check', 'grade', 'sim', 'bugs', 'lines', 'busy', 'push', 'oral');
+      allow({ lab }, 'check', 'grade', 'sim', 'bugs', 'lines', 'busy', 'push', 'oral', 'page');
       allow({ only }, 'check', 'bugs', 'watch', 'lines', 'busy');
       allow({ seeds, budget }, 'bugs');
       const labs = lab === undefined ? undefined : parseLabs(lab);

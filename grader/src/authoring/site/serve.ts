@@ -17,7 +17,7 @@ import { INDEX } from './paths.ts';
 /** Below the ports that systems hand out by chance. Browsers refuse none of these. */
 const PORTS = { first: 20_000, count: 10_000 };
 
-const TYPES: Readonly<Record<string, string>> = {
+export const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.json': 'application/json',
@@ -77,7 +77,7 @@ export function siteFiles(
   return async ({ url = '/', headers }, response) => {
     const path = decodePercents(url.replace(/\?.*/s, ''));
     const file = join(folder, path === '/' ? INDEX : path);
-    const type = TYPES[extname(file)];
+    const type = CONTENT_TYPES[extname(file)];
     const content = await readOwnFile(file, folder).catch(() => undefined);
     if (type === undefined || content === undefined) return notFound(response);
     const etag = `W/"${sha256(content)}"`;
