@@ -1,5 +1,5 @@
 /** The versions of a visitor's work in the browser's storage. Each has its own key, and is written once. */
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Change } from './changes.ts';
 
 const SCHEMA = 'lab-work/12';
