@@ -1,7 +1,7 @@
 /** All `npm run` commands, called by bin/run.mjs. Exit codes: 0, 1, and 2 for errors that the user can fix. */
 
 import { ignoreClosedOutput } from 'harness/files';
-import { courseRoot, enterCourse, findCourse, hasCourse } from 'harness/runtime';
+import { courseRoot, enterCourse, findCourse, hasCourse, toolRoot } from 'harness/runtime';
 import yargs from 'yargs';
 import { requireNamedTool } from '../authoring/course/installed-tool.ts';
 import { missingPackage } from '../course/broken-installation.ts';
@@ -137,7 +137,9 @@ async function printingErrors(run: () => Promise<number>): Promise<number> {
 
 /** `ds-labs`: like `runCli`, for the course that the working directory is part of. */
 export async function runInWorkingDirectory(args: readonly string[]): Promise<number> {
-  enterCourse(findCourse(process.cwd()));
+  // Like `learn`, a site needs no course. It then has the labs of the tool.
+  const isSite = args[0] === 'handout' && args.some((arg) => /^--site(=|$)/.test(arg));
+  enterCourse(findCourse(process.cwd()) ?? (isSite ? toolRoot() : undefined));
   if (hasCourse() || !needsCourse(args)) return runCli(args);
   console.error(
     `No course found: neither ${process.cwd()} nor a folder above it has labs/course.json.\nChange to the folder of your course, or create one: npx ds-labs init my-course`,

@@ -1,5 +1,9 @@
 import { expect, it } from 'vitest';
-import { withCoursePassages, withoutCoursePassages } from '../../src/authoring/handout/course-passages.ts';
+import {
+  withCoursePassages,
+  withoutCoursePassages,
+  withPassages,
+} from '../../src/authoring/handout/course-passages.ts';
 import { withPublicPoints } from '../../src/authoring/learn/contents.ts';
 import { nextLab } from '../../src/cli/student/start.ts';
 import { formatScore } from '../../src/feedback/terminal/score-text.ts';
@@ -15,7 +19,7 @@ it('keeps marked passages only for a course', () => {
 it.each(readPages('docs/for-students', 'labs', 'grader/handout/learner-readme.md'))(
   '$path marks all that needs a course',
   ({ text }) => {
-    expect(withoutCoursePassages(text).match(COURSE_TALK)).toBeNull();
+    expect(withoutCoursePassages(withPassages(text, 'terminal')).match(COURSE_TALK)).toBeNull();
   },
 );
 

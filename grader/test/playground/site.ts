@@ -29,7 +29,7 @@ export async function sharedSite(): Promise<string> {
   const [site, made, failed] = ['site', 'made', 'failed'].map((name) => join(home, name));
   if (mkdirSync(home, { recursive: true }) !== undefined) {
     const { exitCode, stderr } = await commandWith(
-      {},
+      { LABS_PRIVATE: scratchFolder() },
       root,
       'handout',
       '--site',

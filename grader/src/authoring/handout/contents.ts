@@ -18,7 +18,7 @@ import { plainText } from '../../plain-text.ts';
 import { keepHandedOut } from '../../submissions/starter-history.ts';
 import type { TermRules } from '../../term/gradebook/age/student-rules.ts';
 import { UsageError } from '../../usage-error.ts';
-import { withCoursePassages } from './course-passages.ts';
+import { withCoursePassages, withPassages } from './course-passages.ts';
 import { editorSettings } from './editor-settings.ts';
 import { folderFiles } from './folder-files.ts';
 import { importedPackages } from './imports.ts';
@@ -76,7 +76,7 @@ export function repositoryTree(root: string, labs: readonly Lab[], edition: Edit
   const set = (path: string, content: string) => tree.set(path, Buffer.from(content));
   for (const path of tree.keys()) {
     if (edition.leftOut?.test(path)) tree.delete(path);
-    else if (PAGE.test(path)) set(path, edition.editPage(text(path)));
+    else if (PAGE.test(path)) set(path, edition.editPage(withPassages(text(path), 'terminal')));
   }
   for (const [name, content] of prebuiltFiles(labs)) set(`dist/${name}`, content);
   for (const lab of labs) {
@@ -132,7 +132,7 @@ export function repositoryTree(root: string, labs: readonly Lab[], edition: Edit
 }
 
 /** The guides of the course if it has its own, otherwise those of the tool. */
-function guides(root: string, labs: readonly Lab[]): Tree {
+export function guides(root: string, labs: readonly Lab[]): Tree {
   const [from, paths] = existsSync(join(root, GUIDES))
     ? [root, folderFiles(root, GUIDES)]
     : [toolRoot(), listFiles(join(toolRoot(), GUIDES)).map((path) => `${GUIDES}/${path}`)];

@@ -13,6 +13,7 @@ import {
   FOLDER_ZIP,
   handoutPath,
   INDEX,
+  LABS_ANCHOR,
   LOCAL_ANCHOR,
   MANUAL,
   RULES,
@@ -28,6 +29,7 @@ import { TEXT_STYLE, titleOf } from './text-page.tsx';
 const READING_ORDER: readonly string[] = [
   'getting-started',
   'your-computer',
+  'in-a-browser',
   'typescript',
   'primer',
   'tutorial',
@@ -63,10 +65,10 @@ export function renderFrontPage(contents: Contents): string {
           <Introduction {...contents} />
           {showcase && <PlayingExample {...showcase} />}
         </div>
-        <h2>The labs</h2>
+        <h2 id={LABS_ANCHOR}>The labs</h2>
         <div class="labs">
           {labs.map((entry) => (
-            <LabCard key={entry.lab.manifest.id} {...entry} />
+            <LabRow key={entry.lab.manifest.id} {...entry} />
           ))}
         </div>
         <div class="further">
@@ -75,7 +77,7 @@ export function renderFrontPage(contents: Contents): string {
         </div>
       </main>
       <footer>
-        This site has no accounts and no tracking. <a href={ASSETS + NOTICES}>Licenses of its software</a>
+        <a href={ASSETS + NOTICES}>Licenses of the software on this site</a>
       </footer>
     </>
   );
@@ -107,7 +109,7 @@ function Introduction({ source: { title, isCourse }, pages }: Contents): JSX.Ele
       {pages.has(solvePath(TUTORIAL)) && (
         <p>
           <a href={solvePath(TUTORIAL)} class="button primary start">
-            Start here: fix your first bug
+            Fix your first bug
           </a>
         </p>
       )}
@@ -125,7 +127,7 @@ function Introduction({ source: { title, isCourse }, pages }: Contents): JSX.Ele
   );
 }
 
-function LabCard({ lab, examples, summary }: LabEntry): JSX.Element {
+function LabRow({ lab, examples, summary }: LabEntry): JSX.Element {
   const { id } = lab.manifest;
   const handout = addressOf(handoutPath(lab.manifest), INDEX);
   return (
@@ -136,7 +138,7 @@ function LabCard({ lab, examples, summary }: LabEntry): JSX.Element {
       <p dangerouslySetInnerHTML={{ __html: summary }} />
       <p class="actions">
         <a href={solvePath(id)} class="button">
-          {hasSockets(lab) ? 'Solve on your computer' : 'Solve'}
+          {hasSockets(lab) ? 'Solve on your computer' : 'Solve in your browser'}
         </a>
         <a href={handout}>Read the handout</a>
         {examples.length > 0 && <a href={examplesPath(id)}>Watch a run</a>}

@@ -4,9 +4,11 @@ import type { LabManifest } from 'harness/runtime';
 export const INDEX = 'index.html';
 /** The section of the front page that says how to get the labs' folder and its commands. */
 export const LOCAL_ANCHOR = 'on-your-computer';
+export const LABS_ANCHOR = 'the-labs';
 export const MANUAL = 'docs/for-students/';
 export const RULES = 'RULES.md';
 export const TUTORIAL = 'tutorial';
+export const TUTORIAL_GUIDE = `${MANUAL}tutorial.md`;
 export const FOLDER_ZIP = 'my-labs.zip';
 export const ASSETS = 'solve/assets/';
 

@@ -23,15 +23,18 @@ import {
   FOLDER_ZIP,
   handoutPath,
   INDEX,
+  LABS_ANCHOR,
   LOCAL_ANCHOR,
   MANUAL,
   RULES,
   solvePath,
+  TUTORIAL_GUIDE,
 } from './paths.ts';
 import { readAssets, solveFiles } from './solve-pages.tsx';
 import type { SiteSource } from './source.ts';
 import { labTask, type Task, titleOfLab } from './tasks.ts';
 import { renderTextPage } from './text-page.tsx';
+import { tutorialTask } from './tutorial.ts';
 
 /** A page for reading, as HTML whose links and pictures aren't resolved yet. */
 interface Text {
@@ -50,6 +53,9 @@ export function siteTree(source: SiteSource, labSecrets: Secrets, privateFolder:
   for (const [path, content] of files)
     if (path.endsWith('.md'))
       texts.set(pagePath(path), { html: withLocalNote(markdownHtml(content.toString('utf8'))) });
+  const guide = texts.get(pagePath(TUTORIAL_GUIDE));
+  const firstTask = source.tutorial && tutorialTask(source.tutorial);
+  if (guide && firstTask) texts.set(pagePath(TUTORIAL_GUIDE), { ...guide, solving: firstTask });
   const players = new Map<string, PageData>();
   const labs = source.labs.map((lab) => ({ lab, examples: labExamples(lab) }));
   for (const { lab, examples } of labs) {
@@ -81,7 +87,7 @@ export function siteTree(source: SiteSource, labSecrets: Secrets, privateFolder:
   );
 
   const pages = new Map([
-    [INDEX, `<h2 id="${LOCAL_ANCHOR}">`],
+    [INDEX, `<h2 id="${LABS_ANCHOR}"><h2 id="${LOCAL_ANCHOR}">`],
     ...[...players.keys(), ...tasks.map(({ exercise }) => solvePath(exercise.id))].map(
       (path) => [path, ''] as const,
     ),

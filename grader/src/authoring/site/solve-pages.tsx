@@ -58,7 +58,7 @@ export function solveFiles(
 ): Tree {
   const path = solvePath(task.exercise.id);
   const urlOf = (file: string): string => addressOf(file, path);
-  const checks = JSON.stringify(task.checks);
+  const checks = JSON.stringify(task.checks ?? null);
   const checksPath = assetPath(task.exercise.id, checks, 'json');
   const exercise: Exercise = {
     ...task.exercise,

@@ -1,5 +1,4 @@
 /** What a site is made from: the repository of a course's students, or the folder of someone who learns alone. */
-import { existsSync } from 'node:fs';
 import { toolRoot } from 'harness/runtime';
 import type { Tree } from '../../course/assignment-manifest.ts';
 import { type Lab, readLabOf } from '../../course/catalogue.ts';
@@ -8,10 +7,13 @@ import type { Course } from '../../course/policy/course.ts';
 import { SELF_STUDY } from '../../course/self-study.ts';
 import { sha256 } from '../../files/hash.ts';
 import { realPath } from '../../files/real-path.ts';
+import { isEmptyFolder } from '../../files/staging.ts';
 import type { TermRules } from '../../term/gradebook/age/student-rules.ts';
 import { readCourseId } from '../../term/gradebook/folder/course-id.ts';
-import { assignmentTree } from '../handout/contents.ts';
+import { assignmentTree, guides } from '../handout/contents.ts';
+import { withCoursePassages, withoutCoursePassages } from '../handout/course-passages.ts';
 import { readLearnersLab, visitorTree } from '../learn/contents.ts';
+import { TUTORIAL_GUIDE } from './paths.ts';
 
 export interface SiteSource {
   /** The same for all sites of a course, whatever their labs and rules are. */
@@ -23,9 +25,11 @@ export interface SiteSource {
   /** With the points that they have in `repository`. They may have hidden checks, so a site takes its checks from there. */
   readonly labs: readonly Lab[];
   readonly repository: Tree;
+  /** The tutorial's Markdown, which still has its marks. A course's own manual may lack it. */
+  readonly tutorial: string | undefined;
 }
 
-/** A site is a course's, unless it is made by the tool itself, and there is no private folder. */
+/** A site is a course's, unless the labs are those of the tool itself, and no private folder holds a term. */
 export function readSiteSource(
   root: string,
   numbers: readonly number[],
@@ -33,12 +37,16 @@ export function readSiteSource(
   term: TermRules | undefined,
 ): SiteSource {
   const course = term?.course ?? readCourseHere();
-  const { title } = course;
-  const id = sha256(`site of ${readCourseId() ?? 'the tool'}`).slice(0, 16);
-  if (realPath(root) === realPath(toolRoot()) && !existsSync(privateFolder)) {
-    const labs = numbers.map(readLearnersLab);
-    return { id, title, isCourse: false, course: SELF_STUDY, labs, repository: visitorTree(root, labs) };
-  }
-  const labs = numbers.map((number) => readLabOf(course, number));
-  return { id, title, isCourse: true, course, labs, repository: assignmentTree(root, labs, term) };
+  const isCourse = realPath(root) !== realPath(toolRoot()) || !isEmptyFolder(privateFolder);
+  const labs = numbers.map((number) => (isCourse ? readLabOf(course, number) : readLearnersLab(number)));
+  const tutorial = guides(root, labs).get(TUTORIAL_GUIDE)?.toString('utf8');
+  return {
+    id: sha256(`site of ${readCourseId() ?? 'the tool'}`).slice(0, 16),
+    title: course.title,
+    isCourse,
+    course: isCourse ? course : SELF_STUDY,
+    labs,
+    repository: isCourse ? assignmentTree(root, labs, term) : visitorTree(root, labs),
+    tutorial: tutorial && (isCourse ? withCoursePassages : withoutCoursePassages)(tutorial),
+  };
 }

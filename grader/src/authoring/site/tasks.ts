@@ -14,7 +14,7 @@ import type { SiteSource } from './source.ts';
 /** An exercise before it has a place on a site. */
 export interface Task {
   readonly exercise: Omit<Exercise, 'site' | 'urls'>;
-  readonly checks: CheckData;
+  readonly checks?: CheckData;
 }
 
 export function titleOfLab({ manifest }: Lab): string {

@@ -44,7 +44,7 @@ export function start(root: string): number {
   const stage = standings.find(({ lab }) => lab === chosen)?.nextStage;
   const args = stage === undefined ? '--check' : `--check --only ${stage}`;
   if (next === undefined)
-    console.log('You have finished all labs. README.md says how to run the hidden checks.');
+    console.log('You have finished all labs. README.md says what else you can do.');
   else console.log(`Handout:  labs/${next.folder}/README.md\nNext:     ${commandLine(next.id, args)}`);
   return 0;
 }

@@ -1,4 +1,5 @@
 import LEGEND_STYLE from '../../picture/draw/legend.css?inline';
+import STACKED_STYLE from '../../picture/draw/stacked.css?inline';
 import { PICTURE_STYLE } from '../../picture/draw/style.ts';
 import CODE_STYLE from '../code/code.css?inline';
 import LOG_STYLE from '../logs/logs.css?inline';
@@ -18,4 +19,5 @@ export const RUN_PAGE_STYLE: string =
   STATE_STYLE +
   CONTROL_STYLE +
   PANE_STYLE +
+  STACKED_STYLE +
   LAYOUT;
