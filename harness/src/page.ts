@@ -5,6 +5,8 @@ import { type BundlerFiles, setUpBundler } from './host/page/bundler.ts';
 import { prepareJudge } from './host/page/judges.ts';
 import { downloadParser } from './host/page/parser.ts';
 
+export { bundleTestFile } from './load/bundle-test-file.ts';
+export { declaredIn } from './programs/describe-checks.ts';
 export { downloadParser };
 
 export interface PageHostFiles extends BundlerFiles {

@@ -20,6 +20,8 @@ export interface Exercise {
   readonly given: readonly string[];
   /** The patterns of the paths that a check reads, as in the lab's manifest. */
   readonly patterns: readonly string[];
+  /** As in the tutorial: the checks are the scenarios in the visitor's `*.test.ts`, and there are no points. */
+  readonly hasOwnTests?: boolean;
   readonly urls: Urls;
 }
 
@@ -61,7 +63,7 @@ export interface Urls {
 }
 
 /** What the checking worker needs to check a lab. It has only public checks. */
-export interface CheckData {
+export interface CheckData extends Pick<Exercise, 'hasOwnTests'> {
   readonly lab: Lab;
   /** The rules that the course's students have, or `SELF_STUDY`. */
   readonly course: Course;

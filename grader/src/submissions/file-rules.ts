@@ -7,19 +7,25 @@ export const MAX_BYTES = 1024 * 1024;
 export const MAX_ENTRIES = 20_000;
 const MAX_PATH_LENGTH = 200;
 /** Never a student's file, even if the globs match. */
-const NEVER = ['**/*.test.ts', '**/*.js', '**/node_modules/**', '**/.*/**', '**/._*', '**/__MACOSX/**'];
+const NEVER = ['**/*.js', '**/node_modules/**', '**/.*/**', '**/._*', '**/__MACOSX/**'];
 
-/** Tests whether a path is one of the student's own files of a lab. */
+export function isTestFile(path: string): boolean {
+  return path.endsWith('.test.ts');
+}
+
+/** Tests whether a path is one of the student's own files of a lab. Tests are not, except in the tutorial's page. */
 export function matcherOf({
   files,
   given,
+  hasOwnTests,
 }: {
   readonly files: readonly string[];
   readonly given: readonly string[];
+  readonly hasOwnTests?: boolean | undefined;
 }): (path: string) => boolean {
   const isStudents = picomatch([...files], { ignore: NEVER, dot: true });
   const others = new Set(given);
-  return (path) => isStudents(path) && !others.has(path);
+  return (path) => isStudents(path) && !others.has(path) && (hasOwnTests === true || !isTestFile(path));
 }
 
 /** Why no file of a submission may have this path, in a few words. */

@@ -33,6 +33,8 @@ export interface Wanted {
   readonly files: readonly string[];
   /** Files of the lab that students don't change. They are always taken from this checkout. */
   readonly given: readonly string[];
+  /** Whether `*.test.ts` count, as in the tutorial's page. */
+  readonly hasOwnTests?: boolean | undefined;
   /** The files that checks load. A folder with another name is recognized by them. */
   readonly required?: readonly string[] | undefined;
   /** Git's ids of the starter code by path. */

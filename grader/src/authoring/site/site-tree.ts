@@ -54,7 +54,7 @@ export function siteTree(source: SiteSource, labSecrets: Secrets, privateFolder:
     if (path.endsWith('.md'))
       texts.set(pagePath(path), { html: withLocalNote(markdownHtml(content.toString('utf8'))) });
   const guide = texts.get(pagePath(TUTORIAL_GUIDE));
-  const firstTask = source.tutorial && tutorialTask(source.tutorial);
+  const firstTask = tutorialTask(source);
   if (guide && firstTask) texts.set(pagePath(TUTORIAL_GUIDE), { ...guide, solving: firstTask });
   const players = new Map<string, PageData>();
   const labs = source.labs.map((lab) => ({ lab, examples: labExamples(lab) }));

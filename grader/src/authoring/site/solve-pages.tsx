@@ -4,7 +4,7 @@ import { NOTICES } from '../../course/tool.ts';
 import { jsonInPage } from '../../feedback/viewer/failure-page/in-page.ts';
 import { renderFile } from '../../feedback/viewer/page/document.tsx';
 import { sha256 } from '../../files/hash.ts';
-import type { Exercise } from '../../playground/exercise.ts';
+import type { Exercise, TypeFiles } from '../../playground/exercise.ts';
 import { SHELL_STYLE, Shell } from '../../playground/page/shell.tsx';
 import { readBuiltPage, readBundler, type Script } from './built-page.ts';
 import COMMANDS_STYLE from './commands.css?inline';
@@ -17,7 +17,8 @@ import type { Task } from './tasks.ts';
 export interface Assets {
   readonly files: Tree;
   /** The paths in the site of those that a page names. */
-  readonly paths: Readonly<Record<Script | 'bundler' | 'types', string>>;
+  readonly paths: Readonly<Record<Script | 'bundler', string>>;
+  readonly types: TypeFiles;
 }
 
 export interface SolvePage {
@@ -36,30 +37,31 @@ export function readAssets(): Assets {
     judgeWorker: ASSETS + scripts.judgeWorker,
     languageWorker: ASSETS + scripts.languageWorker,
     bundler: assetPath('esbuild', bundler, 'wasm'),
-    types: assetPath('types', types, 'json'),
   };
   return {
     paths,
+    types: JSON.parse(types),
     files: new Map([
       ...Object.entries(files).map(([name, text]) => [ASSETS + name, Buffer.from(text)] as const),
       [paths.bundler, bundler],
-      [paths.types, Buffer.from(types)],
       [ASSETS + NOTICES, Buffer.from(notices)],
     ]),
   };
 }
 
-/** The page of a task, and the file with its checks. */
+/** The page of a task, and the files with its checks and types. Tasks with the same types share that file. */
 export function solveFiles(
   { task, handout, hasExamples }: SolvePage,
   { id, title, isCourse }: SiteSource,
-  { paths }: Assets,
+  { paths, types: usualTypes }: Assets,
   folderZip: Buffer | undefined,
 ): Tree {
   const path = solvePath(task.exercise.id);
   const urlOf = (file: string): string => addressOf(file, path);
-  const checks = JSON.stringify(task.checks ?? null);
+  const checks = JSON.stringify(task.checks);
   const checksPath = assetPath(task.exercise.id, checks, 'json');
+  const types = JSON.stringify({ ...usualTypes, files: [...usualTypes.files, ...(task.declarations ?? [])] });
+  const typesPath = assetPath('types', types, 'json');
   const exercise: Exercise = {
     ...task.exercise,
     site: { id, title, isCourse, indexUrl: urlOf(INDEX) },
@@ -69,7 +71,7 @@ export function solveFiles(
       judgeWorker: urlOf(paths.judgeWorker),
       languageWorker: urlOf(paths.languageWorker),
       bundler: urlOf(paths.bundler),
-      types: urlOf(paths.types),
+      types: urlOf(typesPath),
       ...(hasExamples && { examples: urlOf(examplesPath(task.exercise.id)) }),
       ...(folderZip && { folderZip: `${urlOf(FOLDER_ZIP)}?${shortHash(folderZip)}` }),
     },
@@ -92,6 +94,7 @@ export function solveFiles(
   return new Map([
     [path, Buffer.from(html)],
     [checksPath, Buffer.from(checks)],
+    [typesPath, Buffer.from(types)],
   ]);
 }
 

@@ -14,7 +14,9 @@ import type { SiteSource } from './source.ts';
 /** An exercise before it has a place on a site. */
 export interface Task {
   readonly exercise: Omit<Exercise, 'site' | 'urls'>;
-  readonly checks?: CheckData;
+  readonly checks: CheckData;
+  /** What the editor's compiler needs beside the usual `TypeFiles`. */
+  readonly declarations?: readonly SourceFile[];
 }
 
 export function titleOfLab({ manifest }: Lab): string {
@@ -67,7 +69,7 @@ function publicLab({ manifest, expected, hiddenPoints }: Lab, repository: Tree):
   };
 }
 
-function textIn(repository: Tree, path: string): string {
+export function textIn(repository: Tree, path: string): string {
   const content = repository.get(path);
   if (content === undefined) throw new Error(`The students' repository has no ${path}`);
   return content.toString('utf8');

@@ -17,6 +17,7 @@ import {
 import { readCourseHere } from '../../course/course-here.ts';
 import { pointsProblem } from '../../course/points.ts';
 import type { Course } from '../../course/policy/course.ts';
+import { practiceLab } from '../../course/practice-lab.ts';
 import { isLearnersLab, isSelfStudy, SELF_STUDY } from '../../course/self-study.ts';
 import { quote } from '../../course/shell-text.ts';
 import { FORMATS as RESULT_FORMATS } from '../../feedback/formats/index.ts';
@@ -35,7 +36,7 @@ import { describeLab } from './describe.ts';
 import { showExample } from './example.ts';
 import { findNamed } from './failure-names.ts';
 import { guardSecrets } from './foreign-code.ts';
-import { isPracticeFolder, practiceLab } from './practice.ts';
+import { isPracticeFolder } from './practice.ts';
 import { atEachChange, watchChecks } from './watch.ts';
 
 const CHECK = ['check'];
@@ -157,7 +158,7 @@ async function labCommand(named: Lab, course: Course, options: LabOptions): Prom
   const isPractice = options.impl !== undefined && isPracticeFolder(folder, named);
   if (isPractice && mode !== 'test' && mode !== 'cluster')
     throw new UsageError(`${options.impl} is for practice, so it runs only with --test or --cluster.`);
-  const lab = isPractice ? practiceLab(named) : named;
+  const lab = isPractice ? practiceLab(named.manifest, named.hash) : named;
   // Tests, servers and labs with sockets are ordinary programs. All other code runs in the locked realm.
   const isUnlocked =
     mode === 'test' || mode === 'serve' || (hasSockets(lab) && mode !== undefined && mode !== 'example');

@@ -7,7 +7,6 @@ import { SavedFailures } from '../../judging/result/saved-failures.ts';
 import type { CheckResult } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
 import { paragraph, terminalOf } from '../../terminal-text.ts';
-import { UsageError } from '../../usage-error.ts';
 import { explain } from '../explanation/explanation.ts';
 import type { TextOptions } from '../terminal/excerpt-text.ts';
 import { failureText } from '../terminal/explanation-text.ts';
@@ -17,7 +16,7 @@ import { warningBlocks } from '../terminal/warnings.ts';
 import { drawFailures } from '../viewer/draw-failures.ts';
 import { openPassingRun } from '../viewer/open-passing-run.ts';
 import { openPage } from '../viewer/page/open-browser.ts';
-import type { ScenarioFile } from './scenario-file.ts';
+import { errorInTest, type ScenarioFile, withScenarios } from './scenarios.ts';
 
 export interface TestOptions extends Pick<TextOptions, 'source'> {
   readonly verbose?: boolean | undefined;
@@ -67,9 +66,8 @@ export async function runScenarios(
     ];
     if (failure === undefined) return brief(`Inconclusive: ${reason}.`);
     if (failure.kind === 'blocked' || failure.kind === 'not-implemented') return brief(failure.message);
-    const file = files.find(({ scenarios }) => scenarios.some((one) => one.id === id));
-    if (failure.kind === 'check' && file !== undefined)
-      return brief(file.formatError(failure.testStack ?? failure.message));
+    const error = errorInTest(check, files);
+    if (error !== undefined) return brief(error);
     const run =
       options.verbose && failure.run ? failure.counterexample.map((line) => `  ${plainText(line)}`) : [];
     const explanation = explain(failure, undefined, { ...result, pathOf: view.pathOf });
@@ -95,25 +93,4 @@ export async function runScenarios(
   const page = failed.map(({ id }) => memory.pictureOf(id)).find(existsSync);
   if (options.open) await (page === undefined ? openPassingRun(extended, checked) : openPage(page));
   return failed.length === 0;
-}
-
-/** The lab's checks stay, as evidence for finding a faulty line. Stages and guarantees of the manifest only matter for points. */
-function withScenarios(lab: Lab, files: readonly ScenarioFile[]): Lab {
-  const { stages: _, ...manifest } = lab.manifest;
-  const expected = [...lab.expected];
-  for (const { name, scenarios } of files) {
-    for (const scenario of scenarios) {
-      const error = (text: string): UsageError =>
-        new UsageError(plainText(`${name}: the scenario "${scenario.title}" ${text}.`));
-      if (expected.some(({ id }) => id === scenario.id))
-        throw error('has the title of another one. Rename it');
-      if (!manifest.parts.some(({ id }) => id === scenario.part))
-        throw error(`is not for ${manifest.id}. Move it to the folder of its lab`);
-      const unknown = scenario.requires.find((one) => !lab.requirements.some(({ id }) => id === one));
-      if (unknown !== undefined) throw error(`requires ${unknown}, which is not in the handout`);
-      expected.push(scenario);
-    }
-  }
-  const checks = [...lab.checks, ...files.map(({ name, code }) => ({ name, code, hidden: false }))];
-  return { ...lab, manifest: { ...manifest, guarantees: [] }, expected, checks };
 }

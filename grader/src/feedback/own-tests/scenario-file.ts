@@ -5,25 +5,13 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { type BuildFailure, build, type Plugin } from 'esbuild';
 import { builtFile, courseRoot } from 'harness/runtime';
 import { givenFromOriginals } from '../../course/builder/given-imports.ts';
-import type { ExpectedCheck } from '../../course/catalogue.ts';
 import { encodingOf } from '../../files/decode.ts';
 import { plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
-
-/** A student's file of scenarios, bundled like a check file. */
-export interface ScenarioFile {
-  readonly name: string;
-  readonly code: string;
-  readonly scenarios: readonly ExpectedCheck[];
-  /** Formats the stack of an error that the test itself threw: its place in the file, and its message. */
-  formatError(stack: string): string;
-}
+import { CONSOLE, type DeclaredIn, loadScenarios, type ScenarioFile } from './scenarios.ts';
 
 /** In a folder of `--impl`, such a path leads nowhere, so it is resolved in the course. */
 const LABS = /^(?:\.\.\/)+labs\//;
-/** On one line, which the source map allows for. */
-const CONSOLE =
-  "const console = new Proxy({}, { get: (_, name) => require('harness/author').consoleOfRun()[name] });";
 
 /** Whether a test file imports the simulator. All others are for Vitest. */
 export function hasScenarios(path: string): boolean {
@@ -42,31 +30,15 @@ function readCode(path: string): string {
 export async function readScenarioFile(path: string): Promise<ScenarioFile> {
   const name = relative(process.cwd(), path);
   const { code, map } = await bundle(path);
-  const formatError = (stack: string): string => {
-    const lines = stack
-      .split(`${name}:`)
-      .slice(1)
-      .flatMap((rest) => {
-        const [line = 0, column = 0] = rest.split(':', 2).map((number) => Number.parseInt(number, 10));
-        const at = map.findEntry(line - 1, column - 1);
-        const isInTest =
-          'originalSource' in at && resolve(dirname(path), decodeURI(at.originalSource)) === path;
-        return isInTest ? [at.originalLine + 1] : [];
-      });
-    return plainText(`${[name, ...lines.slice(0, 1)].join(':')}: ${stack.split('\n')[0]}`);
+  const lineAt = (line: number, column: number): number | undefined => {
+    const at = map.findEntry(line - 1, column - 1);
+    const isInTest = 'originalSource' in at && resolve(dirname(path), decodeURI(at.originalSource)) === path;
+    return isInTest ? at.originalLine + 1 : undefined;
   };
-  const { declaredIn }: { declaredIn(file: object): readonly ExpectedCheck[] } = createRequire(
-    import.meta.url,
-  )(builtFile('describe-checks.cjs'));
-  let scenarios: readonly ExpectedCheck[];
-  try {
-    scenarios = declaredIn({ name, code });
-  } catch (error) {
-    throw new UsageError(formatError((error instanceof Error && error.stack) || String(error)));
-  }
-  if (scenarios.length === 0)
-    throw new UsageError(`${name} has no tests. Add one with scenario('title', () => { … }).`);
-  return { name, code, scenarios, formatError };
+  const { declaredIn }: { declaredIn: DeclaredIn } = createRequire(import.meta.url)(
+    builtFile('describe-checks.cjs'),
+  );
+  return loadScenarios({ name, code, lineAt }, declaredIn);
 }
 
 async function bundle(path: string): Promise<{ readonly code: string; readonly map: SourceMap }> {

@@ -5,10 +5,13 @@ import { supply } from '../../host/page.ts';
 import type { CheckData, TypeFiles } from '../exercise.ts';
 import { LabChecks } from './lab-checks.ts';
 import type { WorkerUrls } from './messages.ts';
+import { ScenarioChecks } from './scenario-checks.ts';
 import { typeCheckWith } from './type-check.ts';
 
-export async function download(urls: WorkerUrls): Promise<LabChecks> {
-  const [{ lab, course, labels, exampleIds, studentModule }, types] = await Promise.all([
+export type LoadedChecks = LabChecks | ScenarioChecks;
+
+export async function download(urls: WorkerUrls): Promise<LoadedChecks> {
+  const [{ lab, course, labels, exampleIds, studentModule, hasOwnTests }, types] = await Promise.all([
     fetchJson<CheckData>(urls.checks),
     fetchJson<TypeFiles>(urls.types),
   ]);
@@ -19,7 +22,7 @@ export async function download(urls: WorkerUrls): Promise<LabChecks> {
     exampleIds,
     studentSources: types.files.filter(({ path }) => path.startsWith('harness/')),
   });
-  return new LabChecks(lab, course, typeCheckWith(types));
+  return new (hasOwnTests ? ScenarioChecks : LabChecks)(lab, course, typeCheckWith(types));
 }
 
 async function fetchJson<T>(url: string): Promise<T> {

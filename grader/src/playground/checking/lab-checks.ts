@@ -12,7 +12,7 @@ import type { CheckEvent, Listener } from '../../judging/judge/events.ts';
 import type { TypeCheck } from '../../judging/load/warnings.ts';
 import { chooseChecks } from '../../judging/plan/choose-checks.ts';
 import { planCheck } from '../../judging/plan/plan-check.ts';
-import type { Asked } from '../../judging/plan/purpose.ts';
+import type { Asked, OwnTests } from '../../judging/plan/purpose.ts';
 import { nextFailure } from '../../judging/points/next-failure.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import type { Checked, CheckerEvent } from './checked.ts';
@@ -23,11 +23,14 @@ export class LabChecks {
   readonly #lab: Lab;
   readonly #course: Course;
   readonly #findTypeErrors: TypeCheck;
+  readonly #ownTests: OwnTests | undefined;
   readonly #failures: FailuresInMemory;
   readonly #versions = versionsInMemory();
   #last: { readonly serial: number; readonly explained: Explained } | undefined;
 
-  constructor(lab: Lab, course: Course, findTypeErrors: TypeCheck) {
+  /** With `ownTests`, each check runs those scenarios of the lab. */
+  constructor(lab: Lab, course: Course, findTypeErrors: TypeCheck, ownTests?: OwnTests) {
+    this.#ownTests = ownTests;
     this.#lab = lab;
     this.#course = course;
     this.#findTypeErrors = findTypeErrors;
@@ -81,7 +84,8 @@ export class LabChecks {
   }
 
   /** Only a single check shows the prints of all its runs. Those of a whole stage would be thousands of lines. */
-  #purposeOf({ only }: CheckOrder): Asked {
+  #purposeOf({ only }: CheckOrder): Asked | OwnTests {
+    if (this.#ownTests !== undefined) return this.#ownTests;
     return {
       type: 'check',
       only,
@@ -92,7 +96,7 @@ export class LabChecks {
 
   #start(
     files: readonly SourceFile[],
-    purpose: Asked,
+    purpose: Asked | OwnTests,
     listener: Listener,
   ): ReturnType<typeof checkBeforeReview> {
     const lab = this.#lab;

@@ -1,8 +1,7 @@
 /** The worker in which checks are planned, scored and explained, so that the page never waits for them. It starts the judges' workers. */
 /// <reference lib="dom" />
 import { UsageError } from '../../usage-error.ts';
-import { download } from './download.ts';
-import type { LabChecks } from './lab-checks.ts';
+import { download, type LoadedChecks } from './download.ts';
 import {
   DOWNLOAD_ADVICE,
   type End,
@@ -12,8 +11,8 @@ import {
   type ToWorker,
 } from './messages.ts';
 
-let loaded: LabChecks | undefined;
-let onLoaded = (_checks: LabChecks): void => {};
+let loaded: LoadedChecks | undefined;
+let onLoaded = (_checks: LoadedChecks): void => {};
 let stop = new AbortController();
 
 const send = (message: FromWorker): void => postMessage(message);
@@ -58,7 +57,7 @@ async function answer(request: Request, signal: AbortSignal): Promise<End> {
   return { type: 'checked', checked };
 }
 
-function waitForDownload(signal: AbortSignal): Promise<LabChecks> {
+function waitForDownload(signal: AbortSignal): Promise<LoadedChecks> {
   send({ type: 'event', event: { type: 'loading' } });
   return new Promise((resolve, reject) => {
     onLoaded = resolve;

@@ -21,7 +21,8 @@ export function saveAs(name: string, content: BlobPart): void {
 export function download({ exercise, files }: TabWork): string {
   saveAs(`${exercise.folder}.zip`, labZip(files));
   const place = exercise.site.isCourse ? 'your repository' : 'a folder with the labs';
-  return `To go on in ${place}, unpack ${exercise.folder}.zip into its skeletons/${exercise.folder}/.`;
+  const target = `${exercise.hasOwnTests ? '' : 'skeletons/'}${exercise.folder}/`;
+  return `To go on in ${place}, unpack ${exercise.folder}.zip into its ${target}.`;
 }
 
 /** It has all that she typed, also in a file that the site has since made a given one. */

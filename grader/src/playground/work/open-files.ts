@@ -19,7 +19,7 @@ import { UsageError } from '../../usage-error.ts';
 import type { Exercise } from '../exercise.ts';
 import { textAt } from './changes.ts';
 
-type Lab = Pick<Exercise, 'id' | 'folder' | 'starter' | 'given' | 'patterns'>;
+type Lab = Pick<Exercise, 'id' | 'folder' | 'starter' | 'given' | 'patterns' | 'hasOwnTests'>;
 
 export interface Opened {
   /** All files of the lab afterward. */
@@ -46,9 +46,9 @@ export async function openFiles(
   lab: Lab,
   current: readonly SourceFile[],
 ): Promise<Opened> {
-  const { id, folder, patterns, given, starter } = lab;
+  const { id, folder, patterns, given, starter, hasOwnTests } = lab;
   const required = starter.map(({ path }) => path).filter((path) => !given.includes(path));
-  const wanted: Wanted = { id, folder, files: patterns, given, required };
+  const wanted: Wanted = { id, folder, files: patterns, given, required, hasOwnTests };
   const zip = picked.find(({ name }) => /\.zip$/i.test(name));
   if (zip !== undefined && picked.length > 1) throw new UsageError('Open a zip file by itself.');
   try {

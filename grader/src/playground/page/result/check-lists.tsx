@@ -79,9 +79,11 @@ export function StageList({ result }: { readonly result: Result }): JSX.Element 
 
 export function CheckList({
   result,
+  hasPoints,
   actions,
 }: {
   readonly result: Result;
+  readonly hasPoints: boolean;
   readonly actions: ResultActions;
 }): JSX.Element {
   const checks = result.checks.filter(isInScope);
@@ -118,7 +120,7 @@ export function CheckList({
                 </span>
               )}
             </span>
-            <span class="points">{formatShare(check.earned, check.points)}</span>
+            {hasPoints && <span class="points">{formatShare(check.earned, check.points)}</span>}
           </li>
         ))}
       </ul>

@@ -38,6 +38,7 @@ export function ResultView(props: ResultProps): JSX.Element {
   const { exercise, finished, actions } = props;
   const { result, open, passedBefore } = finished;
   const { mark, title, isDone } = summaryOf(exercise, result);
+  const hasPoints = !exercise.hasOwnTests;
   const findings = wasJudged(result) ? findingsOf(result, open?.name) : [];
   const finding = findings.find(({ name }) => name === open?.name);
   return (
@@ -48,7 +49,9 @@ export function ResultView(props: ResultProps): JSX.Element {
         </h2>
         {wasJudged(result) && (
           <span>
-            {[formatPoints(result), `${(finished.ms / 1000).toFixed(1)} s`].filter(Boolean).join(' · ')}
+            {[hasPoints && formatPoints(result), `${(finished.ms / 1000).toFixed(1)} s`]
+              .filter(Boolean)
+              .join(' · ')}
           </span>
         )}
       </div>
@@ -80,8 +83,8 @@ export function ResultView(props: ResultProps): JSX.Element {
         failure={finding?.failure}
         isFirstShown={open?.page?.explanation?.warning !== undefined}
       />
-      {wasJudged(result) && result.only === undefined && <StageList result={result} />}
-      {wasJudged(result) && <CheckList result={result} actions={actions} />}
+      {wasJudged(result) && hasPoints && result.only === undefined && <StageList result={result} />}
+      {wasJudged(result) && <CheckList {...{ result, hasPoints, actions }} />}
       <CourseNotice exercise={exercise} />
     </div>
   );
@@ -120,7 +123,8 @@ function NextStep({ exercise, selection, finished: { result }, actions }: Result
     <div class="next-step">
       {checked === undefined ? (
         <p>
-          You have solved it. <a href={exercise.site.indexUrl}>Choose another lab</a>
+          You have solved it.{' '}
+          <a href={exercise.site.indexUrl}>{exercise.hasOwnTests ? 'Choose a lab' : 'Choose another lab'}</a>
         </p>
       ) : next === undefined ? (
         <>
