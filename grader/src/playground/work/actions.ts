@@ -38,7 +38,9 @@ export async function downloadFolder(work: TabWork, url: string): Promise<string
   if (response?.ok !== true)
     throw new UsageError("The site didn't send its labs. Check your connection, or reload this page.");
   const unreadable: string[] = [];
+  const folders: string[] = [];
   const changesOf = (folder: string): readonly Change[] => {
+    folders.push(folder);
     if (folder === work.exercise.folder) return work.changes;
     if (work.problem === 'denied') return [];
     const stored = readVersions(localStorage, prefixOf('work', siteOf(work.exercise), folder));
@@ -49,6 +51,7 @@ export async function downloadFolder(work: TabWork, url: string): Promise<string
   saveAs(name, bytes);
   return [
     `${name} has all labs, with your code. Unpack it, run “npm ci” in its folder, and read README.md.`,
+    ...(folders.includes(work.exercise.folder) ? [] : ['For the code of this page, use “Download”.']),
     ...unreadable.map((folder) => `It lacks a saved version of ${folder} that this page can't read.`),
   ].join(' ');
 }

@@ -69,7 +69,8 @@ export async function openFiles(
     );
     return { files, notes: await notesOf(source, lab) };
   } catch (error) {
-    throw error instanceof UnreadableSubmission ? new UsageError(error.message) : error;
+    if (!(error instanceof UnreadableSubmission)) throw error;
+    throw new UsageError(zip === undefined ? error.message : `${listed([zip.name])}: ${error.message}`);
   }
 }
 
@@ -103,7 +104,7 @@ async function zipSource(zip: File, lab: Wanted): Promise<Source> {
   if (foldersOf(entries, lab).length === 0) throw notOfLab([zip], lab);
   const selection = select(entries, lab);
   // Labs have files with the same names, and a download has its lab only in its own name.
-  if (isOfOtherLab(`${zip.name}/${selection.prefix}`, lab))
+  if (!zip.name.startsWith(lab.folder) && isOfOtherLab(`${zip.name}/${selection.prefix}`, lab))
     throw new UsageError(`${listed([zip.name])} is named after another lab. If it has this lab, rename it.`);
   const paths = [...selection.taken.map(({ path }) => path), ...lab.given];
   const read = async ({ id }: Entry): Promise<Uint8Array> => {

@@ -33,6 +33,7 @@ export function WorkBar({ work }: { readonly work: TabWork }): JSX.Element {
   useLayoutEffect(() => work.subscribe(() => redraw(undefined)), [work]);
   const [reply, setReply] = useState<Reply>();
   const [dialog, setDialog] = useState<'earlier' | 'starter'>();
+  const buttons = useRef<HTMLDivElement>(null);
   const picker = useRef<HTMLInputElement>(null);
   const { problem, crash, outdated, unreadable, earlier } = work;
   const { folderZip } = work.exercise.urls;
@@ -56,6 +57,11 @@ export function WorkBar({ work }: { readonly work: TabWork }): JSX.Element {
     work.restore(version);
     say(`Restored the version of ${timeOf(version)}.`);
   };
+  const dismiss = (): void => {
+    // The button that has the focus is about to vanish.
+    buttons.current?.querySelector('button')?.focus();
+    work.replace(work.files);
+  };
   const shown = reply?.files === work.files ? reply : undefined;
   const downloadButton = <Button onClick={() => run(() => download(work))}>Download</Button>;
 
@@ -74,9 +80,9 @@ export function WorkBar({ work }: { readonly work: TabWork }): JSX.Element {
       <div role="status">
         {outdated.length > 0 && (
           <p class="work-notice is-warning">
-            The site has other starter code for {outdated.map(({ path }) => path).join(', ')} than you began
-            with. <Button onClick={() => setDialog('starter')}>Show it</Button>{' '}
-            <Button onClick={() => work.replace(work.files)}>Dismiss</Button>
+            The starter code of {outdated.map(({ path }) => path).join(', ')} has changed since you began.
+            Your code is kept. <Button onClick={() => setDialog('starter')}>Show it</Button>{' '}
+            <Button onClick={dismiss}>Dismiss</Button>
           </p>
         )}
         {unreadable.length > 0 && (
@@ -88,7 +94,7 @@ export function WorkBar({ work }: { readonly work: TabWork }): JSX.Element {
         {work.isFromOtherTab && <p class="work-notice">This code now has your changes from another tab.</p>}
         {shown?.isError === false && <p class="work-notice">{shown.text}</p>}
       </div>
-      <div class="work-buttons">
+      <div ref={buttons} class="work-buttons">
         <span>{problem === undefined ? 'Saved in this browser only' : <b class="bad">Not saved</b>}</span>
         {downloadButton}
         {folderZip !== undefined && (

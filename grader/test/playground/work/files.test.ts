@@ -116,7 +116,10 @@ describe('opening', () => {
     [/proposer\.ts is a binary file/, [file('proposer.ts', '\0')]],
     [/Your selection has more than 60 files or 1 MiB/, [file('proposer.ts', new Uint8Array(2 ** 21))]],
     [/With these files, the lab has more than 60 files/, [file('proposer.ts'), ...many]],
-    [/The folder has more than 60 files or 1 MiB/, [zip({ 'proposer.ts': new Uint8Array(2 ** 21) })]],
+    [
+      /work\.zip: The folder has more than 60 files or 1 MiB/,
+      [zip({ 'proposer.ts': new Uint8Array(2 ** 21) })],
+    ],
     [/text\.zip can't be unpacked/, [file('text.zip')]],
     [/damaged\.zip can't be unpacked/, [file('damaged.zip', damaged)]],
     [/understated\.zip can't be unpacked/, [file('understated.zip', understated)]],

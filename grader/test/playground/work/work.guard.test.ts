@@ -154,6 +154,10 @@ it('keeps her files through an update of the site, and apart from another course
   await button(updated, 'Show it').press('Enter');
   expect(await updated.getByRole('dialog').getByRole('textbox').inputValue()).toBe('//new');
   expect(await violationsOf(updated)).toEqual([]);
+  await updated.keyboard.press('Escape');
+  await button(updated, 'Dismiss').press('Enter');
+  await poll(() => barOf(updated)).not.toContain('starter code');
+  expect(await codeOf(updated)).toContain('//late//mine');
 
   const otherCourse = await republish((exercise) => ({
     ...exercise,
