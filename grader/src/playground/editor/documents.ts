@@ -1,13 +1,12 @@
 /** Shows one of the visitor's files in CodeMirror, and keeps the undo history, cursor and scroll position of each. */
 import { isolateHistory } from '@codemirror/commands';
-import { setDiagnostics } from '@codemirror/lint';
 import { EditorState, type StateEffect, type TransactionSpec } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import type { SourceFile } from 'harness/core';
 import { changeBetween } from './code/change-between.ts';
+import { withErrors } from './code/errors.ts';
 import { extensionsOf } from './code/extensions.ts';
 import { setMarks, setRevealed } from './code/marked-lines.ts';
-import { errorElement } from './code/tooltip.tsx';
 import type { LanguageClient } from './language/client.ts';
 import type { Ask, CodeError } from './language/questions.ts';
 import type { Mark } from './props.ts';
@@ -75,7 +74,7 @@ export class Documents {
     if (this.#open !== undefined) this.#open.scroll = this.view.scrollSnapshot();
     this.#open = next;
     this.view.setState(next.state);
-    this.view.dispatch({ effects: next.scroll ?? EditorView.scrollIntoView(0) });
+    this.view.dispatch({ effects: next.scroll ?? EditorView.scrollIntoView(0, { y: 'end' }) });
     this.#listener.onOpen(path);
   }
 
@@ -125,16 +124,8 @@ export class Documents {
     const errors = (await this.#ask('errors', undefined)) ?? [];
     if (this.#documents.some(({ file, state }) => asked.get(file.path) !== state.doc)) return undefined;
     for (const one of this.#documents) {
-      const diagnostics = errors
-        .filter(({ path }) => path === one.file.path)
-        .map((error) => ({
-          from: error.from,
-          to: error.to,
-          severity: 'error' as const,
-          message: error.message,
-          renderMessage: () => errorElement(error),
-        }));
-      this.#update(one, setDiagnostics(one.state, diagnostics));
+      const own = errors.filter(({ path }) => path === one.file.path);
+      this.#update(one, withErrors(one.state, own));
     }
     return errors;
   }

@@ -3,6 +3,7 @@ import { EditorView } from '@codemirror/view';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { changeBetween } from '../../../src/playground/editor/code/change-between.ts';
+import { withErrors } from '../../../src/playground/editor/code/errors.ts';
 import { markedLines, setMarks } from '../../../src/playground/editor/code/marked-lines.ts';
 
 it('turns any text into any other with one change that spares their common ends', () => {
@@ -46,4 +47,14 @@ describe("a failure's mark", () => {
   it('is left out if the file has no such line', () => {
     expect(markedAfter([], 4)).toEqual([]);
   });
+});
+
+it('sets errors again only if they differ from those that an edit has moved', () => {
+  const error = (from) => ({ path: 'a.ts', from, to: from + 3, message: 'wrong' });
+  const empty = EditorState.create({ doc: 'one two' });
+  const shown = empty.update(withErrors(empty, [error(4)])).state;
+  const { state } = shown.update({ changes: { from: 0, insert: ' ' } });
+  expect(withErrors(state, [error(5)])).toEqual({});
+  expect(withErrors(state, [error(4)]).effects).toHaveLength(1);
+  expect(withErrors(state, []).effects).toHaveLength(1);
 });
