@@ -2,15 +2,9 @@
 import type { SourceFile } from 'harness/core';
 import type { Ref } from 'preact';
 import type { Exercise } from '../exercise.ts';
+import type { Mark } from './code/marked-lines.ts';
 
-/** A line that a failure points at. */
-export interface Mark {
-  readonly path: string;
-  /** 1-based. */
-  readonly line: number;
-  /** A few words that follow the line, such as `step 5 takes "a"`. */
-  readonly note?: string | undefined;
-}
+export type { Mark };
 
 export interface EditorHandle {
   /** Opens a file, and leaves the focus where it is. */

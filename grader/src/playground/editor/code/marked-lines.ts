@@ -8,7 +8,15 @@ import {
   type Text,
 } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view';
-import type { Mark } from '../props.ts';
+
+/** A line that a failure points at. */
+export interface Mark {
+  readonly path: string;
+  /** 1-based. */
+  readonly line: number;
+  /** A few words that follow the line, such as `step 5 takes "a"`. */
+  readonly note?: string | undefined;
+}
 
 /** Replaces the failure's lines in one file. */
 export const setMarks: StateEffectType<readonly Mark[]> = StateEffect.define();
