@@ -11,7 +11,6 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   'grader/src/css.d.ts': 'gives a type to imported styles',
   'grader/src/files/fs-native-extensions.d.ts': 'gives types to a package that has none',
   'harness/src/programs/vitest-setup.ts': "is loaded by labs/vitest.config.ts for students' own tests",
-  'harness/src/student-globals.d.ts': "is read by the type check of students' code",
 };
 
 /** For each source file, the paths that it imports. */
