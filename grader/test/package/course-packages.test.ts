@@ -34,6 +34,11 @@ it('locks the tarball and the tested packages, without addresses or tools for de
   expect(text.match(/"resolved"/g)).toHaveLength(1);
 });
 
+// Another version could give the page other verdicts than the command line.
+it('has esbuild-wasm in the version of esbuild', () => {
+  expect(ours['node_modules/esbuild-wasm'].version).toBe(ours['node_modules/esbuild'].version);
+});
+
 function renew(manifest, lock) {
   const course = scratchFolder();
   writeInto(course, { 'package.json': JSON.stringify(manifest), ...(lock && { 'package-lock.json': lock }) });

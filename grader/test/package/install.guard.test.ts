@@ -18,6 +18,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { TOOL } from '../../src/course/tool.ts';
 import { sha256 } from '../../src/files/hash.ts';
 import { git, line } from '../../src/git.ts';
+import { exerciseOf, missingFiles } from '../site/read-site.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
 const root = toolRoot();
@@ -140,6 +141,11 @@ describe('the tool, installed from a git URL', () => {
     expect(stdout).toMatch(/Lab 7.*npm run lab1 -- --check/s);
   });
 
+  it('makes a site for learning alone, outside a course', async () => {
+    expect((await dsLabs('handout --site my-site --lab 1', 0, home)).stdout).toContain('for learning alone');
+    expect(missingFiles(join(home, 'my-site'))).toEqual([]);
+  });
+
   it('has entry points that Node imports, with types', async () => {
     const code = `
       import { Node } from '${TOOL.name}/student';
@@ -164,6 +170,12 @@ describe('a course without our solutions', () => {
   it('checks the starter code, also from a subfolder', async () => {
     const { stdout } = await npx('lab3 --check --json', 1, join(course, 'skeletons'));
     expect(JSON.parse(stdout)).toMatchObject({ points: 0, scope: 'public' });
+  });
+
+  it('makes a site with its own lab', async () => {
+    const site = join(scratchFolder(), 'site');
+    await run(course, ['npm', 'run', 'handout', '--', '--site', site, '--lab', '1,12']);
+    expect([exerciseOf(site, 'lab12').site.isCourse, missingFiles(site)]).toEqual([true, []]);
   });
 
   it('hands out a repository that works without the package', async () => {

@@ -1,45 +1,27 @@
-import { once } from 'node:events';
-import { existsSync, readFileSync } from 'node:fs';
-import { createServer } from 'node:http';
-import { join, posix } from 'node:path';
+/** Reading a site in a browser. */
 import { pathToFileURL } from 'node:url';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { readSecrets } from '../../src/authoring/handout/secrets.ts';
-import { siteTree } from '../../src/authoring/site/site-tree.ts';
-import { readLab } from '../../src/course/catalogue.ts';
-import { idsOf, readRuleExamples } from '../../src/course/rule-examples.ts';
 import { listFiles } from '../../src/files/list.ts';
 import { launch, open, violationsOf } from '../feedback/viewer/chromium.ts';
-import { command, root } from '../handout/handout.ts';
-import { scratchFolder } from '../scratch-folder.ts';
+import { type Served, serve, sharedSite } from '../playground/site.ts';
 
 const HANDOUT = 'labs/lab4-paxos/README.html';
-const BASE = '/~tove/course/';
-const site = join(scratchFolder(), 'site');
-const read = (path: string): string => readFileSync(join(site, path), 'utf8');
-const textPages = (): string[] => listFiles(site).filter((path) => /^(?!examples\/).*\.html$/.test(path));
-const server = createServer(({ url }, response) => {
-  const path = url.replace(/\?.*/, '');
-  // Browsers ask each host for this.
-  if (path === '/favicon.ico') response.writeHead(204).end();
-  else if (!path.startsWith(BASE) || !existsSync(join(site, path.slice(BASE.length))))
-    response.writeHead(404).end();
-  else response.writeHead(200, { 'content-type': 'text/html' }).end(read(path.slice(BASE.length)));
-});
-const fromFile = (path: string): string => `${pathToFileURL(site).href}/${path}`;
-const fromServer = (path: string): string => `http://127.0.0.1:${server.address().port}${BASE}${path}`;
+let site = '';
+let served: Served;
 let browser: Browser;
+const textPages = (): string[] => listFiles(site).filter((path) => /^(?!examples\/).*\.html$/.test(path));
+const fromFile = (path: string): string => `${pathToFileURL(site).href}/${path}`;
+const fromServer = (path: string): string => served.urlOf(path);
 
 beforeAll(async () => {
-  const { exitCode, stderr } = await command(root, 'handout', '--site', site, '--lab', '4,5');
-  expect(exitCode, stderr).toBe(0);
-  await once(server.listen(0, '127.0.0.1'), 'listening');
+  site = await sharedSite();
+  served = await serve(site);
   browser = await launch();
 });
 afterAll(async () => {
   await browser?.close();
-  server.close();
+  served?.close();
 });
 
 async function visit(url: string, width: number, height: number) {
@@ -48,42 +30,47 @@ async function visit(url: string, width: number, height: number) {
   return opened;
 }
 
-it('has only the named labs, and no dead link or anchor', () => {
-  expect(
-    new Set(
-      listFiles(site)
-        .join()
-        .match(/lab\d+(?=-|\.html)/g),
-    ),
-  ).toEqual(new Set(['lab4', 'lab5']));
-  const links = textPages().flatMap((path) =>
-    [...read(path).matchAll(/<a href="(?!https:)([^"?#]*)[^"#]*#?([^"]*)"/g)].map(([, file, anchor]) => ({
-      target: file === '' ? path : posix.join(posix.dirname(path), file),
-      anchor,
-    })),
-  );
-  expect(links.filter(({ anchor }) => anchor !== '').length).toBeGreaterThan(10);
-  for (const { target, anchor } of links) expect(read(target)).toContain(anchor && ` id="${anchor}"`);
+describe('the front page', () => {
+  it.each([
+    [1366, 768],
+    [360, 740],
+  ])('plays an example at %i×%i, row by row, until it is paused', async (width, height) => {
+    const { page, complaints } = await visit(fromFile('index.html'), width, height);
+    const drawing = page.locator('.drawing:visible');
+    const uncovered = await drawing.evaluate((element) => {
+      const cover = element.querySelector('.cover');
+      const [animation] = cover.getAnimations();
+      const counts = new Set();
+      for (let time = 0; time < animation.effect.getTiming().duration; time += 100) {
+        animation.currentTime = time;
+        const { top } = cover.getBoundingClientRect();
+        const rows = [...element.querySelectorAll('.event > rect')];
+        counts.add(rows.filter((row) => row.getBoundingClientRect().bottom <= top + 2).length);
+      }
+      return [...counts];
+    });
+    const rowCount = await drawing.locator('.event').count();
+    expect(rowCount).toBeGreaterThan(4);
+    expect(uncovered).toEqual(Array.from({ length: rowCount }, (_, i) => i + 1));
+    await page.getByLabel('Pause').check();
+    expect(await page.evaluate('document.getAnimations().map((one) => one.playState)')).toEqual(['paused']);
+    expect([...(await violationsOf(page)), ...complaints]).toEqual([]);
+    await page.getByRole('link', { name: 'Step through it yourself' }).click();
+    await page.getByRole('heading', { name: /^Without / }).waitFor();
+  });
+
+  it('leads to a first task, whose page says what it needs if it is opened from a file', async () => {
+    const { page } = await visit(fromFile('index.html'), 1366, 768);
+    await page.getByRole('link', { name: 'Fix your first bug' }).click();
+    await page.getByRole('heading', { name: /^Tutorial/ }).waitFor();
+    await page.getByText(/needs .*a web server/).waitFor();
+    expect(await violationsOf(page)).toEqual([]);
+  });
 });
 
-it('links each requirement that has an example to it', () => {
-  const linked = [...read(HANDOUT).matchAll(/<strong>(4\.\d+)<\/strong>.*\?example=\1">\(example\)/g)];
-  expect(linked.map(([, id]) => id).sort()).toEqual(readRuleExamples(readLab(4)).flatMap(idsOf).sort());
-});
-
-it('lists the manual in the order of its table of contents', () => {
-  const pagesIn = (text: string): string[] => text.match(/for-students\/[\w-]+/g) ?? [];
-  const listed = pagesIn(read('index.html'));
-  expect(listed.length).toBeGreaterThan(10);
-  expect(listed).toEqual(pagesIn(readFileSync(join(root, 'docs/README.md'), 'utf8')));
-});
-
-it('scans the data of the examples for secrets', () => {
-  const secrets = {
-    ...readSecrets(scratchFolder(), undefined),
-    phrases: new Map([['was never chosen', 'a hint']]),
-  };
-  expect(() => siteTree('Course', [readLab(4)], new Map(), secrets)).toThrow('examples/lab4.html: a hint');
+it.each(['solve/lab2.html', 'docs/for-students/getting-started.html'])('%s is accessible', async (path) => {
+  const { page, complaints } = await visit(fromServer(path), 1280, 720);
+  expect([...(await violationsOf(page)), ...complaints]).toEqual([]);
 });
 
 /** Runs in the page. Presses the right arrow until the run ends, and describes the selected row at each step. */

@@ -23,8 +23,8 @@ interface Counterpart {
 const LOCAL = `/${INDEX}#${LOCAL_ANCHOR}`;
 /** Links, headings and summaries match first, because they can't contain a link or a button. */
 const CODE = /<(a|h\d|summary)\b.*?<\/\1>|<pre[^>]*><code[^>]*>(.*?)<\/code><\/pre>|<code>(.*?)<\/code>/gs;
-const COMMAND = /^(?:npm run (lab\d+) -- )?--(example|check)(?:(?<=check) --only)?(?: ([\w.][\w.-]*))?$/;
-const REPOSITORY_PATH = /^(skeletons|labs|harness\/src|docs|\.lab)(\/|$)/;
+const COMMAND = /^(?:npm run (lab\d+) -- )?--(?:(example)(?: ([\d.]+))?|check(?: --only (\w[\w.-]*))?)$/;
+const REPOSITORY_PATH = /^(skeletons\b|(labs|harness\/src|docs|\.lab)\/)/;
 
 /** The handout of `lab`. Beside the editor, a check starts in place. Elsewhere the command stays visible, for readers with a terminal. */
 export function withCounterparts(html: string, lab: Offer, isBesideEditor: boolean): string {
@@ -61,7 +61,7 @@ export function withCounterparts(html: string, lab: Offer, isBesideEditor: boole
 export function withLocalNote(html: string): string {
   let isLocal = false;
   const note = (whole: string, text: string): string => {
-    isLocal ||= text.split('\n').some(isCommand) || REPOSITORY_PATH.test(text);
+    isLocal ||= text.split('\n').some(isCommand) || text.split(/\s/).some((word) => REPOSITORY_PATH.test(word));
     return whole;
   };
   const linked = replaceCode(html, note, (whole, text) => linkedPath(note(whole, text), text));
@@ -88,12 +88,12 @@ function linkedPath(whole: string, text: string): string {
 }
 
 function counterpartOf(command: string, lab: Offer): Counterpart | undefined {
-  const [, id = lab.id, option, word] = COMMAND.exec(command) ?? [];
-  if (id !== lab.id || option === undefined) return undefined;
-  if (option === 'example') {
-    const name = word ?? 'correct';
+  const [found, id = lab.id, isExample, requirement, word] = COMMAND.exec(command) ?? [];
+  if (found === undefined || id !== lab.id) return undefined;
+  if (isExample) {
+    const name = requirement ?? 'correct';
     if (!lab.examples.includes(name)) return undefined;
-    const label = word === undefined ? 'Watch the example' : `Watch example ${word}`;
+    const label = requirement === undefined ? 'Watch the example' : `Watch example ${requirement}`;
     return { label, address: `/${examplesPath(id)}?example=${name}` };
   }
   if (!lab.hasEditor) return undefined;

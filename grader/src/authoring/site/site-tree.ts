@@ -72,14 +72,15 @@ export function siteTree(source: SiteSource, labSecrets: Secrets, privateFolder:
   const drawings = new Map([...files].filter(([path]) => path.endsWith('.svg')));
   const readable = new Map([
     ...mapValues(texts, ({ html }) => textOf(html)),
-    ...mapValues(drawings, (svg) => textOf(svg.toString('utf8'))),
+    ...mapValues(drawings, (svg) => `${svg}\n${textOf(svg.toString('utf8'))}`),
     ...mapValues(players, (data) => JSON.stringify(data)),
     ...tasks.map((task) => [solvePath(task.exercise.id), JSON.stringify(task)] as const),
     [INDEX, title],
   ]);
   const secrets = withPeople(labSecrets, privateFolder);
-  rejectLeaks(findLeaks(source.isCourse ? files : repository, secrets));
-  rejectLeaks(findLeaks(mapValues(readable, toBytes), secrets));
+  // Only a site for learning alone hands out the whole repository.
+  const published = new Map([...(source.isCourse ? files : repository), ...mapValues(readable, toBytes)]);
+  rejectLeaks(findLeaks(published, secrets));
   // The tool's own scripts know no student, but a compiler has many numbers and words that can be a student's id or login.
   const assets = readAssets();
   rejectLeaks(
