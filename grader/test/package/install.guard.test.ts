@@ -18,8 +18,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { TOOL } from '../../src/course/tool.ts';
 import { sha256 } from '../../src/files/hash.ts';
 import { git, line } from '../../src/git.ts';
-import { exerciseOf, missingFiles } from '../site/read-site.ts';
 import { scratchFolder } from '../scratch-folder.ts';
+import { exerciseOf, missingFiles } from '../site/read-site.ts';
 
 const root = toolRoot();
 const NEW_SOLUTION = 'solutions-private/lab12-broadcast/solution';

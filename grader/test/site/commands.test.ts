@@ -35,7 +35,9 @@ describe.each([
   });
 
   it('stays visible for a reader with a terminal', () => {
-    expect(shown(written('npm run lab4 -- --check'), false)).toContain('<code>npm run lab4 -- --check</code>');
+    expect(shown(written('npm run lab4 -- --check'), false)).toContain(
+      '<code>npm run lab4 -- --check</code>',
+    );
   });
 
   it('checks on your computer if the lab has no editor', () => {

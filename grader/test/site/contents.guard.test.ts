@@ -94,13 +94,18 @@ describe('the folder for download', () => {
   });
 
   it('has no git repository, no course, and no word of a clone', () => {
-    expect(paths.filter((path) => /^(\.\.|\.git\/|\.github|\.lab|labs\/course\.json)/.test(path))).toEqual([]);
+    expect(paths.filter((path) => /^(\.\.|\.git\/|\.github|\.lab|labs\/course\.json)/.test(path))).toEqual(
+      [],
+    );
     const mentionsClone = (path: string) => /\bclone/i.test(readFileSync(join(folder, path), 'utf8'));
     expect(paths.filter((path) => path.endsWith('.md') && mentionsClone(path))).toEqual([]);
   });
 
   it('works with the points of the site', async () => {
-    expect(await command(folder, 'start')).toMatchObject({ exitCode: 0, stdout: expect.stringMatching(/Lab 7.*lab1 -- --check/s) });
+    expect(await command(folder, 'start')).toMatchObject({
+      exitCode: 0,
+      stdout: expect.stringMatching(/Lab 7.*lab1 -- --check/s),
+    });
     const { stdout } = await command(folder, 'lab3', '--check', '--json');
     const { lab } = checksOf(site, exerciseOf(site, 'lab3'));
     expect(JSON.parse(stdout).checks.map(({ id, of }) => [id, of])).toEqual(

@@ -5,12 +5,12 @@ import { toolRoot } from 'harness/runtime';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { readLabSecrets } from '../../src/authoring/handout/secrets.ts';
 import { words } from '../../src/authoring/handout/words.ts';
-import { labTask } from '../../src/authoring/site/tasks.ts';
-import { readManifest } from '../../src/course/catalogue.ts';
-import { readCourseHere } from '../../src/course/course-here.ts';
 import { createLab } from '../../src/authoring/lab/new-lab.ts';
 import { siteTree } from '../../src/authoring/site/site-tree.ts';
 import { readSiteSource } from '../../src/authoring/site/source.ts';
+import { labTask } from '../../src/authoring/site/tasks.ts';
+import { readManifest } from '../../src/course/catalogue.ts';
+import { readCourseHere } from '../../src/course/course-here.ts';
 import { listFiles } from '../../src/files/list.ts';
 import { COURSE_ID_FILE, newCourseIdText } from '../../src/term/gradebook/folder/course-id.ts';
 import { folderWith, writeInto } from '../gradebook/folders.ts';
@@ -98,9 +98,15 @@ it.each([
 });
 
 it('writes nothing if the starter code names a student', async () => {
-  appendFileSync(join(course, 'solutions-private/lab12-votes/solution/broadcast-node.ts'), '// By Annika Alder\n');
+  appendFileSync(
+    join(course, 'solutions-private/lab12-votes/solution/broadcast-node.ts'),
+    '// By Annika Alder\n',
+  );
   appendFileSync(join(course, 'skeletons/lab12-votes/broadcast-node.ts'), '// By Annika Alder\n');
-  const { exitCode, stderr } = await publish('--private', folderWith({ 'roster.csv': 'name,login\nAnnika Alder,a\n' }));
+  const { exitCode, stderr } = await publish(
+    '--private',
+    folderWith({ 'roster.csv': 'name,login\nAnnika Alder,a\n' }),
+  );
   expect(stderr).toContain('solve/lab12.html: name in roster.csv');
   expect([exitCode, existsSync(site)]).toEqual([2, false]);
 });

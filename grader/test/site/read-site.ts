@@ -30,7 +30,10 @@ export function missingFiles(site: string): string[] {
     return anchor !== '' && !read(target).includes(` id="${decodeURIComponent(anchor)}"`);
   };
   const paths = listFiles(site).filter((path) => /^(?!examples\/).*\.(html|js)$/.test(path));
-  const references = paths.map((path) => ({ path, ...(path.endsWith('.js') ? ofScript : ofPage)(read(path)) }));
+  const references = paths.map((path) => ({
+    path,
+    ...(path.endsWith('.js') ? ofScript : ofPage)(read(path)),
+  }));
   expect(references.flatMap(({ addresses }) => addresses).length).toBeGreaterThan(100);
   return references.flatMap(({ path, addresses, mentions }) =>
     [...addresses.filter((address) => isBroken(path, address)), ...mentions].map((one) => `${path}: ${one}`),

@@ -22,7 +22,10 @@ function publish(version: string): void {
 /** Unlike `fetch`, it sends the path as it is written. */
 async function ask(path: string, headers = {}) {
   const response = await new Promise((resolve, reject) =>
-    get({ host: '127.0.0.1', port: portOf(folder), path, headers, agent: false }, resolve).on('error', reject),
+    get({ host: '127.0.0.1', port: portOf(folder), path, headers, agent: false }, resolve).on(
+      'error',
+      reject,
+    ),
   );
   return { status: response.statusCode, headers: response.headers, body: await buffer(response) };
 }
@@ -78,7 +81,17 @@ it('sends a file again only after an update', async () => {
 
 it('serves nothing but the files of the site', async () => {
   writeInto(folder, { '.git/a.json': 'secret', 'notes.html': 'secret', '../outside.html': 'secret' });
-  const paths = ['.git/a.json', 'notes.html', '.written', '../outside.html', '%2e%2e/outside.html', 'my%20notes', '%00.html', '%ff', 'gone.html'];
+  const paths = [
+    '.git/a.json',
+    'notes.html',
+    '.written',
+    '../outside.html',
+    '%2e%2e/outside.html',
+    'my%20notes',
+    '%00.html',
+    '%ff',
+    'gone.html',
+  ];
   for (const path of paths) expect((await ask(`/${path}`)).status, path).toBe(404);
 });
 

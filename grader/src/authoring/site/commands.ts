@@ -61,7 +61,8 @@ export function withCounterparts(html: string, lab: Offer, isBesideEditor: boole
 export function withLocalNote(html: string): string {
   let isLocal = false;
   const note = (whole: string, text: string): string => {
-    isLocal ||= text.split('\n').some(isCommand) || text.split(/\s/).some((word) => REPOSITORY_PATH.test(word));
+    isLocal ||=
+      text.split('\n').some(isCommand) || text.split(/\s/).some((word) => REPOSITORY_PATH.test(word));
     return whole;
   };
   const linked = replaceCode(html, note, (whole, text) => linkedPath(note(whole, text), text));
