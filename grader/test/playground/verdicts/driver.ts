@@ -1,18 +1,21 @@
 /** A page that checks the files that its server gives it with a site's workers, and posts the result back. So any browser will do. */
+import { failuresWithPages } from '../../../src/feedback/viewer/page-of.ts';
 import { Checker } from '../../../src/playground/checking/checker.ts';
 
 async function checkOrder() {
   const { id, files, only } = await (await fetch('/order')).json();
   const page = new DOMParser().parseFromString(await (await fetch(`${id}.html`)).text(), 'text/html');
   const checker = new Checker(JSON.parse(page.getElementById('exercise').textContent));
-  const { result } = await checker.check(files, { only }, () => {}, new AbortController().signal);
-  return result;
+  const { signal } = new AbortController();
+  const { result } = await checker.check(files, { only }, () => {}, signal);
+  // The page shrinks the other failures only when a visitor opens them.
+  const opened = {};
+  for (const [name, { failure }] of failuresWithPages(result))
+    if (failure.run?.isUnshrunk) opened[name] = await checker.runOf(name, signal);
+  return { result, opened };
 }
 
-const answer = await checkOrder().then(
-  (result) => ({ result }),
-  (error) => ({ error: `${error}\n${error.stack}` }),
-);
+const answer = await checkOrder().catch((error) => ({ error: `${error}\n${error.stack}` }));
 await fetch('/answer', { method: 'POST', body: JSON.stringify(answer) });
 // Each order gets a new checker, which remembers no failures.
 location.reload();

@@ -81,9 +81,9 @@ export async function startBrowser(open: Open) {
   return {
     async check({ lab, files, only }) {
       events.emit('order', { id: lab.manifest.id, files, only });
-      const [{ result, error }] = await Promise.race([once(events, 'answer'), lost]);
+      const [{ error, ...answer }] = await Promise.race([once(events, 'answer'), lost]);
       if (error !== undefined) throw new Error(error);
-      return result;
+      return answer;
     },
     async close() {
       await browser.close();

@@ -1,12 +1,14 @@
 /** Declares tests that the page and `--check --json` give the same result. */
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { failuresWithPages } from '../../../src/feedback/viewer/page-of.ts';
+import { formatFailure } from '../../../src/judging/result/failure-text.ts';
 import { startBrowser } from './in-browser.ts';
 import { checkInTerminal, makeLearnersFolder } from './in-terminal.ts';
 import type { Submission } from './submissions.ts';
 
-/** All but times, versions and the type check, which has another compiler in the page. */
-export function whole({ tool, warnings, hints, judgeStarts, checks, ...rest }) {
-  return { ...rest, checks: checks.map(({ ms, ...check }) => check) };
+/** All but times, versions, the folder and the type check, which has another compiler in the page. */
+export function whole({ tool, warnings, hints, judgeStarts, submission, checks, ...rest }) {
+  return { ...rest, files: submission.files, checks: checks.map(({ ms, ...check }) => check) };
 }
 
 /** Without lines of code, and the explanations that are derived from them. */
@@ -27,6 +29,31 @@ export function withLines(result) {
   return { ...withoutPlaces(result), lines };
 }
 
+/** Leaves out some failures. `--json` shrinks them all, and counts those steps too, also in checks that pass with a wrong step. */
+function without(names: readonly string[], result) {
+  const failures = names.map((name) => failuresWithPages(result).get(name)?.failure);
+  const strip = ({ failure, steps, ...rest }) => ({
+    ...rest,
+    ...(!failures.includes(failure) && { failure }),
+    ...(result.points === result.of && { steps }),
+  });
+  return { ...result, checks: result.checks.map(strip), deductions: result.deductions?.map(strip) };
+}
+
+/** The page of a run has all its steps, and a result only those that lead to the failure. */
+function expectSameRun(name: string, page, failure): void {
+  const { trace, shownSteps } = failure.run;
+  const brief = ({ time, node, event: { send, ...event }, effects }) => ({
+    time,
+    node,
+    event,
+    effects: effects.map(({ type }) => type),
+  });
+  const steps = shownSteps?.map((number) => page.trace.steps.find(({ step }) => step === number));
+  expect(page.message, name).toBe(formatFailure(failure));
+  expect((steps ?? page.trace?.steps)?.map(brief), name).toEqual(trace?.steps.map(brief));
+}
+
 /** Returns a function that declares a test for each submission, which compares a part of the results. */
 export function comparisonsIn(open: Parameters<typeof startBrowser>[0]) {
   let browser: Awaited<ReturnType<typeof startBrowser>>;
@@ -41,9 +68,15 @@ export function comparisonsIn(open: Parameters<typeof startBrowser>[0]) {
   return (submissions: readonly Submission[], partOf: (result) => unknown): void => {
     for (const submission of submissions)
       it(`the page judges ${submission.name} as --check does`, async () => {
-        const expected = await checkInTerminal(folder, submission);
+        const [expected, { result, opened }] = await Promise.all([
+          checkInTerminal(folder, submission),
+          browser.check(submission),
+        ]);
+        const names = Object.keys(opened);
         expect(expected.points === expected.of).toBe(submission.isCorrect);
-        expect(partOf(await browser.check(submission))).toEqual(partOf(expected));
+        expect(partOf(without(names, result))).toEqual(partOf(without(names, expected)));
+        for (const name of names)
+          expectSameRun(name, opened[name], failuresWithPages(expected).get(name).failure);
       });
   };
 }

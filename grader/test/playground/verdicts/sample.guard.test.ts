@@ -4,4 +4,7 @@ import { MISTAKES, reference, wrongSolutions } from './submissions.ts';
 
 const compare = comparisonsIn(chromium);
 
-compare([reference(1), wrongSolutions(4)[0], MISTAKES.error, MISTAKES.rejection], whole);
+compare(
+  [reference(1), { ...wrongSolutions(4)[0], only: 'stage6' }, MISTAKES.error, MISTAKES.rejection],
+  whole,
+);

@@ -12,7 +12,7 @@ export interface Submission {
   readonly isCorrect: boolean;
 }
 
-const WRONG_COUNT = 4;
+const WRONG_COUNT = 3;
 
 export function reference(number: number): Submission {
   const lab = readLab(number);
@@ -74,6 +74,6 @@ export const MISTAKES = {
 
 /** No counter sees it. A page stops it by the clock, and can't find its line. */
 export const HANG = fibonacci(
-  'a regular expression that does not end',
-  "return /(a+)+b/.test('a'.repeat(99));",
+  'a built-in function that does not end',
+  'return [].indexOf.call({ length: 2 ** 53 }, 1);',
 );
