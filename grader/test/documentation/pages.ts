@@ -51,6 +51,7 @@ const NOT_RUN: readonly (readonly [RegExp, string])[] = [
   [/ --impl tutorial\b/, 'needs the edits between the commands, and tutorial.guard.test.ts runs it'],
   [/^npm (start$|run learn )/, 'is for a learner’s folder, and learning-alone.guard.test.ts runs it'],
   [/^git config | \.\.\/exchange\//, 'is for the container, and .ci/container runs it'],
+  [/ --site .* --serve$/, 'runs until Ctrl+C, and own-course.guard.test.ts runs it'],
   [/^npm run demo$/, 'demo.guard.test.ts runs it'],
   [/--cluster --load$/, 'takes up to a minute, and load.audit.test.ts and costs.guard.test.ts run it'],
   [/ bench -- check --against /, 'needs a second checkout'],
