@@ -246,7 +246,7 @@ describe('import cycles', () => {
 
 /** In each of these folders, a subfolder imports only from those after it. */
 const LAYERS = {
-  'grader/src': 'cli platforms authoring term feedback judging host submissions jail course files',
+  'grader/src': 'cli platforms authoring term playground feedback judging host submissions jail course files',
   'grader/src/judging': 'explain remember score judge load plan hints points result',
   'grader/src/term': 'report pages status exam grade-report similarity grading gradebook',
   'grader/src/term/gradebook':
