@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { CheckMark } from '../../feedback/check-marks.ts';
 import type { Exercise } from '../exercise.ts';
-import { checkLabel, type Selection } from './selection.ts';
+import { checkLabel, nounOf, type Selection } from './selection.ts';
 import { Sign } from './sign.tsx';
 
 /** How a stage did in the last check that ran all of it. */
@@ -30,8 +30,10 @@ interface BarProps {
   readonly actions?: BarActions;
 }
 
-/** The titles of all stages fit into a laptop's window, or into a wide one, if they have at most so many characters together. */
-const MAX_TITLE_CHARS = { laptop: 56, wide: 112 };
+/** The titles of all stages fit into a laptop's window, or into a wide one, if they and the lab's title have at most so many characters. */
+const MAX_TITLE_CHARS = { laptop: 95, wide: 165 };
+/** A stage's number, sign and margins take the room of about so many characters. */
+const CHARS_AROUND_TITLE = 7;
 
 export function Bar(props: BarProps): JSX.Element {
   const { exercise, selection, progress, actions } = props;
@@ -77,12 +79,17 @@ export function Bar(props: BarProps): JSX.Element {
   );
 }
 
-function Stages({ exercise: { stages }, selection, states, actions }: BarProps): JSX.Element | null {
+function Stages({ exercise, selection, states, actions }: BarProps): JSX.Element | null {
+  const { stages } = exercise;
   if (stages.length < 2) return null;
-  const length = stages.map(({ title }) => title).join('').length;
+  const length = stages.reduce(
+    (sum, { title }) => sum + title.length + CHARS_AROUND_TITLE,
+    exercise.title.length,
+  );
   const room = length <= MAX_TITLE_CHARS.laptop ? 'laptop' : length <= MAX_TITLE_CHARS.wide ? 'wide' : 'none';
   return (
     <nav class={`stages titles-${room}`} aria-label="Stages">
+      <span class="noun">{nounOf(exercise)}</span>
       {stages.map(({ only, title, anchor }, i) => {
         const state = states?.get(i);
         const points = state && state.of > 0 ? `${state.points} of ${state.of} points` : '';

@@ -24,6 +24,9 @@ export interface OpenFailure {
   readonly isLoading: boolean;
 }
 
+/** `replaced`: another request came first. */
+export type RecordedRun = PageData | 'none' | 'replaced';
+
 export interface Finished extends Pick<Checked, 'result' | 'passedBefore'> {
   readonly type: 'finished';
   /** The files that were checked. */
@@ -107,24 +110,23 @@ export class Checks {
       const finished = this.#finished();
       if (finished) this.#set({ ...finished, open });
     };
-    const recording = this.runOf(name);
-    const { signal } = this.#request;
-    show({ name, page: undefined, isLoading: true });
-    const page = await recording;
-    const { open } = this.#finished() ?? {};
-    if (!signal.aborted || (open?.name === name && open.isLoading)) show({ name, page, isLoading: false });
+    const loading = { name, page: undefined, isLoading: true };
+    show(loading);
+    const run = await this.runOf(name);
+    if (this.#finished()?.open === loading)
+      show({ name, page: typeof run === 'string' ? undefined : run, isLoading: false });
   }
 
-  /** A run of the last result, as `Checking.runOf` names it. Undefined if there is none, or if another request replaced this one. */
-  async runOf(name: string | undefined): Promise<PageData | undefined> {
+  /** The run of a failure, or of a check that passed. */
+  async runOf(name: string): Promise<RecordedRun> {
     const signal = this.#newRequest();
     try {
-      return await this.#work.during(() => this.#checker.runOf(name, signal));
+      return (await this.#work.during(() => this.#checker.runOf(name, signal))) ?? 'none';
     } catch (error) {
       const finished = this.#finished();
-      if (finished && !signal.aborted)
-        this.#set({ ...finished, notes: [...finished.notes, messageOf(error)] });
-      return undefined;
+      if (signal.aborted) return 'replaced';
+      if (finished) this.#set({ ...finished, notes: [...finished.notes, messageOf(error)] });
+      return 'none';
     }
   }
 

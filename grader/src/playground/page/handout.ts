@@ -17,18 +17,17 @@ export class Handout {
     this.#article = article;
   }
 
-  /** Makes its buttons and pictures work. Other pages open in a new tab, so that the result stays. */
+  /** Makes its buttons and pictures work. */
   connect({ check, enlarge }: HandoutActions): void {
     for (const button of this.#checkButtons())
       button.addEventListener('click', () => check(button.dataset.check || undefined));
-    for (const link of this.#article.querySelectorAll<HTMLAnchorElement>('a:not([href^="#"])'))
-      link.target = '_blank';
+
     for (const picture of this.#article.querySelectorAll<HTMLImageElement>('img:not(a img)')) {
       const button = Object.assign(document.createElement('button'), {
         type: 'button',
         className: 'enlarge',
       });
-      button.title = 'Enlarge the picture';
+
       button.addEventListener('click', () => enlarge(picture));
       picture.replaceWith(button);
       button.append(picture);

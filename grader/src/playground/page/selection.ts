@@ -17,10 +17,14 @@ export function selectionOfStage({ stages }: Exercise, stage: number): Selection
 }
 
 /** What a word of `--only` selects: `stage 2`, `part 1` in a lab without stages, or the word in quotes. */
-export function nameOf({ stages }: Exercise, only: string): string {
-  const index = stages.findIndex((stage) => stage.only === only);
-  if (index < 0) return `“${only}”`;
-  return `${only === `stage${index + 1}` ? 'stage' : 'part'} ${index + 1}`;
+export function nameOf(exercise: Exercise, only: string): string {
+  const index = exercise.stages.findIndex((stage) => stage.only === only);
+  return index < 0 ? `“${only}”` : `${nounOf(exercise)} ${index + 1}`;
+}
+
+/** A lab without stages has parts. */
+export function nounOf({ stages }: Exercise): 'stage' | 'part' {
+  return stages[0]?.only === 'stage1' ? 'stage' : 'part';
 }
 
 /** The text of the button that checks a selection. */

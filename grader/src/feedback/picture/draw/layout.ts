@@ -157,7 +157,7 @@ function levelRow({ top, text, remarks, lanes }: Content, minHeight: number): He
 function stackedRow({ row, top, text, remarks, lanes }: Content, { textWidth }: Columns): Heights {
   const above = LINE * text.length + 3;
   const hasBadge = lanes.some(({ badge }) => badge);
-  const band = row.kind === 'gap' ? 4 : Math.max(hasBadge ? 28 : 20, badgeRoom(lanes));
+  const band = row.kind === 'gap' && !hasBadge ? 4 : Math.max(hasBadge ? 28 : 20, badgeRoom(lanes));
   const [textY, y] = [top + 3 + (LINE * text.length) / 2, top + above + band / 2];
   const isBeside =
     remarks.length <= 1 && widthOf(row.text) + 2 * PADDING + widest(remarks.map(remarkWidth)) <= textWidth;

@@ -1,5 +1,6 @@
 /** What the result pane can ask of the rest of the page. */
 import type { PageData } from '../../../feedback/viewer/failure-page/page-data.ts';
+import type { RecordedRun } from '../checks.ts';
 import type { Handout } from '../handout.ts';
 import type { Selection } from '../selection.ts';
 
@@ -9,8 +10,8 @@ export interface ResultActions {
   readonly check: (only: string | undefined) => void;
   readonly goTo: (selection: Selection) => void;
   readonly openFailure: (name: string) => void;
-  /** Records a run of a check that passed, or without a name the first one. */
-  readonly runOf: (name: string | undefined) => Promise<PageData | undefined>;
+  /** Records a run of a check that passed. */
+  readonly runOf: (check: string) => Promise<RecordedRun>;
   /** Opens the viewer in the whole window. */
   readonly showRun: (page: PageData, step?: number) => void;
 }

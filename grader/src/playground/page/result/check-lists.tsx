@@ -1,7 +1,7 @@
 /** The lists below the failure: the other failures, the stages, and all checks. */
 import type { JSX } from 'preact';
 import { markBeside } from '../../../feedback/check-marks.ts';
-import type { ReportItem } from '../../../feedback/terminal/findings.ts';
+import { type ReportItem, titleOf } from '../../../feedback/terminal/findings.ts';
 import { formatShare, formatStagePoints, isInScope, stageRows } from '../../../feedback/terminal/overview.ts';
 import { Prose } from '../../../feedback/viewer/code/prose.tsx';
 import { isUnwritten } from '../../../judging/points/limit.ts';
@@ -10,7 +10,7 @@ import type { Result } from '../../../judging/result/schema.ts';
 import { formatCount, plainText } from '../../../plain-text.ts';
 import { Sign } from '../sign.tsx';
 import type { ResultActions } from './actions.ts';
-import { PassingRunButton } from './passing-run.tsx';
+import { hasPassingRun, PassingRunButton } from './passing-run.tsx';
 
 interface OthersProps {
   readonly findings: readonly ReportItem[];
@@ -26,13 +26,13 @@ export function OtherFailures({ findings, passedBefore, hasOpen, actions }: Othe
     <section>
       <h3>{hasOpen ? 'Other failures' : 'Failures for later'}</h3>
       <ul class="rows">
-        {findings.map(({ name, check, checks, failure, isWrongStep, isWarning }) => (
-          <li key={name}>
-            <Sign mark={isWarning ? 'warning' : (checks[0]?.verdict ?? 'fail')} />
-            <button type="button" class="link grows" onClick={() => actions.openFailure(name)}>
-              {plainText(isWrongStep ? `A step breaks requirement ${failure?.requirement}` : check.title)}
+        {findings.map((finding) => (
+          <li key={finding.name}>
+            <Sign mark={finding.isWarning ? 'warning' : (finding.checks[0]?.verdict ?? 'fail')} />
+            <button type="button" class="link grows" onClick={() => actions.openFailure(finding.name)}>
+              {plainText(finding.isWrongStep ? titleOf(finding) : finding.check.title)}
             </button>
-            {passedBefore.includes(name) && <span class="soft">passed before</span>}
+            {passedBefore.includes(finding.name) && <span class="soft">passed before</span>}
           </li>
         ))}
       </ul>
@@ -109,8 +109,8 @@ export function CheckList({
                   explain
                 </button>
               )}
-              {check.verdict === 'pass' && (check.steps ?? 0) > 0 && (
-                <PassingRunButton check={check.id} actions={actions}>
+              {hasPassingRun(check) && (
+                <PassingRunButton check={check.id} isLink actions={actions}>
                   watch
                 </PassingRunButton>
               )}

@@ -2,22 +2,23 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Explanation } from '../../../feedback/explanation/explanation.ts';
-import { layOut } from '../../../feedback/picture/draw/layout.ts';
+import { HEADING, layOut } from '../../../feedback/picture/draw/layout.ts';
 import { Legend } from '../../../feedback/picture/draw/legend.tsx';
-import { PictureView } from '../../../feedback/picture/draw/picture-view.tsx';
+import { Heading, PictureView } from '../../../feedback/picture/draw/picture-view.tsx';
 import type { Picture } from '../../../feedback/picture/row.ts';
 import { costOf, type ReportItem, situationOf, titleOf } from '../../../feedback/terminal/findings.ts';
 import { LineLink } from '../../../feedback/viewer/code/line-link.tsx';
 import { Prose } from '../../../feedback/viewer/code/prose.tsx';
+import { deciding } from '../../../feedback/viewer/explanation/chain-view.tsx';
 import { ExplanationView, MAX_SENTENCE } from '../../../feedback/viewer/explanation/explanation-view.tsx';
 import type { PageData } from '../../../feedback/viewer/failure-page/page-data.ts';
 import { HistoryView } from '../../../feedback/viewer/history/history-view.tsx';
 import { formatFailure } from '../../../judging/result/failure-text.ts';
 import type { Result } from '../../../judging/result/schema.ts';
-import { label, plainText } from '../../../plain-text.ts';
+import { formatCount, label, plainText } from '../../../plain-text.ts';
 import type { OpenFailure } from '../checks.ts';
 import type { ResultActions } from './actions.ts';
-import { placeOf } from './marks.ts';
+
 import { Printed } from './prints.tsx';
 
 interface FailureProps {
@@ -47,26 +48,36 @@ export function FailureView(props: FailureProps): JSX.Element {
         </div>
       )}
       {finding.checks.length > 1 && (
-        <p class="soft">{`The same bug fails ${finding.checks
-          .slice(1)
-          .map(({ id }) => id)
-          .join(', ')}.`}</p>
+        <p class="soft">{`The same bug fails ${formatCount(finding.checks.length - 1, 'more check')}.`}</p>
       )}
     </section>
   );
 }
 
-function Explained(
-  props: FailureProps & { readonly page: PageData; readonly explanation: Explanation },
-): JSX.Element {
+interface ExplainedProps extends FailureProps {
+  readonly page: PageData;
+  readonly explanation: Explanation;
+}
+
+function Explained(props: ExplainedProps): JSX.Element {
   const { finding, result, page, explanation, stage, actions } = props;
   const { sentence, values, picture } = explanation;
   const rule = explanation.rule ?? (finding.failure && situationOf(finding.failure, page.title));
-  const evidence = { ...explanation, sentence: '', values: undefined, picture: undefined, rule: undefined };
+  const rest = { ...explanation, sentence: '', values: undefined, picture: undefined, rule: undefined };
+  const code = <ExplanationView explanation={rest} files={page.files} context={2} />;
+  // Where the line is known, the steps before it matter less.
+  const isCodeFirst = explanation.marks.length > 0 || finding.failure?.kind === 'thrown';
   return (
     <>
       <div class="claim">
-        <h3>{[titleOf(finding), costOf(finding, result)].filter(Boolean).join(' · ')}</h3>
+        <div class="claim-head">
+          <h3>{[titleOf(finding), costOf(finding, result)].filter(Boolean).join(' · ')}</h3>
+          {(page.trace || page.recording || page.history) && (
+            <button type="button" class="step-through" onClick={() => actions.showRun(page)}>
+              {page.trace || page.history ? 'Step through the run' : 'Step through the calls'}
+            </button>
+          )}
+        </div>
         <ExplanationView explanation={{ sentence, values, calls: [], chain: [], marks: [] }} />
         {rule && (
           <p>
@@ -75,9 +86,10 @@ function Explained(
         )}
         <Ways {...props} />
       </div>
+      {isCodeFirst && code}
       {picture && <FittedPicture picture={picture} onSelect={(step) => actions.showRun(page, step)} />}
       {page.history && !picture && <HistoryView history={page.history} />}
-      <ExplanationView explanation={evidence} files={page.files} context={2} />
+      {!isCodeFirst && code}
       {page.prints?.length ? <Printed title="Printed in this run" lines={page.prints} isOpen /> : null}
       {actions.handout.hasHints(stage) && (
         <p class="soft">
@@ -92,10 +104,11 @@ function Explained(
 }
 
 /** Where to go from a failure. They stand above the picture, which can be longer than the pane. */
-function Ways({ page, actions }: { readonly page: PageData; readonly actions: ResultActions }): JSX.Element {
+function Ways({ page, explanation, actions }: ExplainedProps): JSX.Element {
   const { handout } = actions;
-  const place = placeOf(page);
-  const id = page.explanation?.requirement?.id;
+  const { marks, chain, requirement } = explanation;
+  const place = marks[0] ?? deciding(chain[0]?.lines ?? []) ?? page.place;
+  const id = requirement?.id;
   const example = id && handout.exampleOf(id);
   return (
     <p class="ways">
@@ -116,13 +129,8 @@ function Ways({ page, actions }: { readonly page: PageData; readonly actions: Re
           rel="noopener"
           title="Watch what goes wrong without this requirement"
         >
-          Why it matters
+          Example
         </a>
-      )}
-      {(page.trace || page.recording || page.history) && (
-        <button type="button" class="step-through" onClick={() => actions.showRun(page)}>
-          {page.trace || page.history ? 'Step through the run' : 'Step through the calls'}
-        </button>
       )}
     </p>
   );
@@ -153,8 +161,21 @@ function FittedPicture({ picture, onSelect }: PictureProps): JSX.Element {
   }, [picture, width]);
   return (
     <div class="fitted" ref={box}>
-      {layout && <PictureView layout={layout} onSelect={onSelect} />}
-      {layout && <Legend layout={layout} />}
+      {layout && (
+        <>
+          <svg
+            class="picture names"
+            width={layout.width}
+            height={HEADING}
+            viewBox={`0 ${-HEADING} ${layout.width} ${HEADING}`}
+            aria-hidden="true"
+          >
+            <Heading layout={layout} />
+          </svg>
+          <PictureView layout={layout} sight={{ from: 0, to: layout.height }} onSelect={onSelect} />
+          <Legend layout={layout} />
+        </>
+      )}
     </div>
   );
 }

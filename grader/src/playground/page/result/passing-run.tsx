@@ -1,26 +1,43 @@
+/** Lets a visitor watch a run that passes. */
 import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import type { CheckResult, Result } from '../../../judging/result/schema.ts';
 import type { ResultActions } from './actions.ts';
 
+/** A run of about this length has a story, and can be watched to its end. */
+const BEST_STEPS = 60;
+
+/** Only simulated runs are drawn. */
+export function hasPassingRun({ verdict, steps = 0 }: CheckResult): boolean {
+  return verdict === 'pass' && steps > 0;
+}
+
+/** The id of the check that is best to watch, if any has a run. */
+export function checkToWatch({ checks }: Result): string | undefined {
+  const distance = ({ steps = 0, runs }: CheckResult): number =>
+    Math.abs(Math.log(steps / Math.max(1, runs) / BEST_STEPS));
+  return checks.filter(hasPassingRun).toSorted((a, b) => distance(a) - distance(b))[0]?.id;
+}
+
 interface ButtonProps {
-  /** A check that passed. The default is the first one with simulated nodes. */
-  readonly check?: string;
+  /** The id of a check that passed. */
+  readonly check: string;
+  readonly isLink?: boolean;
   readonly actions: ResultActions;
   readonly children: ComponentChildren;
 }
 
-/** Records a run that passes, and opens it in the viewer. */
-export function PassingRunButton({ check, actions, children }: ButtonProps): JSX.Element {
-  const [state, setState] = useState<'ready' | 'recording' | 'missing'>('ready');
+export function PassingRunButton({ check, isLink, actions, children }: ButtonProps): JSX.Element {
+  const [text, setText] = useState<string>();
   const open = async (): Promise<void> => {
-    setState('recording');
-    const page = await actions.runOf(check);
-    setState(page ? 'ready' : 'missing');
-    if (page) actions.showRun(page);
+    setText('Recording…');
+    const run = await actions.runOf(check);
+    setText(run === 'none' ? 'No run to show' : undefined);
+    if (typeof run !== 'string') actions.showRun(run);
   };
   return (
-    <button type="button" class={check === undefined ? undefined : 'link'} onClick={open}>
-      {state === 'recording' ? 'Recording…' : state === 'missing' ? 'No run to show' : children}
+    <button type="button" class={isLink ? 'link' : undefined} onClick={open}>
+      {text ?? children}
     </button>
   );
 }

@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { likelyCauses } from '../../../feedback/explanation/likely-causes.ts';
 import { findingsOf, unwrittenOf } from '../../../feedback/terminal/findings.ts';
 import { detailsOf, formatFixed } from '../../../feedback/terminal/notes-text.ts';
+import { isInScope, verdictOf } from '../../../feedback/terminal/overview.ts';
 import { formatDeadline, formatPoints, formatShortScore } from '../../../feedback/terminal/score-text.ts';
 import { LineLink } from '../../../feedback/viewer/code/line-link.tsx';
 import { WarningView } from '../../../feedback/viewer/explanation/warning-view.tsx';
@@ -18,7 +19,7 @@ import { CourseNotice } from '../welcome.tsx';
 import type { ResultActions } from './actions.ts';
 import { CheckList, Inconclusive, OtherFailures, StageList } from './check-lists.tsx';
 import { FailureView } from './failure-view.tsx';
-import { PassingRunButton } from './passing-run.tsx';
+import { checkToWatch, PassingRunButton } from './passing-run.tsx';
 import { Prints } from './prints.tsx';
 import { Problems } from './problems.tsx';
 import { stageOfCheck } from './stages.ts';
@@ -40,6 +41,7 @@ export function ResultView(props: ResultProps): JSX.Element {
   const { mark, title, isDone } = summaryOf(exercise, result);
   const hasPoints = !exercise.hasOwnTests;
   const findings = wasJudged(result) ? findingsOf(result, open?.name) : [];
+  const score = hasPoints && scoreOf(finished);
   const finding = findings.find(({ name }) => name === open?.name);
   return (
     <div class="result">
@@ -49,12 +51,13 @@ export function ResultView(props: ResultProps): JSX.Element {
         </h2>
         {wasJudged(result) && (
           <span>
-            {[hasPoints && formatPoints(result), `${(finished.ms / 1000).toFixed(1)} s`]
+            {[hasPoints && !score && formatPoints(result), `${(finished.ms / 1000).toFixed(1)} s`]
               .filter(Boolean)
               .join(' · ')}
           </span>
         )}
       </div>
+      {score && <p class="score">{score}</p>}
       <Remarks finished={finished} />
       {isDone && <NextStep {...props} />}
       <Problems problems={result.problems} />
@@ -90,12 +93,17 @@ export function ResultView(props: ResultProps): JSX.Element {
   );
 }
 
-/** What the points alone don't say: a limit, the pass mark, and notes. */
-function Remarks({ finished: { result, open, notes } }: Pick<ResultProps, 'finished'>): JSX.Element {
-  const { limit, parts, extra, only, isSelfStudy, flags } = result;
+/** The sentence about the score, if the points alone would leave out a limit or the pass mark; otherwise ''. */
+function scoreOf({ result, open }: Finished): string {
+  const { limit, parts, extra, only, isSelfStudy } = result;
   const hasPassMark = only === undefined && !isSelfStudy;
   const saysMore = hasPassMark || limit || extra?.failures.length || parts.some(({ forfeited }) => forfeited);
-  const score = saysMore && wasJudged(result) ? formatShortScore(result, open?.name) : '';
+  if (!saysMore || !wasJudged(result)) return '';
+  return `${formatShortScore(result, open?.name)} ${only === undefined ? formatDeadline(result) : ''}`.trim();
+}
+
+function Remarks({ finished: { result, notes } }: Pick<ResultProps, 'finished'>): JSX.Element {
+  const { isSelfStudy, flags } = result;
   const remarks = [
     ...detailsOf(result),
     formatFixed(result),
@@ -104,7 +112,6 @@ function Remarks({ finished: { result, open, notes } }: Pick<ResultProps, 'finis
   ];
   return (
     <>
-      {score && <p class="score">{`${score} ${only === undefined ? formatDeadline(result) : ''}`}</p>}
       {[...new Set(remarks)].filter(Boolean).map((text) => (
         <p key={text} class="remark">
           {text}
@@ -117,13 +124,14 @@ function Remarks({ finished: { result, open, notes } }: Pick<ResultProps, 'finis
 function NextStep({ exercise, selection, finished: { result }, actions }: ResultProps): JSX.Element {
   const checked = result.only === undefined ? undefined : actions.handout.selectionOf(result.only);
   const next = checked && actions.handout.after(checked);
+  const watched = checkToWatch(result);
   const stage = next && exercise.stages.find(({ only }) => only === next.only);
   const nextName = next?.only && `${nameOf(exercise, next.only)}${stage ? `: ${stage.title}` : ''}`;
   return (
     <div class="next-step">
       {checked === undefined ? (
         <p>
-          You have solved it.{' '}
+          Nothing is left to fix.{' '}
           <a href={exercise.site.indexUrl}>{exercise.hasOwnTests ? 'Choose a lab' : 'Choose another lab'}</a>
         </p>
       ) : next === undefined ? (
@@ -144,8 +152,10 @@ function NextStep({ exercise, selection, finished: { result }, actions }: Result
           </button>
         </>
       )}
-      {result.checks.some(({ verdict, steps = 0 }) => verdict === 'pass' && steps > 0) && (
-        <PassingRunButton actions={actions}>Watch your code run</PassingRunButton>
+      {watched && (
+        <PassingRunButton check={watched} actions={actions}>
+          Watch your code run
+        </PassingRunButton>
       )}
     </div>
   );
@@ -155,10 +165,13 @@ function ToDo({ exercise, finished: { result } }: ResultProps): JSX.Element | nu
   const unwritten = unwrittenOf(result);
   if (unwritten.length === 0) return null;
   const more = unwritten.length - MAX_TO_DO;
+  const isUntouched = verdictOf(result.checks.filter(isInScope)) === 'not-run';
   return (
     <section>
       <h3>To do</h3>
-      <p>{`Write ${unwritten.length === 1 ? 'this function' : 'these functions'}, and check again. The checks may then reach others.`}</p>
+      <p>
+        Replace <code>throw new NotImplemented</code> with your code here, and check again:
+      </p>
       <ul class="rows">
         {unwritten.slice(0, MAX_TO_DO).map(({ message, place }) => (
           <li key={message}>
@@ -168,7 +181,7 @@ function ToDo({ exercise, finished: { result } }: ResultProps): JSX.Element | nu
         ))}
         {more > 0 && <li>{`and ${formatCount(more, 'other')}`}</li>}
       </ul>
-      {exercise.urls.examples && (
+      {exercise.urls.examples && result.stages && isUntouched && (
         <p>
           <a href={exercise.urls.examples} target="_blank" rel="noopener">
             Watch a correct run

@@ -1,8 +1,8 @@
 /** What a result says about the stages in the bar. */
-import { markBeside } from '../../../feedback/check-marks.ts';
+
 import { currentFinding } from '../../../feedback/terminal/findings.ts';
-import { isInScope, verdictOf } from '../../../feedback/terminal/overview.ts';
-import { totalOf } from '../../../judging/points/score.ts';
+import { isInScope, stageRows, verdictOf } from '../../../feedback/terminal/overview.ts';
+
 import type { CheckResult, Result } from '../../../judging/result/schema.ts';
 import type { Exercise } from '../../exercise.ts';
 import type { StageState } from '../bar.tsx';
@@ -18,10 +18,11 @@ export function stageOfCheck({ stages }: Exercise, result: Result, id: string): 
 /** The states of the stages whose checks all ran, by index. */
 export function stageStatesOf(exercise: Exercise, result: Result): ReadonlyMap<number, StageState> {
   const states = new Map<number, StageState>();
+  const rows = stageRows(result);
   for (const stage of exercise.stages.keys()) {
     const checks = checksOf(stage, exercise, result);
-    if (checks.length > 0 && checks.every(isInScope))
-      states.set(stage, { ...totalOf(checks), mark: markBeside(verdictOf(checks), checks, result) });
+    const row = rows.find((one) => one.checks.some((check) => checks.includes(check)));
+    if (row && checks.every(isInScope)) states.set(stage, row);
   }
   return states;
 }
