@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { dirname, join } from 'node:path';
-import { expect } from 'vitest';
+import { expect, vi } from 'vitest';
 import { siteFiles } from '../../src/authoring/site/serve.ts';
 import { commandWith, root } from '../handout/handout.ts';
 import { scratchFolder } from '../scratch-folder.ts';
@@ -40,7 +40,7 @@ export async function sharedSite(): Promise<string> {
     writeFileSync(exitCode === 0 ? made : failed, '');
     expect(exitCode, stderr).toBe(0);
   }
-  await expect.poll(() => [made, failed].some(existsSync), { timeout: TIMEOUT_MS }).toBe(true);
+  await vi.waitUntil(() => [made, failed].some(existsSync), { timeout: TIMEOUT_MS });
   if (existsSync(failed)) throw new Error('Another test file could not make the site.');
   return site;
 }

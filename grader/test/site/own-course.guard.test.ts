@@ -80,6 +80,7 @@ it("has the points of the course's stages, and keeps its id when they change", (
   const ids = before.labs[0].manifest.stages.map(({ id }) => id);
   rules.labs.at(-1).stages = { [ids[0]]: 70, [ids[1]]: 30, [ids[2]]: 0 };
   writeInto(course, { 'labs/course.json': JSON.stringify({ ...rules, title: 'Next year' }) });
+  appendFileSync(join(course, LAB, 'README.md'), `\n| points |\n| --- |\n${'| 1 |\n'.repeat(3)}`);
   const after = source();
   const { stages } = labTask(after.labs[0], '', [], after).exercise;
   expect([stages.map(({ points }) => points), after.id]).toEqual([[70, 30], before.id]);
