@@ -16,7 +16,8 @@ const CORE = [
   'grader/src/judging/check.ts',
   'grader/src/judging/explain/passing-run.ts',
   'grader/src/feedback/viewer/page-of.ts',
-  'grader/src/host/page.ts',
+  'grader/src/host/page-compiler.ts',
+  'grader/src/playground/checking/worker.ts',
   'harness/src/page.ts',
   'harness/src/programs/judge-worker.ts',
 ];

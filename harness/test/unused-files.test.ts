@@ -47,6 +47,8 @@ function filesIn(folder: string): string[] {
 
 function importsOf(path: string): string[] {
   return ts.preProcessFile(read(path)).importedFiles.flatMap(({ fileName }) => {
+    if (fileName === '#compiler')
+      return ['node', 'page'].map((host) => `grader/src/host/${host}-compiler.ts`);
     if (fileName === '#host') return ['grader/src/host/node.ts', 'grader/src/host/page.ts'];
     if (fileName.startsWith('#host/'))
       return ['node', 'page'].map((host) => `${fileName.replace('#host', `harness/src/host/${host}`)}.ts`);

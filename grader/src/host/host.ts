@@ -3,6 +3,7 @@
  * `node.ts` or `page.ts`.
  */
 import type { SourceFile } from 'harness/core';
+import type { ts } from 'ts-morph';
 import type { Labels } from './labels.ts';
 
 export interface Host {
@@ -16,13 +17,16 @@ export interface Host {
   hasExample(lab: string, requirement: string): boolean;
   /** What the user types to run a command. */
   commandLine(name: string, args: string): string;
-  studentSources(): StudentSources;
 }
 
-/** Where the compiler finds the types of `harness/student`. */
-export interface StudentSources {
-  /** The folder that has `harness/src/student.ts`. */
-  readonly root: string;
-  /** The files below `root`, if they are on no disk. */
-  readonly files?: readonly SourceFile[];
+/** `#compiler`, which only hints load. It is `node-compiler.ts` or `page-compiler.ts`, and also exports `ts`. */
+export interface Compiler {
+  /** Reads `files` with the types of `harness/student`. It keeps the parsed standard library, so all calls must have the same options. */
+  compile(files: readonly SourceFile[], options: ts.CompilerOptions): Compiled;
+}
+
+interface Compiled {
+  readonly checker: ts.TypeChecker;
+  /** The syntax tree of each file, with its path. */
+  readonly trees: ReadonlyMap<ts.SourceFile, string>;
 }

@@ -1,7 +1,7 @@
 /** The host of the command line and of official grading, which reads the tool's and the course's folders. */
 import { createRequire } from 'node:module';
 import { compileFunction } from 'node:vm';
-import { builtFile, toolRoot } from 'harness/runtime';
+import { builtFile } from 'harness/runtime';
 import { builtPart, labFolders } from '../course/built-labs.ts';
 import type { Host } from './host.ts';
 import type { Labels } from './labels.ts';
@@ -12,8 +12,6 @@ export { hasExample } from '../course/rule-examples.ts';
 export const nodeVersion: Host['nodeVersion'] = process.version;
 
 export const judgeProgram: Host['judgeProgram'] = () => builtFile('judge.cjs');
-
-export const studentSources: Host['studentSources'] = () => ({ root: toolRoot() });
 
 const labelsByLab = new Map<string, Labels | undefined>();
 

@@ -9,8 +9,8 @@ export interface Supplies {
   readonly labels: Labels | undefined;
   /** The requirements that have an example. */
   readonly exampleIds: readonly string[];
-  /** `harness/src/student.ts` with its imports. */
-  readonly studentSources: readonly SourceFile[];
+  /** `harness/src/student.ts` with its imports, and the standard library in `lib/`. */
+  readonly declarations: readonly SourceFile[];
 }
 
 let supplies: Supplies | undefined;
@@ -19,7 +19,7 @@ export function supply(downloaded: Supplies): void {
   supplies = downloaded;
 }
 
-function supplied(): Supplies {
+export function supplied(): Supplies {
   if (supplies === undefined) throw new Error('Internal error: the lab is not downloaded yet');
   return supplies;
 }
@@ -33,8 +33,3 @@ export const labelsOf: Host['labelsOf'] = () => supplied().labels;
 export const hasExample: Host['hasExample'] = (_lab, id) => supplied().exampleIds.includes(id);
 
 export const commandLine: Host['commandLine'] = (name, args) => `npm run ${name} -- ${args}`;
-
-export const studentSources: Host['studentSources'] = () => ({
-  root: '/tool',
-  files: supplied().studentSources,
-});

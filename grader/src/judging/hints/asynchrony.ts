@@ -1,5 +1,5 @@
 /** Slips with promises and events. */
-import { ts } from 'ts-morph';
+import { ts } from '#compiler';
 import { type Code, descendants, replace, type SlipRule } from './code.ts';
 import { contains, inner, loopFor, methodCall, startsWith, text } from './syntax.ts';
 import { alternatives, declarationOf, isPromise, mayBe } from './types.ts';

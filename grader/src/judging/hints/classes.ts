@@ -1,4 +1,4 @@
-import { ts } from 'ts-morph';
+import { ts } from '#compiler';
 import { descendants, replace, type SlipRule } from './code.ts';
 import { isTypo } from './similar.ts';
 import { binary, contains, EQUALITIES, isCondition, methodCall, ORDERINGS, outer, text } from './syntax.ts';

@@ -1,6 +1,5 @@
 import { dirnameOf, isCode, joinPath, type SourceFile } from 'harness/core';
-import { Project, ts } from 'ts-morph';
-import { studentSources } from '#host';
+import { compile, ts } from '#compiler';
 
 /** What hints need to know about a lab. */
 export interface LabOutline {
@@ -53,43 +52,20 @@ export function replace(node: ts.Node, code: string): Replacement[] {
   return [{ node, code }];
 }
 
-/** Kept, so that `--watch` parses the standard library only once. */
-let project: Project | undefined;
-
 export function readCode(files: readonly SourceFile[], lab: LabOutline): Code {
-  project ??= createProject();
-  for (const old of project.getSourceFiles()) project.removeSourceFile(old);
-  const own = new Map<ts.SourceFile, string>();
-  const given = new Set<ts.SourceFile>();
-  for (const { path, text } of importedFiles(files, [...lab.entries, ...lab.given])) {
-    // The file exists only in memory.
-    const name = `${studentSources().root}/.submission/${path}`;
-    const tree = project.createSourceFile(name, text, { overwrite: true }).compilerNode;
-    if (lab.given.includes(path)) given.add(tree);
-    else own.set(tree, path);
-  }
-  const checker = project.getTypeChecker().compilerObject;
-  return { checker, own, given, nodes: [...own.keys()].flatMap((tree) => descendants(tree)) };
-}
-
-function createProject(): Project {
-  const { root, files } = studentSources();
-  const created = new Project({
-    useInMemoryFileSystem: files !== undefined,
-    compilerOptions: {
-      target: ts.ScriptTarget.ES2023,
-      lib: ['lib.es2023.d.ts'],
-      module: ts.ModuleKind.Preserve,
-      moduleResolution: ts.ModuleResolutionKind.Bundler,
-      types: [],
-      strict: true,
-      noUncheckedIndexedAccess: true,
-      allowImportingTsExtensions: true,
-      paths: { 'harness/student': [`${root}/harness/src/student.ts`] },
-    },
+  const { checker, trees } = compile([...importedFiles(files, [...lab.entries, ...lab.given])], {
+    target: ts.ScriptTarget.ES2023,
+    lib: ['lib.es2023.d.ts'],
+    module: ts.ModuleKind.Preserve,
+    moduleResolution: ts.ModuleResolutionKind.Bundler,
+    types: [],
+    strict: true,
+    noUncheckedIndexedAccess: true,
+    allowImportingTsExtensions: true,
   });
-  for (const { path, text } of files ?? []) created.getFileSystem().writeFileSync(`${root}/${path}`, text);
-  return created;
+  const own = new Map([...trees].filter(([, path]) => !lab.given.includes(path)));
+  const given = new Set([...trees.keys()].filter((tree) => !own.has(tree)));
+  return { checker, own, given, nodes: [...own.keys()].flatMap((tree) => descendants(tree)) };
 }
 
 function importedFiles(files: readonly SourceFile[], entries: readonly string[]): ReadonlySet<SourceFile> {

@@ -1,4 +1,4 @@
-import { ts } from 'ts-morph';
+import { ts } from '#compiler';
 import { type Code, descendants, replace, type SlipRule } from './code.ts';
 import {
   binary,

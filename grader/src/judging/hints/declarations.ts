@@ -1,5 +1,5 @@
 /** Type errors whose cause is a declaration with too narrow a type, or none. */
-import { ts } from 'ts-morph';
+import { ts } from '#compiler';
 import type { Rule } from './code.ts';
 import { binary, methodCall, text } from './syntax.ts';
 import { alternatives, declarationOf } from './types.ts';

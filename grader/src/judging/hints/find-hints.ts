@@ -6,7 +6,7 @@
  * `type-error-causes.ts` starts from the compiler's errors instead, and moves them to their causes.
  */
 import type { SourceFile } from 'harness/core';
-import { ts } from 'ts-morph';
+import { ts } from '#compiler';
 import { firstOfEachFile } from '../result/first-of-each-file.ts';
 import { byRank, RANKS, UNKNOWN_FIELD, UNKNOWN_NAME } from '../result/warning-rank.ts';
 import { ASYNC_RULES } from './asynchrony.ts';

@@ -1,4 +1,4 @@
-import { ts } from 'ts-morph';
+import { ts } from '#compiler';
 import type { Code, Rule } from './code.ts';
 
 /** A value in an `import type`, given one of its uses. */

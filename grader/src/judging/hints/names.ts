@@ -1,5 +1,5 @@
 /** Misspelled names that the compiler can't see: message types, timers, storage keys and the fields of a `Message`. */
-import { ts } from 'ts-morph';
+import { ts } from '#compiler';
 import { type Code, type LabOutline, replace, type Slip } from './code.ts';
 import { isTypo } from './similar.ts';
 import { binary, text } from './syntax.ts';

@@ -1,5 +1,5 @@
 /** Type errors with Node's API. Hints don't load its types, so these rules go by names. */
-import { ts } from 'ts-morph';
+import { ts } from '#compiler';
 import type { Code, Rule } from './code.ts';
 import { binary, inner, methodCall, text } from './syntax.ts';
 import { declarationOf, kindOf, kindOfType } from './types.ts';

@@ -1,4 +1,4 @@
-import { ts } from 'ts-morph';
+import { ts } from '#compiler';
 
 const MAX_QUOTED = 50;
 export const EQUALITIES: readonly string[] = ['===', '!==', '==', '!='];

@@ -1,4 +1,4 @@
-import { ts } from 'ts-morph';
+import { ts } from '#compiler';
 import { type Code, descendants, type Rule } from './code.ts';
 import { emptyList, missingAlternative, untypedPromise, widenedLiteral } from './declarations.ts';
 import { translateGlobal, translateMember } from './foreign-names.ts';

@@ -1,4 +1,4 @@
-import { ts } from 'ts-morph';
+import { ts } from '#compiler';
 import type { Code } from './code.ts';
 import { inner, type MethodCall, methodCall } from './syntax.ts';
 

@@ -1,5 +1,5 @@
 /** The compiler has the same errors for a typo and for code that only lacks a type. This tells them apart. */
-import { ts } from 'ts-morph';
+import { ts } from '#compiler';
 import { RANKS, rankOf } from '../result/warning-rank.ts';
 import type { Code } from './code.ts';
 import { binary } from './syntax.ts';

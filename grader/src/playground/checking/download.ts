@@ -20,7 +20,7 @@ export async function download(urls: WorkerUrls): Promise<LoadedChecks> {
     judgeUrl: urls.judgeWorker,
     labels: labels === undefined ? undefined : (loadLabModule({ name: 'labels.ts', code: labels }) as Labels),
     exampleIds,
-    studentSources: types.files.filter(({ path }) => path.startsWith('harness/')),
+    declarations: types.files,
   });
   return new (hasOwnTests ? ScenarioChecks : LabChecks)(lab, course, typeCheckWith(types));
 }
