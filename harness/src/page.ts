@@ -2,7 +2,7 @@
 import * as author from './author.ts';
 import { type BundledFile, loadBundledFile } from './checks/load-checks.ts';
 import { type BundlerFiles, setUpBundler } from './host/page/bundler.ts';
-import { prepareJudge } from './host/page/judges.ts';
+import { prepareJudges } from './host/page/judges.ts';
 import { downloadParser } from './host/page/parser.ts';
 
 export { bundleTestFile } from './load/bundle-test-file.ts';
@@ -16,7 +16,7 @@ export interface PageHostFiles extends BundlerFiles {
 
 /** Downloads and starts what the core needs. Wait for it before the first check. After a failed download, call it again. */
 export async function setUpPageHost(files: PageHostFiles): Promise<void> {
-  prepareJudge(files.judgeUrl);
+  prepareJudges(files.judgeUrl, 1);
   await Promise.all([setUpBundler(files), downloadParser()]);
 }
 

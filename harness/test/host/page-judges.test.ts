@@ -1,6 +1,6 @@
 /** The channel to a judge in a page, with a worker that the test plays. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { prepareJudge, startJudge } from '../../src/host/page/judges.ts';
+import { IDLE_MS, prepareJudges, SPARE_COUNT, startJudge } from '../../src/host/page/judges.ts';
 
 let workers: PlayedWorker[];
 let programCount = 0;
@@ -40,7 +40,11 @@ beforeEach(() => {
   vi.stubGlobal('Worker', PlayedWorker);
   vi.useFakeTimers();
 });
-afterEach(() => vi.useRealTimers());
+afterEach(async () => {
+  for (const worker of workers) worker.onerror(new Event('error'));
+  await vi.runAllTimersAsync();
+  vi.useRealTimers();
+});
 
 it('ends a worker that makes no progress, and reports a stall', () => {
   const { worker, records } = watchedJudge();
@@ -70,6 +74,7 @@ it('ends a worker at a signal, and leaves no timer', async () => {
   controller.abort();
   judge.guard(1000);
   expect(await judge.ended).toMatchObject({ ending: 'stopped' });
+  vi.advanceTimersByTime(IDLE_MS);
   expect([worker.isTerminated, vi.getTimerCount()]).toEqual([true, 0]);
 });
 
@@ -84,8 +89,21 @@ it.each([
   ['replaces a spare worker that could not be downloaded', true, 2],
 ])('%s', (_, hasFailed, workerCount) => {
   const program = newProgram();
-  prepareJudge(program);
+  prepareJudges(program, 1);
   if (hasFailed) workers[0].onerror(new Event('error'));
   expect(startJudge({ program, heapMiB: 1 }).isListening).toBe(true);
   expect(workers).toHaveLength(workerCount);
+});
+
+it('loads spare workers only once no judge runs', async () => {
+  const start = { program: newProgram(), heapMiB: 1 };
+  for (const judge of [startJudge(start), startJudge(start)]) {
+    await vi.advanceTimersByTimeAsync(2 * IDLE_MS);
+    expect(workers).toHaveLength(2);
+    judge.stop();
+  }
+  await vi.advanceTimersByTimeAsync(IDLE_MS);
+  expect(workers).toHaveLength(2 + SPARE_COUNT);
+  for (let i = 0; i < SPARE_COUNT; i++) startJudge(start);
+  expect(workers).toHaveLength(2 + SPARE_COUNT);
 });

@@ -8,23 +8,34 @@ import type { FromJudge, ToJudge } from './messages.ts';
 const MAX_SLOWDOWN = 5;
 const TICKS_PER_WAIT = 10;
 
-/** A worker that has loaded its program, and has had no job. */
-let spare: JudgeWorker | undefined;
+/** A check that fails needs a judge to find the failure, one to shrink it, and one to record it. */
+export const SPARE_COUNT = 3;
+/** Spare workers load once no judge has run for so long, because they would take a core from it. */
+export const IDLE_MS = 500;
+
+/** Workers that load their program, and have had no job. */
+let spares: JudgeWorker[] = [];
+let runningCount = 0;
+let refill: ReturnType<typeof setTimeout> | undefined;
 
 export const coreCount: Judges['coreCount'] = () => navigator.hardwareConcurrency;
 
 export const startJudge: Judges['startJudge'] = ({ program }) => {
-  const judge = spare?.program === program && spare.isListening ? spare : new JudgeWorker(program);
-  if (judge === spare) spare = undefined;
-  void judge.ended.then(() => prepareJudge(program));
+  prepareJudges(program, 0);
+  const judge = spares.shift() ?? new JudgeWorker(program);
+  clearTimeout(refill);
+  runningCount++;
+  void judge.ended.then(() => {
+    if (--runningCount === 0) refill = setTimeout(() => prepareJudges(program, SPARE_COUNT), IDLE_MS);
+  });
   return judge;
 };
 
-/** Loads the worker for the next call of `startJudge`. */
-export function prepareJudge(program: string): void {
-  if (spare?.program === program && spare.isListening) return;
-  spare?.stop();
-  spare = new JudgeWorker(program);
+/** Loads the workers for the next `count` calls of `startJudge`, and drops spare ones that are of no use. */
+export function prepareJudges(program: string, count: number): void {
+  for (const spare of spares) if (spare.program !== program) spare.stop();
+  spares = spares.filter(({ isListening }) => isListening);
+  while (spares.length < count) spares.push(new JudgeWorker(program));
 }
 
 class JudgeWorker implements JudgeChannel {
