@@ -14,12 +14,7 @@ export function typeFiles(): TypeFiles {
     ...JSON.parse(readFileSync(join(ROOT, 'tsconfig.json'), 'utf8')).compilerOptions,
     ...STUDENT_COMPILER_OPTIONS,
     types: [],
-    // Only the tutorial's page has the files of the last two.
-    paths: {
-      'harness/student': ['/harness/src/student.ts'],
-      'harness/author': ['/harness/src/author.d.ts'],
-      'fast-check': ['/fast-check.d.ts'],
-    },
+    paths: { 'harness/student': ['/harness/src/student.ts'] },
   };
   const project = new Project({
     compilerOptions: ts.convertCompilerOptionsFromJson(compilerOptions, ROOT).options,

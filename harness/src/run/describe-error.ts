@@ -223,8 +223,13 @@ function describe(error: unknown, verb: 'threw' | 'rejected with' = 'threw'): De
     kind: 'check',
     message: formatErrorInCheck(name, message),
     frames,
-    stack: wholeStack(error).slice(0, MAX_TEXT),
+    stack: withHeader(wholeStack(error), `${name}: ${message}`).slice(0, MAX_TEXT),
   };
+}
+
+/** In Firefox and Safari, a stack begins with its first frame, such as `run@file:3:7`. */
+function withHeader(stack: string, header: string): string {
+  return /^[^:\n]*@/.test(stack) ? `${header}\n${stack}` : stack;
 }
 
 function formatErrorInCheck(name: string, message: string): string {

@@ -4,12 +4,13 @@ import { NOTICES } from '../../course/tool.ts';
 import { jsonInPage } from '../../feedback/viewer/failure-page/in-page.ts';
 import { renderFile } from '../../feedback/viewer/page/document.tsx';
 import { sha256 } from '../../files/hash.ts';
-import type { Exercise, TypeFiles } from '../../playground/exercise.ts';
+import type { Exercise } from '../../playground/exercise.ts';
 import { SHELL_STYLE, Shell } from '../../playground/page/shell.tsx';
 import { readBuiltPage, readBundler, type Script } from './built-page.ts';
 import COMMANDS_STYLE from './commands.css?inline';
 import { addressOf } from './links.ts';
 import { ASSETS, examplesPath, FOLDER_ZIP, INDEX, solvePath } from './paths.ts';
+import { withScenarioTypes } from './scenario-types.ts';
 import type { SiteSource } from './source.ts';
 import type { Task } from './tasks.ts';
 
@@ -17,8 +18,7 @@ import type { Task } from './tasks.ts';
 export interface Assets {
   readonly files: Tree;
   /** The paths in the site of those that a page names. */
-  readonly paths: Readonly<Record<Script | 'bundler', string>>;
-  readonly types: TypeFiles;
+  readonly paths: Readonly<Record<Script | 'bundler' | 'types' | 'scenarioTypes', string>>;
 }
 
 export interface SolvePage {
@@ -31,37 +31,39 @@ export interface SolvePage {
 export function readAssets(): Assets {
   const { scripts, files, types, notices } = readBuiltPage();
   const bundler = readBundler();
+  const scenarioTypes = JSON.stringify(withScenarioTypes(JSON.parse(types)));
   const paths = {
     page: ASSETS + scripts.page,
     checkWorker: ASSETS + scripts.checkWorker,
     judgeWorker: ASSETS + scripts.judgeWorker,
     languageWorker: ASSETS + scripts.languageWorker,
     bundler: assetPath('esbuild', bundler, 'wasm'),
+    types: assetPath('types', types, 'json'),
+    scenarioTypes: assetPath('types', scenarioTypes, 'json'),
   };
   return {
     paths,
-    types: JSON.parse(types),
     files: new Map([
       ...Object.entries(files).map(([name, text]) => [ASSETS + name, Buffer.from(text)] as const),
       [paths.bundler, bundler],
+      [paths.types, Buffer.from(types)],
+      [paths.scenarioTypes, Buffer.from(scenarioTypes)],
       [ASSETS + NOTICES, Buffer.from(notices)],
     ]),
   };
 }
 
-/** The page of a task, and the files with its checks and types. Tasks with the same types share that file. */
+/** The page of a task, and the file with its checks. */
 export function solveFiles(
   { task, handout, hasExamples }: SolvePage,
   { id, title, isCourse }: SiteSource,
-  { paths, types: usualTypes }: Assets,
+  { paths }: Assets,
   folderZip: Buffer | undefined,
 ): Tree {
   const path = solvePath(task.exercise.id);
   const urlOf = (file: string): string => addressOf(file, path);
   const checks = JSON.stringify(task.checks);
   const checksPath = assetPath(task.exercise.id, checks, 'json');
-  const types = JSON.stringify({ ...usualTypes, files: [...usualTypes.files, ...(task.declarations ?? [])] });
-  const typesPath = assetPath('types', types, 'json');
   const exercise: Exercise = {
     ...task.exercise,
     site: { id, title, isCourse, indexUrl: urlOf(INDEX) },
@@ -71,7 +73,7 @@ export function solveFiles(
       judgeWorker: urlOf(paths.judgeWorker),
       languageWorker: urlOf(paths.languageWorker),
       bundler: urlOf(paths.bundler),
-      types: urlOf(typesPath),
+      types: urlOf(task.exercise.hasOwnTests ? paths.scenarioTypes : paths.types),
       ...(hasExamples && { examples: urlOf(examplesPath(task.exercise.id)) }),
       ...(folderZip && { folderZip: `${urlOf(FOLDER_ZIP)}?${shortHash(folderZip)}` }),
     },
@@ -94,7 +96,6 @@ export function solveFiles(
   return new Map([
     [path, Buffer.from(html)],
     [checksPath, Buffer.from(checks)],
-    [typesPath, Buffer.from(types)],
   ]);
 }
 

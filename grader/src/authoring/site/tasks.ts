@@ -15,8 +15,6 @@ import type { SiteSource } from './source.ts';
 export interface Task {
   readonly exercise: Omit<Exercise, 'site' | 'urls'>;
   readonly checks: CheckData;
-  /** What the editor's compiler needs beside the usual `TypeFiles`. */
-  readonly declarations?: readonly SourceFile[];
 }
 
 export function titleOfLab({ manifest }: Lab): string {

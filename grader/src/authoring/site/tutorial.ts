@@ -1,9 +1,8 @@
 /** The tutorial as a site's first task. Its code blocks that name a file become the files in the editor. */
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import type { SourceFile } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
 import { practiceLab } from '../../course/practice-lab.ts';
+import { SELF_STUDY } from '../../course/self-study.ts';
 import { escapeInline } from '../../feedback/formats/markdown-text.ts';
 import { isTestFile } from '../../submissions/file-rules.ts';
 import { withoutPassages } from '../handout/course-passages.ts';
@@ -32,7 +31,11 @@ export function tutorialTask(source: SiteSource): { readonly task: Task; readonl
   if (testCount === 0 || testCount === starter.length) return undefined;
   const shown = text
     .replace(/^# .*/, `# ${TITLE}`)
-    .replace(FILE_BLOCK, (_, path: string) => `You can read and change it in the editor, in \`${path}\`.\n`);
+    .replace(
+      FILE_BLOCK,
+      (_, path: string) =>
+        `The editor has this ${isTestFile(path) ? 'scenario' : 'node'} in its tab \`${path}\`.\n`,
+    );
   const html = markdownHtml(`${shown}\n${nextSteps(source.labs)}`).replace(
     TEST_COMMAND,
     '<p class="command"><button type="button" data-check="">Check</button></p>',
@@ -40,8 +43,7 @@ export function tutorialTask(source: SiteSource): { readonly task: Task; readonl
   return { task: taskOf(starter, source), html };
 }
 
-function taskOf(starter: readonly SourceFile[], source: SiteSource): Task {
-  const { course, repository } = source;
+function taskOf(starter: readonly SourceFile[], { repository }: SiteSource): Task {
   const lab = practiceLab({ id: 'lab1', folder: 'lab1-tutorial' }, TUTORIAL);
   return {
     exercise: {
@@ -56,26 +58,13 @@ function taskOf(starter: readonly SourceFile[], source: SiteSource): Task {
     },
     checks: {
       lab,
-      course,
+      // A course's rules are about points, and the tutorial has none.
+      course: SELF_STUDY,
       exampleIds: [],
       studentModule: textIn(repository, 'dist/student.js'),
       hasOwnTests: true,
     },
-    declarations: authorDeclarations(source),
   };
-}
-
-/** The types of `harness/author` as students have them. Without those of fast-check, the values of a property would be `unknown`. */
-function authorDeclarations({ repository }: SiteSource): readonly SourceFile[] {
-  const fastCheck = createRequire(import.meta.url)
-    .resolve('fast-check')
-    .replace(/\.js$/, '.d.ts');
-  return [
-    ...[...repository.keys()]
-      .filter((path) => /^harness\/src\/.*\.d\.ts$/.test(path))
-      .map((path) => ({ path, text: textIn(repository, path) })),
-    { path: 'fast-check.d.ts', text: readFileSync(fastCheck, 'utf8') },
-  ];
 }
 
 function nextSteps(labs: readonly Lab[]): string {
