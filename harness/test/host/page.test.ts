@@ -1,6 +1,7 @@
 /** The page's host gives the answers of Node's. */
 import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { CallLog } from '../../src/checks/call-log.ts';
 import * as nodeHash from '../../src/host/node/hash.ts';
 import * as nodeScripts from '../../src/host/node/scripts.ts';
 import * as node from '../../src/host/node/values.ts';
@@ -9,6 +10,7 @@ import { hasExpired, limitTimeWithoutProgress, setMark } from '../../src/host/pa
 import * as pageScripts from '../../src/host/page/scripts.ts';
 import * as page from '../../src/host/page/values.ts';
 import { submissionFrames } from '../../src/load/stack.ts';
+import { describeFailure } from '../../src/run/describe-error.ts';
 
 class Point {}
 const SYMBOL = Symbol('key');
@@ -163,3 +165,11 @@ describe('the time without progress', () => {
     expect(answersAt([0, 1, 60_000, 60_001])).not.toContain(true);
   });
 });
+
+it.each(['', 'RangeError: too far\n'])(
+  "begins the stack of a test's error with its message, once",
+  (header) => {
+    const error = Object.assign(new RangeError('too far'), { stack: `${header}run@a.test.ts:1:1` });
+    expect(describeFailure(error, new CallLog()).stack).toBe('RangeError: too far\nrun@a.test.ts:1:1');
+  },
+);
