@@ -13,7 +13,6 @@ import { renderFrontPage } from './front-page.tsx';
 import { type Pages, withEnlarging, withLinks, withNewTabs, withPictures } from './links.ts';
 import { textOf } from './markdown-html.ts';
 import {
-  ASSETS,
   examplesPath,
   FOLDER_ZIP,
   handoutPath,
@@ -37,7 +36,6 @@ export function siteTree(source: SiteSource, labSecrets: Secrets, privateFolder:
   // The tool's own scripts know no student, but a compiler has many numbers and words that can be a student's id or login.
   const assets = readAssets();
   const scripts = new Map([...assets.files].filter(([path]) => path !== assets.paths.bundler));
-  scripts.set(`${ASSETS}types`, toBytes(JSON.stringify(assets.types)));
   rejectLeaks(findLeaks(scripts, labSecrets));
 
   const pages = pagesOf(contents);
