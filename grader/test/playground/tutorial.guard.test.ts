@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { launch, open, poll } from '../feedback/viewer/chromium.ts';
+import { launch, open, poll, violationsOf } from '../feedback/viewer/chromium.ts';
 import { serve, sharedSite } from './site.ts';
 
 it('the tutorial leads from a drawn failure to a run that passes', async () => {
@@ -16,6 +16,7 @@ it('the tutorial leads from a drawn failure to a run that passes', async () => {
   await result.locator('.fitted svg').first().waitFor();
   expect(await result.innerText()).toContain('node 2 has not reported 42 points');
   expect(await result.textContent()).not.toMatch(/\d of \d+ points|Points|npm /);
+  expect(await violationsOf(page)).toEqual([]);
 
   const fix = await handout.locator('pre', { hasText: 'onStart' }).innerText();
   await page.locator('.cm-line', { hasText: 'private best = 0;' }).click();
