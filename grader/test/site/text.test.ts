@@ -1,6 +1,9 @@
+import { h } from 'preact';
+import { render } from 'preact-render-to-string';
 import { describe, expect, it } from 'vitest';
 import { withLinks, withPictures } from '../../src/authoring/site/links.ts';
 import { markdownHtml } from '../../src/authoring/site/markdown-html.ts';
+import { Shell } from '../../src/playground/page/shell.tsx';
 
 const PAGE = 'labs/a/README.html';
 const paragraph = (html: string): string => html.replace(/^<p>|<\/p>$/g, '');
@@ -32,6 +35,19 @@ describe('raw HTML', () => {
 it('gives headings the anchors of GitHub', () => {
   const html = markdownHtml('# Stage 1: `a<b` & "så"\n\n## Points\n\n## Points');
   expect(html.match(/(?<=id=")[^"]*/g)).toEqual(['stage-1-ab--så', 'points', 'points-1']);
+});
+
+it('gives no heading an id of the page for solving, and still links to it', () => {
+  const exercise = { stages: [], site: {}, urls: {} };
+  const shell = render(h(Shell, { exercise, handout: '' }));
+  const ids = ['exercise', ...(shell.match(/(?<= id=")[^"]*/g) ?? [])];
+  expect(ids).toContain('result');
+  for (const id of ids) {
+    const html = markdownHtml(`## ${id}\n\n[a](#${id})`);
+    const own = / id="(.*?)"/.exec(html)?.[1];
+    expect(ids).not.toContain(own);
+    expect(withLinks(html, PAGE, new Map([[PAGE, html]]))).toContain(`<a href="#${own}">`);
+  }
 });
 
 it.each([

@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import { unescape as decodePercents } from 'node:querystring';
 import type { Tree } from '../../course/assignment-manifest.ts';
-import { textOf } from './markdown-html.ts';
+import { idOfAnchor, textOf } from './markdown-html.ts';
 
 /** The HTML of each page, by its path in the site. */
 export type Pages = ReadonlyMap<string, string>;
@@ -37,7 +37,8 @@ export function addressOf(to: string, from: string): string {
 export function withLinks(html: string, path: string, pages: Pages, shownAt: string = path): string {
   return html.replace(LINK, (link, address: string, attributes: string, text: string) => {
     if (OTHER_SITE.test(address)) return link;
-    const [, file = '', query = '', anchor = ''] = /^([^?#]*)(\?[^#]*)?(?:#(.*))?$/.exec(address) ?? [];
+    const [, file = '', query = '', written = ''] = /^([^?#]*)(\?[^#]*)?(?:#(.*))?$/.exec(address) ?? [];
+    const anchor = idOfAnchor(written);
     const named = file === '' ? path : resolveAddress(file, path);
     const target = [pagePath(named), `${named}/README.html`].find((one) => pages.has(one));
     if (target === undefined) return text;

@@ -18,6 +18,9 @@ const CHARACTERS: Readonly<Record<string, string>> = {
   '&amp;': '&',
 };
 
+/** The page for solving has these ids beside those of its handout. */
+const PAGE_IDS = /^(exercise|bar|screen|handout|workbench|result|root|editor-keys|editor-panel)$/;
+
 const startRawHtml: Handler = function () {
   this.buffer();
 };
@@ -35,10 +38,15 @@ export function markdownHtml(markdown: string): string {
     .replace(/<(h[1-6])>(.*?)<\/\1>/gs, (_, tag: string, heading: string) => {
       const anchor = newAnchor(textOf(heading), anchors);
       anchors.add(anchor);
-      return `<${tag} id="${anchor}">${heading}</${tag}>`;
+      return `<${tag} id="${idOfAnchor(anchor)}">${heading}</${tag}>`;
     })
     .replace(/<li>(?=\s*(?:<p>)?<strong>(\d{1,3}\.\d+)<\/strong>)/g, '<li id="$1">')
     .replace(/<(pre|table)>/g, '<$1 tabindex="0">'); // They may scroll, also with the keyboard.
+}
+
+/** A heading such as “Result” must not take the id of a part of the page. No other anchor has a colon. */
+export function idOfAnchor(anchor: string): string {
+  return anchor.replace(PAGE_IDS, 'heading:$1');
 }
 
 /** The text that a reader sees in the result of `markdownHtml`, or in a part of it. */
