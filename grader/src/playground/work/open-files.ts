@@ -97,6 +97,12 @@ async function zipSource(zip: File, lab: Wanted): Promise<Source> {
     const reason = error instanceof ArchiveError ? error.message : 'it is damaged, or not a zip file';
     throw new UsageError(`${listed([zip.name])} can't be unpacked: ${reason}.`);
   };
+  // If `openZip` failed to download its library, the visitor's file would get the blame.
+  await import('@zip.js/zip.js').catch(() => {
+    throw new UsageError(
+      "The site didn't send its code for zip files. Check your connection, and reload this page.",
+    );
+  });
   const archive = await openZip(zip, MAX_ENTRIES).catch(refuse);
   const entries = archive.entries.map(({ path, size, index }) =>
     entryOf(path.replace(/^\.\//, ''), size, index),
@@ -120,10 +126,12 @@ function entryOf(path: string, size: number, index: number): Entry {
 }
 
 /** The editor has no byte order marks, and only one kind of line end. */
+function normalized(text: string): string {
+  return text.replace(/^\uFEFF+/, '').replace(/\r\n?/g, '\n');
+}
+
 function textOf(bytes: Uint8Array, path: string): string {
-  return decodeText(bytes, path)
-    .replace(/^\uFEFF+/, '')
-    .replace(/\r\n?/g, '\n');
+  return normalized(decodeText(bytes, path));
 }
 
 function notOfLab(picked: readonly File[], { required = [] }: Wanted): UsageError {
@@ -137,7 +145,7 @@ async function notesOf({ selection, read }: Source, lab: Lab): Promise<string[]>
   const changed: string[] = [];
   for (const copy of copies) {
     const text = copy.size > MAX_BYTES ? '' : textOf(await read(copy), copy.path);
-    if (text !== textAt(lab.starter, copy.path)) changed.push(copy.path);
+    if (text !== normalized(textAt(lab.starter, copy.path) ?? '')) changed.push(copy.path);
   }
   const ignored = [
     ...left.filter(({ path }) => !basename(path).startsWith('.')),

@@ -66,6 +66,13 @@ describe('opening a zip file', () => {
     expect((await open(zip({ 'proposer.ts': 'P' }))).texts).toEqual({ ...CURRENT, 'proposer.ts': 'P' });
   });
 
+  it('finds no difference in a given file that the site has with CRLF', async () => {
+    const starter = listOf({ ...STARTER, 'messages.ts': 'm\r\n' });
+    const picked = file('lab4-paxos.zip', labZip(starter));
+    const { notes } = await openFiles([picked], { ...LAB, starter }, starter);
+    expect(notes).toEqual(['Opened proposer.ts, roles/learner.ts.']);
+  });
+
   it('names what it does not take', async () => {
     const { texts, notes } = await open(zip({ ...SOLVED, 'messages.ts': 'M', 'a.test.ts': '', 'a?.ts': '' }));
     expect(texts).toEqual(SOLVED);
