@@ -21,8 +21,8 @@ export function EarlierVersions({ work, onRestore }: Props): JSX.Element {
   return (
     <>
       <p ref={intro} tabIndex={-1} class="soft">
-        If “Start over”, “Open files” or another tab replaces your code, it is kept here. Clearing this
-        browser's data deletes all versions, so download what matters to you.
+        If you delete a file, or “Start over”, “Open files” or another tab replaces your code, it is kept
+        here. Clearing this browser's data deletes all versions, so download what matters to you.
       </p>
       {earlier.length + unreadable.length === 0 && <p>There are none yet.</p>}
       <ul>

@@ -91,7 +91,7 @@ export function WorkBar({ work }: { readonly work: TabWork }): JSX.Element {
             versions”.
           </p>
         )}
-        {work.isFromOtherTab && <p class="work-notice">This code now has your changes from another tab.</p>}
+        {work.isFromOtherTab && <p class="work-notice">This is now the code from your other tab.</p>}
         {shown?.isError === false && <p class="work-notice">{shown.text}</p>}
       </div>
       <div ref={buttons} class="work-buttons">

@@ -2,7 +2,7 @@
  * A visitor's files of one lab, as one tab sees them.
  *
  * Nothing is overwritten: each change adds a version, and the newest version counts. An edit then removes the version that it was typed
- * into, if this tab opened or wrote that one. All others stay as earlier versions. Tabs therefore need no lock.
+ * into, if this tab opened or wrote that one, and no file is gone. All others stay as earlier versions. Tabs therefore need no lock.
  */
 import type { SourceFile } from 'harness/runtime';
 import type { Exercise } from '../exercise.ts';
@@ -98,7 +98,8 @@ export class Work {
 
   /** Takes all files after an edit. They are stored when this returns, unless `problem` is set. */
   save(files: readonly SourceFile[]): void {
-    const typedInto = this.#isFromOtherTab ? undefined : this.#current;
+    const isFileDeleted = files.length < this.#files.length;
+    const typedInto = this.#isFromOtherTab || isFileDeleted ? undefined : this.#current;
     this.#add(changesAfter(this.#lab, this.changes, files), typedInto);
   }
 

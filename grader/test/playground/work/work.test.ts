@@ -115,15 +115,24 @@ describe('one tab', () => {
       type(work, 'a.ts', letter);
       type(work, 'own.ts', letter);
     }
-    const work = origin.open();
-    work.save(work.files.filter(({ path }) => path !== 'c.ts'));
     expect(texts(origin.open())).toEqual({
       'a.ts': 'a1xyz',
       'b.ts': 'b1',
+      'c.ts': 'c1',
       'given.ts': 'g1',
       'own.ts': 'xyz',
     });
     expect(origin.length).toBe(1);
+  });
+
+  it('keeps a version with a file that she deletes, but not with one that she renames', () => {
+    const origin = new Origin();
+    const work = origin.open();
+    type(work, 'own.ts', 'x');
+    work.save([...OLD.starter, { path: 'renamed.ts', text: 'x' }]);
+    expect(earlier(work)).toEqual([]);
+    work.save(OLD.starter);
+    expect([origin.open().files, earlier(origin.open())]).toEqual([OLD.starter, ['x']]);
   });
 
   it('keeps what it replaces, and swaps it back', () => {
