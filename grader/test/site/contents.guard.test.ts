@@ -5,6 +5,7 @@ import { unzipSync } from 'fflate';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { readLearnersLab } from '../../src/authoring/learn/contents.ts';
 import { textOf } from '../../src/authoring/site/markdown-html.ts';
+import { builtPart } from '../../src/course/built-labs.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { idsOf, readRuleExamples } from '../../src/course/rule-examples.ts';
 import { SELF_STUDY } from '../../src/course/self-study.ts';
@@ -36,8 +37,7 @@ it.each([1, 3, 4, 5, 6, 7])('has the public checks of Lab %i, with the points of
   const exercise = exerciseOf(site, lab.manifest.id);
   const data = checksOf(site, exercise);
   expect(data.lab.expected).toEqual(lab.expected.filter(({ hidden }) => !hidden));
-  const namesOf = (checks): string[] => checks.map(({ name }) => name);
-  expect(namesOf(data.lab.checks)).toEqual(namesOf(lab.checks.filter(({ hidden }) => !hidden)));
+  expect(data.lab.checks).toEqual(JSON.parse(builtPart(exercise.folder, 'public')).checks);
   expect([data.course, exercise.site.isCourse]).toEqual([SELF_STUDY, false]);
   expect(exercise.stages.reduce((sum, { points }) => sum + points, 0)).toBe(100);
   expect(new Set(exercise.stages.map(({ anchor }) => anchor)).size).toBe(exercise.stages.length);
@@ -108,7 +108,7 @@ describe('the folder for download', () => {
     });
     const { stdout } = await command(folder, 'lab3', '--check', '--json');
     const { lab } = checksOf(site, exerciseOf(site, 'lab3'));
-    expect(JSON.parse(stdout).checks.map(({ id, of }) => [id, of])).toEqual(
+    expect(JSON.parse(stdout).checks.map(({ id, points }) => [id, points])).toEqual(
       lab.expected.map(({ id, points }) => [id, points]),
     );
   });
