@@ -2,6 +2,9 @@
 import { failuresWithPages } from '../../../src/feedback/viewer/page-of.ts';
 import { Checker } from '../../../src/playground/checking/checker.ts';
 
+/** Each takes seconds, and a bug can fail dozens of checks. */
+const MAX_OPENED = 3;
+
 async function checkOrder() {
   const { id, files, only } = await (await fetch('/order')).json();
   const page = new DOMParser().parseFromString(await (await fetch(`${id}.html`)).text(), 'text/html');
@@ -9,10 +12,12 @@ async function checkOrder() {
   const { signal } = new AbortController();
   const { result } = await checker.check(files, { only }, () => {}, signal);
   // The page shrinks the other failures only when a visitor opens them.
+  const unshrunk = [...failuresWithPages(result)].flatMap(([name, { failure }]) =>
+    failure.run?.isUnshrunk ? name : [],
+  );
   const opened = {};
-  for (const [name, { failure }] of failuresWithPages(result))
-    if (failure.run?.isUnshrunk) opened[name] = await checker.runOf(name, signal);
-  return { result, opened };
+  for (const name of unshrunk.slice(0, MAX_OPENED)) opened[name] = await checker.runOf(name, signal);
+  return { result, unshrunk, opened };
 }
 
 const answer = await checkOrder().catch((error) => ({ error: `${error}\n${error.stack}` }));

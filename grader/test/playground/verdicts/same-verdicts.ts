@@ -37,7 +37,15 @@ function without(names: readonly string[], result) {
     ...(!failures.includes(failure) && { failure }),
     ...(result.points === result.of && { steps }),
   });
-  return { ...result, checks: result.checks.map(strip), deductions: result.deductions?.map(strip) };
+  // A reason quotes the failure of its check.
+  const stripReason = (reason) => (names.includes(reason?.check) ? { ...reason, text: '' } : reason);
+  return {
+    ...result,
+    checks: result.checks.map(strip),
+    deductions: result.deductions?.map(strip),
+    limit: stripReason(result.limit),
+    parts: result.parts.map((part) => ({ ...part, forfeited: stripReason(part.forfeited) })),
+  };
 }
 
 /** The page of a run has all its steps, and a result only those that lead to the failure. */
@@ -68,14 +76,13 @@ export function comparisonsIn(open: Parameters<typeof startBrowser>[0]) {
   return (submissions: readonly Submission[], partOf: (result) => unknown): void => {
     for (const submission of submissions)
       it(`the page judges ${submission.name} as --check does`, async () => {
-        const [expected, { result, opened }] = await Promise.all([
+        const [expected, { result, unshrunk, opened }] = await Promise.all([
           checkInTerminal(folder, submission),
           browser.check(submission),
         ]);
-        const names = Object.keys(opened);
         expect(expected.points === expected.of).toBe(submission.isCorrect);
-        expect(partOf(without(names, result))).toEqual(partOf(without(names, expected)));
-        for (const name of names)
+        expect(partOf(without(unshrunk, result))).toEqual(partOf(without(unshrunk, expected)));
+        for (const name of Object.keys(opened))
           expectSameRun(name, opened[name], failuresWithPages(expected).get(name).failure);
       });
   };
