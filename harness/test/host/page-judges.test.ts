@@ -81,7 +81,7 @@ it('ends a worker at a signal, and leaves no timer', async () => {
 it('blames no submission for a worker that could not be downloaded', async () => {
   const { judge, worker } = watchedJudge();
   worker.onerror(new Event('error'));
-  expect(await judge.ended).toMatchObject({ hasStarted: false });
+  expect(await judge.ended).toMatchObject({ hasStarted: false, exit: expect.stringContaining('reload') });
 });
 
 it.each([

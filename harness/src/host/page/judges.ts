@@ -7,6 +7,8 @@ import type { FromJudge, ToJudge } from './messages.ts';
 /** A page can't measure processor time. It allows this many times as much on the clock, because the device may be busy. */
 const MAX_SLOWDOWN = 5;
 const TICKS_PER_WAIT = 10;
+/** After an update of the site, the program is gone, and only a reload helps. */
+const NOT_DOWNLOADED = 'could not be downloaded: check your connection, or reload the page';
 
 /** A check that fails needs a judge to find the failure, one to shrink it, and one to record it. */
 export const SPARE_COUNT = 3;
@@ -61,7 +63,7 @@ class JudgeWorker implements JudgeChannel {
       event.preventDefault();
       // A failed download has no message.
       if (event.message) this.#crash(event.message);
-      else this.#end({ hasStarted: false, exit: 'could not be downloaded: check your connection' });
+      else this.#end({ hasStarted: false, exit: NOT_DOWNLOADED });
     };
   }
 
