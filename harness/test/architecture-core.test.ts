@@ -12,12 +12,9 @@ const CORE = [
   'harness/src/core.ts',
   'harness/src/trace.ts',
   'harness/src/author.ts',
-  'grader/src/judging/plan/plan-check.ts',
-  'grader/src/judging/check.ts',
-  'grader/src/judging/explain/passing-run.ts',
-  'grader/src/feedback/viewer/page-of.ts',
   'grader/src/host/page-compiler.ts',
   'grader/src/playground/checking/worker.ts',
+  'grader/src/playground/editor/worker.ts',
   'harness/src/page.ts',
   'harness/src/programs/judge-worker.ts',
 ];
