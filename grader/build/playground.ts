@@ -42,8 +42,6 @@ export async function buildPlayground(): Promise<void> {
   const outputs = Object.entries(metafile.outputs);
   const outputOf = (script: Script): string =>
     basename(outputs.find(([, { entryPoint }]) => entryPoint === ENTRIES[script])?.[0] ?? '');
-  // A package can replace one of its imports with nothing in a browser.
-  const sources = Object.keys(metafile.inputs).filter((path) => !path.startsWith('(disabled):'));
   const page: BuiltPage = {
     scripts: {
       page: outputOf('page'),
@@ -53,7 +51,7 @@ export async function buildPlayground(): Promise<void> {
     },
     files: Object.fromEntries(outputFiles.map(({ path, text }) => [basename(path), text])),
     types: JSON.stringify(typeFiles()),
-    notices: noticesOf([[PAGE_FILE, '', [], sources]]),
+    notices: noticesOf([[PAGE_FILE, '', [], Object.keys(metafile.inputs)]]),
   };
   writeLaterFile([PAGE_FILE, JSON.stringify(page)], begun);
 }
