@@ -68,6 +68,13 @@ export const MISTAKES = {
   undeclared: fibonacci('a global of browsers', 'return postMessage(n);'),
   unavailable: fibonacci('the clock', 'return Date.now();'),
   privateField: fibonacci('a private field', 'return new (class { #n = n; })();'),
+  values: fibonacci(
+    'values of many kinds',
+    `class Votes extends Map { get count() { return this.size; } }
+  const all = [new Votes([[n, Uint8Array.of(1)]]), { get x() { return 1; } }, new Set(['é😀']), new RangeError('no').message];
+  console.log(...all);
+  return [all, structuredClone(all)];`,
+  ),
   rejection: mutex('an unhandled rejection', "void Promise.reject(new Error('lost'));\n    return body();"),
   deadlock: mutex('a deadlock', 'await new Promise(() => {});'),
 };
