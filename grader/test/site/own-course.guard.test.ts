@@ -56,6 +56,7 @@ it("has a course's own lab by default, with the lecturer's text and further page
   const exercise = exerciseOf(site, 'lab12');
   expect(exercise).toMatchObject({ site: { isCourse: true }, starter: [{ path: 'broadcast-node.ts' }] });
   expect(checksOf(site, exercise).course).toEqual(readCourseHere());
+  expect(listFiles(join(course, '.lab/starter-code/lab12'))).toHaveLength(1);
 });
 
 it('serves a site, also of a lab that the course does not list', async () => {

@@ -11,6 +11,7 @@ import { parseLabs } from '../../../course/parse-labs.ts';
 import { untilInterrupted } from '../../../feedback/viewer/page/local-server.ts';
 import { adviseTunnel, openAddress } from '../../../feedback/viewer/page/open-browser.ts';
 import { formatCount } from '../../../plain-text.ts';
+import { keepHandedOut } from '../../../submissions/starter-history.ts';
 import type { TermRules } from '../../../term/gradebook/age/student-rules.ts';
 import { privateFolderPath } from '../../../term/gradebook/folder/location.ts';
 
@@ -34,6 +35,8 @@ export async function siteCommand(
   const source = readSiteSource(root, numbers, privateFolder, term);
   const site = siteTree(source, readLabSecrets(root), privateFolder);
   writeSite(folder, site);
+  // Students can take their starter code from the site.
+  if (source.isCourse) keepHandedOut(root, source.labs);
 
   const shown = relative(process.cwd(), folder) || '.';
   const labs = source.labs.map(({ manifest }) => manifest.id).join(', ');
