@@ -50,7 +50,7 @@ export class Screen {
         void this.#checks.openFailure(name);
       },
       runOf: (name) => this.#checks.runOf(name),
-      showRun: (page, step) => this.#showRun(page, step),
+      showRun: (page, at) => this.#showRun(page, at),
     };
   }
 
@@ -190,7 +190,7 @@ export class Screen {
     this.#handout.scrollPaneTo(selection);
   }
 
-  #showRun(page: PageData, step: number | undefined): void {
+  #showRun(page: PageData, at: number | 'history' | undefined): void {
     let line: readonly [string, number] | undefined;
     const onClosed = (): void => {
       render(null, this.#overlay);
@@ -207,7 +207,7 @@ export class Screen {
       </OpenLine.Provider>
     );
     render(
-      <Overlay label="The run" hash={step === undefined ? '' : `#${step}`} onClosed={onClosed}>
+      <Overlay label="The run" hash={at === undefined ? '' : `#${at}`} onClosed={onClosed}>
         {viewer}
       </Overlay>,
       this.#overlay,

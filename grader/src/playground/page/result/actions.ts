@@ -12,6 +12,6 @@ export interface ResultActions {
   readonly openFailure: (name: string) => void;
   /** Records a run of a check that passed. */
   readonly runOf: (check: string) => Promise<RecordedRun>;
-  /** Opens the viewer in the whole window. */
-  readonly showRun: (page: PageData, step?: number) => void;
+  /** Opens the viewer in the whole window, at a step or at the client history. */
+  readonly showRun: (page: PageData, at?: number | 'history') => void;
 }

@@ -12,7 +12,7 @@ import { Prose } from '../../../feedback/viewer/code/prose.tsx';
 import { deciding } from '../../../feedback/viewer/explanation/chain-view.tsx';
 import { ExplanationView, MAX_SENTENCE } from '../../../feedback/viewer/explanation/explanation-view.tsx';
 import type { PageData } from '../../../feedback/viewer/failure-page/page-data.ts';
-import { HistoryView } from '../../../feedback/viewer/history/history-view.tsx';
+
 import { formatFailure } from '../../../judging/result/failure-text.ts';
 import type { Result } from '../../../judging/result/schema.ts';
 import { formatCount, label, plainText } from '../../../plain-text.ts';
@@ -88,7 +88,7 @@ function Explained(props: ExplainedProps): JSX.Element {
       </div>
       {isCodeFirst && code}
       {picture && <FittedPicture picture={picture} onSelect={(step) => actions.showRun(page, step)} />}
-      {page.history && !picture && <HistoryView history={page.history} />}
+
       {!isCodeFirst && code}
       {page.prints?.length ? <Printed title="Printed in this run" lines={page.prints} isOpen /> : null}
       {actions.handout.hasHints(stage) && (
@@ -120,6 +120,11 @@ function Ways({ page, explanation, actions }: ExplainedProps): JSX.Element {
       {id && handout.hasRequirement(id) && (
         <button type="button" class="link" onClick={() => handout.showRequirement(id)}>
           {`Requirement ${id}`}
+        </button>
+      )}
+      {page.history && (
+        <button type="button" class="link" onClick={() => actions.showRun(page, 'history')}>
+          Client history
         </button>
       )}
       {example && (

@@ -7,18 +7,16 @@ interface PrintsProps {
   readonly result: Result;
   /** The check whose prints are shown with its failure. */
   readonly except: string | undefined;
-  /** Whether the prints of the first check are unfolded. */
-  readonly isOpen: boolean;
 }
 
-export function Prints({ result, except, isOpen }: PrintsProps): JSX.Element | null {
+export function Prints({ result, except }: PrintsProps): JSX.Element | null {
   const checks = result.checks.filter(({ id, output }) => output !== '' && id !== except);
   if (checks.length === 0) return null;
   const list = checks.map(({ id, output }, i) => (
     <Printed key={id} title={id} lines={output.replace(/\n$/, '').split('\n')} isOpen={i === 0} />
   ));
   return (
-    <details class="all-prints" open={isOpen || except === undefined}>
+    <details class="all-prints" open={except === undefined}>
       <summary>{`Printed in ${formatCount(checks.length, except === undefined ? 'check' : 'other check')}`}</summary>
       {list}
     </details>

@@ -70,11 +70,7 @@ export function ResultView(props: ResultProps): JSX.Element {
       )}
       <Inconclusive result={result} />
       {!finding && <ToDo {...props} />}
-      <Prints
-        result={result}
-        except={open?.page?.prints?.length ? finding?.check.id : undefined}
-        isOpen={!finding}
-      />
+      <Prints result={result} except={open?.page?.prints?.length ? finding?.check.id : undefined} />
       <OtherFailures
         findings={findings.filter((one) => one !== finding)}
         {...{ passedBefore, actions }}

@@ -1,7 +1,7 @@
 /** The first line of a result. */
 import { type CheckMark, markBeside } from '../../../feedback/check-marks.ts';
 import { currentFinding } from '../../../feedback/terminal/findings.ts';
-import { isInScope, verdictOf } from '../../../feedback/terminal/overview.ts';
+import { formatStagePoints, isInScope, stageRows, verdictOf } from '../../../feedback/terminal/overview.ts';
 import { isUnwritten } from '../../../judging/points/limit.ts';
 import { wasJudged } from '../../../judging/result/final.ts';
 import type { Result } from '../../../judging/result/schema.ts';
@@ -31,16 +31,13 @@ export function summaryOf(exercise: Exercise, result: Result): Summary {
   const verdict = verdictOf(checks);
   const mark = markBeside(verdict, checks, result);
   const finding = currentFinding(result);
+  const [stage, other] = stageRows(result).filter((row) => row.checks.length > 0);
+  // Only hidden checks know whether its answers are right.
+  if (mark === 'pass' && stage?.mark === 'not-run' && other === undefined)
+    return summary('not-run', `${subject}: ${formatStagePoints(stage, result)}`, true);
+  if (mark === 'pass' && finding) return summary('warning', `${subject} passes, with a warning`, true);
   if (mark === 'pass')
-    return summary(
-      finding ? 'warning' : 'pass',
-      finding
-        ? `${subject} passes, with a warning`
-        : result.only === undefined
-          ? 'All checks pass'
-          : `${subject} passes`,
-      true,
-    );
+    return summary(mark, result.only === undefined ? 'All checks pass' : `${subject} passes`, true);
   if (verdict === 'not-run') return summary(verdict, `${subject} is not written yet`);
   if (verdict === 'inconclusive') return summary(verdict, `${subject} has no verdict yet`);
   const isOnlyUnwritten =
