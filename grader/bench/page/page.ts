@@ -21,7 +21,7 @@ import { MBIT_PER_SECOND, type SlowHost, serveSlowly } from './slow-host.ts';
 import { Visit } from './visit.ts';
 
 const RUN_COUNT = 3;
-const FIRST_TASK = 'solve/lab1.html?only=fib';
+const FIRST_TASK = 'solve/tutorial.html';
 
 interface Setting {
   readonly browser: Browser;
@@ -39,14 +39,7 @@ export async function benchPage(numbers: readonly number[] = [3, 4]): Promise<nu
     const folder = join(scratch, 'labs');
     writeTree(folder, learnerTree(toolRoot(), toolRoot()));
     symlinkSync(join(toolRoot(), 'node_modules'), join(folder, 'node_modules'), 'junction');
-    await execa(process.execPath, [
-      program(),
-      'handout',
-      '--site',
-      site,
-      '--lab',
-      [...new Set([1, ...numbers])].join(),
-    ]);
+    await execa(process.execPath, [program(), 'handout', '--site', site, '--lab', numbers.join()]);
     // The browser gets only our own code.
     const browser = await chromium.launch({ executablePath: await requireChromium(), args: [ONLY_LOOPBACK] });
     const host = await serveSlowly(site);

@@ -43,7 +43,12 @@ async function serve(request: Request): Promise<void> {
   const end = await answer(request, signal).catch((error: unknown): End => {
     if (signal.aborted) return { type: 'stopped' };
     if (error instanceof UsageError) return { type: 'failed', message: error.message, isBroken: false };
-    return { type: 'failed', message: `Internal error: ${reasonOf(error)}. Try again.`, isBroken: true };
+    // Some of the worker's code is downloaded only when it is needed.
+    return {
+      type: 'failed',
+      message: `The check ended with an error (${reasonOf(error)}). ${DOWNLOAD_ADVICE}`,
+      isBroken: true,
+    };
   });
   clearInterval(heartbeat);
   send({ type: 'end', end });
