@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { CheckerError } from '../../src/playground/checking/checked.ts';
-import { Checks } from '../../src/playground/page/checks.ts';
+import { Checks } from '../../src/playground/page/parts/checks.ts';
 
 /** Checks whose requests the test ends by hand. */
 function checksByHand() {

@@ -1,7 +1,7 @@
 /**
  * The page for solving a lab: one screen with the handout, the editor and the result.
  *
- * `shell.tsx` is what the HTML already has, and `screen.tsx` fills it. `checks.ts` runs the checks, `handout.ts` finds places in the
+ * `shell.tsx` is what the HTML already has, and `screen.tsx` fills it. `parts/checks.ts` runs the checks, `parts/handout.ts` finds places in the
  * handout, and `result/` shows a result.
  */
 import { Checker } from '../checking/checker.ts';

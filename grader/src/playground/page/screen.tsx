@@ -10,16 +10,16 @@ import type { EditorHandle, Mark } from '../editor/props.ts';
 import type { Exercise } from '../exercise.ts';
 import type { TabWork } from '../work/tab-work.ts';
 import { WorkBar } from '../work/work-bar.tsx';
-import { Bar, type StageState } from './bar.tsx';
-import { type CheckState, Checks, type Finished } from './checks.ts';
-import { Handout } from './handout.ts';
-import { Overlay } from './overlay.tsx';
+import { Bar, type StageState } from './parts/bar.tsx';
+import { type CheckState, Checks, type Finished } from './parts/checks.ts';
+import { Handout } from './parts/handout.ts';
+import { Overlay } from './parts/overlay.tsx';
+import { firstSelection, type Selection, selectionOfStage } from './parts/selection.ts';
 import type { ResultActions } from './result/actions.ts';
 import { marksOf } from './result/marks.ts';
 import { ResultPane } from './result/result-pane.tsx';
 import { stageStatesOf, stageToWorkOn } from './result/stages.ts';
 import { RESULT_STYLE } from './result/style.ts';
-import { firstSelection, type Selection, selectionOfStage } from './selection.ts';
 
 export class Screen {
   readonly #exercise: Exercise;

@@ -3,11 +3,11 @@
 import type { JSX } from 'preact';
 import THEME from '../../feedback/viewer/page/theme.css?inline';
 import type { Exercise } from '../exercise.ts';
-import { Bar } from './bar.tsx';
 import HANDOUT_STYLE from './handout.css?inline';
+import { Bar } from './parts/bar.tsx';
+import { firstSelection } from './parts/selection.ts';
+import { Welcome } from './parts/welcome.tsx';
 import SCREEN_STYLE from './screen.css?inline';
-import { firstSelection } from './selection.ts';
-import { Welcome } from './welcome.tsx';
 
 export const SHELL_STYLE: string = THEME + SCREEN_STYLE + HANDOUT_STYLE;
 

@@ -1,8 +1,8 @@
 /** What the result pane can ask of the rest of the page. */
 import type { PageData } from '../../../feedback/viewer/failure-page/page-data.ts';
-import type { RecordedRun } from '../checks.ts';
-import type { Handout } from '../handout.ts';
-import type { Selection } from '../selection.ts';
+import type { RecordedRun } from '../parts/checks.ts';
+import type { Handout } from '../parts/handout.ts';
+import type { Selection } from '../parts/selection.ts';
 
 export interface ResultActions {
   readonly handout: Handout;

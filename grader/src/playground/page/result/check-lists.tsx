@@ -8,7 +8,7 @@ import { isUnwritten } from '../../../judging/points/limit.ts';
 import { failuresInOrder } from '../../../judging/points/next-failure.ts';
 import type { Result } from '../../../judging/result/schema.ts';
 import { formatCount, plainText } from '../../../plain-text.ts';
-import { Sign } from '../sign.tsx';
+import { Sign } from '../parts/sign.tsx';
 import type { ResultActions } from './actions.ts';
 import { hasPassingRun, PassingRunButton } from './passing-run.tsx';
 

@@ -16,7 +16,7 @@ import type { PageData } from '../../../feedback/viewer/failure-page/page-data.t
 import { formatFailure } from '../../../judging/result/failure-text.ts';
 import type { Result } from '../../../judging/result/schema.ts';
 import { formatCount, label, plainText } from '../../../plain-text.ts';
-import type { OpenFailure } from '../checks.ts';
+import type { OpenFailure } from '../parts/checks.ts';
 import type { ResultActions } from './actions.ts';
 
 import { Printed } from './prints.tsx';

@@ -1,7 +1,7 @@
 /** The lines of the editor that a result points at. */
 import { KINDS } from '../../../feedback/terminal/problem-block.ts';
 import type { Mark } from '../../editor/props.ts';
-import type { Finished } from '../checks.ts';
+import type { Finished } from '../parts/checks.ts';
 
 /** The editor draws them as mistakes. An excerpt also has lines that are right, so it marks none. */
 export function marksOf({ result, open }: Finished): readonly Mark[] {

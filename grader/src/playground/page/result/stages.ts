@@ -5,7 +5,7 @@ import { isInScope, stageRows, verdictOf } from '../../../feedback/terminal/over
 
 import type { CheckResult, Result } from '../../../judging/result/schema.ts';
 import type { Exercise } from '../../exercise.ts';
-import type { StageState } from '../bar.tsx';
+import type { StageState } from '../parts/bar.tsx';
 
 /** The index of a check's stage, or of its part in a lab without stages; -1 if it has none. */
 export function stageOfCheck({ stages }: Exercise, result: Result, id: string): number {

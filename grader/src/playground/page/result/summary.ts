@@ -6,7 +6,7 @@ import { isUnwritten } from '../../../judging/points/limit.ts';
 import { wasJudged } from '../../../judging/result/final.ts';
 import type { Result } from '../../../judging/result/schema.ts';
 import type { Exercise } from '../../exercise.ts';
-import { nameOf } from '../selection.ts';
+import { nameOf } from '../parts/selection.ts';
 
 export interface Summary {
   readonly mark: CheckMark;

@@ -1,5 +1,5 @@
 /** What the visitor works on, which is also what the main button checks. */
-import type { Exercise } from '../exercise.ts';
+import type { Exercise } from '../../exercise.ts';
 
 export interface Selection {
   /** As after `--only`: a stage, or a word for a few checks in it. Absent if the exercise has no stages. */

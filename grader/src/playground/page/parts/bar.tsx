@@ -1,7 +1,7 @@
 /** The top of the page: the way back, the stages, and the buttons that start and stop a check. */
 import type { JSX } from 'preact';
-import type { CheckMark } from '../../feedback/check-marks.ts';
-import type { Exercise } from '../exercise.ts';
+import type { CheckMark } from '../../../feedback/check-marks.ts';
+import type { Exercise } from '../../exercise.ts';
 import { checkLabel, nounOf, type Selection } from './selection.ts';
 import { Sign } from './sign.tsx';
 

@@ -1,8 +1,8 @@
 /** Starts and stops the checks of the page, and keeps what the result pane shows about the last one. */
-import { currentFinding } from '../../feedback/terminal/findings.ts';
-import type { PageData } from '../../feedback/viewer/failure-page/page-data.ts';
-import { type Checked, CheckerError, type CheckerEvent, type Checking } from '../checking/checked.ts';
-import type { TabWork } from '../work/tab-work.ts';
+import { currentFinding } from '../../../feedback/terminal/findings.ts';
+import type { PageData } from '../../../feedback/viewer/failure-page/page-data.ts';
+import { type Checked, CheckerError, type CheckerEvent, type Checking } from '../../checking/checked.ts';
+import type { TabWork } from '../../work/tab-work.ts';
 
 type Files = TabWork['files'];
 

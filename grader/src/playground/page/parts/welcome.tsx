@@ -1,6 +1,6 @@
 /** The result pane before the first check. */
 import type { JSX } from 'preact';
-import type { Exercise } from '../exercise.ts';
+import type { Exercise } from '../../exercise.ts';
 import { checkLabel, type Selection } from './selection.ts';
 
 interface WelcomeProps {

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { CHECK_MARKS, type CheckMark } from '../../feedback/check-marks.ts';
+import { CHECK_MARKS, type CheckMark } from '../../../feedback/check-marks.ts';
 
 const SPOKEN: Readonly<Record<CheckMark, string>> = {
   pass: 'passed',

@@ -1,5 +1,5 @@
 /** The handout in the page: where its stages, requirements and hints are, and which file a stage begins with. */
-import type { Exercise } from '../exercise.ts';
+import type { Exercise } from '../../exercise.ts';
 import { type Selection, selectionOfStage } from './selection.ts';
 
 export interface HandoutActions {
