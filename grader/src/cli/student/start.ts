@@ -43,8 +43,7 @@ export function start(root: string): number {
   const next = chosen?.manifest;
   const stage = standings.find(({ lab }) => lab === chosen)?.nextStage;
   const args = stage === undefined ? '--check' : `--check --only ${stage}`;
-  if (next === undefined)
-    console.log('You have finished all labs. README.md says what else you can do.');
+  if (next === undefined) console.log('You have finished all labs. README.md says what else you can do.');
   else console.log(`Handout:  labs/${next.folder}/README.md\nNext:     ${commandLine(next.id, args)}`);
   return 0;
 }
