@@ -5,6 +5,7 @@ import stringWidth from 'string-width';
 import { expect, it } from 'vitest';
 import { LINE, layOut } from '../../../src/feedback/picture/draw/layout.ts';
 import { widthOf } from '../../../src/feedback/picture/draw/measure.ts';
+import { laneEnds, spansOf } from '../../../src/feedback/picture/draw/stacked-texts.ts';
 import { pictureLines } from '../../../src/feedback/picture/draw/text.ts';
 import { keyPicture, wholePicture } from '../../../src/feedback/picture/picture.ts';
 import { rowsByStep } from '../../../src/feedback/picture/row.ts';
@@ -135,6 +136,27 @@ it('keeps the lanes and all texts of a stacked picture within its width, and no 
       if (row.arrows.length === 0) continue;
       expect(y - textY).toBeGreaterThan((LINE * text.length) / 2);
       expect(Math.abs(y - remarksY)).toBeGreaterThan((LINE * remarks.length) / 2);
+    }
+  }
+});
+
+it('puts what one node does at its lane in a stacked picture, and draws no lane through a text', () => {
+  for (const [i, { picture }] of cases.entries()) {
+    const layout = layOut(picture, 320 + (i % 300), 'stacked');
+    const isAt = (node) => (span) => Math.abs(layout.xOf(node) - span.middle) <= span.width / 2;
+    for (const placed of layout.rows) {
+      const { text, remarks } = spansOf(layout, placed);
+      const [actor, other] = new Set(placed.row.steps.map(({ node }) => node));
+      if (actor !== undefined && other === undefined) {
+        const own = placed.row.arrows.length === 0 ? [...text, ...remarks] : remarks;
+        expect(own.filter(isAt(actor))).toEqual(own);
+        if (placed.remarks[0]?.does) expect(placed.remarks[0].does).toMatch(`node ${actor}:`);
+      }
+      for (const node of picture.nodes) {
+        const [from, to] = laneEnds(layout, placed, node);
+        if (text.some(isAt(node))) expect(from).toBeGreaterThan(placed.textY);
+        if (remarks.some(isAt(node))) expect(to).toBeLessThan(placed.remarksY);
+      }
     }
   }
 });

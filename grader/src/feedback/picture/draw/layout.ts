@@ -1,7 +1,8 @@
 /**
  * Where the parts of a picture are, in px. It has four columns: time, event, lanes, and what the nodes did. A stacked picture
- * has the texts of each row above its lanes instead. Long texts wrap, and their row grows.
+ * has the texts of each row above and below its arrows instead. Long texts wrap, and their row grows.
  */
+import { formatNodes } from '../node-ids.ts';
 import { captionOf, type Lane, type Picture, type Row, rowsByStep } from '../row.ts';
 import { BOLD, widthOf, wrap } from './measure.ts';
 
@@ -78,11 +79,10 @@ export function layOut(picture: Picture, maxWidth: number, spacing: Spacing | 's
   for (const [index, row] of rows.entries()) {
     const lanes = lanesOf(row, placed.at(-1), nodes, columns.badges);
     const isInBadge = !row.isWrong && lanes.some(({ value, badge }) => badge && value === row.does);
-    const named = spacing === 'compact' ? row : withActor(row);
+    const named = spacing === 'compact' ? row : columns.isStacked ? withAllActors(row) : withActor(row);
     const remarks = remarksOf(isInBadge ? { ...row, does: '' } : named, columns.doesWidth);
     const content = { row, index, top, text: wrap(row.text, columns.textWidth), remarks, lanes };
-    const heights =
-      spacing === 'stacked' ? stackedRow(content, columns) : levelRow(content, SPACINGS[spacing].row);
+    const heights = spacing === 'stacked' ? stackedRow(content) : levelRow(content, SPACINGS[spacing].row);
     placed.push({ ...content, ...heights });
     top += heights.height;
   }
@@ -153,16 +153,14 @@ function levelRow({ top, text, remarks, lanes }: Content, minHeight: number): He
   return { height, y, textY: y, remarksY: y };
 }
 
-/** A short remark shares the line of the text. A longer one is below the lanes. */
-function stackedRow({ row, top, text, remarks, lanes }: Content, { textWidth }: Columns): Heights {
+/** The text is above the marks and arrows, and the remarks are below them. */
+function stackedRow({ row, top, text, remarks, lanes }: Content): Heights {
   const above = LINE * text.length + 3;
   const hasBadge = lanes.some(({ badge }) => badge);
   const band = row.kind === 'gap' && !hasBadge ? 4 : Math.max(hasBadge ? 28 : 20, badgeRoom(lanes));
   const [textY, y] = [top + 3 + (LINE * text.length) / 2, top + above + band / 2];
-  const isBeside =
-    remarks.length <= 1 && widthOf(row.text) + 2 * PADDING + widest(remarks.map(remarkWidth)) <= textWidth;
-  const below = isBeside ? 0 : LINE * remarks.length;
-  const remarksY = isBeside ? textY : top + above + band + below / 2 - 3;
+  const below = LINE * remarks.length;
+  const remarksY = top + above + band + below / 2 - 3;
   return { height: above + band + below, y, textY, remarksY };
 }
 
@@ -210,7 +208,16 @@ function withActor(row: Row): Row {
   return does !== '' && other === undefined && isAmbiguous ? { ...row, does: `node ${actor}: ${does}` } : row;
 }
 
-function remarkWidth({ does, note }: Pick<Row, 'does' | 'note'>): number {
+/** A text among the lanes may reach those of other nodes, so it always names its own. */
+function withAllActors(row: Row): Row {
+  const actors = [...new Set(row.steps.flatMap(({ node }) => node ?? []))];
+  const isNamed = actors.length > 1 && /^nodes? \d/.test(row.does);
+  return row.does === '' || actors.length === 0 || isNamed
+    ? row
+    : { ...row, does: `${formatNodes(actors)}: ${row.does}` };
+}
+
+export function remarkWidth({ does, note }: Pick<Row, 'does' | 'note'>): number {
   return widthOf(does) + (does && note ? NOTE_GAP : 0) + Math.ceil(BOLD * widthOf(note));
 }
 

@@ -1,9 +1,10 @@
 /** Draws a picture as SVG. The page must include theme.css and `PICTURE_STYLE`. */
 import type { ComponentChildren, JSX, SVGAttributes } from 'preact';
 import { captionOf, coloredPieces, type Row } from '../row.ts';
-import { BADGE_LINE, HEADING, type Layout, LINE, NOTE_GAP, PADDING } from './layout.ts';
+import { BADGE_LINE, HEADING, type Layout, LINE, NOTE_GAP } from './layout.ts';
 import { wrap } from './measure.ts';
 import { Arrows, Lanes, Marks, type RowProps } from './shapes.tsx';
+import { spansOf } from './stacked-texts.ts';
 import { colorClass } from './style.ts';
 
 interface Selection {
@@ -111,9 +112,7 @@ export function Heading({ layout, hasCaption }: HeadingProps): JSX.Element {
 function Texts({ layout, placed, selected, onSelect }: RowProps & Selection): JSX.Element {
   const { row, top, height, textY, remarksY, text, remarks, index } = placed;
   const { isStacked, width, timeEnd } = layout;
-  const [textX, remarksX] = isStacked
-    ? [timeEnd + PADDING, width - PADDING]
-    : [layout.lanesStart, layout.lanesEnd];
+  const spans = isStacked ? spansOf(layout, placed) : undefined;
   const baseline = (y: number, i: number, count: number): number => y + 5 + (i - (count - 1) / 2) * LINE;
   const colored = (line: string): ComponentChildren =>
     coloredPieces(line, layout.picture.values).map((piece, i) =>
@@ -154,12 +153,21 @@ function Texts({ layout, placed, selected, onSelect }: RowProps & Selection): JS
         </text>
       )}
       {text.map((line, i) => (
-        <text key={i} class="what" x={textX} y={baseline(textY, i, text.length)}>
+        <text
+          key={i}
+          class="what"
+          x={spans?.text[i]?.middle ?? layout.lanesStart}
+          y={baseline(textY, i, text.length)}
+        >
           {colored(line)}
         </text>
       ))}
       {remarks.map(({ does, note }, i) => (
-        <text key={i} x={remarksX} y={baseline(remarksY, i, remarks.length)}>
+        <text
+          key={i}
+          x={spans?.remarks[i]?.middle ?? layout.lanesEnd}
+          y={baseline(remarksY, i, remarks.length)}
+        >
           {colored(does)}
           {note && (
             <tspan class="remark" dx={does ? NOTE_GAP : 0}>

@@ -2,6 +2,7 @@
 import type { JSX } from 'preact';
 import { type Arrow, coloredPieces, type Lane } from '../row.ts';
 import type { Layout, PlacedRow } from './layout.ts';
+import { laneEnds } from './stacked-texts.ts';
 import { colorClass } from './style.ts';
 import { ArrowHead, Box, FaultLine, LaneLine, LossCross, MARK, Mark, Ring, Shaft } from './symbol-shapes.tsx';
 import { drawnArrows, hasFaultLine, isBox, laneHalves, laneSymbol, markOf, originOf } from './symbols.ts';
@@ -13,23 +14,26 @@ export interface RowProps {
 
 export function Lanes({ layout, placed }: RowProps): JSX.Element {
   const { nodes, values } = layout.picture;
-  const { top, y, height, row } = placed;
+  const { y, row } = placed;
   const [upper, lower] = laneHalves(layout, placed);
-  const half = (lanes: readonly Lane[], from: number, to: number): JSX.Element[] =>
-    nodes.map((node, i) => (
-      <LaneLine
-        key={node}
-        symbol={laneSymbol(lanes[i] ?? {})}
-        x={layout.xOf(node)}
-        y={from}
-        height={to - from}
-        color={values.indexOf(lanes[i]?.value ?? '')}
-      />
-    ));
+  const half = (lanes: readonly Lane[], side: 0 | 1): JSX.Element[] =>
+    nodes.map((node, i) => {
+      const end = laneEnds(layout, placed, node)[side];
+      return (
+        <LaneLine
+          key={node}
+          symbol={laneSymbol(lanes[i] ?? {})}
+          x={layout.xOf(node)}
+          y={Math.min(y, end)}
+          height={Math.abs(end - y)}
+          color={values.indexOf(lanes[i]?.value ?? '')}
+        />
+      );
+    });
   return (
     <g>
-      {half(upper, top, y)}
-      {half(lower, y, top + height)}
+      {half(upper, 0)}
+      {half(lower, 1)}
       {hasFaultLine(row) && <FaultLine x={layout.lanesStart + 12} y={y} end={layout.lanesEnd - 12} />}
     </g>
   );
