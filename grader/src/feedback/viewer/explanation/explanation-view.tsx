@@ -19,6 +19,8 @@ interface ExplanationProps extends StudentFiles {
   /** Lines of code on each side of a mark. The default is its whole function. */
   readonly context?: number | undefined;
   readonly chainSelection?: ChainSelection | undefined;
+  /** An index of the explanation's calls. */
+  readonly selectedCall?: number | undefined;
 }
 
 /** In characters. A submission can send and throw texts of any length. */
@@ -50,7 +52,7 @@ export function ExplanationView(props: ExplanationProps): JSX.Element {
       )}
       {layout && <PictureView layout={layout} />}
       {layout && <Legend layout={layout} />}
-      {calls.length > 0 && <Calls calls={calls} />}
+      {calls.length > 0 && <Calls calls={calls} selectedCall={props.selectedCall} />}
       {wire.length > 0 && <WireView wire={wire} />}
       {tables.map((one) => (
         <Fields key={one.head[0]} table={one} />
@@ -108,11 +110,22 @@ export function Fields({ table }: { readonly table: StateTable }): JSX.Element {
   );
 }
 
-function Calls({ calls }: Pick<Explanation, 'calls'>): JSX.Element {
+/** A check ends where it fails. The indented lines after its last call happened in that call. */
+function Calls({
+  calls,
+  selectedCall,
+}: Pick<Explanation, 'calls'> & Pick<ExplanationProps, 'selectedCall'>): JSX.Element {
+  const last = calls.findLastIndex((call) => !call.startsWith(' '));
   return (
     <pre class="calls">
       {calls.map((call, i) => (
-        <span key={i}>{call}</span>
+        <span
+          key={i}
+          class={i === last ? 'failing' : undefined}
+          aria-current={i === selectedCall ? 'step' : undefined}
+        >
+          {call}
+        </span>
       ))}
     </pre>
   );

@@ -163,8 +163,8 @@ function CellView({ cell, isOpen }: Pick<Row, 'isOpen'> & { readonly cell: Cell 
   if (!isChanged(cell)) return <td>{after && textOf(after)}</td>;
   return (
     <td class="changed">
-      {before && !hidesChange(cell, ROOM) && <del>{textOf(before)}</del>}{' '}
-      {after && <ins>{textOf(after)}</ins>}
+      {before && !hidesChange(cell, ROOM) && <span class="before">{`${textOf(before)} → `}</span>}
+      {after ? <ins>{textOf(after)}</ins> : <i>removed</i>}
     </td>
   );
 }

@@ -48,7 +48,7 @@ describe('a page', () => {
       }),
     );
     const cells = page.getByRole('row', { name: /^<b>/ }).locator('td');
-    expect(await cells.allTextContents()).toEqual(['<i>0', '<i>9 <i>10']);
+    expect(await cells.allTextContents()).toEqual(['<i>0', '<i>9 → <i>10']);
     await page.keyboard.press('ArrowLeft');
     expect(await page.textContent('.states')).toContain('the state before was not recorded');
     expect(await cells.allTextContents()).toEqual(['<i>0', '<i>9']);

@@ -2,6 +2,7 @@
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { DebuggerView, type Debugging } from '../../debugger/debugger-view.tsx';
+import type { Frames } from '../../debugger/frames.ts';
 import { Timeline } from './timeline.tsx';
 
 interface CallProps {
@@ -31,6 +32,16 @@ export function CallTimeline({
 }: CallProps & { readonly onSelect: (step: number) => void }): JSX.Element {
   const calls = useCalls(debugging);
   return <Timeline steps={calls} selected={calls.find((one) => one.step === step)} onSelect={onSelect} />;
+}
+
+/** The index of a step in the listed calls. Unknown unless they have one line for each step: a list may omit calls, or have notes. */
+export function lineOfCall(
+  lines: readonly string[],
+  { byStep }: Frames,
+  step: number | undefined,
+): number | undefined {
+  const indexes = lines.flatMap((line, i) => (line.startsWith(' ') ? [] : i));
+  return step !== undefined && indexes.length === Math.max(...byStep.keys()) ? indexes[step - 1] : undefined;
 }
 
 function useCalls({ frames: { byStep } }: Debugging): readonly { readonly step: number }[] {

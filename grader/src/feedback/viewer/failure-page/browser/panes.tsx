@@ -10,7 +10,7 @@ import { ExplanationView, Fields } from '../../explanation/explanation-view.tsx'
 import { LogTable } from '../../logs/log-table.tsx';
 import { StateTable } from '../../states/state-table.tsx';
 import type { PageData, RunPage } from '../page-data.ts';
-import { CallDetails, CallTimeline } from './call-details.tsx';
+import { CallDetails, CallTimeline, lineOfCall } from './call-details.tsx';
 import type { Selection } from './selection.ts';
 import { StepDetailsView } from './step-details.tsx';
 
@@ -95,6 +95,7 @@ function Explained({
           callers: frames?.leads.length ? undefined : explanation.callers,
         }}
         context={page || frames ? 1 : undefined}
+        selectedCall={frames && lineOfCall(explanation.calls, frames, selection.step)}
         chainSelection={
           frames && {
             visits: frames.recording.chain,
