@@ -81,6 +81,7 @@ it('draws a failure, and leads to its line, its requirement and its run', async 
 
   const address = page.url();
   await button('Step through the run').click();
+  await page.getByRole('dialog').locator('.event.wrong.selected').waitFor();
   await page.getByRole('button', { name: 'Whole run' }).click();
   expect(await page.getByRole('dialog').innerText()).not.toMatch(/npm |--\w/);
   await page.emulateMedia({ colorScheme: 'dark' });
@@ -91,8 +92,9 @@ it('draws a failure, and leads to its line, its requirement and its run', async 
 
   await page.getByText('4 of 10 checks passed').click();
   await page.locator('.all-checks li', { hasText: 'fd-suspects' }).getByRole('button').click();
-  await poll(() => page.locator('#result .claim').innerText()).toMatch(
-    /A failure in fd-suspects\s+Step through/,
+  const title = await page.locator('.all-checks li', { hasText: 'fd-suspects' }).innerText();
+  await poll(() => page.locator('#result .claim-head h3').innerText()).toBe(
+    `Failed check: ${title.match(/(\w.*) fd-suspects/)[1]}`,
   );
   await button('Step through the run').click();
   await page.getByRole('button', { name: 'go to line' }).click();

@@ -165,7 +165,10 @@ function progressAfter(running: Running, event: CheckerEvent): Running {
         failed: running.failed + Number(event.verdict === 'fail'),
       };
     case 'scored':
-      return { ...running, activity: currentFinding(event.result) ? 'Following the failure back' : '' };
+      return {
+        ...running,
+        activity: currentFinding(event.result) ? 'Looking for the cause in your code' : '',
+      };
     default:
       return running;
   }

@@ -1,7 +1,7 @@
 /** The lists below the failure: the other failures, the stages, and all checks. */
 import type { JSX } from 'preact';
 import { markBeside } from '../../../feedback/check-marks.ts';
-import { type ReportItem, titleOf } from '../../../feedback/terminal/findings.ts';
+import type { ReportItem } from '../../../feedback/terminal/findings.ts';
 import { formatShare, formatStagePoints, isInScope, stageRows } from '../../../feedback/terminal/overview.ts';
 import { Prose } from '../../../feedback/viewer/code/prose.tsx';
 import { isUnwritten } from '../../../judging/points/limit.ts';
@@ -10,17 +10,25 @@ import type { Result } from '../../../judging/result/schema.ts';
 import { formatCount, plainText } from '../../../plain-text.ts';
 import { Sign } from '../parts/sign.tsx';
 import type { ResultActions } from './actions.ts';
+import { FindingTitle } from './finding-title.tsx';
 import { hasPassingRun, PassingRunButton } from './passing-run.tsx';
 
 interface OthersProps {
   readonly findings: readonly ReportItem[];
+  readonly result: Result;
   readonly passedBefore: readonly string[];
   /** Whether a failure is explained above. */
   readonly hasOpen: boolean;
   readonly actions: ResultActions;
 }
 
-export function OtherFailures({ findings, passedBefore, hasOpen, actions }: OthersProps): JSX.Element | null {
+export function OtherFailures({
+  findings,
+  result,
+  passedBefore,
+  hasOpen,
+  actions,
+}: OthersProps): JSX.Element | null {
   if (findings.length === 0) return null;
   return (
     <section>
@@ -30,7 +38,13 @@ export function OtherFailures({ findings, passedBefore, hasOpen, actions }: Othe
           <li key={finding.name}>
             <Sign mark={finding.isWarning ? 'warning' : (finding.checks[0]?.verdict ?? 'fail')} />
             <button type="button" class="link grows" onClick={() => actions.openFailure(finding.name)}>
-              {plainText(finding.isWrongStep ? titleOf(finding) : finding.check.title)}
+              {finding.isWrongStep ? (
+                <FindingTitle {...{ finding, result }} />
+              ) : (
+                plainText(finding.check.title)
+              )}
+              {finding.checks.length > 1 &&
+                ` (and ${formatCount(finding.checks.length - 1, 'more check')} with the same bug)`}
             </button>
             {passedBefore.includes(finding.name) && <span class="soft">passed before</span>}
           </li>
@@ -48,9 +62,10 @@ export function Inconclusive({ result }: { readonly result: Result }): JSX.Eleme
       {checks.map(({ id, title, reason }) => (
         <section key={id} class="failure mild">
           <div class="claim">
-            <h3>{`No verdict in ${id}`}</h3>
+            <h3>
+              <Prose text={`No verdict in the check: ${title}`} />
+            </h3>
             <p class="sentence">{`Inconclusive: ${plainText(reason ?? 'not run')}.`}</p>
-            <p>{`The check: ${plainText(title)}.`}</p>
           </div>
         </section>
       ))}
@@ -124,6 +139,12 @@ export function CheckList({
           </li>
         ))}
       </ul>
+      {hasPoints &&
+        checks.some(({ verdict, earned, chargedFor }) => verdict === 'fail' && earned > 0 && chargedFor) && (
+          <p class="soft">
+            Checks that fail on the same requirement share its cost, so they can keep points.
+          </p>
+        )}
     </details>
   );
 }

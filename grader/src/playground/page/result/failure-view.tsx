@@ -6,7 +6,7 @@ import { HEADING, layOut } from '../../../feedback/picture/draw/layout.ts';
 import { Legend } from '../../../feedback/picture/draw/legend.tsx';
 import { Heading, PictureView } from '../../../feedback/picture/draw/picture-view.tsx';
 import type { Picture } from '../../../feedback/picture/row.ts';
-import { costOf, type ReportItem, situationOf, titleOf } from '../../../feedback/terminal/findings.ts';
+import { costOf, type ReportItem } from '../../../feedback/terminal/findings.ts';
 import { LineLink } from '../../../feedback/viewer/code/line-link.tsx';
 import { Prose } from '../../../feedback/viewer/code/prose.tsx';
 import { deciding } from '../../../feedback/viewer/explanation/chain-view.tsx';
@@ -18,7 +18,7 @@ import type { Result } from '../../../judging/result/schema.ts';
 import { formatCount, label, plainText } from '../../../plain-text.ts';
 import type { OpenFailure } from '../parts/checks.ts';
 import type { ResultActions } from './actions.ts';
-
+import { FindingTitle } from './finding-title.tsx';
 import { Printed } from './prints.tsx';
 
 interface FailureProps {
@@ -30,8 +30,14 @@ interface FailureProps {
   readonly actions: ResultActions;
 }
 
+/** The notes in a picture that don't explain themselves. */
+const GLOSSARY = {
+  'last write': 'the step that last changed a value that the failing step used',
+  'last progress': 'after this step, the run came no closer to its goal',
+};
+
 export function FailureView(props: FailureProps): JSX.Element {
-  const { finding, open } = props;
+  const { finding, open, result } = props;
   const { page, isLoading } = open;
   return (
     <section class={finding.isWarning ? 'failure mild' : 'failure'}>
@@ -39,10 +45,12 @@ export function FailureView(props: FailureProps): JSX.Element {
         <Explained {...props} page={page} explanation={page.explanation} />
       ) : (
         <div class="claim">
-          <h3>{titleOf(finding)}</h3>
+          <h3>
+            <FindingTitle {...{ finding, result }} />
+          </h3>
           <p>
             {isLoading
-              ? 'Following the failure back…'
+              ? 'Looking for the cause in your code…'
               : label(finding.failure ? formatFailure(finding.failure) : finding.check.title, MAX_SENTENCE)}
           </p>
         </div>
@@ -61,8 +69,8 @@ interface ExplainedProps extends FailureProps {
 
 function Explained(props: ExplainedProps): JSX.Element {
   const { finding, result, page, explanation, stage, actions } = props;
-  const { sentence, values, picture } = explanation;
-  const rule = explanation.rule ?? (finding.failure && situationOf(finding.failure, page.title));
+  const { sentence, values, picture, rule } = explanation;
+  const cost = costOf(finding, result);
   const rest = { ...explanation, sentence: '', values: undefined, picture: undefined, rule: undefined };
   const code = <ExplanationView explanation={rest} files={page.files} context={2} />;
   // Where the line is known, the steps before it matter less.
@@ -71,9 +79,12 @@ function Explained(props: ExplainedProps): JSX.Element {
     <>
       <div class="claim">
         <div class="claim-head">
-          <h3>{[titleOf(finding), costOf(finding, result)].filter(Boolean).join(' · ')}</h3>
+          <h3>
+            <FindingTitle {...{ finding, result }} />
+            {cost && ` · ${cost}`}
+          </h3>
           {(page.trace || page.recording || page.history) && (
-            <button type="button" class="step-through" onClick={() => actions.showRun(page)}>
+            <button type="button" class="step-through" onClick={() => actions.showRun(page, redStepOf(page))}>
               {page.trace || page.history ? 'Step through the run' : 'Step through the calls'}
             </button>
           )}
@@ -101,6 +112,12 @@ function Explained(props: ExplainedProps): JSX.Element {
       )}
     </>
   );
+}
+
+/** The step that the picture draws in red, if it has one. */
+function redStepOf({ explanation, wrong }: PageData): number | undefined {
+  const steps = explanation?.picture?.rows.flatMap((row) => (row.isWrong ? row.steps : [])) ?? [];
+  return (steps.find(({ step }) => step === wrong?.step) ?? steps.at(-1))?.step;
 }
 
 /** Where to go from a failure. They stand above the picture, which can be longer than the pane. */
@@ -179,6 +196,15 @@ function FittedPicture({ picture, onSelect }: PictureProps): JSX.Element {
           </svg>
           <PictureView layout={layout} sight={{ from: 0, to: layout.height }} onSelect={onSelect} />
           <Legend layout={layout} />
+          {Object.entries(GLOSSARY)
+            .filter(([term]) => picture.rows.some(({ note }) => note.includes(term)))
+            .map(([term, meaning]) => (
+              <p key={term} class="legend">
+                <span>
+                  <b>{term}</b>: {meaning}
+                </span>
+              </p>
+            ))}
         </>
       )}
     </div>

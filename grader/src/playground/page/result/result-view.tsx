@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { likelyCauses } from '../../../feedback/explanation/likely-causes.ts';
 import { findingsOf, unwrittenOf } from '../../../feedback/terminal/findings.ts';
-import { detailsOf, formatFixed } from '../../../feedback/terminal/notes-text.ts';
+import { detailsOf } from '../../../feedback/terminal/notes-text.ts';
 import { isInScope, verdictOf } from '../../../feedback/terminal/overview.ts';
 import { formatDeadline, formatPoints, formatShortScore } from '../../../feedback/terminal/score-text.ts';
 import { LineLink } from '../../../feedback/viewer/code/line-link.tsx';
@@ -73,7 +73,7 @@ export function ResultView(props: ResultProps): JSX.Element {
       <Prints result={result} except={open?.page?.prints?.length ? finding?.check.id : undefined} />
       <OtherFailures
         findings={findings.filter((one) => one !== finding)}
-        {...{ passedBefore, actions }}
+        {...{ result, passedBefore, actions }}
         hasOpen={finding !== undefined}
       />
       {finding && <ToDo {...props} />}
@@ -101,8 +101,8 @@ function scoreOf({ result, open }: Finished): string {
 function Remarks({ finished: { result, notes } }: Pick<ResultProps, 'finished'>): JSX.Element {
   const { isSelfStudy, flags } = result;
   const remarks = [
-    ...detailsOf(result),
-    formatFixed(result),
+    // The cost of one requirement would pass for all that was lost. The list of checks explains shared costs.
+    ...detailsOf({ ...result, deductions: [] }),
     ...flags.map((flag) => fileNotice(flag, isSelfStudy === true)),
     ...notes.map(plainText),
   ];
