@@ -15,6 +15,7 @@ const CORE = [
   'grader/src/host/page-compiler.ts',
   'grader/src/playground/checking/worker.ts',
   'grader/src/playground/editor/worker.ts',
+  'grader/src/playground/page/main.tsx',
   'harness/src/page.ts',
   'harness/src/programs/judge-worker.ts',
 ];

@@ -1,5 +1,4 @@
 /** The remarks above the failure. A plain screen has only those that a student can act on. */
-import { isUnfinished } from '../../judging/points/limit.ts';
 import { wasJudged } from '../../judging/result/final.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { formatCount } from '../../plain-text.ts';
@@ -7,7 +6,7 @@ import { fileNotice } from '../../submissions/file-notice.ts';
 import { paragraph, type Terminal } from '../../terminal-text.ts';
 import { findingsOf, newFailures } from './findings.ts';
 import type { Detail } from './overview.ts';
-import { formatDeadline, formatDeduction, formatForfeit } from './score-text.ts';
+import { detailsOf, formatDeadline } from './score-text.ts';
 
 export interface NoteOptions extends Detail {
   readonly terminal: Terminal;
@@ -35,24 +34,8 @@ export function notesOf(result: Result, options: NoteOptions): string {
     .join('\n');
 }
 
-/** Why checks have other points than their verdicts suggest. */
-export function detailsOf(result: Result): readonly string[] {
-  const { deductions = [], parts, checks, provisional, isSelfStudy, only } = result;
-  const isShared = (id: string): boolean =>
-    checks.some(
-      ({ verdict, chargedFor, earned }) => verdict === 'fail' && earned > 0 && chargedFor?.includes(id),
-    );
-  return [
-    ...deductions
-      .filter(({ requirement }) => isShared(requirement))
-      .map((one) => formatDeduction(one, result)),
-    ...parts.filter(({ id }) => only === undefined && !isUnfinished(id, result)).map(formatForfeit),
-    provisional ? `Provisional: a check was inconclusive${isSelfStudy ? '' : ' and needs attention'}.` : '',
-  ];
-}
-
 /** The good news about saved failures. Beside any other failure it is left out, because that may be the same bug. */
-export function formatFixed(result: Result): string {
+function formatFixed(result: Result): string {
   const { searched = [], unfinished = 0 } = result.extra ?? {};
   const hasFailure =
     result.checks.some(({ verdict }) => verdict === 'fail') ||

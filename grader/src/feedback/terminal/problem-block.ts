@@ -3,6 +3,7 @@ import { abridged, formatCount, plainText } from '../../plain-text.ts';
 import { paragraph, type Terminal } from '../../terminal-text.ts';
 import { CHECK_MARKS } from '../check-marks.ts';
 import { frameLines } from './frame-text.ts';
+import { KINDS } from './problem-kinds.ts';
 
 export interface ProblemOptions {
   readonly terminal: Terminal;
@@ -15,15 +16,6 @@ export interface ProblemOptions {
 /** In characters. The compiler can quote a type of any size. */
 const MAX_MESSAGE = 300;
 const MAX_LISTED = 5;
-
-export const KINDS: Readonly<Record<ResultProblem['kind'], string>> = {
-  missing: 'missing file',
-  syntax: 'syntax error',
-  structure: 'not allowed here',
-  types: 'type error',
-  bundle: 'import',
-  submission: 'unreadable submission',
-};
 
 /** The errors that block checks: a line for each later one, and then the first with its code and fix. */
 export function problemBlocks(problems: readonly ResultProblem[], options: ProblemOptions): string[] {

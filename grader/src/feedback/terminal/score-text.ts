@@ -3,7 +3,7 @@ import { Temporal } from 'temporal-polyfill';
 import { lateNotice } from '../../course/policy/late-wording.ts';
 import { FULL_POINTS, markText } from '../../course/policy/pass-mark.ts';
 import { isWarning } from '../../judging/points/deductions.ts';
-import { isUnsafe, isUnwritten, unlimitedHarm } from '../../judging/points/limit.ts';
+import { isUnfinished, isUnsafe, isUnwritten, unlimitedHarm } from '../../judging/points/limit.ts';
 import type { CheckResult, Deduction, Result } from '../../judging/result/schema.ts';
 import { formatCount, plainText } from '../../plain-text.ts';
 import { newFailures, unsafeCheck } from './findings.ts';
@@ -162,4 +162,20 @@ export function formatDeadline({ lateness }: Pick<Result, 'lateness'>): string {
   const today = Temporal.Instant.from(at).toZonedDateTimeISO(timeZone).toPlainDate();
   const left = today.until(date).days;
   return `Due ${left > 1 ? `in ${left} days` : left === 1 ? 'tomorrow' : 'today'} (${due}).`;
+}
+
+/** Why checks have other points than their verdicts suggest. */
+export function detailsOf(result: Result): readonly string[] {
+  const { deductions = [], parts, checks, provisional, isSelfStudy, only } = result;
+  const isShared = (id: string): boolean =>
+    checks.some(
+      ({ verdict, chargedFor, earned }) => verdict === 'fail' && earned > 0 && chargedFor?.includes(id),
+    );
+  return [
+    ...deductions
+      .filter(({ requirement }) => isShared(requirement))
+      .map((one) => formatDeduction(one, result)),
+    ...parts.filter(({ id }) => only === undefined && !isUnfinished(id, result)).map(formatForfeit),
+    provisional ? `Provisional: a check was inconclusive${isSelfStudy ? '' : ' and needs attention'}.` : '',
+  ];
 }

@@ -2,7 +2,12 @@
 import type { JSX } from 'preact';
 import { markBeside } from '../../../feedback/check-marks.ts';
 import type { ReportItem } from '../../../feedback/terminal/findings.ts';
-import { formatShare, formatStagePoints, isInScope, stageRows } from '../../../feedback/terminal/overview.ts';
+import {
+  formatShare,
+  formatStagePoints,
+  isInScope,
+  stageRows,
+} from '../../../feedback/terminal/stage-rows.ts';
 import { Prose } from '../../../feedback/viewer/code/prose.tsx';
 import { isUnwritten } from '../../../judging/points/limit.ts';
 import { failuresInOrder } from '../../../judging/points/next-failure.ts';

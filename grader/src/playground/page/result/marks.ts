@@ -1,5 +1,5 @@
 /** The lines of the editor that a result points at. */
-import { KINDS } from '../../../feedback/terminal/problem-block.ts';
+import { KINDS } from '../../../feedback/terminal/problem-kinds.ts';
 import type { Mark } from '../../editor/props.ts';
 import type { Finished } from '../parts/checks.ts';
 

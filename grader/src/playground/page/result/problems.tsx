@@ -1,6 +1,6 @@
 /** The errors that keep checks from running, each with its code and its fix. */
 import type { JSX } from 'preact';
-import { KINDS } from '../../../feedback/terminal/problem-block.ts';
+import { KINDS } from '../../../feedback/terminal/problem-kinds.ts';
 import { LineLink } from '../../../feedback/viewer/code/line-link.tsx';
 import { Prose } from '../../../feedback/viewer/code/prose.tsx';
 import type { ResultProblem } from '../../../judging/result/schema.ts';

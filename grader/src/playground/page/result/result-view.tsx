@@ -2,9 +2,13 @@
 import type { JSX } from 'preact';
 import { likelyCauses } from '../../../feedback/explanation/likely-causes.ts';
 import { findingsOf, unwrittenOf } from '../../../feedback/terminal/findings.ts';
-import { detailsOf } from '../../../feedback/terminal/notes-text.ts';
-import { isInScope, verdictOf } from '../../../feedback/terminal/overview.ts';
-import { formatDeadline, formatPoints, formatShortScore } from '../../../feedback/terminal/score-text.ts';
+import {
+  detailsOf,
+  formatDeadline,
+  formatPoints,
+  formatShortScore,
+} from '../../../feedback/terminal/score-text.ts';
+import { isInScope, verdictOf } from '../../../feedback/terminal/stage-rows.ts';
 import { LineLink } from '../../../feedback/viewer/code/line-link.tsx';
 import { WarningView } from '../../../feedback/viewer/explanation/warning-view.tsx';
 import { wasJudged } from '../../../judging/result/final.ts';

@@ -1,7 +1,7 @@
 /** What a result says about the stages in the bar. */
 
 import { currentFinding } from '../../../feedback/terminal/findings.ts';
-import { isInScope, stageRows, verdictOf } from '../../../feedback/terminal/overview.ts';
+import { isInScope, stageRows, verdictOf } from '../../../feedback/terminal/stage-rows.ts';
 
 import type { CheckResult, Result } from '../../../judging/result/schema.ts';
 import type { Exercise } from '../../exercise.ts';

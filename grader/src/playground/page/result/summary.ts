@@ -1,7 +1,7 @@
 /** The first line of a result. */
 import { type CheckMark, markBeside } from '../../../feedback/check-marks.ts';
 import { currentFinding } from '../../../feedback/terminal/findings.ts';
-import { formatStagePoints, isInScope, stageRows, verdictOf } from '../../../feedback/terminal/overview.ts';
+import { formatStagePoints, isInScope, stageRows, verdictOf } from '../../../feedback/terminal/stage-rows.ts';
 import { isUnwritten } from '../../../judging/points/limit.ts';
 import { wasJudged } from '../../../judging/result/final.ts';
 import type { Result } from '../../../judging/result/schema.ts';
