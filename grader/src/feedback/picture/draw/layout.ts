@@ -80,7 +80,8 @@ export function layOut(picture: Picture, maxWidth: number, spacing: Spacing | 's
     const lanes = lanesOf(row, placed.at(-1), nodes, columns.badges);
     const isInBadge = !row.isWrong && lanes.some(({ value, badge }) => badge && value === row.does);
     const named = spacing === 'compact' ? row : columns.isStacked ? withAllActors(row) : withActor(row);
-    const remarks = remarksOf(isInBadge ? { ...row, does: '' } : named, columns.doesWidth);
+    const told = isInBadge ? { ...row, does: '' } : named;
+    const remarks = (columns.isStacked ? stackedRemarks : remarksOf)(told, columns.doesWidth);
     const content = { row, index, top, text: wrap(row.text, columns.textWidth), remarks, lanes };
     const heights = spacing === 'stacked' ? stackedRow(content) : levelRow(content, SPACINGS[spacing].row);
     placed.push({ ...content, ...heights });
@@ -226,4 +227,12 @@ function remarksOf({ does, note }: Row, width: number): PlacedRow['remarks'] {
   const last = { does: lines.at(-1)?.does ?? '', note };
   if (remarkWidth(last) <= width) return [...lines.slice(0, -1), last];
   return [...lines, ...wrap(note, width / BOLD).map((line) => ({ does: '', note: line }))];
+}
+
+/** A note has its own line, so that it stands at the same lane as what the node did. */
+function stackedRemarks({ does, note }: Row, width: number): PlacedRow['remarks'] {
+  return [
+    ...wrap(does, width).map((line) => ({ does: line, note: '' })),
+    ...wrap(note, width / BOLD).map((line) => ({ does: '', note: line })),
+  ];
 }
