@@ -41,7 +41,8 @@ export function lineOfCall(
   step: number | undefined,
 ): number | undefined {
   const indexes = lines.flatMap((line, i) => (line.startsWith(' ') ? [] : i));
-  return step !== undefined && indexes.length === Math.max(...byStep.keys()) ? indexes[step - 1] : undefined;
+  const steps = [...byStep.keys()].sort((a, b) => a - b);
+  return indexes.length === steps.length ? indexes[steps.indexOf(step ?? -1)] : undefined;
 }
 
 function useCalls({ frames: { byStep } }: Debugging): readonly { readonly step: number }[] {
