@@ -1,6 +1,7 @@
 /** Builds the scripts of the page for solving a lab. They contain a compiler and take seconds, so only a site and a package ask for them. */
+import { readFile } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { build } from 'esbuild';
+import { build, type Plugin, transform } from 'esbuild';
 import { type BuiltPage, PAGE_FILE, type Script } from '../src/authoring/site/built-page.ts';
 import { DIST, ROOT } from './bundle.ts';
 import { inlineCss } from './css.ts';
@@ -13,6 +14,16 @@ const ENTRIES: Readonly<Record<Script, string>> = {
   checkWorker: 'grader/src/playground/checking/worker.ts',
   judgeWorker: 'harness/src/programs/judge-worker.ts',
   languageWorker: 'grader/src/playground/editor/worker.ts',
+};
+
+/** Shortens the local names in packages, which are most of the download. */
+const shortenPackages: Plugin = {
+  name: 'shorten-packages',
+  setup: ({ onLoad }) =>
+    onLoad({ filter: /[\\/]node_modules[\\/].*\.[cm]?js$/ }, async ({ path }) => {
+      const options = { sourcefile: path, minifyIdentifiers: true };
+      return { contents: (await transform(await readFile(path), options)).code };
+    }),
 };
 
 export async function buildPlayground(): Promise<void> {
@@ -29,10 +40,10 @@ export async function buildPlayground(): Promise<void> {
     format: 'esm',
     platform: 'browser',
     target: 'es2022',
-    minify: true,
-    // Verdicts name classes and functions.
-    keepNames: true,
-    plugins: [inlineCss],
+    // Our own names stay, because verdicts name classes and functions. `keepNames` would cost a call whenever a closure is made.
+    minifyWhitespace: true,
+    minifySyntax: true,
+    plugins: [inlineCss, shortenPackages],
     // See notices.ts.
     legalComments: 'none',
     write: false,
