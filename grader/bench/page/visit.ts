@@ -7,6 +7,8 @@ import { UsageError } from '../../src/usage-error.ts';
 
 /** A visitor reads a result before the next edit. Meanwhile, the page looks for hints, and loads the next judge. */
 const READING_MS = 4000;
+/** A new window of Chromium is busy with its own controls for over a second. A visitor's window is open already. */
+const NEW_WINDOW_MS = 3000;
 
 export class Visit {
   readonly #page: Page;
@@ -19,6 +21,7 @@ export class Visit {
   static async begin(browser: Browser, url: string): Promise<Visit> {
     const page = await browser.newPage();
     page.setDefaultTimeout(120_000);
+    await sleep(NEW_WINDOW_MS);
     await page.goto(url, { waitUntil: 'commit' });
     return new Visit(page);
   }
