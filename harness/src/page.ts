@@ -16,7 +16,8 @@ export interface PageHostFiles extends BundlerFiles {
 
 /** Downloads and starts what the core needs. Wait for it before the first check. After a failed download, call it again. */
 export async function setUpPageHost(files: PageHostFiles): Promise<void> {
-  prepareJudges(files.judgeUrl, 1);
+  // A first check usually fails, so one judge finds the failure, and another records it.
+  prepareJudges(files.judgeUrl, 2);
   await Promise.all([setUpBundler(files), downloadParser()]);
 }
 

@@ -39,6 +39,8 @@ export class CheckerError extends Error {}
  * an `AbortError`. All other rejections are a `CheckerError`.
  */
 export interface Checking {
+  /** Resolves once the checker has loaded, or failed to, and has ended the request that waited for that. */
+  readonly warmedUp: Promise<unknown>;
   /** `files` are all files of the lab, including the given ones. */
   check(
     files: readonly SourceFile[],

@@ -20,6 +20,7 @@ import type { CheckOrder, End, Request } from './messages.ts';
 const NO_REVIEW = 'Type warnings and hints are not shown: the compiler gave no answer.';
 
 export class Checker implements Checking {
+  readonly warmedUp: Promise<unknown>;
   readonly #urls: Exercise['urls'];
   #connection: Connection;
   #replaced = new AbortController();
@@ -32,6 +33,7 @@ export class Checker implements Checking {
   constructor({ urls }: Pick<Exercise, 'urls'>) {
     this.#urls = urls;
     this.#connection = this.#connect();
+    this.warmedUp = this.#connection.settled.then(() => this.#idle);
   }
 
   async check(

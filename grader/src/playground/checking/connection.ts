@@ -16,7 +16,10 @@ export const MAX_SILENCE_MS = 30_000;
 export const MAX_STOP_MS = 2000;
 
 export class Connection {
+  /** Resolves once the worker has loaded all that it needs, or is closed. */
+  readonly settled: Promise<void>;
   readonly #worker: Worker;
+  #settle = (): void => {};
   #isOpen = true;
   #request:
     | { readonly onEvent: (event: CheckerEvent) => void; readonly onEnd: (end: End) => void }
@@ -29,6 +32,9 @@ export class Connection {
 
   constructor(worker: Worker, urls: WorkerUrls) {
     this.#worker = worker;
+    this.settled = new Promise((resolve) => {
+      this.#settle = resolve;
+    });
     worker.onmessage = ({ data }: MessageEvent<FromWorker>) => this.#receive(data);
     // The event has no message if the script couldn't be loaded.
     worker.onerror = ({ message }) =>
@@ -73,6 +79,7 @@ export class Connection {
     // Signs of life give a stopped request no more time.
     if (!this.#isStopping) this.#silentMs = 0;
     if (message.type === 'event') this.#request?.onEvent(message.event);
+    else if (message.type === 'loaded') this.#settle();
     else if (message.type === 'unavailable') this.#close(message.message);
     else if (message.type !== 'end') return;
     else if (message.end.type === 'failed' && message.end.isBroken) this.#close(message.end.message);
@@ -92,6 +99,7 @@ export class Connection {
     this.#isOpen = false;
     this.#worker.onmessage = null;
     this.#worker.terminate();
+    this.#settle();
     this.#end({ type: 'failed', message, isBroken: true });
   }
 

@@ -41,6 +41,8 @@ export type End =
 
 export type FromWorker =
   | { readonly type: 'alive' }
+  /** The download is complete, and the compilers have started. */
+  | { readonly type: 'loaded' }
   | { readonly type: 'event'; readonly event: CheckerEvent }
   /** The download failed, so the worker is of no use. */
   | { readonly type: 'unavailable'; readonly message: string }

@@ -26,6 +26,7 @@ addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
 async function load({ urls }: Extract<ToWorker, { readonly type: 'load' }>): Promise<void> {
   try {
     loaded = await download(urls);
+    send({ type: 'loaded' });
     onLoaded(loaded);
   } catch (error) {
     send({

@@ -33,7 +33,9 @@ export function Editor(props: EditorProps): JSX.Element {
         },
       }),
   );
-  const language = useLanguage(exercise.urls, (client) => {
+  const [wantsLanguage, setWantsLanguage] = useState(false);
+  useEffect(() => void props.idle.then(() => setWantsLanguage(true)), []);
+  const language = useLanguage(exercise.urls, wantsLanguage, (client) => {
     documents.language = client;
   });
 
@@ -72,7 +74,7 @@ export function Editor(props: EditorProps): JSX.Element {
     documents.view.focus();
   };
   return (
-    <div class="editor">
+    <div class="editor" onFocusIn={() => setWantsLanguage(true)}>
       <style>{STYLE}</style>
       <div class="editor-files">
         <Tabs tabs={tabs} openPath={openPath} onOpen={(path) => documents.open(path)} />

@@ -23,5 +23,7 @@ export interface EditorProps {
   readonly marks: readonly Mark[];
   /** Called for Ctrl+Enter or Cmd+Enter in the code. The event doesn't reach the page. */
   readonly onCheck: () => void;
+  /** The editor's compiler takes a core for a second or two. It starts when this resolves, or when the editor gets the focus. */
+  readonly idle: Promise<unknown>;
   readonly handle: Ref<EditorHandle>;
 }

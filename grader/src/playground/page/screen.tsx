@@ -25,6 +25,7 @@ export class Screen {
   readonly #exercise: Exercise;
   readonly #work: TabWork;
   readonly #checks: Checks;
+  readonly #warmedUp: Promise<unknown>;
   readonly #handout: Handout;
   readonly #editor = createRef<EditorHandle>();
   readonly #overlay = document.createElement('div');
@@ -39,6 +40,7 @@ export class Screen {
     this.#exercise = exercise;
     this.#work = work;
     this.#checks = new Checks(checker, work, (state, before) => this.#onCheckState(state, before));
+    this.#warmedUp = checker.warmedUp;
     this.#handout = new Handout(exercise, element('handout'));
     this.#selection = firstSelection(exercise);
     this.#resultActions = {
@@ -110,6 +112,7 @@ export class Screen {
             onChange={this.#save}
             marks={this.#marks}
             onCheck={this.#checkSelection}
+            idle={this.#warmedUp}
             handle={this.#editor}
           />
         </div>

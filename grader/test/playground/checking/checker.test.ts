@@ -68,6 +68,21 @@ it('loads its lab before the first check, and keeps its worker', async () => {
   expect(workers.map(({ isTerminated }) => isTerminated)).toEqual([false]);
 });
 
+it.each([
+  ['has loaded', false, [{ type: 'loaded' }]],
+  ['has loaded, and ended the check that waited', true, [{ type: 'loaded' }, CHECKED]],
+  ['could not load', true, [{ type: 'unavailable', message: 'offline' }]],
+])('is warmed up once its worker %s', async (_, isChecking, messages) => {
+  const onWarm = vi.fn();
+  void checker.warmedUp.then(onWarm);
+  if (isChecking) await start();
+  for (const message of messages) {
+    expect(onWarm).not.toHaveBeenCalled();
+    await workers[0].send(message);
+  }
+  expect(onWarm).toHaveBeenCalled();
+});
+
 it('stops at once, and gives the next check nothing of the stopped one', async () => {
   const first = await start();
   first.stop();

@@ -9,9 +9,10 @@ export interface Language {
   readonly restart: () => void;
 }
 
-/** `onClient` gets the client of each new worker. */
+/** The worker starts once it `isWanted`. `onClient` gets the client of each new worker. */
 export function useLanguage(
   { languageWorker, types }: Urls,
+  isWanted: boolean,
   onClient: (client: LanguageClient) => void,
 ): Language {
   const [status, setStatus] = useState<LanguageStatus>({ type: 'loading' });
@@ -22,11 +23,12 @@ export function useLanguage(
       setStatus({ type: 'stopped', reason: 'the page needs a web server' });
       return undefined;
     }
+    if (!isWanted) return undefined;
     setStatus({ type: 'loading' });
     const worker = new Worker(languageWorker, { type: 'module' });
     const client = new LanguageClient(worker, new URL(types, location.href).href, setStatus);
     onClient(client);
     return () => client.close();
-  }, [languageWorker, types, restartCount]);
+  }, [languageWorker, types, isWanted, restartCount]);
   return { status, restart: () => setRestartCount((count) => count + 1) };
 }
