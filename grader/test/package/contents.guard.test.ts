@@ -53,7 +53,7 @@ it('depends on all packages that its entry points and scripts import', () => {
   const imported = paths
     .filter((path) => /^(dist\/lib|grader\/bin|harness\/src)\/.*\.(m?js|ts)$/.test(path))
     .flatMap((path) => ts.preProcessFile(readFileSync(join(root, path), 'utf8')).importedFiles)
-    .filter(({ fileName }) => !fileName.startsWith('.') && !isBuiltin(fileName))
+    .filter(({ fileName }) => !/^[.#]/.test(fileName) && !isBuiltin(fileName))
     .map(({ fileName }) => /^(@[^/]+\/)?[^/]+/.exec(fileName)[0]);
   expect([...new Set(imported)].filter((name) => !(name in manifest.dependencies))).toEqual([]);
 });
