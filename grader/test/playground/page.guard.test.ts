@@ -142,3 +142,14 @@ it('shows the prints of code that passes as text, and names the next stage', asy
   expect(await page.locator('#bar').getByRole('img', { name: 'passed' }).count()).toBe(1);
   expect(complaints).toEqual([]);
 });
+
+it('opens at the top of the handout on a phone', async () => {
+  const phone = await open(browser, site.urlOf('solve/lab3.html'), { width: 390, height: 844 });
+  await phone.page.locator('.cm-line').first().waitFor();
+  // CodeMirror scrolls in the frame after a change.
+  await phone.page.evaluate(
+    () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))),
+  );
+  expect(await phone.page.evaluate(() => scrollY)).toBe(0);
+  await phone.page.close();
+});

@@ -74,7 +74,9 @@ export class Documents {
     if (this.#open !== undefined) this.#open.scroll = this.view.scrollSnapshot();
     this.#open = next;
     this.view.setState(next.state);
-    this.view.dispatch({ effects: next.scroll ?? EditorView.scrollIntoView(0, { y: 'end' }) });
+    // `scrollIntoView` would also scroll the page, which on a phone begins with the handout.
+    if (next.scroll === undefined) this.view.scrollDOM.scrollTo(0, 0);
+    else this.view.dispatch({ effects: next.scroll });
     this.#listener.onOpen(path);
   }
 
