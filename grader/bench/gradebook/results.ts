@@ -1,10 +1,12 @@
+import type { TraceStep } from 'harness/trace';
 import { sha256 } from '../../src/files/hash.ts';
 import type { CheckResult } from '../../src/judging/result/schema.ts';
+import { drawsFrom } from './draws.ts';
+import { syntheticTrace } from './traces.ts';
 
 const CHECK_COUNT = 25;
 const CHECK_POINTS = 4;
-const NODES = [0, 1, 2];
-const CODE = Array.from({ length: 120 }, (_, line) => `    this.send(peer, { round: ${line} });`).join('\n');
+const CODE = Array.from({ length: 300 }, (_, line) => `    this.send(peer, { round: ${line} });`).join('\n');
 
 export interface SyntheticSubmission {
   readonly lab: string;
@@ -15,6 +17,8 @@ export interface SyntheticSubmission {
   readonly failed: readonly number[];
   /** The length of the trace of the first failure. 0 in labs without a simulator. */
   readonly stepCount: number;
+  /** The deliveries of that trace don't name their sends. */
+  readonly lacksLinks?: boolean;
 }
 
 /** An official result of about the size of a real one, in format version 2, so that earlier checkouts can read it too. */
@@ -74,34 +78,39 @@ function passedCheck(number: number): CheckResult {
   };
 }
 
-function failureOf({ commit, failed, stepCount }: SyntheticSubmission, number: number): object {
+/** In a lab with a simulator, each failure has a trace. The later ones are excerpts of 10 to 30 steps. */
+function failureOf({ commit, failed, stepCount, lacksLinks }: SyntheticSubmission, number: number): object {
   const place = { path: 'node.ts', line: 10 + number * 4, column: 5, fn: 'Node.onMessage' };
-  const steps = Array.from({ length: number === failed[0] ? stepCount : 0 }, (_, i) => stepOf(commit, i + 1));
-  const run = {
-    steps: stepCount,
-    trace: { schema: 'trace/1', nodes: NODES, length: stepCount, steps },
-    firstViolation: { step: stepCount, node: 0, rule: 'round', text: 'used an old round', places: [place] },
-  };
-  return {
+  const failure = {
     kind: 'property',
     message: `nodes 0 and 1 disagree in scenario ${number}`,
     lastCall: place,
     counterexample: Array.from({ length: 12 }, (_, i) => `${i * 10} ms  node ${i % 3} receives ping(${i})`),
     requirements: [{ id: `1.${1 + (number % 8)}`, text: 'A node ignores messages of earlier rounds.' }],
     seed: 2,
-    ...(steps.length > 0 && { run }),
   };
+  if (stepCount === 0) return failure;
+  const draw = drawsFrom(`${commit} ${number}`);
+  const isFirst = number === failed[0];
+  const trace = syntheticTrace(draw, isFirst ? stepCount : 10 + draw(21), !(isFirst && lacksLinks));
+  const { step, node } = trace.steps.findLast(({ effects }) => effects.length > 0) ?? {};
+  const run = {
+    steps: trace.length,
+    shrunkFrom: trace.length + draw(700),
+    trace,
+    shownSteps: trace.steps.map((one) => one.step),
+    evidence: {
+      steps: [
+        { step, role: 'wrong', effect: 0 },
+        { step: 3, role: 'cause' },
+      ],
+    },
+    firstViolation: { step, node, rule: 'round', text: 'used an old round', places: [place] },
+  };
+  return { ...failure, counterexample: trace.steps.slice(-60).map(lineOf), run };
 }
 
-function stepOf(commit: string, step: number): object {
-  const message = { type: 'ping', round: step, value: commit.slice(step % 32, (step % 32) + 8) };
-  return {
-    step,
-    time: step * 10,
-    node: step % 3,
-    event: { type: 'deliver', from: (step + 1) % 3, message },
-    effects: [{ type: 'send', to: (step + 2) % 3, message, fate: 'sent', count: step }],
-    clock: NODES.map((node) => Math.floor((step + node) / 3)),
-    details: { handler: 'Node.onMessage', state: { round: String(step), value: message.value } },
-  };
+function lineOf({ step, time, node, event, effects }: TraceStep): string {
+  const cause = 'message' in event ? `gets ${JSON.stringify(event.message)}` : event.type;
+  return `${step}. ${time} ms  node ${node} ${cause} → ${effects.map(({ type }) => type).join('; ')}`;
 }

@@ -4,8 +4,9 @@ import { formatJson } from '../../src/files/json.ts';
 import { type SyntheticSubmission, syntheticResult } from './results.ts';
 
 const HOUR_MS = 3_600_000;
-/** About 11 MB, like a run of Lab 5 that makes no progress and can't be shrunk. */
-const LONG_TRACE_STEPS = 8_000;
+/** Runs that make no progress and can't be shrunk. */
+const LONG_TRACE_STEPS = 800;
+const LONGEST_TRACE_STEPS = 8_000;
 
 const LABS = ['01-23', '01-30', '02-20', '03-19', '04-16'].map((day, index) => ({
   id: `lab${index + 1}`,
@@ -95,13 +96,17 @@ function table(name: string, header: string, rows: readonly (string | number)[][
   return [name, formatCsv([header.split(','), ...rows.map((cells) => cells.map(String))])];
 }
 
-/** One or two submissions. Half of them fail checks, some are late, and one group in 100 has a long trace in Lab 5. */
+/**
+ * One or two submissions. Half of them fail checks, and some are late. In Lab 5, one group in 25 has a long trace, and one in 100 has
+ * one of ten times that length. Only that of `group50` lacks links.
+ */
 function submissionsOf(lab: (typeof LABS)[number], owner: string, index: number): SyntheticSubmission[] {
   return (index % 10 < 7 ? [0, 1] : [1]).map((version) => {
     const commit = sha256(`${lab.id} ${owner} ${version}`).slice(0, 40);
     const draw = (what: string, count: number): number =>
       Number.parseInt(sha256(commit + what).slice(0, 8), 16) % count;
-    const isLong = lab.id === 'lab5' && version === 1 && index % 100 === 50;
+    const isLong = lab.id === 'lab5' && version === 1 && index % 25 === 0 && index > 0;
+    const longSteps = index % 100 === 50 ? LONGEST_TRACE_STEPS : LONG_TRACE_STEPS;
     const failedCount = isLong || draw('fails', 2) === 0 ? 1 + draw('count', 5) : 0;
     const earliest = Date.parse(`${lab.deadline}Z`) - (version === 0 ? 300 : 120) * HOUR_MS;
     return {
@@ -110,7 +115,8 @@ function submissionsOf(lab: (typeof LABS)[number], owner: string, index: number)
       commit,
       submittedAt: new Date(earliest + draw('second', 160 * 3600) * 1000).toISOString().replace('.000', ''),
       failed: Array.from({ length: failedCount }, (_, i) => draw('first', 20) + i),
-      stepCount: isLong ? LONG_TRACE_STEPS : lab.work === 'group' ? 10 + draw('steps', 60) : 0,
+      stepCount: isLong ? longSteps : lab.work === 'group' ? 10 + draw('steps', 50) : 0,
+      lacksLinks: isLong && index === 50,
     };
   });
 }
