@@ -59,11 +59,12 @@ export function withLosses(
   background: readonly string[] = [],
 ): readonly KeyStep[] {
   const steps = trace.steps.filter((one) => keys.some(({ step }) => step === one.step));
+  const changes = { ...trace, steps: trace.steps.filter(({ event }) => event.type === 'network') };
   const senders = steps.filter(beginsCut).flatMap((cut) => {
     const hasLoss = (one: TraceStep): boolean =>
       one.step > cut.step &&
       one.effects.some(
-        (effect) => !background.includes(nameOf(effect)) && cutBehind(effect, one, trace) === cut,
+        (effect) => !background.includes(nameOf(effect)) && cutBehind(effect, one, changes) === cut,
       );
     return steps.some(hasLoss) ? [] : (trace.steps.find(hasLoss) ?? []);
   });
@@ -160,7 +161,8 @@ function otherEnds(
 
 function withSenders(steps: Iterable<TraceStep>, past: readonly TraceStep[]): ReadonlySet<TraceStep> {
   const all = new Set(steps);
-  for (const one of all) all.add(past.find(({ step }) => step === sendOf(one)) ?? one);
+  const numbered = new Map<number | undefined, TraceStep>(past.map((one) => [one.step, one]));
+  for (const one of all) all.add(numbered.get(sendOf(one)) ?? one);
   return all;
 }
 

@@ -1,6 +1,6 @@
 /** A row has an arrow for each message that arrived in it, and for each lost copy of that message. */
 import { groupsOf, isLost, sendOf, type TraceStep } from 'harness/trace';
-import { type Facts, isLate, isMadeUp, receivedBy, type Sent } from './facts.ts';
+import { type Facts, isLate, receivedBy, type Sent } from './facts.ts';
 import type { Group } from './groups.ts';
 import type { Arrow } from './row.ts';
 
@@ -8,7 +8,7 @@ export function arrowsOf(group: Group, shown: ReadonlySet<TraceStep>, facts: Fac
   const lateSends = group.filter((step) => isLate(step, shown, facts)).map(sendOf);
   const arrows = group.flatMap((step): Arrow[] => {
     const { event, node: to } = step;
-    if (!('from' in event) || to === undefined || isMadeUp(step, facts)) return [];
+    if (!('from' in event) || to === undefined || facts.madeUp.has(step)) return [];
     if (event.type === 'lose') return [{ from: event.from, to, isLost: true }];
     return [{ from: event.from, to, ...(lateSends.includes(event.send) && { since: event.send }) }];
   });

@@ -1,5 +1,6 @@
 import { groupsOf, type JsonValue, sendOf, type TraceStep } from 'harness/trace';
 import { type Lanes, lanesOf } from './lanes.ts';
+import { madeUpIn } from './made-up.ts';
 import type { Key, Run, Send } from './run.ts';
 
 /** How much the rows say. `brief`: what matters. `whole`: every message, once. `question`: each step lists all that it sent. */
@@ -21,6 +22,8 @@ export interface Facts extends Run {
   readonly keyOf: (step: TraceStep) => Key | undefined;
   readonly sentBy: (step: TraceStep) => readonly Sent[];
   readonly crashes: readonly TraceStep[];
+  /** The deliveries that the check sent in the name of a node. */
+  readonly madeUp: ReadonlySet<TraceStep>;
 }
 
 export function factsOf(run: Run, detail: Detail): Facts {
@@ -49,6 +52,7 @@ export function factsOf(run: Run, detail: Detail): Facts {
     keyOf: ({ step }) => keys.get(step),
     sentBy: cached(sentBy),
     crashes: steps.filter(({ event }) => event.type === 'crash'),
+    madeUp: madeUpIn(run.trace),
   };
 }
 
@@ -56,20 +60,6 @@ export function factsOf(run: Run, detail: Detail): Facts {
 export function receivedBy(step: TraceStep, { numbered, sentBy }: Facts): Sent | undefined {
   const sender = numbered(sendOf(step));
   return sender && sentBy(sender).find(({ arrivals }) => arrivals.includes(step));
-}
-
-/** Whether the check sent the message in the name of a node. That is certain only if no step that could have sent it is left out. */
-export function isMadeUp({ step, node, event, clock }: TraceStep, { trace }: Facts): boolean {
-  if (event.type !== 'deliver' || event.send !== undefined) return false;
-  const sender = trace.nodes.indexOf(event.from);
-  const lastTick = (clock[sender] ?? 0) - Number(node === event.from);
-  const earlier = trace.steps.filter((one) => one.node === event.from && one.step < step);
-  // A step that was added for the excerpt isn't linked to the arrivals of its messages.
-  const sends = earlier.flatMap(({ effects }) => effects).filter((one) => one.type === 'send');
-  const text = JSON.stringify(event.message);
-  if (sends.some(({ to, message }) => to === node && JSON.stringify(message) === text)) return false;
-  const ticks = earlier.map((one) => one.clock[sender] ?? 0);
-  return new Set(ticks.filter((tick) => tick > 0 && tick <= lastTick)).size === lastTick;
 }
 
 /** Whether a delay matters: on its way, the message was overtaken, something happened to its receiver, or its sender crashed. */

@@ -1,6 +1,6 @@
 /** Which steps share a row. */
 import { happenedBefore, sendOf, type TraceStep } from 'harness/trace';
-import { type Facts, isMadeUp } from './facts.ts';
+import type { Facts } from './facts.ts';
 import { isOutput } from './run.ts';
 import { eventText } from './step-text.ts';
 
@@ -29,7 +29,7 @@ export function groupsOf(shown: Iterable<TraceStep>, facts: Facts): readonly Gro
 
 function fits(step: TraceStep, group: Group, facts: Facts): boolean {
   const [first] = group;
-  if (step.node === undefined || step.event.type !== first.event.type || isMadeUp(step, facts)) return false;
+  if (step.node === undefined || step.event.type !== first.event.type || facts.madeUp.has(step)) return false;
   if (eventText(step, facts) !== eventText(first, facts)) return false;
   const hasCrashed = facts.crashes.some(
     (crash) => crash.node === step.node && first.step < crash.step && crash.step < step.step,

@@ -17,7 +17,7 @@ import {
 import { arrowsOf, lostArrows } from './arrows.ts';
 import { doesText } from './does-text.ts';
 import { effectsToTell, lostBy } from './effects.ts';
-import { type Facts, factsOf, isLate, isMadeUp, receivedBy, type Sent } from './facts.ts';
+import { type Facts, factsOf, isLate, receivedBy, type Sent } from './facts.ts';
 import { missedIn } from './faults.ts';
 import { changeText, withGaps } from './gaps.ts';
 import { type Group, groupsOf } from './groups.ts';
@@ -54,7 +54,7 @@ export function keyPicture(run: Run): Picture {
       rowCount: (steps) => rowCountOf(groupsOf(steps, facts), facts),
       hasNote: (step) => Boolean(facts.keyOf(step)?.note),
       isLate: (arrival, among) => isLate(arrival, among, facts),
-      standsOut: (step) => facts.lanes.turns.has(step) || isMadeUp(step, facts),
+      standsOut: (step) => facts.lanes.turns.has(step) || facts.madeUp.has(step),
     },
   );
   return withFaults([...shown], facts, shortPicture);

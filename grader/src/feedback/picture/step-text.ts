@@ -12,7 +12,7 @@ import {
 } from 'harness/trace';
 import { abridged, plainText } from '../../plain-text.ts';
 import { chosenEffect } from './effects.ts';
-import { type Facts, isMadeUp } from './facts.ts';
+import type { Facts } from './facts.ts';
 import { formatIds } from './node-ids.ts';
 import { isOutput, type Send } from './run.ts';
 
@@ -31,7 +31,7 @@ export function eventText(step: TraceStep, facts: Facts): string {
   switch (event.type) {
     case 'deliver':
     case 'lose':
-      return format(event.message) + (isMadeUp(step, facts) ? ` from the check, as node ${event.from}` : '');
+      return format(event.message) + (facts.madeUp.has(step) ? ` from the check, as node ${event.from}` : '');
     case 'request': {
       const client = facts.keys.some((key) => key.isOfClient) ? `client ${event.client}` : 'client';
       return `${client}: ${event.isLateCopy ? 'late copy of ' : ''}${format(event.request)}`;
