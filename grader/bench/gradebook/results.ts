@@ -12,6 +12,8 @@ export interface SyntheticSubmission {
   readonly lab: string;
   readonly owner: string;
   readonly commit: string;
+  /** The submission is this plain folder, and `commit` only tells it from others. */
+  readonly folder?: string;
   readonly submittedAt: string;
   /** The numbers of the checks that fail. */
   readonly failed: readonly number[];
@@ -23,7 +25,7 @@ export interface SyntheticSubmission {
 
 /** An official result of about the size of a real one, in format version 2, so that earlier checkouts can read it too. */
 export function syntheticResult(submission: SyntheticSubmission): object {
-  const { lab, owner, commit, submittedAt, failed } = submission;
+  const { lab, owner, commit, folder, submittedAt, failed } = submission;
   const points = (CHECK_COUNT - failed.length) * CHECK_POINTS;
   const files = sha256(commit);
   return {
@@ -49,9 +51,8 @@ export function syntheticResult(submission: SyntheticSubmission): object {
     flags: [],
     grading: {
       owner,
-      commit,
+      ...(folder === undefined ? { commit, timeSource: 'push' } : { folder, timeSource: 'staff' }),
       submittedAt,
-      timeSource: 'push',
       sandbox: 'bubblewrap',
       seeds: [1, 2, 3],
       hashes: { files, code: files, checks: sha256(lab), tool: sha256('tool') },

@@ -18,7 +18,7 @@ const LABS = ['01-23', '01-30', '02-20', '03-19', '04-16'].map((day, index) => (
     : { work: 'group', grading: 'points', weight: index * 10 }),
 }));
 
-const COURSE = {
+export const COURSE = {
   title: 'Benchmark',
   textbook: 'None',
   timeZone: 'Europe/Oslo',
@@ -43,11 +43,7 @@ export function* syntheticTerm(studentCount: number): Generator<readonly [string
     (lab.work === 'group' ? groups : logins).flatMap((owner, index) => submissionsOf(lab, owner, index)),
   );
   yield ['course.json', formatJson(COURSE)];
-  yield table(
-    'roster.csv',
-    'name,studentId,login,email',
-    logins.map((login, i) => [`Student ${i}`, 100_000 + i, login, `${login}@example.org`]),
-  );
+  yield rosterOf(logins);
   yield table(
     'groups.csv',
     'lab,group,login',
@@ -92,7 +88,15 @@ export function* syntheticTerm(studentCount: number): Generator<readonly [string
     yield [`results/${one.lab}/${one.owner}/${one.commit}.json`, formatJson(syntheticResult(one))];
 }
 
-function table(name: string, header: string, rows: readonly (string | number)[][]): [string, string] {
+export function rosterOf(logins: readonly string[]): [string, string] {
+  return table(
+    'roster.csv',
+    'name,studentId,login,email',
+    logins.map((login, i) => [`Student ${i}`, 100_000 + i, login, `${login}@example.org`]),
+  );
+}
+
+export function table(name: string, header: string, rows: readonly (string | number)[][]): [string, string] {
   return [name, formatCsv([header.split(','), ...rows.map((cells) => cells.map(String))])];
 }
 
