@@ -34,7 +34,7 @@ describe('the similarity of two submissions', () => {
     const three = work('three', filesBy(2));
     const similarities = (submissions: Submission[]) =>
       new Map(
-        compare(submissions, starterCode, tokensOf).pairs.map(({ left, right, similarity }) => [
+        compare(submissions, starterCode, tokensOf, 0).pairs.map(({ left, right, similarity }) => [
           [left.id, right.id].sort().join(),
           similarity,
         ]),
@@ -49,15 +49,15 @@ describe('the similarity of two submissions', () => {
       work('same', one.files),
       work('formatted', reformatted(one.files, { below: (n) => n - 1 })),
     ];
-    const [same, , formatted] = compare(submissions, starterCode, tokensOf).pairs;
+    const [same, , formatted] = compare(submissions, starterCode, tokensOf, 0).pairs;
     expect(same?.similarity).toBe(1);
     expect(formatted?.similarity).toBeGreaterThan(0.99);
   });
 
   it('ignores starter code', () => {
     const submissions = [work('a', one.files), work('b', one.files)];
-    expect(compare(submissions, [], tokensOf).pairs).toMatchObject([{ similarity: 1 }]);
-    expect(compare(submissions, one.files, tokensOf).pairs).toMatchObject([{ similarity: 0 }]);
+    expect(compare(submissions, [], tokensOf, 0).pairs).toMatchObject([{ similarity: 1 }]);
+    expect(compare(submissions, one.files, tokensOf, 0).pairs).toMatchObject([{ similarity: 0 }]);
   });
 
   it('is not computed for two submissions by the same person or from earlier years', () => {
@@ -68,7 +68,7 @@ describe('the similarity of two submissions', () => {
       work('2018/x', one.files, earlier),
       work('2019/y', one.files, earlier),
     ];
-    const { pairs, excluded } = compare(submissions, starterCode, tokensOf);
+    const { pairs, excluded } = compare(submissions, starterCode, tokensOf, 0);
     expect(excluded).toBe(1);
     expect(pairs.map(({ left, right }) => `${left.id}, ${right.id}`).sort()).toEqual([
       'alone, 2018/x',
@@ -81,16 +81,15 @@ describe('the similarity of two submissions', () => {
   it('comes with matching lines, even if a file was renamed', () => {
     const [acceptor, ...rest] = one.files;
     const moved = work('moved', [{ path: 'zz.ts', text: `// moved\n${acceptor?.text}` }, ...rest]);
-    const { pairs, texts } = compare([one, moved], starterCode, tokensOf);
-    const linesIn = (side: Submission, { from, to }: { from: number; to: number }) =>
-      texts.get(side)?.lines.slice(from, to + 1);
-    const fragments = pairs.flatMap((pair) => pair.fragments());
-    const inMovedFile = fragments.filter(
-      ({ right }) => texts.get(moved)?.origins[right.from]?.path === 'zz.ts',
+    const { pairs, commonCodeOf } = compare([one, moved], starterCode, tokensOf, 0);
+    const code = commonCodeOf(pairs[0]);
+    const linesIn = ({ lines }, { from, to }) => lines.slice(from, to + 1);
+    const inMovedFile = code.fragments.filter(
+      ({ right }) => code.right.origins[right.from]?.path === 'zz.ts',
     );
     expect(inMovedFile).not.toEqual([]);
     // A shorter fragment may also match another function of the same form.
     const [{ left, right }] = inMovedFile;
-    expect(linesIn(one, left)).toEqual(linesIn(moved, right));
+    expect(linesIn(code.left, left)).toEqual(linesIn(code.right, right));
   });
 });

@@ -64,7 +64,12 @@ describe('copies among 100 independent submissions', () => {
       copy: work(`copy-${d}-${i}`, disguise(original.files, random)),
     })),
   );
-  const { pairs } = compare([...originals, ...copies.map(({ copy }) => copy)], corpus.starterCode, tokensOf);
+  const { pairs } = compare(
+    [...originals, ...copies.map(({ copy }) => copy)],
+    corpus.starterCode,
+    tokensOf,
+    0,
+  );
   const originalPairs = pairs.filter(
     ({ left, right }) => originals.includes(left) && originals.includes(right),
   );

@@ -40,8 +40,9 @@ const comparison = compare(
   ],
   corpus.starterCode,
   tokensOf,
+  THRESHOLD,
 );
-const pages = similarityPages('lab4', 'Paxos', comparison, THRESHOLD, ['south: missing']);
+const pages = new Map(similarityPages('lab4', 'Paxos', comparison, ['south: missing']));
 
 let browser: Browser;
 const folder = scratchFolder();
@@ -72,7 +73,7 @@ describe('the similarity report', () => {
   });
 
   it('has no errors in a browser, and escapes names', async () => {
-    for (const path of [...pages.keys()].slice(0, 5)) {
+    for (const path of ['index.html', ...[...pages.keys()].slice(0, 4)]) {
       await withPage(path, async (page) => expect(await page.locator('img').count()).toBe(0));
     }
     expect(errors).toEqual([]);

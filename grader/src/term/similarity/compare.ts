@@ -1,28 +1,23 @@
-import { File, type FileEntry, FingerprintIndex, TokenizedFile, WinnowFilter } from '@dodona/dolos-core';
 import type { SourceFile } from 'harness/runtime';
-import { type Concatenation, concatenate, type Submission, type Tokenizer } from './submission.ts';
-import { EDGE } from './token-records.ts';
+import {
+  allFingerprints,
+  type Fragment,
+  fingerprintsAtEdges,
+  fragmentsOf,
+  keptFingerprints,
+} from './fingerprints.ts';
+import { Overlaps } from './overlaps.ts';
+import {
+  type Concatenation,
+  concatenate,
+  kindsOf,
+  type Submission,
+  type Tokenizer,
+  unparsedOf,
+} from './submission.ts';
 
-/** Tokens per fingerprint. Shorter fingerprints occur in all submissions, and longer ones change with each small edit. */
-const KGRAM = 15;
-/** At least one of this many consecutive fingerprints is kept (winnowing: Schleimer, Wilkerson and Aiken 2003). */
-const WINDOW = 8;
-/** Shorter common fragments are not shown. */
-const MIN_FINGERPRINTS = 2;
-
-/** Lines of one submission's concatenated files, from 0, inclusive. */
-export interface Rows {
-  readonly from: number;
-  readonly to: number;
-}
-
-/** Code that occurs in both submissions. */
-export interface Fragment {
-  readonly left: Rows;
-  readonly right: Rows;
-  /** The number of consecutive fingerprints. */
-  readonly length: number;
-}
+/** A comparison keeps this many pairs, even if fewer need review. */
+const MIN_PAIRS = 60;
 
 export interface SimilarPair {
   readonly left: Submission;
@@ -34,15 +29,29 @@ export interface SimilarPair {
   readonly similarity: number;
   /** The number of common fingerprints in both submissions. */
   readonly overlap: number;
-  readonly fragments: () => readonly Fragment[];
+}
+
+/** The texts of a pair, and the code that they have in common. */
+export interface CommonCode {
+  readonly left: Concatenation;
+  readonly right: Concatenation;
+  readonly fragments: readonly Fragment[];
 }
 
 export interface Comparison {
-  /** All compared pairs, the most similar first. */
+  readonly submissions: readonly Submission[];
+  readonly threshold: number;
+  /** The most similar pairs, in that order. They include all at or above the threshold. */
   readonly pairs: readonly SimilarPair[];
-  readonly texts: ReadonlyMap<Submission, Concatenation>;
+  /** The number of pairs that were compared. */
+  readonly compared: number;
+  /** The number of pairs at or above the threshold. */
+  readonly forReview: number;
   /** The number of pairs that were not compared because they have a common author. */
   readonly excluded: number;
+  /** The files that can't be parsed. They are not compared. */
+  readonly unparsedOf: (submission: Submission) => readonly string[];
+  readonly commonCodeOf: (pair: SimilarPair) => CommonCode;
 }
 
 /**
@@ -53,80 +62,66 @@ export function compare(
   submissions: readonly Submission[],
   given: readonly SourceFile[],
   tokensOf: Tokenizer,
+  threshold: number,
 ): Comparison {
-  const index = new FingerprintIndex(KGRAM, WINDOW);
-  const texts = new Map(submissions.map((work) => [work, concatenate(work.files, tokensOf)]));
-  const files = new Map([...texts].map(([work, text]) => [work, tokenized(work.id, text)]));
-  index.addFiles([...files.values()]);
-  // Added last, because this removes fingerprints of the files above. Without winnowing, because that selects
-  // fingerprints by their surroundings.
-  const allFingerprints = new WinnowFilter(KGRAM, 1);
-  for (const text of [concatenate(given, tokensOf), ...given.map((file) => concatenate([file], tokensOf))]) {
-    index.addIgnoredHashes(allFingerprints.fingerprints([...text.kinds]).map(({ hash }) => hash));
-  }
-  // Functions are compared one by one, so their order and their files make no difference.
-  for (const { kinds } of texts.values())
-    index.addIgnoredHashes(
-      allFingerprints
-        .fingerprints([...kinds])
-        .flatMap(({ hash, start, stop }) => (kinds.slice(start, stop + 1).includes(EDGE) ? hash : [])),
-    );
-  const entries = new Map(index.entries().map((entry) => [entry.file.path, entry]));
-
-  const pairs: SimilarPair[] = [];
+  const ignored = ignoredFingerprints(submissions, given, tokensOf);
+  const index = new Overlaps();
+  const ownCounts: number[] = [];
+  const forReview: SimilarPair[] = [];
+  let closest: SimilarPair[] = [];
+  let compared = 0;
   let excluded = 0;
-  for (const [i, left] of submissions.entries()) {
-    for (const right of submissions.slice(i + 1)) {
-      if (left.earlier && right.earlier) continue;
+  for (const right of submissions) {
+    const own = keptFingerprints(kindsOf(right.files, tokensOf)).filter((hash) => !ignored.has(hash));
+    ownCounts.push(own.length);
+    index.add(own).forEach((overlap, i) => {
+      const left = submissions[i];
+      if (left === undefined || (left.earlier && right.earlier)) return;
       if (left.people.some((person) => right.people.includes(person))) {
         excluded++;
-        continue;
+        return;
       }
-      const [one, other] = [entries.get(left.id), entries.get(right.id)];
-      if (one === undefined || other === undefined) throw new Error(`${left.id} or ${right.id} is missing`);
-      const { similarity, overlap } = similarityOf(one, other);
-      pairs.push({ left, right, similarity, overlap, fragments: () => fragmentsOf(index, one, other) });
-    }
+      compared++;
+      const similarity = overlap === 0 ? 0 : overlap / ((ownCounts[i] ?? 0) + own.length);
+      const pair = { left, right, similarity, overlap };
+      const last = closest[MIN_PAIRS - 1];
+      if (similarity >= threshold) forReview.push(pair);
+      else if (last === undefined || byRank(pair, last) < 0)
+        closest = [...closest, pair].sort(byRank).slice(0, MIN_PAIRS);
+    });
   }
-  pairs.sort(
-    (a, b) =>
-      b.similarity - a.similarity ||
-      b.overlap - a.overlap ||
-      (`${a.left.id} ${a.right.id}` < `${b.left.id} ${b.right.id}` ? -1 : 1),
+  return {
+    submissions,
+    threshold,
+    pairs: [...forReview.sort(byRank), ...closest].slice(0, Math.max(MIN_PAIRS, forReview.length)),
+    compared,
+    forReview: forReview.length,
+    excluded,
+    unparsedOf: ({ files }) => unparsedOf(files, tokensOf),
+    commonCodeOf: (pair) => {
+      const [left, right] = [concatenate(pair.left.files, tokensOf), concatenate(pair.right.files, tokensOf)];
+      return { left, right, fragments: fragmentsOf(left, right, ignored) };
+    },
+  };
+}
+
+/** These are found without winnowing, because that selects fingerprints by their surroundings. */
+function ignoredFingerprints(
+  submissions: readonly Submission[],
+  given: readonly SourceFile[],
+  tokensOf: Tokenizer,
+): ReadonlySet<number> {
+  const ignored = new Set(allFingerprints(kindsOf(given, tokensOf)));
+  // Functions are compared one by one, so their order and their files make no difference.
+  for (const { files } of submissions)
+    for (const hash of fingerprintsAtEdges(kindsOf(files, tokensOf))) ignored.add(hash);
+  return ignored;
+}
+
+function byRank(a: SimilarPair, b: SimilarPair): number {
+  return (
+    b.similarity - a.similarity ||
+    b.overlap - a.overlap ||
+    (`${a.left.id} ${a.right.id}` < `${b.left.id} ${b.right.id}` ? -1 : 1)
   );
-  return { pairs, texts, excluded };
-}
-
-/** Counts ignored fingerprints of both sides. Dolos' own similarity only uses those of the left side. */
-function similarityOf(left: FileEntry, right: FileEntry): { similarity: number; overlap: number } {
-  let overlap = 0;
-  for (const fingerprint of left.shared) {
-    if (!right.shared.has(fingerprint)) continue;
-    overlap += fingerprint.occurrencesOf(left.file).length + fingerprint.occurrencesOf(right.file).length;
-  }
-  const total = countOwn(left) + countOwn(right);
-  return { similarity: total === 0 ? 0 : overlap / total, overlap };
-}
-
-/** The number of fingerprints that are not starter code. */
-function countOwn({ file, kgrams, ignored }: FileEntry): number {
-  let starterCode = 0;
-  for (const fingerprint of ignored) starterCode += fingerprint.occurrencesOf(file).length;
-  return kgrams.length - starterCode;
-}
-
-function fragmentsOf(index: FingerprintIndex, left: FileEntry, right: FileEntry): readonly Fragment[] {
-  return index
-    .getPair(left.file, right.file)
-    .buildFragments(MIN_FINGERPRINTS)
-    .map(({ leftSelection, rightSelection, pairs }) => ({
-      left: { from: leftSelection.startRow, to: leftSelection.endRow },
-      right: { from: rightSelection.startRow, to: rightSelection.endRow },
-      length: pairs.length,
-    }))
-    .sort((a, b) => b.length - a.length || a.left.from - b.left.from || a.right.from - b.right.from);
-}
-
-function tokenized(name: string, { lines, kinds, places }: Concatenation): TokenizedFile {
-  return new TokenizedFile(new File(name, lines.join('\n')), [...kinds], [...places]);
 }

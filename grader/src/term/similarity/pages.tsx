@@ -5,56 +5,52 @@ import { renderDocument } from '../../feedback/viewer/page/document.tsx';
 import { SCRIPT } from '../../feedback/viewer/page/script.ts';
 import { STYLE } from '../../feedback/viewer/page/style.ts';
 import { plainText } from '../../plain-text.ts';
-import type { Comparison, Rows, SimilarPair } from './compare.ts';
+import type { CommonCode, Comparison, SimilarPair } from './compare.ts';
+import type { Rows } from './fingerprints.ts';
 import type { Concatenation } from './submission.ts';
 
-/** This many pairs have a page, and all at or above the threshold. The JSON file contains the others. */
-const MIN_PAIRS = 60;
 const MAX_FRAGMENTS = 40;
 
 const CAUTION =
   'Similar code is a reason to compare two submissions, not proof of copying. There are few ways to write a short function, and permitted collaboration looks the same. Talk to the students before you decide.';
 
-/** The pairs that have a page, the most similar first. */
-export function pairsWithPage({ pairs }: Comparison, threshold: number): readonly SimilarPair[] {
-  return pairs.filter(
-    ({ overlap, similarity }, i) => overlap > 0 && (i < MIN_PAIRS || similarity >= threshold),
-  );
+/** A pair in the list of pairs. */
+interface Listed extends SimilarPair {
+  readonly page: string;
+  readonly fragmentCount: number;
 }
 
-/** Renders the pages by file name: one for each pair, and the list of pairs. */
-export function similarityPages(
+/** The name of the page of the pair with this rank. Pairs without common code come last, and have none. */
+export function pageOf({ overlap }: SimilarPair, rank: number): string | undefined {
+  return overlap === 0 ? undefined : `pair-${String(rank + 1).padStart(3, '0')}.html`;
+}
+
+/** Renders the pages with their file names, one at a time: one for each pair, and the list of pairs. */
+export function* similarityPages(
   lab: string,
   title: string,
   comparison: Comparison,
-  threshold: number,
   notes: readonly string[],
-): ReadonlyMap<string, string> {
-  const pairs = pairsWithPage(comparison, threshold);
-  return new Map([
-    [
-      'index.html',
-      renderPage(
-        `Similarity, ${title}`,
-        <Overview {...{ lab, title, comparison, pairs, threshold, notes }} />,
-      ),
-    ],
-    ...pairs.map((pair, i): [string, string] => [
-      pairPath(i),
-      renderPage(
-        `${pair.left.name} and ${pair.right.name}`,
-        <PairView pair={pair} comparison={comparison} />,
-      ),
-    ]),
-  ]);
+): Generator<[string, string]> {
+  const pairs: Listed[] = [];
+  for (const [rank, pair] of comparison.pairs.entries()) {
+    const page = pageOf(pair, rank);
+    if (page === undefined) continue;
+    const code = comparison.commonCodeOf(pair);
+    pairs.push({ ...pair, page, fragmentCount: code.fragments.length });
+    yield [
+      page,
+      renderPage(`${pair.left.name} and ${pair.right.name}`, <PairView pair={pair} code={code} />),
+    ];
+  }
+  yield [
+    'index.html',
+    renderPage(`Similarity, ${title}`, <Overview {...{ lab, title, comparison, pairs, notes }} />),
+  ];
 }
 
 function renderPage(title: string, body: ComponentChildren): string {
   return renderDocument(title, body, { style: STYLE, script: SCRIPT });
-}
-
-export function pairPath(i: number): string {
-  return `pair-${String(i + 1).padStart(3, '0')}.html`;
 }
 
 function percent(similarity: number): string {
@@ -66,19 +62,18 @@ function Overview({
   title,
   comparison,
   pairs,
-  threshold,
   notes,
 }: {
   readonly lab: string;
   readonly title: string;
   readonly comparison: Comparison;
-  readonly pairs: readonly SimilarPair[];
-  readonly threshold: number;
+  readonly pairs: readonly Listed[];
   readonly notes: readonly string[];
 }) {
-  const { texts, excluded } = comparison;
-  const unparsed = [...texts].filter(([, text]) => text.unparsed.length > 0);
-  const above = comparison.pairs.filter(({ similarity }) => similarity >= threshold).length;
+  const { submissions, threshold, compared, forReview, excluded } = comparison;
+  const unparsed = submissions
+    .map((submission) => ({ name: submission.name, paths: comparison.unparsedOf(submission) }))
+    .filter(({ paths }) => paths.length > 0);
   return (
     <>
       <h1>
@@ -86,20 +81,16 @@ function Overview({
       </h1>
       <p>{CAUTION}</p>
       <p>
-        Compared {comparison.pairs.length} pairs of {texts.size} submissions, and skipped {excluded} pairs
-        with a common author. {above} pairs are at or above the threshold of {percent(threshold)}.
-        {comparison.pairs.length > pairs.length
-          ? ` This page lists the ${pairs.length} most similar pairs, and report.json lists all.`
-          : ''}
+        Compared {compared} pairs of {submissions.length} submissions, and skipped {excluded} pairs with a
+        common author. {forReview} pairs are at or above the threshold of {percent(threshold)}.
+        {compared > pairs.length ? ` This page lists the ${pairs.length} most similar pairs.` : ''}
       </p>
       {notes.map((note) => (
         <p class="warn">{plainText(note)}</p>
       ))}
-      {unparsed.map(([submission, text]) => (
+      {unparsed.map(({ name, paths }) => (
         <p class="warn">
-          {plainText(
-            `${submission.name}: ${text.unparsed.join(', ')} not compared, because parsing failed or timed out`,
-          )}
+          {plainText(`${name}: ${paths.join(', ')} not compared, because parsing failed or timed out`)}
         </p>
       ))}
       <DataTable
@@ -110,7 +101,7 @@ function Overview({
           {
             title: 'Submissions',
             cell: (pair) => (
-              <a href={pairPath(pairs.indexOf(pair))}>
+              <a href={pair.page}>
                 {plainText(pair.left.name)} and {plainText(pair.right.name)}
               </a>
             ),
@@ -127,18 +118,16 @@ function Overview({
             ),
             sort: ({ similarity }) => similarity,
           },
-          { title: 'Common fragments', numeric: true, cell: (pair) => pair.fragments().length },
+          { title: 'Common fragments', numeric: true, cell: (pair) => pair.fragmentCount },
         ]}
       />
     </>
   );
 }
 
-function PairView({ pair, comparison }: { readonly pair: SimilarPair; readonly comparison: Comparison }) {
+function PairView({ pair, code }: { readonly pair: SimilarPair; readonly code: CommonCode }) {
   const { left, right, similarity } = pair;
-  const [one, other] = [comparison.texts.get(left), comparison.texts.get(right)];
-  const fragments = pair.fragments();
-  if (one === undefined || other === undefined) return null;
+  const { fragments } = code;
   return (
     <>
       <p>
@@ -157,8 +146,8 @@ function PairView({ pair, comparison }: { readonly pair: SimilarPair; readonly c
         <section>
           <h2>Fragment {i + 1}</h2>
           <div class="plots">
-            <Code name={left.name} text={one} rows={fragment.left} />
-            <Code name={right.name} text={other} rows={fragment.right} />
+            <Code name={left.name} text={code.left} rows={fragment.left} />
+            <Code name={right.name} text={code.right} rows={fragment.right} />
           </div>
         </section>
       ))}

@@ -33,8 +33,6 @@ export interface Concatenation {
   /** The tokens of all files, with their places in the whole text. */
   readonly kinds: readonly string[];
   readonly places: readonly Region[];
-  /** Files that can't be parsed. They are not compared. */
-  readonly unparsed: readonly string[];
 }
 
 /** Removes a byte order mark and normalizes line ends. */
@@ -42,32 +40,45 @@ export function cleanText(text: string): string {
   return text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
 }
 
+/** The files in the order of the concatenation. Those that can't be parsed have no tokens. */
+function parsed(
+  files: readonly SourceFile[],
+  tokensOf: Tokenizer,
+): (SourceFile & { tokens?: Tokens | undefined })[] {
+  return files
+    .toSorted((a, b) => (a.path < b.path ? -1 : 1))
+    .map(({ path, text }) => {
+      const clean = cleanText(text);
+      return { path, text: clean, tokens: tokensOf(clean) };
+    });
+}
+
+/** The tokens of the concatenation, without their places. */
+export function kindsOf(files: readonly SourceFile[], tokensOf: Tokenizer): string[] {
+  return ([] as string[]).concat(...parsed(files, tokensOf).map(({ tokens }) => tokens?.kinds ?? []));
+}
+
+export function unparsedOf(files: readonly SourceFile[], tokensOf: Tokenizer): string[] {
+  return parsed(files, tokensOf).flatMap(({ path, tokens }) => (tokens === undefined ? [path] : []));
+}
+
 export function concatenate(files: readonly SourceFile[], tokensOf: Tokenizer): Concatenation {
   const lines: string[] = [];
   const origins: Origin[] = [];
-  const kinds: string[] = [];
   const places: Region[] = [];
-  const unparsed: string[] = [];
-  for (const { path, text } of [...files].sort((a, b) => (a.path < b.path ? -1 : 1))) {
-    const clean = cleanText(text);
-    const ownLines = clean.split('\n');
-    const tokens = tokensOf(clean);
-    if (tokens === undefined) unparsed.push(path);
-    else {
-      const place = placer(ownLines, lines.length);
-      for (const [i, kind] of tokens.kinds.entries()) {
-        const start = place(tokens.starts[i] ?? 0);
-        const end = place(tokens.ends[i] ?? 0);
-        kinds.push(kind);
-        places.push(new Region(start.row, start.column, end.row, end.column));
-      }
+  for (const { path, text, tokens } of parsed(files, tokensOf)) {
+    const ownLines = text.split('\n');
+    const place = placer(ownLines, lines.length);
+    for (const at of tokens?.starts ?? []) {
+      const [start, end] = [place(at), place(at + 1)];
+      places.push(new Region(start.row, start.column, end.row, end.column));
     }
     for (const [i, line] of ownLines.entries()) {
       lines.push(line);
       origins.push({ path, line: i + 1 });
     }
   }
-  return { lines, origins, kinds, places, unparsed };
+  return { lines, origins, kinds: kindsOf(files, tokensOf), places };
 }
 
 /** Returns a function that converts an offset to row and column. Rows count from `firstRow`. */

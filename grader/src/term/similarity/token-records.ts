@@ -3,11 +3,10 @@ import * as z from 'zod';
 /** The texts of each submission to split into tokens. */
 export const TokensRequest = z.object({ submissions: z.array(z.array(z.string())) });
 
-/** The tokens of a text: their kinds, and their start and end as offsets into the text. */
+/** The tokens of a text: their kinds, and their starts as offsets into the text. */
 export const Tokens = z.object({
   kinds: z.array(z.string()).readonly(),
   starts: z.array(z.int().nonnegative()).readonly(),
-  ends: z.array(z.int().nonnegative()).readonly(),
 });
 export type Tokens = z.infer<typeof Tokens>;
 

@@ -71,43 +71,66 @@ export function tokensOf(text: string): Tokens | undefined {
 
 function leavesOf(text: string): Tokens {
   const tree = parse(text);
+  const kinds: string[] = [];
   const starts: number[] = [];
-  const token = (kind: string, node: Ts.Node): string => {
+  let isInFunction = false;
+  const add = (kind: string, node: Ts.Node): void => {
+    kinds.push(kind);
     starts.push(node.getStart(tree));
-    return kind;
   };
-  const compared = (operator: string, at: Ts.Node, ...sides: string[][]): string[] => [
-    ...sides.sort((a, b) => (a.join() < b.join() ? -1 : 1)).flat(),
-    token(operator, at),
-  ];
-  const walk = (node: Ts.Node): string[] => {
-    if (isDeclarationOnly(node) || ts.isTypeNode(node) || ts.isModifier(node)) return [];
+  /** Returns the kinds of one side of a comparison, which `addComparison` puts in order. */
+  const sideOf = (node: Ts.Node): string[] => {
+    const from = kinds.length;
+    walk(node);
+    return kinds.splice(from);
+  };
+  const addComparison = (operator: string, at: Ts.Node, ...sides: string[][]): void => {
+    for (const side of sides.sort((a, b) => (a.join() < b.join() ? -1 : 1)))
+      for (const kind of side) kinds.push(kind);
+    add(operator, at);
+  };
+  const addClause = (clause: Ts.CaseOrDefaultClause, { expression }: Ts.SwitchStatement): void => {
+    if (ts.isCaseClause(clause)) {
+      const subject = sideOf(expression);
+      // The subject is repeated at each case.
+      starts.fill(clause.getStart(tree), starts.length - subject.length);
+      addComparison('==', clause, subject, sideOf(clause.expression));
+    }
+    clause.statements.forEach(walk);
+  };
+  const addWithEdges = (node: Ts.Node): void => {
+    add(EDGE, node);
+    ts.forEachChild(node, walk);
+    add(EDGE, node.getLastToken(tree) ?? node);
+  };
+  const walk = (node: Ts.Node): void => {
+    if (isDeclarationOnly(node) || ts.isTypeNode(node) || ts.isModifier(node)) return;
     const operator = ts.isBinaryExpression(node) && COMPARISONS.get(node.operatorToken.kind);
-    if (operator && ts.isBinaryExpression(node))
-      return compared(operator, node, walk(node.left), walk(node.right));
-    if (ts.isPrefixUnaryExpression(node) && node.operator === Kind.ExclamationToken)
-      return walk(node.operand);
-    if (ts.isSwitchStatement(node))
-      return node.caseBlock.clauses.flatMap((clause) => {
-        const subject = ts.isCaseClause(clause) ? walk(node.expression) : [];
-        // The subject is repeated at each case.
-        starts.fill(clause.getStart(tree), starts.length - subject.length);
-        const test = ts.isCaseClause(clause) ? compared('==', clause, subject, walk(clause.expression)) : [];
-        return [...test, ...clause.statements.flatMap(walk)];
-      });
-    const parts: string[][] = [];
-    ts.forEachChild(node, (child) => void parts.push(walk(child)));
-    if (TRANSPARENT.has(node.kind)) return parts.flat();
-    const isFunction =
-      ts.isFunctionLike(node) && ts.findAncestor(node.parent, ts.isFunctionLike) === undefined;
-    if (isFunction || ts.isClassLike(node))
-      return [token(EDGE, node), ...parts.flat(), token(EDGE, node.getLastToken(tree) ?? node)];
-    return [token(KINDS.get(node.kind) ?? String(node.kind), node), ...parts.flat()];
+    if (operator && ts.isBinaryExpression(node)) {
+      addComparison(operator, node, sideOf(node.left), sideOf(node.right));
+    } else if (ts.isSwitchStatement(node)) {
+      for (const clause of node.caseBlock.clauses) addClause(clause, node);
+    } else if (TRANSPARENT.has(node.kind) || isNegation(node)) {
+      ts.forEachChild(node, walk);
+    } else if (ts.isClassLike(node)) {
+      addWithEdges(node);
+    } else if (ts.isFunctionLike(node) && !isInFunction) {
+      isInFunction = true;
+      addWithEdges(node);
+      isInFunction = false;
+    } else {
+      add(KINDS.get(node.kind) ?? String(node.kind), node);
+      ts.forEachChild(node, walk);
+    }
   };
-  const kinds = walk(tree);
+  walk(tree);
   // Places only serve to show the lines, and must be in order.
   starts.sort((a, b) => a - b);
-  return { kinds, starts, ends: starts.map((start) => start + 1) };
+  return { kinds, starts };
+}
+
+function isNegation(node: Ts.Node): boolean {
+  return ts.isPrefixUnaryExpression(node) && node.operator === Kind.ExclamationToken;
 }
 
 /** Returns whether a node only declares something: an import, a type, or a field without a function. */
@@ -127,5 +150,5 @@ function parse(text: string): Ts.SourceFile {
     languageVersion: ts.ScriptTarget.Latest,
     jsDocParsingMode: ts.JSDocParsingMode.ParseNone,
   };
-  return ts.createSourceFile('submission.ts', text, options, true, ts.ScriptKind.TS);
+  return ts.createSourceFile('submission.ts', text, options, false, ts.ScriptKind.TS);
 }

@@ -11,10 +11,11 @@ import { UnreadableSubmission } from '../../../submissions/selection.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
 import { sourceOf } from '../../../term/gradebook/book/source.ts';
 import { writeReport } from '../../../term/gradebook/folder/output.ts';
+import { COMPARISON_SCHEMA } from '../../../term/gradebook/results/saved-pairs.ts';
 import { changeFolder } from '../../../term/gradebook/tables/change.ts';
 import { labsOf, termOf } from '../../../term/gradebook/term.ts';
-import { compare } from '../../../term/similarity/compare.ts';
-import { pairPath, pairsWithPage, similarityPages } from '../../../term/similarity/pages.tsx';
+import { type Comparison, compare } from '../../../term/similarity/compare.ts';
+import { pageOf, similarityPages } from '../../../term/similarity/pages.tsx';
 import { cleanText, type Submission } from '../../../term/similarity/submission.ts';
 import { tokensInSandbox } from '../../../term/similarity/tokens-in-sandbox.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -63,37 +64,45 @@ async function writeComparison(
       files.map(({ text }) => cleanText(text)),
     ),
   );
-  const comparison = compare(submissions, given, (text) => tokens.get(text));
-  const files = new Map(similarityPages(id, lab.manifest.title, comparison, threshold, notes));
-  const pages = new Map(pairsWithPage(comparison, threshold).map((pair, i) => [pair, pairPath(i)]));
-  files.set(
-    'report.json',
-    formatJson({
-      schema: 'similarity/1',
-      lab: id,
-      threshold,
-      works: submissions.map(({ name, earlier: old }) => ({ name, earlier: old })),
-      excluded: comparison.excluded,
-      notes,
-      pairs: comparison.pairs.map((pair) => ({
-        left: pair.left.name,
-        right: pair.right.name,
-        similarity: pair.similarity,
-        overlap: pair.overlap,
-        page: pages.get(pair),
-      })),
-    }),
-  );
+  const comparison = compare(submissions, given, (text) => tokens.get(text), threshold);
+  const files = reportFiles(lab, comparison, notes);
   const folder =
     out === undefined
       ? changeFolder(book.folder, () => writeReport(join(book.folder, 'similarity', id), files))
       : writeReport(out, files);
   for (const note of notes) console.log(note);
-  const above = comparison.pairs.filter(({ similarity }) => similarity >= threshold).length;
   console.log(
-    `Compared ${submissions.length} submissions. ${above} of ${comparison.pairs.length} pairs need review: ${join(folder, 'index.html')}`,
+    `Compared ${submissions.length} submissions. ${comparison.forReview} of ${comparison.compared} pairs need review: ${join(folder, 'index.html')}`,
   );
   return 0;
+}
+
+function* reportFiles(
+  { manifest: { id, title } }: Lab,
+  comparison: Comparison,
+  notes: readonly string[],
+): Generator<[string, string]> {
+  const { submissions, threshold, compared, excluded, pairs } = comparison;
+  yield* similarityPages(id, title, comparison, notes);
+  yield [
+    'report.json',
+    formatJson({
+      schema: COMPARISON_SCHEMA,
+      lab: id,
+      threshold,
+      works: submissions.map(({ name, earlier }) => ({ name, earlier })),
+      compared,
+      excluded,
+      notes,
+      pairs: pairs.map((pair, rank) => ({
+        left: pair.left.name,
+        right: pair.right.name,
+        similarity: pair.similarity,
+        overlap: pair.overlap,
+        page: pageOf(pair, rank),
+      })),
+    }),
+  ];
 }
 
 /** A comparison replaces the last one, so a pair that it leaves out would count as decided. */

@@ -6,6 +6,9 @@ import { anyVersion } from '../../../files/formats/versions.ts';
 import { readJson } from '../../../files/json.ts';
 import { UsageError } from '../../../usage-error.ts';
 
+/** Version 1 lists all pairs, and this one only the most similar. */
+export const COMPARISON_SCHEMA = 'similarity/12';
+
 const Comparison = z.object({
   threshold: z.number(),
   pairs: z.array(
@@ -32,7 +35,7 @@ export function readComparison(folder: string, lab: string): Comparison | undefi
   const path = join(folder, comparisonPath(lab));
   if (!existsSync(path)) return undefined;
   try {
-    return readJson(path, anyVersion('similarity/1', Comparison, upgradeComparison), {
+    return readJson(path, anyVersion(COMPARISON_SCHEMA, Comparison, upgradeComparison), {
       limit: 'pairs',
       advice: 'Run `similarity` again.',
     });
