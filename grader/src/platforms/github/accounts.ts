@@ -1,8 +1,10 @@
 import { isStaff } from '../../term/gradebook/book/access.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import { wasEverMember } from '../../term/gradebook/book/membership.ts';
+import { oncePerBook } from '../../term/gradebook/book/once-per-lab.ts';
 import type { Account } from '../../term/gradebook/tables/collected.ts';
 import type { Owner } from '../../term/gradebook/tables/owners.ts';
+import { groupBy } from '../../term/lookup.ts';
 import { sameName } from '../../term/names.ts';
 import { UsageError } from '../../usage-error.ts';
 import { unless } from './api.ts';
@@ -37,10 +39,15 @@ export function requireListedAccounts({ roster }: Book, accounts: readonly Accou
     );
 }
 
+const accountsById = oncePerBook(({ collected }) => groupBy(collected.accounts, ({ id }) => String(id)));
+
+function storedAccount(book: Book, id: number | undefined): Account | undefined {
+  return id === undefined ? undefined : accountsById(book).get(String(id))?.[0];
+}
+
 /** The lowercase login that the roster has for an account, if any. */
-export function studentLogin({ enrollment, collected }: Book, { id, login }: User): string[] {
-  const stored = id === undefined ? undefined : collected.accounts.find((one) => one.id === id);
-  const student = enrollment.byLogin.get(stored?.login ?? login);
+export function studentLogin(book: Book, { id, login }: User): string[] {
+  const student = book.enrollment.byLogin.get(storedAccount(book, id)?.login ?? login);
   return student === undefined ? [] : [student.login.toLowerCase()];
 }
 
@@ -52,8 +59,8 @@ export function outsiderLogin(book: Book, work: Owner, user: User): string | und
 
 /** Whether an account is or was a student's. Assistants who tried the course as students don't count. */
 export function isEverStudent(book: Book, { id, login }: User): boolean {
-  const { enrollment, collected } = book;
+  const { enrollment } = book;
   if (enrollment.byLogin.has(login)) return true;
   if (isStaff(book, { id, login })) return false;
-  return enrollment.isFormer(login) || (id !== undefined && collected.accounts.some((one) => one.id === id));
+  return enrollment.isFormer(login) || storedAccount(book, id) !== undefined;
 }

@@ -3,6 +3,7 @@
 import { plainText } from '../../../plain-text.ts';
 import { isAccountOf, ownersOfRepository, type StrayAccess } from '../../../term/gradebook/book/access.ts';
 import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
+import { oncePerBook } from '../../../term/gradebook/book/once-per-lab.ts';
 import {
   type Holder,
   isSameRepository,
@@ -11,10 +12,12 @@ import {
   type Search,
   storeCollected,
 } from '../../../term/gradebook/tables/collected.ts';
+import { groupBy } from '../../../term/lookup.ts';
 import { sameName } from '../../../term/names.ts';
 import { printNeed } from '../../../term/status/staff/need.ts';
 import { findAccounts, isEverStudent, studentLogin } from '../accounts.ts';
 import { Refused, unless } from '../api.ts';
+import { byRepository } from '../by-repository.ts';
 import type { GitHub, Repositories, Repository, User } from '../client.ts';
 import { followRenames } from '../locate.ts';
 import type { Access, Organization } from '../organization.ts';
@@ -105,22 +108,26 @@ async function recordAccess(
   book: Book,
 ): Promise<string[]> {
   const stored = book.collected.access ?? [];
-  const used = [...book.searches.flatMap(({ repository }) => repository ?? []), ...stored];
-  const listed = [...repositories.values()].filter((one) => used.some((own) => isSameRepository(own, one)));
+  const storedOf = byRepository(stored, (one) => one);
+  const searchesOf = byRepository(book.searches, (one) => one.repository);
+  const listed = [...repositories.values()].filter(
+    (one) => searchesOf(one).length + storedOf(one).length > 0,
+  );
   const access: RepositoryAccess[] = [];
   const searches: Search[] = [];
   const unread: string[] = [];
   for (const repository of listed) {
     const { name, id } = repository;
-    const old = stored.find((one) => isSameRepository(one, repository));
+    const [old] = storedOf(repository);
     const found = await unless('any', holdersOf(github, org, book, name, old?.holders ?? []));
     if (found === undefined) unread.push(name);
     else if (old || !found.isBlank) access.push({ name, id, holders: found.holders, readers: found.readers });
     if (found && old && !old.isUnlisted)
       searches.push(...(await followAccess(github, org, repository, book, old.holders, found.holders)));
   }
+  const listedAs = byRepository(listed, (one) => one);
   // A repository that is not listed was deleted, or is hidden from this token. Its grants must outlast the latter.
-  const unlisted = stored.filter((one) => !listed.some((other) => isSameRepository(one, other)));
+  const unlisted = stored.filter((one) => listedAs(one).length === 0);
   storeCollected(book.folder, {
     searches,
     access: [...access, ...unlisted.map((one) => ({ ...one, isUnlisted: true as const }))],
@@ -133,6 +140,8 @@ async function recordAccess(
   return unread;
 }
 
+const searchesByName = oncePerBook(({ searches }) => groupBy(searches, (one) => one.repository?.name ?? ''));
+
 /** `isBlank`: GitHub lists no one, not even the token's user, which proves nothing. */
 async function holdersOf(
   github: GitHub,
@@ -142,7 +151,7 @@ async function holdersOf(
   old: readonly Holder[],
 ): Promise<Pick<RepositoryAccess, 'holders' | 'readers'> & { isBlank: boolean }> {
   const owners = ownersOfRepository(book, name);
-  const members = book.searches.flatMap((one) => (one.repository?.name === name && one.members) || []);
+  const members = (searchesByName(book).get(name) ?? []).flatMap((one) => one.members ?? []);
   const isOwner = (user: User): boolean => owners.some((login) => isAccountOf(book, user, login));
   const earlier = (user: User): Holder | undefined => old.find((one) => isSameUser(one, user));
   const wasOwner = (user: User): boolean =>

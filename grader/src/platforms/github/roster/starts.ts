@@ -1,12 +1,9 @@
 /** When a member first had access to a repository, whoever gave it. */
 import { isAccountOf } from '../../../term/gradebook/book/access.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
-import {
-  type Holder,
-  isSameRepository,
-  type Member,
-  type Search,
-} from '../../../term/gradebook/tables/collected.ts';
+import { oncePerBook } from '../../../term/gradebook/book/once-per-lab.ts';
+import type { Holder, Member, Search } from '../../../term/gradebook/tables/collected.ts';
+import { byRepository } from '../by-repository.ts';
 import type { GitHub, Repository } from '../client.ts';
 import { withStart } from '../tenure.ts';
 
@@ -29,6 +26,8 @@ export async function withFirstAccess(
   return first ? withStart(book, lab, member, first.at) : started;
 }
 
+const searchesIn = oncePerBook(({ collected }) => byRepository(collected.searches, (one) => one.repository));
+
 /** The searches that found a repository, after its members have gained or lost access. */
 export async function followAccess(
   github: GitHub,
@@ -45,9 +44,8 @@ export async function followAccess(
     return current && !old ? withFirstAccess(github, org, repository, book, lab, member) : member;
   };
   const changed: Search[] = [];
-  for (const search of book.collected.searches) {
-    const { lab, repository: found, members: known = [] } = search;
-    if (found === undefined || !isSameRepository(found, repository)) continue;
+  for (const search of searchesIn(book)(repository)) {
+    const { lab, members: known = [] } = search;
     const members = await Promise.all(known.map((one) => follow(lab, one)));
     if (members.some((one) => !known.includes(one))) changed.push({ ...search, members });
   }
