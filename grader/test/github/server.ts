@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { privateFolder, readLab } from '../../src/course/catalogue.ts';
+import { sha256 } from '../../src/files/hash.ts';
 import { git } from '../../src/git.ts';
 import { git as studentGit } from '../handout/handout.ts';
 import { scratchFolder } from '../scratch-folder.ts';
@@ -12,7 +13,7 @@ import { type Reply, Rules } from './rules.ts';
 export type { Reply };
 
 const TOKEN = 'good-token';
-const PAGE = 2;
+const GITHUB_PAGE = 100;
 
 interface Issue {
   readonly number: number;
@@ -62,6 +63,12 @@ export class FakeGitHub {
   readonly lostReplies = new Set<string>();
   /** All requests so far, such as `GET /orgs/course/repos`. */
   readonly requests: string[] = [];
+  /** Those that count against the hourly limit: all but the answers with status 304. */
+  readonly counted: string[] = [];
+  /** Requests are refused while `counted` has this many. */
+  hourlyLimit = Number.POSITIVE_INFINITY;
+  /** Small, so that most lists have several pages. */
+  pageSize = 2;
   /** Called before each request is answered. */
   onRequest: () => void = () => {};
   /** Whether students accept an invitation at once. */
@@ -82,16 +89,23 @@ export class FakeGitHub {
       const reply =
         request.headers.authorization === `token ${TOKEN}`
           ? (this.failures.shift() ??
+            this.#overLimit() ??
             this.#prepared(url) ??
             this.rules.answer(request.method ?? '', url.pathname) ??
             this.#answer(request.method ?? '', url, text === '' ? {} : JSON.parse(text)))
           : { status: 401, body: { message: 'Bad credentials' } };
       const isLost = this.lostReplies.delete(`${request.method} ${url.pathname}`);
-      response.writeHead(isLost ? 502 : (reply.status ?? 200), {
+      const status = isLost ? 502 : (reply.status ?? 200);
+      const body = JSON.stringify(reply.body ?? {});
+      const etag = request.method === 'GET' && status === 200 && this.#etagOf(body, reply);
+      if (etag === request.headers['if-none-match']) return void response.writeHead(304, { etag }).end();
+      this.counted.push(`${request.method} ${url.pathname}`);
+      response.writeHead(status, {
         'content-type': 'application/json',
+        ...(etag && { etag }),
         ...reply.headers,
       });
-      response.end(reply.status === 204 ? undefined : JSON.stringify(reply.body ?? {}));
+      response.end(reply.status === 204 ? undefined : body);
     });
   }
 
@@ -211,6 +225,18 @@ export class FakeGitHub {
     };
     issues.push(made);
     return made;
+  }
+
+  /** GitHub's covers only the body. If pages are smaller than the client asks for, it can't tell a full one, so the link counts too. */
+  #etagOf(body: string, { headers }: Reply): string {
+    return `W/"${sha256(this.pageSize === GITHUB_PAGE ? body : body + headers?.link)}"`;
+  }
+
+  #overLimit(): Reply | undefined {
+    if (this.counted.length < this.hourlyLimit) return undefined;
+    const reset = String(Math.ceil(Date.now() / 1000) + 1800);
+    const headers = { 'x-ratelimit-remaining': '0', 'x-ratelimit-reset': reset };
+    return { status: 403, headers, body: { message: 'API rate limit exceeded' } };
   }
 
   #prepared(url: URL): Reply | undefined {
@@ -356,10 +382,10 @@ export class FakeGitHub {
     const page = Number(url.searchParams.get('page') ?? 1);
     const next = new URL(url.pathname + url.search, this.url);
     next.searchParams.set('page', String(page + 1));
-    const isLast = items.length <= page * PAGE;
+    const isLast = items.length <= page * this.pageSize;
     return {
       status: 200,
-      body: items.slice((page - 1) * PAGE, page * PAGE),
+      body: items.slice((page - 1) * this.pageSize, page * this.pageSize),
       ...(isLast ? {} : { headers: { link: `<${next.href}>; rel="next"` } }),
     };
   }

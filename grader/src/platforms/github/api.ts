@@ -1,12 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { retry } from '@octokit/plugin-retry';
-import { throttling } from '@octokit/plugin-throttling';
+import { Octokit } from '@octokit/core';
+import { paginateRest } from '@octokit/plugin-paginate-rest';
 import { RequestError } from '@octokit/request-error';
-import { Octokit } from '@octokit/rest';
-import Bottleneck from 'bottleneck';
 import * as z from 'zod';
 import { UsageError } from '../../usage-error.ts';
-import { fetchFor, type Variables } from './network.ts';
+import { type Request, type Send, senderFor, type Variables } from './network.ts';
+import { withStoredAnswers } from './stored-answers.ts';
 
 export interface ApiOptions {
   /** The URL of the API, without a slash at the end. */
@@ -18,6 +17,8 @@ export interface ApiOptions {
   readonly maxCreatedPerHour?: number;
   /** The environment, for the proxy and certificates. */
   readonly variables?: Variables;
+  /** The folder of `stored-answers.ts`. Without it, each request counts against GitHub's limit. */
+  readonly answers?: string | undefined;
 }
 
 /** GitHub refused one request, and others may still work. A bad token, a rate limit or an outage is a plain `UsageError`. */
@@ -47,6 +48,10 @@ export async function unless<T>(
 }
 
 const MAX_RETRIES = 5;
+/** Errors that would only come again, and rate limits, which have their own waits. */
+const NOT_RETRIED = [400, 401, 403, 404, 409, 410, 422, 429, 451];
+/** The writes that notify someone. GitHub limits them more than others. */
+const NOTIFYING = /\/(collaborators\/[^/]+|issues|comments)$/;
 /** GitHub's limits last up to an hour. */
 const MAX_WAIT_SECONDS = 70 * 60;
 /** GitHub allows 500 new issues, comments and other content in an hour. The pause between writes keeps to its 80 in a minute. */
@@ -54,7 +59,7 @@ const MAX_CREATED_PER_HOUR = 500;
 const MAX_FAILING_REPOSITORIES = 2;
 /** Failures are thrown, and staff can do nothing about Octokit's warnings. The client and each request have their own log. */
 const SILENT = { debug() {}, info() {}, warn() {}, error() {} };
-const Client = Octokit.plugin(throttling, retry);
+const Client = Octokit.plugin(paginateRest);
 
 /** Sends requests to GitHub. It repeats them after errors, waits at rate limits, and throws for every request that fails. */
 export class Api {
@@ -63,38 +68,34 @@ export class Api {
   readonly #failingRepositories = new Set<unknown>();
   readonly #maxCreatedPerHour: number;
   readonly #createdAt: number[] = [];
+  /** When the next write, and the next one that notifies, may be sent. */
+  readonly #nextAt = { write: 0, notification: 0 };
 
-  constructor({ url, token, secondMs = 1000, maxCreatedPerHour, variables = process.env }: ApiOptions) {
+  constructor(options: ApiOptions) {
+    const { url, token, secondMs = 1000, maxCreatedPerHour, variables = process.env, answers } = options;
     this.#secondMs = secondMs;
     this.#maxCreatedPerHour = maxCreatedPerHour ?? MAX_CREATED_PER_HOUR;
-    /** One request at a time, with a pause after each, as GitHub asks for. */
-    const oneEvery = (seconds: number) =>
-      new Bottleneck.Group({ maxConcurrent: 1, minTime: seconds * secondMs });
     this.#octokit = new Client({
       baseUrl: url,
       auth: token,
       userAgent: 'distributed-systems-labs',
       log: SILENT,
-      throttle: {
-        write: oneEvery(1),
-        notifications: oneEvery(3),
-        // The plugin only spaces requests: it doesn't recognize all limits.
-        onRateLimit: () => false,
-        onSecondaryRateLimit: () => false,
-      },
-      retry: {
-        retries: MAX_RETRIES,
-        retryAfterBaseValue: secondMs,
-        doNotRetry: [400, 401, 403, 404, 409, 410, 422, 429, 451],
-      },
     });
-    this.#octokit.hook.wrap('request', (send, options) => this.#withinLimits(async () => send(options)));
+    this.#octokit.hook.wrap('request', (send, options) => {
+      const attempt = async () => {
+        if (options.method !== 'GET') await this.#pauseBeforeWrite(options.url);
+        return send(options);
+      };
+      return this.#withinLimits(() => this.#withRetries(attempt, options.request.retries));
+    });
     this.#octokit.hook.after('request', ({ headers }) => {
       if (headers['content-type']?.startsWith('text/html')) throw unexpectedReply('a web page');
     });
-    let configured: Promise<typeof fetch> | undefined;
+    let configured: Promise<Fetch> | undefined;
     this.#octokit.hook.before('request', async (options) => {
-      configured ??= fetchFor(url, variables);
+      configured ??= senderFor(url, variables).then((send) =>
+        asFetch(answers === undefined ? send : withStoredAnswers(send, answers, token)),
+      );
       options.request = { ...options.request, fetch: await configured, log: SILENT };
       // Never send the token to another host.
       const target = new URL(options.url, `${url}/`);
@@ -110,7 +111,7 @@ export class Api {
   }
 
   /** A request that does no harm if it arrives twice. */
-  request(route: string, parameters: object = {}): Promise<Response> {
+  request(route: string, parameters: object = {}): Promise<Answer> {
     return this.#octokit
       .request(route, { ...parameters })
       .catch((error: unknown) => this.#fail(error, parameters));
@@ -141,6 +142,28 @@ export class Api {
     fail(error, !isOfRepository || this.#failingRepositories.size > MAX_FAILING_REPOSITORIES);
   }
 
+  /** GitHub asks for a second between writes. */
+  async #pauseBeforeWrite(route: string): Promise<void> {
+    const [next, isNotifying] = [this.#nextAt, NOTIFYING.test(route)];
+    const at = Math.max(performance.now(), next.write, isNotifying ? next.notification : 0);
+    next.write = at + this.#secondMs;
+    if (isNotifying) next.notification = at + 3 * this.#secondMs;
+    await sleep(Math.max(0, Math.ceil(at - performance.now())));
+  }
+
+  async #withRetries<T>(send: () => Promise<T>, retries: number = MAX_RETRIES): Promise<T> {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await send();
+      } catch (error) {
+        const mayPass =
+          error instanceof RequestError && error.status >= 400 && !NOT_RETRIED.includes(error.status);
+        if (!mayPass || attempt > retries) throw error;
+      }
+      await sleep(attempt ** 2 * this.#secondMs);
+    }
+  }
+
   async #withinLimits<T>(send: () => Promise<T>): Promise<T> {
     for (let waited = 0; ; ) {
       try {
@@ -169,6 +192,18 @@ export class Api {
     if (seconds > 10) console.log(`GitHub's rate limit is reached. Waiting ${Math.ceil(seconds / 60)} min.`);
     await sleep(Math.ceil(seconds * this.#secondMs));
   }
+}
+
+type Fetch = (url: string, request: Request) => Promise<Response>;
+
+/** The form in which Octokit takes a transport. */
+function asFetch(send: Send): Fetch {
+  return async (url, request) => {
+    const { status, headers, text } = await send(url, request);
+    const response = new Response(text === '' ? null : text, { status, headers });
+    // Pagination reads the address, which the constructor doesn't take.
+    return Object.defineProperty(response, 'url', { value: url });
+  };
 }
 
 function isRateLimit({ status, message, response }: RequestError): boolean {
@@ -229,7 +264,7 @@ function fail(error: unknown, mayBeOutage: boolean): never {
   throw new Refused([403, 404].includes(status) ? text + remedy : text, status, reason);
 }
 
-interface Response {
+interface Answer {
   readonly data: unknown;
   readonly headers: Readonly<Record<string, string | number | undefined>>;
 }

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { rootCertificates } from 'node:tls';
+import { gunzipSync } from 'node:zlib';
 import { git } from '../../git.ts';
 import { UsageError } from '../../usage-error.ts';
 
@@ -7,6 +8,8 @@ export type Variables = Readonly<Record<string, string | undefined>>;
 
 const VARIABLES = /^((https|all|no)_proxy|GIT_(PROXY_)?SSL_(CAINFO|CAPATH|CERT|KEY)|SSL_CERT_(FILE|DIR))$/i;
 const SETTINGS = /^http\.(proxy|proxyauthmethod|(proxy)?ssl(cainfo|capath|cert|key))$/;
+
+const MAX_REDIRECTS = 20;
 
 interface Network {
   readonly env: Readonly<Record<string, string>>;
@@ -32,13 +35,27 @@ export function networkOf(url: string, variables: Variables): Network {
   return { env, settings };
 }
 
-/** A `fetch` with the same proxy and certificate authorities as git. Node's own ignores both. */
-export async function fetchFor(url: string, variables: Variables): Promise<typeof fetch> {
+export interface Request {
+  readonly method: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body?: string | undefined;
+}
+
+export interface Reply {
+  readonly status: number;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly text: string;
+}
+
+/** Follows redirects, without the token if they lead to another host. Throws unless the whole reply arrives. */
+export type Send = (url: string, request: Request) => Promise<Reply>;
+
+/** Sends with the same proxy and certificate authorities as git. Node's `fetch` ignores both, and takes three times as long. */
+export async function senderFor(url: string, variables: Variables): Promise<Send> {
   const { env, settings } = networkOf(url, variables);
   const proxy =
     settings['http.proxy'] ?? env.https_proxy ?? env.HTTPS_PROXY ?? env.all_proxy ?? env.ALL_PROXY ?? '';
   const file = env.GIT_SSL_CAINFO ?? settings['http.sslcainfo'] ?? env.SSL_CERT_FILE;
-  if (!proxy && !file) return fetch;
   const httpsProxy = proxy === '' || proxy.includes('://') ? proxy : `http://${proxy}`;
   // The address isn't shown, because it may contain a password.
   if (httpsProxy !== '' && !URL.canParse(httpsProxy))
@@ -49,9 +66,20 @@ export async function fetchFor(url: string, variables: Variables): Promise<typeo
   const dispatcher = new undici.EnvHttpProxyAgent({
     ...{ httpProxy: '', httpsProxy, noProxy: env.no_proxy ?? env.NO_PROXY ?? '' },
     ...{ connect: tls, requestTls: tls, proxyTls: tls },
-  });
-  return ((target: string, options: object) =>
-    undici.fetch(target, { ...options, dispatcher })) as unknown as typeof fetch;
+  }).compose(undici.interceptors.redirect({ maxRedirections: MAX_REDIRECTS }));
+  return async (target, { method, headers, body = null }) => {
+    const request = { method, headers: { ...headers, 'accept-encoding': 'gzip' }, body, dispatcher };
+    const reply = await undici.request(target, request);
+    const bytes = Buffer.from(await reply.body.arrayBuffer());
+    const isPacked = reply.headers['content-encoding'] === 'gzip' && bytes.length > 0;
+    return {
+      status: reply.statusCode,
+      headers: Object.fromEntries(
+        Object.entries(reply.headers).map(([name, value]) => [name, String(value)]),
+      ),
+      text: (isPacked ? gunzipSync(bytes) : bytes).toString('utf8'),
+    };
+  };
 }
 
 function readCertificates(path: string): string {

@@ -4,6 +4,8 @@ import * as z from 'zod';
 import { manualPage } from '../../course/command-line.ts';
 import { readJson, writeJson } from '../../files/json.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
+import { isArchive } from '../../term/gradebook/folder/folder-format.ts';
+import { GITHUB_ANSWERS } from '../../term/gradebook/folder/output.ts';
 import { changeFolder } from '../../term/gradebook/tables/change.ts';
 import { readCollected } from '../../term/gradebook/tables/collected.ts';
 import type { Owner } from '../../term/gradebook/tables/owners.ts';
@@ -94,10 +96,17 @@ export interface Access {
   readonly token: string;
 }
 
-/** Connects with the token in `$GITHUB_TOKEN`. Throws `UsageError` if it is missing, with `alternative` as its last line. */
+interface ConnectOptions {
+  /** The private folder in which GitHub's answers are kept for the next command. */
+  readonly folder?: string;
+  /** The last line of the error if the token is missing. */
+  readonly alternative?: string;
+}
+
+/** Connects with the token in `$GITHUB_TOKEN`. Throws `UsageError` if it is missing. */
 export function connect(
   variables: Readonly<Record<string, string | undefined>> = process.env,
-  alternative?: string,
+  { folder, alternative }: ConnectOptions = {},
 ): Access {
   const token = variables.GITHUB_TOKEN || variables.GH_TOKEN;
   if (!token)
@@ -112,9 +121,16 @@ export function connect(
   if (!/^https?:\/\//.test(url) || !URL.canParse(url))
     throw new UsageError(`$GITHUB_API_URL must look like https://HOST/api/v3, not "${url}".`);
   const secondMs = variables.GITHUB_SECOND_MS;
+  const answers = folder === undefined || isArchive(folder) ? undefined : join(folder, GITHUB_ANSWERS);
   return {
     token,
-    github: new GitHub({ url, token, variables, ...(secondMs ? { secondMs: Number(secondMs) } : {}) }),
+    github: new GitHub({
+      url,
+      token,
+      variables,
+      answers,
+      ...(secondMs ? { secondMs: Number(secondMs) } : {}),
+    }),
   };
 }
 

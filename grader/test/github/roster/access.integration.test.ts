@@ -21,7 +21,6 @@ let server: FakeGitHub;
 let folder = '';
 let printed = '';
 const day = (days: number) => daysAfter('lab3', days);
-// The client spaces its requests by `Date`, which must not go back.
 const setNow = (at: string) => vi.spyOn(Temporal.Now, 'instant').mockReturnValue(Temporal.Instant.from(at));
 const variables = () => ({ ...server.variables, GITHUB_SECOND_MS: '0' });
 const book = () => readBook(folder, course2020);

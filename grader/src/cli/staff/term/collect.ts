@@ -43,7 +43,7 @@ export async function collectCommand(
   const { from, times } = options;
   let needsReview = false;
   if (from === undefined) {
-    const access = connect(variables);
+    const access = connect(variables, { folder });
     const organization = findOrganization(folder, options);
     const repositories = await access.github.repositories(organization.organization);
     needsReview = await collectLabs(access, organization, repositories, folder, course, labs);

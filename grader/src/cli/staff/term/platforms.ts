@@ -53,7 +53,8 @@ export class Platforms {
     this.#options = options;
     this.#usesGitHub = options.from === undefined;
     this.#gitHub = once(async () => {
-      const access = connect(variables, 'Without GitHub, pass a download of Canvas or Moodle with --from.');
+      const alternative = 'Without GitHub, pass a download of Canvas or Moodle with --from.';
+      const access = connect(variables, { folder, alternative });
       const organization = findOrganization(folder, options);
       return [access, organization, await access.github.repositories(organization.organization)] as const;
     });

@@ -17,7 +17,7 @@ import { PrivateFolderError, readBook } from '../book/book.ts';
 import { requireValid } from '../folder/folder-errors.ts';
 import { FORMAT_FILE } from '../folder/folder-format.ts';
 import { deletePath } from '../folder/journal.ts';
-import { CRON_LOG, EXPORTS } from '../folder/output.ts';
+import { CRON_LOG, EXPORTS, GITHUB_ANSWERS } from '../folder/output.ts';
 import { TERM_RECORD } from '../folder/term-record.ts';
 import { originalsOf } from '../results/originals.ts';
 import { WAIVERS_FILE } from '../results/waivers.ts';
@@ -64,7 +64,7 @@ export interface PurgePlan {
 }
 
 /** Folders that can be generated again. */
-export const GENERATED = ['report', 'oral', 'similarity', 'feedback', EXPORTS];
+export const GENERATED = ['report', 'oral', 'similarity', 'feedback', EXPORTS, GITHUB_ANSWERS];
 
 /** A filled copy of Canvas's gradebook with its record, and what a command leaves if it is killed while it writes. */
 const COPIES = /-filled\.csv(\.written)?$|\.scratch$/;
@@ -189,7 +189,7 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
   const labs = [...new Set(oldResults.map(({ lab }) => lab))];
   const outdated = [
     ...copies,
-    ...['report', 'feedback', EXPORTS, CRON_LOG, join('oral', 'index.html')],
+    ...['report', 'feedback', EXPORTS, GITHUB_ANSWERS, CRON_LOG, join('oral', 'index.html')],
     ...labs.flatMap((lab) => [join('oral', lab), join('similarity', lab)]),
     // The printable packets of other labs begin with a report of all grades.
     ...printedPackets(

@@ -18,6 +18,9 @@ export const CRON_LOG = 'deadline.log';
 /** The folder of the files that staff import into Canvas or Moodle. Git ignores it, and a purge deletes it. */
 export const EXPORTS = 'exports';
 
+/** The folder of `platforms/github/stored-answers.ts`. Git ignores it, and a purge deletes it. */
+export const GITHUB_ANSWERS = 'github-answers';
+
 /** The files whose names depend on the term. `groups/` is from the first release. */
 const OUR_NAMES = /^((labs|students|submissions|groups)\/.+|pair-\d+)\.html$|^ledgers\/.+\.txt$/;
 
