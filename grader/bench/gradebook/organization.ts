@@ -5,18 +5,25 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { writeRepository } from '../../src/authoring/handout/repository.ts';
+import { sha256 } from '../../src/files/hash.ts';
 import { listFiles } from '../../src/files/list.ts';
 import { git, line } from '../../src/git.ts';
-import type { Repository } from '../../src/platforms/github/client.ts';
+import type { Repository, User } from '../../src/platforms/github/client.ts';
 
 const PAGE = 100;
+const STAFF = { id: 1_000_000, login: 'teacher', permissions: { admin: true, push: true } };
 
-/** A stand-in for GitHub on loopback, in which nothing happens. All repositories are links to the same one. */
+/**
+ * A stand-in for GitHub on loopback, in which nothing happens. All repositories are links to the same one. As on GitHub, an ETag
+ * covers the body, and a request that is answered with 304 doesn't count against the limit.
+ */
 export class IdleOrganization {
-  requestCount = 0;
+  requests = 0;
+  countedRequests = 0;
   readonly heads: string;
   readonly #folder: string;
   readonly #repositories: Repository[] = [];
+  readonly #members = new Map<string, readonly string[]>();
   readonly #server: Server;
 
   constructor(folder: string) {
@@ -25,27 +32,41 @@ export class IdleOrganization {
     writeRepository(folder, new Map([['README.md', Buffer.from('Labs\n')]]), 'Add the assignment');
     this.heads = line(git(folder, ['ls-remote', '--heads', '.']));
     this.#server = createServer({ keepAliveTimeout: 600_000 }, (request, response) => {
-      this.requestCount++;
-      const url = new URL(request.url ?? '', `http://${request.headers.host}`);
-      const [, kind, name = ''] = url.pathname.split('/');
-      const page = Number(url.searchParams.get('page') ?? 1);
-      let body: unknown = [];
-      if (kind === 'orgs') {
-        body = this.#repositories.slice((page - 1) * PAGE, page * PAGE);
-        url.searchParams.set('page', String(page + 1));
-        if (page * PAGE < this.#repositories.length) response.setHeader('link', `<${url}>; rel="next"`);
-      } else if (kind !== 'repos') {
-        const id = Number(name.replace('student', ''));
-        body = { id, login: `student${id}` };
-      }
-      response.setHeader('content-type', 'application/json').end(JSON.stringify(body));
+      this.requests++;
+      const { body, next } = this.#answer(new URL(request.url ?? '', `http://${request.headers.host}`));
+      const text = JSON.stringify(body);
+      const etag = `W/"${sha256(text)}"`;
+      if (request.headers['if-none-match'] === etag) return void response.writeHead(304, { etag }).end();
+      this.countedRequests++;
+      if (next) response.setHeader('link', `<${next}>; rel="next"`);
+      response.writeHead(200, { etag, 'content-type': 'application/json' }).end(text);
     });
   }
 
-  add(name: string): Repository {
+  #answer(url: URL): { body: unknown; next?: URL | undefined } {
+    const [, kind, name = '', repository = '', what] = url.pathname.split('/');
+    if (kind === 'repos') {
+      const members = this.#members.get(repository) ?? [];
+      const writers = members.map((one) => ({
+        ...accountOf(one),
+        permissions: { admin: false, push: true },
+      }));
+      return { body: what === 'collaborators' ? [STAFF, ...writers] : [] };
+    }
+    if (kind !== 'orgs') return { body: accountOf(name) };
+    const page = Number(url.searchParams.get('page') ?? 1);
+    url.searchParams.set('page', String(page + 1));
+    return {
+      body: this.#repositories.slice((page - 1) * PAGE, page * PAGE),
+      next: page * PAGE < this.#repositories.length ? url : undefined,
+    };
+  }
+
+  add(name: string, members: readonly string[]): void {
     const path = join(this.#folder, name);
     symlinkSync('.git', path);
-    const repository = {
+    this.#members.set(name, members);
+    this.#repositories.push({
       id: this.#repositories.length,
       name,
       default_branch: 'main',
@@ -53,9 +74,7 @@ export class IdleOrganization {
       html_url: `https://github.example/course/${name}`,
       pushed_at: '2020-04-22T00:00:00Z',
       open_issues_count: 0,
-    };
-    this.#repositories.push(repository);
-    return repository;
+    });
   }
 
   pushCount(): number {
@@ -73,4 +92,10 @@ export class IdleOrganization {
   stop(): void {
     this.#server.close().closeAllConnections();
   }
+}
+
+/** By login, such as `student7`, or by id. */
+function accountOf(name: string): User {
+  const id = Number(name.replace('student', ''));
+  return { id, login: `student${id}` };
 }
