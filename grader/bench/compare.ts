@@ -1,16 +1,16 @@
 /** Times whole commands in turns. */
-import { readFileSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { CHECK_MARKS } from '../src/feedback/check-marks.ts';
 import { withScratch } from '../src/files/scratch.ts';
 import { UsageError } from '../src/usage-error.ts';
+import { measure, median } from './measure.ts';
 
 /** Prints the median time of each command, and its ratio to the first. They take turns, so that load affects all alike. */
 export async function compare(
   runCount: number,
   commands: Readonly<Record<string, readonly string[]>>,
-  beforeEach?: () => void,
 ): Promise<void> {
   const rows = Object.entries(commands).map(([name, args]) => ({
     name,
@@ -24,36 +24,23 @@ export async function compare(
       for (const { name, args, times, cpuTimes, crossTimes } of rows) {
         // Saved failures would add runs.
         rmSync(join(cwd, '.lab'), { recursive: true, force: true });
-        beforeEach?.();
         const begun = performance.now();
-        const usedBefore = childrenCpuMs();
-        const command = execa(process.execPath, args, { cwd, all: true, reject: false, stdin: 'ignore' });
         let crossMs: number | undefined;
-        for await (const line of command.iterable({ from: 'all' }))
-          if (line.includes(CHECK_MARKS.fail)) crossMs ??= performance.now() - begun;
-        const { exitCode, all } = await command;
-        if (exitCode !== 0 && !(exitCode === 1 && args.includes('--impl')))
-          throw new UsageError(`Can't measure "${name}", because it failed:\n${all}`);
+        const { wallSeconds, cpuSeconds } = await measure(async () => {
+          const command = execa(process.execPath, args, { cwd, all: true, reject: false, stdin: 'ignore' });
+          for await (const line of command.iterable({ from: 'all' }))
+            if (line.includes(CHECK_MARKS.fail)) crossMs ??= performance.now() - begun;
+          const { exitCode, all } = await command;
+          if (exitCode !== 0 && !(exitCode === 1 && args.includes('--impl')))
+            throw new UsageError(`Can't measure "${name}", because it failed:\n${all}`);
+        });
         if (crossMs !== undefined) crossTimes.push(crossMs);
-        times.push(performance.now() - begun);
-        // Nobody outside of the jail learns the processor time in it.
-        const isJailed = args.includes('grade') && !args.includes('--sandbox');
-        if (usedBefore !== undefined && !isJailed) cpuTimes.push((childrenCpuMs() ?? 0) - usedBefore);
+        times.push(1000 * wallSeconds);
+        if (!Number.isNaN(cpuSeconds)) cpuTimes.push(1000 * cpuSeconds);
       }
     }
   });
   printMedians(rows);
-}
-
-/** The processor time of all processes that this one has waited for, and of theirs. Only Linux tells it. */
-function childrenCpuMs(): number | undefined {
-  if (process.platform !== 'linux') return undefined;
-  // The fields `cutime` and `cstime` of proc_pid_stat(5), in hundredths of a second.
-  const [user, system] = readFileSync('/proc/self/stat', 'utf8')
-    .replace(/^.*\) /s, '')
-    .split(' ')
-    .slice(13);
-  return 10 * (Number(user) + Number(system));
 }
 
 interface Row {
@@ -65,7 +52,6 @@ interface Row {
 }
 
 export function printMedians(rows: readonly Row[]): void {
-  const median = (all: readonly number[] = []): number => all.toSorted((a, b) => a - b)[all.length >> 1] ?? 0;
   const format = (all: readonly number[], first: readonly number[] = []): string =>
     `${median(all).toFixed(0).padStart(7)} ms${first.length === 0 ? '' : `  ${(median(all) / median(first)).toFixed(2)} ×`}`;
   for (const { name, times, cpuTimes = [], crossTimes = [] } of rows) {

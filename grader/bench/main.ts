@@ -8,21 +8,16 @@ import { UsageError } from '../src/usage-error.ts';
 export async function runBench(what: string, options: BenchOptions): Promise<number> {
   const { against, labs, only } = options;
   const benchmarks: Record<string, () => Promise<number>> = {
+    all: async () => (await import('./all/table.ts')).benchAll(options),
     check: async () => (await import('./commands.ts')).benchCheck(labs, against, only),
     page: async () => (await import('./page/page.ts')).benchPage(labs),
-    push: async () => (await import('./push.ts')).benchPush(labs),
     bugs: async () => (await import('./bugs.ts')).benchBugs(options),
-    watch: async () => (await import('./watch.ts')).benchWatch(only),
     lines: async () => (await import('./lines.ts')).benchLines(labs, only),
     busy: async () => (await import('./busy.ts')).benchBusy(labs, only),
-    start: async () => (await import('./commands.ts')).benchStart(),
-    grade: async () => (await import('./commands.ts')).benchGrade(labs),
-    oral: async () => (await import('./commands.ts')).benchOral(labs, against),
     sim: async () => (await import('./sim.ts')).benchSim(labs),
     explore: async () => (await import('./explore.ts')).benchExplore(),
     linearizability: async () => (await import('./linearizability.ts')).benchLinearizability(),
     loops: async () => (await import('./loops.ts')).benchLoops(),
-    gradebook: async () => (await import('./gradebook.ts')).benchGradebook(options),
   };
   const run = benchmarks[what];
   if (run === undefined) throw new Error(`unknown benchmark: ${what}`);

@@ -1,12 +1,13 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { toolRoot } from 'harness/runtime';
 import { listFiles } from '../../src/files/list.ts';
 import { writeTree } from '../../src/files/write.ts';
 import { UsageError } from '../../src/usage-error.ts';
-import { type Cost, measureCommand } from './measure.ts';
+import { type Cost, measure } from '../measure.ts';
+import { run } from '../program.ts';
 import { IdleOrganization } from './organization.ts';
 import { syntheticTerm } from './term.ts';
 
@@ -14,22 +15,14 @@ export interface DeadlineCost extends Cost {
   readonly requests: number;
   /** Those that count against GitHub's hourly limit. */
   readonly countedRequests: number;
-  /** The processor time of the processes that it started: git, as client and as server. NaN except on Linux. */
-  readonly gitSeconds: number;
 }
 
-export interface IdleTerm {
-  /** Runs `deadline`. Throws `UsageError` if it found something to do. */
-  readonly measure: () => Promise<DeadlineCost>;
-}
-
-/** A term in the empty folder `scratch`, in which the `deadline` of a checkout has run once, and has nothing new. */
-export async function withIdleTerm<T>(
+/** Writes a term to the empty folder `scratch`, and measures the second `deadline` of a checkout. Throws `UsageError` if it had work. */
+export async function measureIdleDeadline(
   scratch: string,
   checkout: string,
   studentCount: number,
-  use: (term: IdleTerm) => Promise<T>,
-): Promise<T> {
+): Promise<DeadlineCost> {
   const folder = join(scratch, 'private');
   writeTree(folder, syntheticTerm(studentCount));
   const github = new IdleOrganization(join(scratch, 'github'));
@@ -37,31 +30,22 @@ export async function withIdleTerm<T>(
     github.add(name, members);
   const workDone = (): string => JSON.stringify([resultVersions(folder), github.pushCount()]);
   const idle = workDone();
-  const url = await github.start();
-  const measure = async (): Promise<DeadlineCost> => {
-    // The command inherits these.
-    Object.assign(process.env, { GITHUB_API_URL: url, GITHUB_TOKEN: 'unused' });
-    const before = { requests: github.requests, counted: github.countedRequests, seconds: childSeconds() };
-    const cost = await measureCommand(checkout, ['deadline', '--yes', '--by', 'TA', '--private', folder]);
+  const env = { GITHUB_API_URL: await github.start(), GITHUB_TOKEN: 'unused' };
+  const deadline = (): Promise<void> =>
+    run(checkout, ['deadline', '--yes', '--by', 'TA', '--private', folder], { env });
+  try {
+    await deadline();
+    const { requests, countedRequests } = github;
+    const cost = await measure(deadline);
     if (workDone() !== idle) throw new UsageError(`\`deadline\` graded or published in ${checkout}.`);
     return {
       ...cost,
-      requests: github.requests - before.requests,
-      countedRequests: github.countedRequests - before.counted,
-      gitSeconds: childSeconds() - before.seconds - cost.cpuSeconds,
+      requests: github.requests - requests,
+      countedRequests: github.countedRequests - countedRequests,
     };
-  };
-  try {
-    await measure();
-    return await use({ measure });
   } finally {
     github.stop();
   }
-}
-
-export async function benchDeadline(scratch: string, studentCount: number): Promise<void> {
-  console.log(`\ndeadline with nothing new, ${studentCount} students`);
-  console.table(await withIdleTerm(scratch, toolRoot(), studentCount, ({ measure }) => measure()));
 }
 
 /** Runs `idle-term.ts` as if it were a file of `checkout`. */
@@ -86,8 +70,6 @@ async function makeIdle(
       'import.meta.url': JSON.stringify(program),
     },
   });
-  // The first command of a checkout builds it.
-  await measureCommand(checkout, ['deadline', '--help']);
   const env = { ...process.env, NODE_PATH: join(checkout, 'node_modules') };
   return JSON.parse(
     execFileSync(process.execPath, [outfile, folder, heads], { env, encoding: 'utf8', maxBuffer: 2 ** 30 }),
@@ -97,11 +79,4 @@ async function makeIdle(
 function resultVersions(folder: string): string[] {
   const results = join(folder, 'results');
   return listFiles(results).map((path) => `${path} ${statSync(join(results, path)).mtimeMs}`);
-}
-
-/** The processor time of all descendants that have ended. Only Linux has it. */
-function childSeconds(): number {
-  if (!existsSync('/proc/self/stat')) return Number.NaN;
-  const [user, system] = readFileSync('/proc/self/stat', 'utf8').replace(/.*\) /, '').split(' ').slice(13);
-  return (Number(user) + Number(system)) / 100;
 }

@@ -1,7 +1,6 @@
 import type { TraceStep } from 'harness/trace';
 import { sha256 } from '../../src/files/hash.ts';
 import type { CheckResult } from '../../src/judging/result/schema.ts';
-import { drawsFrom } from './draws.ts';
 import { syntheticTrace } from './traces.ts';
 
 const CHECK_COUNT = 25;
@@ -91,13 +90,13 @@ function failureOf({ commit, failed, stepCount, lacksLinks }: SyntheticSubmissio
     seed: 2,
   };
   if (stepCount === 0) return failure;
-  const draw = drawsFrom(`${commit} ${number}`);
+  const seed = Number.parseInt(sha256(`${commit} ${number}`).slice(0, 7), 16);
   const isFirst = number === failed[0];
-  const trace = syntheticTrace(draw, isFirst ? stepCount : 10 + draw(21), !(isFirst && lacksLinks));
+  const trace = syntheticTrace(seed, isFirst ? stepCount : 10 + (seed % 21), !(isFirst && lacksLinks));
   const { step, node } = trace.steps.findLast(({ effects }) => effects.length > 0) ?? {};
   const run = {
     steps: trace.length,
-    shrunkFrom: trace.length + draw(700),
+    shrunkFrom: trace.length + (seed % 700),
     trace,
     shownSteps: trace.steps.map((one) => one.step),
     evidence: {

@@ -1,9 +1,12 @@
+import type { SourceFile } from 'harness/runtime';
 import { formatCsv } from '../../src/files/csv.ts';
 import { sha256 } from '../../src/files/hash.ts';
 import { formatJson } from '../../src/files/json.ts';
+import { folderKey } from '../../src/term/gradebook/tables/submissions.ts';
 import { type SyntheticSubmission, syntheticResult } from './results.ts';
 
 const HOUR_MS = 3_600_000;
+const UPLOADED_AT = '2020-01-20T12:00:00Z';
 /** Runs that make no progress and can't be shrunk. */
 const LONG_TRACE_STEPS = 800;
 const LONGEST_TRACE_STEPS = 8_000;
@@ -18,7 +21,7 @@ const LABS = ['01-23', '01-30', '02-20', '03-19', '04-16'].map((day, index) => (
     : { work: 'group', grading: 'points', weight: index * 10 }),
 }));
 
-export const COURSE = {
+const COURSE = {
   title: 'Benchmark',
   textbook: 'None',
   timeZone: 'Europe/Oslo',
@@ -35,7 +38,7 @@ export const COURSE = {
  * `group1`, …, and there are about six results per student. The same number of students gives the same files.
  */
 export function* syntheticTerm(studentCount: number): Generator<readonly [string, string]> {
-  const logins = Array.from({ length: studentCount }, (_, index) => `student${index}`);
+  const logins = loginsOf(studentCount);
   const groupOf = (index: number): string => `group${Math.floor(index / 2)}`;
   const groups = [...new Set(logins.map((_, index) => groupOf(index)))];
   const oneIn = (count: number): string[] => logins.filter((_, index) => index % count === count - 1);
@@ -88,7 +91,64 @@ export function* syntheticTerm(studentCount: number): Generator<readonly [string
     yield [`results/${one.lab}/${one.owner}/${one.commit}.json`, formatJson(syntheticResult(one))];
 }
 
-export function rosterOf(logins: readonly string[]): [string, string] {
+/** A term with one lab, for which each student has uploaded files. It has no results yet. */
+export function* uploadTerm(
+  lab: string,
+  studentCount: number,
+  filesOf: (index: number) => readonly SourceFile[],
+): Generator<readonly [string, string]> {
+  const logins = loginsOf(studentCount);
+  const labs = LABS.filter(({ id }) => id === lab).map((one) => ({ ...one, work: 'individual' }));
+  yield ['course.json', formatJson({ ...COURSE, labs })];
+  yield rosterOf(logins);
+  yield table(
+    'submissions.csv',
+    'lab,owner,repository,commit,submittedAt,timeSource,sequence',
+    logins.map((login) => [lab, login, uploadOf(lab, login), '', UPLOADED_AT, 'staff', 0]),
+  );
+  for (const [index, login] of logins.entries())
+    for (const { path, text } of filesOf(index)) yield [`${uploadOf(lab, login)}/${path}`, text];
+}
+
+export function uploadedResult(
+  lab: string,
+  owner: string,
+  failures: Pick<SyntheticSubmission, 'failed' | 'stepCount' | 'lacksLinks'>,
+): [string, string] {
+  const folder = uploadOf(lab, owner);
+  const result = syntheticResult({
+    lab,
+    owner,
+    commit: owner,
+    folder,
+    submittedAt: UPLOADED_AT,
+    ...failures,
+  });
+  return [`results/${lab}/${owner}/${folderKey(folder)}.json`, formatJson(result)];
+}
+
+/** A term whose only result has one trace. */
+export function* longTraceTerm(stepCount: number, hasLinks: boolean): Generator<readonly [string, string]> {
+  yield* uploadTerm('lab5', 1, () => []);
+  yield uploadedResult('lab5', 'student0', { failed: [0], stepCount, lacksLinks: !hasLinks });
+}
+
+export function canvasExport(studentCount: number): [string, string] {
+  return table('export.csv', 'Student,ID,SIS User ID,SIS Login ID,Section,Lab 1 (1)', [
+    ['Points Possible', '', '', '', '', 100],
+    ...loginsOf(studentCount).map((login, i) => [`Student ${i}`, i + 1, 100_000 + i, login, 'A', '']),
+  ]);
+}
+
+export function loginsOf(studentCount: number): string[] {
+  return Array.from({ length: studentCount }, (_, index) => `student${index}`);
+}
+
+export function uploadOf(lab: string, login: string): string {
+  return `uploads/${lab}/${login}/${sha256(login).slice(0, 12)}`;
+}
+
+function rosterOf(logins: readonly string[]): [string, string] {
   return table(
     'roster.csv',
     'name,studentId,login,email',
@@ -96,7 +156,7 @@ export function rosterOf(logins: readonly string[]): [string, string] {
   );
 }
 
-export function table(name: string, header: string, rows: readonly (string | number)[][]): [string, string] {
+function table(name: string, header: string, rows: readonly (string | number)[][]): [string, string] {
   return [name, formatCsv([header.split(','), ...rows.map((cells) => cells.map(String))])];
 }
 

@@ -1,6 +1,6 @@
 /** Traces with the shape and size of real ones of Lab 5: three nodes repeat rounds over a lossy network. */
 import type { Trace, TraceEffect, TraceEvent, TraceStep } from 'harness/trace';
-import type { Draw } from './draws.ts';
+import { SeededRandom } from '../../src/term/exam/seeded-random.ts';
 
 const NODES = [0, 1, 2];
 const TICK_MS = 100;
@@ -19,7 +19,8 @@ interface Pending {
 }
 
 /** Without `hasLinks`, no delivery names the step that sent it, as if the check had sent them all. */
-export function syntheticTrace(draw: Draw, length: number, hasLinks: boolean): Trace {
+export function syntheticTrace(seed: number, length: number, hasLinks: boolean): Trace {
+  const random = new SeededRandom(seed);
   const pending: Pending[] = NODES.map((node) => ({ time: 0, node, event: { type: 'start', again: false } }));
   const clocks = NODES.map(() => NODES.map(() => 0));
   const counts = new Map<string, number>();
@@ -32,10 +33,10 @@ export function syntheticTrace(draw: Draw, length: number, hasLinks: boolean): T
       for (const to of receivers) {
         const count = counts.get(`${node} ${to}`) ?? 0;
         counts.set(`${node} ${to}`, count + 1);
-        const fate = to !== node && draw(8) === 0 ? 'lost' : 'sent';
+        const fate = to !== node && random.below(8) === 0 ? 'lost' : 'sent';
         effects.push({ type: 'send', to, message, fate, count });
         const arrival = { type: 'deliver', from: node, message, send: step } as const;
-        if (fate === 'sent') pending.push({ time: time + 1 + draw(9), node: to, event: arrival });
+        if (fate === 'sent') pending.push({ time: time + 1 + random.below(9), node: to, event: arrival });
       }
     };
     const store = (key: string): void =>

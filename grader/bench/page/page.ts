@@ -4,21 +4,21 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import type { SourceFile } from 'harness/core';
 import { toolRoot } from 'harness/runtime';
-import { type Browser, chromium } from 'playwright-core';
+import type { Browser } from 'playwright-core';
 import { mutated } from '../../src/authoring/lab/mutants.ts';
 import { learnerTree } from '../../src/authoring/learn/contents.ts';
 import { hasSockets, type Lab, privateFolder, readLab } from '../../src/course/catalogue.ts';
 import { withScratch } from '../../src/files/scratch.ts';
 import { writeTree } from '../../src/files/write.ts';
 import { readStudentFiles } from '../../src/submissions/student-files.ts';
-import { ONLY_LOOPBACK, requireChromium } from '../../src/term/exam/pdf.ts';
 import { UsageError } from '../../src/usage-error.ts';
-import { EARLY_MISTAKES, program } from '../commands.ts';
+import { EARLY_MISTAKES } from '../commands.ts';
 import { printMedians } from '../compare.ts';
 import { readMistakes } from '../lines/mistakes.ts';
 import { baseOf } from '../lines/reports.ts';
+import { program } from '../program.ts';
 import { MBIT_PER_SECOND, type SlowHost, serveSlowly } from './slow-host.ts';
-import { Visit } from './visit.ts';
+import { newWindow, Visit, withChromium } from './visit.ts';
 
 const RUN_COUNT = 3;
 const FIRST_TASK = 'solve/tutorial.html';
@@ -40,16 +40,11 @@ export async function benchPage(numbers: readonly number[] = [3, 4]): Promise<nu
     writeTree(folder, learnerTree(toolRoot(), toolRoot()));
     symlinkSync(join(toolRoot(), 'node_modules'), join(folder, 'node_modules'), 'junction');
     await execa(process.execPath, [program(), 'handout', '--site', site, '--lab', numbers.join()]);
-    // The browser gets only our own code.
-    const browser = await chromium.launch({ executablePath: await requireChromium(), args: [ONLY_LOOPBACK] });
     const host = await serveSlowly(site);
-    try {
+    await withChromium(async (browser) => {
       await timeFirstResult({ browser, host, folder });
       for (const lab of labs) await timeLab(lab, { browser, host, folder });
-    } finally {
-      host.close();
-      await browser.close();
-    }
+    }).finally(host.close);
   });
   return 0;
 }
@@ -58,7 +53,7 @@ async function timeFirstResult({ browser, host }: Setting): Promise<void> {
   const paints: number[] = [];
   const results: number[] = [];
   for (let run = 0; run < RUN_COUNT; run++) {
-    const visit = await Visit.begin(browser, host.address + FIRST_TASK);
+    const visit = await Visit.begin(await newWindow(browser), host.address + FIRST_TASK);
     results.push((await visit.check('selection')).endMs);
     paints.push(await visit.firstPaintMs());
     await visit.end();
@@ -82,7 +77,7 @@ async function timeLab(lab: Lab, { browser, host, folder }: Setting): Promise<vo
     { name: 'all', files: solution, only: undefined },
   ];
   host.takeSentBytes();
-  const visit = await Visit.begin(browser, `${host.address}solve/${id}.html?only=stage1`);
+  const visit = await Visit.begin(await newWindow(browser), `${host.address}solve/${id}.html?only=stage1`);
   for (const { name, files, only } of cases) {
     const own = files.filter(({ path }) => !given.includes(path));
     const what = only === undefined ? 'all' : 'selection';

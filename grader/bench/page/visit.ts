@@ -2,13 +2,28 @@
 /// <reference lib="dom" />
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SourceFile } from 'harness/core';
-import type { Browser, Page } from 'playwright-core';
+import { type Browser, chromium, type Page } from 'playwright-core';
+import { ONLY_LOOPBACK, requireChromium } from '../../src/term/exam/pdf.ts';
 import { UsageError } from '../../src/usage-error.ts';
 
 /** A visitor reads a result before the next edit. Meanwhile, the page looks for hints, and loads the next judge. */
 const READING_MS = 4000;
 /** A new window of Chromium is busy with its own controls for over a second. A visitor's window is open already. */
 const NEW_WINDOW_MS = 3000;
+
+export async function withChromium<T>(use: (browser: Browser) => Promise<T>): Promise<T> {
+  // The browser gets only our own code.
+  const browser = await chromium.launch({ executablePath: await requireChromium(), args: [ONLY_LOOPBACK] });
+  return use(browser).finally(() => browser.close());
+}
+
+/** With an empty cache and storage. */
+export async function newWindow(browser: Browser): Promise<Page> {
+  const page = await browser.newPage();
+  page.setDefaultTimeout(120_000);
+  await sleep(NEW_WINDOW_MS);
+  return page;
+}
 
 export class Visit {
   readonly #page: Page;
@@ -17,11 +32,7 @@ export class Visit {
     this.#page = page;
   }
 
-  /** With an empty cache and storage. */
-  static async begin(browser: Browser, url: string): Promise<Visit> {
-    const page = await browser.newPage();
-    page.setDefaultTimeout(120_000);
-    await sleep(NEW_WINDOW_MS);
+  static async begin(page: Page, url: string): Promise<Visit> {
     await page.goto(url, { waitUntil: 'commit' });
     return new Visit(page);
   }

@@ -377,18 +377,13 @@ export const GENERAL_COMMANDS: readonly Command[] = [
       what: {
         type: 'string',
         choices: [
+          'all',
           'sim',
           'explore',
           'linearizability',
-          'oral',
           'loops',
-          'start',
-          'grade',
-          'gradebook',
           'check',
-          'push',
           'bugs',
-          'watch',
           'lines',
           'busy',
           'page',
@@ -396,13 +391,11 @@ export const GENERAL_COMMANDS: readonly Command[] = [
         demandOption: true,
         describe: 'What to measure',
       },
-      students: integer('students', 2, 'gradebook: the size of the class (default: 200 and 2000)'),
-      against: text('gradebook, check, oral: also measure this other checkout, and print the ratios'),
-      lab: text(
-        'check, grade, sim, bugs, lines, busy, push, oral, page: measure only these labs, such as 4 or 4,5',
-      ),
+      students: integer('students', 10, 'all: the size of the usual class (default: 100)'),
+      against: text('all, check: also measure this other checkout, and print the ratios'),
+      lab: text('check, sim, bugs, lines, busy, page: measure only these labs, such as 4 or 4,5'),
       only: text(
-        'check, bugs, lines, busy: use only seeded bugs whose name contains this text, or one of several, such as a,b',
+        'all, check, bugs, lines, busy: use only the rows or seeded bugs whose name contains this text, or one of several, such as a,b',
       ),
       seeds: integer('seeds', 1, 'bugs: the number of searches for each bug (default: 3)'),
       budget: integer('budget', 1, 'bugs: the handler calls after which a search gives up (default: 200000)'),
@@ -413,10 +406,10 @@ export const GENERAL_COMMANDS: readonly Command[] = [
         if (given !== undefined && !names.includes(what))
           throw new UsageError(`--${given} requires \`${names.join('` or `')}\`.`);
       };
-      allow({ students }, 'gradebook');
-      allow({ against }, 'gradebook', 'check', 'oral');
-      allow({ lab }, 'check', 'grade', 'sim', 'bugs', 'lines', 'busy', 'push', 'oral', 'page');
-      allow({ only }, 'check', 'bugs', 'watch', 'lines', 'busy');
+      allow({ students }, 'all');
+      allow({ against }, 'all', 'check');
+      allow({ lab }, 'check', 'sim', 'bugs', 'lines', 'busy', 'page');
+      allow({ only }, 'all', 'check', 'bugs', 'lines', 'busy');
       allow({ seeds, budget }, 'bugs');
       const labs = lab === undefined ? undefined : parseLabs(lab);
       const { benchCommand } = await import('./staff/authoring/bench.ts');

@@ -26,7 +26,7 @@ it.each([
   ['lab4 --check --explore', /--check and --explore/],
   ['lab4 --from x.json', /^--from requires --explore/],
   ['lab4 --explore --from .lab/none.json', /\.lab\/none\.json/],
-  ['bench', /<what> is missing: sim, explore, linearizability/],
+  ['bench', /<what> is missing: all, sim, explore, linearizability/],
 ])('%s prints one error and exits with 2', async (line, message) => {
   const { stdout, stderr, exitCode } = await runCommand(scratchFolder(), ...line.split(' '));
   expect(stderr).toMatch(message);

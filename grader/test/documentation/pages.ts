@@ -54,7 +54,7 @@ const NOT_RUN: readonly (readonly [RegExp, string])[] = [
   [/ --site .* --serve$/, 'runs until Ctrl+C, and own-course.guard.test.ts runs it'],
   [/^npm run demo$/, 'demo.guard.test.ts runs it'],
   [/--cluster --load$/, 'takes up to a minute, and load.audit.test.ts and costs.guard.test.ts run it'],
-  [/ bench -- check --against /, 'needs a second checkout'],
+  [/ bench -- (all|check) --against /, 'needs a second checkout'],
 ];
 
 /** Real values for placeholders, and changes to commands that take long, wait for an answer, or use a fixed port. */
@@ -68,7 +68,7 @@ const REPLACEMENTS: readonly (readonly [string | RegExp, string])[] = [
   [/ deadline$/, '$& -- --yes'],
   [/ audit -- lab3( --quick)?$/, '$& --only restore'],
   [/ bench -- check --lab [\d,]+$/, ' bench -- check --lab 1'],
-  [/ bench -- grade --lab [\d,]+$/, ' bench -- grade --lab 1'],
+  [/ bench -- all --only grade$/, ' bench -- all --only slip --students 10'],
   [/ bench -- lines$/, '$& --lab 3 --only ids-sorted'],
   [/lab4 -- --quiz$/, '$& --impl solutions-private/lab4-paxos/solution'],
   ['--vary 5', '--vary 1 --only ignores-reported-values'],

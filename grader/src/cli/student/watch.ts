@@ -18,7 +18,7 @@ import { UsageError } from '../../usage-error.ts';
 import type { Check } from './check.ts';
 import { printNote } from './notes.ts';
 
-export const WAITING_FOR_CHANGE = 'Waiting for a change. Press Ctrl+C to stop.';
+const WAITING_FOR_CHANGE = 'Waiting for a change. Press Ctrl+C to stop.';
 /** Editors write a file in several steps. */
 const SETTLE_MS = 100;
 
