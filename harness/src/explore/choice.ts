@@ -1,10 +1,10 @@
 import * as z from 'zod';
 import type { Message } from '../node/node.ts';
-import { type JsonValue, type Trace, type TraceEvent, type TraceStep, toJson } from '../sim/traces/trace.ts';
+import { JsonValue, type Trace, type TraceEvent, type TraceStep, toJson } from '../sim/traces/trace.ts';
 import type { Step } from './worlds/step.ts';
 
 const NodeId = z.int().nonnegative();
-const message = z.json();
+const message = JsonValue;
 const crashAfter = z.int().nonnegative().optional();
 
 /** An event that a person makes happen. It contains the message itself, so it can be repeated after the code changed. */

@@ -4,17 +4,18 @@ import { Choice } from '../explore/choice.ts';
 import { HistoryReport } from '../linearizability/history-report.ts';
 import { BrokenGuarantee } from '../node/guarantee.ts';
 import type { FirstViolation } from '../sim/monitors/monitor-set.ts';
+import { JsonValue } from '../sim/traces/trace.ts';
 import { Wire } from '../sockets/wire/records.ts';
 
 /** Repeats one run of a check. */
 export const Replay = z.object({
   /** The values of a property. */
-  values: z.array(z.json()).readonly(),
+  values: z.array(JsonValue).readonly(),
   /**
    * Larger values with which the whole check fails. Only these tell whether a bug is fixed: a correct node may do nothing when its
    * messages are lost.
    */
-  drawn: z.array(z.json()).readonly().optional(),
+  drawn: z.array(JsonValue).readonly().optional(),
   /** Messages that shrinking removed. */
   lost: z.array(z.object({ from: z.int(), to: z.int(), count: z.int() })).readonly(),
   /** End the run at the first step that breaks a rule: later expectations need the lost messages. */

@@ -14,16 +14,15 @@ export type JsonValue =
   | readonly JsonValue[]
   | { readonly [field: string]: JsonValue };
 
-export const JsonValue: z.ZodType<JsonValue> = z.lazy(() =>
-  z.union([
-    z.null(),
-    z.boolean(),
-    z.number(),
-    z.string(),
-    z.array(JsonValue).readonly(),
-    z.record(z.string(), JsonValue),
-  ]),
-);
+/** Zod is slow with a recursive schema, and with every schema around it. */
+export const JsonValue: z.ZodType<JsonValue> = z.custom(isJson, 'must be a JSON value');
+
+function isJson(value: unknown): boolean {
+  if (value === null || typeof value === 'string' || typeof value === 'boolean') return true;
+  if (typeof value !== 'object') return Number.isFinite(value);
+  if (Array.isArray(value)) return value.every(isJson);
+  return Object.prototype.toString.call(value) === '[object Object]' && Object.values(value).every(isJson);
+}
 
 /** Converts a message or value to JSON. */
 export function toJson(value: Value): JsonValue {

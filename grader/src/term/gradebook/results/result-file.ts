@@ -7,7 +7,8 @@ import { anyVersion } from '../../../files/formats/versions.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { formatJson, parseJson } from '../../../files/json.ts';
 import { readInput } from '../../../files/limits.ts';
-import { CheckFailure, type CheckResult, Result, StoredResult } from '../../../judging/result/schema.ts';
+import { CheckFailure, type CheckResult, Result } from '../../../judging/result/schema.ts';
+import { once } from '../../lookup.ts';
 import { readOriginal } from './originals.ts';
 
 const SCORES = 'lab-scores/10';
@@ -31,6 +32,9 @@ const Untraced = Result.extend({
     .optional(),
 });
 const StoredUntraced: z.ZodType<Result> = anyVersion(Result.shape.schema.value, Untraced, upgradeResult);
+
+/** Compiling takes as long as validating a few results with traces, and then makes that several times as fast. */
+const originalSchema = once(() => anyVersion(Result.shape.schema.value, z.compile(Result), upgradeResult));
 
 /** A result without its traces. They are in the original that `digest` names. */
 const Scores = Untraced.extend({ schema: KNOWN_SCORES, digest: z.string().regex(/^[0-9a-f]{64}$/) });
@@ -73,7 +77,7 @@ export function formatScores({ result, digest }: Omit<ResultFile, 'isComplete'>)
 
 /** The complete result of a file that was read from `path`, even if another result has replaced it since. */
 export function loadResult(path: string, { result, digest }: Omit<ResultFile, 'isComplete'>): Result {
-  const original = parseJson(readOriginal(path, digest).toString(), path, StoredResult);
+  const original = parseJson(readOriginal(path, digest).toString(), path, originalSchema());
   const checks = new Map(original.checks.map((check) => [check.id, check]));
   const code = original.grading?.code;
   // Scores always come from the plain file, so that all outputs agree.
