@@ -13,14 +13,16 @@ export async function loadCli() {
   require(join(dist, 'code-cache.cjs'));
   // Without the staff commands, there is a third as much to load.
   const cli = require(join(dist, /^lab\d+$/.test(process.argv[2]) ? 'student-cli.cjs' : 'cli.cjs'));
-  if (['report', 'deadline'].includes(process.argv[2])) await optimizeLess();
+  if (['report', 'deadline'].includes(process.argv[2])) await tuneForReport();
   return cli;
 }
 
-/** A report has much code and no hot spot, so V8 would spend a third of the time optimizing it. Other versions may not know these options. */
-async function optimizeLess() {
-  if (!process.version.startsWith('v20.')) return;
+async function tuneForReport() {
   const { setFlagsFromString } = await import('node:v8');
+  // Each trace is garbage once its page is written, and V8 would let the heap grow to four times its size first.
+  setFlagsFromString('--heap-growing-percent=25');
+  // A report has much code and no hot spot, so V8 would spend a third of the time optimizing it. Other versions may not know these options.
+  if (!process.version.startsWith('v20.')) return;
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=200 --interrupt-budget=1000000');
 }
 

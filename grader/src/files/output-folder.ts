@@ -25,10 +25,11 @@ export function writeOutputFolder(
   withStaging(folder, access, (stage) => {
     const paths = new Set<string>();
     const moves = new Map<string, () => void>();
-    for (const [path, content] of files) {
+    for (const [path, text] of files) {
+      const content = Buffer.from(text);
       paths.add(path);
       after.note(join(folder, path), content);
-      if (contentOf(join(folder, path))?.equals(Buffer.from(content))) continue;
+      if (contentOf(join(folder, path))?.equals(content)) continue;
       moves.set(path, stage(path, content));
     }
     const outdated = withoutAliases(

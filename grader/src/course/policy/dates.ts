@@ -23,7 +23,9 @@ const cached = timeCache<string>();
 /** Formats an instant as `Thu 19 March 2020 23:59` in a time zone. Doesn't depend on the machine's locale. */
 export function localTime(instant: Temporal.Instant | string, timeZone: string): string {
   const key = `${typeof instant === 'string' ? instant : instant.epochMilliseconds} ${timeZone}`;
-  return cached(key, () => formatTime(Temporal.Instant.from(instant).toZonedDateTimeISO(timeZone)));
+  return cached(key, () =>
+    formatTime(Temporal.Instant.from(instant).toZonedDateTimeISO(timeZone).toPlainDateTime()),
+  );
 }
 
 /** `Thu 19 March 2020 23:59`, from `2020-03-19T23:59`. */
