@@ -12,6 +12,7 @@ import type { Offer, Question } from '../../feedback/questions/question.ts';
 import { sha256 } from '../../files/hash.ts';
 import { unlessInvalid } from '../../usage-error.ts';
 import { type Book, openBook } from '../gradebook/book/book.ts';
+import { adjustmentsOf } from '../gradebook/book/rows-of.ts';
 import { packetPath } from '../gradebook/folder/packet-files.ts';
 import { type Attempt, attemptsIn } from '../gradebook/tables/attempts.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
@@ -49,8 +50,8 @@ function isInUse(book: Book, own: StudentLabEntry): boolean {
   return questions.some((one) => ids.includes(questionId(own.work.lab, one)));
 }
 
-function attemptsOf({ adjustments }: Book, { login, work }: StudentLabEntry): readonly Attempt[] {
-  return attemptsIn(adjustments.filter((row) => row.login === login && (row.lab ?? work.lab) === work.lab));
+function attemptsOf(book: Book, { login, work }: StudentLabEntry): readonly Attempt[] {
+  return attemptsIn(adjustmentsOf(book, login).filter((row) => (row.lab ?? work.lab) === work.lab));
 }
 
 function attemptOf(book: Book, own: StudentLabEntry): number {

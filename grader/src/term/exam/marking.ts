@@ -8,6 +8,7 @@ import { UsageError } from '../../usage-error.ts';
 import { adjust, type NewAdjustment, type RecordedAdjustment } from '../gradebook/actions/adjust.ts';
 import { type Book, readBook } from '../gradebook/book/book.ts';
 import { importsOf, type Mark, markIn, sameExam } from '../gradebook/book/marking-sheet.ts';
+import { adjustmentsOf } from '../gradebook/book/rows-of.ts';
 import { studentLab } from '../gradebook/scores/student-lab.ts';
 import { adjustmentErrors, isImported, timeErrors } from '../gradebook/tables/adjustment-rows.ts';
 import { attemptsIn, rowsOfExam } from '../gradebook/tables/attempts.ts';
@@ -75,7 +76,7 @@ function readMark(row: Row, book: Book, sources: Map<string, string>, errors: st
   if (mark === undefined) return [];
   const { packet, lab, owner, login, outcome, points, reason, by, at } = mark;
   const own: string[] = [];
-  if (!book.work.some((one) => one.lab === lab && one.owner === owner && one.members.includes(login)))
+  if (!book.workOf(login).some((one) => one.lab === lab && one.owner === owner))
     own.push(`unknown packet "${packet}"; expected lab/group/login`);
   else own.push(...personErrors(row, book, login));
   const other = sources.get(packet);
@@ -127,7 +128,7 @@ function personErrors(row: Row, { enrollment: { ids, questions } }: Book, login:
 /** Compares a mark with earlier adjustments and returns the new ones. */
 function planAdjustments(mark: Mark, book: Book, now: string, skipped: string[]): NewAdjustment[] {
   const { packet, lab, login, outcome, points, reason, comment, by, at } = mark;
-  const all = book.adjustments.filter((one) => one.login === login);
+  const all = adjustmentsOf(book, login);
   const imported = importsOf(book, mark);
   const common = { login, lab, by: by || 'oral exam', at: at || now };
   /** Whether the row was imported before. An import that revokes points lets them be recorded again. */

@@ -7,6 +7,7 @@ import { sha256 } from '../../files/hash.ts';
 import { readJson } from '../../files/json.ts';
 import { childrenOf } from '../gradebook/actions/archive.ts';
 import type { Book } from '../gradebook/book/book.ts';
+import { adjustmentsOf } from '../gradebook/book/rows-of.ts';
 import { type Attempt, attemptsIn, MARKS } from '../gradebook/tables/attempts.ts';
 
 export const SCHEMA = 'oral-draft/8';
@@ -111,6 +112,6 @@ function isCurrent({ known }: Draft, attempts: readonly Attempt[]): boolean {
   return attempts.every(({ id }) => known.includes(id));
 }
 
-function examsOf({ adjustments }: Book, login: string): readonly Attempt[] {
-  return attemptsIn(adjustments.filter((row) => row.login === login)).filter(({ isOral }) => isOral);
+function examsOf(book: Book, login: string): readonly Attempt[] {
+  return attemptsIn(adjustmentsOf(book, login)).filter(({ isOral }) => isOral);
 }

@@ -1,9 +1,11 @@
 /** The facts behind a case in "Needs attention": the decisions and commits that it is about, and identical code side by side. */
+
 import { labName } from '../../course/policy/lab-id.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
 import { type Copy, identicalCopies } from '../gradebook/attention/cases/copying.ts';
 import type { ListedFinding } from '../gradebook/attention/list.ts';
+import { adjustmentsOf } from '../gradebook/book/rows-of.ts';
 import { adjustmentText } from '../gradebook/effects/plain-rows.ts';
 import { LocalTime, type View, workPath } from './frame/site-view.tsx';
 
@@ -26,10 +28,8 @@ export function Evidence({ view, finding }: Props) {
       </>
     );
   const { remedies = [], cases, text } = finding;
-  const decisions = view.term.book.adjustments.filter(
-    ({ id, login }) =>
-      remedies.some((one) => one.type === 'revoke' && one.id === id) &&
-      cases.some(({ one }) => one.login === login),
+  const decisions = adjustmentsOf(view.term.book, ...cases.map(({ one }) => one.login)).filter(({ id }) =>
+    remedies.some((one) => one.type === 'revoke' && one.id === id),
   );
   const commits = remedies
     .filter((one) => one.type === 'submission')

@@ -4,13 +4,14 @@ import { markText, passes } from '../../course/policy/pass-mark.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
 import { Passed } from '../grade-report/verdicts.tsx';
+import { marksOf } from '../gradebook/book/rows-of.ts';
 import { formatMark } from '../gradebook/tables/marks.ts';
 import { OptionalPolicyLink, type View } from './frame/site-view.tsx';
 
 /** Shows which part of the final grade is missing or failed. */
 export function FinalParts({ view, grades }: { readonly view: View; readonly grades: Grades }) {
-  const { course, marks } = view.term.book;
-  const own = marks.find(({ login }) => login === grades.login);
+  const { course } = view.term.book;
+  const own = marksOf(view.term.book, grades.login);
   const parts = finalParts(course)
     .filter(({ share }) => share > 0)
     .map(({ name, share, mark }) => {

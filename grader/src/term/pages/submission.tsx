@@ -11,6 +11,7 @@ import { studentPath } from '../grade-report/student-path.ts';
 import { LabVerdict } from '../grade-report/verdicts.tsx';
 import type { OpenRequest } from '../gradebook/attention/finding.ts';
 import { listFindings } from '../gradebook/attention/list.ts';
+import { adjustmentsOf } from '../gradebook/book/rows-of.ts';
 import { hasPassed } from '../gradebook/scores/verdict.ts';
 import type { LabEntry, OwnerEntry } from '../gradebook/term.ts';
 import { AdjustmentsTable } from './adjustments.tsx';
@@ -37,8 +38,8 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
   const findings = listFindings(owner.labs);
   const requests = findings.flatMap(({ request }) => request ?? []);
   const repository = view.repositoryUrl(work);
-  const adjustments = view.term.book.adjustments.filter(
-    (row) => work.members.includes(row.login) && (row.lab === undefined || row.lab === lab.id),
+  const adjustments = adjustmentsOf(view.term.book, ...work.members).filter(
+    (row) => row.lab === undefined || row.lab === lab.id,
   );
   return {
     title: `${work.owner}, lab ${labNumber(lab.id)}`,

@@ -1,9 +1,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { labNumbers } from '../../../course/catalogue.ts';
+import { listedLabNumbers } from '../../../course/catalogue.ts';
 import type { Course } from '../../../course/policy/course.ts';
-import { labName } from '../../../course/policy/lab-id.ts';
+import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { KINDS, type Question } from '../../../feedback/questions/question.ts';
+import { oncePerBook } from '../../gradebook/book/once-per-lab.ts';
+import { adjustmentsOf } from '../../gradebook/book/rows-of.ts';
 import { packetId } from '../../gradebook/folder/packet-files.ts';
 import { type Attempt, attemptsIn, decisiveExam } from '../../gradebook/tables/attempts.ts';
 import type { StudentEntry, StudentLabEntry, Term } from '../../gradebook/term.ts';
@@ -12,6 +14,11 @@ import { DEFAULT_MINUTES, planExam } from '../plan.ts';
 import { replayCommandLine } from '../replay-command.ts';
 import { type Draft, openDrafts, questionId } from '../saved-drafts.ts';
 import type { Exam } from '../saved-packet.ts';
+
+const labsWithFolder = oncePerBook(({ course }) => {
+  const numbers = listedLabNumbers(course);
+  return course.labs.filter(({ id }) => numbers.includes(labNumber(id)));
+});
 
 export interface Examinee {
   readonly entry: StudentEntry;
@@ -43,15 +50,15 @@ export interface Agenda {
 }
 
 /** The labs that an exam is about: those that have groups or points or, without any, all. */
-export function examinedLabs({ book: { course } }: Term): string[] {
-  const labs = course.labs.filter(({ id }) => labNumbers().some((number) => id === `lab${number}`));
+export function examinedLabs({ book }: Term): string[] {
+  const labs = labsWithFolder(book);
   const major = labs.filter(({ work, grading }) => work === 'group' || grading === 'points');
   return (major.length > 0 ? major : labs).map(({ id }) => id);
 }
 
 /** Another lab is examined too once `oral --lab` has written a packet for it. */
 export function examineeOf(term: Term, entry: StudentEntry): Examinee {
-  const rows = term.book.adjustments.filter(({ login }) => login === entry.student.login);
+  const rows = adjustmentsOf(term.book, entry.student.login);
   const examined = examinedLabs(term);
   const labs = entry.labs.filter(
     (own) =>

@@ -1,4 +1,5 @@
 /** Who can use which repository, as GitHub last showed it, and since when. */
+
 import { type AdjustmentKind, inForce } from '../../../course/policy/adjustments.ts';
 import { dueDatesOf } from '../../../course/policy/grades/due-dates.ts';
 import { isPractice } from '../../../course/policy/grades/lab-grade.ts';
@@ -9,6 +10,7 @@ import type { Holder } from '../tables/collected.ts';
 import type { Owner } from '../tables/owners.ts';
 import type { Book } from './book.ts';
 import { oncePerBook, oncePerLab } from './once-per-lab.ts';
+import { adjustmentsOf } from './rows-of.ts';
 
 const indexOf = oncePerBook((book) => {
   const { accounts } = book.collected;
@@ -126,7 +128,5 @@ export function lateStart(book: Book, lab: string, login: string): { at: string;
 }
 
 export function hasAdjustment(book: Book, lab: string, login: string, kind: AdjustmentKind): boolean {
-  return inForce(book.adjustments.filter((row) => row.login === login)).some(
-    (row) => row.lab === lab && row.kind === kind,
-  );
+  return inForce(adjustmentsOf(book, login)).some((row) => row.lab === lab && row.kind === kind);
 }

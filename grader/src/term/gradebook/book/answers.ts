@@ -4,6 +4,7 @@ import { sameName } from '../../names.ts';
 import { isImported } from '../tables/adjustment-rows.ts';
 import type { RegradeRequest } from '../tables/regrades.ts';
 import type { Book, OwnerWork } from './book.ts';
+import { adjustmentsOf } from './rows-of.ts';
 
 /** The subject of an adjustment that answers no request. */
 export const NO_REQUEST = 'norequest';
@@ -64,8 +65,8 @@ export function unnamedSince(book: Book, work: OwnerWork, { at }: RegradeRequest
   );
 }
 
-function pointsOf({ adjustments }: Book, { lab, members }: OwnerWork): Adjustment[] {
-  return inForce(adjustments.filter(({ login }) => members.includes(login))).filter(
+function pointsOf(book: Book, { lab, members }: OwnerWork): Adjustment[] {
+  return inForce(adjustmentsOf(book, ...members)).filter(
     (row) => row.kind === 'points' && row.lab === lab && !isImported(row),
   );
 }

@@ -1,10 +1,12 @@
 /** Who was in which group, and when. */
+
 import { byLogin } from '../../lookup.ts';
 import { sameName } from '../../names.ts';
 import type { Owner } from '../tables/owners.ts';
-import { isNoteOf, readUploads } from '../tables/uploads.ts';
+import { readUploads } from '../tables/uploads.ts';
 import type { Book } from './book.ts';
 import { oncePerLab } from './once-per-lab.ts';
+import { workOfUpload } from './rows-of.ts';
 
 const searchesByAuthor = oncePerLab(({ searches, enrollment }, lab) =>
   byLogin(
@@ -21,9 +23,7 @@ const uploadsByAuthor = oncePerLab((book, lab) =>
     readUploads(book.folder)
       .uploads.filter((note) => note.lab === lab)
       .flatMap((note) => {
-        const work = book.work.find(
-          (one) => one.lab === lab && book.rowsOf(lab, one.owner).some((row) => isNoteOf(note, row)),
-        );
+        const work = workOfUpload(book, note);
         if (work === undefined) return [];
         return note.authors.map((login) => ({
           login: book.enrollment.byLogin.get(login)?.login ?? '',

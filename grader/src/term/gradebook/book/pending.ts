@@ -6,6 +6,7 @@ import { decisiveFavors } from '../../../course/policy/what-if/favors.ts';
 import { byOwner } from '../../lookup.ts';
 import { folderKey, isResultOfRow, isUpload, type SubmissionRow, timesOf } from '../tables/submissions.ts';
 import { type Book, type OwnerWork, readBook } from './book.ts';
+import { oncePerLab } from './once-per-lab.ts';
 
 /** A push with its row in `submissions.csv`. A result can lack one. */
 export interface ListedVersion extends Version {
@@ -14,6 +15,10 @@ export interface ListedVersion extends Version {
 
 const known = new WeakMap<OwnerWork, readonly ListedVersion[]>();
 const knownCandidates = new WeakMap<object, ReadonlyMap<ListedVersion, Role>>();
+
+const branchesIn = oncePerLab(({ log }, lab) =>
+  log.lines.filter((line) => line.isBranch && line.row.lab === lab).flatMap(({ row }) => row.commit ?? []),
+);
 
 /** All pushes, oldest first. Of two with the same time and sequence, an ungraded one may be the later. */
 export function versionsOf(work: OwnerWork): readonly ListedVersion[] {
@@ -52,20 +57,18 @@ function hopedTime({ pushes }: OwnerWork, { codeHash, writtenAt }: SubmissionRow
 
 /** The pushes that matter for one student's grade in a lab. */
 export function candidatesOf(
-  { course, recordOf, log }: Book,
+  book: Book,
   login: string,
   work: OwnerWork,
   terms: Pick<LabAssessment, 'windows' | 'dueDates' | 'choice'>,
 ): ReadonlyMap<ListedVersion, Role> {
   const cached = knownCandidates.get(terms);
   if (cached !== undefined) return cached;
+  const { course, recordOf } = book;
   const otherEnds = decisiveFavors(course, recordOf(login, work.lab)).flatMap(
     ({ without }) => attemptsOf(course, without, work.lab).windows,
   );
-  const branches = log.lines
-    .filter((line) => line.isBranch && line.row.lab === work.lab)
-    .flatMap(({ row }) => row.commit ?? []);
-  const candidates = candidatesAmong(course, terms, versionsOf(work), otherEnds, branches);
+  const candidates = candidatesAmong(course, terms, versionsOf(work), otherEnds, branchesIn(book, work.lab));
   knownCandidates.set(terms, candidates);
   return candidates;
 }

@@ -103,5 +103,10 @@ export function writeUploads(folder: string, uploads: Uploads): void {
 }
 
 export function isNoteOf(note: UploadNote, row: Pick<SubmissionRow, 'repository'>): boolean {
-  return note.repository === folderName(row.repository).replaceAll('\\', '/');
+  return note.repository === folderOfRow(row);
+}
+
+/** As the note of an upload names it. */
+export function folderOfRow({ repository }: Pick<SubmissionRow, 'repository'>): string {
+  return folderName(repository).replaceAll('\\', '/');
 }

@@ -15,6 +15,7 @@ import { escapeInline } from '../../../feedback/formats/markdown-text.ts';
 import { formatCount } from '../../../plain-text.ts';
 import { runningUntil } from '../../gradebook/age/moments.ts';
 import type { Book } from '../../gradebook/book/book.ts';
+import { adjustmentsOf } from '../../gradebook/book/rows-of.ts';
 import { formatScore, releasedVerdict } from '../../gradebook/scores/score.ts';
 import { releasedDetails, scoreDetails } from '../../gradebook/scores/score-details.ts';
 import { decisiveExam } from '../../gradebook/tables/attempts.ts';
@@ -68,7 +69,7 @@ function releasedSection(book: Book, student: StudentEntry, released: readonly R
     releasedVerdict(book.course, lab, score) === 'passed' ? labName(lab) : [],
   );
   const scores = new Map(released.map(({ release, score }) => [release.lab, score]));
-  const exam = decisiveExam(book.adjustments.filter(({ login }) => login === student.student.login));
+  const exam = decisiveExam(adjustmentsOf(book, student.student.login));
   return [
     '## Released scores',
     '',

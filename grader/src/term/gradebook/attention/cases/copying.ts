@@ -2,6 +2,7 @@ import { isSanction } from '../../../../course/policy/adjustments.ts';
 import { byOwner, groupBy } from '../../../lookup.ts';
 import type { Book, OwnerWork } from '../../book/book.ts';
 import { oncePerLab } from '../../book/once-per-lab.ts';
+import { workOfOwners } from '../../book/rows-of.ts';
 import { findIdentical, formatIdentical } from '../../results/identical.ts';
 import type { Graded } from '../../results/results.ts';
 import { readComparison } from '../../results/saved-pairs.ts';
@@ -18,12 +19,8 @@ export function identicalCode(one: StudentLab, book: Book): Shared[] {
   if (!assessment.resit?.followsSanction) return found;
   // The sanction has settled the earlier work.
   const hasSameCode = (other: OwnerWork): boolean =>
-    other !== work &&
-    other.lab === work.lab &&
-    other.graded.some(({ grading }) => grading.hashes.code === graded?.grading.hashes.code);
-  return found.filter(({ owners }) =>
-    book.work.some((other) => owners.includes(other.owner) && hasSameCode(other)),
-  );
+    other !== work && other.graded.some(({ grading }) => grading.hashes.code === graded?.grading.hashes.code);
+  return found.filter(({ owners }) => workOfOwners(book, work.lab, owners).some(hasSameCode));
 }
 
 /** The first submission of an owner that has some code. */
@@ -36,8 +33,7 @@ export interface Copy {
 /** The submissions behind a finding of identical code, one for each owner, the earliest first. */
 export function identicalCopies(book: Book, lab: string, owners: readonly string[]): Copy[] {
   const timeOf = ({ at }: Copy): number => (at === undefined ? Number.MAX_SAFE_INTEGER : Date.parse(at));
-  const all = book.work
-    .filter((work) => work.lab === lab && owners.includes(work.owner))
+  const all = workOfOwners(book, lab, owners)
     .flatMap(({ owner, graded, submissions }) =>
       graded.map((one): Copy => {
         const id = one.grading.commit ?? one.key;

@@ -1,8 +1,10 @@
 /** Finds marks that may be of another attempt, but are in a column of `marks.csv` that doesn't count. */
+
 import { finalParts } from '../../../../course/policy/grades/final-grade.ts';
 import { passes } from '../../../../course/policy/pass-mark.ts';
 import { columnKey } from '../../../../files/csv.ts';
 import type { Book } from '../../book/book.ts';
+import { marksOf } from '../../book/rows-of.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
 import type { Found } from '../finding.ts';
 
@@ -10,7 +12,7 @@ const OF_ATTEMPT = /resit|retake|retry|attempt|makeup/;
 
 /** For a student who has failed a part, any such column may be her second attempt. */
 export function unreadMarks(one: StudentLab, book: Book): Found[] {
-  const marks = book.marks.find(({ login }) => login === one.login);
+  const marks = marksOf(book, one.login);
   if (marks === undefined || marks.ignored.length === 0) return [];
   const parts = finalParts(book.course).filter(({ share }) => share > 0);
   const hasFailed = parts.some(({ name, mark }) => {

@@ -12,10 +12,11 @@ import { groupBy } from '../../../lookup.ts';
 import { sameName } from '../../../names.ts';
 import type { Book, OwnerWork } from '../../book/book.ts';
 import { oncePerLab } from '../../book/once-per-lab.ts';
+import { workOfUpload } from '../../book/rows-of.ts';
 import { type Graded, unreadableReason } from '../../results/results.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
 import { folderKey, isResultOfRow, type SubmissionRow } from '../../tables/submissions.ts';
-import { isNoteOf, readUploads, type UploadNote } from '../../tables/uploads.ts';
+import { folderOfRow, isNoteOf, readUploads, type UploadNote } from '../../tables/uploads.ts';
 import type { Found } from '../finding.ts';
 import type { FindingKind } from '../kinds.ts';
 import { enterCopy, enterWork, type Remedy } from '../remedy.ts';
@@ -32,24 +33,23 @@ interface Upload {
 
 const notesIn = oncePerLab(({ folder }, lab) => readUploads(folder).uploads.filter((one) => one.lab === lab));
 
+const notesByFolder = oncePerLab((book, lab) => groupBy(notesIn(book, lab), ({ repository }) => repository));
+
 /** The uploads without an owner, except those that staff have given to someone. */
 const unassignedIn = oncePerLab((book, lab) =>
   notesIn(book, lab).filter(
     (note) =>
       note.unassigned?.reason === 'shared' ||
-      (note.unassigned !== undefined &&
-        !book.work.some(
-          (one) => one.lab === lab && book.rowsOf(lab, one.owner).some((row) => isNoteOf(note, row)),
-        )),
+      (note.unassigned !== undefined && workOfUpload(book, note) === undefined),
   ),
 );
 
 /** Oldest first. */
 function uploadsOf(book: Book, work: OwnerWork): Upload[] {
-  const notes = notesIn(book, work.lab);
-  if (notes.length === 0) return [];
+  const notes = notesByFolder(book, work.lab);
+  if (notes.size === 0) return [];
   return work.pushes.flatMap((row) => {
-    const note = notes.find((one) => isNoteOf(one, row));
+    const note = notes.get(folderOfRow(row))?.[0];
     const graded = work.graded.find((one) => isResultOfRow(row, one));
     return note === undefined ? [] : [{ id: graded?.key ?? folderKey(row.repository), row, note, graded }];
   });
@@ -116,7 +116,7 @@ export function uploadsOfMembers({ work }: StudentLab, book: Book): Found[] {
   const { lab, owner, members, pushes } = work;
   // Collecting again gives the group its own copy.
   const keyOf = (row: SubmissionRow): string =>
-    notesIn(book, lab).find((note) => isNoteOf(note, row))?.key ?? folderKey(row.repository);
+    notesByFolder(book, lab).get(folderOfRow(row))?.[0].key ?? folderKey(row.repository);
   return members
     .flatMap((login) => (sameName(login, owner) ? [] : book.rowsOf(lab, login)))
     .filter((row) => row.commit === '' && !pushes.some((own) => keyOf(own) === keyOf(row)))

@@ -1,8 +1,10 @@
 /** The worksheet's times are in the time zone of whoever downloaded it, but "11 mins late" holds in every zone. */
+
 import { dueDatesOf } from '../../../../course/policy/grades/grades.ts';
 import { parseInstant, toUtc } from '../../../../files/times.ts';
 import type { Book } from '../../book/book.ts';
 import { oncePerLab } from '../../book/once-per-lab.ts';
+import { adjustmentsOf } from '../../book/rows-of.ts';
 import { readUploads, type Status } from '../../tables/uploads.ts';
 
 const MINUTE = 60_000;
@@ -59,9 +61,7 @@ const ANY: Range = [-Infinity, Infinity];
 function possibleShifts(book: Book, { lab, login, state, at, secondsLate, extension }: Status): Range {
   if (at === undefined || secondsLate === undefined || !['submitted', 'draft'].includes(state)) return ANY;
   // Moodle then counts from another date.
-  const hasResit = book.adjustments.some(
-    (one) => one.kind === 'resit' && one.lab === lab && one.login === login,
-  );
+  const hasResit = adjustmentsOf(book, login).some((one) => one.kind === 'resit' && one.lab === lab);
   if (extension !== undefined || hasResit) return ANY;
   const rangeWith = (extensions: ReturnType<Book['extensionsOf']>): Range => {
     const { local, timeZone } = dueDatesOf(book.course, lab, extensions).deadline;

@@ -1,10 +1,13 @@
 /** Compares what Moodle's worksheet says about a student with our uploads and dates. */
+
 import { Temporal } from 'temporal-polyfill';
 import { plainTime } from '../../../../course/policy/dates.ts';
 import { daysLate } from '../../../../course/policy/lateness.ts';
 import { isBy } from '../../../../course/policy/submissions.ts';
 import { formatCount } from '../../../../plain-text.ts';
 import type { Book } from '../../book/book.ts';
+import { oncePerLab } from '../../book/once-per-lab.ts';
+import { indexOf } from '../../book/rows-of.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
 import { isUpload, type SubmissionRow } from '../../tables/submissions.ts';
 import type { Found } from '../finding.ts';
@@ -13,15 +16,18 @@ import { shifted, type Worksheet, worksheetOf } from './worksheet-clock.ts';
 
 type Status = Worksheet['statuses'][number];
 
+const statusesIn = oncePerLab((book, lab) =>
+  indexOf(worksheetOf(book, lab).statuses, ({ login }) => [login]),
+);
+
 /** A text names only the cause, so that all students with that cause share a line. A partner's upload counts for the group. */
 export function worksheetConflicts(one: StudentLab, book: Book): Found[] {
-  const found = worksheetOf(book, one.work.lab)
-    .statuses.filter(({ login }) => one.work.members.includes(login))
-    .flatMap((status) =>
-      [doubtfulStatus, missingUpload, missingExtension, otherLateness].flatMap(
-        (compare) => compare(status, one, book) ?? [],
-      ),
-    );
+  const statusesOf = statusesIn(book, one.work.lab);
+  const found = statusesOf(one.work.members).flatMap((status) =>
+    [doubtfulStatus, missingUpload, missingExtension, otherLateness].flatMap(
+      (compare) => compare(status, one, book) ?? [],
+    ),
+  );
   return [...new Map(found.map((finding) => [`${finding.kind} ${finding.subject}`, finding])).values()];
 }
 

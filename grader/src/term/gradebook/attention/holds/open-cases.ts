@@ -1,6 +1,7 @@
 /** The requests and suspicions that keep a grade from being final. */
 
 import type { Book } from '../../book/book.ts';
+import { workOfOwners } from '../../book/rows-of.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
 import type { Finding } from '../finding.ts';
 import { findingsOf } from './rules.ts';
@@ -23,8 +24,8 @@ export function concernsGrade(
   const code = graded?.grading.hashes.code;
   return (
     code !== undefined &&
-    book.work
-      .filter((other) => other !== work && other.lab === work.lab && owners.includes(other.owner))
+    workOfOwners(book, work.lab, owners)
+      .filter((other) => other !== work)
       .some((other) => other.graded.some(({ grading }) => grading.hashes.code === code))
   );
 }

@@ -2,6 +2,7 @@
 
 import { isWaivedInGrade, isWaivedInLab, stampsIn } from '../../age/waived.ts';
 import type { Book } from '../../book/book.ts';
+import { workOfOwners } from '../../book/rows-of.ts';
 import { stampOf } from '../../results/waivers.ts';
 import { shownScore } from '../../scores/score.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
@@ -76,9 +77,7 @@ export function isCaseWaived(book: Book, one: StudentLab, finding: Finding): boo
 function stampsBehind(book: Book, lab: string, { category, request, owners = [] }: Finding): string[] {
   if (request !== undefined) return [stampOf(request.url)];
   if (category === 'similar') return [stampsIn(book, lab).similar];
-  return book.work
-    .filter((work) => work.lab === lab && owners.includes(work.owner))
-    .flatMap(({ graded }) => graded.map(({ path }) => stampOf(path)));
+  return workOfOwners(book, lab, owners).flatMap(({ graded }) => graded.map(({ path }) => stampOf(path)));
 }
 
 /** Whether all these labs were closed with today's roster, marks and exams. */
