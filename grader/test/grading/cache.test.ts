@@ -1,5 +1,5 @@
 import { rmSync, writeFileSync } from 'node:fs';
-import { beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { Cache } from '../../src/term/grading/cache.ts';
 import { reusedResult } from '../../src/term/grading/official-result.ts';
 import { scratchFolder } from '../scratch-folder.ts';
@@ -69,6 +69,21 @@ describe('the cache', () => {
     const other = withGrading(finished, { owner: 'group-2' });
     cache.wrote(other, writeResult(folder, other));
     expect(cache.ofFiles(lab, overlay.hash, terms)?.grading?.owner).toBe('group-2');
+  });
+
+  it('parses as little for a row if more owners have the same files', () => {
+    const parseCount = (ownerCount) => {
+      for (let i = 0; i < ownerCount; i++)
+        writeResult(folder, withGrading(finished, { owner: `group-${i}` }));
+      const cache = new Cache(folder);
+      cache.ofFiles(lab, overlay.hash, terms);
+      const parse = vi.spyOn(JSON, 'parse');
+      expect(cache.ofFiles(lab, overlay.hash, terms)).toBeDefined();
+      const count = parse.mock.calls.length;
+      parse.mockRestore();
+      return count;
+    };
+    expect(parseCount(2)).toBe(parseCount(8));
   });
 
   it('ignores results that are provisional, of an unreadable submission, or malformed', () => {

@@ -1,11 +1,12 @@
 /** Reads the JSON file of an oral packet, to hold an exam or to repeat a run. */
 
-import { existsSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { LineChange, Trace } from 'harness/runtime';
 import { formatTrace } from 'harness/trace';
 import * as z from 'zod';
 import { LAB_ID } from '../../course/policy/lab-id.ts';
 import { FailingRun, Question } from '../../feedback/questions/question.ts';
+import { cachedByFile } from '../../files/cached-by-file.ts';
 import { upgradePacket } from '../../files/formats/check-values.ts';
 import { anyVersion, requireKnownVersion } from '../../files/formats/versions.ts';
 import { readJson } from '../../files/json.ts';
@@ -45,18 +46,6 @@ export function readExam(file: string): Exam | undefined {
 
 const Occasion = Exam.pick({ attempt: true, commit: true });
 export type Occasion = z.infer<typeof Occasion>;
-
-/** Reads a file again only if it has changed. Packets are large, and those of the whole class are consulted for each exam. */
-export function cachedByFile<T>(read: (file: string) => T): (file: string) => T | undefined {
-  const cache = new Map<string, { readonly stamp: string; readonly value: T }>();
-  return (file) => {
-    const stats = statSync(file, { throwIfNoEntry: false });
-    if (stats === undefined) return undefined;
-    const stamp = [stats.ino, stats.size, stats.mtimeMs].join();
-    if (cache.get(file)?.stamp !== stamp) cache.set(file, { stamp, value: read(file) });
-    return cache.get(file)?.value;
-  };
-}
 
 /** What the questions of a packet were prepared for. */
 export const readOccasion = cachedByFile((file) => Occasion.safeParse(readFields(file)).data);

@@ -1,7 +1,9 @@
 /** Counts what a class is asked, so that the next student gets the questions that the fewest could tell them about. */
+
 import type { Question } from '../../feedback/questions/question.ts';
+import { cachedByFile } from '../../files/cached-by-file.ts';
 import { unlessInvalid } from '../../usage-error.ts';
-import { cachedByFile, type Exam, readExam } from './saved-packet.ts';
+import { type Exam, readExam } from './saved-packet.ts';
 
 /** By trait: the number of questions that have it. */
 export type Tally = ReadonlyMap<string, number>;

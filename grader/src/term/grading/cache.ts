@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { Lab } from '../../course/catalogue.ts';
 import { checksHash } from '../../course/checks-hash.ts';
+import { cachedByFile } from '../../files/cached-by-file.ts';
 import { isFinal } from '../../judging/result/final.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { hasOtherRules, majorVersion, searchedSoFar } from '../gradebook/results/conditions.ts';
@@ -17,6 +18,8 @@ import { readExisting } from './result-store.ts';
 export class Cache {
   readonly #folder: string;
   readonly #known = new Map<string, Map<string, readonly string[]>>();
+  /** Many students can submit the same files, such as the starter code, and each row consults the results of all. */
+  readonly #read = cachedByFile(readExisting);
 
   /** `folder` contains `labN/<owner>/<id>.json`. */
   constructor(folder: string) {
@@ -40,15 +43,16 @@ export class Cache {
 
   /** The valid result for the same files with the longest search, from any commit of any owner. The same files always get the same result. */
   ofFiles(lab: Lab, files: string, terms: Terms): Result | undefined {
-    const [best] = (this.#byFiles(lab.manifest.id).get(files) ?? [])
+    const best = (this.#byFiles(lab.manifest.id).get(files) ?? [])
       .flatMap((path) => {
-        const file = readExisting(path);
+        const file = this.#read(path);
         const isSame =
           file?.result.grading?.hashes.files === files &&
           whyGradeAgain(file.result, lab, terms) === undefined;
-        return isSame && hasTraces(path, file) ? [{ path, file }] : [];
+        return isSame ? [{ path, file }] : [];
       })
-      .sort((a, b) => searchedSoFar(b.file.result) - searchedSoFar(a.file.result));
+      .sort((a, b) => searchedSoFar(b.file.result) - searchedSoFar(a.file.result))
+      .find(({ path, file }) => hasTraces(path, file));
     return best && loadResult(best.path, best.file);
   }
 
@@ -68,7 +72,7 @@ export class Cache {
     const found = new Map<string, readonly string[]>();
     this.#known.set(lab, found);
     for (const path of resultFilesIn(join(this.#folder, lab))) {
-      const file = readExisting(path);
+      const file = this.#read(path);
       if (file !== undefined) this.wrote(file.result, path);
     }
     return found;
