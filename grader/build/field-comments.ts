@@ -41,7 +41,7 @@ function sourcesOf(
 /** The outermost fields in an expression, and in the constants that it names. */
 function fieldsOf(node: ts.Node): ts.PropertyAssignment[] {
   if (ts.isPropertyAssignment(node)) return [node];
-  if (ts.isFunctionLike(node)) return [];
+  if (ts.isFunctionLike(node) || ts.isTypeReferenceNode(node)) return [];
   if (ts.isIdentifier(node)) return fieldsOfConstant(node.getSourceFile(), node.text);
   if (!ts.isPropertyAccessExpression(node)) return node.getChildren().flatMap(fieldsOf);
   const all = fieldsOf(node.expression);

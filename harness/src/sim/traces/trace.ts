@@ -15,7 +15,7 @@ export type JsonValue =
   | { readonly [field: string]: JsonValue };
 
 /** Zod is slow with a recursive schema, and with every schema around it. */
-export const JsonValue: z.ZodType<JsonValue> = z.custom(isJson, 'must be a JSON value');
+export const JsonValue: z.ZodType<JsonValue> = z.custom<JsonValue>(isJson, 'must be a JSON value');
 
 function isJson(value: unknown): boolean {
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return true;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { JsonValue } from '../../src/sim/traces/trace.ts';
+import { JsonValue } from '../../../src/sim/traces/trace.ts';
 
 it('accepts all JSON, and nothing that contains another value', () => {
   const other = fc.constantFrom(undefined, Number.NaN, Number.POSITIVE_INFINITY, 1n, new Map(), () => 0);
