@@ -19,7 +19,7 @@ import { otherCheckout, program } from './program.ts';
 
 /** By lab: a seeded bug of the slowest kind. Its wrong step is common and does no harm, so every random check searches to the end. */
 export const SLOWEST_BUGS: { readonly lab5: string; readonly [lab: string]: string } = {
-  lab5: 'reports-without-window',
+  lab5: 'half-is-a-quorum',
   lab6: 'reply-with-newer-term-ignored',
 };
 
