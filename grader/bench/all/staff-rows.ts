@@ -1,4 +1,5 @@
 /** The commands that staff wait for. */
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readReference } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';
@@ -37,6 +38,7 @@ export const STAFF_ROWS: readonly Row[] = [
     kind: 'batch',
     grows: 'code',
     measure: ({ checkout, scratch, size }) => {
+      mkdirSync(join(scratch, 'private'));
       writeFiles(join(scratch, 'code'), ownFiles(readLab(4), readReference, size));
       return measure(() => run(checkout, argsOf('grade @code --lab 4 --private @private', scratch)));
     },
