@@ -3,7 +3,7 @@
 import type { Course } from '../../../course/policy/course.ts';
 import { parseLabId } from '../../../course/policy/lab-id.ts';
 import type { Table } from '../../../files/csv.ts';
-import { groupBy } from '../../lookup.ts';
+import { byLogin, groupBy } from '../../lookup.ts';
 import { groupName, ownerName, sameName } from '../../names.ts';
 import type { Owner } from './owners.ts';
 import type { Roster } from './roster.ts';
@@ -24,11 +24,12 @@ export function rosterGroups(
     return title === undefined ? [] : { login, source, title, name: groupName(title) };
   });
   const byName = groupBy(grouped, ({ name }) => name);
+  const byLowerCase = groupBy(students, ({ login }) => login.toLowerCase());
   const [problem] = [...byName].flatMap(([name, [{ source, title }, ...others]]) => {
     if (title.includes(', ')) return `${source}: "${title}" may be several groups`;
     const similar =
       others.find((one) => !sameName(one.title, title))?.title ??
-      students.find(({ login }) => sameName(login, name) && titles.get(login) !== title)?.login;
+      byLowerCase.get(name.toLowerCase())?.find(({ login }) => titles.get(login) !== title)?.login;
     return similar === undefined ? [] : `${source}: the group "${title}" is named too much like "${similar}"`;
   });
   if (problem !== undefined)
@@ -60,8 +61,9 @@ export function overruledGroups({ students, groups: titles }: Roster, listed: re
   const logins = students.flatMap(({ login }) => (titles.has(login) ? login : []));
   const byTitle = groupBy(logins, (login) => groupName(titles.get(login) ?? ''));
   return [...groupBy(listed, ({ lab }) => lab)].flatMap(([lab, groups]) => {
+    const groupsOf = byLogin(groups.flatMap(({ members }) => members.map((login) => ({ login, members }))));
     const [first, ...others] = [...byTitle.values()].filter((team) => {
-      const members = groups.find((one) => one.members.includes(team[0]))?.members ?? [team[0]];
+      const members = groupsOf(team[0])[0]?.members ?? [team[0]];
       return members.toSorted().join() !== team.toSorted().join();
     });
     if (first === undefined) return [];
