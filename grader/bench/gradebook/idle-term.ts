@@ -52,13 +52,15 @@ function keepOpen(): DatedCourse {
 /** Writes what `collect` leaves behind, without fetching. Returns the repositories with their members. */
 function markCollected(course: DatedCourse): { name: string; members: readonly string[] }[] {
   const { organization: org, names } = findOrganization(folder, { org: 'course' });
-  const all = openBook(folder, course).work.map(({ lab, owner, members }, id) => ({
+  const { students, work } = openBook(folder, course);
+  const all = work.map(({ lab, owner, members }, id) => ({
     lab,
     owner,
     members,
     repository: { id, name: `${lab}-${owner}`, default_branch: 'main' } as Repository,
   }));
   storeCollected(folder, {
+    accounts: students.map(({ login, studentId, email }, id) => ({ login, studentId, email, id })),
     searches: all.map((one) => {
       const authors = one.members.toSorted();
       return { ...one, names, authors, members: authors.map((login) => ({ login })), findings: [] };
