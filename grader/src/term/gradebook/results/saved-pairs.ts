@@ -6,7 +6,6 @@ import { anyVersion } from '../../../files/formats/versions.ts';
 import { readJson } from '../../../files/json.ts';
 import { UsageError } from '../../../usage-error.ts';
 
-/** Version 1 lists all pairs, and this one only the most similar. */
 export const COMPARISON_SCHEMA = 'similarity/12';
 
 const Comparison = z.object({
