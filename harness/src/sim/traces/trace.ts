@@ -14,14 +14,17 @@ export type JsonValue =
   | readonly JsonValue[]
   | { readonly [field: string]: JsonValue };
 
-/** Zod is slow with a recursive schema, and with every schema around it. */
+/** A predicate, because a recursive schema would slow down every schema that contains it. It doesn't copy the value. */
 export const JsonValue: z.ZodType<JsonValue> = z.custom<JsonValue>(isJson, 'must be a JSON value');
 
 function isJson(value: unknown): boolean {
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return true;
   if (typeof value !== 'object') return Number.isFinite(value);
-  if (Array.isArray(value)) return value.every(isJson);
-  return Object.prototype.toString.call(value) === '[object Object]' && Object.values(value).every(isJson);
+  // `every` skips the holes of a list, and `includes` finds them.
+  if (Array.isArray(value)) return !value.includes(undefined) && value.every(isJson);
+  const prototype = Object.getPrototypeOf(value);
+  const isPlain = prototype === null || Object.getPrototypeOf(prototype) === null;
+  return isPlain && Object.values(value).every(isJson);
 }
 
 /** Converts a message or value to JSON. */

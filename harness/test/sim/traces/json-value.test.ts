@@ -1,3 +1,4 @@
+import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { JsonValue } from '../../../src/sim/traces/trace.ts';
@@ -12,4 +13,13 @@ it('accepts all JSON, and nothing that contains another value', () => {
     }),
     { seed: 1, numRuns: 50 },
   );
+});
+
+it.each([
+  ['a list with a hole', new Array(1), false],
+  ['an instance of a class', new (class Point {})(), false],
+  ['an object without a prototype', Object.create(null), true],
+  ['an object of another realm', runInNewContext('({ list: [1] })'), true],
+])('tells whether %s is JSON', (_, value, isJson) => {
+  expect(JsonValue.safeParse({ value }).success).toBe(isJson);
 });
