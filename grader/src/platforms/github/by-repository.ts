@@ -1,5 +1,5 @@
+import { indexOf } from '../../term/gradebook/book/rows-of.ts';
 import { isSameRepository, type RepositoryAccess } from '../../term/gradebook/tables/collected.ts';
-import { groupBy } from '../../term/lookup.ts';
 
 type Named = Pick<RepositoryAccess, 'name' | 'id'>;
 
@@ -8,17 +8,17 @@ export function byRepository<T>(
   rows: readonly T[],
   repositoryOf: (row: T) => Named | undefined,
 ): (repository: Named) => T[] {
-  const entries = rows.flatMap((row, index) => {
+  const entries = rows.flatMap((row) => {
     const own = repositoryOf(row);
-    return own === undefined ? [] : { row, index, own };
+    return own === undefined ? [] : { row, own };
   });
-  const byId = groupBy(entries, ({ own }) => String(own.id));
-  const byName = groupBy(entries, ({ own }) => own.name.toLowerCase());
-  return (repository) => {
-    const withId = repository.id === undefined ? [] : (byId.get(String(repository.id)) ?? []);
-    return [...new Set([...withId, ...(byName.get(repository.name.toLowerCase()) ?? [])])]
+  const find = indexOf(entries, ({ own }) => keysOf(own));
+  return (repository) =>
+    find(keysOf(repository))
       .filter(({ own }) => isSameRepository(own, repository))
-      .sort((a, b) => a.index - b.index)
       .map(({ row }) => row);
-  };
+}
+
+function keysOf({ name, id }: Named): string[] {
+  return id === undefined ? [name.toLowerCase()] : [name.toLowerCase(), String(id)];
 }
