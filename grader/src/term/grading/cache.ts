@@ -72,7 +72,8 @@ export class Cache {
     const found = new Map<string, readonly string[]>();
     this.#known.set(lab, found);
     for (const path of resultFilesIn(join(this.#folder, lab))) {
-      const file = this.#read(path);
+      // `#read` would keep every result of the lab in memory.
+      const file = readExisting(path);
       if (file !== undefined) this.wrote(file.result, path);
     }
     return found;
