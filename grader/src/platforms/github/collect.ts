@@ -32,11 +32,11 @@ export async function collectLabs(
   const before = openBook(folder, course, { withChoices: false });
   const seen = readSeen(folder).filter(({ what }) => what === 'github');
   rememberOrganization(folder, organization, repositories.values());
-  storeCollected(folder, {
+  const isNew = storeCollected(folder, {
     accounts: await findAccounts(access.github, before),
     searches: followRenames(before.collected.searches, repositories),
   });
-  const book = openBook(folder, course, { withChoices: false });
+  const book = isNew ? openBook(folder, course, { withChoices: false }) : before;
   let needsReview = false;
   for (const lab of labs) {
     const { id } = lab.manifest;

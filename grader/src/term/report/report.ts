@@ -30,7 +30,17 @@ export function writeTermReport(
   out: string | undefined,
   options: SiteOptions = {},
 ): { folder: string; term: Term } {
-  const term = termOf(book);
+  return writeReportOf(termOf(book), policyText, out, options);
+}
+
+/** Like `writeTermReport`, for a term that is computed already. */
+export function writeReportOf(
+  term: Term,
+  policyText: string,
+  out: string | undefined,
+  options: SiteOptions,
+): { folder: string; term: Term } {
+  const { book } = term;
   const to = resolve(out ?? join(book.folder, 'report'));
   const privateFolder = `${relative(to, resolve(book.folder)).split(sep).join('/')}/`;
   const folder = writeReport(to, reportFiles(term, policyText, { privateFolder, ...options }));

@@ -1,9 +1,11 @@
 /** Grades the submissions that a run of `deadline` needs. */
 
+import { isDeepStrictEqual } from 'node:util';
 import { readLabOf } from '../../../course/catalogue.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
 import type { Book } from '../../../term/gradebook/book/book.ts';
+import { readSeen } from '../../../term/gradebook/tables/seen.ts';
 import { batch } from '../../../term/grading/batch.ts';
 import { type Ask, adoptChecks, askingAboutChecks, checksOf } from '../../../term/grading/replaced-checks.ts';
 import type { Agenda } from '../../../term/status/agenda.ts';
@@ -18,6 +20,7 @@ export async function gradeAgenda(
   ask?: Ask,
 ): Promise<void> {
   const book = openBook();
+  const seen = readSeen(book.folder);
   const refusals: string[] = [];
   for (const lab of agenda.labs) {
     if (!book.work.some((one) => one.lab === lab && one.pushes.length > 0)) continue;
@@ -30,7 +33,13 @@ export async function gradeAgenda(
       agenda.leaveOut(lab);
     }
   }
-  await gradeNeededRows(book, agenda, openBook, sandbox);
+  // Adopting checks adds a line.
+  await gradeNeededRows(
+    isDeepStrictEqual(readSeen(book.folder), seen) ? book : openBook(),
+    agenda,
+    openBook,
+    sandbox,
+  );
   if (refusals.length > 0) throw new UsageError(refusals.join('\n'));
 }
 
@@ -41,7 +50,7 @@ async function gradeNeededRows(
   openBook: () => Book,
   sandbox: Sandbox['kind'],
 ): Promise<void> {
-  const steps = agenda.toGrade(openBook(), sandbox);
+  const steps = agenda.toGrade(book, sandbox);
   if (steps.length === 0) return;
   const labs = labsIn(steps).map(labNumber).join();
   const done = new Set<string>();

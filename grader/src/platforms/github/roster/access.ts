@@ -36,11 +36,11 @@ export async function reviewAccess(
   const known = new Set(before.collected.accounts.map(({ login }) => login));
   const students = before.students.filter(({ login }) => !known.has(login.toLowerCase()));
   // A new login may be that of a known account, which must keep its access.
-  storeCollected(before.folder, {
+  const isNew = storeCollected(before.folder, {
     accounts: await findAccounts(github, { ...before, students }),
     searches: followRenames(before.collected.searches, repositories),
   });
-  return recordAccess(github, org, repositories, reopen(before));
+  return recordAccess(github, org, repositories, isNew ? reopen(before) : before);
 }
 
 function reopen({ folder, course }: Book): Book {

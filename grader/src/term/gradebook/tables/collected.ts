@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
-import { readJson, writeJson } from '../../../files/json.ts';
+import { parseJson, writeJson } from '../../../files/json.ts';
+import { readText } from '../../../files/text.ts';
 import { sameName } from '../../names.ts';
 import { changeFolder } from './change.ts';
 
@@ -124,18 +125,24 @@ const Collected = z.object({
 });
 export type Collected = z.infer<typeof Collected>;
 
+/** One command reads the file many times. */
+let last: { readonly text: string; readonly collected: Collected } | undefined;
+
 export function readCollected(folder: string): Collected {
   const path = join(folder, COLLECTED_FILE);
   const advice = 'Restore the file (after a merge conflict, take either side), and collect again.';
-  return existsSync(path) ? readJson(path, Collected, { advice }) : { accounts: [], searches: [] };
+  if (!existsSync(path)) return { accounts: [], searches: [] };
+  const text = readText(path, 'json');
+  if (text !== last?.text) last = { text, collected: parseJson(text, path, Collected, { advice }) };
+  return last.collected;
 }
 
-/** Adds or replaces entries. They are sorted, so that git can merge the file. */
+/** Adds or replaces entries. They are sorted, so that git can merge the file. Returns whether it has changed. */
 export function storeCollected(
   folder: string,
   { accounts = [], searches = [], access = [] }: Partial<Collected>,
-): void {
-  changeFolder(folder, () => {
+): boolean {
+  return changeFolder(folder, () => {
     const old = readCollected(folder);
     const allAccess = [...(old.access ?? []), ...access];
     const next = Collected.parse({
@@ -146,7 +153,9 @@ export function storeCollected(
       ),
       access: allAccess.length === 0 ? undefined : lastOfEach(allAccess, ({ id, name }) => `${id ?? name}`),
     });
-    if (JSON.stringify(next) !== JSON.stringify(old)) writeJson(join(folder, COLLECTED_FILE), next);
+    const isNew = JSON.stringify(next) !== JSON.stringify(old);
+    if (isNew) writeJson(join(folder, COLLECTED_FILE), next);
+    return isNew;
   });
 }
 
