@@ -65,19 +65,23 @@ export function requireTableLines(text: string, file: string): void {
   }
 }
 
+/** Text without brackets, and strings without escapes. Unbounded repetition would overflow the stack of the regular expression. */
+const SAME_DEPTH = /(?:[^"[\]{}]+|"[^"\\]*"){0,100}/y;
+
 /** The line at which a JSON text is nested too deeply, if it is. The text need not be valid. */
 export function tooDeepLine(text: string): number | undefined {
   // Most texts have too few brackets to be too deep, and counting them is much faster.
   if (countOf('{', text) + countOf('[', text) <= MAX_JSON_DEPTH) return undefined;
   let depth = 0;
-  let line = 1;
   for (let at = 0; at < text.length; at++) {
+    SAME_DEPTH.lastIndex = at;
+    SAME_DEPTH.test(text);
+    at = SAME_DEPTH.lastIndex;
     const char = text[at];
-    if (char === ' ') continue;
     if (char === '"') at = endOfString(text, at);
-    else if (char === '\n') line++;
     else if (char === ']' || char === '}') depth--;
-    else if ((char === '[' || char === '{') && ++depth > MAX_JSON_DEPTH) return line;
+    else if ((char === '[' || char === '{') && ++depth > MAX_JSON_DEPTH)
+      return countOf('\n', text.slice(0, at)) + 1;
   }
   return undefined;
 }

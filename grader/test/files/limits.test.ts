@@ -66,6 +66,14 @@ it('validates a trace of the greatest depth', () => {
   expect(parseJson(JSON.stringify(trace), 'a.json', Trace).steps).toHaveLength(1);
 });
 
+it('finds the line that is too deep after any amount of flat text', () => {
+  for (const count of [49, 50, 51, 1_000_000]) {
+    const flat = '"a",\n'.repeat(count);
+    expect(tooDeepLine(`[[],${flat}${nested(MAX_JSON_DEPTH - 1)}]`)).toBeUndefined();
+    expect(tooDeepLine(`[[],${flat}${nested(MAX_JSON_DEPTH)}]`)).toBe(count + 1);
+  }
+});
+
 it('counts no brackets in strings', () => {
   fc.assert(
     fc.property(fc.string({ unit: fc.constantFrom(...'[]{}"\\') }), (text) => {
