@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { gunzipSync, gzipSync } from 'node:zlib';
+import { constants, gunzipSync, gzipSync } from 'node:zlib';
 import { sha256 } from '../../../files/hash.ts';
 import { MAX_BYTES, readInput } from '../../../files/limits.ts';
 import { writeFile } from '../../../files/write.ts';
@@ -57,7 +57,12 @@ export function resultFileOf(original: string): string | undefined {
 export function unpack(original: string): Buffer | undefined {
   const packed = readInput(original, 'result');
   try {
-    return gunzipSync(packed, { maxOutputLength: MAX_BYTES.result });
+    // A gzip file ends with the size of its content. With a chunk that is larger, zlib needn't join many small ones.
+    const size = Math.min(packed.readUInt32LE(packed.length - 4), MAX_BYTES.result);
+    return gunzipSync(packed, {
+      chunkSize: size + constants.Z_DEFAULT_CHUNK,
+      maxOutputLength: MAX_BYTES.result,
+    });
   } catch {
     return undefined;
   }
