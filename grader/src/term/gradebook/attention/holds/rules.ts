@@ -156,8 +156,13 @@ export function findingsOf(
   );
 }
 
-function apply(rule: Rule, one: StudentLab, book: Book): Finding[] {
-  return findUnwaived(rule.find, one, book)
+/** Most rules find nothing, and the answer of each is kept for every student and lab. */
+const NOTHING: readonly Finding[] = [];
+
+function apply(rule: Rule, one: StudentLab, book: Book): readonly Finding[] {
+  const all = findUnwaived(rule.find, one, book);
+  if (all.length === 0) return NOTHING;
+  return all
     .map((found) => weighMissingWork(found, one.assessment))
     .flatMap(({ subject = '', category = rule.category, remedies = [], ...found }) => {
       const key = `${found.kind} ${subject}`.trim();
