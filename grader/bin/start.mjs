@@ -24,6 +24,8 @@ async function tuneForReport() {
   // A report has much code and no hot spot, so V8 would spend a third of the time optimizing it. Other versions may not know these options.
   if (!process.version.startsWith('v20.')) return;
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=200 --interrupt-budget=1000000');
+  // The scores stay in memory, so V8 could take objects from the same code for long-lived ones.
+  setFlagsFromString('--no-allocation-site-pretenuring');
 }
 
 async function buildIfStale() {
