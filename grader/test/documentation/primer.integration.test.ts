@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { findTypeErrors } from '../../src/judging/load/type-errors.ts';
 import { readPages } from './pages.ts';
 
-const [primer] = readPages('docs/for-students/primer.md');
+const [primer] = readPages('docs/for-students/typescript.md');
 const examples = [...primer.text.matchAll(/^```ts\n(.*?)^```$/gms)].map(([, code], i) => ({
   path: `example-${i + 1}.ts`,
   text: `${code}export {};`,

@@ -47,23 +47,19 @@ async function student(edits: Record<number, (folder: string) => void>) {
   };
 }
 
-it('the starter code and a mistake give the results that are shown', async () => {
-  await followPage('docs/for-students/reading-a-sheet.md', await student({ 2: makeMistake }));
-});
-
 it('the score is limited until the mistake is fixed', async () => {
-  await followPage('docs/for-students/points.md', await student({ 1: makeMistake, 2: solve }));
+  await followPage('docs/for-students/getting-started.md', await student({ 1: makeMistake, 2: solve }));
 });
 
-it('a replay shows what the added line prints', async () => {
+it('a mistake is explained, and its replays show the added line and the fix', async () => {
   const [{ text }] = readPages('docs/for-students/runs.md');
   const { code } = blocksIn(text).find(({ language }) => language === 'ts');
   const sent = '...learn });\n';
   const ada = await student({
     1: makeMistake,
     2: (folder) => replaceIn(folder, 'paxos-node.ts', sent, sent + code),
+    3: solve,
   });
-  await ada.run('npm run lab4 -- --check --only pn-races');
   await followPage('docs/for-students/runs.md', ada);
 });
 

@@ -1,5 +1,5 @@
 /** What the site for learning alone contains. */
-import { existsSync, readFileSync, symlinkSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { unzipSync } from 'fflate';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -69,8 +69,9 @@ it('links each requirement that has an example to it', () => {
 
 it('lists the manual in the order of its table of contents', () => {
   const pagesIn = (text: string): string[] => text.match(/for-students\/[\w-]+/g) ?? [];
+  const isPage = (name: string): boolean => name.endsWith('.md');
   const listed = pagesIn(read('index.html').split('id="the-manual"')[1]);
-  expect(listed.length).toBeGreaterThan(10);
+  expect(listed).toHaveLength(readdirSync(join(root, 'docs/for-students')).filter(isPage).length);
   expect(listed).toEqual(pagesIn(readFileSync(join(root, 'docs/README.md'), 'utf8')));
 });
 

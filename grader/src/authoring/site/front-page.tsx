@@ -31,15 +31,11 @@ const READING_ORDER: readonly string[] = [
   'your-computer',
   'in-a-browser',
   'typescript',
-  'primer',
   'tutorial',
   'env',
-  'reading-a-sheet',
   'runs',
-  'points',
-  'cluster',
   'own-tests',
-  'questions',
+  'cluster',
 ];
 
 export interface LabEntry {
@@ -86,7 +82,7 @@ export function renderFrontPage(contents: Contents): string {
 }
 
 function Introduction({ source: { title, isCourse }, pages }: Contents): JSX.Element {
-  const primer = `${MANUAL}primer.html`;
+  const primer = `${MANUAL}typescript.html`;
   return (
     <div class="introduction">
       <h1>{title}</h1>
@@ -102,7 +98,7 @@ function Introduction({ source: { title, isCourse }, pages }: Contents): JSX.Ele
         {pages.has(primer) && (
           <>
             {' '}
-            If you know another language, the <a href={primer}>primer</a> is enough.
+            If you know another language, <a href={primer}>one page</a> is enough.
           </>
         )}
       </p>
