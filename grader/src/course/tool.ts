@@ -1,7 +1,7 @@
 /** The tool that created a result. Each release needs a new version, also in package.json: npm doesn't install the same one twice. */
 export const TOOL = {
   name: 'distributed-systems-labs',
-  version: '11.0.0',
+  version: '12.0.0',
 } as const;
 
 /** The file in `dist/` with the licenses of the packages that are bundled there, and its first line. */
