@@ -36,7 +36,7 @@ export function platformValue(
     return scored(points);
   const verdict = releasedVerdict(course, lab, score);
   if (verdict !== 'waiting') return scored(Rational.of(verdict === 'passed' ? 100 : 0));
-  skipped.push(`${entry.student.login}, ${lab}: open, needs approval`);
+  skipped.push(`${entry.student.login}, ${lab}: needs approval`);
   return { kind: 'none' };
 }
 

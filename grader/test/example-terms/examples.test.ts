@@ -129,7 +129,7 @@ describe.each([POINTS, APPROVAL, AUTUMN])('a term under the policy $policy', (te
       const [row = '', points] = new RegExp(`^\\| Lab ${lab} \\| ([\\d.]*).*`, 'm').exec(scores) ?? [];
       expect(points, who).toBe(typeof score === 'number' ? String(score) : '');
       expect(new RegExp(`^Not passed:.*Lab ${lab}`, 'm').test(scores), who).toBe(verdict === 'not passed');
-      if (verdict === 'open') expect(row, who).toContain('open, needs approval');
+      if (verdict === 'open') expect(row, who).toContain('needs approval');
       const isInGroup = term.files['groups.csv']?.includes(`lab${lab},north,${login}`);
       if (isInGroup || typeof score !== 'number') continue;
       const page = pages.get(`lab${lab}.md`) ?? '';

@@ -35,7 +35,7 @@ export const POINTS: ExampleTerm = {
         labPart: 'passed',
         finalGrade: '',
         outcome: 'not passed',
-        reason: 'the exam mark is 60.00%, and must be more than 60%',
+        reason: 'the exam score is 60.00%, and must be more than 60%',
         all: 'not passed',
       },
     },

@@ -59,7 +59,7 @@ it('mentions her once in one closed issue, despite lost replies and lost records
       "No repair is needed. Your submission for Lab 3 has code from after the deadline, so it uses 2 late days. Going back to an earlier version restores that version's time, but also its old points.",
     ].map(
       (advice) =>
-        `@ada\n\n- Lab 3: you have a new verdict. ${advice}\n\nSee https://github.example/course/lab3-ada/blob/feedback/scores.md\n\n`,
+        `@ada\n\n- Lab 3: your page now says whether you pass so far. ${advice}\n\nSee https://github.example/course/lab3-ada/blob/feedback/scores.md\n\n`,
     ),
   );
   github.requests.length = 0;

@@ -67,7 +67,9 @@ it.each([
   [40, '19', '**Please act: read your page, and talk to us.**'],
 ])('says whether to act with %i points on day %s, before and after the release', (points, day, advice) => {
   const one = new NewsTerm().push('05', points).on(day);
-  expect(mentions(one)).toEqual({ 'lab3-ada': `- Lab 3: you have a new verdict. ${advice}` });
+  expect(mentions(one)).toEqual({
+    'lab3-ada': `- Lab 3: your page now says whether you pass so far. ${advice}`,
+  });
   expect(mentions(one.release())).toEqual({
     'lab3-ada': `- Lab 3: you have a new score. ${advice}\n- Your lab grade has changed.`,
   });
@@ -79,7 +81,8 @@ it('tells her to act if she passes a lab with late days that fail the labs', () 
 
 it("tells a group to act, but names no member's free days", () => {
   expect(mentions(NewsTerm.ofGroup().push('05', 40, 'north'))).toEqual({
-    'lab3-north': '- Lab 3: you have a new verdict. **Please act: your work needs a repair.**',
+    'lab3-north':
+      '- Lab 3: your page now says whether you pass so far. **Please act: your work needs a repair.**',
   });
 });
 
@@ -349,7 +352,7 @@ it("doesn't list a lab as passed while its new work has no result", () => {
   const one = new NewsTerm().push('05', 90).release();
   expect(pageOf(one)).toContain('Passed: Lab 3');
   const page = pageOf(one.on('09').push('09', 40));
-  expect(page).toMatch(/no result yet.*Lab 3 is from its last release/s);
+  expect(page).toMatch(/no score yet.*Lab 3 is from its last release/s);
   expect(page).not.toContain('Passed:');
 });
 

@@ -86,7 +86,7 @@ describe('waiting', () => {
     expect(printed).toContain(finding.text);
     expect(printed).not.toContain('Needs attention');
     const page = siteOf(term, '', { isServed: true }).get('index.html')();
-    expect(page.split('<h2>Waiting').map((part) => part.includes(`data-kind="${kind}"`))).toEqual([
+    expect(page.split('<h2>Held back for now').map((part) => part.includes(`data-kind="${kind}"`))).toEqual([
       false,
       true,
     ]);

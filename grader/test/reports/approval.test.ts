@@ -176,7 +176,7 @@ describe('a released verdict', () => {
       pageOf(term, 'lab1', 'ada', 'scores.md'),
       siteOf(term, POLICY_2020).get('submissions/lab1-ada.html')?.(),
     ]) {
-      expect(page).toMatch(/open, needs approval.*1 (attempt )?left/s);
+      expect(page).toMatch(/needs approval.*1 (attempt )?left/s);
       expect(page).not.toMatch(/passed|See <b>/);
     }
   });

@@ -159,7 +159,7 @@ describe('filling in a Canvas export', () => {
     });
     const filled = fill(EXPORT, { files: provisional });
     expect(filled.text).toContain('"A, B and C",1,5.00');
-    expect(filled.skipped).toContainEqual(expect.stringMatching(/^ada, lab3: provisional/));
+    expect(filled.skipped).toContainEqual(expect.stringMatching(/^ada, lab3: the score is not final/));
     const misconduct = `${ADJUSTMENTS}1,ada,,misconduct,,r,ta,2020-05-01\n`;
     expect(fill(EXPORT, { files: { 'adjustments.csv': misconduct } }).written).toBe(3);
   });

@@ -44,7 +44,7 @@ describe('named parts of the final grade', () => {
         letter: 'F',
         all: 'not passed',
         outcome: 'not passed',
-        reason: 'the midterm mark is 49.50%, and must be at least 50%',
+        reason: 'the midterm score is 49.50%, and must be at least 50%',
       },
       {
         quiz: '',
@@ -52,7 +52,7 @@ describe('named parts of the final grade', () => {
         letter: '',
         all: 'passed',
         outcome: 'not final',
-        reason: 'waits for the quiz mark',
+        reason: 'waits for the quiz score',
       },
     ]);
     for (const page of ['index.html', 'students/ada.html']) expect(textOf(page)).toContain('70.00 (B)');
@@ -116,7 +116,7 @@ describe("the staff's pages", () => {
     const { textOf } = report(MARKS, {}, { 'adjustments.csv': failedExam });
     expect(textOf('students/ada.html')).toMatch(/row 2\)Passed: meets all conditions\.Lab grade/);
     expect(textOf('students/bob.html')).toMatch(/row 3\)Not passed: failed the oral exam\.Lab grade/);
-    expect(textOf('students/cleo.html')).toContain('Not final: waits for the midterm mark; the quiz mark.');
+    expect(textOf('students/cleo.html')).toContain('Not final: waits for the midterm score; the quiz score.');
     expect(textOf('index.html')).toMatch(/Why not passed.*failed the oral exam/s);
   });
 

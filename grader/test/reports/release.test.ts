@@ -151,7 +151,7 @@ describe('release holds back students', () => {
   const { grading } = resultOf({ at });
 
   it.each<[string, Given, string, RegExp, Record<string, string>?]>([
-    ['a provisional result', { at, more: { provisional: true } }, 'ada', /^provisional/],
+    ['a provisional result', { at, more: { provisional: true } }, 'ada', /^the score is not final/],
     ['an unofficial result', { at, more: { unofficial: ['another seed'] } }, 'ada', /another seed/],
     ['a result without hidden checks', { at, more: { scope: 'public' } }, 'ada', /hidden checks/],
     [
@@ -224,9 +224,9 @@ describe('release holds back students', () => {
 });
 
 it('rejects the release of a lab without results, or if every student would be held back', () => {
-  expect(() => releaseLab3(folderWith({ 'roster.csv': ROSTER }))).toThrow(/no results/);
+  expect(() => releaseLab3(folderWith({ 'roster.csv': ROSTER }))).toThrow(/no scores/);
   const folder = folderOf({ at, more: { provisional: true } }, { 'roster.csv': 'login\nada\n' });
-  expect(() => releaseLab3(folder)).toThrow(/ada: provisional/);
+  expect(() => releaseLab3(folder)).toThrow(/ada: the score is not final/);
   expect(() => releaseLab3(folderOf({}))).toThrow(/ada: .*a{12}/);
   expect(existsSync(join(folder, 'releases.jsonl'))).toBe(false);
 });

@@ -61,7 +61,7 @@ it('decides by the last attempt, whichever rows have it, and only once it is imp
 
 it.each(['2020-05-10', ''])('refuses two outcomes of one exam (date: "%s")', (at) => {
   const one = new Examined().fill(`passed,${at},`, `failed,${at},`);
-  expect(() => one.import()).toThrow(/row 3: an oral exam has one outcome.*row 2/);
+  expect(() => one.import()).toThrow(/row 3: an oral exam has one grade.*row 2/);
   expect(one.book().adjustments.map(({ kind }) => kind)).toEqual(['note']);
 });
 

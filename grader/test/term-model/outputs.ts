@@ -49,7 +49,7 @@ export function readOutputs(folder: string) {
         status: row.status,
         isPassed: row.passed === 'passed',
         isOpen: row.passed === 'open',
-        hasOutdatedPoints: row.flags.includes('was made for a result'),
+        hasOutdatedPoints: row.flags.includes('was made for a score'),
         daysLate: Number(row.daysLate),
       },
       current: {

@@ -49,7 +49,7 @@ export function play(world: World, staff: Staff, event: TermEvent): boolean {
         lab: to.lab,
         points,
         reason,
-        // Under a new login, the tool sees no result yet.
+        // Under a new login, the tool sees no score yet.
         code:
           one.isRenamePending && to.lab === 'lab3' ? undefined : submissionOf(world.rules, one, to.lab)?.code,
         id: required(rows.find((row) => row.login === one.login)).id,

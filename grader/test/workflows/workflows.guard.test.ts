@@ -247,7 +247,7 @@ describe('classroom.yml', () => {
     writeFileSync(event, JSON.stringify({ before: await git(clone, 'rev-parse', 'HEAD') }));
     const withTotal = { run: `${feedback().run} --total` };
     const unchanged = await runStep(withTotal, clone, { LABS: '', GITHUB_EVENT_PATH: event });
-    expect(unchanged.stdout).toContain('its last result stands');
+    expect(unchanged.stdout).toContain('its last score stands');
     expect(readdirSync(join(clone, '.lab'))).toEqual(expect.arrayContaining(saved));
     expect(unchanged.stdout).toContain([...annotations, ...total].join('\n'));
     expect([unchanged.exitCode, unchanged.output]).toEqual([1, done.output]);

@@ -56,7 +56,7 @@ export async function feedback(
     const result = earlier ? reused(earlier, lab, course) : await checkLab(lab, course);
     if (earlier) {
       kept.restoreFailures(lab);
-      console.log(`\nThe files and checks of ${id} haven't changed, so its last result stands.`);
+      console.log(`\nThe files and checks of ${id} haven't changed, so its last score stands.`);
     } else kept.write(lab, key, result);
     printReport(lab, result);
     results.push(result);

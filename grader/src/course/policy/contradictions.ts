@@ -152,6 +152,6 @@ function* inLetters({ letters, failingLetters = [], labs, finalGrade }: Settings
   if (finalGrade.labs > 0 && !labs.some(({ grading }) => grading === 'points'))
     yield at(
       'letters',
-      'need final points, but no lab is graded with points; set "labs": 0 in finalGrade and add other parts, or remove the letters',
+      'need a final grade in points, but no lab is graded with points; set "labs": 0 in finalGrade and add other parts, or remove the letters',
     );
 }

@@ -18,7 +18,7 @@ export function atLeast(passAt: number): PassMark {
 export function passMarkOf(course: Pick<Course, 'passAbove' | 'passAt' | 'labs'>, lab?: string): PassMark {
   const passAt = course.labs.find(({ id }) => id === lab)?.passAt ?? course.passAt;
   if (passAt !== undefined) return atLeast(passAt);
-  if (course.passAbove === undefined) throw new RangeError('the course has no pass mark');
+  if (course.passAbove === undefined) throw new RangeError('the course has no passing score');
   return { passAbove: course.passAbove };
 }
 

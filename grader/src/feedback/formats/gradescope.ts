@@ -19,7 +19,7 @@ export function gradescope(result: Result): string {
     ...formatProblems(result),
     ...formatWarnings(result),
     ...result.flags,
-    ...result.unofficial.map((why) => `Unofficial result: ${why}`),
+    ...result.unofficial.map((why) => `Unofficial score: ${why}`),
   ].join('\n');
   return JSON.stringify(
     { output, output_format: 'text', visibility: 'visible', stdout_visibility: 'hidden', tests },

@@ -107,7 +107,7 @@ function formatHeader(result: Result, hasTitle: boolean): string {
       .map(formatForfeit)
       .flatMap((text) => (text === '' ? [] : ['', escapeInline(text)])),
     ...(deadline === '' ? [] : ['', escapeInline(deadline)]),
-    ...result.unofficial.flatMap((why) => ['', `Unofficial result: ${escapeInline(why)}.`]),
+    ...result.unofficial.flatMap((why) => ['', `Unofficial score: ${escapeInline(why)}.`]),
     ...result.flags.flatMap((flag) => ['', `Note: ${escapeInline(flag)}`]),
     ...(result.problems.length > 0
       ? ['', 'Fix this first:', '', formatCodeBlock(formatProblems(result).join('\n'))]

@@ -51,7 +51,7 @@ function formatFixed(result: Result): string {
 }
 
 function formatUnofficial({ unofficial, isSelfStudy }: Result): string {
-  const label = isSelfStudy ? "Not the lab's score" : 'Unofficial result';
+  const label = isSelfStudy ? "Not the lab's score" : 'Unofficial score';
   return unofficial.length === 0 ? '' : `${label}: ${unofficial.join('; ')}.`;
 }
 

@@ -176,6 +176,6 @@ export function detailsOf(result: Result): readonly string[] {
       .filter(({ requirement }) => isShared(requirement))
       .map((one) => formatDeduction(one, result)),
     ...parts.filter(({ id }) => only === undefined && !isUnfinished(id, result)).map(formatForfeit),
-    provisional ? `Provisional: a check was inconclusive${isSelfStudy ? '' : ' and needs attention'}.` : '',
+    provisional ? `Not final: a check was inconclusive${isSelfStudy ? '' : ' and needs attention'}.` : '',
   ];
 }

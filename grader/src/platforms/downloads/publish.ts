@@ -33,7 +33,7 @@ export function publishToFolder(term: Term, labs: readonly string[]): void {
     const sources = join(out, existsSync(join(out, 'sources')) ? 'sources' : 'students');
     const students = studentPages(term, lab, uploads, sources);
     if (students.size === 0) {
-      console.log(`${lab.id} has no released results to publish.`);
+      console.log(`${lab.id} has no released scores to publish.`);
       recordPublished(term, owners);
       continue;
     }

@@ -38,7 +38,7 @@ export function pushPages(
     if (head !== undefined && run('rev-parse', `${head}^{tree}`) === tree)
       return { branch, isChanged: false };
     const date = toUtc(Date.now());
-    const commit = storeCommit(repository, tree, head === undefined ? [] : [head], 'Publish results', date);
+    const commit = storeCommit(repository, tree, head === undefined ? [] : [head], 'Publish feedback', date);
     run('push', '-q', url, `${commit}:refs/heads/${branch}`);
     return { branch, isChanged: true };
   });

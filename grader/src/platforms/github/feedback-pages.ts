@@ -9,7 +9,7 @@ import { labPages, type Medium, SCORES, titleOf, verdictPage } from '../feedback
 
 const INTRODUCTION = `# Feedback
 
-Staff publish your results on this branch. Don't change it: your changes would be overwritten. Pushing to it doesn't submit anything.
+Staff publish your scores and feedback on this branch. Don't change it: your changes would be overwritten. Pushing to it doesn't submit anything.
 `;
 export const RULES = 'rules.md';
 

@@ -24,7 +24,7 @@ import { ownHolds } from '../../term/status/personal/own-holds.ts';
 import { usedDaysText } from '../../term/status/personal/used-days.ts';
 
 const NEWS: Readonly<Record<Topic['kind'], string>> = {
-  verdict: 'you have a new verdict',
+  verdict: 'your page now says whether you pass so far',
   score: 'you have a new score',
   release: 'you have a new score',
   deadline: 'your deadline has changed',

@@ -135,7 +135,7 @@ function printUpdates(deliveries: readonly Delivery[]): void {
   );
   if (otherCount > 0)
     console.log(
-      `In ${otherCount} of them, the results are on the branch ${other}, because ${usual} has other contents`,
+      `In ${otherCount} of them, the feedback is on the branch ${other}, because ${usual} has other contents`,
     );
 }
 

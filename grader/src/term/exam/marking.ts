@@ -112,7 +112,7 @@ function contradictions(marks: readonly Mark[], book: Book): string[] {
       );
     return other === undefined
       ? []
-      : `${mark.source}: an oral exam has one outcome, but ${mark.login} has "${mark.outcome}" here and "${other.outcome}" in ${other.source}; empty one of them, or give each attempt its date in "at"`;
+      : `${mark.source}: an oral exam has one grade, but ${mark.login} has "${mark.outcome}" here and "${other.outcome}" in ${other.source}; empty one of them, or give each attempt its date in "at"`;
   });
 }
 

@@ -107,7 +107,7 @@ export function printedQuestions(
 
 /** Points with adjustments, and whether the student passed. */
 export function formatPoints(result: Omit<NonNullable<StudentCopy['result']>, 'checks'> | undefined): string {
-  if (result === undefined) return 'No result';
+  if (result === undefined) return 'No score';
   const { points, of, score, passed, adjustments, limit } = result;
   return `${points} of ${of} points${adjustments.length > 0 ? `, ${score} with adjustments` : ''}${passed === false ? ', not passed' : ''}${limit === undefined ? '' : ` (${limit})`}`;
 }
@@ -131,7 +131,7 @@ export function studentPage({ student, lab, result, written }: StudentCopy): str
 
 const PRINTOUTS = [
   { ending: 'questions.html', text: 'Questions for the student' },
-  { ending: 'student.html', text: 'Result for the student' },
+  { ending: 'student.html', text: 'Score for the student' },
   { ending: 'html', text: 'Keys for the examiner' },
 ] as const;
 

@@ -25,7 +25,7 @@ export function writePacket(packet: Packet, folder: string, { book, students }: 
     `${group.name} · ${labName(lab.id)}: ${formatPoints(result)}`,
     ...[missing, result?.adjustments ?? [], written?.flags ?? []].flat(),
     ...(failed.length === 0 ? [] : [`Failed checks: ${failed.map(({ title }) => title).join('; ')}`]),
-    `Enter the outcome in marking.csv, row ${packet.id}, and import it: ${commandLine('oral', 'import FILE')}`,
+    `Enter passed, failed or absent in marking.csv, row ${packet.id}, and import it: ${commandLine('oral', 'import FILE')}`,
     ...(firstRun === 0 ? [] : [`To repeat a run: ${replayCommandLine(book.folder, name, firstRun)}`]),
   ] as const;
   const copy = studentCopy(packet);

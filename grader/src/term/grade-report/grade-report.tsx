@@ -32,7 +32,7 @@ export function GradeReport({ book, entry }: StudentProps): JSX.Element {
       {sum !== undefined && <p>Lab grade: {sum}</p>}
       {undecided.length > 0 && (
         <div class="undecided">
-          <b>Undecided</b>
+          <b>Not final</b>
           {undecided.map((line) => (
             <p>{label(line, MAX_LINE)}</p>
           ))}
@@ -41,7 +41,7 @@ export function GradeReport({ book, entry }: StudentProps): JSX.Element {
       <table>
         <thead>
           <tr>
-            {['Lab', 'Score', 'Result', 'Submitted'].map((title) => (
+            {['Lab', 'Score', 'Grade', 'Submitted'].map((title) => (
               <th scope="col">{title}</th>
             ))}
             {days.map(({ title }) => (
@@ -102,7 +102,6 @@ function undecidedOf({ labs, ruleEffects }: StudentEntry): string[] {
       return `${finding.labs.map(labName).join(', ')}: ${text}`;
     });
   const awaited = labs.filter((one) => one.awaited).map(({ work }) => labName(work.lab));
-  if (awaited.length > 0)
-    lines.push(`${awaited.join(', ')}: not final, because more work may still be collected`);
+  if (awaited.length > 0) lines.push(`${awaited.join(', ')}: more work may still be collected`);
   return [...new Set(lines), ...ruleEffects.map((effect) => `If staff accept the edited rules: ${effect}`)];
 }

@@ -50,7 +50,7 @@ function lossesOf(result: Result): Loss[] {
     ({ checks: [{ title, verdict }, ...others], lost, note }): Loss => {
       const more = others.length === 0 ? '' : ` (and ${formatCount(others.length, 'more check')})`;
       if (verdict === 'pass') return { points: lost, text: `${title}: ${note}` };
-      return { points: lost, text: `${verdict === 'fail' ? 'Fails' : 'No verdict on'} “${title}”${more}` };
+      return { points: lost, text: `${verdict === 'fail' ? 'Fails' : 'Inconclusive on'} “${title}”${more}` };
     },
   );
   const skipped = checks.filter(({ verdict, failure }) => verdict === 'not-run' && !failure);

@@ -51,7 +51,7 @@ export function Standing({ book, entry: { grades, labs } }: StudentProps): JSX.E
                 ({ score, assessment }) => score.status === 'released' || isPractice(course, assessment.lab),
               )
             ? 'All labs that count are released.'
-            : 'The lab grade is a draft until all labs are released.'}
+            : 'The lab grade is not final until all labs are released.'}
       </p>
     </>
   );

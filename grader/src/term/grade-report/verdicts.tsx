@@ -3,7 +3,7 @@ import { plainText } from '../../plain-text.ts';
 import { currentVerdict, VERDICT_TEXTS } from '../gradebook/scores/verdict.ts';
 
 export function Passed({ passed }: { readonly passed: boolean | undefined }) {
-  if (passed === undefined) return <span class="soft">open</span>;
+  if (passed === undefined) return <span class="soft">not final</span>;
   return passed ? <span class="ok verdict">passed</span> : <span class="bad verdict">not passed</span>;
 }
 

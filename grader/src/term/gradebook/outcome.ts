@@ -36,7 +36,7 @@ export function outcomeOf({ course, marks }: Book, entry: StudentEntry): Outcome
     };
   }
   if (grades.finalPassed) return { outcome: 'passed', reason: 'meets all conditions', failure };
-  const reason = failures.length > 0 ? failure : 'too few final points for a passing letter';
+  const reason = failures.length > 0 ? failure : 'too few points for a passing letter';
   return { outcome: 'not passed', reason, failure: reason };
 }
 
@@ -74,7 +74,7 @@ function partFailures(course: Course, marks: Marks | undefined): string[] {
     const points = marks?.points.get(name);
     if (share === 0 || points === undefined || passes(points, mark)) return [];
     if (marks?.absences.includes(name)) return `absent from the ${name}`;
-    return `the ${name} mark is ${points.toFixed2()}%, and must be ${markText(mark)}%`;
+    return `the ${name} score is ${points.toFixed2()}%, and must be ${markText(mark)}%`;
   });
 }
 
@@ -99,7 +99,7 @@ function awaited(course: Course, entry: StudentEntry, marks: Marks | undefined):
     ),
     ...(requiredExam(course, entry.grades) === 'open' ? ['the oral exam'] : []),
     ...finalParts(course).flatMap(({ name, share }) =>
-      share === 0 || marks?.points.has(name) ? [] : `the ${name} mark`,
+      share === 0 || marks?.points.has(name) ? [] : `the ${name} score`,
     ),
   ];
   return all.length > 0 ? all : ['a decision by staff'];

@@ -103,5 +103,5 @@ function whyInvalid(result: Result, lab: Lab, terms: Terms): string | undefined 
   if (!hasSameRules) return 'the rules for passing changed';
   if (grading.hashes.tool !== terms.toolHash) return 'the tool changed';
   // After a timeout or a read error, the next result may be different.
-  return isFinal(result) ? undefined : 'the last run gave no reliable result';
+  return isFinal(result) ? undefined : 'the last run gave no reliable score';
 }

@@ -101,7 +101,7 @@ export class BatchProgress {
       const why =
         error ??
         (result?.provisional === true
-          ? 'provisional: a check is inconclusive'
+          ? 'not final: a check is inconclusive'
           : (result?.problems[0]?.message ?? ''));
       this.#say(`Needs attention: ${this.#named(row, ' ')}  ${this.#told(why)}`);
     }
@@ -125,7 +125,7 @@ export class BatchProgress {
           ? how
           : !wasJudged(result)
             ? `not judged: ${this.#told(result.problems[0]?.message ?? '')}`
-            : `${result.points} of ${result.of}${(result.pointsBeforeLimit ?? 0) > result.points ? ' (limited)' : ''}${result.provisional ? ' provisional' : ''}${how === 'reused' ? ' (same files)' : ''}`;
+            : `${result.points} of ${result.of}${(result.pointsBeforeLimit ?? 0) > result.points ? ' (limited)' : ''}${result.provisional ? ' (not final)' : ''}${how === 'reused' ? ' (same files)' : ''}`;
     const remaining = canRedraw(process.stdout) ? '' : this.#remaining();
     return `${of}  ${this.#named(row, '  ')}  ${what}  ${(ms / 1000).toFixed(1)} s${remaining}`;
   }

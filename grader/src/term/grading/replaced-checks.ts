@@ -87,8 +87,8 @@ function doubtAbout(
   isPast: boolean,
 ): [reason: string, advice: string] | undefined {
   const last = lastChecks(folder, lab);
-  const subject = `The checks of ${labName(lab)} in ${isHere ? 'this checkout' : 'these results'}`;
-  const pull = `Pull the course, and ${isHere ? 'try again' : 'grade again if the results still differ'}.`;
+  const subject = `The checks of ${labName(lab)} ${isHere ? 'in this checkout' : 'that gave these scores'}`;
+  const pull = `Pull the course, and ${isHere ? 'try again' : 'grade again if the scores still differ'}.`;
   if (wereReplaced(folder, lab, hash, last?.hash))
     return [`${subject} have been replaced by others in this term.`, pull];
   if (last === undefined) return undefined;

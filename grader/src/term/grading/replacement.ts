@@ -4,7 +4,7 @@ import type { Result } from '../../judging/result/schema.ts';
 const DEFECTS: readonly ((result: Result) => string | undefined)[] = [
   ({ problems }) => problems.find(({ kind }) => kind === 'submission')?.message,
   ({ unofficial: [reason] }) => reason && `the new one is unofficial: ${reason}`,
-  ({ provisional }) => (provisional ? 'the new one is provisional' : undefined),
+  ({ provisional }) => (provisional ? 'the new one is not final' : undefined),
 ];
 
 /** Why `next` must not replace `current`, which has the same path. Undefined if it may. */
@@ -28,5 +28,5 @@ function lostFile({ submission: before }: Result, { submission: after }: Result)
 }
 
 export function formatKept(reason: string): string {
-  return `the earlier result stays: ${reason}`;
+  return `the earlier score stays: ${reason}`;
 }

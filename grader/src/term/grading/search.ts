@@ -49,7 +49,7 @@ export async function searchForHarm(
   if (open.length > 0) await search(1);
   if (open.length > 0) await alone(() => search(PATIENCE));
   if (open.length > 0)
-    throw new UnfinishedSearch(`the longer search didn't finish: ${reason ?? 'no verdict'}`);
+    throw new UnfinishedSearch(`the longer search didn't finish: ${reason ?? 'inconclusive'}`);
   const failures = harm.flatMap(({ id, failure }) => {
     const title = lab.expected.find((check) => check.id === id)?.title ?? id;
     return failure === undefined

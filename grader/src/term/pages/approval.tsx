@@ -18,13 +18,13 @@ export function WaitingTable({ view, lab }: { readonly view: View; readonly lab:
     .filter(({ waiting }) => waiting.length > 0);
   return (
     <>
-      <h2 id="waiting">Open approvals</h2>
+      <h2 id="waiting">Needs approval</h2>
       {rows.length === 0 ? (
         <p class="soft">No one.</p>
       ) : (
         <DataTable
           id="waiting-table"
-          label="Open approvals"
+          label="Needs approval"
           rows={rows}
           columns={[
             {
@@ -64,7 +64,7 @@ export function WaitingCounts({ view }: { readonly view: View }) {
   });
   return (
     <>
-      <h2>Open approvals</h2>
+      <h2>Needs approval</h2>
       {links.length === 0 ? (
         <p class="soft">No one.</p>
       ) : (
@@ -155,7 +155,7 @@ function AttemptForm({ owner: { work, labs } }: { readonly owner: OwnerEntry }) 
         </>
       ))}
       <label>
-        Outcome
+        Decision
         <select name="outcome" required>
           <option value="">Choose…</option>
           <option value="approved">approved</option>

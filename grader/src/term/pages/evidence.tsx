@@ -121,7 +121,7 @@ export function IdenticalCode({ view, finding, owner }: Props & { readonly owner
           { title: 'Counts', cell: (one) => (counts(one) ? 'yes' : 'no') },
         ]}
       />
-      {paths.length === 0 && <p class="soft">These results were stored without their code.</p>}
+      {paths.length === 0 && <p class="soft">These submissions were stored without their code.</p>}
       {paths.map((path) => (
         <details>
           <summary>{plainText(path)}, side by side</summary>
@@ -132,7 +132,7 @@ export function IdenticalCode({ view, finding, owner }: Props & { readonly owner
                 <div>
                   <strong>{plainText(name)}</strong>
                   {text === undefined ? (
-                    <p class="soft">The result doesn’t have this file.</p>
+                    <p class="soft">The stored submission doesn’t have this file.</p>
                   ) : (
                     <pre>{plainText(text.replace(/\r\n?/g, '\n'))}</pre>
                   )}

@@ -49,9 +49,9 @@ export function FinalParts({ view, grades }: { readonly view: View; readonly gra
                 </OptionalPolicyLink>
               ),
             },
-            { title: 'Points', numeric: true, cell: ({ points }) => points },
+            { title: 'Score', numeric: true, cell: ({ points }) => points },
             { title: 'To pass', cell: ({ needs }) => needs },
-            { title: 'Result', cell: ({ passed }) => <Passed passed={passed} /> },
+            { title: 'Grade', cell: ({ passed }) => <Passed passed={passed} /> },
           ]}
         />
       </section>

@@ -159,7 +159,7 @@ export function ExaminersTable({ view }: { readonly view: View }): JSX.Element {
       {rows.length > 0 && (
         <DataTable
           id="examiners"
-          label="Outcomes by examiner"
+          label="Grades by examiner"
           rows={rows}
           columns={[
             { title: 'Examiner', cell: ([by]) => plainText(by) },

@@ -53,7 +53,7 @@ export function NeedsAttention(props: ListProps) {
       <Cases {...props} />
       {waiting.length > 0 && (
         <>
-          <h2>Waiting</h2>
+          <h2>Held back for now</h2>
           <details open={props.isAboutOne === true}>
             <summary>{waiting.length} with nothing to decide</summary>
             <FindingList {...props} findings={waiting} />

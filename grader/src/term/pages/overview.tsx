@@ -129,7 +129,7 @@ function LabsTable({ view }: { readonly view: View }) {
           title: 'Released',
           cell: ({ release }) =>
             release === undefined ? (
-              <span class="soft">draft</span>
+              <span class="soft">not released</span>
             ) : (
               <>
                 by {plainText(release.by)}, <LocalTime view={view} at={release.at} />
@@ -154,13 +154,13 @@ function StudentsTable({ view }: { readonly view: View }) {
       filters={[
         { title: 'Passed', holds: ({ grades }) => grades.labPartPassed === true },
         { title: 'Not passed', holds: ({ grades }) => grades.labPartPassed === false },
-        { title: 'Open', holds: ({ grades }) => grades.labPartPassed === undefined },
+        { title: 'Not final', holds: ({ grades }) => grades.labPartPassed === undefined },
         {
           title: 'Held back',
           holds: ({ labs }) => labs.some(({ blockers }) => blockers.some(needsAttention)),
         },
         {
-          title: 'Waiting',
+          title: 'Held back for now',
           holds: ({ labs }) => labs.some(({ blockers }) => !blockers.every(needsAttention)),
         },
         {
@@ -198,7 +198,7 @@ function StudentsTable({ view }: { readonly view: View }) {
           sort: ({ grades }) => passedSort(grades.labPartPassed),
         },
         {
-          title: 'Final',
+          title: 'Final grade',
           numeric: true,
           isOmitted: book.marks.length === 0 && book.course.letters === undefined,
           cell: ({ grades }) => formatFinal(grades),

@@ -217,7 +217,7 @@ function SlipDays({ view, labs }: { readonly view: View; readonly labs: readonly
         { title: 'Submitted', cell: ({ assessment }) => <Submitted view={view} assessment={assessment} /> },
         ...slipColumns(view.term.book.course),
         { title: 'Score', numeric: true, cell: ({ score }) => <Score score={score} /> },
-        { title: 'Result', cell: ({ assessment }) => <LabVerdict assessment={assessment} /> },
+        { title: 'Grade', cell: ({ assessment }) => <LabVerdict assessment={assessment} /> },
         {
           title: 'Released',
           cell: ({ release }) =>

@@ -125,7 +125,7 @@ function MembersTable({ view, owner }: { readonly view: View; readonly owner: Ow
           cell: ({ score }) => <Score score={score} />,
         },
         {
-          title: 'Lab',
+          title: 'Grade',
           cell: ({ assessment }) => <LabVerdict assessment={assessment} />,
           sort: ({ assessment }) => passedSort(hasPassed(assessment)),
         },

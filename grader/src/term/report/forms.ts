@@ -53,7 +53,7 @@ export function approve(book: Book, form: URLSearchParams, { by, at, key }: Auth
   const field = (name: string): string => fieldOf(form, name);
   const [lab, owner, kind] = [field('lab'), field('owner'), field('outcome')];
   if (kind !== 'approved' && kind !== 'not-approved')
-    throw new UsageError('Nothing was recorded: choose an outcome.');
+    throw new UsageError('Nothing was recorded: choose approved or not approved.');
   const logins = [...new Set(form.getAll('member'))];
   const stranger = logins.find((login) => !membersOf(book, owner, lab).includes(login));
   if (stranger !== undefined)

@@ -5,7 +5,7 @@ import { plainText } from '../../plain-text.ts';
 import { outcomeOf } from '../gradebook/outcome.ts';
 import { describeLimit } from '../gradebook/scores/limit-text.ts';
 import { pointsOf } from '../gradebook/scores/score.ts';
-import { formatPassed, hasPassed } from '../gradebook/scores/verdict.ts';
+import { hasPassed } from '../gradebook/scores/verdict.ts';
 import { ADJUSTMENT_COLUMNS } from '../gradebook/tables/adjustment-rows.ts';
 import { formatMark, partField, partNames } from '../gradebook/tables/marks.ts';
 import type { ReleasedScore } from '../gradebook/tables/releases.ts';
@@ -59,13 +59,13 @@ function gradesCsv({ students, book }: Term): string {
     extraDays: ({ grades }) => grades.grade.extraDays,
     meanOfLabs: ({ grades }) => grades.grade.mean?.toFixed2(),
     labGrade: ({ grades }) => grades.grade.grade?.toFixed2(),
-    labPart: ({ grades }) => formatPassed(grades.labPartPassed),
+    labPart: ({ grades }) => passedCell(grades.labPartPassed),
   };
   const after: Columns<StudentEntry> = {
-    all: ({ grades }) => formatPassed(grades.finalPassed),
+    all: ({ grades }) => passedCell(grades.finalPassed),
     labGradeWithoutExemptions: ({ withoutExemptions }) => withoutExemptions?.grade.grade?.toFixed2(),
     labPartWithoutExemptions: ({ withoutExemptions }) =>
-      withoutExemptions && formatPassed(withoutExemptions.labPartPassed),
+      withoutExemptions && passedCell(withoutExemptions.labPartPassed),
     held: ({ grades }) => (grades.held ? 'held' : ''),
     ...Object.fromEntries(releasedColumns),
   };
@@ -74,6 +74,12 @@ function gradesCsv({ students, book }: Term): string {
     ({ student }) => formatMark(byLogin.get(student.login), name),
   ]);
   return csv(students, { ...before, ...Object.fromEntries(partColumns), ...after });
+}
+
+/** Programs read these values, so they don't follow the wording of the pages. */
+function passedCell(passed: boolean | undefined): string {
+  if (passed === undefined) return 'open';
+  return passed ? 'passed' : 'not passed';
 }
 
 function formatScore(score: ReleasedScore | undefined): string | undefined {
@@ -103,7 +109,7 @@ function labsCsv({ students, book }: Term): string {
     charged: ({ assessment }) => assessment.line.ledger.days,
     free: ({ assessment }) => assessment.line.ledger.free,
     extra: ({ assessment }) => assessment.line.ledger.extra,
-    passed: ({ assessment }) => formatPassed(hasPassed(assessment)),
+    passed: ({ assessment }) => passedCell(hasPassed(assessment)),
     result: ({ graded }) => graded?.path,
     open: ({ findings }) => findingTexts(findings).open.join('; '),
     flags: ({ findings }) => findingTexts(findings).flags.join('; '),

@@ -129,7 +129,7 @@ export class UndoLog {
     this.#grading = this.#grading.then(async () => {
       try {
         if (needsGrading(this.#read(), step) && !(await this.#grade(step.lab, step.name || undefined)))
-          this.#failures.set(task, 'Some work has no final result. The terminal of this server says why.');
+          this.#failures.set(task, 'Some work has no final score. The terminal of this server says why.');
       } catch (error) {
         this.#failures.set(task, `Grading failed. ${refusalOf(error)}`);
       } finally {

@@ -113,7 +113,7 @@ function Overview({
               <>
                 <span class="meter" style={`--part:${similarity * 100}`} />
                 {percent(similarity)}
-                {similarity >= threshold ? <span class="tag warn"> review</span> : null}
+                {similarity >= threshold ? <span class="tag warn"> needs attention</span> : null}
               </>
             ),
             sort: ({ similarity }) => similarity,

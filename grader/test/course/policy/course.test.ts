@@ -168,7 +168,7 @@ describe('a course is rejected with', () => {
     [
       'letters without points',
       courseWith({ ...only('pass-fail'), letters: { A: 90, F: 0 } }),
-      /need final points/,
+      /need a final grade in points/,
     ],
     ['invalid JSON', '{', /JSON/],
   ])('%s', (_, text, message) => {

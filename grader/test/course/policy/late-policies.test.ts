@@ -133,7 +133,7 @@ describe('a maximum of late days', () => {
 
   it('holds a student back whose last day costs more than it gains', () => {
     expect(afterDeadline(capped, [push(3, 2, 90), push(3, 3, 95), push(3, 4, 100)]).blockers).toMatch(
-      /gives a worse result.* 95 points.* 90 points/,
+      /gives a worse grade.* 95 points.* 90 points/,
     );
   });
 

@@ -176,7 +176,7 @@ it('orders releases with the same number and time alike in each file', () => {
 });
 
 it.each([
-  ['oral-absent', 'none', 'the lab part is open (needs the oral exam)'],
+  ['oral-absent', 'none', 'the lab part is not final (needs the oral exam)'],
   ['oral-not-passed', 'none', 'the lab part is not passed'],
   ['oral-passed', 'score', ''],
 ])('exports a passing lab grade only with a passed lab part: %s', (kind, expected, text) => {

@@ -208,7 +208,7 @@ describe('the output of --check', () => {
     expect(text).toContain('? notified-once');
     expect(text).toContain('did not end within 30 s');
     expect(text).toContain('--only notified-once');
-    expect(print({ checks, provisional: true }, 80, true)).toContain('Provisional:');
+    expect(print({ checks, provisional: true }, 80, true)).toContain('Not final:');
   });
 
   it('truncates output of the submission and escapes control characters', () => {

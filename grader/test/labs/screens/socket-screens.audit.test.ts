@@ -29,7 +29,7 @@ it.each([
   copyFileSync(join(privateFolder(readLab(2)), 'test/beginners', `${name}.txt`), join(folder, file));
   const { stdout } = await runCommand(home, 'lab2', '--check', '--only', only, '--impl', folder);
   expect(stdout).toMatch(explanation);
-  expect(stdout).not.toMatch(/node:internal|submission\.js|runner\.cjs|Provisional/);
+  expect(stdout).not.toMatch(/node:internal|submission\.js|runner\.cjs|Not final/);
 });
 
 it.each([

@@ -83,7 +83,7 @@ it.each([
   await term.at(AFTER_LAST_DAY).collect(...part);
   const { exitCode, stdout } = await complete(term);
   expect([exitCode, completed(term)]).toEqual([1, ['ada']]);
-  expect(stdout).toContain('stays open for bo, cy');
+  expect(stdout).toContain('is not final for bo, cy');
   await complete(term, '--student', 'cy');
   expect(completed(term)).toEqual(['ada', 'cy']);
   await term.collect(...whole);

@@ -114,7 +114,7 @@ it.each(['last', 'best'])(
     expect(pages(true, 20, 61)['scores.md']).toContain('passes so far');
     expect(pages(true, 20, 61)).toEqual(pages(true, 61, 100));
     expect(pages(true, 20, 45)).toEqual(pages(true, counts === 'best' ? 55 : 21, 60));
-    expect(pages(false, 20, 45)['scores.md']).toMatch(/no result yet.*it costs/s);
+    expect(pages(false, 20, 45)['scores.md']).toMatch(/no score yet.*it costs/s);
     expect(pages(false, 20, 45)).toEqual(pages(false, 100, 61));
   },
 );
@@ -130,7 +130,7 @@ it("doesn't show that a public check failed with a secret seed", () => {
 it('says only that there is no result to a student who is held back', () => {
   const one = new Class().push('05', 40);
   one.decide('misconduct', 'lab3', '');
-  expect(one.pages()['scores.md']).toContain('late days\n\n**Lab 3: no result yet.**\n\n## Your deadlines');
+  expect(one.pages()['scores.md']).toContain('late days\n\n**Lab 3: no score yet.**\n\n## Your deadlines');
   expect(untold(one.term, 'lab3')).toEqual([]);
 });
 
@@ -186,7 +186,7 @@ it('names the last day and the total cost of repairing two labs', () => {
 it("doesn't fail a student with late days that may never be charged", () => {
   const worse = (settings = {}) =>
     new Class(settings).push('05', 90).push('20', 70).at('2020-02-20T08:00').pages()['scores.md'];
-  expect(worse()).toMatch(/days\n\n\*\*Lab 3: no result yet.*You have 5 free slip days/s);
+  expect(worse()).toMatch(/days\n\n\*\*Lab 3: no score yet.*You have 5 free slip days/s);
   for (const page of [worse({ counts: 'best' }), worse({ earlyVerdict: false })]) {
     expect(page).toContain('If your last submissions count');
     expect(page).not.toContain("you don't pass");
@@ -253,7 +253,7 @@ const inGroup = (...kinds: string[]) =>
 
 it('shows an extension only to its student, and gives her no verdict while it runs', () => {
   const one = inGroup('group', 'individual').write('extensions.csv', EXTENSION);
-  expect(one.pages()['scores.md']).toMatch(/no result yet.*16 February.*17 February 23:59 \| 1 slip day/s);
+  expect(one.pages()['scores.md']).toMatch(/no score yet.*16 February.*17 February 23:59 \| 1 slip day/s);
   expect(one.pages('bob')['scores.md']).toContain("doesn't pass");
   expect(one.pages('bob')).toEqual(inGroup('group', 'individual').pages('bob'));
   expect(one.pages('north')['lab3.md']).not.toMatch(/pass|February|extension|slip/);

@@ -65,5 +65,5 @@ function checkDeadline(
   // Before the end, a student can be held back only to wait for an extension or a resit.
   if (held.length > 0 && Date.now() >= END)
     expect(exitCode, 'the exit code with a student held back').toBe(1);
-  if (exitCode === 1) expect(printed, 'the reason for exit code 1').toMatch(/Needs attention|has no results/);
+  if (exitCode === 1) expect(printed, 'the reason for exit code 1').toMatch(/Needs attention|has no scores/);
 }

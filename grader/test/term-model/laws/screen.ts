@@ -28,7 +28,7 @@ export const isWaiting = (reason: string): boolean => /runs until|late days depe
 
 /** What is left is about the whole term. */
 export const withoutFindings = (printed: string): string =>
-  printed.replace(/— (Needs attention|Waiting [^\n]*|Changes)\n.*?(\n\n|$)/gs, '');
+  printed.replace(/— (Needs attention|Held back for now [^\n]*|Changes)\n.*?(\n\n|$)/gs, '');
 
 /** The first date in a text, such as `Thu 6 February 23:59`. Without a time, it is the start of that day. */
 export function timeIn(text: string): number {

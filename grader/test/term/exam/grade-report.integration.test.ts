@@ -63,7 +63,7 @@ it.each(['exam/ada.html', 'exam/ada.print'])('%s has the current grade report', 
     { ...ROW, kind: 'points', value: '-4', reason: '<b>untidy' },
     { ...ROW, kind: 'misconduct', value: '', reason: 'reported' },
   ]);
-  expect(textOf(await get(path))).toMatch(/Undecided .*misconduct.* Lab 3 76.00 .* −4 by Tia: &lt;b>untidy/);
+  expect(textOf(await get(path))).toMatch(/Not final .*misconduct.* Lab 3 76.00 .* −4 by Tia: &lt;b>untidy/);
 });
 
 it.each(['exam/ada.html', 'exam/ada.print'])(

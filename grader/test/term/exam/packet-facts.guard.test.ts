@@ -78,7 +78,7 @@ describe("the examiner's packet", () => {
     expect(packet.result?.flags).toHaveLength(3);
     const page = pageText('ada.html');
     expect(page).toContain('70 of 100 points, 57.50 with adjustments');
-    expect(page).toMatch(/Grade report .* Undecided .*misconduct.* −30 Fails .* −12.5 by Cleo/);
+    expect(page).toMatch(/Grade report .* Not final .*misconduct.* −30 Fails .* −12.5 by Cleo/);
     // The case of misconduct leaves the lab open.
     expect(packet.result).not.toHaveProperty('passed');
     expect(page).not.toContain('with adjustments, not passed');

@@ -198,7 +198,7 @@ it('keeps only the outdated packet that an exam uses, and judges no repair by th
   const { id } = session.agenda.plan.find(({ question }) => question.kind === 'planted-bug');
   await session.take({ type: 'show', id }, () => {});
   await session.take({ type: 'repair', at: '1 a.ts', text: 'b();' }, () => {});
-  expect(session.shown.repair.verdict).toContain('no longer has a result');
+  expect(session.shown.repair.verdict).toContain('no longer has a score');
 });
 
 it('keeps the questions of a second attempt from a command that began during the first', async () => {

@@ -149,7 +149,7 @@ describe('the report', () => {
     const button = page.locator('form:has([value^=grade]) button').first();
     await loading(page, button.dispatchEvent('click'));
     const other = await tab(server, 'report/index.html');
-    const isShown = (one: Page) => one.getByText('Some work has no final result').isVisible();
+    const isShown = (one: Page) => one.getByText('Some work has no final score').isVisible();
     expect([await isShown(page), await isShown(other)]).toEqual([true, false]);
   });
 

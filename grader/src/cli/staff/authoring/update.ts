@@ -101,7 +101,7 @@ export async function updateCommand(
   console.log(
     `Labs whose checks change, and so may their scores: ${affectedLabs(root, updates).join(', ') || 'none'}.`,
   );
-  console.log('A new tool can change any score. To add results to a graded lab, grade all of it again.');
+  console.log('A new tool can change any score. To add submissions to a graded lab, grade all of it again.');
   if (!yes && !(await askInTerminal(`Update the course to version ${TOOL.version}?`))) {
     console.log('Nothing was written.');
     return 1;

@@ -20,7 +20,7 @@ export function attentionLines(book: Book, listed: readonly ListedFinding[], giv
   const warnings = book.warnings().map(({ text }) => text);
   return [
     ...book.ignored().map((note) => `Note: ${plainText(note)}`),
-    ...section('Waiting (nothing to decide)', listLines(waiting, given)),
+    ...section('Held back for now (nothing to decide)', listLines(waiting, given)),
     ...section('Needs attention', [...warnings, ...listLines(listed.filter(needsAttention), given)]),
   ];
 }

@@ -43,12 +43,12 @@ export const COMPLETE_COMMAND: Command = command({
       return labs.flatMap((own) => recordCompletion(book, own, author, remove, student !== undefined));
     };
     const whyNothing = remove
-      ? 'no such work is marked as complete'
+      ? 'no such work is recorded as complete'
       : 'no more work is awaited, unless an extension or resit still runs, or a download is missing';
     const { result: leftOut } = decideAndPrint(folder, WHOLE_CLASS, (read) => record(read()), whyNothing);
     for (const [lab, own] of groupBy(leftOut, ({ work }) => work.lab))
       console.log(
-        `${labName(lab)} stays open for ${someNames(own.map(({ login }) => login))}, whom the last download doesn't cover. Collect one of the whole class, or name a student with --student.`,
+        `${labName(lab)} is not final for ${someNames(own.map(({ login }) => login))}, whom the last download doesn't cover. Collect one of the whole class, or name a student with --student.`,
       );
     return leftOut.length > 0 ? 1 : 0;
   },

@@ -42,7 +42,7 @@ function endOfTerm({ book }: Term, done: NextStep, given: GivenOptions): Need {
     keys: ['final'],
     lines: [
       `${done.text}: ${join(book.folder, 'report', 'csv', 'grades.csv')}`,
-      'To do: hand in the grades, and archive the term',
+      'To do: submit the final grades, and archive the term',
       `  ${archive}`,
       `To do: remove the line for cron; after a later resit or regrade request, run \`${commandLine('deadline')}\` yourself`,
       '  crontab -e',

@@ -138,7 +138,7 @@ async function writePackets(
 /** `oral import FILE`: records the outcomes of oral exams as adjustments. */
 export function importCommand(book: Book, file: string, now: string): number {
   const record = (): ImportedMarks => importMarks(book.folder, book.course, file, now);
-  const { result } = decideAndPrint(book.folder, WHOLE_CLASS, record, 'the sheet has no new marks');
+  const { result } = decideAndPrint(book.folder, WHOLE_CLASS, record, 'the sheet has nothing new');
   printLines(result.skipped);
   return 0;
 }

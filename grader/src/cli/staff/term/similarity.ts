@@ -72,7 +72,7 @@ async function writeComparison(
       : writeReport(out, files);
   for (const note of notes) console.log(note);
   console.log(
-    `Compared ${submissions.length} submissions. ${comparison.forReview} of ${comparison.compared} pairs need review: ${join(folder, 'index.html')}`,
+    `Compared ${submissions.length} submissions. ${comparison.forReview} of ${comparison.compared} pairs need attention: ${join(folder, 'index.html')}`,
   );
   return 0;
 }

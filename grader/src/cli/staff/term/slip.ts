@@ -39,7 +39,7 @@ export function slipText(book: Book, login: string, now: Temporal.Instant): stri
     '',
     ...ledgerText(course, gradesOf(course, record), book.releases),
     '',
-    `Cost of submitting late after ${localTime(now, course.timeZone)}, as on the student's page, but including draft scores:`,
+    `Cost of submitting late after ${localTime(now, course.timeZone)}, as on the student's page, but including scores that are not released:`,
     ...course.labs.flatMap(({ id, title }) => [
       '',
       `${labName(id)}: ${title}, due ${plainTime(dueDatesOf(course, id, record.extensions).deadline.local)}`,

@@ -68,7 +68,7 @@ export function Inconclusive({ result }: { readonly result: Result }): JSX.Eleme
         <section key={id} class="failure mild">
           <div class="claim">
             <h3>
-              <Prose text={`No verdict in the check: ${title}`} />
+              <Prose text={`Inconclusive check: ${title}`} />
             </h3>
             <p class="sentence">{`Inconclusive: ${plainText(reason ?? 'not run')}.`}</p>
           </div>

@@ -39,7 +39,7 @@ export function summaryOf(exercise: Exercise, result: Result): Summary {
   if (mark === 'pass')
     return summary(mark, result.only === undefined ? 'All checks pass' : `${subject} passes`, true);
   if (verdict === 'not-run') return summary(verdict, `${subject} is not written yet`);
-  if (verdict === 'inconclusive') return summary(verdict, `${subject} has no verdict yet`);
+  if (verdict === 'inconclusive') return summary(verdict, `${subject} is inconclusive`);
   const isOnlyUnwritten =
     result.problems.length === 0 && checks.every((one) => one.verdict === 'pass' || isUnwritten(one));
   if (verdict === 'fail' && finding === undefined && isOnlyUnwritten)

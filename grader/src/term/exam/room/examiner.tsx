@@ -89,7 +89,9 @@ export function examPage(
           <div data-results="exam" />
           {meanwhile.map(({ by, outcome }) => (
             <b class="bad" role="alert">
-              {plainText(`${by} recorded “${outcome}” during this exam. Your outcome is not recorded yet.`)}
+              {plainText(
+                `${by} recorded “${outcome}” during this exam. Your grade for it is not recorded yet.`,
+              )}
             </b>
           ))}
           <textarea
@@ -210,7 +212,7 @@ export function examinerParts(
     ),
     saved: render(
       warning === undefined ? (
-        <small>{hasDraft && 'Draft saved'}</small>
+        <small>{hasDraft && 'Saved, not recorded yet'}</small>
       ) : (
         <p class="notice refusal" role="alert">
           {warning}
@@ -274,11 +276,11 @@ function Overview({ session: { sitting, agenda, draft } }: { readonly session: S
       {isOvertaken(draft, sitting) && (
         <>
           <p class="warn">
-            Your draft is from before the last outcome. Record it as another attempt, undo that outcome to go
-            on, or set the draft aside.
+            Your ratings and notes are from before the last recorded attempt. Record them as another attempt,
+            undo that attempt to go on, or set them aside.
           </p>
           <button type="button" {...doing({ type: 'discard' })}>
-            Start: a new attempt, without this draft
+            Start: a new attempt, without these notes
           </button>
         </>
       )}
@@ -290,7 +292,7 @@ function Overview({ session: { sitting, agenda, draft } }: { readonly session: S
         </button>
       )}
       {agenda.plan.length > 0 && next === undefined && (
-        <p>All questions are marked. Record the outcome, or ask another.</p>
+        <p>All answers are rated. Record the exam, or ask another question.</p>
       )}
       {agenda.labs.some(({ exam }) => (isOpen ? exam === undefined : needsQuestions(exam))) && (
         <form class="prepare row" method="post" action={pathOf(entry.student.login, 'prepare')}>
@@ -325,7 +327,7 @@ function Overview({ session: { sitting, agenda, draft } }: { readonly session: S
         <details>
           <summary>Start over…</summary>
           <button type="button" {...doing({ type: 'discard' })}>
-            Discard marks and notes
+            Discard ratings and notes
           </button>
         </details>
       )}

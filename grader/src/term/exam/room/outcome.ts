@@ -26,7 +26,7 @@ export function recordOutcome(
   const { login } = examinee.entry.student;
   const field = (name: string): string => form.get(name)?.trim() ?? '';
   const outcome = (Object.keys(ORAL_KINDS) as OralResult[]).find((one) => one === field('outcome'));
-  if (outcome === undefined) throw new UsageError('Nothing was recorded: choose an outcome.');
+  if (outcome === undefined) throw new UsageError('Nothing was recorded: choose passed, failed or absent.');
   const request = JSON.stringify([field('form'), login, outcome]);
   if (isRecorded(book, request)) return true;
   const texts = { note: field('note'), comment: field('comment'), outcome };

@@ -64,7 +64,7 @@ export async function judgeRepair(
   if (isOwn && !canRunRepair(lab, question.subject))
     return { verdict: "Inconclusive: only the lab's simulated checks can run here. Explain your repair." };
   if (original === undefined)
-    return { verdict: 'Inconclusive: this submission no longer has a result. Explain your repair.' };
+    return { verdict: 'Inconclusive: this submission no longer has a score. Explain your repair.' };
   const [shown, success] = isOwn ? ['check', 'check now passes'] : ['run', 'run is repaired'];
   const compare = comparisonFor(repair, original);
   const request = { manifest: lab.manifest, checks: [...lab.checks], files: [...files], runs: [], compare };

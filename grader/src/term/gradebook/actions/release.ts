@@ -74,7 +74,7 @@ export function release(
   if (ready.length === 0 || !hasResults(book, own)) {
     const [first] = heldBack;
     const reason = first === undefined ? '' : ` For ${first.login}: ${first.reasons.join('; ')}`;
-    throw new UsageError(`${lab} has no results to release.${reason}`);
+    throw new UsageError(`${lab} has no scores to release.${reason}`);
   }
   const released: Release = {
     ...row,

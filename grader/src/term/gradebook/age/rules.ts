@@ -104,7 +104,7 @@ export function applyChanges(folder: string, changes: readonly RuleChange[]): vo
       readBook(folder, readDatedCourse(text, RELEASED_COURSE), { withChoices: false });
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
-      throw new UsageError(`The rules were not changed, because this would be the result:\n${error.message}`);
+      throw new UsageError(`The rules were not changed, because this would follow:\n${error.message}`);
     }
     writeFile(join(folder, RELEASED_COURSE), text);
   });

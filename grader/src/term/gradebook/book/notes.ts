@@ -63,7 +63,10 @@ export function warningsOf(facts: Facts, unused: readonly SubmissionRow[]): Warn
   return [
     ...marksErrors
       .slice(0, MAX_MARKS_ERRORS)
-      .map((error) => ({ subject: 'marks.csv', text: `${error}; no marks count until this is fixed` })),
+      .map((error) => ({
+        subject: 'marks.csv',
+        text: `${error}; none of its scores count until this is fixed`,
+      })),
     ...unused.map((row) => ({ subject: `${row.lab} ${row.owner}`, text: unusedRowText(facts, row) })),
     ...enrollment.unusedLeavers.map(({ cell, source }) => ({
       subject: cell('login'),

@@ -113,8 +113,8 @@ function standingWithStates(book: Book, { grades, labs }: StudentEntry): Standin
 
 function stateOf({ blockers, isFinal }: StudentLabEntry): LabStanding['state'] {
   if (blockers.some(needsAttention)) return 'held back';
-  if (blockers.length > 0) return 'waiting';
-  return isFinal ? 'final' : 'open';
+  if (blockers.length > 0) return 'held back for now';
+  return isFinal ? 'final' : 'not final';
 }
 
 function changesOf({ entry, before, after }: Compared): Effect[] {

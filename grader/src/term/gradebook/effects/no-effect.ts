@@ -75,7 +75,7 @@ const SAME_SCORE = 'the score is the same with and without it';
 function whyIdle(kind: AdjustmentKind): string {
   if (REMARKS.includes(kind)) return 'it is only a remark';
   if (kind === 'oral-absent')
-    return 'an absence counts only if it is final, and a required exam is still open';
+    return 'an absence counts only if it is final, and the student can still take a required exam';
   if (kind === 'misconduct') return 'another case holds the student back';
   return 'passing doesn’t depend on this attempt for now';
 }
@@ -125,5 +125,5 @@ function whySameDeadline({ assessment: { dueDates } }: StudentLabEntry): string 
 function whySameState({ blockers: [blocker], isFinal, awaited }: StudentLabEntry): string {
   if (blocker !== undefined) return `this still holds: ${blocker.text}`;
   if (isFinal) return 'the score was final without it';
-  return awaited === undefined ? 'another case is still open' : 'more work can still come';
+  return awaited === undefined ? 'another case still needs attention' : 'more work can still come';
 }

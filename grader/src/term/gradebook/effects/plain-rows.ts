@@ -41,7 +41,7 @@ const NOUNS: Readonly<Record<string, string>> = {
   'submissions.csv': 'submission',
   'adjustments.csv': 'adjustment',
   'groups.csv': 'group membership',
-  'marks.csv': 'mark',
+  'marks.csv': 'score',
   'renames.csv': 'name change',
   'left.csv': 'withdrawal',
 };

@@ -80,7 +80,7 @@ export function perform(folder: string, read: () => Book, step: Step, author: Au
 
 function refusalFor(error: unknown): unknown {
   return error instanceof UsageError
-    ? new UsageError(`Nothing was changed, because this would be the result:\n${error.message}`)
+    ? new UsageError(`Nothing was changed, because this would follow:\n${error.message}`)
     : error;
 }
 

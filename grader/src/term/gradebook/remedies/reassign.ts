@@ -34,7 +34,9 @@ export function reassign(book: Book, old: string, next: string, author: Author):
     const answer = ` ${names[0]} ${logins[0]}`.toLowerCase();
     if (book.confirmations.some(({ anomaly }) => anomaly.endsWith(answer))) return [];
     if (names.length === 1 && !ROW.test(old)) return undefined;
-    throw new UsageError(`Nothing is in question about ${old}. \`npm run deadline\` lists the open cases.`);
+    throw new UsageError(
+      `Nothing is in question about ${old}. \`npm run deadline\` lists what needs attention.`,
+    );
   }
   const areAllNamed = tangle.every((one) => positionOf(one) >= 0);
   if (!areAllNamed || names.length !== tangle.length || logins.length !== tangle.length)

@@ -79,7 +79,7 @@ export function requireCurrent(
     (ungraded >> BigInt(index)) & 1n ? '' : result,
   ]);
   if (checksumOf([logins.toSorted(), versions]) !== ofWork)
-    throw outdated(work, 'the submissions, results or members changed');
+    throw outdated(work, 'the submissions, scores or members changed');
 }
 
 export function outdated({ owner, lab }: OwnerWork, what: string): UsageError {

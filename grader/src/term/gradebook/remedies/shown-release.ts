@@ -15,6 +15,6 @@ export function checksumOfRelease(term: Term, lab: string): string {
 export function requireShownRelease(book: Book, lab: string, shown: string): void {
   if (shown !== '' && shown !== checksumOfRelease(termOf(book), lab))
     throw new UsageError(
-      'Nothing was released: the results have changed since this page showed them. Reload the page, and look again.',
+      'Nothing was released: the scores have changed since this page showed them. Reload the page, and look again.',
     );
 }

@@ -45,7 +45,7 @@ export function ledgerText(course: DatedCourse, grades: Grades, releases: readon
   const status =
     drafts.length === 0
       ? 'all labs are released'
-      : `draft; not released yet: lab${drafts.length === 1 ? '' : 's'} ${drafts.join(', ')}`;
+      : `not released yet: lab${drafts.length === 1 ? '' : 's'} ${drafts.join(', ')}`;
   return [...lines, `Lab grade so far: ${calculation}${grade.toFixed2()} (${status}).`];
 }
 
@@ -55,7 +55,7 @@ export function noGradeText(course: Course): string {
 
 function scoreText({ status, released, current }: ShownScore): string {
   if (released === undefined) return '';
-  return ` Score: ${formatScore(released)}${status === 'changed' ? `; draft: ${formatScore(current)}` : ''}.`;
+  return ` Score: ${formatScore(released)}${status === 'changed' ? `; not released: ${formatScore(current)}` : ''}.`;
 }
 
 function labLine(

@@ -3,9 +3,9 @@ import { formatCount } from '../../../plain-text.ts';
 import type { ReleasedApproval, Verdict } from '../tables/releases.ts';
 
 export const VERDICT_TEXTS: Readonly<Record<Verdict | 'open', string>> = {
-  open: 'open',
+  open: 'not final',
   passed: 'passed',
-  waiting: 'open, needs approval',
+  waiting: 'needs approval',
   'too-few-points': 'not passed',
   'out-of-days': 'not passed (too many late days)',
   'not-approved': 'not passed (not approved)',
@@ -18,7 +18,7 @@ export function hasPassed({ passed, isOpen }: LabAssessment): boolean | undefine
 }
 
 export function formatPassed(passed: boolean | undefined): string {
-  if (passed === undefined) return 'open';
+  if (passed === undefined) return 'not final';
   return passed ? 'passed' : 'not passed';
 }
 

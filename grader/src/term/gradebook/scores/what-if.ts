@@ -47,7 +47,7 @@ export type LabStanding = {
   readonly score: string;
   /** The part of `score` that enters the grades, such as `80.00 (passed)`. */
   readonly result: string;
-  readonly state: 'held back' | 'waiting' | 'open' | 'final' | undefined;
+  readonly state: 'held back' | 'held back for now' | 'not final' | 'final' | undefined;
 };
 
 /** What the report shows about a student, as texts that can be compared. */

@@ -122,7 +122,7 @@ export function ignoredMarksNotes(course: Course, marks: readonly Marks[]): stri
       `marks.csv: column "${column}" is ignored.`,
       ...(resits.length === 0
         ? []
-        : [`If it is another attempt, put its marks in a column named ${resits.join(' or ')}.`]),
+        : [`If it is another attempt, put its scores in a column named ${resits.join(' or ')}.`]),
       'If it is a separate part of the grade, add it to `finalGrade` in course.json.',
     ].join(' ');
   });

@@ -29,7 +29,7 @@ export function ReleaseForm({ view, lab }: { readonly view: View; readonly lab: 
       <input type="hidden" name="form" value={randomUUID()} />
       <input type="hidden" name="shown" value={checksumOfRelease(view.term, lab.id)} />
       <button type="submit" class="primary">
-        Release {formatCount(unreleased(view.term, lab.id).length, 'result')} of {labName(lab.id)}
+        Release {formatCount(unreleased(view.term, lab.id).length, 'score')} of {labName(lab.id)}
       </button>{' '}
       <small class="soft">
         Students see them after <code>{commandLine('deadline')}</code>.

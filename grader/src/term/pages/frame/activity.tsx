@@ -37,7 +37,7 @@ export function ActivityBar({ server, isGrading, failures, change, message }: Ac
       )}
       {isGrading && (
         <p class="notice" role="status">
-          Grading is under way. <a href="?">Reload</a> to see the result.
+          Grading is under way. <a href="?">Reload</a> to see the score.
         </p>
       )}
       {change && <ChangeLine {...change} />}

@@ -86,7 +86,7 @@ export function LocalTime({ view, at }: { readonly view: View; readonly at: stri
 }
 
 export function Released({ view, release }: { readonly view: View; readonly release: Release | undefined }) {
-  if (release === undefined) return <>draft, not released</>;
+  if (release === undefined) return <>not released</>;
   return (
     <>
       released by {plainText(release.by)}, <LocalTime view={view} at={release.at} />

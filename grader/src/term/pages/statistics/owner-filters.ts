@@ -40,7 +40,7 @@ export const OWNER_FILTERS: readonly Filter<OwnerEntry>[] = [
     holds: ({ labs }) => labs.some(({ assessment }) => hasPassed(assessment) === false),
   },
   {
-    title: 'Open',
+    title: 'Not final',
     holds: (owner) =>
       !isExempt(owner) &&
       owner.labs.some(({ assessment }) => assessment.isOpen) &&

@@ -118,7 +118,7 @@ function freeDaysText({ slipDays: { free } }: DatedCourse, grade: LabGrade): str
 function caveats(book: Book, { labs }: StudentEntry): string[] {
   const texts: string[] = [];
   if (labs.some((one) => noticeOf(book, one)?.state === 'held'))
-    texts.push("Late days of work without a result aren't counted yet.");
+    texts.push("Late days of work without a score aren't counted yet.");
   if (book.course.counts === 'best' && labs.some((one) => !one.release && noticeOf(book, one)))
     texts.push('Until a lab is released, this page assumes that your last submission is the best.');
   return texts;

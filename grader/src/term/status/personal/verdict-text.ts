@@ -40,7 +40,7 @@ function stateText(book: Book, one: StudentLabEntry, { state, submission }: Noti
   const { course } = book;
   const { work, release, assessment, score } = one;
   const bold = (text: string): string => `**${labName(work.lab)}: ${text}.**`;
-  if (state === 'open' || state === 'held') return bold('no result yet');
+  if (state === 'open' || state === 'held') return bold('no score yet');
   const need = needText(course, known, work.lab);
   // A released failure keeps its cause until the next release.
   if (assessment.adjustment.setTo !== undefined && (state !== 'failed' || score.status === 'released')) {

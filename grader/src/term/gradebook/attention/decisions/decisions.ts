@@ -33,7 +33,7 @@ export function outdatedPoints({ assessment, graded }: StudentLab): Found[] {
   return assessment.adjustment.rows.flatMap((row): Found[] => {
     const then = basisOf(row)?.result;
     if (graded === undefined || then === undefined || then === now || Number(row.value) === 0) return [];
-    const text = `the adjustment of ${row.value} points (${row.source}) was made ${then === NO_RESULT ? 'without a result, but one' : `for a result with ${Number.parseInt(then, 10)} points, but another result`} counts now, with ${graded.result.points}`;
+    const text = `the adjustment of ${row.value} points (${row.source}) was made ${then === NO_RESULT ? 'without a score, but a score' : `for a score of ${Number.parseInt(then, 10)}, but a new score`} of ${graded.result.points} counts now`;
     const remedies: Remedy[] = [
       { type: 'revoke', id: row.id, label: 'Revoke the points' },
       { type: 'confirm', label: 'Keep the points' },

@@ -13,6 +13,8 @@ import type { Found } from '../finding.ts';
 interface Unimported {
   readonly path: string;
   readonly problem: string;
+  /** Part of the key in confirmations.csv, so its wording is fixed. */
+  readonly subject: string;
   /** Undefined if it may be about anyone. */
   readonly login?: string | undefined;
 }
@@ -21,14 +23,23 @@ const unimportedIn = oncePerBook((book) =>
   tableFiles(join(book.folder, 'oral', 'marking.csv')).flatMap((path): Unimported[] => {
     const errors: string[] = [];
     const { rows } = readExactFile(path, errors);
-    if (errors.length > 0)
-      return [{ path, problem: `oral/${basename(path)} can't be read, and may have marks (${errors[0]})` }];
+    if (errors.length > 0) {
+      const name = `oral/${basename(path)}`;
+      const subject = `${name} can't be read, and may have marks (${errors[0]})`;
+      return [{ path, subject, problem: `${name} can't be read, and may have grades (${errors[0]})` }];
+    }
     return rows.flatMap((row) => {
       const mark = markIn(book, row);
       if (mark === undefined || book.enrollment.isFormer(mark.login)) return [];
       const login = book.enrollment.byLogin.get(mark.login)?.login;
       if (login !== undefined && isRecorded(book, row, { ...mark, login })) return [];
-      return { path, login, problem: `oral/${row.source} has a mark for ${mark.packet} that isn't imported` };
+      const subject = `oral/${row.source} has a mark for ${mark.packet} that isn't imported`;
+      return {
+        path,
+        login,
+        subject,
+        problem: `oral/${row.source} has a grade for ${mark.packet} that isn't imported`,
+      };
     });
   }),
 );
@@ -45,9 +56,9 @@ function isRecorded(book: Book, row: Row, mark: Mark): boolean {
 
 export function unimportedMarks(one: StudentLab, book: Book): Found[] {
   const own = unimportedIn(book).filter(({ login = one.login }) => login === one.login);
-  return own.map(({ path, problem }) => ({
+  return own.map(({ path, subject, problem }) => ({
     kind: 'unread-file',
-    subject: problem,
+    subject,
     text: `${problem}; run \`${commandLine('oral', `import ${quote(path)} --private ${quote(book.folder)}`)}\``,
     textForStudent: "the marking sheet of the oral exam isn't imported yet",
     isAboutExam: true,

@@ -26,7 +26,7 @@ export function unreadMarks(one: StudentLab, book: Book): Found[] {
     .map((column) => ({
       kind: 'unread-file',
       subject: `marks.csv ${column}`,
-      text: `marks.csv has a mark in the column "${column}", which doesn't count; rename that column, as in "${parts.at(-1)?.name} resit", or delete it`,
+      text: `marks.csv has a score in the column "${column}", which doesn't count; rename that column, as in "${parts.at(-1)?.name} resit", or delete it`,
       isAboutMarks: true,
     }));
 }

@@ -187,7 +187,7 @@ export function undecidedTimes({ work, assessment }: StudentLab, book: Book): Fo
     const times = formatTimes(book, note.times);
     const [kind, text]: [FindingKind, string] =
       note.times.length === 1 && note.isLate
-        ? ['late-upload', `Canvas calls ${nameOf(upload)} late, but its time ${times} is punctual`]
+        ? ['late-upload', `Canvas calls ${nameOf(upload)} late, but its time ${times} is not late`]
         : ['several-times', `several times fit ${nameOf(upload)}: ${times}`];
     return [{ kind, subject: id, text, remedies }];
   });

@@ -98,7 +98,7 @@ function againstLateDays(one: StudentLab, book: Book, other: string, reason: str
     members.every((login) => groupsLeft(book, lab, owner, login).includes(other))
   ) {
     const { repository, commit, submittedAt: at } = shared;
-    const label = `Add the punctual work of ${other}, ${rowName(book, shared)}`;
+    const label = `Add the on-time work of ${other}, ${rowName(book, shared)}`;
     return [enterWork(repository, commit, at, label)];
   }
   const until = parseLocalTime(late, book.course.timeZone).value;

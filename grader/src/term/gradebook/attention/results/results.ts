@@ -14,10 +14,10 @@ export function unreliableResult({ graded }: StudentLab, book: Book): Found[] {
   if (graded === undefined) return [];
   const { result, grading, key: subject } = graded;
   const found = [
-    ...(result.provisional ? ['provisional result: some checks are inconclusive'] : []),
+    ...(result.provisional ? ['the score is not final: some checks are inconclusive'] : []),
     ...(result.scope === 'all' ? [] : ['hidden checks were not run']),
     ...(grading.sandbox === 'none' ? ['graded without the jail'] : []),
-    ...result.unofficial.map((reason) => `unofficial result: ${reason}`),
+    ...result.unofficial.map((reason) => `unofficial score: ${reason}`),
   ].map((text): Found => ({ kind: 'unofficial', subject, text, remedies: [{ type: 'grade' }] }));
   const text = whyOutdated(book, graded);
   if (text !== undefined)
@@ -53,7 +53,7 @@ export function resultNotes({ graded }: StudentLab): Found[] {
         ({ id, title, reason }): Found => ({
           kind: 'no-verdict',
           subject: id,
-          text: `no points for “${title}”, which has no verdict: ${reason}`,
+          text: `no points for “${title}”, which is inconclusive: ${reason}`,
         }),
       ),
     ...result.problems.map(

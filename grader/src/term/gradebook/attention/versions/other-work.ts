@@ -69,7 +69,7 @@ export function betterVersions(one: StudentLab, book: Book): Found[] {
   const text =
     offered?.files === counted.files
       ? `a worse late version before the resit costs ${dayCount(now.own.line.ledger.days)}; choosing the work of the resit makes that ${best.own.line.ledger.days}`
-      : `the ${current} gives a worse result: ${describe(now)}, but ${offered ? '' : 'without the extra time from staff, '}${describe(best)}`;
+      : `the ${current} gives a worse grade: ${describe(now)}, but ${offered ? '' : 'without the extra time from staff, '}${describe(best)}`;
   // “Keep” would seem to mean the released score.
   const verb = shownScore(one.release, login, assessment).status === 'changed' ? 'Change it to' : 'Keep';
   const label = `${verb} ${counted.points}${best.submission?.points === counted.points ? ' with its late days' : ''}`;
