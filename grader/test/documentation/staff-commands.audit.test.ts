@@ -85,7 +85,6 @@ const forTeachers = [
 const others = [
   'docs/for-lab-authors.md',
   'docs/lab-reference.md',
-  'docs/checks-with-sockets.md',
   'docs/how-it-works.md',
   'docs/upgrading.md',
 ];

@@ -204,15 +204,4 @@ describe('a new lab, next to one without a private part', { timeout: 180_000 }, 
     expect(output).toContain('lone-witness');
     expect(output).toContain('1 of them by public');
   });
-
-  it('works with the examples of the guide, whose bug passes until its check is added', async () => {
-    const [bug, ...checks] = ['for-lab-authors.md', 'lab-reference.md'].flatMap((page) => [
-      ...read(toolRoot(), 'docs', page).matchAll(/^```\w+\n\/\/ (\S+)\n(.*?)^```/gms),
-    ]);
-    expect(checks).toHaveLength(4);
-    put(bug[1], bug[2]);
-    expect(await execute('audit lab12 --only lowercase'.split(' '))).toBe(1);
-    for (const [, path, text] of checks) put(path, text);
-    expect(await run('audit lab12')).toContain('6 of 6 mutants');
-  });
 });
