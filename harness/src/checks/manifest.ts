@@ -26,7 +26,11 @@ const PartEntry = z.strictObject({
   mode: Mode.optional(),
   /** Shown separately, and not part of the 100 points. */
   bonus: z.boolean().optional(),
-  /** A safety guarantee that breaks only in its checks costs the points of this part, and doesn't limit the score. */
+  /**
+   * A safety guarantee that breaks only in its checks costs the points of this part, and doesn't limit the score. The part earns nothing
+   * until its basic check passes. If that check sees no sign of the feature, let it throw an error with the name `NotImplemented`: students
+   * then read its message as something to do. If a run of another part uses the feature, expect `{ ...AGREEMENT, part: 'its-id' }` there.
+   */
   isOptional: z.boolean().optional(),
 });
 
@@ -55,7 +59,10 @@ export const LabManifest = z.strictObject({
   exports: z.record(z.string(), z.string()),
   /** What each function or `Class.method` that checks call returns. A failure then names one that is missing or returns something else. */
   returns: z.record(z.string(), ReturnedKind).optional(),
-  /** An earlier lab. With `--own-lab3`, checks use the group's own solution of it instead of the given one. */
+  /**
+   * An earlier lab. With `--own-lab3`, checks also find these exports of the group's own solution in `student`, and the score is unofficial.
+   * Without that option, they need a version of their own, as in Lab 4's `checks/runs.ts`.
+   */
   builtOn: z
     .strictObject({ lab: z.string().regex(/^lab[1-9]\d{0,2}$/), exports: z.array(z.string()).min(1) })
     .optional(),
@@ -75,7 +82,10 @@ export const LabManifest = z.strictObject({
   parts: z.array(PartEntry).min(1),
   /** With guarantees, outcomes decide the points. Without, each check earns its points or none. The code of a guarantee is left out. */
   guarantees: z.array(DeclaredGuarantee).min(1).optional(),
-  /** What oral exams and `--quiz` ask about: each topic with its requirements. By default, each requirement is a topic. */
+  /**
+   * What oral exams and `--quiz` ask about: each topic with its requirements. By default, each requirement is a topic. Exams plant no bugs
+   * in code that only checks outside these topics call.
+   */
   topics: z.record(z.string().min(1), z.array(z.string()).min(1)).optional(),
   /** The steps of the work, in the recommended order. */
   stages: z

@@ -45,7 +45,10 @@ export interface ScenarioOptions<S> {
   readonly shownSteps?: number;
   /** Don't remove messages to shrink a failure, even if the check loses some. For example, in a preparatory run. */
   readonly isLossless?: boolean;
-  /** `expectEventually` waits its whole time even if the check has already stalled. Slower, but it finds harm that comes late. */
+  /**
+   * `expectEventually` waits its whole time even if the check has already stalled. Slower, but it finds harm that comes late. Otherwise,
+   * later runs stop waiting when the text of the mistake stays the same, so keep the current time out of that text.
+   */
   readonly waitsInFull?: boolean;
   /** Always record a trace, for benchmarks. */
   readonly traced?: boolean;

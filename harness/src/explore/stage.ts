@@ -59,7 +59,10 @@ export interface Stage {
   readonly bound?: { readonly depth?: number };
   /** After so many worlds, random walks take over. Default: 200,000, and 10,000,000 with `--deep`. */
   readonly limit?: { readonly worlds?: number };
-  /** A search fails if neither it nor random walks find so many worlds. Otherwise, nodes that do nothing would pass. */
+  /**
+   * A search fails if neither it nor random walks find so many worlds. Otherwise, nodes that do nothing would pass. Keep it far below the
+   * count of the solution, because random walks find fewer.
+   */
   readonly minWorlds?: number;
 }
 

@@ -11,7 +11,10 @@ export interface ExactlyOnceOptions<D> extends GuaranteeName {
   readonly format?: (first: D, second: D) => string;
 }
 
-/** No node executes a value twice. This is the safety half; `termination` requires that it is executed at all. */
+/**
+ * No node executes a value twice. This is the safety half; `termination` requires that it is executed at all. It looks at each node alone.
+ * If data moves between nodes, use `agreement`, with the request as the subject and the execution's id as the value.
+ */
 export function exactlyOnce<D extends NodeValue>({
   id = 'exactly-once',
   title = 'Exactly once',

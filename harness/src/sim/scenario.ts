@@ -316,7 +316,8 @@ export class Scenario {
 
   /**
    * Call it when faults have stopped. A new request often rescues a system that is stuck, so clients only repeat their open ones
-   * until these are answered and the goals hold. Afterwards, they go on.
+   * until these are answered and the goals hold. Afterwards, they go on. Ask only what the handout promises at the check's stage.
+   * Leave it out if the run's election never settles, and in checks of safety alone, whose search it slows.
    */
   expectCalm(property: Claim, ending: CalmEnding): void {
     this.#waiting.untilCalm(property, ending);

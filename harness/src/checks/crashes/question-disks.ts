@@ -53,7 +53,7 @@ interface CrashPoint {
 const MAX_POINTS = 12;
 const SPACING = 100;
 
-/** Returns the doubts of a story, in the order of its run. */
+/** Returns the doubts of a story, in the order of its run. After 12 points within one step, a node is questioned only at every 100th. */
 export function questionDisks<T extends { readonly run: Scenario }, C>(
   story: DiskStory<T, C>,
 ): Doubt<T, C>[] {

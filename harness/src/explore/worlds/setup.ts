@@ -7,7 +7,10 @@ export interface InspectableNode extends NodeHandlers {
   inspect?(): unknown;
 }
 
-/** Makes a node. A search calls it many times, and each call must return a new node. */
+/**
+ * Makes a node. A search calls it many times, and each call must return a new node. Read the exports of `student` inside it, so that each
+ * node can get its own modules.
+ */
 export type MakeNode<N extends InspectableNode = InspectableNode> = (env: Env) => N;
 
 /** Something that happens to a node from outside, at any moment of a run. */

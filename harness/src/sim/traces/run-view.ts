@@ -14,7 +14,10 @@ export interface ShownLog {
 export interface RunView {
   /** The client that an indication answers. With this function, clients get lanes. */
   readonly clientOf?: (indication: JsonValue) => NodeId | undefined;
-  /** Updates the log of the node that took a step. It gets every step, also those that a picture leaves out. */
+  /**
+   * Updates the log of the node that took a step. It gets every step, also those that a picture leaves out. Set only what the node's own
+   * messages or indications confirm, and keep a single value in slot 1. A label that contains an entry's text gets its color.
+   */
   readonly updateLog?: (step: TraceStep, log: ShownLog) => void;
   /** Without them, pictures state only the text of an entry, such as `trusts 2`. */
   readonly logWords?: LogWords;
