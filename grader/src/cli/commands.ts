@@ -138,7 +138,7 @@ export const GENERAL_COMMANDS: readonly Command[] = [
       const { safeHandoutTree } = await import('../authoring/handout/safe-tree.ts');
       const { course } = await policyAt(folder);
       const options = { what, labs: parseLabs(lab), message, dryRun, org, names, private: folder };
-      const treeOf = (labs: readonly Lab[]) => safeHandoutTree(courseRoot(), labs, folder);
+      const treeOf = (labs: readonly Lab[]) => safeHandoutTree(courseRoot(), labs, folder, ['GitHub']);
       return repositoriesCommand(course, options, treeOf);
     },
   }),

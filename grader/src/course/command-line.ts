@@ -5,9 +5,14 @@ import { courseRoot, hasCourse, isCourseEntered, toolRoot } from 'harness/runtim
 /** A report has thousands of commands. */
 const scriptsByCourse = new Map<string, readonly string[]>();
 
-/** What the user types to run a command: the npm script if the course has one, otherwise the tool itself. */
+/** What the user types to run a command: the npm script in the course's folder, and the tool itself elsewhere. */
 export function commandLine(name: string, args = '', separator = '--'): string {
   return `${commandPrefix(name, args === '' ? '' : separator)} ${args}`.trimEnd();
+}
+
+/** For a page that staff write for students, whose repository has a script for each lab. */
+export function studentCommandLine(lab: string, args: string): string {
+  return `npm run ${lab} -- ${args}`;
 }
 
 /** What comes before the arguments of a command. */
@@ -19,8 +24,8 @@ export function commandPrefix(name: string, separator = '--'): string {
 function hasScript(name: string): boolean {
   if (!hasCourse()) return false;
   // A script runs in the course's folder, where the paths that the user typed may mean something else.
-  if (isCourseEntered() && process.env.npm_lifecycle_event !== name) return false;
   const root = courseRoot();
+  if (isCourseEntered() && process.cwd() !== root) return false;
   if (scriptsByCourse.get(root)?.includes(name)) return true;
   // `new-lab` and `update` add scripts.
   const scripts = readScripts(root);

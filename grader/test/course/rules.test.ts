@@ -7,8 +7,8 @@ import { readPages, root } from '../documentation/pages.ts';
 
 const read = (path) => readFileSync(join(root, path), 'utf8');
 const policy = (name) => JSON.parse(read(`grader/course-template/policies/${name}.json`));
-const rules = (name, changes = {}) =>
-  rulesPage(readAnnouncedCourse(JSON.stringify({ ...policy(name), ...changes }), 'course.json'));
+const rules = (name, changes = {}, platforms = []) =>
+  rulesPage(readAnnouncedCourse(JSON.stringify({ ...policy(name), ...changes }), 'course.json'), platforms);
 
 it.each([
   [
@@ -117,6 +117,105 @@ function settingsIn(schema, prefix = '') {
     ...[schema.items || [], schema.anyOf ?? []].flat().flatMap((one) => settingsIn(one, prefix)),
   ];
 }
+
+it.each([
+  [[], /zip file.*where staff tell you/, /GitHub|push|branch|commit|merg|repositor|Canvas|Moodle/i],
+  [['Canvas'], /assignment in Canvas/, /GitHub|push|branch|commit|merg|repositor|Moodle/i],
+  [['Moodle'], /assignment in Moodle/, /GitHub|push|branch|commit|merg|repositor|Canvas/i],
+  [['GitHub'], /each push to the default branch.*newest file/s, /zip|upload|Canvas|Moodle/i],
+  [['GitHub', 'Canvas'], /each push.*assignment in Canvas/s, /Moodle/],
+])('says how to submit with %j, and names no other platform', (platforms, stated, absent) => {
+  for (const name of ['points', 'approval', 'autumn']) {
+    expect(rules(name, {}, platforms)).toMatch(stated);
+    expect(rules(name, {}, platforms)).not.toMatch(absent);
+  }
+});
+
+it("the students' README leaves the platform to the rules", () => {
+  expect(read('grader/handout/tree/README.md')).not.toMatch(/GitHub|push|upload|Canvas|Moodle/i);
+});
+
+it.each([
+  [
+    'points',
+    {},
+    /pass Labs 1, 2, 3, 4 and 5.*lab grade.*must pass the oral.*"project".*"exam".*safety limit.*Late work/s,
+  ],
+  ['points', { oralExamRequired: false }, /called to the oral exam/],
+  ['approval', {}, /must approve your work/],
+  ['autumn', {}, /final grade must be \w or better/],
+])('lists all conditions of %s with %j in one place', (name, changes, expected) => {
+  expect(/^## Passing$(.*?)^## /ms.exec(rules(name, changes))[1]).toMatch(expected);
+});
+
+const labsWith = (changes) => ({
+  labs: policy('points').labs.map((lab) => (lab.id === 'lab3' ? { ...lab, ...changes } : lab)),
+});
+const slipDays = (changes) => ({ slipDays: { free: 1, ...changes } });
+const exam = (part) => ({ finalGrade: { labs: 50, exam: { share: 50, ...part } } });
+const letters = { A: 90, B: 80, F: 0 };
+const cost = { pointsPerExtraDay: 5, mode: 'lab-score' };
+
+/** For each setting, two courses that differ in it. */
+const VARIANTS = {
+  timeZone: [{}, { timeZone: 'Asia/Tokyo' }],
+  year: [{ year: 2027 }, { year: 2028 }],
+  passAbove: [{}, { passAbove: 70 }],
+  passAt: [70, 80].map((passAt) => ({ passAbove: undefined, passAt })),
+  safetyLimit: [{}, { safetyLimit: false }],
+  earlyVerdict: [{}, { earlyVerdict: false }],
+  labs: [{}, { labs: policy('points').labs.slice(1) }],
+  'labs.id': [{}, labsWith({ id: 'lab9' })].map((one) => ({ ...one, lastDay: 'week 30, Monday 12:00' })),
+  'labs.work': [{}, labsWith({ work: 'individual' })],
+  'labs.grading': ['pass-fail', 'practice'].map((grading) => labsWith({ grading, weight: undefined })),
+  'labs.weight': [{}, labsWith({ weight: 1 })],
+  'labs.deadline': [{}, labsWith({ deadline: 'week 9, Monday 12:00' })],
+  'labs.passAt': [{}, labsWith({ passAt: 80 })],
+  lastDay: [{}, { lastDay: 'week 17, Monday 12:00' }],
+  oralExam: [{}, { oralExam: 'week 18, Monday' }],
+  oralExamRequired: [{}, { oralExamRequired: false }],
+  slipDays: [{}, slipDays(cost)],
+  'slipDays.free': [1, 2].map((free) => slipDays({ ...cost, free })),
+  'slipDays.pointsPerExtraDay': [1, 2].map((pointsPerExtraDay) => slipDays({ ...cost, pointsPerExtraDay })),
+  'slipDays.percentPerExtraDay': [1, 2].map((percentPerExtraDay) => slipDays({ percentPerExtraDay })),
+  'slipDays.mode': ['lab-grade', 'lab-score'].map((mode) => slipDays({ ...cost, mode })),
+  'slipDays.graceMinutes': [1, 2].map((graceMinutes) => slipDays({ ...cost, graceMinutes })),
+  'slipDays.maxLateDays': [2, 3].map((maxLateDays) => slipDays({ ...cost, maxLateDays })),
+  'slipDays.passing': ['before-deduction', 'after-deduction'].map((passing) =>
+    slipDays({ ...cost, passing }),
+  ),
+  'slipDays.passFail': ['ignore', 'fail'].map((passFail) => slipDays({ ...cost, passFail })),
+  counts: [{}, { counts: 'best' }],
+  approval: [{}, { approval: { attempts: 1 } }],
+  'approval.attempts': [1, 2].map((attempts) => ({ approval: { attempts } })),
+  'approval.retriesPerTerm': [1, 2].map((retriesPerTerm) => ({ approval: { attempts: 2, retriesPerTerm } })),
+  'approval.labs': ['lab1', 'lab2'].map((lab) => ({ approval: { attempts: 1, labs: [lab] } })),
+  resits: [{}, { resits: {} }],
+  'resits.cap': [70, 80].map((cap) => ({ resits: { cap } })),
+  finalGrade: [{}, exam({})],
+  'finalGrade.labs': [exam({}), { finalGrade: { labs: 60, exam: 40 } }],
+  'finalGrade.NAME': [exam({}), { finalGrade: { labs: 50, essay: 50 } }],
+  'finalGrade.NAME.share': [exam({}), { finalGrade: { labs: 60, exam: { share: 40 } } }],
+  'finalGrade.NAME.passAt': [40, 50].map((passAt) => exam({ passAt })),
+  'finalGrade.NAME.outOf': [40, 50].map((outOf) => exam({ outOf })),
+  letters: [{}, { letters }],
+  'letters.NAME': [{ letters }, { letters: { ...letters, A: 95 } }],
+  failingLetters: [{ letters }, { letters, failingLetters: ['B', 'F'] }],
+};
+
+/** The handout shows the points of stages, and the longer search gives none. */
+const NO_CONDITION =
+  '$schema title textbook labs.title labs.hours labs.stages labs.stages.NAME searchFactor suggestEdits oralExamMinutes';
+
+it.each(settingsIn(JSON.parse(read('labs/course.schema.json'))).map(([name]) => name))(
+  'the rules state %s, unless it sets no condition',
+  (name) => {
+    if (NO_CONDITION.split(' ').includes(name)) return expect(VARIANTS[name]).toBeUndefined();
+    expect(VARIANTS[name], 'state it in src/course/rules/, and add it to VARIANTS').toBeDefined();
+    const [one, other] = VARIANTS[name].map((changes) => rules('points', changes));
+    expect(one).not.toBe(other);
+  },
+);
 
 it('the reference has exactly the settings of the schema, with all their values', () => {
   const tables = reference.match(/^\| setting .*\n(\|.*\n)+/gm).join('');

@@ -44,7 +44,7 @@ describe('npm run handout', () => {
   it('writes the labs that the course lists', () => {
     const labs = listedLabNumbers(readCourseHere()).map((number) => `lab${number}`);
     expect([written.exitCode, written.stderr]).toEqual([0, '']);
-    expect(written.stdout.split('\n')).toEqual([expect.stringContaining(labs.join(', '))]);
+    expect(written.stdout.split('\n')[0]).toContain(labs.join(', '));
     expect(JSON.parse(readFileSync(join(first, 'handout.json'), 'utf8')).labs).toEqual(labs);
   });
 

@@ -1,12 +1,13 @@
-import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, it, vi } from 'vitest';
 import { COURSE_ID_FILE, newCourseIdText } from '../../src/term/gradebook/folder/course-id.ts';
 import { folderWith } from '../gradebook/folders.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
-import { commandWith, root } from './handout.ts';
+import { command, commandWith, root } from './handout.ts';
 
 const RULES = JSON.stringify({
   title: 'Evening class',
@@ -42,6 +43,32 @@ it('rules and the assignment repository have the rules and labs of a private cou
   expect(read('RULES.md').trimEnd()).toBe(printed);
   expect(read('labs/course.json')).toBe(RULES);
   expect(JSON.parse(read('handout.json')).labs).toEqual(['lab3']);
+});
+
+it('the commands that handout prints work as typed, and the rules follow the platform', async () => {
+  const course = JSON.parse(RULES);
+  const labs = ['lab1', 'lab3', 'lab4'].map((id) => ({ ...course.labs[0], id }));
+  const folder = folderWith({ 'course.json': JSON.stringify({ ...course, labs }) });
+  const out = join(scratchFolder(), "Ann's labs");
+  const read = (path: string) => readFileSync(join(out, path), 'utf8');
+  const handOut = (lab: string) => command(root, 'handout', '--out', out, '--lab', lab, '--private', folder);
+  const typeLastLine = (screen: string) =>
+    execa(screen.split('\n').at(-1).replace('npm run handout --', 'node grader/bin/run.mjs handout'), {
+      cwd: root,
+      shell: true,
+    });
+
+  const first = await handOut('1');
+  expect(read('RULES.md') + read('README.md')).not.toMatch(/GitHub|push/);
+  await typeLastLine(first.stdout);
+  expect(JSON.parse(read('handout.json')).labs).toEqual(['lab1', 'lab3']);
+
+  writeFileSync(join(folder, 'github.json'), '{ "organization": "course", "names": "{lab}-{owner}" }');
+  const refused = await handOut('4');
+  expect(refused.exitCode).toBe(2);
+  await typeLastLine(refused.stderr);
+  expect(JSON.parse(read('handout.json')).labs).toEqual(['lab1', 'lab3', 'lab4']);
+  expect(read('RULES.md')).toContain('each push to the default branch');
 });
 
 it('the site has its title', async () => {

@@ -9,6 +9,7 @@ import { requireValidPoints } from '../../course/points.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { formatRuleExamples, readRuleExamples, ruleExamplesPath } from '../../course/rule-examples.ts';
 import { readAnnouncedCourse } from '../../course/rules/announced-course.ts';
+import type { Platform } from '../../course/rules/platform.ts';
 import { TOOL } from '../../course/tool.ts';
 import { rulesPage } from '../../feedback/formats/rules-page.ts';
 import { formatJson } from '../../files/json.ts';
@@ -43,8 +44,13 @@ export interface Edition {
 }
 
 /** The files of an assignment repository that students will get. Their starter code is recorded as handed out. */
-export async function handoutTree(root: string, labs: readonly Lab[], term?: TermRules): Promise<Tree> {
-  const tree = assignmentTree(root, labs, term);
+export async function handoutTree(
+  root: string,
+  labs: readonly Lab[],
+  term?: TermRules,
+  platforms: readonly Platform[] = [],
+): Promise<Tree> {
+  const tree = assignmentTree(root, labs, term, platforms);
   keepHandedOut(root, labs);
   return tree;
 }
@@ -53,9 +59,14 @@ export async function handoutTree(root: string, labs: readonly Lab[], term?: Ter
  * Creates the files of the assignment repository for `labs` of the course `root`. The rules of a `term` replace those of the course.
  * The same input gives the same bytes.
  */
-export function assignmentTree(root: string, labs: readonly Lab[], term?: TermRules): Tree {
+export function assignmentTree(
+  root: string,
+  labs: readonly Lab[],
+  term?: TermRules,
+  platforms: readonly Platform[] = [],
+): Tree {
   const { path, text } = term ?? { path: COURSE, text: readText(join(root, COURSE), 'json') };
-  const rules = rulesPage(readAnnouncedCourse(text, path));
+  const rules = rulesPage(readAnnouncedCourse(text, path), platforms);
   return repositoryTree(root, labs, {
     ownFiles: new Map([
       [COURSE, Buffer.from(text)],

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { type LabManifest, originalsPath, readOriginals, SubmissionError } from 'harness/runtime';
 import type { Tree } from '../../course/assignment-manifest.ts';
+import { commandLine } from '../../course/command-line.ts';
 import { listFiles } from '../../files/list.ts';
 import { plainText } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -34,7 +35,7 @@ export function labFiles(root: string, labs: readonly Outline[]): Tree {
   };
   const need = (path: string): void => {
     if (tree.has(path)) return;
-    if (!exists(path)) throw refusal(`${path} is missing. Generate it with \`npm run skeletons\``);
+    if (!exists(path)) throw refusal(`${path} is missing. Generate it with \`${commandLine('skeletons')}\``);
     if ([...folders].some((folder) => path.startsWith(`${folder}/`)))
       throw refusal(`students need ${path}, which git ignores. Add it with \`git add --force\``);
     add(path);

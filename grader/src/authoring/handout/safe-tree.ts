@@ -1,5 +1,7 @@
 import type { Tree } from '../../course/assignment-manifest.ts';
 import type { Lab } from '../../course/catalogue.ts';
+import type { Platform } from '../../course/rules/platform.ts';
+import { platformsIn } from '../../term/gradebook/age/platforms.ts';
 import { termRules } from '../../term/gradebook/age/student-rules.ts';
 import { privateFolderPath } from '../../term/gradebook/folder/location.ts';
 import { UsageError } from '../../usage-error.ts';
@@ -14,8 +16,9 @@ export async function safeHandoutTree(
   root: string,
   labs: readonly Lab[],
   privateFolder: string | undefined,
+  platforms: readonly Platform[] = platformsIn(privateFolderPath(privateFolder)),
 ): Promise<Tree> {
-  const tree = await handoutTree(root, labs, termRules(privateFolderPath(privateFolder)));
+  const tree = await handoutTree(root, labs, termRules(privateFolderPath(privateFolder)), platforms);
   rejectLeaks(findLeaks(tree, readSecrets(root, privateFolder)));
   return tree;
 }

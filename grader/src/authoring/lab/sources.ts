@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { readSubmission, type SourceFile, SubmissionError, withOriginals } from 'harness/runtime';
 import { type Lab, privateFolder, skeletonFolder } from '../../course/catalogue.ts';
+import { commandLine } from '../../course/command-line.ts';
 import { UsageError } from '../../usage-error.ts';
 
 /** The code in a folder of the lab's private part, such as `solution`. */
@@ -23,7 +24,7 @@ export function readVariant(lab: Lab, name: string): readonly SourceFile[] {
 }
 
 export function readStarterCode(lab: Lab): readonly SourceFile[] {
-  return read(lab, skeletonFolder(lab), 'Generate the starter code:  npm run skeletons');
+  return read(lab, skeletonFolder(lab), `Generate the starter code:  ${commandLine('skeletons')}`);
 }
 
 /** The starter code of the files that a design or trivial submission at `place` lists as `untouched`. */

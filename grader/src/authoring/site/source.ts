@@ -1,4 +1,5 @@
 /** What a site is made from: the repository of a course's students, or the folder of someone who learns alone. */
+
 import { toolRoot } from 'harness/runtime';
 import type { Tree } from '../../course/assignment-manifest.ts';
 import { type Lab, readLabOf } from '../../course/catalogue.ts';
@@ -8,6 +9,7 @@ import { SELF_STUDY } from '../../course/self-study.ts';
 import { sha256 } from '../../files/hash.ts';
 import { realPath } from '../../files/real-path.ts';
 import { isEmptyFolder } from '../../files/staging.ts';
+import { platformsIn } from '../../term/gradebook/age/platforms.ts';
 import type { TermRules } from '../../term/gradebook/age/student-rules.ts';
 import { readCourseId } from '../../term/gradebook/folder/course-id.ts';
 import { assignmentTree, guides } from '../handout/contents.ts';
@@ -46,7 +48,9 @@ export function readSiteSource(
     isCourse,
     course: isCourse ? course : SELF_STUDY,
     labs,
-    repository: isCourse ? assignmentTree(root, labs, term) : visitorTree(root, labs),
+    repository: isCourse
+      ? assignmentTree(root, labs, term, platformsIn(privateFolder))
+      : visitorTree(root, labs),
     tutorial: tutorial && (isCourse ? withCoursePassages : withoutCoursePassages)(tutorial),
   };
 }

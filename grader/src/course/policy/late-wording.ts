@@ -55,7 +55,10 @@ function wording(rule: LateRule, scope: Scope): Row[] {
         `${ignoredText(maxLateDays)}${freeDays > 0 ? ', even if you have slip days left' : ''}.`,
     ],
     best,
-    ['counts', counts === 'last' && fails !== 'never' && 'A late push replaces an earlier one that passed.'],
+    [
+      'counts',
+      counts === 'last' && fails !== 'never' && 'A late submission replaces an earlier one that passed.',
+    ],
   ];
 }
 

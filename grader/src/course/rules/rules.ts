@@ -7,7 +7,9 @@ import { hasGradedLabs } from '../policy/grades/lab-grade.ts';
 import { byLabNumber, labNumber } from '../policy/lab-id.ts';
 import { lateSentences } from '../policy/late-wording.ts';
 import { highestFailing, markText, passes, passMarkOf } from '../policy/pass-mark.ts';
-import { BRANCH_RULE, GOING_BACK, MERGE_RULE, TIME_RULE } from './time-rule.ts';
+import { labNames, passingRules, staffRules } from './conditions.ts';
+import type { Platform } from './platform.ts';
+import { feedbackRules, submittingRules, timeRules } from './submitting.ts';
 
 /** All of it is plain text, which each output escapes. */
 export interface RulesSection {
@@ -19,17 +21,20 @@ export interface RulesSection {
 type CourseLab = Course['labs'][number];
 
 /** The rules of a course for its students. They don't mention what the course doesn't have. Dates may be weeks. */
-export function courseRules(given: Course): RulesSection[] {
+export function courseRules(given: Course, platforms: readonly Platform[] = []): RulesSection[] {
   const course = { ...given, labs: [...given.labs].sort((a, b) => byLabNumber(a.id, b.id)) };
   return [
     deadlines(course),
     { title: 'Passing', rules: passingRules(course) },
+    { title: 'How to submit', rules: submittingRules(course, platforms) },
+    { title: 'Your feedback', rules: feedbackRules(course, platforms) },
     { title: 'The safety limit', rules: limitRules(course) },
     { title: 'Late work', rules: latenessRules(course) },
-    { title: 'Which submission counts', rules: countingRules(course) },
+    { title: 'Which submission counts', rules: countingRules(course, platforms) },
     { title: 'Resits', rules: resitRules(course) },
     { title: 'Approval', rules: approvalRules(course) },
     { title: 'Oral exam', rules: oralRules(course) },
+    { title: 'Decisions of staff', rules: staffRules(course) },
     finalGrade(course),
     letters(course),
   ].filter(({ rules }) => rules.length > 0);
@@ -56,25 +61,6 @@ function deadlines(course: Course): RulesSection {
       ...(course.textbook === undefined ? [] : [`Textbook: ${course.textbook}`]),
     ],
   };
-}
-
-function passingRules(course: Course): string[] {
-  const required = course.labs.filter(({ grading }) => grading !== 'practice');
-  const rules = ['Each lab has 100 points.'];
-  if (required.length > 0) rules.push(`To pass the course, you must pass ${labNames(required)}.`);
-  if (hasGradedLabs(course))
-    rules.push(
-      `Your lab grade is the weighted mean of the labs that have a weight. It must be ${markText(passMarkOf(course))}.`,
-    );
-  if (course.earlyVerdict)
-    rules.push(
-      'From your deadline on, your feedback says whether your work passes so far. Your score and the hidden checks follow later.',
-    );
-  if (required.length < course.labs.length)
-    rules.push(
-      "A practice lab gets a score, but doesn't affect your grade. The rules for late work don't apply to it.",
-    );
-  return rules;
 }
 
 function limitRules(course: Course): string[] {
@@ -108,11 +94,9 @@ function latenessRules(course: Course): string[] {
   return [...rules, ...costs, 'If staff give you an extension, it replaces your deadline.'];
 }
 
-function countingRules(course: Course): string[] {
+function countingRules(course: Course, platforms: readonly Platform[]): string[] {
   const time = [
-    BRANCH_RULE,
-    `${TIME_RULE} ${GOING_BACK}`,
-    MERGE_RULE,
+    ...timeRules(platforms),
     'Changing only comments or formatting adds no late days, if your points stay the same.',
   ];
   if (course.counts !== 'best')
@@ -122,7 +106,7 @@ function countingRules(course: Course): string[] {
     : 'Next come';
   return [
     'In each lab, your best accepted submission counts.',
-    `A submission that passes comes first. ${order} the fewest late days, the highest score, and the latest push.`,
+    `A submission that passes comes first. ${order} the fewest late days, the highest score, and the latest submission.`,
     ...(course.slipDays.free > 0
       ? [
           'Labs are decided in order, so a better, later submission can use slip days that you then lack in another lab.',
@@ -137,10 +121,10 @@ function resitRules({ resits }: Course): string[] {
   return [
     'Staff can give you a new attempt at a lab, with its own deadline. It accepts no late work.',
     `Only new code counts in it${resits.cap === undefined ? '' : `, for at most ${formatCount(resits.cap, 'point')}`}. The better of your attempts counts.`,
-    'A resit takes nothing away: you keep the result that you had when it began, and work that an earlier attempt still accepts also counts there, if that is better for your labs as a whole.',
+    'A resit takes nothing away: you keep the score that you had when it began, and work that an earlier attempt still accepts also counts there, if that is better for your labs as a whole.',
     'If staff deduct points, they come off the capped score. Added points never take it above the cap.',
     'The late days of your first attempt stay used.',
-    'If you repeat another part of the course, the better mark counts.',
+    'If you repeat another part of the course, the better score counts.',
   ];
 }
 
@@ -178,7 +162,7 @@ function finalGrade(course: Course): RulesSection {
   if (parts.length === 0)
     return {
       title,
-      rules: [hasLabGrade ? 'Your final points are your lab grade.' : 'The course is pass/fail.'],
+      rules: [hasLabGrade ? 'Your final grade is your lab grade.' : 'The course is pass/fail.'],
     };
   const rows = parts.map(({ name, share, mark, outOf }) => [
     name,
@@ -193,8 +177,8 @@ function finalGrade(course: Course): RulesSection {
     },
     rules: [
       hasLabGrade || share === 0
-        ? `Your final points are the mean of these parts${parts.some(({ outOf }) => outOf !== 100) ? ' in percent' : ''}, weighted by their shares.`
-        : 'The labs have no grade, so there are no final points: the course is pass/fail.',
+        ? `Your final grade is the mean of these parts${parts.some(({ outOf }) => outOf !== 100) ? ' in percent' : ''}, weighted by their shares.`
+        : 'The labs have no grade, so the course is pass/fail.',
     ],
   };
 }
@@ -210,21 +194,14 @@ function letters(course: Course): RulesSection {
   ]);
   return {
     title,
-    table: { header: ['Grade', 'Final points'], rows },
+    table: { header: ['Final grade', 'Points'], rows },
     rules: [
-      'Final points are not rounded.',
+      'The points of the final grade are not rounded.',
       failing.length === 1
         ? `${failing} is the failing grade. You also get it if you miss any requirement above, whatever your points.`
         : `${failing.join(' and ')} are failing grades. If you miss any requirement above, you get at most ${failing[0]}.`,
     ],
   };
-}
-
-/** `Lab 3`, `Labs 1, 2 and 4`. */
-function labNames(labs: readonly CourseLab[]): string {
-  const numbers = labs.map(({ id }) => labNumber(id));
-  const last = numbers.pop();
-  return numbers.length === 0 ? `Lab ${last}` : `Labs ${numbers.join(', ')} and ${last}`;
 }
 
 export function formatDate(date: string | undefined): string {

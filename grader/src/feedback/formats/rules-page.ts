@@ -1,20 +1,23 @@
 import type { Course } from '../../course/policy/course.ts';
+import type { Platform } from '../../course/rules/platform.ts';
 import { courseRules } from '../../course/rules/rules.ts';
 import { escapeInline } from './markdown-text.ts';
 
 /** Publishing needs the page once for each repository. */
-const pages = new WeakMap<Course, string>();
+const pages = new WeakMap<Course, { readonly key: string; readonly page: string }>();
 
 /** The rules of a course in Markdown. */
-export function rulesPage(course: Course): string {
-  const page = pages.get(course) ?? render(course);
-  pages.set(course, page);
+export function rulesPage(course: Course, platforms: readonly Platform[] = []): string {
+  const key = platforms.join();
+  const known = pages.get(course);
+  const page = known?.key === key ? known.page : render(course, platforms);
+  pages.set(course, { key, page });
   return page;
 }
 
-function render(course: Course): string {
+function render(course: Course, platforms: readonly Platform[]): string {
   const row = (cells: readonly string[]): string => `| ${cells.map(formatCell).join(' | ')} |`;
-  const blocks = courseRules(course).flatMap(({ title, table, rules }) => [
+  const blocks = courseRules(course, platforms).flatMap(({ title, table, rules }) => [
     `## ${title}`,
     ...(table === undefined
       ? []

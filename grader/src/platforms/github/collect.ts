@@ -49,15 +49,16 @@ export async function collectLabs(
       all.set(located, await readOwner(inspection, organization, located, unchanged.has(located)));
     storeFound(inspection, { all, unchanged, at, isFirst: known.every(({ owner }) => owner !== undefined) });
     needsReview ||= [...all.values()].some((one) => one.needsReview);
-    if (!isQuiet) console.log(`${id}: ${formatCounts([...all.values()])}`);
+    if (!isQuiet) console.log(`${id}: ${formatCounts(all)}`);
   }
   return needsReview;
 }
 
-function formatCounts(all: readonly Found[]): string {
-  const submissions = formatCount(all.flatMap(({ lines }) => lines).length, 'submission');
-  const ownerCount = all.filter(({ lines }) => lines.length > 0).length;
-  return `${submissions} from ${ownerCount} of ${all.length} students or groups`;
+function formatCounts(all: ReadonlyMap<Located, Found>): string {
+  const submissions = formatCount([...all.values()].flatMap(({ lines }) => lines).length, 'submission');
+  const students = [...all.keys()].flatMap(({ members }) => members);
+  const withWork = [...all].flatMap(([{ members }, { lines }]) => (lines.length > 0 ? members : []));
+  return `${submissions} from ${withWork.length} of ${formatCount(students.length, 'student')}`;
 }
 
 /** Adds the submissions of one student or group. The lab doesn't count as collected, so nobody else seems to lack work. */

@@ -44,14 +44,14 @@ export function feedbackPages(
     const student = entry.members.find((one) => homeOf(term.book, one) === entry.work);
     // A notification needs a page to link to, even before the first result.
     const hasNews = newsFor(term, entry) !== undefined;
-    if (hasNews) pages.set(RULES, rulesPage(term.book.course));
+    if (hasNews) pages.set(RULES, rulesPage(term.book.course, ['GitHub']));
     const isPublished = published(SCORES) !== undefined;
     const moved = isPublished && lab.work === 'individual' ? movedPage(term, entry) : undefined;
     const scores = student ? scoresPage(term.book, student, { isPublished, hasNews }) : moved;
     if (scores !== undefined) pages.set(SCORES, scores);
   }
   if (pages.size === 0) return pages;
-  pages.set(RULES, rulesPage(term.book.course));
+  pages.set(RULES, rulesPage(term.book.course, ['GitHub']));
   const links = [
     ...term.labs.map((lab) => ({ path: `${lab.id}.md`, title: titleOf(lab) })),
     { path: SCORES, title: 'All scores and late days' },

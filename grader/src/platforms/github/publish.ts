@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { commandLine } from '../../course/command-line.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { GitError } from '../../git.ts';
 import { formatCount } from '../../plain-text.ts';
@@ -76,7 +77,7 @@ export async function publishLabs(
     if (visibilityOf(repository) !== 'private') {
       report(
         'public',
-        `not published, because it is ${visibilityOf(repository)}; make it private, and run \`npm run deadline\``,
+        `not published, because it is ${visibilityOf(repository)}; make it private, and run \`${commandLine('deadline')}\``,
       );
       continue;
     }
@@ -84,7 +85,7 @@ export async function publishLabs(
     if (outsiders.length > 0 && owners.some(({ work }) => homes.has(work))) {
       report(
         'outsiders',
-        `not published, because ${outsiders.join(', ')} could read scores.md; remove that access, and run \`npm run deadline\``,
+        `not published, because ${outsiders.join(', ')} could read scores.md; remove that access, and run \`${commandLine('deadline')}\``,
       );
       continue;
     }
@@ -166,7 +167,7 @@ function writeUnreached({ book, students }: Term, found: readonly OwnerEntry[]):
   const more = logins.length > MAX_NAMED ? ` and ${logins.length - MAX_NAMED} more` : '';
   const lab = book.course.labs.find(({ work }) => work === 'individual');
   const why = lab
-    ? `found no repository for ${lab.id}. To look for it, run \`npm run collect -- --lab ${labNumber(lab.id)}\``
+    ? `found no repository for ${lab.id}. To look for it, run \`${commandLine('collect', `--lab ${labNumber(lab.id)}`)}\``
     : 'the course has only group repositories';
   printNeed(
     `send-pages ${book.now}`,

@@ -1,4 +1,5 @@
 import { pathToFileURL } from 'node:url';
+import { commandLine } from '../../course/command-line.ts';
 import { UsageError } from '../../usage-error.ts';
 
 /** Without this option, Chromium looks up its maker's servers whenever it starts. */
@@ -11,7 +12,7 @@ export async function requireChromium(): Promise<string> {
   const found = findChromium();
   if (found !== undefined) return found;
   throw new UsageError(
-    'PDF files require Chromium, which is not installed. Install it with `npm run setup`, or print the HTML pages in any browser.',
+    `PDF files require Chromium, which is not installed. Install it with \`${commandLine('setup')}\`, or print the HTML pages in any browser.`,
   );
 }
 

@@ -3,7 +3,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Lab } from '../../course/catalogue.ts';
-import { manualPage } from '../../course/command-line.ts';
+import { commandLine, manualPage } from '../../course/command-line.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { tableFiles, type ValidationErrors } from '../../files/csv.ts';
 import { kindOf } from '../../jail/kind.ts';
@@ -32,7 +32,7 @@ export function readRows(folder: string, course: Course): readonly SubmissionRow
   if (tableFiles(path).length === 0) {
     const advice =
       misnamedAdvice(folder, 'submissions.csv') ??
-      `Create it with \`npm run collect\`, or as described in ${manualPage('for-teachers/private-folder.md')}.`;
+      `Create it with \`${commandLine('deadline')}\`, or as described in ${manualPage('for-teachers/private-folder.md')}.`;
     throw new UsageError(`${path} does not exist. ${advice}`);
   }
   const errors: ValidationErrors = [];

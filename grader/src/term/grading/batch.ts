@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
 import { hasSockets, type Lab, labNumbers } from '../../course/catalogue.ts';
+import { commandLine } from '../../course/command-line.ts';
 import { gradingLabs } from '../../course/parse-labs.ts';
 import { type Course, hasDates } from '../../course/policy/course.ts';
 import { passTermsOf } from '../../course/policy/pass-mark.ts';
@@ -171,7 +172,7 @@ function rowsForShards(
     if (!(error instanceof UsageError)) throw error;
     // The errors can name students, and others may read a shard's log.
     console.log(
-      'Grading all submissions, because the private folder has errors. To see them:  npm run report',
+      `Grading all submissions, because the private folder has errors. To see them:  ${commandLine('report')}`,
     );
     return undefined;
   }
@@ -295,6 +296,6 @@ function seedsFor(folder: string, labs: readonly string[], { shard }: BatchOptio
   const missing = labs.filter((lab) => seeds[lab] === undefined);
   if (missing.length === 0) return seeds;
   throw new UsageError(
-    `seeds.json has no secret seeds for ${missing.join(', ')}. Draw them first, because all shards need the same:  npm run grade -- seeds`,
+    `seeds.json has no secret seeds for ${missing.join(', ')}. Draw them first, because all shards need the same:  ${commandLine('grade', 'seeds')}`,
   );
 }

@@ -1,5 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { commandLine } from '../../course/command-line.ts';
 import { parseJson } from '../../files/json.ts';
 import { isFinal } from '../../judging/result/final.ts';
 import { type Result, StoredResult } from '../../judging/result/schema.ts';
@@ -40,7 +41,7 @@ export function merge(
   options: { readonly private?: string | undefined; readonly out?: string | undefined },
 ): number {
   if (folders.length === 0)
-    throw new UsageError('Specify the folders with results:  npm run grade -- merge DIR…');
+    throw new UsageError(`Specify the folders with results:  ${commandLine('grade', 'merge DIR…')}`);
   const store =
     options.out === undefined
       ? ResultStore.ofTerm(privateFolderAt(options.private))

@@ -1,6 +1,7 @@
 import { createHmac } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { commandLine } from '../../course/command-line.ts';
 import { formatCsv, readTableFile } from '../../files/csv.ts';
 import { requireReplaceable } from '../../files/outputs.ts';
 import { writeFile } from '../../files/write.ts';
@@ -20,7 +21,7 @@ export function pseudonyms(
   // A key that is drawn here would differ between shards.
   if (pseudonymKey === undefined) {
     console.log(
-      'Names are hidden, because seeds.json has no key for pseudonyms. To draw it:  npm run grade -- seeds',
+      `Names are hidden, because seeds.json has no key for pseudonyms. To draw it:  ${commandLine('grade', 'seeds')}`,
     );
     return () => '(hidden)';
   }

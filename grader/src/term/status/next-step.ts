@@ -56,7 +56,7 @@ export function headlineOf({ kind, text, at, because }: NextStep, timeZone: stri
 
 /** All other commands of a step take both options. */
 const OPTIONS: Readonly<Record<string, readonly ('by' | 'private')[]>> = {
-  handout: [],
+  handout: ['private'],
   repositories: ['private'],
   oral: ['private'],
 };

@@ -6,7 +6,7 @@ import type { Seen } from '../gradebook/tables/seen.ts';
 import { isSource } from '../gradebook/tables/seen.ts';
 import type { Term } from '../gradebook/term.ts';
 import { groupBy } from '../lookup.ts';
-import type { EntryFacts, LabFacts, TermFacts } from './facts.ts';
+import type { LabFacts, TermFacts } from './facts.ts';
 import { factsOf } from './facts.ts';
 import { isEarlyIn, isRepairing, lacksRepositories, waitingIn } from './lab-plan.ts';
 import type { NextStep } from './next-step.ts';
@@ -26,8 +26,8 @@ export interface Status extends Pick<Plan, 'steps' | 'isFinal'> {
 
 interface LabStatus {
   readonly lab: string;
-  /** Of students or groups. */
-  readonly ownerCount: number;
+  /** All three count students, also in a group lab, as the lines about a release do. */
+  readonly studentCount: number;
   readonly workCount: number;
   readonly releasedCount: number;
   readonly isEarly: boolean;
@@ -66,20 +66,15 @@ export function statusFrom(term: TermFacts): Status {
 }
 
 function labStatus(term: TermFacts, lab: LabFacts, steps: readonly Step[]): LabStatus {
-  const ownerCount = countOwners(lab, () => true);
   return {
     lab: lab.lab,
-    ownerCount,
-    workCount: countOwners(lab, (one) => one.hasWork),
-    releasedCount: ownerCount - countOwners(lab, (one) => !one.isReleased),
+    studentCount: lab.entries.length,
+    workCount: lab.entries.filter((one) => one.hasWork).length,
+    releasedCount: lab.entries.filter((one) => one.isReleased).length,
     isEarly: isEarlyIn(term, lab),
     whyOpen: whyOpen(term, lab),
     summary: summaryOf(term, lab, steps),
   };
-}
-
-function countOwners({ entries }: LabFacts, fits: (one: EntryFacts) => boolean): number {
-  return new Set(entries.filter(fits).map(({ owner }) => owner)).size;
 }
 
 function summaryOf(term: TermFacts, lab: LabFacts, steps: readonly Step[]): string {
@@ -131,7 +126,7 @@ export const STATUS_COLUMNS = ['collected', 'work', 'released', 'next'] as const
 
 /** A row of the table. `format` gets the time of the last collection. */
 export function statusCells(
-  { lab, workCount, ownerCount, releasedCount, summary }: LabStatus,
+  { lab, workCount, studentCount, releasedCount, summary }: LabStatus,
   seen: readonly Seen[],
   format: (at: number) => string,
 ): string[] {
@@ -140,7 +135,7 @@ export function statusCells(
   );
   return [
     times.length === 0 ? '' : format(Math.max(...times)),
-    times.length + workCount === 0 ? '' : `${workCount} of ${ownerCount}`,
+    times.length + workCount === 0 ? '' : `${workCount} of ${studentCount}`,
     releasedCount === 0 ? '' : String(releasedCount),
     summary,
   ];

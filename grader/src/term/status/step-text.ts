@@ -76,7 +76,7 @@ export function taskText(term: TermFacts, job: Job): string {
     case 'fix-files':
       return 'correct the files that need attention';
     case 'close-cases':
-      return 'decide the open cases';
+      return 'settle what needs attention';
     case 'connect':
       return 'collect the work';
     case 'find-work':
@@ -108,7 +108,7 @@ export function taskText(term: TermFacts, job: Job): string {
     case 'await-release':
       return `release ${formatAfter(Math.min(...labs.map(({ freeUntil }) => freeUntil)), timeZone)}`;
     case 'await-close':
-      return `open until ${formatDay(closesAt, timeZone)}`;
+      return `work is accepted until ${formatDay(closesAt, timeZone)}`;
     case 'approve':
       return `record the approvals of ${students}`;
     case 'prepare-exam':
@@ -122,7 +122,7 @@ export function taskText(term: TermFacts, job: Job): string {
     case 'enter-score':
       return `replace an exemption with a carried-over score for ${names}`;
     case 'enter-marks':
-      return `fill in marks.csv (the mark, or \`absent\`) for ${names}`;
+      return `fill in marks.csv (the score, or \`absent\`) for ${names}`;
     case 'done':
       return term.students.length === 1
         ? 'The grade is final'
@@ -171,6 +171,10 @@ function commandsFor(term: TermFacts, step: Step, labs: readonly LabFacts[]): Co
       const downloads = labs.filter(({ sources }) => !sources.includes('github')).map(withDownload);
       return downloads.length < labs.length ? [DEADLINE, ...downloads] : downloads;
     }
+    case 'await-deadline':
+    case 'await-release':
+    case 'await-close':
+      return collectCommands(term, labs);
     case 'prepare-exam':
       return [['oral']];
     case 'enter-exam':
@@ -184,6 +188,16 @@ function commandsFor(term: TermFacts, step: Step, labs: readonly LabFacts[]): Co
   }
 }
 
+/** Brings the work that has come by the end of a wait. A lab without a source is expected where the others came from. */
+function collectCommands(term: TermFacts, labs: readonly LabFacts[]): Command[] {
+  const downloads = labs.filter(({ sources, isUnderway }) =>
+    sources.length === 0 ? !term.usesGitHub && !isUnderway : !sources.includes('github'),
+  );
+  if (downloads.length < labs.length) return [DEADLINE, ...downloads.map(withDownload)];
+  const isUnknown = !term.usesGitHub && term.labs.every(({ sources }) => sources.length === 0);
+  return [...(isUnknown ? [CONNECT] : []), ...downloads.map(withDownload)];
+}
+
 function searchCommands({ labs }: TermFacts, { hasFailed }: Step): Command[] {
   if (hasFailed) return [['deadline', '--org NAME --names PATTERN']];
   const sources = labs.flatMap((one) => one.sources);
@@ -195,7 +209,12 @@ function handOutCommands(term: TermFacts, lab: LabFacts): Command[] {
   const create: Command = ['repositories', `create ${term.usesGitHub ? '' : '--org NAME '}${labOption(lab)}`];
   if (lacksRepositories(term, lab)) return [create];
   const mayUseGitHub = term.usesGitHub || term.labs.every(({ sources }) => sources.length === 0);
-  return [...(mayUseGitHub ? [create] : []), ['handout', `--out FOLDER ${labOption(lab)}`]];
+  const earlier = term.labs.filter(({ dueAt }) => dueAt < lab.dueAt);
+  // Labs that are due together are handed out by one command each, and only the first of these makes the folder.
+  const first = term.labs.find(({ dueAt }) => dueAt === lab.dueAt);
+  const hasFolder = first !== lab || earlier.some(({ sources }) => !sources.includes('github'));
+  const handout: Command = ['handout', `--${hasFolder ? 'update' : 'out'} FOLDER ${labOption(lab)}`];
+  return [...(mayUseGitHub ? [create] : []), handout];
 }
 
 function withDownload(lab: LabFacts): Command {
@@ -213,7 +232,7 @@ function rulesQuestion({ ruleChanges, labs, students }: TermFacts): string {
     `say in a terminal whether the edit of ${FILE} applies to this term (${ruleChanges.map(formatChange).join('; ')})`,
     waiting.length === 0
       ? 'Until then, the term goes on under its saved rules'
-      : `${labNames(waiting)} ${waiting.length === 1 ? 'waits' : 'wait'} for your answer, without new verdicts or scores`,
+      : `${labNames(waiting)} ${waiting.length === 1 ? 'waits' : 'wait'} for your answer, and students get no news or scores`,
   ];
   if (logins.length > 0)
     sentences.push(`A yes can change the grade of ${someNames(logins)}, so it can't become final`);

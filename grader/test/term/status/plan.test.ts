@@ -199,6 +199,39 @@ it('asks to hand out the next lab, without hiding the next run', () => {
   expect(planOn(20, { lab2 })).toMatchObject({ next: { kind: 'wait' }, also: [] });
 });
 
+it('makes the folder for students once, and then adds to it', () => {
+  const term = { usesGitHub: false };
+  const lab2 = { isHandedOut: false, isUnderway: false };
+  const handouts = ({ also }) =>
+    also.flatMap((step) => commandsOf(step)).filter((line) => /handout/.test(line));
+  expect(handouts(planOn(20, UNKNOWN))).toEqual(['npm run handout -- --out FOLDER --lab 1']);
+  for (const sources of [[], ['download']])
+    expect(handouts(planOn(23, { term, lab: { sources }, lab2 }))).toEqual([
+      'npm run handout -- --update FOLDER --lab 2',
+    ]);
+  expect(handouts(planOn(20, { ...UNKNOWN, hasTwin: true })).at(-1)).toContain('--update FOLDER --lab 2');
+});
+
+it.each([20, 23, 28, 30, 41, 46])('asks a term of downloads for no other source on day %i', (day) => {
+  const { next, also } = planOn(day, {
+    term: { usesGitHub: false },
+    lab: { sources: ['download'] },
+    lab2: { isHandedOut: false, isUnderway: false },
+    ann: { awaited: seenOn(day, 'download') },
+  });
+  const lines = [next, ...also].flatMap((step) => commandsOf(step));
+  expect(lines.filter((line) => /deadline.*--from/.test(line))).not.toEqual([]);
+  expect(lines.filter((line) => /--org|repositories|deadline(?!.*--from)/.test(line))).toEqual([]);
+});
+
+it('counts the students of a group lab, as a release does', () => {
+  const [ann] = planFacts(30).labs[0].entries;
+  const entries = ['ann', 'bob'].map((login) => ({ ...ann, login, owner: 'north' }));
+  expect(planOn(30, { lab: { entries } }).labs).toMatchObject([
+    { studentCount: 2, workCount: 2, releasedCount: 2 },
+  ]);
+});
+
 it('lists the other jobs of the end of term beside the next one', () => {
   const students = [{ login: 'ann', lacks: 'approval', needsQuestions: false }];
   const { also } = planOn(51, { term: { gapCount: 1, students } });

@@ -8,16 +8,19 @@ import { writeRepository } from '../../../authoring/handout/repository.ts';
 import { rejectLeaks, safeHandoutTree } from '../../../authoring/handout/safe-tree.ts';
 import { readSecrets } from '../../../authoring/handout/secrets.ts';
 import { readManifest, updateHandout } from '../../../authoring/handout/update.ts';
-import type { Tree } from '../../../course/assignment-manifest.ts';
+import { MANIFEST, type Tree } from '../../../course/assignment-manifest.ts';
 import { type Lab, readLabOf } from '../../../course/catalogue.ts';
+import { commandLine } from '../../../course/command-line.ts';
 import { FILE, readCourseHere } from '../../../course/course-here.ts';
 import { parseLabs } from '../../../course/parse-labs.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
+import { quote, separator } from '../../../course/shell-text.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { isInside, realPath } from '../../../files/real-path.ts';
 import { finishFolder, isEmptyFolder, writeFolder } from '../../../files/staging.ts';
 import { git, line } from '../../../git.ts';
 import { formatCount } from '../../../plain-text.ts';
+import { platformsIn } from '../../../term/gradebook/age/platforms.ts';
 import { announceTermRules, type TermRules } from '../../../term/gradebook/age/student-rules.ts';
 import { privateFolderPath } from '../../../term/gradebook/folder/location.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -46,7 +49,7 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
     throw new UsageError(`--site and --${other} exclude each other. Use only one.`);
   if (options.gradescope === true) return gradescopeCommand(root, options);
   const term = announceTermRules(privateFolderPath(options.private));
-  if (options.update !== undefined) return updateCommand(root, resolve(options.update), options, term);
+  if (options.update !== undefined) return updateCommand(root, options.update, options, term);
   if (options.site !== undefined) {
     requireFolderOutside(resolve(options.site), root);
     return siteCommand(root, resolve(options.site), options, term);
@@ -58,7 +61,12 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
   const labs = labsOf(numbers, term);
   if (options.out === undefined) {
     throw new UsageError(
-      'Choose one:\n  npm run handout -- --out DIR     write a new assignment repository\n  npm run handout -- --update DIR  update the clone of a student\n  npm run handout -- --site DIR    write a web site for reading and solving the labs',
+      [
+        'Choose one:',
+        `  ${commandLine('handout', '--out DIR')}     write a new assignment repository`,
+        `  ${commandLine('handout', '--update DIR')}  update one, or the clone of a student`,
+        `  ${commandLine('handout', '--site DIR')}    write a web site for reading and solving the labs`,
+      ].join('\n'),
     );
   }
   const out = resolve(options.out);
@@ -66,8 +74,9 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
     console.log(`Finished ${out}, which an interrupted command had begun.`);
     return 0;
   }
-  checkOutputFolder(out, root);
-  const tree = await handoutTree(root, labs, term);
+  requireFolderOutside(out, root);
+  requireEmpty(options.out, options);
+  const tree = await handoutTree(root, labs, term, platformsIn(privateFolderPath(options.private)));
   const secrets = readSecrets(root, options.private);
   const write = (folder: string) => {
     writeRepository(folder, tree, commitMessage(tree, labs));
@@ -79,6 +88,7 @@ export async function handoutCommand(root: string, options: HandoutOptions): Pro
   console.log(
     `${relative(process.cwd(), out) || '.'}: ${labs.map(({ manifest }) => manifest.id).join(', ')}, ${formatCount(tree.size, 'file')}, ${(size / 1e6).toFixed(1)} MB, commit ${line(git(out, ['rev-parse', '--short=12', 'HEAD']))}`,
   );
+  printWhatFollows(options.out, numbers, options, term);
   return 0;
 }
 
@@ -90,11 +100,12 @@ function labsOf(numbers: readonly number[], term: TermRules | undefined): Lab[] 
 /** `npm run handout -- --update DIR`: updates the labs that the clone has, and adds those in `--lab`. */
 async function updateCommand(
   root: string,
-  folder: string,
+  typed: string,
   options: HandoutOptions,
   term: TermRules | undefined,
 ): Promise<number> {
   if (options.out !== undefined) throw new UsageError('--out and --update exclude each other. Use only one.');
+  const folder = resolve(typed);
   requirePlainClone(folder);
   const { labs: present, isSelfStudy } = readManifest(folder);
   if (isSelfStudy)
@@ -125,7 +136,34 @@ async function updateCommand(
     console.log(
       `${folder}: updated ${formatCount(update.changed.length, 'file')}, commit ${update.commit.slice(0, 12)}`,
     );
+  if (added.length > 0) printWhatFollows(typed, labs.map(labNumber), options, term);
   return 0;
+}
+
+/** `folder` is as the user typed it, and has the labs `numbers`. */
+function printWhatFollows(
+  folder: string,
+  numbers: readonly number[],
+  options: HandoutOptions,
+  term: TermRules | undefined,
+): void {
+  if (!platformsIn(privateFolderPath(options.private)).includes('GitHub'))
+    console.log(
+      'Its RULES.md tells students to submit a zip file, because this term has no GitHub organization.',
+    );
+  const next = listedLabs(term?.course).numbers.find((number) => number > Math.max(...numbers));
+  console.log(
+    `\nNext: give it to your students.${next === undefined ? '' : ` Later, add Lab ${next} to it:`}`,
+  );
+  if (next !== undefined) console.log(`  ${updateLine(folder, { ...options, labs: String(next) })}`);
+}
+
+function updateLine(folder: string, options: HandoutOptions): string {
+  const given = { update: folder, lab: options.labs, private: options.private };
+  const args = Object.entries(given).flatMap(([name, value]) =>
+    value === undefined ? [] : `--${name} ${quote(value)}`,
+  );
+  return commandLine('handout', args.join(' '), separator());
 }
 
 function commitMessage(tree: Tree, labs: readonly Lab[]): string {
@@ -141,11 +179,10 @@ function requireFolderOutside(out: string, root: string): void {
     throw new UsageError(`${out} is a file. Choose a folder.`);
 }
 
-function checkOutputFolder(out: string, root: string): void {
-  requireFolderOutside(out, root);
-  if (!isEmptyFolder(out)) {
-    throw new UsageError(
-      `${out} is not empty. Choose a new folder, or update an existing repository with --update DIR.`,
-    );
-  }
+function requireEmpty(folder: string, options: HandoutOptions): void {
+  if (isEmptyFolder(resolve(folder))) return;
+  const advice = existsSync(resolve(folder, MANIFEST))
+    ? `It is an assignment repository, so update it:\n  ${updateLine(folder, options)}`
+    : 'Choose a new folder.';
+  throw new UsageError(`${resolve(folder)} is not empty. ${advice}`);
 }

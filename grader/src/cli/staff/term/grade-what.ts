@@ -2,6 +2,7 @@
 
 import { BrokenLab } from '../../../course/built-labs.ts';
 import { hasSockets, listedLabNumbers, readLabOf } from '../../../course/catalogue.ts';
+import { commandLine } from '../../../course/command-line.ts';
 import { parseLabs } from '../../../course/parse-labs.ts';
 import type { Course } from '../../../course/policy/course.ts';
 import { privateFolderAt, privateFolderPath } from '../../../term/gradebook/folder/location.ts';
@@ -41,7 +42,7 @@ export async function gradeWhat(options: WhatOptions): Promise<number> {
         pseudonyms: options.pseudonyms || undefined,
       }).find(([, value]) => value !== undefined) ?? [];
     if (name !== undefined)
-      throw new UsageError(`--${name} requires batch:  npm run grade -- batch --${name}`);
+      throw new UsageError(`--${name} requires batch:  ${commandLine('grade', `batch --${name}`)}`);
   }
   switch (first) {
     case undefined:

@@ -6,6 +6,7 @@ import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { passes, passMarkOf } from '../../../course/policy/pass-mark.ts';
 import { readAnnouncedCourse } from '../../../course/rules/announced-course.ts';
 import { rulesPage } from '../../../feedback/formats/rules-page.ts';
+import { platformsIn } from '../../../term/gradebook/age/platforms.ts';
 import { announceTermRules } from '../../../term/gradebook/age/student-rules.ts';
 import { privateFolderPath } from '../../../term/gradebook/folder/location.ts';
 import { type Command, command } from '../../parsing/command.ts';
@@ -20,12 +21,13 @@ export const RULES_COMMAND: Command = command({
   options: () => ({}),
   run: () => {
     const here = { path: FILE, course: readCourseHere(), text: textHere() };
-    const { path, course, text } = announceTermRules(privateFolderPath(undefined)) ?? here;
+    const folder = privateFolderPath(undefined);
+    const { path, course, text } = announceTermRules(folder) ?? here;
     const missing = course.labs.filter(({ id }) => !labNumbers().includes(labNumber(id)));
     // The stages of a broken lab can't be checked, so it must be fixed first.
     for (const lab of course.labs)
       if (lab.stages && !missing.includes(lab)) readGradable(course, labNumber(lab.id));
-    console.log(rulesPage(readAnnouncedCourse(text, path)).trimEnd());
+    console.log(rulesPage(readAnnouncedCourse(text, path), platformsIn(folder)).trimEnd());
     for (const { id } of missing)
       console.error(`Warning: ${id} has no folder in labs/. Add the folder, or remove the lab from ${path}.`);
     warnOfLowScores(course, path);

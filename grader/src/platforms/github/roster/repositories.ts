@@ -4,13 +4,15 @@
  * This file creates and updates them, and gives access. `access.ts` records who has access, and withdraws what no longer
  * fits. Both use `starts.ts` for when a member first had it.
  */
+
 import { existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { labsAfterUpdate } from '../../../authoring/handout/listed-labs.ts';
 import { writeRepository } from '../../../authoring/handout/repository.ts';
 import { readManifest, updateHandout } from '../../../authoring/handout/update.ts';
 import { MANIFEST, type Tree } from '../../../course/assignment-manifest.ts';
-import { labName } from '../../../course/policy/lab-id.ts';
+import { commandLine } from '../../../course/command-line.ts';
+import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { GitError, git, line } from '../../../git.ts';
 import { formatCount, plainText } from '../../../plain-text.ts';
 import { accessOf } from '../../../term/gradebook/book/access.ts';
@@ -250,7 +252,12 @@ async function refusalOf(request: Promise<void>): Promise<Refused | undefined> {
 export async function updateRepository(job: Job, target: Target): Promise<RepositoryChanges> {
   const repository = job.existing.get(target.name);
   if (repository === undefined)
-    return { changes: [], problems: ['no such repository; create it with `npm run repositories -- create`'] };
+    return {
+      changes: [],
+      problems: [
+        `no such repository; create it with \`${commandLine('repositories', `create --lab ${target.labs.map(labNumber).join(',')}`)}\``,
+      ],
+    };
   if (!job.current.has(target.name)) return notTheirs(job, target, EARLIER);
   if (visibilityOf(repository) !== 'private') return notPrivate(repository);
   return pushUpdate(job, target, repository, () => true);

@@ -1,3 +1,4 @@
+import { commandLine } from '../../../course/command-line.ts';
 import { inForce, isFinalAbsence, isSanction } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -117,7 +118,7 @@ function answerOf(
   const named = open.find(({ issue }) => issue === request);
   if (request !== undefined && named === undefined)
     throw new UsageError(
-      `${name} has no open regrade request #${request} in ${change.lab} (open: ${list(open) || 'none'}). Run \`npm run collect\` to fetch new requests.`,
+      `${name} has no open regrade request #${request} in ${change.lab} (open: ${list(open) || 'none'}). Run \`${commandLine('deadline')}\` to fetch new requests.`,
     );
   if (work === undefined) return {};
   const isForAll = isCalled(work.owner, name) || work.members.every((login) => login === work.owner);

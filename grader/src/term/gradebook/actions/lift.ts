@@ -1,3 +1,4 @@
+import { commandLine } from '../../../course/command-line.ts';
 import { hasCommit } from '../../../course/policy/limit.ts';
 import { UsageError } from '../../../usage-error.ts';
 import type { Book } from '../book/book.ts';
@@ -21,6 +22,6 @@ export function liftsFor(
   if (lifts.length > 0) return lifts;
   const which = commit === '' ? 'that counts' : `with the commit ${commit}`;
   throw new UsageError(
-    `Nothing to lift: ${lab} has no limited submission ${which} for ${logins.join(', ')}. \`npm run report\` lists the graded submissions.`,
+    `Nothing to lift: ${lab} has no limited submission ${which} for ${logins.join(', ')}. \`${commandLine('report')}\` lists the graded submissions.`,
   );
 }

@@ -1,4 +1,5 @@
 /** Answers to the question of whom some rows are about. */
+import { commandLine } from '../../../course/command-line.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { groupBy } from '../../lookup.ts';
 import { sameName } from '../../names.ts';
@@ -35,7 +36,7 @@ export function reassign(book: Book, old: string, next: string, author: Author):
     if (book.confirmations.some(({ anomaly }) => anomaly.endsWith(answer))) return [];
     if (names.length === 1 && !ROW.test(old)) return undefined;
     throw new UsageError(
-      `Nothing is in question about ${old}. \`npm run deadline\` lists what needs attention.`,
+      `Nothing is in question about ${old}. \`${commandLine('deadline')}\` lists what needs attention.`,
     );
   }
   const areAllNamed = tangle.every((one) => positionOf(one) >= 0);

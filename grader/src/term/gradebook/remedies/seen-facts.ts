@@ -1,5 +1,6 @@
 /** The basis of a form or printed command: a checksum of the work, and of the decisions on its matter, that its reader saw. */
 
+import { commandLine } from '../../../course/command-line.ts';
 import type { AdjustmentKind } from '../../../course/policy/adjustments.ts';
 import { notRevoked } from '../../../course/policy/adjustments.ts';
 import { sha256 } from '../../../files/hash.ts';
@@ -84,7 +85,7 @@ export function requireCurrent(
 
 export function outdated({ owner, lab }: OwnerWork, what: string): UsageError {
   return new UsageError(
-    `Nothing was changed: this decision about ${owner} in ${lab} is out of date, because ${what} after it was offered. Reload the page or run \`npm run report\`, and decide again.`,
+    `Nothing was changed: this decision about ${owner} in ${lab} is out of date, because ${what} after it was offered. Reload the page or run \`${commandLine('report')}\`, and decide again.`,
   );
 }
 

@@ -93,7 +93,7 @@ export function isPastTerm({ lastDay }: Course): boolean {
   );
 }
 
-function isOtherCourse(folder: string): boolean {
+export function isOtherCourse(folder: string): boolean {
   const recorded = readTermRecord(folder).courseId;
   const own = readCourseId();
   return recorded !== undefined && own !== undefined && recorded !== own;

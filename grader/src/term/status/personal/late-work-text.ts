@@ -4,7 +4,7 @@
  * Once a lab is due, the page says that unmerged branches don't count. The text doesn't depend on the group's points.
  */
 
-import { commandLine } from '../../../course/command-line.ts';
+import { studentCommandLine } from '../../../course/command-line.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { ignoredText } from '../../../course/policy/late-wording.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
@@ -59,6 +59,6 @@ function branchText({ course }: Book, lab: string, branches: readonly string[]):
     course.counts === 'best'
       ? 'A merge is another submission, and your best one counts.'
       : 'An accepted merge replaces your submission, even if it is worse.',
-    `If you want that work to count, merge it on your computer, and run \`${commandLine(lab, '--check')}\` before you push.`,
+    `If you want that work to count, merge it on your computer, and run \`${studentCommandLine(lab, '--check')}\` before you push.`,
   ].join(' ');
 }

@@ -1,6 +1,6 @@
 /** The sentences about work that has no released score. They name no deadline or cost, so a group may read them. */
 
-import { commandLine } from '../../../course/command-line.ts';
+import { studentCommandLine } from '../../../course/command-line.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { lateRuleOf } from '../../../course/policy/late-rule.ts';
@@ -69,7 +69,7 @@ function stateText(book: Book, one: StudentLabEntry, { state, submission }: Noti
   const result = work.resultOf(submission)?.result;
   const follows = `Your score and the details follow ${when}.`;
   if (state !== 'fails') return `${headline} That includes the hidden checks. ${follows}`;
-  const check = `To see the public checks, run \`${commandLine(work.lab, '--check')}\`.`;
+  const check = `To see the public checks, run \`${studentCommandLine(work.lab, '--check')}\`.`;
   const deducted = Rational.ZERO.exceeds(assessment.adjustment.points) ? ['Staff have deducted points.'] : [];
   return [headline, need, ...deducted, ...(result ? [publicText(result), check] : []), follows].join(' ');
 }
