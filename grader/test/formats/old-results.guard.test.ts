@@ -12,7 +12,7 @@ const OLD_NAME = /\.failure\b.*\.(story|wrong|untilWrong|left|inside|what|calmAt
 it("prints the results of each release with only today's names, and loses no other field", () => {
   // Later releases carried on the term of earlier ones, so many results are the same.
   const seen = new Set();
-  for (const release of [1, 2, 4, 5, 6, 7, 8, 9, 10]) {
+  for (const release of [1, 2, 4, 5, 6, 7, 8, 9, 10, 11]) {
     const files = resultFilesIn(join(unpack(release).term, 'results'));
     expect(files).not.toEqual([]);
     for (const file of files) {

@@ -98,6 +98,7 @@ describe.each([
   { version: 8, resultCount: 14, failures: [[4, 'pn-races']], newPassCount: 0 },
   { version: 9, resultCount: 14, failures: [[4, 'pn-races']], newPassCount: 0 },
   { version: 10, resultCount: 14, failures: [[4, 'pn-races']], newPassCount: 0 },
+  { version: 11, resultCount: 14, failures: [[4, 'pn-races']], newPassCount: 0 },
 ])('the data of version $version', ({ version, resultCount, failures, newPassCount }) => {
   /** The data for the tests that leave it as it is. */
   let unchanged: ReturnType<typeof unpack>;
@@ -214,6 +215,7 @@ it.each([
   [5, 6, 'el-reigns'],
   [9, 4, 'pn-races'],
   [10, 4, 'pn-races'],
+  [11, 4, 'pn-races'],
 ])('explains a failure of version %i with --replay: lab %i, %s', async (version, lab, check) => {
   const { home } = unpack(version);
   const from = join(home, 'failures', `lab${lab}-${check}`);
@@ -247,6 +249,7 @@ it.each([
   [8, 'hal'],
   [9, 'fin'],
   [10, 'bob'],
+  [11, 'bob'],
 ])('continues an exam from a draft of version %i', async (version, login) => {
   const { term: folder } = unpack(version);
   const { schema: _, ...saved } = json(folder, `oral/drafts/${login}/034fc48ba584.json`);
