@@ -5,7 +5,7 @@ import { courseRoot, enterCourse, findCourse, hasCourse, toolRoot } from 'harnes
 import yargs from 'yargs';
 import { requireNamedTool } from '../authoring/course/installed-tool.ts';
 import { missingPackage } from '../course/broken-installation.ts';
-import { STAFF_SCRIPTS } from '../course/command-list.ts';
+import { ORDINARY_TERM, STAFF_SCRIPTS } from '../course/command-list.ts';
 import { isSelfStudy, SELF_STUDY_COMMANDS } from '../course/self-study.ts';
 import { exitIfOutOfDescriptors, systemFault } from '../files/system-fault.ts';
 import { plainText } from '../plain-text.ts';
@@ -60,7 +60,7 @@ export async function execute(
       if (error !== undefined && error.name !== 'YError') throw error;
       throw new UsageError(error === undefined ? `${message}. See --help.` : error.message);
     })
-    .demandCommand(1, `Choose a command: ${names.join(', ')}`);
+    .demandCommand(1, `Choose a command, such as ${(isAlone ? names : ORDINARY_TERM).join(', ')}`);
   addCommands(parser, commands.map(withNextStep).map(withEscapes).map(change), done);
   // yargs formats the help of every command that runs. Wrapping its lines would delay each check.
   if (!args.includes('--help')) parser.wrap(null);

@@ -69,7 +69,7 @@ export const GENERAL_COMMANDS: readonly Command[] = [
   command({
     name: 'demo [what]',
     purpose:
-      'Checks a submission with a bug and the reference solution, and prints both results. With `term`: creates a synthetic term of students and groups, grades it, writes its report, and prepares one oral exam.',
+      'Checks a submission with a bug and the reference solution, and prints both scores. With `term`: creates a synthetic term of students and groups, grades it, writes its report, and prepares one oral exam.',
     example: 'term --students 20 --groups 8',
     options: () => ({
       what: { type: 'string', choices: ['term'] as const, describe: 'What to demonstrate' },
@@ -78,6 +78,7 @@ export const GENERAL_COMMANDS: readonly Command[] = [
       groups: integer('groups', 1, 'term: the number of groups (default: 25)'),
       seed: integer('seed', 0, 'term: the seed that everything is drawn from (default: 0)'),
     }),
+    ordinary: ['students', 'groups'],
     run: async ({ what, out, students = 60, groups = 25, seed = 0 }) => {
       if (what === 'term') {
         const { demoTerm } = await import('../../demo-term/term.ts');
@@ -90,11 +91,11 @@ export const GENERAL_COMMANDS: readonly Command[] = [
   command({
     name: 'feedback',
     purpose:
-      'Checks the labs that you have begun, for the workflow in student repositories. Results are printed and written to .lab/feedback/.',
+      'Checks the labs that you have begun, for the workflow in student repositories. The feedback is printed and written to .lab/feedback/.',
     example: '--lab 1,2',
     options: () => ({
       lab: {
-        ...text('Check these labs instead, such as 1,2 or all, without reusing results'),
+        ...text('Check these labs instead, such as 1,2 or all, even if they have not changed'),
         mayBeEmpty: true as const,
       },
       total: flag('Include all begun labs, and report their total points as GitHub Classroom reads them'),
@@ -133,6 +134,7 @@ export const GENERAL_COMMANDS: readonly Command[] = [
       ...ORGANIZATION,
       private: PRIVATE,
     }),
+    ordinary: ['lab', 'org', 'dry-run'],
     run: async ({ what, lab, message, dryRun, org, names, private: folder }) => {
       const { repositoriesCommand } = await import('./staff/term/repositories.ts');
       const { safeHandoutTree } = await import('../authoring/handout/safe-tree.ts');
@@ -160,6 +162,7 @@ export const GENERAL_COMMANDS: readonly Command[] = [
       sandbox: SANDBOX,
       private: PRIVATE,
     }),
+    ordinary: ['lab', 'from', 'times', 'canvas', 'org', 'yes'],
     run: async ({ lab, ...options }) => {
       const { deadlineCommand } = await import('./staff/term/deadline.ts');
       const { supervise } = await import('./staff/term/cron/supervise.ts');
@@ -175,6 +178,7 @@ export const GENERAL_COMMANDS: readonly Command[] = [
       'Staff: fetches the student repositories of a lab from GitHub, or reads a download of Canvas or Moodle, and adds each submission and its time to submissions.csv in the private folder. GitHub requires a token in $GITHUB_TOKEN.',
     example: '--org my-course --lab 3',
     options: () => ({ lab: { ...LABS, demandOption: true }, ...ORGANIZATION, ...DOWNLOAD, private: PRIVATE }),
+    ordinary: ['lab', 'from', 'times', 'org'],
     run: async ({ org, lab, names, from, times, private: folder }) => {
       const { collectCommand } = await import('./staff/term/collect.ts');
       const { course } = await policyAt(folder);
@@ -207,6 +211,7 @@ export const GENERAL_COMMANDS: readonly Command[] = [
         needs: ['gradescope'],
       },
     }),
+    ordinary: ['out', 'update', 'lab'],
     run: async ({ out, update, site, serve, message, lab, private: folder, gradescope, hidden, timeout }) => {
       const { handoutCommand } = await import('./staff/authoring/handout.ts');
       return handoutCommand(courseRoot(), {
@@ -303,12 +308,13 @@ export const GENERAL_COMMANDS: readonly Command[] = [
         ...integer('effort', 0, 'search for harm with so many seeds (default: 20)'),
         needs: ['mutate'],
       },
-      save: { ...text('write the changes and their results to this JSON file'), needs: ['mutate'] },
+      save: { ...text('write the changes and what was found to this JSON file'), needs: ['mutate'] },
       sample: {
         ...text('take the changes, and the harm found so far, from a file of --save'),
         needs: ['mutate'],
       },
     }),
+    ordinary: ['quick', 'only', 'points'],
     run: async ({ lab, labs = lab, from = 1, ...options }) => {
       if (labs === undefined) throw new UsageError('The argument <labs> is missing. See --help.');
       const { auditCommand } = await import('./staff/authoring/audit.ts');
@@ -322,7 +328,7 @@ export const GENERAL_COMMANDS: readonly Command[] = [
     words: {
       doctor: 'Test whether the jail works on this machine',
       batch: 'Grade everything in submissions.csv of the private folder',
-      'merge DIR…': 'Merge the results of several runs with --shard',
+      'merge DIR…': 'Merge the result files of several runs with --shard',
       seeds: 'Draw the secret seeds',
     },
     example: 'batch --lab 3 --jobs 4',
@@ -335,10 +341,10 @@ export const GENERAL_COMMANDS: readonly Command[] = [
       },
       lab: text('Grade only these labs, such as 3 or 1,2'),
       commit: text('Grade this commit instead of HEAD'),
-      out: text('Write the results to this folder'),
-      private: text('The private folder, with secret seeds and results'),
+      out: text('Write the result files to this folder'),
+      private: text('The private folder, with secret seeds and result files'),
       sandbox: SANDBOX,
-      json: flag('Print the results as JSON'),
+      json: flag('Print the scores and all checks as JSON'),
       student: text('batch: grade only the work of this student or group'),
       shard: text('batch: grade part i of n of what deadline would, such as 2/5'),
       jobs: integer(
@@ -348,6 +354,7 @@ export const GENERAL_COMMANDS: readonly Command[] = [
       ),
       pseudonyms: flag('batch: print pseudonyms instead of names'),
     }),
+    ordinary: ['lab', 'student', 'jobs'],
     run: async ({ lab, ...args }) => {
       const { gradeWhat } = await import('./staff/term/grade-what.ts');
       return gradeWhat({ ...args, labs: lab });
@@ -400,6 +407,7 @@ export const GENERAL_COMMANDS: readonly Command[] = [
       seeds: integer('seeds', 1, 'bugs: the number of searches for each bug (default: 3)'),
       budget: integer('budget', 1, 'bugs: the handler calls after which a search gives up (default: 200000)'),
     }),
+    ordinary: ['only', 'lab'],
     run: async ({ what, students, against, lab, only, seeds, budget }) => {
       const allow = (options: object, ...names: (typeof what)[]) => {
         const [given] = Object.entries(options).find(([, value]) => value !== undefined) ?? [];

@@ -41,6 +41,8 @@ export interface Lab {
   readonly checks: readonly CheckFile[];
   /** The bundled code for running the lab as real processes. */
   readonly cluster?: { readonly name: string; readonly code: string };
+  /** Whether `--cluster --load` has something to measure. */
+  readonly hasLoad?: true;
   /** SHA-256 of the manifest and the checks. A score is valid only for this version. */
   readonly hash: string;
 }
@@ -77,7 +79,8 @@ export function readLabOf(course: Pick<Course, 'labs'> | undefined, number: numb
   const folder = folderOf(number);
   const stages = course?.labs.find(({ id }) => id === `lab${number}`)?.stages;
   const text = builtPart(folder, 'lab');
-  const whole: Pick<Lab, 'manifest' | 'requirements' | 'expected' | 'checks' | 'cluster'> = JSON.parse(text);
+  const whole: Pick<Lab, 'manifest' | 'requirements' | 'expected' | 'checks' | 'cluster' | 'hasLoad'> =
+    JSON.parse(text);
   const built = stages === undefined ? whole : withStages(whole, stages);
   const isBonus = (part: string) => built.manifest.parts.some(({ id, bonus }) => id === part && bonus);
   const expected = built.expected.map((check) => ({ ...check, ...(isBonus(check.part) && { bonus: true }) }));

@@ -11,7 +11,7 @@ export const COMMAND_GROUPS: Readonly<Record<string, Readonly<Record<string, str
   },
   'Setting up a course': {
     init: 'Create a course',
-    update: 'Take over a new version of the tool and its labs',
+    update: 'Move the course to a new version of the tool and its labs',
     setup: 'Install the programs that grading requires',
     demo: 'Show what a check finds, or a whole term',
     rules: "Print the course's rules as students get them",
@@ -26,9 +26,9 @@ export const COMMAND_GROUPS: Readonly<Record<string, Readonly<Record<string, str
   'After a deadline': {
     deadline: 'Collect, grade, release and publish, and say what is next',
     collect: 'Only fetch the submissions',
-    grade: 'Only grade them',
+    grade: 'Only grade the submissions',
     release: 'Only release the scores',
-    publish: 'Only write them to repositories or feedback files',
+    publish: 'Only write the feedback to repositories or files',
     complete: 'Say that no more work will come',
     report: 'Show all grades, and what needs attention',
     canvas: 'Fill in a gradebook of Canvas',
@@ -36,7 +36,7 @@ export const COMMAND_GROUPS: Readonly<Record<string, Readonly<Record<string, str
   },
   'For one student or group': {
     slip: 'Show scores and slip days',
-    confirm: 'Confirm a grade that is held back',
+    confirm: 'Confirm a score that is held back',
     enter: 'Enter an extension, exemption, choice, time or repository',
     adjust: 'Add or deduct points, or record another decision',
     resit: 'Open a new attempt at a lab',
@@ -44,25 +44,28 @@ export const COMMAND_GROUPS: Readonly<Record<string, Readonly<Record<string, str
     student: 'Export all data about a student',
   },
   'Who wrote the code': {
-    oral: 'Prepare oral exams, or import their outcomes',
+    oral: 'Prepare oral exams, or import their grades',
     similarity: 'Find similar submissions',
   },
   'At the end of a term': {
-    archive: 'Copy all that the grades are computed from',
+    archive: 'Copy everything that the grades are computed from',
     purge: 'Delete old personal data',
     upgrade: 'Convert a private folder to the current format',
   },
   'Working on the tool': { bench: 'Measure its speed, in a checkout' },
 };
 
-/** `--help` begins with these, in the order of a term. */
+/** `--help` without `--all` lists only these, in the order of a term. */
 export const ORDINARY_TERM: readonly string[] = [
   'init',
   'setup',
+  'handout',
   'repositories',
   'deadline',
-  'report',
+  'enter',
+  'adjust',
   'oral',
+  'report',
   'archive',
 ];
 

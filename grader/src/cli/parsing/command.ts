@@ -30,6 +30,10 @@ export interface Command<O extends Readonly<Record<string, Option>> = Readonly<R
   readonly shouldRecoverOptions?: true;
   /** All options, and the arguments that `name` lists. */
   readonly options: () => O;
+  /** The options that most users need, which the help lists first, in this order. By default, all. */
+  readonly ordinary?: readonly (keyof NoInfer<O> & string)[];
+  /** Why the command refuses some of its options with these arguments, by the option's name. Without arguments, the help leaves them out. */
+  readonly refusals?: (args: Readonly<Record<string, unknown>>) => ReadonlyMap<string, string>;
   /** Returns the exit code. It is a method so that lists can hold commands with different options. */
   run(args: ArgumentsCamelCase<InferredOptionTypes<O>>): number | Promise<number>;
 }
@@ -53,7 +57,7 @@ export function addCommands(
       one.name.replace(/<(.+)>/, '[$1]'),
       false,
       (builder) => {
-        const options = Object.entries(one.options());
+        const options = optionsOf(one, one.refusals?.({}));
         const required = options.filter(([key, { demandOption }]) => demandOption && !isPositional(one, key));
         const usage = [typed, ...positionals, ...required.map(([key]) => `--${key} …`), '[options]'];
         (builder as Argv & UsageConfiguration).usageConfiguration({ 'hide-types': true });
@@ -65,22 +69,33 @@ export function addCommands(
         }
         for (const [key, declared] of options) {
           const { mayBeEmpty: _, needs: _needs, ...option } = declared;
-          const described = { ...option, describe: describe(declared) };
+          const described = { ...option, describe: describe(declared, options) };
           const argument = { ...described, demandOption: false } as Parameters<Argv['positional']>[1];
           if (isPositional(one, key)) builder.positional(key, argument);
           else builder.option(key, described);
         }
+        if (one.ordinary !== undefined) {
+          const { ordinary } = one;
+          const others = options
+            .map(([key]) => key)
+            .filter((key) => !ordinary.includes(key) && !isPositional(one, key));
+          builder.group([...ordinary], 'Options:').group([...others, 'help'], 'Other options:');
+        }
         return builder;
       },
       async (args) => {
-        for (const [key, option] of Object.entries(one.options())) {
+        const refusals = one.refusals?.(args);
+        for (const [key, why] of refusals ?? [])
+          if (isGiven(args[key])) throw new UsageError(`--${key} is not available. ${why}`);
+        const options = optionsOf(one, refusals);
+        for (const [key, option] of options) {
           if (option.demandOption === true && args[key] === undefined) {
             const choices = option.choices === undefined ? '' : `: ${option.choices.join(', ')}`;
             throw new UsageError(`The argument <${key}> is missing${choices}. See --help.`);
           }
           if (option.type === 'string' && option.array !== true && option.coerce === undefined)
             checkText(key, args[key], option.mayBeEmpty === true);
-          checkNeeds(typed, key, option, args);
+          checkNeeds(typed, key, needsOf(option, options), args);
         }
         done(await one.run(args));
       },
@@ -88,12 +103,33 @@ export function addCommands(
   }
 }
 
+type Entries = readonly (readonly [name: string, option: Option])[];
+
+/** A refused option is hidden but still parsed, so that the error can give the reason. */
+function optionsOf({ options }: Command, refusals: ReadonlyMap<string, string> | undefined): Entries {
+  return Object.entries(options()).map(([key, option]) => [
+    key,
+    refusals?.has(key) ? { ...option, hidden: true } : option,
+  ]);
+}
+
+/** Without the hidden ones, which no text should recommend. */
+function needsOf({ needs = [] }: Option, all: Entries): readonly string[] {
+  return needs.filter((name) => !all.some(([key, { hidden }]) => key === name && hidden));
+}
+
+function isGiven(value: unknown): boolean {
+  return value !== undefined && value !== false;
+}
+
 function isPositional({ name }: Command, key: string): boolean {
   return new RegExp(`[<[]${key}(\\.\\.)?[>\\]]`).test(name);
 }
 
-function describe({ describe: text = '', choices, default: value, needs }: Option): string {
-  const described = needs === undefined ? text : `With ${listOf(needs)}: ${text}`;
+function describe(option: Option, all: Entries): string {
+  const { describe: text = '', choices, default: value } = option;
+  const needs = needsOf(option, all);
+  const described = needs.length === 0 ? text : `With ${listOf(needs)}: ${text}`;
   const listed = choices === undefined ? described : `${described}: ${choices.join(', ')}`;
   return typeof value === 'string' ? `${listed} (default: ${value})` : listed;
 }
@@ -109,11 +145,10 @@ function checkText(name: string, value: unknown, mayBeEmpty: boolean): void {
 function checkNeeds(
   typed: string,
   key: string,
-  { needs }: Option,
+  needs: readonly string[],
   args: Readonly<Record<string, unknown>>,
 ): void {
-  const isGiven = (name: string) => args[name] !== undefined && args[name] !== false;
-  if (needs === undefined || !isGiven(key) || needs.some(isGiven)) return;
+  if (needs.length === 0 || !isGiven(args[key]) || needs.some((name) => isGiven(args[name]))) return;
   throw new UsageError(`--${key} requires ${listOf(needs)}:  ${typed} --${needs[0]} --${key}`);
 }
 

@@ -12,7 +12,7 @@ export const LABS = text('The labs, such as 3 or 1,2');
 export const SANDBOX = {
   choices: ['bubblewrap', 'none'] as const,
   default: 'bubblewrap' as const,
-  describe: 'The jail for student code; results without one are unofficial',
+  describe: 'The jail for student code; scores without one are unofficial',
 };
 export const ORGANIZATION = {
   org: text('The GitHub organization (default: that of the last command)'),

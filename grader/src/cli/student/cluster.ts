@@ -1,3 +1,4 @@
+import assert from 'node:assert';
 import { existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -43,7 +44,7 @@ export async function runAsCluster(
   checkCommand: string,
 ): Promise<number> {
   const { manifest, cluster } = lab;
-  if (cluster === undefined) throw new UsageError(`${manifest.id} can't run as a cluster.`);
+  assert(cluster !== undefined, 'a lab without a cluster refuses --cluster');
   const { files } = readWithNotices(folder, lab);
   const bundle = await bundleSubmission(files, manifest.exports);
   const [problem] = bundle.problems;

@@ -36,6 +36,7 @@ import { describeLab } from './describe.ts';
 import { showExample } from './example.ts';
 import { findNamed } from './failure-names.ts';
 import { guardSecrets } from './foreign-code.ts';
+import { idleOptions, refusedOptions } from './lacking-options.ts';
 import { isPracticeFolder } from './practice.ts';
 import { atEachChange, watchChecks } from './watch.ts';
 
@@ -72,11 +73,11 @@ const OPTIONS = {
     needs: [...CHECK_OR_REPLAY, 'test', 'cluster'],
   },
   debug: { ...flag('wait for a debugger (not your score)'), needs: CHECK_OR_REPLAY },
-  json: { ...flag('print the result as JSON'), needs: CHECK_OR_REPLAY },
+  json: { ...flag('print the score and all checks as JSON'), needs: CHECK_OR_REPLAY },
   format: {
     type: 'string',
     choices: RESULT_FORMATS,
-    describe: 'print the result in one of these formats',
+    describe: 'print the score and all checks in one of these formats',
     needs: CHECK_OR_REPLAY,
   },
   replay: text('Repeat the failure of this check, or the wrong step of a requirement such as 5.4'),
@@ -114,27 +115,26 @@ type LabOptions = ArgumentsCamelCase<InferredOptionTypes<typeof OPTIONS>> & {
 };
 
 export function labCommands(): Command[] {
-  return labNumbers().map((number) =>
-    command({
+  return labNumbers().map((number) => {
+    let read: Lab | undefined;
+    const labOf = (): Lab => (read ??= readLab(number));
+    return command({
       name: `lab${number}`,
       purpose: 'Describes the lab. With options: checks your code, repeats a failure, or runs your nodes.',
       example: '--check --watch',
       shouldRecoverOptions: true,
-      options: () => {
-        const earlier = readLab(number).manifest.builtOn?.lab;
-        const options: typeof OPTIONS = isSelfStudy(courseRoot()) ? SELF_STUDY_OPTIONS : OPTIONS;
-        if (earlier === undefined) return options;
-        const own = {
-          ...text(`use your own ${earlier}, from skeletons/ or from this folder`),
-          mayBeEmpty: true as const,
-          needs: CHECK_OR_REPLAY,
-        };
-        return { ...options, [`own-${earlier}`]: own };
+      options: () => optionsOf(labOf()),
+      ordinary: ['example', 'check', 'watch', 'only', 'open', 'replay', 'test'],
+      refusals: ({ impl }) => {
+        const lab = labOf();
+        const isPractice = typeof impl === 'string' && isPracticeFolder(resolve(impl), lab);
+        // A practice node runs as a cluster in any lab, and `labCommand` says what else it can do.
+        return isPractice ? new Map() : refusedOptions(lab);
       },
       run: (args) => {
         // Compiling a schema takes longer than parsing the few values of a check with it.
         z.config({ jitless: true });
-        const lab = readLab(number);
+        const lab = labOf();
         // Otherwise, broken labels would be reported only once a check fails.
         builtPart(lab.manifest.folder, 'labels');
         const own: unknown = { ...args }[`own-${lab.manifest.builtOn?.lab}`];
@@ -143,8 +143,20 @@ export function labCommands(): Command[] {
           own: typeof own === 'string' ? own : undefined,
         });
       },
-    }),
-  );
+    });
+  });
+}
+
+function optionsOf(lab: Lab): typeof OPTIONS {
+  const options: typeof OPTIONS = isSelfStudy(courseRoot()) ? SELF_STUDY_OPTIONS : OPTIONS;
+  const idle = Object.fromEntries(idleOptions(lab).map((name) => [name, { ...options[name], hidden: true }]));
+  const earlier = lab.manifest.builtOn?.lab;
+  const own = {
+    ...text(`use your own ${earlier}, from skeletons/ or from this folder`),
+    mayBeEmpty: true as const,
+    needs: CHECK_OR_REPLAY,
+  };
+  return { ...options, ...idle, ...(earlier !== undefined && { [`own-${earlier}`]: own }) };
 }
 
 function courseOf(impl: string | undefined): Course {

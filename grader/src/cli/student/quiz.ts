@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { readOriginals, readSubmission } from 'harness/runtime';
 import type { Lab } from '../../course/catalogue.ts';
 import { commandLine } from '../../course/command-line.ts';
-import { labName } from '../../course/policy/lab-id.ts';
 import { separator } from '../../course/shell-text.ts';
 import type { Explanation } from '../../feedback/explanation/explanation.ts';
 import { aboutPlants } from '../../feedback/questions/about-code.ts';
@@ -27,10 +26,6 @@ export async function quiz(lab: Lab, folder: string, seed = randomInt(2 ** 31)):
   const { id, files: patterns, given } = lab.manifest;
   // Only runs that the code passes are used.
   const scope = scopeOf(lab, () => true);
-  if (scope.checks.length === 0)
-    throw new UsageError(
-      `${labName(id)} has no quiz: questions come from simulated runs, and its checks have none.`,
-    );
   const askedFile = join('.lab', `${id}-quiz-asked.txt`);
   const asked = existsSync(askedFile) ? readFileSync(askedFile, 'utf8').split(/\r?\n/).filter(Boolean) : [];
   const files = [

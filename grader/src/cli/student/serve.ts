@@ -22,7 +22,6 @@ export async function serve(
 ): Promise<number> {
   const { id, exports, servers = {} } = lab.manifest;
   const names = Object.keys(servers);
-  if (names.length === 0) throw new UsageError(`${id} has no servers.`);
   const server = servers[name];
   const port = Number(given);
   if (server === undefined || !/^\d{1,5}$/.test(given ?? '') || port > 65_535 || rest.length > 0) {

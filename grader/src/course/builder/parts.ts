@@ -44,6 +44,7 @@ interface BuiltLab {
   readonly expected: readonly ExpectedCheck[];
   readonly checks: readonly Bundle[];
   readonly cluster?: Bundle;
+  readonly hasLoad?: true;
 }
 
 async function buildLab(bundler: LabBundler, folder: string, isForStaff: boolean): Promise<BuiltLab> {
@@ -63,14 +64,18 @@ async function buildLab(bundler: LabBundler, folder: string, isForStaff: boolean
     hasHidden && manifest.processes === undefined
       ? [{ ...(await bundler.checks(open, hidden)), hidden: true }]
       : files;
-  const cluster = `labs/${folder}/cluster.ts`;
-  return {
-    manifest,
-    requirements,
-    expected,
-    checks,
-    ...(inputs.add(cluster) && { cluster: await bundler.file(cluster) }),
-  };
+  return { manifest, requirements, expected, checks, ...(await buildCluster(bundler, folder)) };
+}
+
+async function buildCluster(
+  bundler: LabBundler,
+  folder: string,
+): Promise<Pick<BuiltLab, 'cluster' | 'hasLoad'>> {
+  const path = `labs/${folder}/cluster.ts`;
+  if (!bundler.inputs.add(path)) return {};
+  const cluster = await bundler.file(path);
+  const { load, costs } = runFile<{ readonly load?: object; readonly costs?: object }>(cluster.code, path);
+  return { cluster, ...((load ?? costs) && { hasLoad: true }) };
 }
 
 async function buildCheckHashes(bundler: LabBundler, folder: string): Promise<CheckHashes> {
@@ -115,9 +120,12 @@ async function readManifest(bundler: LabBundler, folder: string): Promise<LabMan
   return manifest;
 }
 
-/** Runs a file of the lab. */
 async function defaultExport<T>(bundler: LabBundler, path: string): Promise<T> {
-  const { code } = await bundler.file(path);
+  return runFile((await bundler.file(path)).code, path);
+}
+
+/** Runs a bundled file of the lab, and returns its default export. */
+function runFile<T>(code: string, path: string): T {
   const module: { exports: { default?: T } } = { exports: {} };
   const imported = (name: string): unknown => (name === 'harness/author' ? harness().author : load(name));
   compileFunction(code, ['require', 'module'], { filename: path })(imported, module);

@@ -38,6 +38,7 @@ export const ADJUST_COMMAND: Command = command({
     by: BY,
     private: PRIVATE,
   }),
+  ordinary: ['student', 'lab', 'points', 'reason', 'kind', 'value'],
   run: ({ student, lab, points, kind, value, reason, request, basis, by, private: named }) => {
     if ((points === undefined) === (kind === undefined))
       throw new UsageError('Use either --points or --kind.');

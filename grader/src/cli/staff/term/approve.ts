@@ -30,6 +30,7 @@ export const APPROVE_COMMAND: Command = command({
     by: BY,
     private: PRIVATE,
   }),
+  ordinary: ['student', 'lab', 'reason', 'reject'],
   run: async ({ student, lab: number, reject, reason = '', note, commit = '', by, private: named }) => {
     const folder = privateFolderAt(named);
     const { course } = readPolicy(folder);

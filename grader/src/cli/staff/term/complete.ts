@@ -24,7 +24,7 @@ import { decideAndPrint } from './decision.ts';
 export const COMPLETE_COMMAND: Command = command({
   name: 'complete',
   purpose:
-    'Says that no more work will come, or that the last download has all of it, so that grades become final. A later extension, resit or submission opens them again.',
+    'Says that no more work will come, or that the last download has all of it, so that grades become final. After a later extension, resit or submission, they are no longer final.',
   example: '--lab 3',
   options: () => ({
     lab: { ...LABS, demandOption: true },
@@ -33,6 +33,7 @@ export const COMPLETE_COMMAND: Command = command({
     by: BY,
     private: PRIVATE,
   }),
+  ordinary: ['lab', 'student'],
   run: ({ lab: named, student, remove, by, private: given }) => {
     const folder = privateFolderAt(given);
     const { course } = readPolicy(folder);

@@ -8,7 +8,7 @@ import { BASIS, decideAndPrint, printOpenCases } from './decision.ts';
 
 export const CONFIRM_COMMAND: Command = command({
   name: 'confirm',
-  purpose: 'Confirms that a grade is right as it is, such as "no submission" if a repository is missing.',
+  purpose: 'Confirms that a score is right as it is, such as "no submission" if a repository is missing.',
   example: '--student ada --lab 3 --reason "she did not take part"',
   options: () => ({
     student: { ...text('Login, student id, or name of a group'), demandOption: true },
@@ -20,6 +20,7 @@ export const CONFIRM_COMMAND: Command = command({
     by: BY,
     private: PRIVATE,
   }),
+  ordinary: ['student', 'lab', 'reason'],
   run: ({ student, lab: number, reason, finding, remove, basis, by, private: named }) => {
     const folder = privateFolderAt(named);
     const lab = labId(number);

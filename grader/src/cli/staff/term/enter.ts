@@ -57,6 +57,7 @@ export const ENTER_COMMAND: Command = command({
     by: BY,
     private: PRIVATE,
   }),
+  ordinary: ['student', 'lab', 'until', 'reason', 'remove'],
   run: (options) => {
     const { what, student = '', lab, remove } = options;
     const [type, ...fields] = WORDS[what];

@@ -38,6 +38,7 @@ export const MOODLE_COMMAND: Command = command({
     without: { type: 'string', array: true, describe: "Leave out this login, which Moodle doesn't know" },
     private: PRIVATE,
   }),
+  ordinary: ['id', 'only', 'max'],
   run: ({ out: to, without, private: named, ...given }) => {
     const [only, max = []] = [withLabIds(given.only), withLabIds(given.max, true)];
     const folder = privateFolderAt(named);

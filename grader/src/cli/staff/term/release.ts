@@ -31,7 +31,7 @@ export async function agreesBeforeDeadline(
 
 export const RELEASE_COMMAND: Command = command({
   name: 'release',
-  purpose: 'Releases the results of a lab once its free slip days are over, and records when and by whom.',
+  purpose: 'Releases the scores of a lab once its free slip days are over, and records when and by whom.',
   example: '--lab 3',
   options: () => ({
     lab: { ...LABS, demandOption: true },
@@ -40,6 +40,7 @@ export const RELEASE_COMMAND: Command = command({
     early: flag("Don't wait for the free slip days; before the deadline, it asks"),
     private: PRIVATE,
   }),
+  ordinary: ['lab', 'early'],
   run: async ({ lab, by, reveal, early, private: named }) => {
     const folder = privateFolderAt(named);
     requireOwnCourse(folder);

@@ -26,6 +26,7 @@ export const RESIT_COMMAND: Command = command({
     by: BY,
     private: PRIVATE,
   }),
+  ordinary: ['student', 'lab', 'until', 'cap', 'reason'],
   run: ({ student, lab, from: start, until: written, cap, reason, basis, by, private: named }) => {
     const folder = privateFolderAt(named);
     const { course } = readPolicy(folder);
