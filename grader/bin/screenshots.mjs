@@ -1,4 +1,4 @@
-// Staff: `node grader/bin/screenshots.mjs [runs|term|exam]` takes the screenshots for docs/ from the demo and synthetic terms. Needs Chromium.
+// Staff: `node grader/bin/screenshots.mjs [page|runs|term|exam]` takes the screenshots for docs/ from the demo and synthetic terms. Needs Chromium.
 
 import { spawn, spawnSync } from 'node:child_process';
 import { chmodSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -19,8 +19,8 @@ const MUTANT = JSON.parse(
 ).mutant;
 const MARKDOWN_STYLE = readFileSync(join(import.meta.dirname, 'screenshots.css'), 'utf8');
 const [only] = process.argv.slice(2);
-if (![undefined, 'runs', 'term', 'exam'].includes(only)) {
-  console.error(`Unknown argument: ${only}. Use runs, term, exam, or none for all.`);
+if (![undefined, 'page', 'runs', 'term', 'exam'].includes(only)) {
+  console.error(`Unknown argument: ${only}. Use page, runs, term, exam, or none for all.`);
   process.exit(2);
 }
 const home = mkdtempSync(join(tmpdir(), 'lab-screenshots-'));
@@ -77,6 +77,26 @@ async function loadPicturedTerm() {
     define: { 'import.meta.dirname': '__dirname', 'import.meta.url': JSON.stringify(pathToFileURL(outfile)) },
   });
   return createRequire(import.meta.url)(outfile);
+}
+
+/** The editor of a lab would show a solution, so this is the tutorial. */
+async function shootPage() {
+  const site = await serve(OUR_COURSE, 'handout', '--site', join(home, 'site'), '--lab', '3', '--serve');
+  try {
+    await shoot(
+      'solving',
+      `${site.address}solve/tutorial.html`,
+      { width: 1366, height: 670 },
+      async (page) => {
+        await page.locator('.cm-content').waitFor();
+        await page.getByText('Loading types').waitFor({ state: 'hidden' });
+        await page.keyboard.press('Control+Enter');
+        await page.locator('#result .fitted svg').first().waitFor();
+      },
+    );
+  } finally {
+    site.stop();
+  }
 }
 
 async function shootRuns() {
@@ -189,7 +209,8 @@ async function shootTerm() {
 
 try {
   mkdirSync(INTO, { recursive: true });
-  for (const [name, shootAll] of Object.entries({ runs: shootRuns, term: shootTerm, exam: shootExam })) {
+  const parts = { page: shootPage, runs: shootRuns, term: shootTerm, exam: shootExam };
+  for (const [name, shootAll] of Object.entries(parts)) {
     if (only === undefined || only === name) await shootAll();
   }
 } finally {
