@@ -42,7 +42,7 @@ function readScripts(root: string): string[] {
   }
 }
 
-/** The path of a page of the manual, such as `for-teachers/grading.md`. An installed tool has them in its own folder. */
+/** The path of a page of the manual, such as `for-teachers/github.md`. An installed tool has them in its own folder. */
 export function manualPage(name: string): string {
   return relative(process.cwd(), join(toolRoot(), 'docs', name));
 }

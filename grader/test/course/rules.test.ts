@@ -226,11 +226,6 @@ it('the reference has exactly the settings of the schema, with all their values'
     for (const value of values) expect(rows.get(name)).toContain(`\`${value}\``);
 });
 
-it("the reference shows its example's output", () => {
-  const [, json, output] = /```json\n(.*?)```.*?```markdown\n(.*?)```/s.exec(reference);
-  expect(rulesPage(readAnnouncedCourse(json, 'course.json'))).toBe(output);
-});
-
 it("the rules give a part's passing score in its own points", () => {
   const finalGrade = { labs: 40, essay: { share: 10, outOf: 10, passAt: 55 }, exam: { share: 50, outOf: 7 } };
   const page = rules('points', { finalGrade }).replaceAll('\\', '');

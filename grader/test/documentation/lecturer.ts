@@ -4,12 +4,26 @@
  */
 import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { execa } from 'execa';
 import { expect } from 'vitest';
 import { scratchFolder } from '../scratch-folder.ts';
 import { root } from './pages.ts';
 
 export const PRIVATE = '../distributed-systems-labs-private';
+
+/** Some questions are asked only in a terminal, and no option answers them. */
+function answeringYes(command, options) {
+  const terminal = execa('script', ['-qfec', `stty cols 200; ${command}`, '/dev/null'], options);
+  let printed = '';
+  terminal.stdout.on('data', (chunk) => {
+    printed += chunk;
+    if (!stripVTControlCharacters(printed).endsWith('[y/N] ')) return;
+    printed = '';
+    terminal.stdin.write('y\r');
+  });
+  return terminal;
+}
 
 export function newLecturer(variables: Readonly<Record<string, string>> = {}) {
   const home = scratchFolder();
@@ -43,14 +57,16 @@ export function newLecturer(variables: Readonly<Record<string, string>> = {}) {
       cwd = path(command.slice(3));
       return '';
     }
-    if (/^npm (ci|install|pack)\b/.test(command)) {
+    if (/^npm (ci|install|pack|run setup)\b/.test(command)) {
       // Students have their own copy of the tool, which needs packages.
       if (existsSync(path('RULES.md'))) symlinkSync(join(root, 'node_modules'), path('node_modules'));
       return '';
     }
     const typed = command.replace(/^npx /, '').replace(/^npm run /, '$&-s ');
-    const options = { cwd, env, extendEnv: false, reject: false, all: true, stdin: 'ignore' } as const;
-    const result = await execa('sh', ['-c', typed], options);
+    const options = { cwd, env, extendEnv: false, reject: false, all: true } as const;
+    const result = await (/ deadline\b/.test(typed)
+      ? answeringYes(typed, options)
+      : execa('sh', ['-c', typed], { ...options, stdin: 'ignore' }));
     expect.soft(result.exitCode, `${command}\n${result.all}`).toBe(exitCode);
     return result.all;
   }

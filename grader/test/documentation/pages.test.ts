@@ -4,6 +4,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { execute } from '../../src/cli/cli.ts';
 import type { Command } from '../../src/cli/parsing/command.ts';
 import { commandsIn, type Page, readPages, root } from './pages.ts';
+import { blocksIn } from './shown-output.ts';
 
 const { scripts, overrides } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
   scripts: Record<string, string>;
@@ -33,6 +34,13 @@ it.each([...documentation, ...handouts])('$path contains only valid commands', a
     const [, name] = /^node grader\/bin\/run\.mjs (\S+)$/.exec(scripts[script] ?? '') ?? [];
     if (name !== undefined) await expect(execute([name, ...args], withoutEffect), command).resolves.toBe(0);
   }
+});
+
+it('the start page leads from the clone to final grades in at most 15 commands', () => {
+  const blocks = blocksIn(readPages('docs/for-teachers/running-a-term.md')[0].text);
+  const commands = blocks.flatMap(({ code }) => code.match(/^(\$|npm) /gm) ?? []);
+  expect(commands.length).toBeGreaterThan(0);
+  expect(commands.length).toBeLessThanOrEqual(15);
 });
 
 describe('the page for contributors', () => {

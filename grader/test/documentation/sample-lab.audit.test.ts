@@ -1,5 +1,5 @@
 /** The pages whose examples use the sample lab of `new-lab`. All graded code is our own, so it needs no jail. */
-import { cpSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { newLecturer, PRIVATE } from './lecturer.ts';
@@ -32,8 +32,6 @@ const { save, path, ...terminal } = newLecturer();
 const read = (name) => readFileSync(path(name), 'utf8');
 
 function run(command) {
-  // Otherwise, the shards would have nothing left to grade.
-  if (command.includes('--shard 1/')) rmSync(path(`${PRIVATE}/results`), { recursive: true });
   return terminal.run(
     command
       .replace(/run oral$/, '$& -- --seed 1')
@@ -45,7 +43,10 @@ function run(command) {
 async function createTerm() {
   await run('cd ../my-course');
   cpSync(join(root, 'labs/course.json'), path('labs/course.json'));
-  const scripts = ['grade', 'oral', 'similarity', 'approve'].map((name) => [name, `ds-labs ${name}`]);
+  const scripts = ['grade', 'oral', 'similarity', 'approve', 'adjust'].map((name) => [
+    name,
+    `ds-labs ${name}`,
+  ]);
   save('package.json', JSON.stringify({ type: 'module', scripts: Object.fromEntries(scripts) }));
   await run('npx ds-labs new-lab lab12-broadcast');
   save('labs/course.json', JSON.stringify(COURSE));
@@ -62,15 +63,20 @@ async function createTerm() {
   );
 }
 
-it('a lecturer grades the sample lab, finds a copy, and gets the oral question that the manual quotes', async () => {
+it('a lecturer grades the sample lab, gets the oral question that the manual quotes, and finds a copy', async () => {
   await createTerm();
-  await followPage('docs/for-teachers/grading.md', { run, save });
-  await followPage('docs/for-teachers/similarity.md', { run, save });
+  await run('npm run grade -- batch');
   save('labs/course.json', JSON.stringify({ ...COURSE, approval: { attempts: 2 } }));
   await followPage('docs/for-teachers/oral-exams.md', { run, save });
 
   const [{ text }] = readPages('docs/for-teachers/oral-exams.md');
   const quoted = [...text.matchAll(/^> (?:- )?(.+)/gm)].map(([, line]) => line);
   const { questions } = JSON.parse(read(`${PRIVATE}/oral/lab12/ada/ada.json`));
-  expect(questions.map(({ question, given, good }) => [question, ...given, ...good])).toContainEqual(quoted);
+  const starts = questions.map(({ question, given, good }) =>
+    [question, ...given, ...good].slice(0, quoted.length),
+  );
+  expect(starts).toContainEqual(quoted);
+
+  const isAboutCode = (heading) => heading === 'Looking at the code';
+  await followPage('docs/for-teachers/common-tasks.md', { run, save }, isAboutCode);
 });

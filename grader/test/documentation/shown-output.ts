@@ -25,11 +25,12 @@ export function isShownAs(shown, printed) {
 
 /**
  * Goes through a page as its reader does. `save(name, text)` gets each file, and `run(command)` each command. It returns what the
- * command printed, which is compared unless the page shows no output for it.
+ * command printed, which is compared unless the page shows no output for it. `isRead` chooses sections by their headings.
  */
-export async function followPage(path, { run, save }) {
+export async function followPage(path, { run, save }, isRead = (_heading) => true) {
   const [{ text }] = readPages(path);
-  for (const { language, file, code } of blocksIn(text)) {
+  const sections = text.split(/^(?=## )/m).filter((one) => isRead(/^#* ?(.*)/.exec(one)[1]));
+  for (const { language, file, code } of blocksIn(sections.join(''))) {
     if (file !== '') await save(file, code);
     if (language !== 'console') continue;
     for (const exchange of code.split(/^\$ /m).slice(1)) {

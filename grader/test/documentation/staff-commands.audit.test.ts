@@ -66,21 +66,17 @@ afterAll(() => github.stop());
 
 const forTeachers = [
   'running-a-term',
-  'setting-up',
+  'github',
+  'canvas',
+  'moodle',
+  'gradescope',
   'lectures',
   'what-you-need',
-  'deadline',
-  'cron',
-  'common-tasks',
-  'similarity',
   'changing-a-lab',
   'course-json',
-  'grading',
-  'platforms',
-  'needs-attention',
   'oral-exams',
   'private-folder',
-  'end-of-term',
+  'common-tasks',
 ].map((name) => `docs/for-teachers/${name}.md`);
 const others = [
   'docs/for-lab-authors.md',

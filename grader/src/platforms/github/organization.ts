@@ -111,7 +111,7 @@ export function connect(
   const token = variables.GITHUB_TOKEN || variables.GH_TOKEN;
   if (!token)
     throw new UsageError(
-      `$GITHUB_TOKEN is not set. Set it to a token for the students' repositories: see ${manualPage('for-teachers/setting-up.md')}.${alternative === undefined ? '' : `\n${alternative}`}`,
+      `$GITHUB_TOKEN is not set. Set it to a token for the students' repositories: see ${manualPage('for-teachers/github.md')}.${alternative === undefined ? '' : `\n${alternative}`}`,
     );
   // Node's error about an invalid header would quote the token.
   if (/[\r\n]/.test(token.trimEnd()))

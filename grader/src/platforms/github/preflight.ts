@@ -84,7 +84,7 @@ export function quotaNote(plan: string | undefined, studentCount: number): strin
   return [
     `${name === plan ? 'Your' : "Your plan's quota is unknown. The"} ${name} plan has ${minutes.toLocaleString('en-US')} Actions minutes a month.`,
     `With ${formatCount(studentCount, 'student')}, that covers at most ${pushes} per student.`,
-    `Then all runs stop, unless you set a budget: see ${manualPage('for-teachers/what-you-need.md')}.`,
+    `Then all runs stop, unless you set a budget: see ${manualPage('for-teachers/github.md')}.`,
   ].join(' ');
 }
 

@@ -49,6 +49,6 @@ function requireFolder(path: string): string {
     return path;
   }
   throw new UsageError(
-    `The private folder ${path} does not exist.\nCreate it as described in ${manualPage('for-teachers/private-folder.md')}, or choose another one with --private or $LABS_PRIVATE.`,
+    `The private folder ${path} does not exist.\nCreate it as described in ${manualPage('for-teachers/running-a-term.md')}, or choose another one with --private or $LABS_PRIVATE.`,
   );
 }

@@ -141,7 +141,7 @@ export function wayBackToTerm(folder: string, course: Course): string | undefine
 }
 
 function newTermAdvice(): string {
-  return `To start a new term, create a new private folder with its roster, and choose it with --private or $LABS_PRIVATE. See "Next year" in ${manualPage('for-teachers/end-of-term.md')}.`;
+  return `To start a new term, create a new private folder with its roster, and choose it with --private or $LABS_PRIVATE. See "Start next year" in ${manualPage('for-teachers/common-tasks.md')}.`;
 }
 
 /** Saves the dates and rules of a term, so that preparing the next one in the checkout changes no grade. */
