@@ -19,8 +19,15 @@ export const ORGANIZATION = {
   names: text('How repositories are named (default: {lab}-{owner})'),
 };
 export const DOWNLOAD = {
-  from: text('Instead of GitHub: the zip or folder with all submissions of a Canvas or Moodle assignment'),
-  times: { ...text("Moodle's grading worksheet, or a table with login and submittedAt"), needs: ['from'] },
+  from: text(
+    'Instead of GitHub: a folder with one subfolder or zip for each student or group, named by login, student id or group; or a download of Canvas or Moodle',
+  ),
+  times: {
+    ...text(
+      "When the work came: a table with login and submittedAt, or Moodle's grading worksheet. You are asked whether a folder's other work was on time",
+    ),
+    needs: ['from'],
+  },
 } as const;
 export const BY = text('Who made the decision (default: your name in git)');
 

@@ -1,8 +1,7 @@
 /** Archives and folders, whose files are read only when they are needed. */
-import { readFileSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { listFiles } from '../../files/list.ts';
 import {
   type Archive,
   ArchiveError,
@@ -42,27 +41,41 @@ export async function openTarball(bytes: Uint8Array, maxFiles: number, maxBytes:
   return archiveOf(files);
 }
 
+export interface OpenDownload extends Archive {
+  /** The symbolic links in a folder. They are not followed, because a student's link can point to anyone's files. */
+  readonly links: readonly string[];
+}
+
 /** Opens the zip file or folder in `--from`. Throws `UsageError`. */
-export async function openDownload(from: string): Promise<Archive> {
+export async function openDownload(from: string): Promise<OpenDownload> {
   const stat = statSync(from, { throwIfNoEntry: false });
   if (stat === undefined) throw new UsageError(`--from: there is no file or folder ${from}.`);
-  if (stat.isDirectory()) {
-    const files = listFiles(from).map((name) => ({ name, path: name.replaceAll('\\', '/') }));
-    const kept = files.filter(({ path }) => !isSkipped(path));
-    const sizeOf = (name: string): number => statSync(join(from, name), { throwIfNoEntry: false })?.size ?? 0;
-    return archiveOf(
-      kept.map(({ name, path }) => ({
-        path,
-        size: sizeOf(name),
-        unpack: () => readFileSync(join(from, name)),
-      })),
-    );
-  }
+  if (stat.isDirectory()) return openFolder(from);
   try {
-    return await openZip(readFileSync(from));
+    return { ...(await openZip(readFileSync(from))), links: [] };
   } catch (error) {
     throw new UsageError(
       `${from} can't be unpacked: ${error instanceof Error ? error.message : error}. Unpack it yourself, and name the folder.`,
     );
   }
+}
+
+function openFolder(folder: string): OpenDownload {
+  const files: PackedFile[] = [];
+  const links: string[] = [];
+  const walk = (under: string): void => {
+    for (const entry of readdirSync(join(folder, under), { withFileTypes: true })) {
+      const name = `${under}${entry.name}`;
+      const path = name.replaceAll('\\', '/');
+      if (isSkipped(path)) continue;
+      if (entry.isDirectory()) walk(`${name}/`);
+      else if (entry.isSymbolicLink()) links.push(path);
+      else if (entry.isFile()) {
+        const size = statSync(join(folder, name), { throwIfNoEntry: false })?.size ?? 0;
+        files.push({ path, size, unpack: () => readFileSync(join(folder, name)) });
+      }
+    }
+  };
+  walk('');
+  return { ...archiveOf(files.sort((a, b) => (a.path < b.path ? -1 : 1))), links: links.sort() };
 }

@@ -6,6 +6,7 @@ import { normalized } from '../../plain-text.ts';
 import type { Book, OwnerWork } from '../../term/gradebook/book/book.ts';
 import { readRoster, type Student } from '../../term/gradebook/tables/roster.ts';
 import type { Recipient, Unassigned } from '../../term/gradebook/tables/uploads.ts';
+import { groupBy, once } from '../../term/lookup.ts';
 import { groupName, ownerName, sameName } from '../../term/names.ts';
 import type { Upload } from './layout.ts';
 import type { SheetRow } from './sheet.ts';
@@ -53,6 +54,9 @@ export class Authors {
   readonly #work: readonly OwnerWork[];
   /** With those who have left, and each way to order their names. */
   readonly #students: ReadonlyMap<Student, readonly string[]>;
+  readonly #rowsByWork = once(() =>
+    groupBy(this.#sheet, ({ owner, email, name }) => this.inFolder(owner || email || name).work?.owner ?? ''),
+  );
 
   constructor(book: Book, lab: string, sheet: readonly SheetRow[]) {
     this.#book = book;
@@ -70,7 +74,15 @@ export class Authors {
     );
   }
 
+  get sheet(): readonly SheetRow[] {
+    return this.#sheet;
+  }
+
   of(upload: Upload): Author {
+    if (upload.platform === 'Folder') {
+      const author = this.inFolder(upload.name);
+      return { ...author, rows: (author.work && this.#rowsByWork().get(author.work.owner)) ?? [] };
+    }
     const evidence = upload.platform === 'Canvas' ? this.#inCanvas(upload) : this.#inMoodle(upload);
     const { byId, byName, isGroup, isContradicted, rows } = evidence;
     // An id or address tells namesakes apart.
@@ -99,6 +111,30 @@ export class Authors {
     return { work: undefined, unassigned, logins: [], isGroup, hasOwnName, rows };
   }
 
+  /** Whom a name in a plain folder, or in its table of times, means. A member stands for the group. */
+  inFolder(written: string): Author {
+    const { byLogin, ids } = this.#book.enrollment;
+    const name = normalized(written, 'NFKC').trim();
+    const identifiers = [byLogin.get(name)?.login ?? name, ...ids.holdersOf(name)];
+    const identified = [...this.#students.keys()]
+      .filter(({ login }) => identifiers.some((one) => sameName(one, login)))
+      .concat(this.#membersOf(name));
+    const named = [...new Set(identified.length > 0 ? identified : this.#named(name))]
+      .map(({ login }) => login)
+      .sort();
+    const [work] = this.#work.filter(({ members }) => named.some((login) => members.includes(login)));
+    const rest = { isGroup: false, hasOwnName: false, rows: [] };
+    if (work !== undefined && named.every((login) => work.members.includes(login)))
+      return { ...rest, work, unassigned: undefined, logins: named };
+    const unassigned: Unassigned =
+      work !== undefined
+        ? { reason: 'ambiguous', candidates: named }
+        : named.length > 0
+          ? { reason: 'left', candidates: this.#formerPartners(named) }
+          : { reason: 'unknown', candidates: [] };
+    return { ...rest, work: undefined, unassigned, logins: [] };
+  }
+
   /** Whether a student or group has this name. */
   isKnown(name: string): boolean {
     return this.#named(name).length + this.#membersOf(name).length > 0;
@@ -119,6 +155,7 @@ export class Authors {
 
   /** Canvas names a group's upload after its own name for the group, with the id of any member. */
   uploaderOf({ platform, name }: Upload, { work, logins, isGroup }: Author): string {
+    if (platform === 'Folder') return work?.owner ?? '';
     if (isGroup) return '';
     const isShared = platform === 'Canvas' && work !== undefined && work.members.length > 1;
     return isShared && this.#named(name).length === 0 ? `"${name}"` : logins.join(' ');

@@ -16,15 +16,18 @@ import { deletePath } from '../../term/gradebook/folder/journal.ts';
 import { changeFolder } from '../../term/gradebook/tables/change.ts';
 import { recordSeen } from '../../term/gradebook/tables/seen.ts';
 import { isNoteOf, readUploads, type UploadNote, writeUploads } from '../../term/gradebook/tables/uploads.ts';
+import type { Ask } from '../../term/grading/replaced-checks.ts';
 import { addLines } from '../../term/grading/submissions-file.ts';
 import { someNames } from '../../term/status/next-step.ts';
 import { UsageError } from '../../usage-error.ts';
-import { openDownload } from './archive.ts';
+import { type OpenDownload, openDownload } from './archive.ts';
 import { Authors, prefixOf } from './authors.ts';
 import { type ContentsOf, hashOf, isStarterCode, withContents } from './contents.ts';
 import { coverageOf } from './coverage.ts';
-import { type Upload, uploadsIn } from './layout.ts';
+import { type Layout, type Upload, uploadsIn } from './layout.ts';
+import { plainLayout, requireFilesOfLab } from './plain-folder.ts';
 import { type Found, type Planned, plan } from './plan.ts';
+import { askingIfPunctual, requirePunctual } from './punctual.ts';
 import { requireAuthors } from './refusals.ts';
 import { seenInDownload } from './seen.ts';
 import { readSheet } from './sheet.ts';
@@ -39,7 +42,7 @@ export interface Download {
 }
 
 /**
- * Copies the work in a download of Canvas or Moodle into the private folder, and adds it to `submissions.csv`. What is in doubt is
+ * Copies the work in a plain folder, or in a download of Canvas or Moodle, into the private folder, and adds it to `submissions.csv`. What is in doubt is
  * noted in `uploads.json`, and holds students back. Throws `UsageError` and writes nothing if the download or the times can't be read.
  */
 export async function collectDownload(
@@ -47,15 +50,16 @@ export async function collectDownload(
   course: DatedCourse,
   labs: readonly number[],
   { from, times }: Download,
+  ask: Ask,
 ): Promise<void> {
   if (labs.length !== 1) throw new UsageError('A download has one assignment. Name one lab with --from.');
   const lab = `lab${labs[0]}`;
   const download = await openDownload(from);
-  const sheet = readSheet(times);
+  const sheet = readSheet(times, lab);
   const known = new Authors(openBook(folder, course, { withChoices: false }), lab, sheet);
-  const { uploads, others } = uploadsIn(download.entries, (one) => known.fit(one));
-  requireAuthors(from, { uploads, others }, (name) => known.isKnown(name));
-  const record = (contentsOf: ContentsOf): void => {
+  const { uploads, others } = layoutOf(from, download, known);
+  const isPlain = uploads.every(({ platform }) => platform === 'Folder');
+  const record = (contentsOf: ContentsOf, punctual: readonly string[]): void => {
     const book = openBook(folder, course, { withChoices: false });
     const authors = new Authors(book, lab, sheet);
     const built = readLabOf(course, labNumber(lab));
@@ -69,6 +73,10 @@ export async function collectDownload(
       found.filter(({ isStarterCode }) => !isStarterCode),
       notes,
     );
+    if (isPlain) {
+      requireFilesOfLab(from, built, found);
+      requirePunctual(book, lab, planned, notes, punctual);
+    }
     const replaced = notes.filter((one) => isReplaced(book, one, planned));
     const recipients = authors.recipients(found);
     // An earlier download may have matched a name that is in doubt now.
@@ -123,17 +131,23 @@ export async function collectDownload(
       );
     const after = openBook(folder, course, { withChoices: false });
     for (const one of planned) for (const line of remarksOn(after, one, times)) console.log(plainText(line));
-    for (const { source, owner } of authors.unusedRows())
+    for (const { source, owner } of isPlain ? [] : authors.unusedRows())
       console.log(plainText(`${source} is not used: "${owner}" is not a student or group of ${lab}`));
     const count = planned.filter(({ line }) => line !== undefined).length;
-    console.log(`${lab}: ${formatCount(count, 'submission')} in the download of ${uploads[0]?.platform}`);
+    const source = isPlain ? from : `the download of ${uploads[0]?.platform}`;
+    console.log(plainText(`${lab}: ${formatCount(count, 'submission')} in ${source}`));
+    const absent = covered.filter(({ owner }) => after.rowsOf(lab, owner).length === 0);
+    if (isPlain && absent.length > 0)
+      console.log(plainText(`No submission from ${someNames(absent.map(({ owner }) => owner))}.`));
     const leftOut = book.work.filter(
       (work) => work.lab === lab && !covered.includes(work) && !hasRepository(book, work),
     );
     if (leftOut.length > 0)
       console.log(plainText(`It doesn't cover ${someNames(leftOut.map(({ owner }) => owner))}: ${cause}.`));
   };
-  await withContents(download, uploads, (contentsOf) => changeFolder(folder, () => record(contentsOf)));
+  await withContents(download, uploads, (contentsOf) =>
+    askingIfPunctual(ask, (punctual) => changeFolder(folder, () => record(contentsOf, punctual))),
+  );
   if (times === undefined && uploads.some(({ platform }) => platform === 'Canvas'))
     console.log(
       "Canvas gives no times. Work that it doesn't call late counts as on time, so its due date must be the lab's deadline.",
@@ -143,6 +157,15 @@ export async function collectDownload(
       `The worksheet's times are read in ${course.timeZone}, so your Moodle profile must have this time zone.`,
     );
   for (const path of others) console.log(plainText(`Not part of a submission: ${path}`));
+}
+
+/** A download of Canvas or Moodle may be inside a folder with any name, so their file names come first. */
+function layoutOf(from: string, download: OpenDownload, authors: Authors): Layout {
+  const layout = uploadsIn(download.entries, (one) => authors.fit(one));
+  const isOfPlatform = layout.uploads.some((one) => one.platform === 'Moodle' || authors.fit(one) > 0);
+  const plain = isOfPlatform ? undefined : plainLayout(from, download, authors);
+  if (plain === undefined) requireAuthors(from, layout, (name) => authors.isKnown(name));
+  return plain ?? layout;
 }
 
 /** Keeps no files, so that only one upload is in memory at a time. Throws `UsageError` for invalid times. */
@@ -216,7 +239,7 @@ function remarksOn(book: Book, { found, note, line }: Planned, times: string | u
   const { owner, submittedAt } = line;
   if (submittedAt === undefined && note.times.length === 0)
     return [
-      `${owner}: ${times === undefined ? 'the download has no time; add --times' : `${times} has no time for this upload; add it`}, or enter it in submissions.csv`,
+      `${owner}: ${times === undefined ? `the ${found.upload.platform === 'Folder' ? 'folder' : 'download'} has no time; add --times` : `${times} has no time for this upload; add it`}, or enter it in submissions.csv`,
     ];
   return submittedAt !== undefined &&
     note.times.length > 0 &&

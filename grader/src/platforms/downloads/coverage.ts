@@ -46,11 +46,13 @@ export function coverageOf(
     );
   }
 
-  // Canvas lists no students without an upload, so its download is whole unless something shows otherwise.
+  // Canvas and a plain folder list no students without an upload, so they are whole unless something shows otherwise.
   const lacking = [
     ...known.filter((note) => isMissing(book, note, found)).flatMap((note) => note.authors),
     ...all.filter((work) => authors.hasTime(work)).flatMap(({ members }) => members),
   ].find((login) => !uploaders.has(login));
+  if (found.some(({ upload }) => upload.platform === 'Folder'))
+    return covering(() => lacking === undefined, `it lacks the work of ${lacking}, so it is only a part`);
   if (lacking !== undefined)
     return covering(
       () => false,

@@ -3,7 +3,7 @@ import type { Entry } from '../../files/zip.ts';
 
 /** What one student or group uploaded. */
 export interface Upload {
-  readonly platform: 'Canvas' | 'Moodle';
+  readonly platform: 'Canvas' | 'Moodle' | 'Folder';
   /** As in the file names. Canvas has the family name first, without spaces. */
   readonly name: string;
   /** The user's id in Canvas. In Moodle, that of a participant or of a group; the default group has none. */
@@ -12,6 +12,12 @@ export interface Upload {
   readonly isLate: boolean;
   /** With the names that the student gave them, and Canvas's ids. */
   readonly files: (Entry & { readonly file: string; readonly fileId: string })[];
+}
+
+export interface Layout {
+  readonly uploads: readonly Upload[];
+  /** The files that belong to no upload. */
+  readonly others: readonly string[];
 }
 
 /** `alderann_LATE_1234_98765_replica.ts`, with the ids of the user and of the file. */
@@ -39,14 +45,8 @@ export function isUnpackedUpload(path: string): boolean {
   return path.split('/').some((part) => CANVAS.test(part));
 }
 
-/** Sorts the files of a download by their authors. `others` are those whose names fit neither platform. */
-export function uploadsIn(
-  entries: readonly Entry[],
-  fit: Fit = () => 0,
-): {
-  readonly uploads: readonly Upload[];
-  readonly others: readonly string[];
-} {
+/** Sorts the files in a download of Canvas or Moodle by their authors. */
+export function uploadsIn(entries: readonly Entry[], fit: Fit = () => 0): Layout {
   const uploads = new Map<string, Upload>();
   const others: string[] = [];
   for (const entry of entries.toSorted((a, b) => (a.path < b.path ? -1 : 1))) {

@@ -7,7 +7,7 @@ import { writeOutputFolder } from '../../files/output-folder.ts';
 import { formatCount } from '../../plain-text.ts';
 import { hasRepository } from '../../term/gradebook/age/sources.ts';
 import { changeFolder } from '../../term/gradebook/tables/change.ts';
-import { readUploads, type Uploads } from '../../term/gradebook/tables/uploads.ts';
+import { isFromPlainFolder, readUploads, type Uploads } from '../../term/gradebook/tables/uploads.ts';
 import type { LabEntry, Term } from '../../term/gradebook/term.ts';
 import { groupBy } from '../../term/lookup.ts';
 import { noticeOf } from '../../term/status/personal/notices.ts';
@@ -57,6 +57,10 @@ export function publishToFolder(term: Term, labs: readonly string[]): void {
     );
     const own = uploads.uploads.filter((one) => one.lab === lab.id);
     if (own.length === 0) continue;
+    if (isFromPlainFolder(uploads, lab.id)) {
+      console.log('Send each student the file in their subfolder.');
+      continue;
+    }
     if (canvas !== undefined) console.log(canvas.advice);
     if (folders.size > 0)
       console.log(

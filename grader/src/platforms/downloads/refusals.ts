@@ -4,16 +4,16 @@ import type { Entry } from '../../files/zip.ts';
 import { plainText } from '../../plain-text.ts';
 import { someNames } from '../../term/status/next-step.ts';
 import { UsageError } from '../../usage-error.ts';
-import { isUnpackedUpload, type Upload } from './layout.ts';
+import { isUnpackedUpload, type Layout, type Upload } from './layout.ts';
 
 /** Canvas puts five random characters in the place of the user's id. */
 const ANONYMOUS_IN_CANVAS = /^(LATE_)?anon_[a-z0-9]{5}_/i;
 const MAY_BE_WORK = /\.(ts|zip|tar\.gz|tgz)$/i;
 
-/** `others` are the files that belong to no upload. `isKnown` says whether a name is that of a student or group. */
+/** `isKnown` says whether a name is that of a student or group. */
 export function requireAuthors(
   from: string,
-  { uploads, others }: { readonly uploads: readonly Upload[]; readonly others: readonly string[] },
+  { uploads, others }: Layout,
   isKnown: (name: string) => boolean,
 ): void {
   const refusal = (text: string): UsageError =>
@@ -26,9 +26,10 @@ export function requireAuthors(
     if (others.some((path) => isHidden({ path })) || uploads.some(({ files }) => files.every(isHidden)))
       throw refusal('is anonymous. Turn off anonymous grading in Canvas, and download it again.');
   }
+  const tops = [...new Set(others.map((path) => path.replace(/\/.*/s, '/')))];
   if (uploads.length === 0)
     throw refusal(
-      'has no submissions with the file names of Canvas or Moodle. Use "Download Submissions" or "Download all submissions".',
+      `has no submissions${tops.length === 0 ? '' : `, only ${someNames(tops)}`}. Name each subfolder or zip by a login or student id of roster.csv, or by a group of this lab. In Canvas or Moodle, use "Download Submissions" or "Download all submissions".`,
     );
   const renamed = others.filter((path) => MAY_BE_WORK.test(path) && !isUnpackedUpload(path));
   if (renamed.length > 0)

@@ -46,8 +46,10 @@ function ageOf(
   // A download whose time is recorded as proven stays so.
   const isFileDate = same.every((line) => line.isFileDate) || undefined;
   const isNew = keys.some((key) => !known.some((note) => note.key === key));
-  if (given.length === 0 && !isNew) return [];
-  const at = given.sort()[0] ?? toUtc(Math.min(Date.now(), dateOfDownload(from)));
+  // Staff keep a plain folder up to date, and the dates of its files are the students'.
+  const isPlain = found.some(({ upload }) => upload.platform === 'Folder');
+  if (given.length === 0 && !isNew && !isPlain) return [];
+  const at = isPlain ? book.now : (given.sort()[0] ?? toUtc(Math.min(Date.now(), dateOfDownload(from))));
   // A download that lacks an earlier uploader is a selection, and says nothing about those whom it leaves out.
   const isWhole = !known.some((note) => isMissing(book, note, found));
   return covered

@@ -1,5 +1,6 @@
 /** The table in `--times`: Moodle's grading worksheet, or one with `login` and `submittedAt`. */
 import { existsSync } from 'node:fs';
+import { parseLabId } from '../../course/policy/lab-id.ts';
 import { columnKey, type Row, readExactFile, requireTable } from '../../files/csv.ts';
 import {
   EMAIL_COLUMNS,
@@ -27,8 +28,8 @@ export interface SheetRow {
 
 const MODIFIED = 'Last modified (submission)';
 
-/** Throws `UsageError` if the table has no times that can be read. */
-export function readSheet(path: string | undefined): readonly SheetRow[] {
+/** Leaves out the rows that name another lab. Throws `UsageError` if the table has no times that can be read. */
+export function readSheet(path: string | undefined, lab: string): readonly SheetRow[] {
   if (path === undefined) return [];
   if (!existsSync(path)) throw new UsageError(`--times: there is no file ${path}.`);
   const { columns, rows } = requireTable(path, readExactFile);
@@ -48,7 +49,10 @@ export function readSheet(path: string | undefined): readonly SheetRow[] {
     throw new UsageError(
       `--times: ${path} is anonymous. Choose "Reveal student identities" in Moodle, and download the worksheet and the submissions again. Nothing was collected.`,
     );
-  return rows.map(({ source, cells: [first = ''], cell }) => ({
+  const own = rows.filter(
+    ({ cell }) => !/^lab\d+$/.test(parseLabId(cell('lab'))) || parseLabId(cell('lab')) === lab,
+  );
+  return own.map(({ source, cells: [first = ''], cell }) => ({
     source,
     id: isWorksheet ? (/\D(\d+)$/.exec(cell('identifier') || first)?.[1] ?? '') : '',
     name: cell('full name'),

@@ -20,6 +20,7 @@ import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
 import { requireCurrentTerm } from '../../../term/gradebook/tables/policy.ts';
 import { drawSeeds } from '../../../term/gradebook/tables/seeds.ts';
 import { unlessInvalid } from '../../../usage-error.ts';
+import { askInTerminal } from '../ask.ts';
 import { printAttention } from './attention.ts';
 
 /** The options of `npm run collect`. */
@@ -47,7 +48,7 @@ export async function collectCommand(
     const organization = findOrganization(folder, options);
     const repositories = await access.github.repositories(organization.organization);
     needsReview = await collectLabs(access, organization, repositories, folder, course, labs);
-  } else await collectDownload(folder, course, options.labs, { from, times });
+  } else await collectDownload(folder, course, options.labs, { from, times }, askInTerminal);
   const book = openBook(folder, course, { withChoices: false });
   // The work may be graded on other machines, which all need the same seeds.
   const ungraded = new Set(book.work.flatMap((work) => (work.ungraded.length > 0 ? work.lab : [])));

@@ -20,6 +20,7 @@ import { hasRepository, isUnderway, sourcesOf } from '../../../term/gradebook/ag
 import type { Book, OwnerWork } from '../../../term/gradebook/book/book.ts';
 import { recordSeen } from '../../../term/gradebook/tables/seen.ts';
 import type { OwnerEntry, Term } from '../../../term/gradebook/term.ts';
+import type { Ask } from '../../../term/grading/replaced-checks.ts';
 import { once } from '../../../term/lookup.ts';
 import { startRecords } from '../../../term/status/heard.ts';
 import { homeOf, isOnGitHub } from '../../../term/status/personal/home.ts';
@@ -53,7 +54,8 @@ export class Platforms {
     this.#options = options;
     this.#usesGitHub = options.from === undefined;
     this.#gitHub = once(async () => {
-      const alternative = 'Without GitHub, pass a download of Canvas or Moodle with --from.';
+      const alternative =
+        'Without GitHub, pass a folder of submissions, or a download of Canvas or Moodle, with --from.';
       const access = connect(variables, { folder, alternative });
       const organization = findOrganization(folder, options);
       return [access, organization, await access.github.repositories(organization.organization)] as const;
@@ -73,11 +75,11 @@ export class Platforms {
   }
 
   /** Returns whether something was printed that needs review. */
-  async collect(book: Book, steps: readonly Step[]): Promise<boolean> {
+  async collect(book: Book, steps: readonly Step[], ask: Ask): Promise<boolean> {
     const { from, times, labs: named } = this.#options;
     const labs = labsIn(steps);
     if (from !== undefined) {
-      await collectDownload(this.#folder, book.course, labs.map(labNumber), { from, times });
+      await collectDownload(this.#folder, book.course, labs.map(labNumber), { from, times }, ask);
       return false;
     }
     const pushed: Lab[] = [];

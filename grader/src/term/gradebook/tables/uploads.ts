@@ -33,7 +33,7 @@ const UploadNote = z.object({
   times: z.array(z.string()),
   /** The time that `collect` chose. If the row has another, staff entered it. */
   at: z.string().optional(),
-  /** Canvas only said that it is not late, so `at` is an upper bound. */
+  /** Canvas or staff only said that it is not late, so `at` is an upper bound. */
   isTimeAssumed: z.boolean(),
   /** The highest id of its files in Canvas. Later files get higher ids, but students can also submit old files. */
   fileId: z.number().optional(),
@@ -100,6 +100,16 @@ export function formatUploads({ uploads, recipients, statuses = [] }: Uploads): 
 /** Call it within `changeFolder`. */
 export function writeUploads(folder: string, uploads: Uploads): void {
   writeFile(join(folder, UPLOADS_FILE), formatUploads(uploads));
+}
+
+/** Whether a lab has uploads, and no download gave an id by which Canvas or Moodle could take feedback. */
+export function isFromPlainFolder({ uploads, recipients }: Uploads, lab: string): boolean {
+  const own = uploads.filter((one) => one.lab === lab);
+  return (
+    own.length > 0 &&
+    own.every(({ canvas }) => canvas === undefined) &&
+    !recipients.some((one) => one.lab === lab)
+  );
 }
 
 export function isNoteOf(note: UploadNote, row: Pick<SubmissionRow, 'repository'>): boolean {

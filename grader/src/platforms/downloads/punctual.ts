@@ -1,0 +1,66 @@
+/** A plain folder has no times. So new work without one in `--times` is collected only if a person says that it was on time. */
+import { labName } from '../../course/policy/lab-id.ts';
+import { plainText } from '../../plain-text.ts';
+import { dueAt } from '../../term/gradebook/age/moments.ts';
+import type { Book } from '../../term/gradebook/book/book.ts';
+import type { UploadNote } from '../../term/gradebook/tables/uploads.ts';
+import type { Ask } from '../../term/grading/replaced-checks.ts';
+import { formatMoment, someNames } from '../../term/status/next-step.ts';
+import { UsageError } from '../../usage-error.ts';
+import type { Planned } from './plan.ts';
+
+class UndatedWork extends UsageError {
+  readonly question: string;
+  /** Of the uploads that the question is about. */
+  readonly keys: readonly string[];
+
+  constructor(message: string, question: string, keys: readonly string[]) {
+    super(plainText(message));
+    this.question = question;
+    this.keys = keys;
+  }
+}
+
+/** Throws unless `punctual` has the key of each upload that would newly count as on time. Call it within `askingIfPunctual`. */
+export function requirePunctual(
+  book: Book,
+  lab: string,
+  planned: readonly Planned[],
+  known: readonly UploadNote[],
+  punctual: readonly string[],
+): void {
+  const undated = planned.filter(
+    ({ note, line }) =>
+      note.isTimeAssumed &&
+      // Work that is here before its deadline needs no one's word.
+      note.at !== book.now &&
+      line?.submittedAt === note.at &&
+      !known.some((old) => old.repository === note.repository && old.at === note.at),
+  );
+  if (undated.every(({ note }) => punctual.includes(note.key))) return;
+  const owners = undated.flatMap(({ line }) => line?.owner ?? []).sort();
+  const due = formatMoment(dueAt(book.course, lab), book.course.timeZone);
+  const fact = `${labName(lab)} was due ${due}. There is no time for the new work of ${someNames(owners)}.`;
+  throw new UndatedWork(
+    [
+      `Nothing was collected. ${fact}`,
+      'List the times in a CSV file with the columns login and submittedAt, and pass it with --times.',
+      "For work that was on time, you can answer in a terminal instead. --yes doesn't answer that.",
+    ].join('\n'),
+    `${fact}\nWas all of it on time?`,
+    undated.map(({ note }) => note.key),
+  );
+}
+
+/** Runs `record`. If `requirePunctual` stops it and a person says yes, runs it again. No lock is held while she thinks. */
+export async function askingIfPunctual(
+  ask: Ask,
+  record: (punctual: readonly string[]) => void,
+): Promise<void> {
+  try {
+    record([]);
+  } catch (error) {
+    if (!(error instanceof UndatedWork) || !(await ask(error.question, null))) throw error;
+    record(error.keys);
+  }
+}

@@ -1,0 +1,247 @@
+import { rmSync, symlinkSync, utimesSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { askInTerminal } from '../../../src/cli/staff/ask.ts';
+import { listFiles } from '../../../src/files/list.ts';
+import { folderWith, writeInto } from '../../gradebook/folders.ts';
+import { oslo } from '../../gradebook/records.ts';
+import { DownloadTerm, ROSTER, zip } from '../download-term.ts';
+
+vi.mock('../../../src/cli/staff/ask.ts', () => ({ askInTerminal: vi.fn() }));
+const ask = vi.mocked(askInTerminal);
+beforeEach(() => void ask.mockReset().mockResolvedValue(true));
+afterEach(() => vi.useRealTimers());
+
+const DUE = oslo('2020-02-06T23:59');
+const FILE = 'evt-failure-detector.ts';
+const GROUPS = 'lab3,Team Åsa,ada\nlab3,Team Åsa,bo\nlab3,south,cy\n';
+
+/** A submission that `DownloadTerm` gives these points. */
+const work = (under: string, points = 80) => ({ [`${under}a.ts`]: `${points}`, [`${under}${FILE}`]: 'code' });
+const termWith = (groups = '', files = {}) => new DownloadTerm(groups, files).at('2020-02-08T12:00');
+const timesOf = (term: DownloadTerm) =>
+  term.book().work.flatMap(({ pushes }) => pushes.map(({ owner, submittedAt }) => [owner, submittedAt]));
+const questions = () => ask.mock.calls.map(([question]) => question);
+
+async function collect(term: DownloadTerm, from: string | object, times?: string, command = ['collect']) {
+  const folder = typeof from === 'string' ? from : folderWith({ ...from });
+  const table = times && join(folderWith({ 'times.csv': times }), 'times.csv');
+  const run = await term.run(
+    ...command,
+    '--lab',
+    '3',
+    '--from',
+    folder,
+    ...(table ? ['--times', table] : []),
+  );
+  term.gradeAll();
+  return run;
+}
+
+/** Returns the error of a run that must leave the private folder as it is. */
+async function refused(...[term, ...rest]: Parameters<typeof collect>): Promise<string> {
+  const before = term.files();
+  const { exitCode, stderr } = await collect(term, ...rest);
+  expect([exitCode, term.files()]).toEqual([2, before]);
+  return stderr;
+}
+
+it('takes times from --times, and asks once about the other work', async () => {
+  const term = termWith();
+  const folder = folderWith({
+    ...work('ada/'),
+    '2.zip': zip(work('', 70)),
+    'cy/Thumbs.db': '',
+    'notes.txt': '',
+  });
+  const times = 'login,submittedAt\nBo Birch,2020-02-07 08:00\n';
+  const { exitCode, stdout } = await collect(term, folder, times);
+  expect(exitCode).toBe(0);
+  expect(stdout).toContain('No submission from cy.\nNot part of a submission: notes.txt');
+  expect(ask.mock.calls).toEqual([
+    [expect.stringMatching(/6 February 2020 23:59\. .* new work of ada\.\nWas all of it on time\?$/), null],
+  ]);
+  expect(timesOf(term)).toEqual([
+    ['ada', DUE],
+    ['bo', oslo('2020-02-07T08:00')],
+  ]);
+  expect(term.outcome()).toEqual([80, 70, undefined]);
+
+  const before = term.files();
+  await collect(term, folder, times);
+  expect(term.files()).toEqual(before);
+  await collect(term.at('2020-02-10T12:00'), folder);
+  expect([ask.mock.calls.length, term.read('submissions.csv')]).toEqual([1, before['submissions.csv']]);
+});
+
+it.each([false, undefined])(
+  'stores nothing if the answer is %s, whatever the dates of the files',
+  async (answer) => {
+    ask.mockResolvedValue(answer);
+    const folder = folderWith({ ...work('ada/'), ...work('bo/') });
+    for (const path of listFiles(folder)) utimesSync(join(folder, path), new Date(0), new Date(0));
+    expect(await refused(termWith(), folder)).toMatch(/new work of ada, bo\.\n.*--times/);
+    expect(await refused(termWith(), folder, 'login,submittedAt\nada,2020-02-06 08:00\nbo,\n')).toMatch(
+      /of bo\./,
+    );
+  },
+);
+
+it('does not let --yes answer', async () => {
+  ask.mockResolvedValue(undefined);
+  const term = termWith();
+  const { exitCode, stderr } = await collect(term, work('ada/'), undefined, ['deadline', '--yes']);
+  expect([exitCode, timesOf(term)]).toEqual([2, []]);
+  expect(stderr).toContain("--yes doesn't answer that");
+});
+
+it('asks again about added and changed work, also if --times has the time of an earlier version', async () => {
+  const term = termWith();
+  const times = 'login,submittedAt\nada,2020-02-06 08:00\n';
+  await collect(term, { ...work('ada/'), ...work('bo/') }, times);
+  const later = { ...work('ada/', 90), ...work('bo/'), ...work('cy/') };
+  ask.mockResolvedValue(false);
+  expect(await refused(term, later, times)).toContain('new work of ada, cy.');
+  await collect(term, later, `${times}ada,2020-02-08 08:00\ncy,2020-02-08 09:00\n`);
+  expect(questions()).toHaveLength(2);
+  expect(term.lab('ada').assessment.counted.submission.at.toString()).toBe(oslo('2020-02-08T08:00'));
+});
+
+it('lets --times correct a wrong yes, and a later extension excuse the late work', async () => {
+  const term = termWith();
+  await collect(term, work('ada/'));
+  await collect(
+    term,
+    work('ada/'),
+    'lab,login,submittedAt\n4,ada,2020-02-01 08:00\n3,ada,2020-02-08 08:00\n',
+  );
+  expect(term.lab('ada').assessment.daysLate).toBe(2);
+  term.write('extensions.csv', 'login,lab,until,reason\nada,lab3,2020-02-08 23:59,ill\n');
+  expect(term.lab('ada').assessment.daysLate).toBe(0);
+});
+
+it('asks nothing about work that is here before its deadline', async () => {
+  const term = termWith().at('2020-02-06T12:00');
+  await collect(term, work('ada/'));
+  await collect(term.at('2020-02-08T12:00'), work('ada/'));
+  expect([questions(), timesOf(term)]).toEqual([[], [['ada', oslo('2020-02-06T12:00')]]]);
+});
+
+it('never takes a yes for the work of a resit', async () => {
+  const term = termWith();
+  await collect(term, work('bo/'));
+  const resit = [
+    '--student',
+    'ada',
+    '--lab',
+    '3',
+    '--until',
+    '2020-03-20 12:00',
+    '--reason',
+    'r',
+    '--by',
+    'ta',
+  ];
+  expect((await term.at('2020-03-01T12:00').run('resit', ...resit)).exitCode).toBe(0);
+  const { stdout } = await collect(term, { ...work('ada/'), ...work('bo/') });
+  expect(stdout).toContain('ada: the folder has no time; add --times');
+  expect([questions().length, term.outcome()[0]]).toEqual([1, 'running-attempt no-time']);
+});
+
+it.each([
+  ['', 'ADA ', 'ada'],
+  ['', '001', 'ada'],
+  ['', 'ada@example.org', 'ada'],
+  ['', 'Alder, Ada', 'ada'],
+  [GROUPS, 'team a\u030Asa', 'team-asa'],
+  [GROUPS, '2', 'team-asa'],
+])('finds the owner of a subfolder (%#: %j)', async (groups, name, owner) => {
+  const term = termWith(groups);
+  await collect(term, work(`${name}/`), `login,submittedAt\n"${name}",2020-02-07 08:00\n`);
+  expect(timesOf(term)).toEqual([[owner, oslo('2020-02-07T08:00')]]);
+});
+
+it('finds the same work after staff rename, wrap or zip it, and skips what tools add', async () => {
+  const term = termWith();
+  await collect(term, { ...work('ada/'), 'bo.zip': zip(work('')) });
+  const clutter = ['.DS_Store', '._bo.zip', '1/node_modules/x/a.ts', '1/.git/HEAD', '1/desktop.ini'];
+  const files = {
+    ...work('all/lab3/1/'),
+    'all/lab3/2.zip': zip(work('')),
+    ...Object.fromEntries(clutter.map((path) => [`all/lab3/${path}`, 'x'])),
+    '__MACOSX/all/._lab3': 'x',
+  };
+  for (const from of [files, join(folderWith({ 'all.zip': zip(files) }), 'all.zip')])
+    expect((await collect(term, from)).stdout).toContain('lab3: 2 submissions');
+  expect([questions().length, timesOf(term).length]).toEqual([1, 2]);
+});
+
+it.each([
+  [{ ...work('ada/'), ...work('adda/') }, /adda\/ names no student or group/],
+  [work('adda/'), /has no submissions, only adda\/\. Name each subfolder/],
+  [{ ...work('ada/'), 'ada.zip': zip(work('')) }, /ada\.zip and ada\/ both belong to ada/],
+  [{ ...work('ada/'), 'bo.ts': '' }, /bo\.ts is a loose file/],
+  [work('Ada Alder/'), /Ada Alder\/ may mean ada or ada2/],
+  [{ 'ada/proposer.ts': '', [`bo/lab4/${FILE}`]: '' }, /has a file of Lab 3 .* another lab/],
+])('refuses a folder that is unclear, before it asks (%#)', async (files, error) => {
+  const term = termWith('', { 'roster.csv': `${ROSTER}Ada Alder,4,ada2,ada2@example.org,A,44\n` });
+  expect(await refused(term, files)).toMatch(error);
+  expect(questions()).toEqual([]);
+});
+
+it('refuses two members of a group, and a number that is both a group and a student id', async () => {
+  expect(await refused(termWith(GROUPS), { ...work('1/'), ...work('bo/') })).toContain(
+    'both belong to team-asa',
+  );
+  const numbered = termWith('lab3,1,ada\nlab3,1,bo\nlab3,2,cy\n');
+  expect(await refused(numbered, work('2/'))).toContain('may mean bo or cy');
+});
+
+it('refuses a time for an unknown name, whose student would otherwise seem punctual', async () => {
+  const times = 'login,submittedAt\nadda,2020-02-08 08:00\n';
+  expect(await refused(termWith(), work('ada/'), times)).toMatch(/times\.csv.* 2: "adda" names no student/);
+});
+
+it('follows no link', async () => {
+  const term = termWith();
+  const folder = folderWith({ ...work('ada/'), ...work('bo/') });
+  symlinkSync(join(folder, 'ada'), join(folder, 'bo/copy'), 'junction');
+  symlinkSync(join(folder, 'ada'), join(folder, 'cy'), 'junction');
+  expect(await refused(term, folder)).toContain('cy is a link');
+  rmSync(join(folder, 'cy'));
+  expect((await collect(term, folder)).stdout).toContain('Not part of a submission: bo/copy (a link)');
+  expect(Object.keys(term.files('uploads/lab3/bo'))).toHaveLength(2);
+});
+
+it('holds back a student whose archive cannot be unpacked, and keeps the work of one who has left', async () => {
+  const term = termWith('', { 'left.csv': 'login\ncy\n' });
+  const { stdout } = await collect(term, { ...work('ada/'), 'bo.7z': 'x', ...work('cy/') });
+  expect(stdout).toContain('"cy" has left the course');
+  expect(term.outcome()).toEqual([80, 'unreadable']);
+});
+
+it('sees a folder as it is today, so that old files do not delay the release', async () => {
+  const term = termWith();
+  const folder = folderWith({});
+  writeInto(folder, work('ada/'));
+  for (const path of listFiles(folder)) utimesSync(join(folder, path), new Date(0), new Date(0));
+  await collect(term, folder);
+  await collect(term.at('2020-02-12T12:00'), folder);
+  expect((await term.run('release', '--lab', '3', '--by', 'ta')).exitCode).toBe(0);
+  const seen = term
+    .read('seen.jsonl')
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+  expect(seen).toContainEqual(
+    expect.objectContaining({
+      what: 'download',
+      owner: 'cy',
+      at: oslo('2020-02-12T12:00'),
+      isFileDate: true,
+    }),
+  );
+  const { stdout } = await term.run('publish', '--lab', '3');
+  expect(stdout).toContain('Send each student the file in their subfolder.');
+  expect(stdout).not.toMatch(/Moodle|Canvas/);
+});
