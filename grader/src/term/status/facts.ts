@@ -12,6 +12,7 @@ import { examinedLabs, examineeOf } from '../exam/room/queue.ts';
 import { isPrepared } from '../exam/room/readiness.ts';
 import { unreleased } from '../gradebook/actions/release.ts';
 import { checkpointsOf, dueAt, freeUntil } from '../gradebook/age/moments.ts';
+import { platformsIn } from '../gradebook/age/platforms.ts';
 import type { RuleChange } from '../gradebook/age/rule-changes.ts';
 import { editedRules, waitsForRules } from '../gradebook/age/rules.ts';
 import type { Unseen } from '../gradebook/age/sources.ts';
@@ -37,6 +38,8 @@ export interface TermFacts {
   readonly timeZone: string;
   readonly isArchive: boolean;
   readonly usesGitHub: boolean;
+  /** Work that isn't on GitHub comes in plain folders, unless the term has a download of Canvas or Moodle. */
+  readonly usesFolders: boolean;
   readonly hasEarlyVerdict: boolean;
   readonly hasWarnings: boolean;
   /** The edits of labs/course.json that staff haven't decided about. */
@@ -134,6 +137,7 @@ function termFacts(term: Term): TermFacts {
     isArchive: isArchive(folder),
     usesGitHub:
       existsSync(join(folder, 'github.json')) || labs.some(({ sources }) => sources.includes('github')),
+    usesFolders: platformsIn(folder).every((one) => one === 'GitHub'),
     hasEarlyVerdict: course.earlyVerdict === true,
     hasWarnings: book.warnings().length > 0,
     gapCount:

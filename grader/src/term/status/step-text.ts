@@ -82,10 +82,13 @@ export function taskText(term: TermFacts, job: Job): string {
     case 'find-work':
       return 'collect the work, or say that none will come';
     case 'download':
-      return 'get a new download';
+      return term.usesFolders ? 'add new work to the folder, and collect it' : 'get a new download';
     case 'download-last':
-      return 'get a new download, and confirm it';
+      return term.usesFolders
+        ? 'collect the folder again, and confirm that it has all work'
+        : 'get a new download, and confirm it';
     case 'confirm-download': {
+      if (term.usesFolders) return 'confirm that the folder has all work';
       const orLater = closesAt === endOfDay(closesAt, timeZone) ? ' or later' : '';
       return `confirm a download made ${formatAfter(closesAt, timeZone)}${orLater}`;
     }
@@ -155,20 +158,23 @@ function commandsFor(term: TermFacts, step: Step, labs: readonly LabFacts[]): Co
     case 'fetch-again':
       return [DEADLINE, ...step.owners.flatMap((owner) => complete(` --student ${quote(owner)}`))];
     case 'connect':
-      return [...searchCommands(term, step), ...labs.map(withDownload)];
+      return [...searchCommands(term, step), ...withDownloads(term, labs)];
     case 'find-work':
-      return [...searchCommands(term, step), ...labs.map(withDownload), ...complete()];
+      return [...searchCommands(term, step), ...withDownloads(term, labs), ...complete()];
     case 'download':
-      return labs.map(withDownload);
+      return withDownloads(term, labs);
     case 'download-last':
     case 'confirm-download':
-      return [...labs.map(withDownload), ...complete()];
+      return [...withDownloads(term, labs), ...complete()];
     case 'form-groups':
     case 'hand-out':
     case 'check-handout':
       return labs.flatMap((lab) => handOutCommands(term, lab));
     case 'watch': {
-      const downloads = labs.filter(({ sources }) => !sources.includes('github')).map(withDownload);
+      const downloads = withDownloads(
+        term,
+        labs.filter(({ sources }) => !sources.includes('github')),
+      );
       return downloads.length < labs.length ? [DEADLINE, ...downloads] : downloads;
     }
     case 'await-deadline':
@@ -193,9 +199,9 @@ function collectCommands(term: TermFacts, labs: readonly LabFacts[]): Command[] 
   const downloads = labs.filter(({ sources, isUnderway }) =>
     sources.length === 0 ? !term.usesGitHub && !isUnderway : !sources.includes('github'),
   );
-  if (downloads.length < labs.length) return [DEADLINE, ...downloads.map(withDownload)];
+  if (downloads.length < labs.length) return [DEADLINE, ...withDownloads(term, downloads)];
   const isUnknown = !term.usesGitHub && term.labs.every(({ sources }) => sources.length === 0);
-  return [...(isUnknown ? [CONNECT] : []), ...downloads.map(withDownload)];
+  return [...(isUnknown ? [CONNECT] : []), ...withDownloads(term, downloads)];
 }
 
 function searchCommands({ labs }: TermFacts, { hasFailed }: Step): Command[] {
@@ -217,8 +223,9 @@ function handOutCommands(term: TermFacts, lab: LabFacts): Command[] {
   return [...(mayUseGitHub ? [create] : []), handout];
 }
 
-function withDownload(lab: LabFacts): Command {
-  return ['deadline', `${labOption(lab)} --from FILE${lab.hadTimes ? ' --times FILE' : ''}`];
+function withDownloads({ usesFolders }: TermFacts, labs: readonly LabFacts[]): Command[] {
+  const from = `--from ${usesFolders ? 'FOLDER' : 'FILE'}`;
+  return labs.map((lab) => ['deadline', `${labOption(lab)} ${from}${lab.hadTimes ? ' --times FILE' : ''}`]);
 }
 
 function labOption({ lab }: LabFacts): string {

@@ -190,10 +190,12 @@ export class Assistant {
     if (Date.now() < END && LAST_CHORES.test(text)) return undefined;
     const offered = commands.map(wordsOf);
     // Where the source is not known yet, the screen offers both.
-    const first = offered.find((args) => !args.includes(this.term.platform === 'github' ? 'FILE' : '--org'));
+    const first = offered.find(
+      (args) => !args.includes(this.term.platform === 'github' ? '--from' : '--org'),
+    );
     expect(first, 'the command of the next step').toBeDefined();
     if (first.includes('--serve')) return this.#decide(ran);
-    if (!first.includes('FILE')) return first.map((word) => (word === 'NAME' ? 'course' : word));
+    if (!first.includes('--from')) return first.map((word) => (word === 'NAME' ? 'course' : word));
     const lab = `lab${optionIn(first, '--lab')}` as LabId;
     const isFresh = this.#downloads.get(lab)?.visit === this.#visitCount;
     return isFresh ? offered.find(([name]) => name === 'complete') : this.#download(lab);

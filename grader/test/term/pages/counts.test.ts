@@ -88,7 +88,7 @@ it('has counts that agree with their lists', () => {
     expect(listed('Passed', 'Not submitted').filter((owner) => exempt.includes(owner))).toEqual([]);
     expect(listed('Submitted', 'Carried over')).toEqual(expect.arrayContaining(listed('Passed')));
     const ownerCount = new Set(listed('Submitted', 'Not submitted', 'Exempt', 'Carried over')).size;
-    expect(new Set(listed('Passed', 'Not passed', 'Open', 'Exempt')).size).toBe(ownerCount);
+    expect(new Set(listed('Passed', 'Not passed', 'Not final', 'Exempt')).size).toBe(ownerCount);
     expect(lab).toContain(`${submitted.length} of ${ownerCount} groups submitted`);
 
     const [titles, cells] = tableOf(overview, 'labs')

@@ -171,6 +171,12 @@ describe('a lab that comes as a download', () => {
     expect(labsWith(planOn(41, { term, lab: { sources: ['download'] }, lab2 }), 'connect')).toEqual(['lab2']);
   });
 
+  it('asks for a folder in a term without Canvas or Moodle', () => {
+    const { next } = planOn(51, { term: { ...term, usesFolders: true }, lab, ann: seen(28) });
+    expect(next.text).not.toContain('download');
+    expect(next.commands[0]).toEqual(['deadline', '--lab 1 --from FOLDER']);
+  });
+
   it('is downloaded daily while a student can repair it', () => {
     const plan = planOn(23, { term, lab, ann: { ...seen(23), ...FAILS } });
     expect(plan).toMatchObject({ headline: REPAIR, next: { commands: DOWNLOAD } });
