@@ -31,7 +31,7 @@ export interface Command<O extends Readonly<Record<string, Option>> = Readonly<R
   /** All options, and the arguments that `name` lists. */
   readonly options: () => O;
   /** The options that most users need, which the help lists first, in this order. By default, all. */
-  readonly ordinary?: readonly (keyof NoInfer<O> & string)[];
+  readonly ordinary?: readonly string[];
   /** Why the command refuses some of its options with these arguments, by the option's name. Without arguments, the help leaves them out. */
   readonly refusals?: (args: Readonly<Record<string, unknown>>) => ReadonlyMap<string, string>;
   /** Returns the exit code. It is a method so that lists can hold commands with different options. */
