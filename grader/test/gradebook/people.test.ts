@@ -210,7 +210,7 @@ describe('a change to the roster', () => {
     const folder = changed([ANN, BOB], [...SWAPPED, 'Cat,3,cat,,']);
     expect(() => take(folder, rename('ann', 'cat'))).toThrow('--new must be ann or bob');
     expect(() => take(folder, rename('marks.csv, row 9', 'bob'))).toThrow(
-      '`npm run deadline` lists the open',
+      '`npm run deadline` lists what needs attention',
     );
     expect(questionsIn(folder)).toHaveLength(1);
   });
