@@ -146,7 +146,7 @@ describe('a new lab, next to one without a private part', { timeout: 180_000 }, 
       'broadcast-node.ts:1',
     ],
     ['no private part', 'audit lab13', () => {}, 'solutions-private/lab13-public'],
-    ['no starter code', 'audit lab12', () => put(`skeletons/${NAME}`), 'npm run skeletons'],
+    ['no starter code', 'audit lab12', () => put(`skeletons/${NAME}`), 'npx ds-labs skeletons'],
     ['invalid JSON', 'audit lab12', () => put(BUGS, '[,]'), `${BUGS}, line 1`],
     [
       'text that is not found',
