@@ -85,7 +85,7 @@ describe('a command prints', () => {
 
   it('the score that a confirmation lets through', async () => {
     const stdout = await decide(termWith(CASES['distant-extension']), 'confirm --student ada');
-    expect(stdout).toMatch(/^ada, lab3: state held back → \w+, with /m);
+    expect(stdout).toMatch(/^ada, lab3: state held back → not final, with /m);
   });
 
   it.each([
