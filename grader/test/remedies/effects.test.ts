@@ -76,7 +76,9 @@ describe('a command prints', () => {
     expect(stdout).toContain(
       'ada, lab3: score 40 points, 1 day charged, not passed → 80 points, 1 day charged',
     );
-    expect(stdout).toContain('ada: lab grade 20.00 → 40.00; lab part not passed → not final; letter F → none');
+    expect(stdout).toContain(
+      'ada: lab grade 20.00 → 40.00; lab part not passed → not final; letter F → none',
+    );
   });
 
   it('that a student who left gets no grades', async () => {

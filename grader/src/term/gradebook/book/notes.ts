@@ -61,12 +61,10 @@ export function warningsOf(facts: Facts, unused: readonly SubmissionRow[]): Warn
   const isUsed = (name: string): boolean => course.labs.some(({ id }) => isOwner(id, name));
   const isKnown = (name: string): boolean => byLogin.has(name) || isUsed(name) || isFormer(name);
   return [
-    ...marksErrors
-      .slice(0, MAX_MARKS_ERRORS)
-      .map((error) => ({
-        subject: 'marks.csv',
-        text: `${error}; none of its scores count until this is fixed`,
-      })),
+    ...marksErrors.slice(0, MAX_MARKS_ERRORS).map((error) => ({
+      subject: 'marks.csv',
+      text: `${error}; none of its scores count until this is fixed`,
+    })),
     ...unused.map((row) => ({ subject: `${row.lab} ${row.owner}`, text: unusedRowText(facts, row) })),
     ...enrollment.unusedLeavers.map(({ cell, source }) => ({
       subject: cell('login'),
