@@ -114,7 +114,7 @@ export class Authors {
   /** Whom a name in a plain folder, or in its table of times, means. A member stands for the group. */
   inFolder(written: string): Author {
     const { byLogin, ids } = this.#book.enrollment;
-    const name = normalized(written, 'NFKC').trim();
+    const name = normalized(written).trim();
     const identifiers = [byLogin.get(name)?.login ?? name, ...ids.holdersOf(name)];
     const identified = [...this.#students.keys()]
       .filter(({ login }) => identifiers.some((one) => sameName(one, login)))
