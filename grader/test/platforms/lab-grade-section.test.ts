@@ -39,7 +39,7 @@ it('leaves out labs that are not released, and charges the days of pass/fail lab
 - Deduction for 2 extra days: 10.00
 
 This leaves out the points and late days of labs that are not released yet: Lab 2, Lab 5.
-You need a lab grade of more than 60, and must also pass each required lab.`);
+You need a lab grade of more than 60, and must also pass each required lab. RULES.md lists all conditions for passing the course.`);
 });
 
 it("doesn't deduct again what a lab's score has lost", () => {

@@ -47,7 +47,7 @@ export function labGradeSection(course: Course, scores: ReadonlyMap<string, Rele
     missing.length === 0
       ? 'It changes if a new score is released.'
       : `This leaves out the points and late days of labs that are not released yet: ${missing.join(', ')}.`,
-    `You need a lab grade of ${markText(passMarkOf(course))}, and must also pass each required lab${course.oralExamRequired ? ' and the oral exam' : ''}.`,
+    `You need a lab grade of ${markText(passMarkOf(course))}, and must also pass each required lab${course.oralExamRequired ? ' and the oral exam' : ''}. RULES.md lists all conditions for passing the course.`,
   ];
 }
 
