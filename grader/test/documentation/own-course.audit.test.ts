@@ -1,5 +1,5 @@
 /** One lecturer follows the pages about her own course, each of which starts where the one before it ends. */
-import { chmodSync, cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
+import { chmodSync, cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { parse } from 'csv-parse/sync';
 import { zipSync } from 'fflate';
 import { expect, it, onTestFinished } from 'vitest';
@@ -65,13 +65,17 @@ it('a lecturer runs a term, hands out a lab on GitHub, changes the course and up
   for (const lab of ['lab1-getting-started', 'lab3-failure-detector'])
     expect.soft(existsSync(path(`../labs-template/labs/${lab}/README.md`)), lab).toBe(true);
   const grades = parse(read(`${PRIVATE}/report/csv/grades.csv`), { bom: true, columns: true });
-  expect.soft(grades.map(({ login, finalPoints }) => [login, finalPoints])).toEqual([
+  expect.soft(grades.map(({ login, finalGrade }) => [login, finalGrade])).toEqual([
     ['ada', '100.00'],
     ['bob', '98.50'],
     ['eve', '100.00'],
     ['kim', '100.00'],
   ]);
 
+  // The next term has the same class.
+  const tables = ['roster.csv', 'groups.csv'].map((name) => [name, read(`${PRIVATE}/${name}`)]);
+  rmSync(path(PRIVATE), { recursive: true });
+  for (const [name, text] of tables) save(`${PRIVATE}/${name}`, text);
   await followPage('docs/for-teachers/github.md', { run, save }, (heading) => heading === 'Hand out a lab');
   expect([...github.repository('lab3-north').members].sort()).toEqual(['ada', 'bob']);
 
