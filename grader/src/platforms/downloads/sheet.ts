@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { parseLabId } from '../../course/policy/lab-id.ts';
 import { columnKey, type Row, readExactFile, requireTable } from '../../files/csv.ts';
+import { normalized } from '../../plain-text.ts';
 import {
   EMAIL_COLUMNS,
   ID_COLUMNS,
@@ -49,10 +50,7 @@ export function readSheet(path: string | undefined, lab: string): readonly Sheet
     throw new UsageError(
       `--times: ${path} is anonymous. Choose "Reveal student identities" in Moodle, and download the worksheet and the submissions again. Nothing was collected.`,
     );
-  const own = rows.filter(
-    ({ cell }) => !/^lab\d+$/.test(parseLabId(cell('lab'))) || parseLabId(cell('lab')) === lab,
-  );
-  return own.map(({ source, cells: [first = ''], cell }) => ({
+  return rowsOfLab(rows, lab).map(({ source, cells: [first = ''], cell }) => ({
     source,
     id: isWorksheet ? (/\D(\d+)$/.exec(cell('identifier') || first)?.[1] ?? '') : '',
     name: cell('full name'),
@@ -63,4 +61,17 @@ export function readSheet(path: string | undefined, lab: string): readonly Sheet
     status: isWorksheet && has('status') ? cell('status') : undefined,
     isDraft: /^(draft|reopened)/i.test(cell('status')),
   }));
+}
+
+/** If the column `lab` names labs, each time needs one. The time of an earlier lab would make late work seem on time. */
+function rowsOfLab(rows: readonly Row[], lab: string): readonly Row[] {
+  const labOf = ({ cell }: Row): string | undefined =>
+    /^lab\d+$/.exec(parseLabId(normalized(cell('lab'), 'NFKD')))?.[0];
+  if (!rows.some(labOf)) return rows;
+  const unclear = rows.find((row) => labOf(row) === undefined && row.cell('submittedAt') !== '');
+  if (unclear !== undefined)
+    throw new UsageError(
+      `${unclear.source}: the column lab needs a lab's number, such as 3. Nothing was collected.`,
+    );
+  return rows.filter((row) => labOf(row) === lab);
 }

@@ -202,6 +202,11 @@ it('refuses a time for an unknown name, whose student would otherwise seem punct
   expect(await refused(termWith(), work('ada/'), times)).toMatch(/times\.csv.* 2: "adda" names no student/);
 });
 
+it.each(['', 'n/a'])('refuses a time whose lab is "%s", if other times name theirs', async (lab) => {
+  const times = `lab,login,submittedAt\n3,bo,2020-02-08 08:00\n${lab},ada,2020-01-08 08:00\n`;
+  expect(await refused(termWith(), work('ada/'), times)).toMatch(/times\.csv.* 3: the column lab needs/);
+});
+
 it('follows no link', async () => {
   const term = termWith();
   const folder = folderWith({ ...work('ada/'), ...work('bo/') });
