@@ -81,7 +81,9 @@ function withNextStep(one: Command): Command {
     const [folder, by] = [args.private, args.by].map((value) =>
       typeof value === 'string' ? value : undefined,
     );
-    (await import('./staff/term/status.ts')).printNextStep({ private: folder, by });
+    const hasPreparedExams = nameOf(one) === 'oral' && args.what === undefined && args.out === undefined;
+    const { printNextStep, HOLD_EXAMS } = await import('./staff/term/status.ts');
+    printNextStep({ private: folder, by }, hasPreparedExams ? HOLD_EXAMS : undefined);
     return exitCode;
   };
   return { ...one, run };
