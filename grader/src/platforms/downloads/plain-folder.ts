@@ -64,6 +64,10 @@ export function plainLayout(from: string, download: OpenDownload, authors: Autho
       }));
     if (files.length > 0) uploads.push({ platform: 'Folder', name, id: '', isLate: false, files });
   }
+  // A zipped folder `3/` for Lab 3 must not become the work of group 3.
+  const [only, second] = owners;
+  const inner = only && !second && otherWorkIn(only, items, authors);
+  if (inner) errors.push(`${only[1]} holds ${inner}, which names someone else; rename or move one of them`);
   for (const { source, owner, email, name, time } of authors.sheet) {
     const given = owner || email || name;
     const doubt = time === '' ? undefined : doubtAbout(authors.inFolder(given));
@@ -82,11 +86,23 @@ function unwrapped(all: readonly Item[], isKnown: (name: string) => boolean): It
   if (tops.some((top) => isKnown(nameOf(top)))) return items;
   const [only = ''] = tops;
   if (tops.length > 1 || !only.endsWith('/')) return undefined;
-  const inside = items.filter(({ inner }) => inner.startsWith(only));
-  return unwrapped(
-    inside.map((one) => ({ ...one, inner: one.inner.slice(only.length) })),
-    isKnown,
-  );
+  return unwrapped(inside(only, items), isKnown);
+}
+
+function inside(top: string, items: readonly Item[]): Item[] {
+  return items
+    .filter(({ inner }) => inner.startsWith(top))
+    .map((one) => ({ ...one, inner: one.inner.slice(top.length) }));
+}
+
+/** An entry of an owner's subfolder that has the name of another owner. */
+function otherWorkIn(
+  [owner, top]: readonly [string, string],
+  items: readonly Item[],
+  authors: Authors,
+): string | undefined {
+  const tops = new Set(inside(top, items).filter(mayBeWork).map(topOf));
+  return [...tops].find((one) => (authors.inFolder(nameOf(one)).work?.owner ?? owner) !== owner);
 }
 
 /** Staff may keep notes and the table of times beside the submissions. */

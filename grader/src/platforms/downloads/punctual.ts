@@ -38,9 +38,18 @@ export function requirePunctual(
       !known.some((old) => old.repository === note.repository && old.at === note.at),
   );
   if (undated.every(({ note }) => punctual.includes(note.key))) return;
-  const owners = undated.flatMap(({ line }) => line?.owner ?? []).sort();
+  const namesOf = (some: readonly Planned[]): string =>
+    someNames(some.flatMap(({ line }) => line?.owner ?? []).sort());
   const due = formatMoment(dueAt(book.course, lab), book.course.timeZone);
-  const fact = `${labName(lab)} was due ${due}. There is no time for the new work of ${someNames(owners)}.`;
+  const changed = undated.filter(({ found }) => found.given.length > 0);
+  const fact = [
+    `${labName(lab)} was due ${due}. There is no time for the new work of ${namesOf(undated)}.`,
+    ...(changed.length === 0
+      ? []
+      : [
+          `For ${namesOf(changed)}, --times has only the time of other files. New files need a row with a later time.`,
+        ]),
+  ].join('\n');
   throw new UndatedWork(
     [
       `Nothing was collected. ${fact}`,

@@ -48,7 +48,9 @@ export function decideTime(
   // Canvas doesn't call an upload late if its student has a due date of their own.
   const isAfterEnd =
     wasCompleted(book, lab, logins) && !earlierNotes.some(({ isTimeAssumed }) => isTimeAssumed);
-  if (platform === 'Moodle' || isLate || mayBeResit || isAfterEnd)
+  // Staff are asked only about work that has an owner.
+  const isUnasked = platform === 'Folder' && work === undefined;
+  if (platform === 'Moodle' || isLate || mayBeResit || isAfterEnd || isUnasked)
     return { times: [], at: undefined, isTimeAssumed: false };
   const deadlines = (work?.members ?? []).map(
     (login) => dueDatesOf(course, lab, extensionsOf(login)).deadline.local,

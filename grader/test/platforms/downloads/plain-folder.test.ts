@@ -101,7 +101,9 @@ it('asks again about added and changed work, also if --times has the time of an 
   await collect(term, { ...work('ada/'), ...work('bo/') }, times);
   const later = { ...work('ada/', 90), ...work('bo/'), ...work('cy/') };
   ask.mockResolvedValue(false);
-  expect(await refused(term, later, times)).toContain('new work of ada, cy.');
+  expect(await refused(term, later, times)).toContain(
+    'new work of ada, cy.\nFor ada, --times has only the time of other files.',
+  );
   await collect(term, later, `${times}ada,2020-02-08 08:00\ncy,2020-02-08 09:00\n`);
   expect(questions()).toHaveLength(2);
   expect(term.lab('ada').assessment.counted.submission.at.toString()).toBe(oslo('2020-02-08T08:00'));
@@ -181,6 +183,7 @@ it.each([
   [work('adda/'), /has no submissions, only adda\/\. Name each subfolder/],
   [{ ...work('ada/'), 'ada.zip': zip(work('')) }, /ada\.zip and ada\/ both belong to ada/],
   [{ ...work('ada/'), 'bo.ts': '' }, /bo\.ts is a loose file/],
+  [{ ...work('3/ada/'), ...work('3/bo/') }, /3\/ holds ada\/, which names someone else/],
   [work('Ada Alder/'), /Ada Alder\/ may mean ada or ada2/],
   [{ 'ada/proposer.ts': '', [`bo/lab4/${FILE}`]: '' }, /has a file of Lab 3 .* another lab/],
 ])('refuses a folder that is unclear, before it asks (%#)', async (files, error) => {
@@ -223,6 +226,14 @@ it('holds back a student whose archive cannot be unpacked, and keeps the work of
   const { stdout } = await collect(term, { ...work('ada/'), 'bo.7z': 'x', ...work('cy/') });
   expect(stdout).toContain('"cy" has left the course');
   expect(term.outcome()).toEqual([80, 'unreadable']);
+});
+
+it('offers no time for the work of a member who has left, because no one was asked about it', async () => {
+  const term = termWith(GROUPS, { 'left.csv': 'login\nada\n' });
+  const { stdout } = await collect(term, work('ada/'));
+  expect(stdout).toContain('Count it as their submission');
+  expect(stdout).not.toContain(DUE);
+  expect(questions()).toEqual([]);
 });
 
 it('sees a folder as it is today, so that old files do not delay the release', async () => {
