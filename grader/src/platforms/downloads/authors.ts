@@ -141,8 +141,9 @@ export class Authors {
   }
 
   /** Whether a table of times has an upload of this student or group. */
-  hasTime(work: OwnerWork): boolean {
-    return this.#rowsOf(work, work.members, true).some(({ time }) => time !== '');
+  hasTime(work: OwnerWork, isPlain: boolean): boolean {
+    const rows = isPlain ? this.#rowsByWork().get(work.owner) : this.#rowsOf(work, work.members, true);
+    return rows?.some(({ time }) => time !== '') ?? false;
   }
 
   /** How much of a name and an id in Canvas is known. The name counts more, because the id of a file can equal that of a user. */

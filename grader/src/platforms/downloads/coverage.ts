@@ -47,11 +47,12 @@ export function coverageOf(
   }
 
   // Canvas and a plain folder list no students without an upload, so they are whole unless something shows otherwise.
+  const isPlain = found.some(({ upload }) => upload.platform === 'Folder');
   const lacking = [
     ...known.filter((note) => isMissing(book, note, found)).flatMap((note) => note.authors),
-    ...all.filter((work) => authors.hasTime(work)).flatMap(({ members }) => members),
+    ...all.filter((work) => authors.hasTime(work, isPlain)).flatMap(({ members }) => members),
   ].find((login) => !uploaders.has(login));
-  if (found.some(({ upload }) => upload.platform === 'Folder'))
+  if (isPlain)
     return covering(() => lacking === undefined, `it lacks the work of ${lacking}, so it is only a part`);
   if (lacking !== undefined)
     return covering(

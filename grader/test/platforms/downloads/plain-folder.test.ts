@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { askInTerminal } from '../../../src/cli/staff/ask.ts';
 import { listFiles } from '../../../src/files/list.ts';
+import { platformsIn } from '../../../src/term/gradebook/age/platforms.ts';
+import { formatUploads, isFromPlainFolder, readUploads } from '../../../src/term/gradebook/tables/uploads.ts';
 import { folderWith, writeInto } from '../../gradebook/folders.ts';
 import { oslo } from '../../gradebook/records.ts';
 import { DownloadTerm, ROSTER, zip } from '../download-term.ts';
@@ -208,6 +210,22 @@ it('refuses a time for an unknown name, whose student would otherwise seem punct
 it.each(['', 'n/a'])('refuses a time whose lab is "%s", if other times name theirs', async (lab) => {
   const times = `lab,login,submittedAt\n3,bo,2020-02-08 08:00\n${lab},ada,2020-01-08 08:00\n`;
   expect(await refused(termWith(), work('ada/'), times)).toMatch(/times\.csv.* 3: the column lab needs/);
+});
+
+it.each(['bo', 'Bo Birch'])('holds back %s, who has a time but no work in the folder', async (name) => {
+  const term = termWith();
+  const { stdout } = await collect(term, work('ada/'), `login,submittedAt\n${name},2020-02-08 08:00\n`);
+  expect(term.outcome()).toEqual([80, 'missing-upload', 'missing-upload']);
+  expect(stdout).toContain('collect a folder of the whole class');
+});
+
+it('does not take a download of Canvas that version 6 has stored for a plain folder', async () => {
+  const term = termWith();
+  await term.collect({ 'alderada_11_5_a.ts': '80' });
+  const stored = readUploads(term.folder);
+  const old = { ...stored, uploads: stored.uploads.map(({ canvas: _, ...note }) => note) };
+  term.write('uploads.json', formatUploads(old));
+  expect([isFromPlainFolder(old, 'lab3'), platformsIn(term.folder)]).toEqual([false, ['Canvas']]);
 });
 
 it('follows no link', async () => {

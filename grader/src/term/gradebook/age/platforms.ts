@@ -12,7 +12,7 @@ export function platformsIn(folder: string): Platform[] {
   const { uploads, recipients } = readUploads(folder);
   const platforms: Platform[] = [];
   if (existsSync(join(folder, 'github.json'))) platforms.push('GitHub');
-  if (uploads.some(({ canvas }) => canvas !== undefined)) platforms.push('Canvas');
+  if (uploads.some(({ fileId }) => fileId !== undefined)) platforms.push('Canvas');
   if (recipients.length > 0) platforms.push('Moodle');
   return platforms;
 }

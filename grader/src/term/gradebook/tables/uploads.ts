@@ -107,7 +107,7 @@ export function isFromPlainFolder({ uploads, recipients }: Uploads, lab: string)
   const own = uploads.filter((one) => one.lab === lab);
   return (
     own.length > 0 &&
-    own.every(({ canvas }) => canvas === undefined) &&
+    own.every(({ fileId }) => fileId === undefined) &&
     !recipients.some((one) => one.lab === lab)
   );
 }

@@ -4,11 +4,15 @@ import { dueAt, freeUntil } from '../../age/moments.ts';
 import { hasRepository, lastAccepted, seenIn } from '../../age/sources.ts';
 import type { Book } from '../../book/book.ts';
 import { isConfirmed } from '../../book/confirmed.ts';
+import { oncePerLab } from '../../book/once-per-lab.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
+import { isFromPlainFolder, readUploads } from '../../tables/uploads.ts';
 import type { Found } from '../finding.ts';
 
 const KIND = 'missing-upload';
 const SUBJECT = 'left-out';
+
+const isPlain = oncePerLab(({ folder }, lab) => isFromPlainFolder(readUploads(folder), lab));
 
 /** In milliseconds. */
 interface Gap {
@@ -43,13 +47,10 @@ export function leftOutOfDownload(one: StudentLab, book: Book): Found[] {
   // Staff enter the work of a student who isn't on the platform.
   const isEntered = gap.coveredAt === 0 && pushes.length > 0;
   if (isEntered || gap.coveredAt > Math.max(0, ...passed)) return [];
-  return [
-    {
-      kind: KIND,
-      subject: SUBJECT,
-      text: "the last download doesn't cover them; collect one of the whole class, in Moodle with its worksheet",
-    },
-  ];
+  const text = isPlain(book, lab)
+    ? 'the last folder lacks work that an earlier one or --times has; collect a folder of the whole class'
+    : "the last download doesn't cover them; collect one of the whole class, in Moodle with its worksheet";
+  return [{ kind: KIND, subject: SUBJECT, text }];
 }
 
 /** Whether the word that the last download has all work says nothing about this student. */
