@@ -14,6 +14,7 @@ import { wasJudged } from '../../judging/result/final.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { paragraph, type Terminal, table } from '../../terminal-text.ts';
 import { type CheckFlags, commandFor } from './check-flags.ts';
+import { idleOptions } from './lacking-options.ts';
 
 /** Returns '' while the result itself has the next step. Commands and paths are never wrapped, so that they can be copied. */
 export function nextSteps(lab: Lab, flags: CheckFlags, result: Result, terminal: Terminal): string {
@@ -56,7 +57,7 @@ function leftToTry(lab: Lab, flags: CheckFlags, { checks }: Result, terminal: Te
     rows.push([commandFor(lab, withoutOwn, '--quiz'), 'answer a question about your code']);
   if (hasNodes && lab.cluster !== undefined)
     rows.push([commandFor(lab, withoutOwn, '--cluster'), 'run your nodes as real processes']);
-  if (!flags.deep && lab.expected.some(({ kind }) => kind !== 'example'))
+  if (!flags.deep && !idleOptions(lab).includes('deep'))
     rows.push([commandFor(lab, flags, '--check --deep'), 'search longer for rare bugs']);
   if (rows.length === 0) return [];
   const lines = table(rows.map(([command, purpose]) => [`  ${command}`, terminal.colour.dim(purpose)])).split(

@@ -21,7 +21,7 @@ function optionsAfter(lab, flags, rows = [PASSED]) {
 
 it.each([
   [1, {}, ['--quiz', '--check --deep']],
-  [2, {}, ['--check --deep']],
+  [2, {}, []],
   [4, {}, ['--quiz', '--cluster', '--check --deep']],
   [4, { deep: true, impl: 'a' }, ['--quiz --impl a', '--cluster --impl a']],
   [4, { own: '' }, ['--quiz', '--cluster', '--check --deep --own-lab3']],
