@@ -77,6 +77,7 @@ it('a lecturer grades the sample lab, gets the oral question that the manual quo
   );
   expect(starts).toContainEqual(quoted);
 
+  save('labs/course.json', JSON.stringify(COURSE));
   const isAboutCode = (heading) => heading === 'Looking at the code';
   await followPage('docs/for-teachers/common-tasks.md', { run, save }, isAboutCode);
 });

@@ -25,9 +25,9 @@ import { Authors, prefixOf } from './authors.ts';
 import { type ContentsOf, hashOf, isStarterCode, withContents } from './contents.ts';
 import { coverageOf } from './coverage.ts';
 import { type Layout, type Upload, uploadsIn } from './layout.ts';
-import { plainLayout, requireFilesOfLab } from './plain-folder.ts';
+import { isSortedByOwner, plainLayout, requireFilesOfLab } from './plain-folder.ts';
 import { type Found, type Planned, plan } from './plan.ts';
-import { askingIfPunctual, requirePunctual } from './punctual.ts';
+import { askingIfPunctual, requirePunctual, requireTimesOfLab } from './punctual.ts';
 import { requireAuthors } from './refusals.ts';
 import { seenInDownload } from './seen.ts';
 import { readSheet } from './sheet.ts';
@@ -75,6 +75,7 @@ export async function collectDownload(
     );
     if (isPlain) {
       requireFilesOfLab(from, built, found);
+      if (sheet.every((row) => !row.namesLab)) requireTimesOfLab(lab, planned, old.uploads);
       requirePunctual(book, lab, planned, notes, punctual);
     }
     const replaced = notes.filter((one) => isReplaced(book, one, planned));
@@ -162,7 +163,13 @@ export async function collectDownload(
 /** A download of Canvas or Moodle may be inside a folder with any name, so their file names come first. */
 function layoutOf(from: string, download: OpenDownload, authors: Authors): Layout {
   const layout = uploadsIn(download.entries, (one) => authors.fit(one));
-  const isOfPlatform = layout.uploads.some((one) => one.platform === 'Moodle' || authors.fit(one) > 0);
+  // In a plain folder, a student's own file can have such a name.
+  const isSorted = (): boolean =>
+    [download.entries.map(({ path }) => path), layout.others].every((paths) =>
+      isSortedByOwner(paths, authors),
+    );
+  const isOfPlatform =
+    layout.uploads.some((one) => one.platform === 'Moodle' || authors.fit(one) > 0) && !isSorted();
   const plain = isOfPlatform ? undefined : plainLayout(from, download, authors);
   if (plain === undefined) requireAuthors(from, layout, (name) => authors.isKnown(name));
   return plain ?? layout;

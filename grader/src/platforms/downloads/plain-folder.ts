@@ -35,7 +35,7 @@ export function plainLayout(from: string, download: OpenDownload, authors: Autho
       })),
       ...download.links.map((path) => ({ path, inner: path, size: 0, index: -1, isLink: true })),
     ],
-    (name) => authors.inFolder(name).unassigned?.reason !== 'unknown',
+    (name) => isOwner(name, authors),
   );
   if (items === undefined) return undefined;
   const errors: string[] = [];
@@ -77,6 +77,18 @@ export function plainLayout(from: string, download: OpenDownload, authors: Autho
     throw new UsageError(plainText([`Nothing was collected from ${from}:`, ...errors].join('\n  ')));
   const others = items.filter((one) => one.isLink || !mayBeWork(one));
   return { uploads, others: others.map(({ path, isLink }) => (isLink ? `${path} (a link)` : path)) };
+}
+
+/** Whether the files at these paths are the subfolders or archives of several students or groups, and nothing else. */
+export function isSortedByOwner(paths: readonly string[], authors: Authors): boolean {
+  const all = paths.map((path) => ({ path, inner: path, size: 0, index: -1, isLink: false }));
+  const items = unwrapped(all, (name) => isOwner(name, authors)) ?? [];
+  const tops = [...new Set(items.filter(mayBeWork).map(topOf))];
+  return tops.length > 1 && tops.every((top) => isOwner(nameOf(top), authors));
+}
+
+function isOwner(name: string, authors: Authors): boolean {
+  return authors.inFolder(name).unassigned?.reason !== 'unknown';
 }
 
 /** Leaves out the folders around the one whose entries have known names. */

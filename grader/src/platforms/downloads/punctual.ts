@@ -61,6 +61,23 @@ export function requirePunctual(
   );
 }
 
+/** Throws `UsageError` if `--times` is the table of another lab, whose times would make late work seem on time. */
+export function requireTimesOfLab(
+  lab: string,
+  planned: readonly Planned[],
+  known: readonly UploadNote[],
+): void {
+  for (const { note, line } of planned) {
+    const twin = known.find((old) => old.lab !== lab && old.times.some((time) => note.times.includes(time)));
+    if (twin !== undefined && line !== undefined)
+      throw new UsageError(
+        plainText(
+          `--times gives ${line.owner} a time that it gave for ${labName(twin.lab)} too. Add a column lab, which says to which lab each time belongs. Nothing was collected.`,
+        ),
+      );
+  }
+}
+
 /** Runs `record`. If `requirePunctual` stops it and a person says yes, runs it again. No lock is held while she thinks. */
 export async function askingIfPunctual(
   ask: Ask,

@@ -25,6 +25,7 @@ export interface SheetRow {
   /** Undefined unless the table is a worksheet with this column. */
   readonly status: string | undefined;
   readonly isDraft: boolean;
+  readonly namesLab: boolean;
 }
 
 const MODIFIED = 'Last modified (submission)';
@@ -60,6 +61,7 @@ export function readSheet(path: string | undefined, lab: string): readonly Sheet
     time: cell(isWorksheet ? MODIFIED : 'submittedAt').replace(/^-$/, ''),
     status: isWorksheet && has('status') ? cell('status') : undefined,
     isDraft: /^(draft|reopened)/i.test(cell('status')),
+    namesLab: cell('lab') !== '',
   }));
 }
 

@@ -228,6 +228,28 @@ it('does not take a download of Canvas that version 6 has stored for a plain fol
   expect([isFromPlainFolder(old, 'lab3'), platformsIn(term.folder)]).toEqual([false, ['Canvas']]);
 });
 
+it("refuses the table of another lab's times, unless it names the labs", async () => {
+  const term = termWith();
+  const times = 'login,submittedAt\nbo,2020-01-30 08:00\n';
+  const earlier = folderWith({ 'bo/a.ts': '80', 'bo/proposer.ts': 'code' });
+  const table = join(folderWith({ 'times.csv': times }), 'times.csv');
+  expect((await term.run('collect', '--lab', '4', '--from', earlier, '--times', table)).exitCode).toBe(0);
+  term.gradeAll();
+  expect(await refused(term, work('bo/'), times)).toContain('gives bo a time that it gave for Lab 4 too');
+  const named = 'lab,login,submittedAt\n3,bo,2020-01-30 08:00\n';
+  expect((await collect(term, work('bo/'), named)).exitCode).toBe(0);
+});
+
+it.each(['ada_2020_02_08.json', 'Ada Alder_1_assignsubmission_file_a.ts'])(
+  "leaves a file named %s in its subfolder's work",
+  async (name) => {
+    const term = termWith();
+    await collect(term, { ...work('ada/'), ...work('bo/', 70), [`bo/${name}`]: '100' });
+    expect(timesOf(term).map(([owner]) => owner)).toEqual(['ada', 'bo']);
+    expect(isFromPlainFolder(readUploads(term.folder), 'lab3')).toBe(true);
+  },
+);
+
 it('follows no link', async () => {
   const term = termWith();
   const folder = folderWith({ ...work('ada/'), ...work('bo/') });
