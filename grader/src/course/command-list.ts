@@ -64,6 +64,7 @@ export const ORDINARY_TERM: readonly string[] = [
   'deadline',
   'enter',
   'adjust',
+  'similarity',
   'oral',
   'report',
   'archive',

@@ -58,6 +58,8 @@ function deadlines(course: Course): RulesSection {
     rules: [
       `Times are in the time zone ${course.timeZone}.`,
       `Submissions close for all labs: ${formatDate(course.lastDay)}. Only an extension can go beyond that.`,
+      ...(course.slipDays.maxLateDays === undefined ? [] : ['A lab can close earlier: see "Late work".']),
+      'A lab can have hidden checks, which count toward its points. They run only when staff grade your work.',
       ...(course.textbook === undefined ? [] : [`Textbook: ${course.textbook}`]),
     ],
   };
@@ -71,7 +73,7 @@ function limitRules(course: Course): string[] {
     return `${formatCount(limit, 'point')}${all.length > 1 ? ` in ${labNames(labs)}` : ''}`;
   });
   return [
-    'In a lab whose handout lists guarantees, your score is limited while a public check shows an unsafe run, or a basic scenario fails. You see this when you check your code.',
+    'In a lab whose handout lists guarantees, your score is limited while a public check shows an unsafe run, or your code fails a basic scenario, such as a run without faults. You see this when you check your code.',
     `The limit is ${limits.join('; ')}. That is not enough to pass.`,
   ];
 }

@@ -41,7 +41,7 @@ export function markdown(
         .map((check) => {
           const others = causes.find((cause) => cause.check.id === check.id)?.others ?? [];
           const titles = others.map(({ title }) => escapeInline(title)).join('; ');
-          const same = others.length === 0 ? '' : `\n\nSame cause: ${titles}`;
+          const same = others.length === 0 ? '' : `\n\nThese checks fail for the same reason: ${titles}`;
           // The gravest failure comes first, but a simpler one may have the lines of code.
           const withCode = [check, ...others].find(
             ({ hidden, failure }) => !hidden && failure?.chain?.length,

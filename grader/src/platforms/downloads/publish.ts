@@ -22,6 +22,12 @@ type Pages = ReadonlyMap<string, string>;
 /** The files whose names depend on the term. */
 const OUR_NAMES = /^sources\/[^/]+\/|^(students|moodle)\/[^/]+\/.+\.(html|md|svg)$|^canvas(-all)?\.zip$/;
 
+function isSaved(folder: string, pages: Pages): boolean {
+  return [...pages].every(
+    ([path, text]) => existsSync(join(folder, path)) && readFileSync(join(folder, path), 'utf8') === text,
+  );
+}
+
 /** Writes the released results of some labs to `feedback/` in the private folder, and prints where they are. */
 export function publishToFolder(term: Term, labs: readonly string[]): void {
   const { folder } = term.book;
@@ -44,6 +50,9 @@ export function publishToFolder(term: Term, labs: readonly string[]): void {
     const kept = [...students].flatMap(([login, pages]) =>
       [...pages].map(([path, text]): [string, string] => [`sources/${login}/${path}`, text]),
     );
+    const changed = [...students].flatMap(([login, pages]) =>
+      isSaved(join(sources, login), pages) ? [] : login,
+    );
     changeFolder(folder, () =>
       writeOutputFolder(
         out,
@@ -58,7 +67,9 @@ export function publishToFolder(term: Term, labs: readonly string[]): void {
     const own = uploads.uploads.filter((one) => one.lab === lab.id);
     if (own.length === 0) continue;
     if (isFromPlainFolder(uploads, lab.id)) {
-      console.log('Send each student the file in their subfolder.');
+      if (changed.length === students.size) console.log('Send each student the file in their subfolder.');
+      else if (changed.length === 0) console.log('None of them has changed.');
+      else console.log(`Only these have changed, so send them: ${changed.join(', ')}`);
       continue;
     }
     if (canvas !== undefined) console.log(canvas.advice);

@@ -1,11 +1,12 @@
 /** A plain folder has no times. So new work without one in `--times` is collected only if a person says that it was on time. */
+
+import { plainTime } from '../../course/policy/dates.ts';
 import { labName } from '../../course/policy/lab-id.ts';
-import { plainText } from '../../plain-text.ts';
-import { dueAt } from '../../term/gradebook/age/moments.ts';
+import { formatCount, plainText } from '../../plain-text.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import type { UploadNote } from '../../term/gradebook/tables/uploads.ts';
 import type { Ask } from '../../term/grading/replaced-checks.ts';
-import { formatMoment, someNames } from '../../term/status/next-step.ts';
+import { someNames } from '../../term/status/next-step.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { Planned } from './plan.ts';
 
@@ -40,10 +41,12 @@ export function requirePunctual(
   if (undated.every(({ note }) => punctual.includes(note.key))) return;
   const namesOf = (some: readonly Planned[]): string =>
     someNames(some.flatMap(({ line }) => line?.owner ?? []).sort());
-  const due = formatMoment(dueAt(book.course, lab), book.course.timeZone);
+  const { graceMinutes } = book.course.slipDays;
+  const grace = graceMinutes > 0 ? `, with ${formatCount(graceMinutes, 'minute')} of grace` : '';
+  const due = book.course.labs.flatMap(({ id, deadline }) => (id === lab ? plainTime(deadline) : [])).join();
   const changed = undated.filter(({ found }) => found.given.length > 0);
   const fact = [
-    `${labName(lab)} was due ${due}. There is no time for the new work of ${namesOf(undated)}.`,
+    `${labName(lab)} was due ${due}${grace}. No submission time is known for the new work of ${namesOf(undated)}.`,
     ...(changed.length === 0
       ? []
       : [

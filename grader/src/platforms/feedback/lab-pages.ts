@@ -46,7 +46,7 @@ export type Medium =
 
 /** Where the readers of a lab's page find their personal pages. */
 function personalPlace(book: Book, { members, work }: OwnerEntry, medium: Medium): string {
-  if (medium.type === 'folder') return 'your personal feedback file';
+  if (medium.type === 'folder') return '“All scores and late days” in your personal feedback';
   const lab = common(members.map((one) => homeOf(book, one)?.lab ?? ''));
   if (lab === '') return 'the personal page that staff send you';
   if (lab === work.lab) return `[your personal page](${SCORES})`;
@@ -125,9 +125,13 @@ export function labPages(
   const complete = work.load?.();
   const result =
     complete && (released.some(({ release }) => release.reveal) ? revealed(complete) : forStudent(complete));
+  // One member's extension is not for the whole group to read.
+  const until = common(
+    released.map((one) => (isCurrent(one) && one.lab.assessment.dueDates.extension?.until) || ''),
+  );
   const blocks = [
     `# ${titleOf(lab)}`,
-    `Due ${plainTime(lab.deadline)}. ${submitted}`,
+    `Due ${plainTime(lab.deadline)}${until ? `, extended to ${plainTime(until)}` : ''}. ${submitted}`,
     ...describeScore(book, lab, owner, released, result, medium),
     ...lateWorkText(book, owner.labs),
   ];

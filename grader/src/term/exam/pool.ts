@@ -37,6 +37,8 @@ interface Search {
   readonly asked: Tally;
 }
 
+export const NO_HISTORY = 'Authorship is unknown: the submission is a plain folder.';
+
 export async function readCode(
   { sandbox, term: { book }, lab }: Drawing,
   owner: OwnerEntry,
@@ -51,8 +53,7 @@ export async function readCode(
   const missing = sandbox.kind === 'none' ? ['The code ran without a jail (--sandbox none).'] : [];
   try {
     const read = await readGradedFiles(sandbox, source, commit, lab, true);
-    if (read.history === undefined)
-      return { read, missing: [...missing, 'Authorship is unknown: the submission is a plain folder.'] };
+    if (read.history === undefined) return { read, missing: [...missing, NO_HISTORY] };
     const students = owner.members.map(({ student }) => student);
     return {
       read,

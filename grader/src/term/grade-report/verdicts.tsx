@@ -20,7 +20,9 @@ export function LabVerdict({ assessment }: { readonly assessment: LabAssessment 
 }
 
 /** Such as `83.50 (B)`. Empty while it is undecided. */
-export function formatFinal({ final, letter }: Grades): string {
+/** As in `grades.csv`, a student who has failed has no points, because they would read as a pass. */
+export function formatFinal({ final: points, letter, finalPassed }: Grades): string {
+  const final = finalPassed === false ? undefined : points;
   if (letter === undefined) return final?.toFixed2() ?? '';
   return plainText(final === undefined ? letter : `${final.toFixed2()} (${letter})`);
 }

@@ -33,7 +33,7 @@ export function CausesTable({
       <h2>
         What the class got wrong
         <small>
-          one cause for each graded push · <a href={`${view.up}lecture.html`}>runs for a lecture</a>
+          one cause for each graded submission · <a href={`${view.up}lecture.html`}>runs for a lecture</a>
         </small>
       </h2>
       <DataTable
@@ -43,8 +43,12 @@ export function CausesTable({
         columns={[
           { title: 'No.', fit: 'w', cell: ({ id }) => id },
           { title: 'Requirement', fit: 'wide', cell: ({ text }) => <Prose text={text} /> },
-          { title: 'Broke', cell: ({ broken }) => broken.join(', ') },
-          { title: 'In any push', numeric: true, cell: ({ owners }) => owners.length },
+          {
+            title: 'Broke',
+            isOmitted: rows.every(({ broken }) => broken.length === 0),
+            cell: ({ broken }) => broken.join(', '),
+          },
+          { title: 'In any submission', numeric: true, cell: ({ owners }) => owners.length },
           {
             title: 'Still in',
             cell: ({ lab, remaining }) => (

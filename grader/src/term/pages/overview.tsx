@@ -46,7 +46,8 @@ export function overviewPage(view: View): Page {
       <>
         <h1>Overview</h1>
         <p class="soft">
-          {formatCount(students.length, 'student')} · {passed} passed the lab part · mean lab grade{' '}
+          {formatCount(students.length, 'student')} · {passed} passed the labs
+          {course.oralExamRequired ? ' and the oral exam' : ''} · mean lab grade{' '}
           {mean(scores)?.toFixed2() ?? '–'}, median {median(scores)?.toFixed2() ?? '–'}
         </p>
         <LastRun failure={readRuns(term.book.folder).failure} />

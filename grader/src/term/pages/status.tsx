@@ -2,8 +2,8 @@ import { labName } from '../../course/policy/lab-id.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { seenIn } from '../gradebook/age/sources.ts';
 import type { StudentLabEntry } from '../gradebook/term.ts';
-import type { NextStep } from '../status/next-step.ts';
-import { commandsOf, formatMoment, headlineOf } from '../status/next-step.ts';
+import type { NextStep, StepLine } from '../status/next-step.ts';
+import { formatMoment, headlineOf, linesOf } from '../status/next-step.ts';
 import {
   preconditionOf,
   STATUS_COLUMNS,
@@ -47,26 +47,29 @@ export function StatusTable({ view }: { readonly view: View }) {
 export function WhatIsNext({ view }: { readonly view: View }) {
   const { labs, next, also } = statusOf(view.term);
   const reasons = whyNotFinal(labs).concat(preconditionOf(view.term) ?? []);
-  const commands = (step: NextStep): string[] =>
-    commandsOf(
+  const lines = (step: NextStep): StepLine[] =>
+    linesOf(
       { ...step, commands: step.commands.filter(([name]) => !view.isServed || name !== 'report') },
       view.given,
     );
   return (
     <>
       <h2>{headlineOf(next, view.term.book.course.timeZone)}</h2>
-      {commands(next).map((line) => (
+      {view.isServed && next.steps.some(({ task }) => task === 'enter-exam') && (
         <p>
-          <code>{line}</code>
+          <a href={`${view.up}../exam/index.html`}>Open the list of exams</a>
         </p>
+      )}
+      {lines(next).map(({ text, isCommand }) => (
+        <p>{isCommand ? <code>{text}</code> : text}</p>
       ))}
       {also.map((step) => (
         <p>
           Also {step.text}.{' '}
-          {commands(step).map((line, index) => (
+          {lines(step).map(({ text, isCommand }, index, all) => (
             <>
-              {index > 0 && ' or '}
-              <code>{line}</code>
+              {isCommand && all[index - 1]?.isCommand && ' or '}
+              {isCommand ? <code>{text}</code> : ` ${text} `}
             </>
           ))}
         </p>

@@ -12,8 +12,8 @@ export interface NextStep {
   readonly steps: readonly Step[];
   readonly kind: Kind;
   readonly text: string;
-  /** Alternatives, each as a command and its arguments. */
-  readonly commands: readonly (readonly [name: string, args?: string])[];
+  /** Alternatives, each as a command and its arguments. One that can fail a student says when it is right. */
+  readonly commands: readonly (readonly [name: string, args?: string, when?: string])[];
   /** For `wait`: until when, in milliseconds. */
   readonly at?: number | undefined;
   /** For `wait`: why it ends so soon. */
@@ -62,11 +62,25 @@ const OPTIONS: Readonly<Record<string, readonly ('by' | 'private')[]>> = {
 };
 
 export function commandsOf({ commands }: NextStep, given: GivenOptions = {}): string[] {
-  return commands.map(([name, ...args]) => {
+  return commands.map(([name, args]) => {
     const options = (OPTIONS[name] ?? (['by', 'private'] as const)).flatMap((option) =>
       given[option] === undefined ? [] : `--${option} ${quote(given[option])}`,
     );
-    return commandLine(name, [...args, ...options].join(' '), separator());
+    return commandLine(name, [args ?? [], options].flat().join(' '), separator());
+  });
+}
+
+export interface StepLine {
+  readonly text: string;
+  readonly isCommand: boolean;
+}
+
+/** The commands, each after its condition, if that is a new one. */
+export function linesOf(step: NextStep, given: GivenOptions = {}): StepLine[] {
+  return commandsOf(step, given).flatMap((text, index) => {
+    const when = step.commands[index]?.[2];
+    const isNew = when !== undefined && when !== step.commands[index - 1]?.[2];
+    return [...(isNew ? [{ text: `${when}:`, isCommand: false }] : []), { text, isCommand: true }];
   });
 }
 

@@ -145,10 +145,16 @@ function failureText(job: Job): string {
 const DEADLINE: Command = ['deadline'];
 const CONNECT: Command = ['deadline', '--org NAME'];
 const SERVE: Command = ['report', '--serve'];
-const FINAL_ABSENCE: Command = ['adjust', '--student LOGIN --kind oral-absent --value final --reason TEXT'];
+const FINAL_ABSENCE: Command = [
+  'adjust',
+  '--student LOGIN --kind oral-absent --value final --reason TEXT',
+  'Only for a student who missed the exam, and gets no other date',
+];
+const NO_MORE_WORK = 'Only if no more work will come';
 
 function commandsFor(term: TermFacts, step: Step, labs: readonly LabFacts[]): Command[] {
-  const complete = (more = ''): Command[] => labs.map((lab) => ['complete', labOption(lab) + more]);
+  const complete = (when: string, more = ''): Command[] =>
+    labs.map((lab) => ['complete', labOption(lab) + more, when]);
   switch (step.task) {
     case 'archive-again':
     case 'done':
@@ -156,16 +162,19 @@ function commandsFor(term: TermFacts, step: Step, labs: readonly LabFacts[]): Co
     case 'settle-rules':
       return [DEADLINE];
     case 'fetch-again':
-      return [DEADLINE, ...step.owners.flatMap((owner) => complete(` --student ${quote(owner)}`))];
+      return [
+        DEADLINE,
+        ...step.owners.flatMap((owner) => complete(NO_MORE_WORK, ` --student ${quote(owner)}`)),
+      ];
     case 'connect':
       return [...searchCommands(term, step), ...withDownloads(term, labs)];
     case 'find-work':
-      return [...searchCommands(term, step), ...withDownloads(term, labs), ...complete()];
+      return [...searchCommands(term, step), ...withDownloads(term, labs), ...complete(NO_MORE_WORK)];
     case 'download':
       return withDownloads(term, labs);
     case 'download-last':
     case 'confirm-download':
-      return [...withDownloads(term, labs), ...complete()];
+      return [...withDownloads(term, labs), ...complete('Only if you have already collected all work')];
     case 'form-groups':
     case 'hand-out':
     case 'check-handout':

@@ -301,3 +301,29 @@ it('sees a folder as it is today, so that old files do not delay the release', a
   expect(stdout).toContain('Send each student the file in their subfolder.');
   expect(stdout).not.toMatch(/Moodle|Canvas/);
 });
+
+it('says whose pages must be sent again, and shows an extension beside the deadline', async () => {
+  const term = termWith().at('2020-02-20T12:00');
+  await collect(term, { ...work('ada/'), ...work('bo/', 70) }, 'login,submittedAt\nbo,2020-02-08 08:00\n');
+  await term.run('release', '--lab', '3', '--by', 'ta');
+  const publish = async () => (await term.run('publish', '--lab', '3')).stdout;
+  await publish();
+  expect(await publish()).toContain('None of them has changed.');
+  await term.run(
+    'enter',
+    'extension',
+    '--student',
+    'bo',
+    '--lab',
+    '3',
+    '--until',
+    '2020-02-09 12:00',
+    '--reason',
+    'ill',
+  );
+  await term.run('release', '--lab', '3', '--by', 'ta');
+  expect(await publish()).toContain('Only these have changed, so send them: bo\n');
+  expect(term.read('feedback/lab3/sources/bo/lab3.md')).toContain(
+    '23:59, extended to Sun 9 February 2020 12:00. Uploaded',
+  );
+});

@@ -106,7 +106,7 @@ it('has counts that agree with their lists', () => {
       expect(Number(cells[titles.indexOf(title)] ?? 0), title).toBe(listed(title).length);
 
     const { Passed = [], 'Held back': held = [] } = listsOf(overview, 'students');
-    expect(overview).toContain(`${Passed.length} passed the lab part`);
+    expect(overview).toContain(`${Passed.length} passed the labs`);
     expect(Number(/(\d+) students? (?:is|are) held back/.exec(overview)?.[1] ?? 0)).toBe(held.length);
   });
   fc.assert(property, { numRuns: 25 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { EntryFacts, LabFacts, TermFacts } from '../../../src/term/status/facts.ts';
 import { labSteps } from '../../../src/term/status/lab-plan.ts';
-import { commandsOf, endOfDay, headlineOf } from '../../../src/term/status/next-step.ts';
+import { commandsOf, endOfDay, headlineOf, linesOf } from '../../../src/term/status/next-step.ts';
 import { statusFrom } from '../../../src/term/status/status.ts';
 import { labsIn, withTask } from '../../../src/term/status/step.ts';
 
@@ -230,6 +230,24 @@ it.each([20, 23, 28, 30, 41, 46])('asks a term of downloads for no other source 
   expect(lines.filter((line) => /--org|repositories|deadline(?!.*--from)/.test(line))).toEqual([]);
 });
 
+it('never prints a command that can fail a student without saying when it is right', () => {
+  const plans = [30, 51].flatMap((day) => [
+    planOn(day, UNKNOWN),
+    planOn(day, {
+      lab: { sources: ['download'] },
+      ann: { awaited: seenOn(day, 'download'), isFinal: false },
+    }),
+  ]);
+  const screens = plans.flatMap(({ next, also }) => [next, ...also].map((step) => linesOf(step)));
+  const firsts = screens.flatMap((lines) => {
+    const index = lines.findIndex(({ text }) => /run complete|oral-absent/.test(text));
+    return index < 0 ? [] : [lines[index - 1]];
+  });
+  expect(firsts.length).toBeGreaterThan(1);
+  for (const before of firsts)
+    expect(before).toEqual({ text: expect.stringMatching(/^Only /), isCommand: false });
+});
+
 it('counts the students of a group lab, as a release does', () => {
   const [ann] = planFacts(30).labs[0].entries;
   const entries = ['ann', 'bob'].map((login) => ({ ...ann, login, owner: 'north' }));
@@ -268,7 +286,7 @@ it('releases a closing download, and asks staff to confirm it', () => {
   const ann = { awaited: seenOn(51, 'download'), isFinal: false };
   const { steps, isFinal } = planOn(51, { lab, ann: { ...ann, isReleased: false, isUnreleased: true } });
   expect([isFinal, ...steps.map(({ task }) => task)]).toEqual([false, 'release', 'confirm-download']);
-  expect(planOn(51, { lab, ann }).next.commands.at(-1)).toEqual(['complete', '--lab 1']);
+  expect(planOn(51, { lab, ann }).next.commands.at(-1)).toEqual(['complete', '--lab 1', expect.any(String)]);
 });
 
 it('keeps the term open for a request about a practice lab', () => {

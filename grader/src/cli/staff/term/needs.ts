@@ -9,7 +9,7 @@ import type { ListedFinding } from '../../../term/gradebook/attention/list.ts';
 import type { GivenOptions } from '../../../term/gradebook/remedies/command.ts';
 import type { Term } from '../../../term/gradebook/term.ts';
 import { lastChances } from '../../../term/status/at-risk.ts';
-import { commandsOf, type NextStep } from '../../../term/status/next-step.ts';
+import { commandsOf, linesOf, type NextStep } from '../../../term/status/next-step.ts';
 import { type RosterGap, rosterGaps } from '../../../term/status/roster-gaps.ts';
 import type { Need } from '../../../term/status/staff/need.ts';
 import { statusOf } from '../../../term/status/status.ts';
@@ -82,7 +82,7 @@ function jobNeed(term: Term, job: NextStep, given: GivenOptions): Need {
   const how =
     withTask(job.steps, 'enter-marks').length > 0
       ? [`The next run reads them from ${term.book.folder}.`]
-      : commandsOf(job, given);
+      : linesOf(job, given).map(({ text }) => text);
   return {
     keys: job.steps.flatMap((step) =>
       mattersOf(term, step).map((matter) => `step ${step.task} ${step.lab} ${matter}`),

@@ -15,6 +15,7 @@ import { type ImportedMarks, importMarks, writeMarkingSheet } from '../../../ter
 import type { Packet } from '../../../term/exam/packet.ts';
 import { packetFolder, requireUneditedPackets } from '../../../term/exam/packet-folder.ts';
 import { openPrinter, type Printer, pdfOf } from '../../../term/exam/pdf.ts';
+import { NO_HISTORY } from '../../../term/exam/pool.ts';
 import { indexPage } from '../../../term/exam/print.tsx';
 import { examinedLabs } from '../../../term/exam/room/queue.ts';
 import { stepKey } from '../../../term/exam/run-records.ts';
@@ -127,7 +128,8 @@ async function writePackets(
       const left = ((performance.now() - start) / done) * (total - done);
       const minutes = left < 60_000 ? 'less than a minute' : `about ${Math.ceil(left / 60_000)} min`;
       console.log(`${done}/${total}  ${packet.id}${done < total ? `  ${minutes} left` : ''}`);
-      for (const line of packet.missing) console.log(`  ${plainText(line)}`);
+      // Without GitHub, that goes for the whole class.
+      for (const line of packet.missing) if (line !== NO_HISTORY) console.log(`  ${plainText(line)}`);
       if (isKept && seed !== undefined) console.log('  This exam has begun, so its questions stay.');
     }
     return prepared.map(({ packet }) => packet);
