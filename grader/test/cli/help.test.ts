@@ -43,7 +43,7 @@ const commandsIn = (help: string) => help.match(/(?<=^ {2})\S+/gm);
 it.each(['--help', 'help'])('%s lists the commands of an ordinary term, and names --all', async (word) => {
   const { stdout } = await runCommand(root, word);
   expect(commandsIn(stdout).join(' ')).toBe(
-    'init setup handout repositories deadline enter adjust oral report archive',
+    'init setup handout repositories deadline enter adjust similarity oral report archive',
   );
   expect(stdout).toContain('--help --all');
 });

@@ -126,7 +126,9 @@ it("names the cause of the score on the student's pages, and no other", () => {
   const resat = one.push('03-05', 'new', 100).at('2020-03-22T08:00').release().pages();
   expect(resat['scores.md']).toContain('| 61 points | in the resit |  | Capped at 61 in the resit |');
   expect(resat['lab3.md']).toContain('add up to 100, before the cap of the resit');
-  expect(Object.values(resat).join()).not.toMatch(/misconduct|Staff have set/);
+  // The rules are the same for everyone, and name misconduct.
+  const { 'rules.md': _, ...own } = resat;
+  expect(Object.values(own).join()).not.toMatch(/misconduct|Staff have set/);
 });
 
 it('does not call a lab that is carried over "not submitted"', () => {
