@@ -27,7 +27,7 @@ export function submittingRules(course: Course, platforms: readonly Platform[]):
     );
   if (takesFiles(platforms))
     rules.push(
-      `Make a zip file of the lab's folder in skeletons/, and ${sites === '' ? 'submit it where staff tell you' : `upload it to the lab's assignment in ${sites}`}. Make sure that it has your latest files.`,
+      `Make a zip file of the folder with your code for the lab, and ${sites === '' ? 'submit it where staff tell you' : `upload it to the lab's assignment in ${sites}`}. Make sure that it has your latest files.`,
     );
   if (course.labs.some(({ work }) => work === 'group'))
     rules.push('A group submits one solution, which counts for all its members.');

@@ -34,7 +34,7 @@ function reported({ office: { folder } }: Play): Row {
     ...rowsOf('grades.csv').flatMap((row) =>
       Object.entries(GRADE_COLUMNS).map(([name, column]) => [`${row.login} ${name}`, row[column] || 'none']),
     ),
-    // Unlike the pages, the table leaves out the final points of those who failed.
+    // Unlike the commands, the table leaves out the final points of those who failed.
     ...term.students.map(({ student, grades }) => [
       `${student.login} final grade`,
       grades.final?.toFixed2() ?? 'none',
@@ -43,7 +43,7 @@ function reported({ office: { folder } }: Play): Row {
 }
 
 function asInReport(name: string, text: string): string {
-  if (name !== 'score') return text;
+  if (name !== 'score') return text === 'not final' ? 'open' : text;
   if (text === 'exempt') return 'EX';
   const points = text.startsWith('no points') ? '' : Number.parseFloat(text).toFixed(2);
   return `${points}/${/(\d+) days? charged/.exec(text)?.[1] ?? 0}`;
