@@ -1,4 +1,4 @@
-/** What a reload does to unsaved text. `term/pages/tabs.guard.test.ts` has the cases that need a browser. */
+/** What a reload does to unsaved text. `term/pages/tabs.guard-isolated.test.ts` has the cases that need a browser. */
 import { beforeEach, expect, it, vi } from 'vitest';
 
 class TextArea {
