@@ -28,7 +28,7 @@ import { CausesTable } from './lecture.tsx';
 import { NeedsAttention } from './needs-attention.tsx';
 import { PointsHistogram } from './pass-marks.tsx';
 import { CheckTitle } from './result-view.tsx';
-import { daysLateOf, hasSubmitted, OWNER_FILTERS } from './statistics/owner-filters.ts';
+import { daysLateOf, hasSubmitted, OWNER_FILTERS, studentsIn } from './statistics/owner-filters.ts';
 import { Histogram } from './statistics/plots.tsx';
 import { hardestChecks, labStatistics, mean, median } from './statistics/statistics.ts';
 
@@ -36,8 +36,8 @@ export function labPage(view: View, lab: LabEntry): Page {
   const { term } = view;
   const statistics = labStatistics(term, lab.id);
   const number = labNumber(lab.id);
-  const owners = formatCount(lab.owners.length, lab.work === 'group' ? 'group' : 'student');
-  const submitted = lab.owners.filter(hasSubmitted).length;
+  const students = studentsIn(lab);
+  const submitted = students.filter(hasSubmitted).length;
   return {
     title: `Lab ${number}`,
     body: (
@@ -52,7 +52,8 @@ export function labPage(view: View, lab: LabEntry): Page {
               <PolicyLink view={view} path={policyOfLab(view, lab.id, 'deadline')}>
                 {plainTime(lab.deadline)}
               </PolicyLink>{' '}
-              · {submitted} of {owners} submitted · <Released view={view} release={lab.release} />
+              · {submitted} of {formatCount(students.length, 'student')} submitted ·{' '}
+              <Released view={view} release={lab.release} />
             </p>
           </div>
           <ReleaseForm view={view} lab={lab} />

@@ -9,7 +9,7 @@ import { formatFinal, Passed } from '../grade-report/verdicts.tsx';
 import { needsAttention } from '../gradebook/attention/finding.ts';
 import { listFindings } from '../gradebook/attention/list.ts';
 import { outcomeOf } from '../gradebook/outcome.ts';
-import { type LabEntry, labsOf, type StudentEntry, type StudentLabEntry } from '../gradebook/term.ts';
+import { labsOf, type StudentEntry, type StudentLabEntry } from '../gradebook/term.ts';
 import { lastChances } from '../status/at-risk.ts';
 import { readRuns } from '../status/staff/runs.ts';
 import { WaitingCounts } from './approval.tsx';
@@ -20,7 +20,7 @@ import { ScoreHistogram } from './lab.tsx';
 import { CausesTable, ExaminersTable } from './lecture.tsx';
 import { NeedsAttention } from './needs-attention.tsx';
 import { PointsHistogram } from './pass-marks.tsx';
-import { OWNER_FILTERS } from './statistics/owner-filters.ts';
+import { OWNER_FILTERS, studentsIn } from './statistics/owner-filters.ts';
 import { Histogram } from './statistics/plots.tsx';
 import { labStatistics, mean, median } from './statistics/statistics.ts';
 import { StatusTable, WhatIsNext } from './status.tsx';
@@ -98,11 +98,16 @@ export function overviewPage(view: View): Page {
 
 function LabsTable({ view }: { readonly view: View }) {
   const { term } = view;
+  const rows = term.labs.map((lab) => ({
+    ...lab,
+    ...labStatistics(term, lab.id),
+    students: studentsIn(lab),
+  }));
   return (
     <DataTable
       id="labs"
       label="Labs"
-      rows={term.labs.map((lab) => ({ ...lab, ...labStatistics(term, lab.id) }))}
+      rows={rows}
       columns={[
         {
           title: 'Lab',
@@ -112,17 +117,12 @@ function LabsTable({ view }: { readonly view: View }) {
             </a>
           ),
         },
-        {
-          title: 'All',
-          fit: 'w',
-          cell: ({ owners, work }) => formatCount(owners.length, work === 'group' ? 'group' : 'student'),
-          sort: ({ owners }) => owners.length,
-        },
+        { title: 'Students', numeric: true, cell: ({ students }) => students.length },
         ...OWNER_FILTERS.map(({ title, holds }) => ({
           title,
           numeric: true,
-          isOmitted: !term.labs.some(({ owners }) => owners.some(holds)),
-          cell: ({ owners }: LabEntry) => owners.filter(holds).length,
+          isOmitted: !rows.some(({ students }) => students.some(holds)),
+          cell: ({ students }: (typeof rows)[number]) => students.filter(holds).length,
         })),
         { title: 'Mean', numeric: true, cell: ({ scores }) => mean(scores)?.toFixed2() ?? '' },
         { title: 'Median', numeric: true, cell: ({ scores }) => median(scores)?.toFixed2() ?? '' },
@@ -165,7 +165,7 @@ function StudentsTable({ view }: { readonly view: View }) {
           holds: ({ labs }) => labs.some(({ blockers }) => !blockers.every(needsAttention)),
         },
         {
-          title: book.course.slipDays.free === 0 ? 'Days charged' : 'Extra days',
+          title: book.course.slipDays.free === 0 ? 'Late days' : 'Extra days',
           holds: ({ grades }) => grades.grade.extraDays > 0,
         },
       ]}

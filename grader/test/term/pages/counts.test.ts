@@ -12,7 +12,7 @@ afterEach(() => vi.useRealTimers());
 it.each([
   ['index.html', '1 student ·'],
   ['labs/lab1.html', '0 of 1 student submitted'],
-  ['labs/lab3.html', '0 of 1 group submitted'],
+  ['labs/lab3.html', '0 of 1 student submitted'],
 ])('%s counts a class of one in the singular', (path, text) => {
   const folder = folderWith({ 'roster.csv': 'name,studentId,login,email\nAda,1,ada,\n' });
   const site = siteOf(termOf(readBook(folder, course2020)), POLICY_2020);
@@ -89,21 +89,25 @@ it('has counts that agree with their lists', () => {
     expect(listed('Submitted', 'Carried over')).toEqual(expect.arrayContaining(listed('Passed')));
     const ownerCount = new Set(listed('Submitted', 'Not submitted', 'Exempt', 'Carried over')).size;
     expect(new Set(listed('Passed', 'Not passed', 'Not final', 'Exempt')).size).toBe(ownerCount);
-    expect(lab).toContain(`${submitted.length} of ${ownerCount} groups submitted`);
+    const memberCount = (list: string[]) => list.length + Number(list.includes('north'));
+    expect(lab).toContain(`${memberCount(submitted)} of 4 students submitted`);
 
     const [titles, cells] = tableOf(overview, 'labs')
       .split('</tr>')
       .map((row) => row.split(/<\/t[hd]>/).map(textOf));
-    for (const title of [
-      'Submitted',
-      'Not submitted',
-      'Exempt',
-      'Carried over',
-      'Passed',
-      'Not passed',
-      'Late',
-    ])
-      expect(Number(cells[titles.indexOf(title)] ?? 0), title).toBe(listed(title).length);
+    const countOf = (title: string) => Number(cells[titles.indexOf(title)] ?? 0);
+    expect(['Students', 'Submitted', 'Exempt'].map(countOf)).toEqual([
+      4,
+      memberCount(submitted),
+      exempt.length,
+    ]);
+    expect(
+      ['Passed', 'Not passed', 'Not final', 'Exempt'].reduce((sum, title) => sum + countOf(title), 0),
+    ).toBe(4);
+    // A decision about one member can put the members of a group into different columns.
+    if (!isGrouped || students[0].decision === students[1].decision)
+      for (const title of ['Not submitted', 'Carried over', 'Passed', 'Not passed', 'Late'])
+        expect(countOf(title), title).toBe(memberCount(listed(title)));
 
     const { Passed = [], 'Held back': held = [] } = listsOf(overview, 'students');
     expect(overview).toContain(`${Passed.length} passed the labs`);

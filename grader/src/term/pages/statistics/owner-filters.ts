@@ -1,17 +1,24 @@
 /** Sorts the students or groups of a lab. The lab's page lists them with these filters, and all counts of them use the same ones. */
 import type { Filter } from '../../../feedback/viewer/page/data-table.tsx';
 import { hasPassed } from '../../gradebook/scores/verdict.ts';
-import type { OwnerEntry } from '../../gradebook/term.ts';
+import type { LabEntry, OwnerEntry } from '../../gradebook/term.ts';
 
-export function daysLateOf({ labs }: OwnerEntry): number {
+type Owner = Pick<OwnerEntry, 'work' | 'labs'>;
+
+/** Each member of a group alone, because the report counts students even in a lab with groups. */
+export function studentsIn({ owners }: LabEntry): Owner[] {
+  return owners.flatMap(({ work, labs }) => labs.map((one) => ({ work, labs: [one] })));
+}
+
+export function daysLateOf({ labs }: Owner): number {
   return Math.max(0, ...labs.map(({ assessment }) => assessment.daysLate));
 }
 
-function isExempt({ labs }: OwnerEntry): boolean {
+function isExempt({ labs }: Owner): boolean {
   return labs.every(({ assessment }) => assessment.exemption !== undefined);
 }
 
-function isCarriedOver(owner: OwnerEntry): boolean {
+function isCarriedOver(owner: Owner): boolean {
   return (
     !isExempt(owner) &&
     owner.labs.every(({ assessment }) => assessment.exemption || assessment.adjustment.isCarried)
@@ -19,11 +26,11 @@ function isCarriedOver(owner: OwnerEntry): boolean {
 }
 
 /** Also if it isn't graded yet. */
-export function hasSubmitted({ work }: OwnerEntry): boolean {
+export function hasSubmitted({ work }: Owner): boolean {
   return work.submissions.length + work.ungraded.length > 0;
 }
 
-export const OWNER_FILTERS: readonly Filter<OwnerEntry>[] = [
+export const OWNER_FILTERS: readonly Filter<Owner>[] = [
   { title: 'Submitted', holds: hasSubmitted },
   {
     title: 'Not submitted',
