@@ -175,7 +175,7 @@ describe('enter', () => {
     const offers = offersOf(findingsIn(folder, 'worse-late-version')[0]);
     expect(offers.map((one) => [one.name, one.label, previewOf(termIn(folder).book, one, 'lab3')])).toEqual([
       ['north', 'Count 100', '100 points'],
-      ['north', 'Keep 64', '64 points, 1 day charged'],
+      ['north', 'Keep 64', '64 points, 1 late day'],
     ]);
   });
 

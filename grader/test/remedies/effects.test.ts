@@ -51,13 +51,13 @@ describe('a command prints', () => {
   it('the deadline and the score before and after an extension, only for its student', async () => {
     const stdout = await decide(pair(), 'enter extension --student ada --until 2020-02-20T12:00');
     expect(stdout).toMatch(/^ada, lab3: deadline Thu 6 February 2020 \S+ → Thu 20 February 2020 12:00$/m);
-    expect(stdout).toContain('ada, lab3: score 80 points, 1 day charged → 80 points\n');
+    expect(stdout).toContain('ada, lab3: score 80 points, 1 late day → 80 points\n');
     expect(stdout).not.toMatch(/^bob.*→/m);
   });
 
   it("the effect of one member's time on her partner", async () => {
     const { stdout } = await run(pair(), `enter time --student ada --lab 3 --at ${ON_TIME}`);
-    expect(stdout).toContain('ada, bob, lab3: score 80 points, 1 day charged → 80 points\n');
+    expect(stdout).toContain('ada, bob, lab3: score 80 points, 1 late day → 80 points\n');
   });
 
   it('each row that it removes', async () => {
@@ -65,7 +65,7 @@ describe('a command prints', () => {
     const stdout = await decide(folder, 'enter extension --student north --remove');
     expect(stdout).toContain('Removed from extensions.csv: 3, ada, 2020-02-20T12:00, ill\n');
     expect(stdout).toContain('Removed from extensions.csv: 3, bob, 2020-02-20T12:00, away\n');
-    expect(stdout).toContain('ada, bob, lab3: score 80 points → 80 points, 1 day charged');
+    expect(stdout).toContain('ada, bob, lab3: score 80 points → 80 points, 1 late day');
   });
 
   it('the adjustment that it revokes, and the lab grade', async () => {
@@ -73,9 +73,7 @@ describe('a command prints', () => {
     await decide(folder, 'adjust --student ada --points=-40');
     const { stdout } = await run(folder, 'adjust --student ada --kind revoke --value a1 --reason wrong');
     expect(stdout).toMatch(/^Revoked a1-\S+: points -40 in lab3 for ada \(why\)$/m);
-    expect(stdout).toContain(
-      'ada, lab3: score 40 points, 1 day charged, not passed → 80 points, 1 day charged',
-    );
+    expect(stdout).toContain('ada, lab3: score 40 points, 1 late day, not passed → 80 points, 1 late day');
     expect(stdout).toContain(
       'ada: lab grade 20.00 → 40.00; lab part not passed → not final; letter F → none',
     );
@@ -169,11 +167,11 @@ describe('a button', () => {
     expect(effects).toEqual([
       'Recorded for ada in Lab 3: extension until 2020-02-20 12:00 (why)',
       expect.stringMatching(/^ada, Lab 3: deadline Thu 6 February 2020 \S+ → Thu 20 February 2020 12:00$/),
-      'ada, Lab 3: score 80 points, 1 day charged → 80 points',
+      'ada, Lab 3: score 80 points, 1 late day → 80 points',
     ]);
     const page = siteOf(termIn(folder), '', { isServed: true, activity }).get('index.html')();
-    expect(page).toContain('ada, Lab 3: score 80 points, 1 day charged → 80 points');
-    expect(desk.send(UNDO).last.message).toContain('score 80 points → 80 points, 1 day charged');
+    expect(page).toContain('ada, Lab 3: score 80 points, 1 late day → 80 points');
+    expect(desk.send(UNDO).last.message).toContain('score 80 points → 80 points, 1 late day');
   });
 });
 

@@ -89,7 +89,7 @@ it('ignores a removed row that git brings back, until it is entered again', () =
     [{ action: 'extension', remove: 'yes' }],
     [extension('10', 'bob')],
   ).merged;
-  expect(scoreIn(folder)).toBe('64 points, 1 day charged');
+  expect(scoreIn(folder)).toBe('64 points, 1 late day');
   expect(termIn(folder).book.ignored()).toEqual([
     expect.stringContaining('row 2 is ignored: ta0 removed it'),
   ]);

@@ -147,7 +147,7 @@ it('shows what each button would make of the grade, and ignores a form that is s
   opened(CASES['worse-late-version'], 'labs/lab3.html', async (folder) => {
     expect(await page.locator('.preview').allTextContents()).toEqual([
       '→ 100 points',
-      '→ 64 points, 1 day charged',
+      '→ 64 points, 1 late day',
     ]);
     const [request] = await Promise.all([
       page.waitForRequest((one) => one.method() === 'POST'),

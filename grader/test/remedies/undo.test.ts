@@ -20,7 +20,7 @@ it.each([
     { ...rows(`3,ada,copy,,${LATE},staff,0`), ...resultFiles({ ...PLAIN, ...STAFF, at: LATE }) },
     { action: 'time', at: AT },
     PLAIN,
-    '100 points, 1 day charged',
+    '100 points, 1 late day',
   ],
 ])('undoes %s while it is graded', async (_, files, form, result, score) => {
   const folder = termWith({ ...files, 'clone/HEAD': '' });
@@ -43,7 +43,7 @@ it('keeps a result that had no row before, with its time', () => {
   const desk = new Desk(folder).send(ADD);
   writeInto(folder, resultFiles({ commit: C, points: 70, ...STAFF }));
   desk.send(UNDO);
-  expect(scoreIn(folder)).toBe('70 points, 1 day charged');
+  expect(scoreIn(folder)).toBe('70 points, 1 late day');
 });
 
 it('takes an undone time out of the result', async () => {

@@ -161,7 +161,7 @@ it('tells staff and the student when late days fail the labs', () => {
   const changes = ({ term }: Class) => changesIn(term, ['lab3']).rows.join('\n');
   const repaired = (day: string) =>
     new Class().push('05', 40).release().push(day, 100).at('2020-02-20T08:00');
-  expect(changes(repaired('18'))).not.toContain('late days');
+  expect(changes(repaired('18'))).not.toContain('fails the labs');
   expect(changes(repaired('19'))).toContain('now passed, but fails the labs because of late days');
   expect(changes(new Class().push('19', 100).at('2020-02-20T08:00'))).toMatch(/ada.*fails the labs/);
   const pages = repaired('19').release().pages();
@@ -232,7 +232,7 @@ it('shows an extension that is granted after a pass', () => {
 it('keeps the released reasons and days of a score while it has a draft', () => {
   const one = new Class().push('07', 90);
   one.decide('points', 'lab3', '+5');
-  const row = '| Lab 3 | 95 points, 1 day charged | 1 day late | 1 free | +5: why |';
+  const row = '| Lab 3 | 95 points, 1 late day | 1 day late | 1 free | +5: why |';
   expect(one.release().pages()['scores.md']).toContain(row);
   one.at('2020-02-09T08:00').push('09', 100).decide('points', 'lab3', '-20');
   expect(one.pages()['scores.md']).toContain(row);

@@ -17,7 +17,7 @@ import { describeScores } from '../scores/what-if.ts';
 import type { Step } from './action.ts';
 import { missingFields, type Offer } from './offers.ts';
 
-/** Such as `64 points, 1 day charged`. Undefined if that depends on what staff enter, or on grading. */
+/** Such as `64 points, 1 late day`. Undefined if that depends on what staff enter, or on grading. */
 export function previewOf(book: Book, offer: Offer, lab: string): string | undefined {
   if (missingFields(offer).some((field) => field !== 'reason')) return undefined;
   const records = offer.logins.flatMap((login) => recordAfter(book, book.recordOf(login), offer) ?? []);

@@ -29,7 +29,7 @@ export function releasedScore(assessment: LabAssessment): ReleasedScore {
 export function formatScore(score: ReleasedScore): string {
   const { points = 'no', days, deducted, oralNotPassed, exempt, verdict, approval } = score;
   if (exempt) return 'exempt';
-  const late = days === undefined ? '' : `, ${formatCount(days, 'day')} charged`;
+  const late = days === undefined ? '' : `, ${formatCount(days, 'late day')}`;
   const cost = deducted === undefined ? '' : ` (${deducted} deducted)`;
   return [
     `${points} ${points === '1' ? 'point' : 'points'}${limitSuffix(score)}${late}${cost}`,
@@ -39,7 +39,7 @@ export function formatScore(score: ReleasedScore): string {
   ].join(', ');
 }
 
-/** The current score for staff, such as `55 points, 2 days charged, not passed`. Work that has no points yet has not failed. */
+/** The current score for staff, such as `55 points, 2 late days, not passed`. Work that has no points yet has not failed. */
 export function describeScore(assessment: LabAssessment): string {
   const score = releasedScore(assessment);
   const isTooLow = score.verdict === 'too-few-points' && score.points !== undefined;
