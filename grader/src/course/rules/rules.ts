@@ -57,7 +57,7 @@ function deadlines(course: Course): RulesSection {
     },
     rules: [
       `Times are in the time zone ${course.timeZone}.`,
-      `Submissions close for all labs: ${formatDate(course.lastDay)}. Only an extension can go beyond that.`,
+      `Submissions close for all labs: ${formatDate(course.lastDay)}. Only an extension or a resit can go beyond that.`,
       ...(course.slipDays.maxLateDays === undefined ? [] : ['A lab can close earlier: see "Late work".']),
       'A lab can have hidden checks, which count toward its points. They run only when staff grade your work.',
       ...(course.textbook === undefined ? [] : [`Textbook: ${course.textbook}`]),
