@@ -22,11 +22,12 @@ import { someNames } from '../../term/status/next-step.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type OpenDownload, openDownload } from './archive.ts';
 import { Authors, prefixOf } from './authors.ts';
-import { type ContentsOf, hashOf, isStarterCode, withContents } from './contents.ts';
+import { type ContentsOf, hashOf, ownPathsIn, withContents } from './contents.ts';
 import { coverageOf } from './coverage.ts';
+import type { Found } from './found.ts';
 import { type Layout, type Upload, uploadsIn } from './layout.ts';
 import { isSortedByOwner, plainLayout, requireFilesOfLab } from './plain-folder.ts';
-import { type Found, type Planned, plan } from './plan.ts';
+import { type Planned, plan } from './plan.ts';
 import { askingIfPunctual, requirePunctual, requireTimesOfLab } from './punctual.ts';
 import { requireAuthors } from './refusals.ts';
 import { seenInDownload } from './seen.ts';
@@ -189,14 +190,15 @@ function examine(
     const author = authors.of(upload);
     const contents = contentsOf(upload);
     const hash = hashOf(contents);
+    const ownPaths = ownPathsIn(contents, starterCode);
     const fileIds = files.map(({ fileId }) => fileId).sort();
     return {
-      ...{ upload, author, hash, problem: contents.problem },
+      ...{ upload, author, hash, ownPaths, problem: contents.problem },
       key: sha256(JSON.stringify([platform, name, id, fileIds, hash])).slice(0, 12),
       files: [...contents.files].map(([path, bytes]) => ({ path, hash: sha256(Buffer.from(bytes)) })),
       packedHashes: contents.packedHashes,
       uploader: authors.uploaderOf(upload, author),
-      isStarterCode: isStarterCode(contents, starterCode),
+      isStarterCode: contents.problem === undefined && contents.files.size > 0 && ownPaths.length === 0,
       given: givenTimes(book, author, errors),
     };
   });

@@ -99,15 +99,15 @@ export async function readContents(download: Archive, upload: Upload, limits = L
   return { packedHashes, files: writable, problem: [...problems].sort().join('; ') || undefined };
 }
 
-/** Whether each file is one of `versions`. Any other file may be work. */
-export function isStarterCode({ files, problem }: Contents, versions: readonly SourceFile[]): boolean {
+/** The paths of the files that aren't among `versions` of the starter code. Each of them may be work. */
+export function ownPathsIn({ files }: Contents, versions: readonly SourceFile[]): string[] {
   const plain = (text: string): string => text.replaceAll('\r\n', '\n');
   const isOurs = ([name, bytes]: File): boolean =>
     versions.some(
       ({ path, text }) =>
         posix.basename(path) === posix.basename(name) && plain(text) === plain(Buffer.from(bytes).toString()),
     );
-  return problem === undefined && files.size > 0 && [...files].every(isOurs);
+  return [...files].filter((file) => !isOurs(file)).map(([path]) => path);
 }
 
 export function hashOf({ files }: Pick<Contents, 'files'>): string {

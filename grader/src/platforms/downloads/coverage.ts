@@ -2,7 +2,7 @@
 import type { Book, OwnerWork } from '../../term/gradebook/book/book.ts';
 import type { UploadNote } from '../../term/gradebook/tables/uploads.ts';
 import type { Authors } from './authors.ts';
-import type { Found } from './plan.ts';
+import type { Found } from './found.ts';
 import type { SheetRow } from './sheet.ts';
 
 export interface Coverage {
@@ -52,21 +52,23 @@ export function coverageOf(
     ...known.filter((note) => isMissing(book, note, found)).flatMap((note) => note.authors),
     ...all.filter((work) => authors.hasTime(work, isPlain)).flatMap(({ members }) => members),
   ].find((login) => !uploaders.has(login));
-  if (isPlain)
-    return covering(() => lacking === undefined, `it lacks the work of ${lacking}, so it is only a part`);
   if (lacking !== undefined)
     return covering(
       () => false,
-      `it lacks the upload of ${lacking}, so it is only a part; download all submissions, or list a student who has left in left.csv`,
+      isPlain
+        ? `it lacks the work of ${lacking}, so it is only a part`
+        : `it lacks the upload of ${lacking}, so it is only a part; download all submissions, or list a student who has left in left.csv`,
     );
   const isIndividual = book.course.labs.some(({ id, work }) => id === lab && work === 'individual');
-  if (isIndividual && !found.some(({ upload }) => authors.isKnown(upload.name)))
+  if (!isPlain && isIndividual && !found.some(({ upload }) => authors.isKnown(upload.name)))
     return covering(() => false, "no file has a student's name, so it may come from a group assignment");
   const sectionOf = (login: string): string => book.enrollment.byLogin.get(login)?.section ?? '';
   const sections = new Set([...uploaders].map(sectionOf));
   return covering(
     (login) => uploaders.size === 0 || sectionOf(login) === '' || sections.has(sectionOf(login)),
-    'it has no upload from their section; download it as someone who sees all sections',
+    isPlain
+      ? 'it has no work from their section'
+      : 'it has no upload from their section; download it as someone who sees all sections',
   );
 }
 

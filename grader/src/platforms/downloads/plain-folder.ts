@@ -10,8 +10,8 @@ import { groupBy } from '../../term/lookup.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { OpenDownload } from './archive.ts';
 import type { Author, Authors } from './authors.ts';
+import type { Found } from './found.ts';
 import type { Layout, Upload } from './layout.ts';
-import type { Found } from './plan.ts';
 
 /** Hidden entries at the top, and the files that macOS and Windows add by themselves. */
 const CLUTTER = /^\.|(^|\/)(\._[^/]*|Thumbs\.db|desktop\.ini)$/i;
@@ -64,6 +64,11 @@ export function plainLayout(from: string, download: OpenDownload, authors: Autho
       }));
     if (files.length > 0) uploads.push({ platform: 'Folder', name, id: '', isLate: false, files });
   }
+  for (const { inner } of items.filter((one) => !mayBeWork(one))) {
+    const owner = ownerOfFile(inner, authors);
+    if (owner !== undefined && !owners.has(owner))
+      errors.push(`${inner} may be the work of ${owner}; replace it with a subfolder or zip, or remove it`);
+  }
   // A zipped folder `3/` for Lab 3 must not become the work of group 3.
   const [only, second] = owners;
   const inner = only && !second && otherWorkIn(only, items, authors);
@@ -89,6 +94,12 @@ export function isSortedByOwner(paths: readonly string[], authors: Authors): boo
 
 function isOwner(name: string, authors: Authors): boolean {
   return authors.inFolder(name).unassigned?.reason !== 'unknown';
+}
+
+/** Whom a file such as `bob` or `bob.zip.crdownload` is named after. A login can have dots too. */
+function ownerOfFile(file: string, authors: Authors): string | undefined {
+  const { name, ext } = posix.parse(file);
+  return authors.inFolder(file).work?.owner ?? (ext === '' ? undefined : ownerOfFile(name, authors));
 }
 
 /** Leaves out the folders around the one whose entries have known names. */
@@ -142,13 +153,13 @@ function doubtAbout({ unassigned }: Author): string | undefined {
 /** Throws `UsageError` for the folder of another lab. Once stored, its files would be each student's latest work. */
 export function requireFilesOfLab(from: string, lab: Lab, found: readonly Found[]): void {
   const names = (wantedOf(lab).required ?? []).map((path) => posix.basename(path));
-  const isOfLab = ({ path }: { readonly path: string }): boolean =>
+  const isOfLab = (path: string): boolean =>
     names.includes(posix.basename(path)) && !isOfOtherLab(path, lab.manifest);
-  if (found.some(({ files }) => files.some(isOfLab))) return;
+  if (found.some(({ ownPaths }) => ownPaths.some(isOfLab))) return;
   const problems = found.flatMap(({ upload, problem }) => (problem ? `\n  ${upload.name}: ${problem}` : []));
   throw new UsageError(
     plainText(
-      `No submission in ${from} has a file of ${labName(lab.manifest.id)} (${names.join(', ')}). Is it the folder of another lab? Nothing was collected.${problems.join('')}`,
+      `No submission in ${from} has a file of ${labName(lab.manifest.id)} (${names.join(', ')}) that differs from the starter code. Is it the folder of another lab? Nothing was collected.${problems.join('')}`,
     ),
   );
 }

@@ -1,29 +1,11 @@
 /** What a download adds to the private folder. An upload that is known adds nothing. */
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { sha256 } from '../../files/hash.ts';
-import { listFiles } from '../../files/list.ts';
 import { isContradicted } from '../../term/gradebook/attention/downloads/worksheet-clock.ts';
 import type { Book, OwnerWork } from '../../term/gradebook/book/book.ts';
-import { isUpload } from '../../term/gradebook/tables/submissions.ts';
 import { isNoteOf, type UploadNote } from '../../term/gradebook/tables/uploads.ts';
 import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
-import type { Author } from './authors.ts';
-import { hashOfFolder } from './contents.ts';
-import type { Upload } from './layout.ts';
-import { decideTime } from './times.ts';
-
-/** An upload with all that the download and `--times` say about it. */
-export interface Found extends Pick<UploadNote, 'key' | 'uploader' | 'problem'> {
-  readonly upload: Upload;
-  readonly author: Author;
-  /** Of its files. */
-  readonly hash: string;
-  readonly files: readonly { readonly path: string; readonly hash: string }[];
-  readonly packedHashes: readonly string[];
-  readonly given: readonly string[];
-  readonly isStarterCode: boolean;
-}
+import type { Found } from './found.ts';
+import { hasSameBytes, isEarlierReading, knownRow, lastFileId } from './known-upload.ts';
+import { decideTime, NO_TIME } from './times.ts';
 
 export interface Planned {
   readonly found: Found;
@@ -92,9 +74,16 @@ function planOwned(
     (one) => one.key === found.key || one === old || (earlier !== undefined && one === noteFor(earlier)),
   );
   const decided = isSilent ? old : decideTime(book, lab, found.upload, found.author, unused, earlierNotes);
+  // Work that replaces a late submission is late too, so no one is asked whether it was on time.
+  const followsLateWork =
+    found.upload.platform === 'Folder' &&
+    row === undefined &&
+    decided.isTimeAssumed &&
+    own.some(({ submittedAt = '' }) => Date.parse(submittedAt) > Date.parse(decided.at ?? ''));
+  const ownTime = followsLateWork ? NO_TIME : decided;
   const time =
     earlier?.submittedAt === undefined || noteFor(earlier)?.isTimeAssumed
-      ? decided
+      ? ownTime
       : { times: decided.times, at: earlier.submittedAt, isTimeAssumed: false };
   const isProvisional =
     old !== undefined &&
@@ -123,101 +112,6 @@ function planOwned(
       sequence,
     },
   };
-}
-
-/** The row that an upload has already. Going back to earlier files is a new submission, but an old download is not. */
-function knownRow(
-  book: Book,
-  found: Found,
-  own: readonly SubmissionLine[],
-  noteFor: (row: SubmissionLine) => UploadNote | undefined,
-): SubmissionLine | undefined {
-  const { hash, key, given, upload } = found;
-  const same = own.filter((row) => {
-    if (row.repository.includes(`/${hash.slice(0, 12)}`)) return true;
-    if (isFlatCopy(book, found, row) || isRecodedCopy(book, found, row)) return true;
-    const note = noteFor(row);
-    return note
-      ? note.key === key
-      : isUpload(row) && hashOfFolder(join(book.folder, row.repository), upload) === hash;
-  });
-  // Canvas gives new ids to the files of each upload.
-  if (upload.platform === 'Canvas')
-    return (
-      same.find((row) => (noteFor(row)?.key ?? key) === key) ??
-      same.find((row) => noteFor(row)?.fileId === lastFileId(upload) && isRecodedCopy(book, found, row))
-    );
-  const last = own.at(-1);
-  const only = given.length === 1 ? given[0] : undefined;
-  const isOld = only !== undefined && only < (last?.submittedAt ?? '');
-  const exact = same.find((row) => only !== undefined && [row.submittedAt, noteFor(row)?.at].includes(only));
-  return exact ?? same.findLast((row) => row === last || isOld);
-}
-
-function filesOf({ folder }: Book, row: SubmissionLine): Found['files'] {
-  const root = join(folder, row.repository);
-  if (!isUpload(row) || !existsSync(root)) return [];
-  return listFiles(root).map((path) => ({ path, hash: sha256(readFileSync(join(root, path))) }));
-}
-
-function hasHashes(files: Found['files'], hashes: readonly string[]): boolean {
-  return files.length > 0 && String(files.map(({ hash }) => hash).sort()) === String(hashes.toSorted());
-}
-
-/** Whether a row has the files of an upload, under any names. */
-function hasSameBytes(book: Book, { files }: Found, row: SubmissionLine): boolean {
-  return hasHashes(
-    filesOf(book, row),
-    files.map(({ hash }) => hash),
-  );
-}
-
-/** Without "Download submissions in folders", Moodle also drops the student's own folders. A renamed file is new work. */
-function isFlatCopy(book: Book, { upload, files }: Found, row: SubmissionLine): boolean {
-  if (upload.platform !== 'Moodle' || upload.files.some(({ path, file }) => path.endsWith(`/${file}`)))
-    return false;
-  const stored = filesOf(book, row);
-  return (
-    hasHashes(
-      stored,
-      files.map(({ hash }) => hash),
-    ) &&
-    files.every(({ path, hash }) =>
-      stored.some((one) => one.hash === hash && `/${one.path}`.endsWith(`/${path}`)),
-    )
-  );
-}
-
-const NOT_ASCII = /\P{ASCII}+/gu;
-
-/** Whether a row has the files of an upload, with names that may have been read in another encoding. */
-function isRecodedCopy(book: Book, { upload, files }: Found, row: SubmissionLine): boolean {
-  const listOf = (all: Found['files']): string =>
-    String(all.map(({ path, hash }) => `${path.replace(NOT_ASCII, '?')} ${hash}`).sort());
-  return (
-    files.length > 0 &&
-    [...upload.files, ...files].some(({ path }) => path.match(NOT_ASCII)) &&
-    listOf(filesOf(book, row)) === listOf(files)
-  );
-}
-
-/** Whether a row has this very upload, from a version that restored fewer names or unpacked fewer archives. */
-function isEarlierReading(
-  book: Book,
-  found: Found,
-  row: SubmissionLine,
-  note: UploadNote | undefined,
-): boolean {
-  const { upload, given, packedHashes } = found;
-  if (note === undefined || note.key === found.key) return false;
-  const isPacked = (): boolean => hasHashes(filesOf(book, row), packedHashes);
-  if (upload.platform === 'Canvas')
-    return note.fileId === lastFileId(upload) && (hasSameBytes(book, found, row) || isPacked());
-  return given.every((at) => at === note.at) && isPacked() && !hasSameBytes(book, found, row);
-}
-
-function lastFileId({ files }: Upload): number | undefined {
-  return files.reduce((max, { fileId }) => Math.max(max, Number(fileId)), 0) || undefined;
 }
 
 const OTHER_ARCHIVE_EXTENSION = /\.(7z|rar|zipx|tar|(?<!\.tar\.)gz|t?bz2?|t?xz|zst)$/i;

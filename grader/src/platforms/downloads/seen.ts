@@ -8,7 +8,7 @@ import type { Book, OwnerWork } from '../../term/gradebook/book/book.ts';
 import type { Seen } from '../../term/gradebook/tables/seen.ts';
 import type { UploadNote } from '../../term/gradebook/tables/uploads.ts';
 import { isMissing } from './coverage.ts';
-import type { Found } from './plan.ts';
+import type { Found } from './found.ts';
 
 interface Contents {
   readonly found: readonly Found[];

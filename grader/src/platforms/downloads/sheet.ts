@@ -65,12 +65,13 @@ export function readSheet(path: string | undefined, lab: string): readonly Sheet
   }));
 }
 
-/** If the column `lab` names labs, each time needs one. The time of an earlier lab would make late work seem on time. */
+/** If the column `lab` is used, each time needs a lab. The time of an earlier lab would make late work seem on time. */
 function rowsOfLab(rows: readonly Row[], lab: string): readonly Row[] {
   const labOf = ({ cell }: Row): string | undefined =>
     /^lab\d+$/.exec(parseLabId(normalized(cell('lab'), 'NFKD')))?.[0];
-  if (!rows.some(labOf)) return rows;
-  const unclear = rows.find((row) => labOf(row) === undefined && row.cell('submittedAt') !== '');
+  const hasTime = ({ cell }: Row): boolean => cell('submittedAt') !== '';
+  if (!rows.some((row) => labOf(row) !== undefined || (hasTime(row) && row.cell('lab') !== ''))) return rows;
+  const unclear = rows.find((row) => labOf(row) === undefined && hasTime(row));
   if (unclear !== undefined)
     throw new UsageError(
       `${unclear.source}: the column lab needs a lab's number, such as 3. Nothing was collected.`,

@@ -3,7 +3,7 @@ import { parseInstant } from '../../files/times.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import type { Status } from '../../term/gradebook/tables/uploads.ts';
 import type { Authors } from './authors.ts';
-import type { Found } from './plan.ts';
+import type { Found } from './found.ts';
 import type { SheetRow } from './sheet.ts';
 
 const STATES: ReadonlyMap<string, Status['state']> = new Map([

@@ -9,6 +9,10 @@ import type { UploadNote } from '../../term/gradebook/tables/uploads.ts';
 import type { Author } from './authors.ts';
 import type { Upload } from './layout.ts';
 
+type Time = Pick<UploadNote, 'times' | 'at' | 'isTimeAssumed'>;
+
+export const NO_TIME: Time = { times: [], at: undefined, isTimeAssumed: false };
+
 /** The distinct times that `--times` has for an author, in UTC. */
 export function givenTimes({ course }: Book, { rows, work }: Author, errors: Set<string>): string[] {
   const times = rows.flatMap(({ id, time, source }) => {
@@ -33,7 +37,7 @@ export function decideTime(
   { work, unassigned }: Author,
   given: readonly string[],
   earlierNotes: readonly UploadNote[],
-): Pick<UploadNote, 'times' | 'at' | 'isTimeAssumed'> {
+): Time {
   const { course, now, extensionsOf, adjustments } = book;
   const logins = work?.members ?? unassigned?.candidates ?? [];
   const usual = dueDatesOf(course, lab, []).deadline;
@@ -50,8 +54,7 @@ export function decideTime(
     wasCompleted(book, lab, logins) && !earlierNotes.some(({ isTimeAssumed }) => isTimeAssumed);
   // Staff are asked only about work that has an owner.
   const isUnasked = platform === 'Folder' && work === undefined;
-  if (platform === 'Moodle' || isLate || mayBeResit || isAfterEnd || isUnasked)
-    return { times: [], at: undefined, isTimeAssumed: false };
+  if (platform === 'Moodle' || isLate || mayBeResit || isAfterEnd || isUnasked) return NO_TIME;
   const deadlines = (work?.members ?? []).map(
     (login) => dueDatesOf(course, lab, extensionsOf(login)).deadline.local,
   );

@@ -1,4 +1,4 @@
-import { rmSync, symlinkSync, utimesSync } from 'node:fs';
+import { readFileSync, rmSync, symlinkSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { askInTerminal } from '../../../src/cli/staff/ask.ts';
@@ -185,6 +185,10 @@ it.each([
   [work('adda/'), /has no submissions, only adda\/\. Name each subfolder/],
   [{ ...work('ada/'), 'ada.zip': zip(work('')) }, /ada\.zip and ada\/ both belong to ada/],
   [{ ...work('ada/'), 'bo.ts': '' }, /bo\.ts is a loose file/],
+  [{ ...work('ada/'), bo: zip(work('')) }, /bo may be the work of bo/],
+  [{ ...work('ada/'), 'bo@example.org.zip.part': '' }, /zip\.part may be the work of bo/],
+  [{ 'Ada Alder_2020_02_08.zip': zip(work('')) }, /Name each subfolder or zip/],
+  [{ 'Bo Birch_8_2_2020_final.zip': zip(work('')) }, /Name each subfolder or zip/],
   [{ ...work('3/ada/'), ...work('3/bo/') }, /3\/ holds ada\/, which names someone else/],
   [work('Ada Alder/'), /Ada Alder\/ may mean ada or ada2/],
   [{ 'ada/proposer.ts': '', [`bo/lab4/${FILE}`]: '' }, /has a file of Lab 3 .* another lab/],
@@ -210,6 +214,53 @@ it('refuses a time for an unknown name, whose student would otherwise seem punct
 it.each(['', 'n/a'])('refuses a time whose lab is "%s", if other times name theirs', async (lab) => {
   const times = `lab,login,submittedAt\n3,bo,2020-02-08 08:00\n${lab},ada,2020-01-08 08:00\n`;
   expect(await refused(termWith(), work('ada/'), times)).toMatch(/times\.csv.* 3: the column lab needs/);
+});
+
+it('refuses a column of labs of which none can be read', async () => {
+  const times = 'lab,login,submittedAt\nL1,ada,2020-01-08 08:00\n';
+  expect(await refused(termWith(), work('ada/'), times)).toMatch(/times\.csv.* 2: the column lab needs/);
+});
+
+it("refuses the repositories of an earlier lab, which have this lab's starter code", async () => {
+  const path = `lab3-failure-detector/${FILE}`;
+  const starter = readFileSync(join(import.meta.dirname, '../../../../skeletons', path), 'utf8');
+  const files = { [`ada/${path}`]: starter.replaceAll('\n', '\r\n'), 'ada/lab1/mutex.ts': 'solved' };
+  expect(await refused(termWith(), files)).toContain('differs from the starter code');
+});
+
+it("ignores a note with a student's name beside their work", async () => {
+  const { stdout } = await collect(termWith(), { ...work('ada/'), 'ada.txt': '' });
+  expect(stdout).toContain('Not part of a submission: ada.txt');
+});
+
+it('holds back a section of which the folder has no work', async () => {
+  const term = termWith('', { 'roster.csv': ROSTER.replace('A,33', 'B,33') });
+  const { stdout } = await collect(term, work('ada/'));
+  expect(stdout).toContain("No submission from bo.\nIt doesn't cover cy: it has no work from their section.");
+  expect(term.outcome()).toEqual([80, undefined, 'missing-upload']);
+  await collect(term, { ...work('ada/'), ...work('cy/') });
+  expect(term.outcome()).toEqual([80, undefined, 80]);
+});
+
+const LATE = 'login,submittedAt\nbo,2020-02-08 08:00\n';
+
+it.each([LATE, undefined])('keeps the time of late work that staff unpack or zip (%#)', async (times) => {
+  const term = termWith();
+  await collect(term, { 'bo.zip': zip(work('')) }, LATE);
+  for (const files of [work('bo/'), work('bo/bo/'), { 'bo.zip': zip(work('mine/')) }]) {
+    await collect(term, files, times);
+    expect([questions(), term.outcome()[1], term.lab('bo').assessment.daysLate]).toEqual([[], 80, 2]);
+  }
+});
+
+it.each([LATE, undefined])('never takes a yes for work that replaces late work (%#)', async (times) => {
+  const term = termWith();
+  await collect(term, work('bo/'), LATE);
+  const changed = { ...work('bo/'), 'bo/notes.txt': '' };
+  await collect(term, changed, times);
+  expect([questions(), term.outcome()[1]]).toEqual([[], expect.stringContaining('no-time')]);
+  await collect(term, changed, `${LATE}bo,2020-02-08 09:00\n`);
+  expect([term.outcome()[1], term.lab('bo').assessment.daysLate]).toEqual([80, 2]);
 });
 
 it.each(['bo', 'Bo Birch'])('holds back %s, who has a time but no work in the folder', async (name) => {
