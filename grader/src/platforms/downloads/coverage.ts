@@ -25,9 +25,9 @@ export function coverageOf(
   { sheet, authors, found }: Contents,
   known: readonly UploadNote[],
 ): Coverage {
-  const uploaders = new Set(
-    found.flatMap(({ author }) => author.work?.members ?? author.unassigned?.candidates ?? []),
-  );
+  const authorsOf = ({ author }: Found): readonly string[] =>
+    author.work?.members ?? author.unassigned?.candidates ?? [];
+  const uploaders = new Set(found.flatMap(authorsOf));
   const all = book.work.filter((work) => work.lab === lab);
   const covering = (hasNoUpload: (login: string) => boolean, cause: string): Coverage => ({
     covered: all.filter(
@@ -63,7 +63,13 @@ export function coverageOf(
   if (!isPlain && isIndividual && !found.some(({ upload }) => authors.isKnown(upload.name)))
     return covering(() => false, "no file has a student's name, so it may come from a group assignment");
   const sectionOf = (login: string): string => book.enrollment.byLogin.get(login)?.section ?? '';
-  const sections = new Set([...uploaders].map(sectionOf));
+  // A group with members in several sections is in the download of each.
+  const sections = new Set(
+    found.flatMap((one) => {
+      const own = [...new Set(authorsOf(one).map(sectionOf))];
+      return own.length === 1 ? own : [];
+    }),
+  );
   return covering(
     (login) => uploaders.size === 0 || sectionOf(login) === '' || sections.has(sectionOf(login)),
     isPlain

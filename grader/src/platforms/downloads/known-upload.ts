@@ -21,7 +21,7 @@ export function knownRow(
   const { hash, key, given, upload } = found;
   const same = own.filter((row) => {
     if (row.repository.includes(`/${hash.slice(0, 12)}`)) return true;
-    if (isFlatCopy(book, found, row) || isRecodedCopy(book, found, row)) return true;
+    if ([isFlatCopy, isRecodedCopy, isRepackedCopy].some((isCopy) => isCopy(book, found, row))) return true;
     const note = noteFor(row);
     return note
       ? note.key === key
@@ -87,18 +87,22 @@ function isRecodedCopy(book: Book, { upload, files }: Found, row: SubmissionLine
   );
 }
 
-/** The paths and hashes of files, without the folders that are around all of them. */
+/** Whether a row has the files of a plain folder's upload, from before staff zipped or unpacked them. */
+function isRepackedCopy(book: Book, { upload, files }: Found, row: SubmissionLine): boolean {
+  return (
+    upload.platform === 'Folder' && files.length > 0 && unwrapped(filesOf(book, row)) === unwrapped(files)
+  );
+}
+
+/** Lists files without the folders around all of them. One that names a lab stays, because it decides what is graded. */
 function unwrapped(files: Found['files']): string {
   const [top] = /^[^/]*\//.exec(files[0]?.path ?? '') ?? [];
-  return top !== undefined && files.every(({ path }) => path.startsWith(top))
+  return top !== undefined && !/lab\D?\d/i.test(top) && files.every(({ path }) => path.startsWith(top))
     ? unwrapped(files.map(({ path, hash }) => ({ path: path.slice(top.length), hash })))
     : String(files.map(({ path, hash }) => `${path} ${hash}`).sort());
 }
 
-/**
- * Whether a row has this very upload: from a version that restored fewer names or unpacked fewer archives, or from before staff
- * zipped or unpacked it.
- */
+/** Whether a row has this very upload, from a version that restored fewer names or unpacked fewer archives. */
 export function isEarlierReading(
   book: Book,
   found: Found,
@@ -107,12 +111,6 @@ export function isEarlierReading(
 ): boolean {
   const { upload, given, packedHashes } = found;
   if (note === undefined || note.key === found.key) return false;
-  if (upload.platform === 'Folder')
-    return (
-      found.files.length > 0 &&
-      given.every((at) => at <= (row.submittedAt ?? '')) &&
-      unwrapped(filesOf(book, row)) === unwrapped(found.files)
-    );
   const isPacked = (): boolean => hasHashes(filesOf(book, row), packedHashes);
   if (upload.platform === 'Canvas')
     return note.fileId === lastFileId(upload) && (hasSameBytes(book, found, row) || isPacked());

@@ -26,8 +26,13 @@ const CANVAS =
 /** A name can end with a number, and a student's file can start with one. So `group_1_11_22_a.ts` has a second reading. */
 const CANVAS_NUMBERED =
   /^(?<name>(?:(?!_LATE_|_\d+_).)*_\d+)_(?<id>\d+)_(?:(?<fileId>\d+)_(?<file>.+)|(?:text|link)\.html)$/is;
-/** In `ada_2026_11_16.zip`, the numbers are a date, and not ids. */
-const DATE = /^(20\d\d_\d\d?_\d\d?|\d\d?_\d\d?_20\d\d)(?!\d)/;
+/** In `ada_2026_11_16.zip` and its like, the numbers are a date, and not ids. */
+const DATES = [
+  /^(\d+_)?20\d\d_\d\d?_\d\d?(?!\d)/,
+  /^\d\d?_\d\d?_20\d\d(?!\d)/,
+  /^20\d{6}_\d{4,6}_/,
+  /^(\d+_)?0\d_/,
+];
 /** `Ann Alder_1234_assignsubmission_file/replica.ts`. Older versions have `_/`, and without folders there is `_`. */
 const MOODLE = /^(?<name>.*?)(?:_(?<id>\d+))?_assignsubmission_[a-z]+(?:_?\/|_)(?<file>.+)$/s;
 /** Moodle's names have no underscores, so this is not a student's file in Canvas. */
@@ -38,14 +43,17 @@ type Fit = (author: Pick<Upload, 'name' | 'id'>) => number;
 
 function parseCanvas(path: string, fit: Fit): Record<string, string> | undefined {
   const [plain, numbered] = [CANVAS, CANVAS_NUMBERED].map((form) => form.exec(path)?.groups);
-  if (plain && DATE.test(`${plain.id}_${plain.fileId}_${plain.file}`)) return undefined;
   const rate = ({ name = '', id = '' }: Record<string, string>): number => fit({ name, id });
-  return plain && numbered && rate(numbered) >= rate(plain) ? numbered : plain;
+  const best = plain && numbered && rate(numbered) >= rate(plain) ? numbered : plain;
+  return best && DATES.some((date) => date.test(`${best.id}_${best.fileId}_${best.file}`)) ? undefined : best;
 }
 
 /** Whether staff have unpacked a student's archive beside it, in a download of Canvas. */
 export function isUnpackedUpload(path: string): boolean {
-  return path.split('/').some((part) => CANVAS.test(part));
+  return path
+    .split('/')
+    .slice(0, -1)
+    .some((part) => CANVAS.test(part));
 }
 
 /** Sorts the files in a download of Canvas or Moodle by their authors. */

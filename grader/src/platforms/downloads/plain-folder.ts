@@ -17,6 +17,8 @@ import type { Layout, Upload } from './layout.ts';
 const CLUTTER = /^\.|(^|\/)(\._[^/]*|Thumbs\.db|desktop\.ini)$/i;
 /** Some of these can't be unpacked. Their students then need attention, instead of seeming to have no work. */
 const ARCHIVE = /\.(zipx?|7z|rar|tar(\.\w+)?|t[gbx]z2?)$/i;
+/** Such as a download that hasn't finished. */
+const BROKEN_ARCHIVE = /\.(zip|7z|rar|tar|t?gz|bundle)(\.|$)/i;
 
 /** An entry with its path in the plain folder, which may be inside other folders. */
 interface Item extends Entry {
@@ -66,8 +68,8 @@ export function plainLayout(from: string, download: OpenDownload, authors: Autho
   }
   for (const { inner } of items.filter((one) => !mayBeWork(one))) {
     const owner = ownerOfFile(inner, authors);
-    if (owner !== undefined && !owners.has(owner))
-      errors.push(`${inner} may be the work of ${owner}; replace it with a subfolder or zip, or remove it`);
+    if (BROKEN_ARCHIVE.test(inner) || (owner !== undefined && !owners.has(owner)))
+      errors.push(`${inner} may be a submission; replace it with a subfolder or zip, or remove it`);
   }
   // A zipped folder `3/` for Lab 3 must not become the work of group 3.
   const [only, second] = owners;
@@ -96,7 +98,7 @@ function isOwner(name: string, authors: Authors): boolean {
   return authors.inFolder(name).unassigned?.reason !== 'unknown';
 }
 
-/** Whom a file such as `bob` or `bob.zip.crdownload` is named after. A login can have dots too. */
+/** Whom a file such as `bob` or `bob.pdf` is named after. A login can have dots too. */
 function ownerOfFile(file: string, authors: Authors): string | undefined {
   const { name, ext } = posix.parse(file);
   return authors.inFolder(file).work?.owner ?? (ext === '' ? undefined : ownerOfFile(name, authors));
@@ -155,11 +157,19 @@ export function requireFilesOfLab(from: string, lab: Lab, found: readonly Found[
   const names = (wantedOf(lab).required ?? []).map((path) => posix.basename(path));
   const isOfLab = (path: string): boolean =>
     names.includes(posix.basename(path)) && !isOfOtherLab(path, lab.manifest);
-  if (found.some(({ ownPaths }) => ownPaths.some(isOfLab))) return;
-  const problems = found.flatMap(({ upload, problem }) => (problem ? `\n  ${upload.name}: ${problem}` : []));
+  const worked = found.filter(({ ownPaths }) => ownPaths.some(isOfLab));
+  const others = found.filter((one) => !worked.includes(one) && !one.isStarterCode && !one.problem);
+  // In the repositories of an earlier lab, a few students may have begun this one.
+  if (worked.length > 0 && worked.length >= others.length) return;
+  const file = `a file of ${labName(lab.manifest.id)} (${names.join(', ')}) that differs from the starter code`;
+  const details =
+    worked.length > 0
+      ? [`If it isn't, remove those without one: ${others.map(({ upload }) => upload.name).join(', ')}`]
+      : found.flatMap(({ upload, problem }) => (problem ? `${upload.name}: ${problem}` : []));
+  const fact = worked.length > 0 ? `Most submissions in ${from} lack` : `No submission in ${from} has`;
   throw new UsageError(
     plainText(
-      `No submission in ${from} has a file of ${labName(lab.manifest.id)} (${names.join(', ')}) that differs from the starter code. Is it the folder of another lab? Nothing was collected.${problems.join('')}`,
+      [`${fact} ${file}. Is it the folder of another lab? Nothing was collected.`, ...details].join('\n  '),
     ),
   );
 }

@@ -185,10 +185,9 @@ it.each([
   [work('adda/'), /has no submissions, only adda\/\. Name each subfolder/],
   [{ ...work('ada/'), 'ada.zip': zip(work('')) }, /ada\.zip and ada\/ both belong to ada/],
   [{ ...work('ada/'), 'bo.ts': '' }, /bo\.ts is a loose file/],
-  [{ ...work('ada/'), bo: zip(work('')) }, /bo may be the work of bo/],
-  [{ ...work('ada/'), 'bo@example.org.zip.part': '' }, /zip\.part may be the work of bo/],
-  [{ 'Ada Alder_2020_02_08.zip': zip(work('')) }, /Name each subfolder or zip/],
-  [{ 'Bo Birch_8_2_2020_final.zip': zip(work('')) }, /Name each subfolder or zip/],
+  [{ ...work('ada/'), bo: zip(work('')) }, /bo may be a submission/],
+  [{ ...work('ada/'), 'bo@example.org.pdf': '' }, /org\.pdf may be a submission/],
+  [{ ...work('ada/'), 'ada (1).zip.part': '' }, /zip\.part may be a submission/],
   [{ ...work('3/ada/'), ...work('3/bo/') }, /3\/ holds ada\/, which names someone else/],
   [work('Ada Alder/'), /Ada Alder\/ may mean ada or ada2/],
   [{ 'ada/proposer.ts': '', [`bo/lab4/${FILE}`]: '' }, /has a file of Lab 3 .* another lab/],
@@ -216,6 +215,16 @@ it.each(['', 'n/a'])('refuses a time whose lab is "%s", if other times name thei
   expect(await refused(termWith(), work('ada/'), times)).toMatch(/times\.csv.* 3: the column lab needs/);
 });
 
+it.each(['2020_02_08', '8_2_2020_final', '20200208_0800_a', '08_02_20', '3_2020_02_08'])(
+  'does not take the date in a zip named %s for the ids of Canvas',
+  async (date) => {
+    const dated = { [`Bo Birch_${date}.zip`]: zip(work('')) };
+    expect(await refused(termWith(), dated)).toContain('Name each subfolder or zip');
+    const download = { ...dated, 'alderada_11_500_a.ts': '80' };
+    expect(await refused(termWith(), download)).toContain("names don't say who uploaded them");
+  },
+);
+
 it('refuses a column of labs of which none can be read', async () => {
   const times = 'lab,login,submittedAt\nL1,ada,2020-01-08 08:00\n';
   expect(await refused(termWith(), work('ada/'), times)).toMatch(/times\.csv.* 2: the column lab needs/);
@@ -224,8 +233,15 @@ it('refuses a column of labs of which none can be read', async () => {
 it("refuses the repositories of an earlier lab, which have this lab's starter code", async () => {
   const path = `lab3-failure-detector/${FILE}`;
   const starter = readFileSync(join(import.meta.dirname, '../../../../skeletons', path), 'utf8');
-  const files = { [`ada/${path}`]: starter.replaceAll('\n', '\r\n'), 'ada/lab1/mutex.ts': 'solved' };
-  expect(await refused(termWith(), files)).toContain('differs from the starter code');
+  const repository = (login: string, code: string) => ({
+    [`${login}/${path}`]: code,
+    [`${login}/lab1/mutex.ts`]: 'solved',
+  });
+  const files = { ...repository('ada', starter.replaceAll('\n', '\r\n')), ...repository('bo', starter) };
+  expect(await refused(termWith(), files)).toMatch(/No submission .* differs from the starter code/);
+  const begun = repository('cy', `${starter}// todo`);
+  expect(await refused(termWith(), { ...files, ...begun })).toContain('remove those without one: ada, bo');
+  expect((await collect(termWith(), { ...repository('bo', starter), ...begun })).exitCode).toBe(0);
 });
 
 it("ignores a note with a student's name beside their work", async () => {
@@ -242,6 +258,12 @@ it('holds back a section of which the folder has no work', async () => {
   expect(term.outcome()).toEqual([80, undefined, 80]);
 });
 
+it('does not let a group with members in two sections stand for both', async () => {
+  const term = termWith(GROUPS, { 'roster.csv': ROSTER.replace('A,22', 'B,22').replace('A,33', 'B,33') });
+  await collect(term, work('ada/'));
+  expect(term.outcome()).toEqual([80, 80, 'missing-upload']);
+});
+
 const LATE = 'login,submittedAt\nbo,2020-02-08 08:00\n';
 
 it.each([LATE, undefined])('keeps the time of late work that staff unpack or zip (%#)', async (times) => {
@@ -251,6 +273,22 @@ it.each([LATE, undefined])('keeps the time of late work that staff unpack or zip
     await collect(term, files, times);
     expect([questions(), term.outcome()[1], term.lab('bo').assessment.daysLate]).toEqual([[], 80, 2]);
   }
+});
+
+it('lets --times correct a wrong yes after staff have unpacked the work', async () => {
+  const term = termWith();
+  await collect(term, { 'bo.zip': zip(work('')) });
+  await collect(term, work('bo/'), LATE);
+  expect([timesOf(term).length, term.lab('bo').assessment.daysLate]).toEqual([1, 2]);
+});
+
+it('takes earlier files that come back unpacked, and a renamed folder of a lab, for new work', async () => {
+  const term = termWith();
+  for (const points of [80, 30]) await collect(term, { 'bo.zip': zip(work('', points)) });
+  await collect(term, work('bo/'));
+  expect([questions().length, term.outcome()[1]]).toEqual([3, 80]);
+  await collect(term, work('bo/lab3/'));
+  expect(timesOf(term)).toHaveLength(4);
 });
 
 it.each([LATE, undefined])('never takes a yes for work that replaces late work (%#)', async (times) => {

@@ -48,7 +48,7 @@ export function leftOutOfDownload(one: StudentLab, book: Book): Found[] {
   const isEntered = gap.coveredAt === 0 && pushes.length > 0;
   if (isEntered || gap.coveredAt > Math.max(0, ...passed)) return [];
   const text = isPlain(book, lab)
-    ? 'the last folder lacks work that an earlier one or --times has; collect a folder of the whole class'
+    ? 'the last folder lacks their section, or work that an earlier one or --times has; collect a folder of the whole class'
     : "the last download doesn't cover them; collect one of the whole class, in Moodle with its worksheet";
   return [{ kind: KIND, subject: SUBJECT, text }];
 }
