@@ -57,7 +57,7 @@ function deadlines(course: Course): RulesSection {
     },
     rules: [
       `Times are in the time zone ${course.timeZone}.`,
-      `Submissions close for all labs: ${formatDate(course.lastDay)}. Only an extension or a resit can go beyond that.`,
+      `Submissions close for all labs: ${formatDate(course.lastDay)}. Only staff can give you more time.`,
       ...(course.slipDays.maxLateDays === undefined ? [] : ['A lab can close earlier: see "Late work".']),
       'A lab can have hidden checks, which count toward its points. They run only when staff grade your work.',
       ...(course.textbook === undefined ? [] : [`Textbook: ${course.textbook}`]),
@@ -164,7 +164,7 @@ function finalGrade(course: Course): RulesSection {
   if (parts.length === 0)
     return {
       title,
-      rules: [hasLabGrade ? 'Your final grade is your lab grade.' : 'The course is pass/fail.'],
+      rules: [hasLabGrade ? 'If you pass, your final grade is your lab grade.' : 'The course is pass/fail.'],
     };
   const rows = parts.map(({ name, share, mark, outOf }) => [
     name,
