@@ -3,6 +3,7 @@ import { isWarning } from '../../judging/points/deductions.ts';
 import { placeOf } from '../../judging/result/failure-text.ts';
 import { wasJudged } from '../../judging/result/final.ts';
 import { marksOf } from '../../judging/result/marks.ts';
+import { withAdvice, withPlace } from '../../judging/result/problem-text.ts';
 import type { CheckFailure, CheckResult, Result, ResultProblem } from '../../judging/result/schema.ts';
 import { plainText } from '../../plain-text.ts';
 import { explain, sentenceOf } from '../explanation/explanation.ts';
@@ -87,7 +88,7 @@ export function formatMessage(check: CheckResult, result: Result): string {
   if (check.hidden) return check.hint;
   const [problem] = result.problems;
   if (check.verdict === 'not-run' && problem !== undefined) {
-    return plainText(`Not judged: ${problem.path}:${problem.line} ${problem.message}`);
+    return plainText(`Not judged: ${withPlace(problem)}`);
   }
   const { failure } = check;
   if (failure === undefined) return `Inconclusive: ${plainText(check.reason ?? 'not run')}`;
@@ -131,5 +132,5 @@ export function formatWarnings({ warnings = [] }: Result): string[] {
 }
 
 function formatProblem({ path, line, column, message, instead }: ResultProblem): string {
-  return plainText(`${path}:${line}:${column} ${message}${instead === undefined ? '' : ` ${instead}`}`);
+  return plainText(withAdvice(line > 0 ? `${path}:${line}:${column} ${message}` : message, instead));
 }

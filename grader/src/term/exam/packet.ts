@@ -1,6 +1,7 @@
 import type { Adjustment } from '../../course/policy/adjustments.ts';
 import { scoreOf } from '../../course/policy/grades/grades.ts';
 import { forStudent } from '../../judging/result/audience.ts';
+import { withPlace } from '../../judging/result/problem-text.ts';
 import type { CheckResult } from '../../judging/result/schema.ts';
 import { packetId } from '../gradebook/folder/packet-files.ts';
 import { withTraces } from '../gradebook/results/results.ts';
@@ -91,7 +92,7 @@ export function packetOf(
       ),
       limit: describeLimit(assessment),
       checks: graded.result.checks,
-      problems: graded.result.problems.map(({ path, line, message }) => `${path}:${line} ${message}`),
+      problems: graded.result.problems.map(withPlace),
       flags: graded.result.flags,
       toStudent: {
         adjustments: rows.filter(isForStudent).map(adjustmentToStudent),

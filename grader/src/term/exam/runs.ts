@@ -6,6 +6,7 @@ import type { Plants, WantedBugs } from '../../feedback/questions/planted-bugs.t
 import { JUDGING_LIMITS } from '../../jail/recipe.ts';
 import { formatEnding } from '../../jail/run.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
+import { withPlace } from '../../judging/result/problem-text.ts';
 import { plainText } from '../../plain-text.ts';
 import { type MadeRun, OralRecord, type OralRequest, type WantedRun } from './run-records.ts';
 
@@ -74,7 +75,7 @@ export async function askSandbox(
   const [first] = records;
   const [found] = first?.type === 'inspected' ? first.problems : [];
   const problem = found
-    ? { text: `${found.path}:${found.line} ${plainText(found.message)}`, isOfCode: true }
+    ? { text: plainText(withPlace(found)), isOfCode: true }
     : first?.type === 'inspected'
       ? undefined
       : { text: reason, isOfCode: false };

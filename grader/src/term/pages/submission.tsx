@@ -165,7 +165,7 @@ function ResultView({ view, owner, graded, requests, name }: ResultProps) {
           {result.problems.map(({ path: file, line, message, frame }) => (
             <>
               <p>
-                <code>{plainText(`${file}:${line}`)}</code> {plainText(message)}
+                {line > 0 && <code>{plainText(`${file}:${line}`)}</code>} {plainText(message)}
               </p>
               {frame === undefined ? null : <pre>{plainText(frame)}</pre>}
             </>

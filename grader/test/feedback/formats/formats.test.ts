@@ -296,6 +296,14 @@ describe('annotations', () => {
 });
 
 describe('the step summary', () => {
+  it('gives a missing file no line, and its advice a sentence of its own', () => {
+    const missing = { ...problem, line: 0, column: 0, message: 'a.ts is missing', instead: 'Restore it.' };
+    const unjudged = failed(0, 3, { verdict: 'not-run', failure: undefined });
+    const result = resultOf([unjudged], { problems: [missing], points: 0 });
+    expect(markdown([result])).toContain('\na.ts is missing. Restore it.\n');
+    expect(classroom50(result, {}, times)).toContain('Not judged: a.ts is missing');
+  });
+
   it('has the points of each part, days late, and the counterexample of each failure', () => {
     const text = markdown([
       resultOf([failed(0, 3), failed(1, 2, { verdict: 'pass', earned: 2, failure: undefined })], {

@@ -3,6 +3,7 @@
 import { labName } from '../../../course/policy/lab-id.ts';
 import { escapeInline } from '../../../feedback/formats/markdown-text.ts';
 import { endedPublicly } from '../../../judging/result/audience.ts';
+import { withAdvice } from '../../../judging/result/problem-text.ts';
 import type { CheckResult, Result } from '../../../judging/result/schema.ts';
 import { hasRepository } from '../../gradebook/age/sources.ts';
 import type { Book } from '../../gradebook/book/book.ts';
@@ -24,10 +25,9 @@ export function loadErrors(book: Book, one: StudentLabEntry): string[] {
 }
 
 export function loadErrorsIn(result: Result): string[] {
-  const problems = result.problems.map(({ path, line, message, instead }) => {
-    const text = line > 0 ? `${path}:${line}: ${message}` : message;
-    return instead ? `${text.replace(/(?<![.?])$/, '.')} ${instead}` : text;
-  });
+  const problems = result.problems.map(({ path, line, message, instead }) =>
+    withAdvice(line > 0 ? `${path}:${line}: ${message}` : message, instead),
+  );
   const failures = requiredPublicChecks(result)
     .filter((check) => failedToLoad(check) && endedPublicly(check, result))
     .flatMap(({ failure }) => (failure && failure.kind !== 'blocked' ? failure : []))

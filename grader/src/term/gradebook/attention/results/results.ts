@@ -2,6 +2,7 @@
 
 import { forStudent } from '../../../../judging/result/audience.ts';
 import { wasJudged } from '../../../../judging/result/final.ts';
+import { withPlace } from '../../../../judging/result/problem-text.ts';
 import { OTHER_WORK } from '../../../../submissions/overlay.ts';
 import { whyOutdated } from '../../age/results.ts';
 import type { Book } from '../../book/book.ts';
@@ -35,7 +36,9 @@ export function overlookedWork({ graded }: StudentLab): Found[] {
     .map(({ path }) => path);
   const texts = [
     ...result.flags.filter((flag) => flag.startsWith(OTHER_WORK)),
-    ...(missing.length === 0 ? [] : [`${missing.join(', ')} may have another name or be in an archive`]),
+    ...(missing.length === 0
+      ? []
+      : [`missing, unless under another name or in an archive: ${missing.join(', ')}`]),
   ];
   return texts.length === 0
     ? []
@@ -60,7 +63,7 @@ export function resultNotes({ graded }: StudentLab): Found[] {
       ({ path, line, message }): Found => ({
         kind: 'code-error',
         subject: `${path}:${line}`,
-        text: `${effect}: ${path}:${line} ${message}`,
+        text: `${effect}: ${withPlace({ path, line, message })}`,
       }),
     ),
     ...result.flags.map(
