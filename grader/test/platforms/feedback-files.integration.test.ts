@@ -17,7 +17,7 @@ it("writes each student's pages, without commits and without a time that Canvas 
   expect((await term.publish()).exitCode).toBe(0);
   const pages = term.files('feedback/lab3/students/ada');
   expect(Object.keys(pages)).toEqual(['lab3.html']);
-  expect(pages['lab3.html']).toMatch(/Uploaded\.<.*No correct node is suspected forever.*<h1>All scores/s);
+  expect(pages['lab3.html']).toMatch(/Submitted\.<.*No correct node is suspected forever.*<h1>All scores/s);
   expect(Object.values(pages).join()).not.toMatch(/commit|push|repository|regrade/i);
   const before = term.files();
   await term.run('publish', '--lab', '3');
@@ -76,7 +76,7 @@ it("names folders by Moodle's participants", async () => {
   expect(Object.keys(pages)).toEqual(
     ['Ada Alder_7', 'Bo Birch_8'].map((name) => `${name}_assignsubmission_file/lab3.html`),
   );
-  expect(pages['Ada Alder_7_assignsubmission_file/lab3.html']).toMatch(/Uploaded .*20:00/);
+  expect(pages['Ada Alder_7_assignsubmission_file/lab3.html']).toMatch(/Submitted .*20:00/);
 });
 
 it("keeps what is personal out of a group's folder and of a partner's", async () => {
@@ -89,7 +89,7 @@ it("keeps what is personal out of a group's folder and of a partner's", async ()
   expect(Object.keys(pages).filter((path) => path.startsWith('moodle'))).toEqual([
     'moodle/north_2_assignsubmission_file/lab3.html',
   ]);
-  expect(Object.keys(pages).filter((path) => /why|85/.test(pages[path]))).toEqual([
+  expect(Object.keys(pages).filter((path) => /why|\b85\b/.test(pages[path]))).toEqual([
     'sources/ada/scores.md',
     'students/ada/lab3.html',
   ]);

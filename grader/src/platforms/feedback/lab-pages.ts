@@ -119,9 +119,7 @@ export function labPages(
   const submitted =
     work.commit === undefined
       ? missingText(book, released)
-      : medium.type === 'folder'
-        ? `Uploaded${time}${late}.`
-        : `Submitted${time}${late}, commit ${work.commit.slice(0, 12)}.`;
+      : `Submitted${time}${late}${medium.type === 'folder' ? '' : `, commit ${work.commit.slice(0, 12)}`}.`;
   const complete = work.load?.();
   const result =
     complete && (released.some(({ release }) => release.reveal) ? revealed(complete) : forStudent(complete));
@@ -199,7 +197,7 @@ function describeScore(
   const isShared = headline !== undefined && approval !== undefined;
   if (isShared && released.every(({ score }) => score.points === result?.points.toString())) {
     if (owner.labs.every((one) => noticeOf(book, one)?.state === 'failed' && !isFixed(one)))
-      return [...shown, `See ${where} for what a repair costs.`];
+      return [...shown, `To learn whether you can still repair it, see ${where}.`];
     if (lab.work === 'individual') return shown;
     // All groups read this sentence, so it tells nothing about a member.
     return lateRuleOf(book.course, lab.id)?.cost === undefined

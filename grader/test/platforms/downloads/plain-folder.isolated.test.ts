@@ -413,6 +413,6 @@ it('says whose pages must be sent again, and shows an extension beside the deadl
   await term.run('release', '--lab', '3', '--by', 'ta');
   expect(await publish()).toContain('Only these have changed, so send them: bo\n');
   expect(term.read('feedback/lab3/sources/bo/lab3.md')).toContain(
-    '23:59, extended to Sun 9 February 2020 12:00. Uploaded',
+    '23:59, extended to Sun 9 February 2020 12:00. Submitted',
   );
 });

@@ -101,7 +101,9 @@ it('tells a student that she fails, what a repair costs and until when, and when
   expect(costly['scores.md']).not.toMatch(/11 February|costs no points/);
   expect(one.at('2020-02-18T23:59').pages()).toEqual(costly);
   const over = one.at('2020-02-19T00:00').pages()['scores.md'];
-  expect(over).toContain('The time for a repair is over: it ended on Tue 18 February 23:59. Talk to us.');
+  expect(over).toContain(
+    'The time for a repair is over: work after Tue 18 February 23:59 is too late to pass. Talk to us.',
+  );
   expect(over).not.toMatch(/You can repair|it costs/);
   expect(one.at('2020-02-06T23:59').pages()).toEqual({});
 });

@@ -53,7 +53,7 @@ export function examPage(
     `Oral exam of ${name}`,
     <div class="room" data-role="examiner" data-login={login} data-window={window}>
       <header>
-        <a href="index.html">← Queue</a>
+        <a href="index.html">← Oral exams</a>
         <h1>{plainText(name)}</h1>
         <span class="soft">{plainText(factsOf(sitting, agenda))}</span>
         <button type="button" popovertarget="grades">

@@ -47,7 +47,7 @@ export function explainedTable(
 export function whyNoRepair(course: DatedCourse, lab: string, { repairs, rivals }: Offer): string {
   const [missed, all] = [repairs.at(-1), failedLabs(lab, rivals)];
   if (missed)
-    return `The time for ${all ? `repairing ${all}` : 'a repair'} is over: it ended on ${shortTime(course, missed.by)}.`;
+    return `The time for ${all ? `repairing ${all}` : 'a repair'} is over: work after ${shortTime(course, missed.by)} is too late to pass.`;
   if (course.slipDays.maxLateDays === 0) return "Late work isn't accepted.";
   return `Later work${all ? ` in ${all}` : ''} would cost so much that you can no longer pass the labs with it.`;
 }

@@ -110,7 +110,7 @@ it('an exam goes from the queue to its outcome, and the student sees no answer',
   await page.locator('.files b', { hasText: 'bob' }).first().waitFor({ state: 'attached' });
   await student.getByText('Your code of Lab 4').waitFor();
   expect(await student.locator('.files b').count()).toBe(0);
-  await click(page, 'link', '← Queue');
+  await click(page, 'link', '← Oral exams');
   await student.getByText('Please wait for a question.').waitFor();
   await page.getByRole('cell', { name: 'interrupted or in progress (Tia)' }).waitFor();
   await click(page, 'link', 'Ada Lovelace');
