@@ -117,7 +117,6 @@ function LabsTable({ view }: { readonly view: View }) {
             </a>
           ),
         },
-        { title: 'Students', numeric: true, cell: ({ students }) => students.length },
         ...OWNER_FILTERS.map(({ title, holds }) => ({
           title,
           numeric: true,

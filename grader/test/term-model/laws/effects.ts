@@ -46,7 +46,7 @@ function asInReport(name: string, text: string): string {
   if (name !== 'score') return text === 'not final' ? 'open' : text;
   if (text === 'exempt') return 'EX';
   const points = text.startsWith('no points') ? '' : Number.parseFloat(text).toFixed(2);
-  return `${points}/${/(\d+) days? charged/.exec(text)?.[1] ?? 0}`;
+  return `${points}/${/(\d+) late days?/.exec(text)?.[1] ?? 0}`;
 }
 
 const NAMES = `deadline|score|${Object.keys(GRADE_COLUMNS).join('|')}`;

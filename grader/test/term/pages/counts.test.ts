@@ -96,11 +96,7 @@ it('has counts that agree with their lists', () => {
       .split('</tr>')
       .map((row) => row.split(/<\/t[hd]>/).map(textOf));
     const countOf = (title: string) => Number(cells[titles.indexOf(title)] ?? 0);
-    expect(['Students', 'Submitted', 'Exempt'].map(countOf)).toEqual([
-      4,
-      memberCount(submitted),
-      exempt.length,
-    ]);
+    expect(['Submitted', 'Exempt'].map(countOf)).toEqual([memberCount(submitted), exempt.length]);
     expect(
       ['Passed', 'Not passed', 'Not final', 'Exempt'].reduce((sum, title) => sum + countOf(title), 0),
     ).toBe(4);
