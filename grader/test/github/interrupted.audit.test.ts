@@ -72,7 +72,8 @@ describe('npm run deadline has the same result after it was killed', () => {
     const { exitCode, stderr } = await deadline();
     expect({ exitCode, stderr, ...state() }, `killed after request ${last}`).toEqual({
       exitCode: 0,
-      stderr: '',
+      // The kill may fall into a change of the private folder.
+      stderr: expect.toBeOneOf(['', 'An earlier command was interrupted. Its unfinished change was undone.']),
       ...expected,
     });
   });

@@ -65,19 +65,17 @@ it('reads a record that arrived while this process was blocked, before it report
   const folder = mkdtempSync(join(tmpdir(), 'child-test-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const written = join(folder, 'written');
+  // After an immediate, as after a timer, the event loop reads input before it runs new immediates.
+  // The child starts in the same turn, so that its record can't be read any earlier.
+  await new Promise(setImmediate);
   const { child, records } = start(
     `write('1\\n'); require('fs').writeFileSync(${JSON.stringify(written)}, ''); process.stdin.resume()`,
   );
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   child.guard(1000);
-  // After an immediate, as after a timer, the event loop reads input before it runs new immediates.
-  await new Promise<void>((resolve) =>
-    setImmediate(() => {
-      while (!existsSync(written));
-      vi.runAllTimers();
-      setImmediate(resolve);
-    }),
-  );
+  while (!existsSync(written));
+  vi.runAllTimers();
+  await new Promise(setImmediate);
   child.endInput();
   expect([(await child.ended).ending, records]).toEqual(['itself', [1]]);
 });
