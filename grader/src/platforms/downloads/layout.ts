@@ -26,7 +26,7 @@ const CANVAS =
 /** A name can end with a number, and a student's file can start with one. So `group_1_11_22_a.ts` has a second reading. */
 const CANVAS_NUMBERED =
   /^(?<name>(?:(?!_LATE_|_\d+_).)*_\d+)_(?<id>\d+)_(?:(?<fileId>\d+)_(?<file>.+)|(?:text|link)\.html)$/is;
-/** In `ada_2026_11_16.zip` and its like, the numbers are a date, and not ids. */
+/** Dates that look like the ids of Canvas, as in `ada_2026_11_16.zip`. An id has no leading zero. */
 const DATES = [
   /^(\d+_)?20\d\d_\d\d?_\d\d?(?!\d)/,
   /^\d\d?_\d\d?_20\d\d(?!\d)/,

@@ -17,7 +17,7 @@ import type { Layout, Upload } from './layout.ts';
 const CLUTTER = /^\.|(^|\/)(\._[^/]*|Thumbs\.db|desktop\.ini)$/i;
 /** Some of these can't be unpacked. Their students then need attention, instead of seeming to have no work. */
 const ARCHIVE = /\.(zipx?|7z|rar|tar(\.\w+)?|t[gbx]z2?)$/i;
-/** Such as a download that hasn't finished. */
+/** Archives that can't be opened, such as the unfinished download `ada.zip.part`. */
 const BROKEN_ARCHIVE = /\.(zip|7z|rar|tar|t?gz|bundle)(\.|$)/i;
 
 /** An entry with its path in the plain folder, which may be inside other folders. */
@@ -98,7 +98,7 @@ function isOwner(name: string, authors: Authors): boolean {
   return authors.inFolder(name).unassigned?.reason !== 'unknown';
 }
 
-/** Whom a file such as `bob` or `bob.pdf` is named after. A login can have dots too. */
+/** Finds the owner of a file such as `bob.pdf`. Removes one extension at a time, because a login can have dots. */
 function ownerOfFile(file: string, authors: Authors): string | undefined {
   const { name, ext } = posix.parse(file);
   return authors.inFolder(file).work?.owner ?? (ext === '' ? undefined : ownerOfFile(name, authors));
