@@ -1,4 +1,4 @@
-import type { Grades, LabAssessment } from '../../course/policy/grades/grades.ts';
+import { type Grades, givenFinal, type LabAssessment } from '../../course/policy/grades/grades.ts';
 import { plainText } from '../../plain-text.ts';
 import { currentVerdict, VERDICT_TEXTS } from '../gradebook/scores/verdict.ts';
 
@@ -20,9 +20,9 @@ export function LabVerdict({ assessment }: { readonly assessment: LabAssessment 
 }
 
 /** Such as `83.50 (B)`. Empty while it is undecided. */
-/** As in `grades.csv`, a student who has failed has no points, because they would read as a pass. */
-export function formatFinal({ final: points, letter, finalPassed }: Grades): string {
-  const final = finalPassed === false ? undefined : points;
+export function formatFinal(grades: Grades): string {
+  const { letter } = grades;
+  const final = givenFinal(grades);
   if (letter === undefined) return final?.toFixed2() ?? '';
   return plainText(final === undefined ? letter : `${final.toFixed2()} (${letter})`);
 }

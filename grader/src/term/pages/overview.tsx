@@ -1,4 +1,4 @@
-import { freeDaysLeft, givenScore } from '../../course/policy/grades/grades.ts';
+import { freeDaysLeft, givenFinal, givenScore } from '../../course/policy/grades/grades.ts';
 import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
@@ -202,7 +202,7 @@ function StudentsTable({ view }: { readonly view: View }) {
           numeric: true,
           isOmitted: book.marks.length === 0 && book.course.letters === undefined,
           cell: ({ grades }) => formatFinal(grades),
-          sort: ({ grades }) => grades.final?.toNumber() ?? '',
+          sort: ({ grades }) => givenFinal(grades)?.toNumber() ?? '',
         },
         {
           title: 'Why not passed',

@@ -1,5 +1,6 @@
 /** The report's tables for spreadsheets: grades, labs, checks and adjustments. */
 
+import { givenFinal } from '../../course/policy/grades/grades.ts';
 import { escapeFormula, FOR_EXCEL, formatCsv } from '../../files/csv.ts';
 import { plainText } from '../../plain-text.ts';
 import { outcomeOf } from '../gradebook/outcome.ts';
@@ -51,7 +52,7 @@ function gradesCsv({ students, book }: Term): string {
     studentId: ({ student }) => student.studentId,
     outcome: (entry) => outcomeOf(book, entry).outcome,
     reason: (entry) => outcomeOf(book, entry).reason,
-    finalGrade: ({ grades }) => (grades.finalPassed === false ? undefined : grades.final?.toFixed2()),
+    finalGrade: ({ grades }) => givenFinal(grades)?.toFixed2(),
     ...(course.letters && { letter: ({ grades }: StudentEntry) => grades.letter }),
     email: ({ student }) => student.email,
     section: ({ student }) => student.section,

@@ -34,11 +34,6 @@ function reported({ office: { folder } }: Play): Row {
     ...rowsOf('grades.csv').flatMap((row) =>
       Object.entries(GRADE_COLUMNS).map(([name, column]) => [`${row.login} ${name}`, row[column] || 'none']),
     ),
-    // Unlike the commands, the table leaves out the final points of those who failed.
-    ...term.students.map(({ student, grades }) => [
-      `${student.login} final grade`,
-      grades.final?.toFixed2() ?? 'none',
-    ]),
   ]);
 }
 

@@ -227,6 +227,11 @@ export function givenScore(assessment: LabAssessment): Rational | undefined {
   return line.work.kind === 'nothing' && !isGiven ? undefined : scoreOf(assessment);
 }
 
+/** A student who has failed gets no final points, because they would read as a pass. */
+export function givenFinal({ final, finalPassed }: Grades): Rational | undefined {
+  return finalPassed === false ? undefined : final;
+}
+
 export function freeDaysLeft({ slipDays }: DatedCourse, { labs }: Grades): number {
   return labs.reduce((days, { line }) => days - line.ledger.free, slipDays.free);
 }

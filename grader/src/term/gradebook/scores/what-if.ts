@@ -9,6 +9,7 @@ import type { DatedCourse } from '../../../course/policy/course.ts';
 import { localTime, plainTime } from '../../../course/policy/dates.ts';
 import {
   type Grades,
+  givenFinal,
   gradesOf,
   type LabAssessment,
   type StudentRecord,
@@ -67,7 +68,7 @@ export function standingOf(
     grades: {
       'lab grade': grades.grade.grade?.toFixed2(),
       'lab part': formatPassed(grades.labPartPassed),
-      'final grade': grades.final?.toFixed2(),
+      'final grade': givenFinal(grades)?.toFixed2(),
       letter: grades.letter,
       course: formatPassed(grades.finalPassed),
     },
