@@ -7,10 +7,10 @@ import type { View } from './frame/site-view.tsx';
 /** The policy, with an anchor for each line. */
 export function policyPage(view: View): Page {
   return {
-    title: 'Policy',
+    title: 'Rules',
     body: (
       <>
-        <h1>Policy</h1>
+        <h1>Rules</h1>
         <p>The rules as students read them.</p>
         {courseRules(view.term.book.course, platformsIn(view.term.book.folder)).map(
           ({ title, table, rules }, section) => (

@@ -27,7 +27,7 @@ export function pageHtml(
   const links = [
     ['index.html', 'Overview'],
     ...labs.map((lab) => [`labs/${lab}.html`, labName(lab)]),
-    ['policy.html', 'Policy'],
+    ['policy.html', 'Rules'],
   ];
   const content = (
     <>
