@@ -47,24 +47,37 @@ function nextStage(lab: Lab, flags: CheckFlags, { checks }: Result, terminal: Te
   return `${paragraph(terminal, `${text} Press Ctrl+C, and run:`, '')}\n  ${command}`;
 }
 
-function leftToTry(lab: Lab, flags: CheckFlags, { checks }: Result, terminal: Terminal): string[] {
+function leftToTry(lab: Lab, flags: CheckFlags, result: Result, terminal: Terminal): string[] {
   // A course can drop the stages in which students write a node.
-  const hasNodes = checks.some(({ steps = 0 }) => steps > 0);
+  const hasNodes = result.checks.some(({ steps = 0 }) => steps > 0);
   // Only `--check` takes the group's own earlier lab.
   const withoutOwn = { ...flags, own: undefined };
-  const rows: [command: string, purpose: string][] = [];
+  const rows: [options: string, flags: CheckFlags, purpose: string][] = [];
   if (hasNodes && scopeOf(lab, () => true).checks.length > 0)
-    rows.push([commandFor(lab, withoutOwn, '--quiz'), 'answer a question about your code']);
+    rows.push(['--quiz', withoutOwn, 'answer a question about your code']);
   if (hasNodes && lab.cluster !== undefined)
-    rows.push([commandFor(lab, withoutOwn, '--cluster'), 'run your nodes as real processes']);
+    rows.push(['--cluster', withoutOwn, 'run your nodes as real processes']);
   if (!flags.deep && !idleOptions(lab).includes('deep'))
-    rows.push([commandFor(lab, flags, '--check --deep'), 'search longer for rare bugs']);
+    rows.push(['--check --deep', flags, 'search longer for rare bugs']);
   if (rows.length === 0) return [];
-  const lines = table(rows.map(([command, purpose]) => [`  ${command}`, terminal.colour.dim(purpose)])).split(
-    '\n',
-  );
+  const cells = rows.map(([options, itsFlags, purpose]): [string, string] => [
+    `  ${commandFor(lab, itsFlags, options)}`,
+    terminal.colour.dim(purpose),
+  ]);
+  const commands = cells.map(([command]) => command);
+  // A line for each command would push the warning above them out of a small terminal.
+  if (hasWarning(result)) {
+    const names = rows.map(([options]) => options).join(', ');
+    return [`Left to try: ${names}. For example:`, ...commands.slice(0, 1)];
+  }
+  const lines = table(cells).split('\n');
   const fits = lines.every((line) => stringWidth(line) <= terminal.width);
-  return ['Left to try:', ...(fits ? lines : rows.map(([command]) => `  ${command}`))];
+  return ['Left to try:', ...(fits ? lines : commands)];
+}
+
+function hasWarning(result: Result): boolean {
+  const { warnings = [] } = result;
+  return warnings.length > 0 || currentFinding(result)?.isWarning === true;
 }
 
 /** For a person who learns alone. If the command runs in her clone, the hidden checks have just passed. */

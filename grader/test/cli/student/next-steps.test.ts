@@ -7,7 +7,7 @@ import { nextSteps } from '../../../src/cli/student/next-steps.ts';
 import { privateFolder, readLab } from '../../../src/course/catalogue.ts';
 import { cloneWithSolution } from '../../../src/course/learners-clone.ts';
 import { realPath } from '../../../src/files/real-path.ts';
-import { STUCK, scored, UNWRITTEN } from '../../judging/scored-lab.ts';
+import { broken, STUCK, scored, UNWRITTEN } from '../../judging/scored-lab.ts';
 import { scratchFolder } from '../../scratch-folder.ts';
 
 const terminal = { width: 80, colour: new Chalk({ level: 0 }) };
@@ -44,6 +44,16 @@ it.each([{}, { watch: true, only: 'stage1' }])(
       expect(optionsAfter(readLab(4), flags, [PASSED, row])).toEqual([]);
   },
 );
+
+it.each([
+  ['a type error', { ...scored([PASSED]), warnings: [{ kind: 'types', path: 'a.ts', line: 1 }] }],
+  ['a harmless wrong step', scored([{ ...PASSED, wrongSteps: [broken('3.1')] }])],
+])('takes two lines below a warning about %s', (_, result) => {
+  expect(nextSteps(readLab(4), { impl: 'a' }, result, terminal).split('\n')).toEqual([
+    'Left to try: --quiz, --cluster, --check --deep. For example:',
+    expect.stringMatching(/^ {2}npm run lab4 "?--"? --quiz --impl a$/),
+  ]);
+});
 
 it('skips a stage without checks', () => {
   const lab = readLab(4);
