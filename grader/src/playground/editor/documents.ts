@@ -73,10 +73,12 @@ export class Documents {
     if (next === undefined || next === this.#open) return;
     if (this.#open !== undefined) this.#open.scroll = this.view.scrollSnapshot();
     this.#open = next;
+    this.#dropCaret();
     this.view.setState(next.state);
     // `scrollIntoView` would also scroll the page, which on a phone begins with the handout.
     if (next.scroll === undefined) this.view.scrollDOM.scrollTo(0, 0);
-    else this.view.dispatch({ effects: next.scroll });
+    // A focus before the next frame makes CodeMirror restore the last file's position. The snapshot overrides it.
+    this.view.dispatch({ effects: next.scroll ?? this.view.scrollSnapshot() });
     this.#listener.onOpen(path);
   }
 
@@ -149,6 +151,13 @@ export class Documents {
 
   #find(path: string): Document | undefined {
     return this.#documents.find(({ file }) => file.path === path);
+  }
+
+  /** The browser keeps its caret in code that has lost the focus, and scrolls to it when the focus returns. */
+  #dropCaret(): void {
+    const caret = getSelection();
+    if (!this.view.hasFocus && caret && this.view.contentDOM.contains(caret.anchorNode))
+      caret.removeAllRanges();
   }
 
   /** Changes a document, open or not, without reporting it as the visitor's edit. */

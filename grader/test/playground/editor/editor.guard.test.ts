@@ -18,6 +18,9 @@ afterAll(async () => {
 const codeOf = async (page) => (await page.locator('.cm-line').allTextContents()).join('\n');
 const button = (page, name) => page.locator('.editor').getByRole('button', { name, exact: true });
 const tab = (page, name) => page.getByRole('tab', { name });
+/** CodeMirror scrolls in the next frame, and hears of it in the one after. */
+const drawn = (page) =>
+  page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
 
 it('completes, describes and finds errors in a new file, with the keyboard alone', async () => {
   const { page, complaints } = await open(browser, site.urlOf('solve/lab4.html'));
@@ -67,15 +70,34 @@ it("keeps each file's history and position, and works on if the compiler can't b
   await tab(page, 'paxos-node.ts').click();
   await content.press('ControlOrMeta+End');
   await keyboard.type('mine');
-  await poll(scrolled).toBeGreaterThan(100);
+  await drawn(page);
   const position = await scrolled();
+  expect(position).toBeGreaterThan(100);
   await tab(page, 'paxos-node.ts').press('ArrowLeft');
   await page.getByText('This file is given').waitFor();
-  await content.pressSequentially('mine');
+  await drawn(page);
+  await content.focus();
+  await drawn(page);
+  expect(await scrolled()).toBe(0);
+  await keyboard.type('mine');
   expect(await codeOf(page)).not.toContain('mine');
-  await poll(scrolled).toBeLessThan(20);
   await tab(page, 'paxos-node.ts').click();
-  await poll(scrolled).toBe(position);
+  await drawn(page);
+
+  // A file that is opened for the first time gets the focus before the next frame.
+  await tab(page, 'proposer.ts').evaluate((button) => {
+    button.click();
+    document.querySelector('.cm-content').focus();
+  });
+  await drawn(page);
+  expect(await scrolled()).toBe(0);
+
+  await tab(page, 'paxos-node.ts').click();
+  await drawn(page);
+  await content.focus();
+  await drawn(page);
+  expect(await scrolled()).toBe(position);
+  expect(await page.evaluate(() => getSelection().focusNode.textContent)).toBe('mine');
 
   await page.getByRole('button', { name: 'Start over' }).click();
   await poll(() => codeOf(page)).not.toContain('mine');
