@@ -18,7 +18,7 @@ afterAll(async () => {
 const codeOf = async (page) => (await page.locator('.cm-line').allTextContents()).join('\n');
 const button = (page, name) => page.locator('.editor').getByRole('button', { name, exact: true });
 const tab = (page, name) => page.getByRole('tab', { name });
-/** CodeMirror scrolls in the next frame, and hears of it in the one after. */
+/** Waits two frames: CodeMirror scrolls in the first, and gets the scroll event in the second. */
 const drawn = (page) =>
   page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
 
@@ -80,7 +80,9 @@ it("keeps each file's history and position, and works on if the compiler can't b
   await drawn(page);
   expect(await scrolled()).toBe(0);
   await keyboard.type('mine');
+  await drawn(page);
   expect(await codeOf(page)).not.toContain('mine');
+  expect(await scrolled()).toBeLessThan(20);
   await tab(page, 'paxos-node.ts').click();
   await drawn(page);
 
