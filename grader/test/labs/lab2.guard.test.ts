@@ -1,3 +1,3 @@
 import { guardLab } from './guard-lab.ts';
 
-guardLab(2);
+guardLab(import.meta.filename);

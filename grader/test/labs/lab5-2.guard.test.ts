@@ -1,3 +1,3 @@
 import { guardLab } from './guard-lab.ts';
 
-guardLab(5);
+guardLab(import.meta.filename);
