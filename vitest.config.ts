@@ -39,9 +39,17 @@ const alone = (kind: string, groupOrder: number) => ({
   test: { name: `${kind}-alone`, include: realTime(kind), sequence: { groupOrder } },
 });
 
-/** Most code of a test runs rarely, so V8 should optimize less of it. Node refuses unknown options, so later versions keep their defaults. */
+/**
+ * Most code of a test runs rarely, so V8 should optimize less of it. Its objects die young, so it should collect them less often.
+ * Node refuses unknown options, so later versions keep their defaults.
+ */
 const V8_OPTIONS = process.version.startsWith('v20.')
-  ? ['--max-inlined-bytecode-size-cumulative=200', '--interrupt-budget=250000']
+  ? [
+      '--max-inlined-bytecode-size-cumulative=200',
+      '--interrupt-budget=250000',
+      '--min-semi-space-size=16',
+      '--single-threaded-gc',
+    ]
   : [];
 
 // The folders that `grader/test/scratch-folder.ts` created.
@@ -51,7 +59,7 @@ process.once('exit', () => removeFolder(join(tmpdir(), `lab-tests-${process.pid}
 export default defineConfig({
   plugins: [inlineCss],
   test: {
-    setupFiles: ['grader/test/fixed-seed.ts', 'grader/test/undo-stubs.ts'],
+    setupFiles: ['grader/test/fixed-seed.ts', 'grader/test/undo-stubs.ts', 'grader/test/stop-servers.ts'],
     tags: skipped.tags,
     reporters: [
       new Durations(import.meta.dirname),
@@ -67,6 +75,8 @@ export default defineConfig({
     css: true,
     unstubEnvs: true,
     unstubGlobals: true,
+    // Otherwise each use of a name from a CommonJS package, or from Node, goes through a proxy.
+    deps: { interopDefault: false },
     // It imports JSON files in a way that Node rejects.
     server: { deps: { inline: [/@actions\//] } },
     // More workers than cores, because many tests wait for processes.

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { utils, write } from '@e965/xlsx';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -11,6 +11,7 @@ import { siteOf } from '../../src/term/pages/site.ts';
 import { UndoLog } from '../../src/term/report/undo-log.ts';
 import { folderWith, resultFiles, writeInto } from '../gradebook/folders.ts';
 import { runCommand } from '../run-command.ts';
+import { scratchFolder } from '../scratch-folder.ts';
 import {
   A,
   B,
@@ -45,15 +46,19 @@ const tablesIn = (folder: string) =>
 
 describe.each([...KINDS_WITH_REMEDIES, ...Object.keys(VARIANTS)])('the finding %s', (kind) => {
   it('is settled by each command that report prints for it', async () => {
-    const offers = offersOf(findingsIn(termWith(CASES[kind]), kind)[0]).filter((one) => !needsGitHub(one));
+    const reported = termWith(CASES[kind]);
+    const { stdout } = await runCommand(reported, 'report', '--private', reported, '--by', 'ta');
+    const [finding] = findingsIn(reported, kind);
+    const { key, labs, owners } = finding;
+    const offers = offersOf(finding).filter((one) => !needsGitHub(one));
     expect(offers).not.toEqual([]);
+    const { book: undecided } = termIn(reported);
     for (const offer of offers) {
-      const folder = termWith(CASES[kind]);
+      expect(stdout).toContain(commandOf(offer, { private: reported, by: 'ta' }));
+      const folder = scratchFolder();
+      cpSync(reported, folder, { recursive: true, preserveTimestamps: true });
       const given = { private: folder, by: 'ta' };
-      const { stdout } = await runCommand(folder, 'report', '--private', folder, '--by', 'ta');
-      expect(stdout).toContain(commandOf(offer, given));
-      const [{ key, labs, owners }] = findingsIn(folder, kind);
-      const preview = previewOf(termIn(folder).book, offer, labs[0]);
+      const preview = previewOf(undecided, offer, labs[0]);
       const run = (values = {}) =>
         runCommand(
           folder,

@@ -1,4 +1,5 @@
 import { dirnameOf, isCode, joinPath, type SourceFile } from 'harness/core';
+import { groupBy } from 'harness/trace';
 import { compile, ts } from '#compiler';
 
 /** What hints need to know about a lab. */
@@ -17,6 +18,8 @@ export interface Code {
   readonly given: ReadonlySet<ts.SourceFile>;
   /** All syntax nodes of `own`. */
   readonly nodes: readonly ts.Node[];
+  /** The expressions such as `a.name` among them, by that name. */
+  readonly accesses: ReadonlyMap<string, readonly ts.PropertyAccessExpression[]>;
 }
 
 export interface Replacement {
@@ -65,7 +68,9 @@ export function readCode(files: readonly SourceFile[], lab: LabOutline): Code {
   });
   const own = new Map([...trees].filter(([, path]) => !lab.given.includes(path)));
   const given = new Set([...trees.keys()].filter((tree) => !own.has(tree)));
-  return { checker, own, given, nodes: [...own.keys()].flatMap((tree) => descendants(tree)) };
+  const nodes = [...own.keys()].flatMap((tree) => descendants(tree));
+  const accesses = groupBy(nodes.filter(ts.isPropertyAccessExpression), ({ name }) => name.text);
+  return { checker, own, given, nodes, accesses };
 }
 
 function importedFiles(files: readonly SourceFile[], entries: readonly string[]): ReadonlySet<SourceFile> {

@@ -35,11 +35,9 @@ function mayExist(field: ts.Node, code: Code): boolean {
 /** Where the same class assigns a field. It is empty for a field that nothing reads, which is likely misspelled. */
 export function assignmentsOfReadField(
   access: ts.PropertyAccessExpression,
-  { nodes }: Code,
+  { accesses }: Code,
 ): readonly ts.BinaryExpression[] {
-  const uses = nodes.filter(
-    (one) => ts.isPropertyAccessExpression(one) && one.name.text === access.name.text,
-  );
+  const uses = accesses.get(access.name.text) ?? [];
   const assignments = uses.flatMap((use) => {
     const assignment = binary(use.parent, '=');
     return assignment?.left === use ? [assignment] : [];
