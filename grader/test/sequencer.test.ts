@@ -1,27 +1,58 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { toolRoot } from 'harness/runtime';
 import { expect, it } from 'vitest';
 import { LongestFirst } from './sequencer.ts';
+import { SLOW_FILES, secondsOf } from './slow-files.ts';
 
-const LONG = ['attacks-1', 'install', 'lab4'];
-const NAMES = [...LONG, 'cluster', 'demo', 'jail', 'watch'].sort();
+const root = toolRoot();
+const ALL = ['grader/test', 'harness/test', 'solutions-private']
+  .flatMap((folder) =>
+    readdirSync(join(root, folder), { recursive: true }).map((path) =>
+      `${folder}/${path}`.replaceAll('\\', '/'),
+    ),
+  )
+  .sort();
+const GUARD = ALL.filter((path) => /\.guard(-isolated)?\.test\.ts$/.test(path));
+const QUICK = ALL.filter((path) => path.endsWith('.integration.test.ts'));
 
-async function shardsOf(names: readonly string[], count: number) {
-  const files = names.map((name) => ({ name, moduleId: `/test/${name}.guard.test.ts` }));
+async function shardsOf(paths: readonly string[], count: number) {
+  const files = paths.map((path) => ({ moduleId: join(root, path) }));
   const shards = Array.from({ length: count }, (_, i) =>
-    new LongestFirst({ config: { shard: { index: i + 1, count } } }).shard(files),
+    new LongestFirst({ config: { root, shard: { index: i + 1, count } } }).shard(files),
   );
-  return (await Promise.all(shards)).map((shard) => shard.map(({ name }) => name));
+  return (await Promise.all(shards)).map((shard) =>
+    shard.map(({ moduleId }) => relative(root, moduleId).replaceAll('\\', '/')).sort(),
+  );
 }
 
-it.each([1, 2, 3, 5])(
-  'puts each file in one of %i shards, in whichever order they are found',
-  async (count) => {
-    const shards = await shardsOf(NAMES, count);
-    expect(shards.flat().sort()).toEqual(NAMES);
-    expect(await shardsOf(NAMES.toReversed(), count)).toEqual(shards);
-  },
-);
+it.each([1, 2, 4, 9])('has each guard file in exactly one of %i shards, in any order', async (count) => {
+  const shards = await shardsOf(GUARD, count);
+  expect(shards.flat().sort()).toEqual(GUARD);
+  expect(await shardsOf(GUARD.toReversed(), count)).toEqual(shards);
+});
 
-it('spreads the long files over the shards', async () => {
-  const shards = await shardsOf(NAMES, 3);
-  expect(shards.map((shard) => shard.filter((name) => LONG.includes(name)).length)).toEqual([1, 1, 1]);
+it('has the attacks, the released data, the laws of terms and the references in shard 1', async () => {
+  const [fixed] = await shardsOf(GUARD, 9);
+  for (const word of ['/attacks/', '/released-data.', '/term-model/', '/labs/references.']) {
+    const files = GUARD.filter((path) => path.includes(word));
+    expect(files, word).not.toEqual([]);
+    expect(fixed).toEqual(expect.arrayContaining(files));
+  }
+});
+
+it('balances the other shards', async () => {
+  const [, ...others] = await shardsOf(GUARD, 9);
+  const seconds = others.map((shard) => shard.reduce((sum, path) => sum + secondsOf(path), 0));
+  expect(Math.max(...seconds) / Math.min(...seconds)).toBeLessThan(1.1);
+});
+
+it('uses all shards for tests that have no fixed part', async () => {
+  const shards = await shardsOf(QUICK, 3);
+  expect(shards.flat().sort()).toEqual(QUICK);
+  expect(shards).not.toContainEqual([]);
+});
+
+it('has times only for files that exist', () => {
+  expect(Object.keys(SLOW_FILES).filter((path) => !existsSync(join(root, path)))).toEqual([]);
 });
