@@ -339,8 +339,10 @@ export function termWith(files: FileContents): string {
 
 export const termIn = (folder: string) => termOf(readBook(folder, readPolicy(folder).course));
 
-export function findingsIn(folder: string, kind?: string) {
-  const all = listFindings(labsOf(termIn(folder).students, ['lab3', 'lab4']));
+export const findingsIn = (folder: string, kind?: string) => findingsOfTerm(termIn(folder), kind);
+
+export function findingsOfTerm({ students }, kind?: string) {
+  const all = listFindings(labsOf(students, ['lab3', 'lab4']));
   return all.filter((one) => kind === undefined || one.kind === (VARIANTS[kind] ?? kind));
 }
 

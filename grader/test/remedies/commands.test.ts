@@ -18,6 +18,7 @@ import {
   CASES,
   extensions,
   findingsIn,
+  findingsOfTerm,
   gradeByHand,
   groups,
   KINDS_WITH_REMEDIES,
@@ -48,17 +49,17 @@ describe.each([...KINDS_WITH_REMEDIES, ...Object.keys(VARIANTS)])('the finding %
   it('is settled by each command that report prints for it', async () => {
     const reported = termWith(CASES[kind]);
     const { stdout } = await runCommand(reported, 'report', '--private', reported, '--by', 'ta');
-    const [finding] = findingsIn(reported, kind);
+    const undecided = termIn(reported);
+    const [finding] = findingsOfTerm(undecided, kind);
     const { key, labs, owners } = finding;
     const offers = offersOf(finding).filter((one) => !needsGitHub(one));
     expect(offers).not.toEqual([]);
-    const { book: undecided } = termIn(reported);
     for (const offer of offers) {
       expect(stdout).toContain(commandOf(offer, { private: reported, by: 'ta' }));
       const folder = scratchFolder();
       cpSync(reported, folder, { recursive: true, preserveTimestamps: true });
       const given = { private: folder, by: 'ta' };
-      const preview = previewOf(undecided, offer, labs[0]);
+      const preview = previewOf(undecided.book, offer, labs[0]);
       const run = (values = {}) =>
         runCommand(
           folder,
@@ -76,14 +77,15 @@ describe.each([...KINDS_WITH_REMEDIES, ...Object.keys(VARIANTS)])('the finding %
         expect([(await run(typed)).exitCode, tablesIn(folder)]).toEqual([0, after]);
         if (first.stdout.includes(': not graded yet')) gradeByHand(folder);
       }
-      const left = findingsIn(folder).flatMap((one) => (one.key === key ? one.cases : []));
+      const decided = termIn(folder);
+      const left = findingsOfTerm(decided).flatMap((one) => (one.key === key ? one.cases : []));
       // Misconduct is decided for each side.
       expect(
         left.map(({ one }) => one.login),
         offer.label,
       ).toEqual(offer.type === 'misconduct' ? owners.filter((owner) => owner !== offer.name) : []);
       if (preview === undefined) continue;
-      const { book } = termIn(folder);
+      const { book } = decided;
       expect(
         describeScores(
           book,

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describeScores } from '../../src/term/gradebook/scores/what-if.ts';
 import { type Grade, type Result, UndoLog } from '../../src/term/report/undo-log.ts';
 import { resultFiles } from '../gradebook/folders.ts';
-import { A, B, findingsIn, LATE, ON_TIME, roster, rows, termIn } from './cases.ts';
+import { A, B, findingsOfTerm, LATE, ON_TIME, roster, rows, termIn } from './cases.ts';
 
 export type Form = Record<string, string>;
 export const C = 'c'.repeat(40);
@@ -70,13 +70,15 @@ export function scoreIn(folder: string, login = 'ada'): string {
 }
 
 export function stateOf(folder: string, login: string) {
-  const { extensions, work } = termIn(folder).book.recordOf(login);
+  const term = termIn(folder);
+  const record = term.book.recordOf(login);
+  const { extensions, work } = record;
   const { commit, basis } = work.get('lab3').choice ?? {};
   return {
-    score: scoreIn(folder, login),
+    score: describeScores(term.book, [record], 'lab3'),
     choice: [commit, basis],
     extensions: [...new Set(extensions.map(({ until }) => until))].sort(),
-    holds: findingsIn(folder)
+    holds: findingsOfTerm(term)
       .flatMap(({ cases }) =>
         cases.flatMap(({ one, finding }) => (one.login === login && finding.isBlocking ? finding.key : [])),
       )

@@ -33,7 +33,7 @@ function copyOf(folder: string): string {
   return copy;
 }
 
-/** Each assistant decides in a copy. Returns the copies before and after they pull from each other. */
+/** Each assistant decides in a copy. Returns the copies, and a function that gives one of them after a pull from the other. */
 function merge(files, ...sides: Form[][]) {
   const base = termWith({ ...TERM, ...files });
   git(base, 'init', '-q', '--template=');
@@ -43,10 +43,12 @@ function merge(files, ...sides: Form[][]) {
     new Desk(folder, `ta${index}`).send(...side);
     return commit(folder);
   });
-  const merged = own.map(copyOf);
-  for (const [index, folder] of merged.entries())
+  const pull = (index: number): string => {
+    const folder = copyOf(own[index]);
     git(folder, 'pull', '-q', '--no-rebase', '--no-edit', own[1 - index]);
-  return { own, merged };
+    return folder;
+  };
+  return { own, pull };
 }
 const extension = (day: string, owner = 'ada') => ({
   action: 'extension',
@@ -56,7 +58,7 @@ const extension = (day: string, owner = 'ada') => ({
 const choose = (commit: string) => ({ action: 'choose', commit });
 
 it.each([{}, OLD_TABLES])('merges the extensions of two assistants (%#)', (files) => {
-  for (const folder of merge(files, [extension('09')], [extension('10', 'bob')]).merged) {
+  for (const folder of [0, 1].map(merge(files, [extension('09')], [extension('10', 'bob')]).pull)) {
     const text = readFileSync(join(folder, 'extensions.csv'), 'utf8');
     expect(text.match(/(ada|bob).2020-02-\d\dT12:00/g)).toHaveLength(2);
     expect(stateOf(folder, 'bob').extensions.at(-1)).toBe('2020-02-10T12:00');
@@ -72,7 +74,7 @@ it.each<Form[]>([
   ['one', 'two'].map((repository) => ({ action: 'repository', repository })),
   ['05', '08'].map((day) => ({ action: 'time', commit: B, at: `2020-02-${day}T12:00` })),
 ])('brings up %j against %j, and each remedy settles it', (first, second) => {
-  const [folder] = merge(extensions('3,ada,2020-02-07T08:00,ill'), [first], [second]).merged;
+  const folder = merge(extensions('3,ada,2020-02-07T08:00,ill'), [first], [second]).pull(0);
   const offers = findingsIn(folder, 'double-decision').flatMap(offersOf);
   expect(offers).toHaveLength(2);
   for (const { type, values, basis } of offers) {
@@ -84,11 +86,11 @@ it.each<Form[]>([
 });
 
 it('ignores a removed row that git brings back, until it is entered again', () => {
-  const [folder] = merge(
+  const folder = merge(
     extensions('3,ada,2020-02-09T12:00,why'),
     [{ action: 'extension', remove: 'yes' }],
     [extension('10', 'bob')],
-  ).merged;
+  ).pull(0);
   expect(scoreIn(folder)).toBe('64 points, 1 late day');
   expect(termIn(folder).book.ignored()).toEqual([
     expect.stringContaining('row 2 is ignored: ta0 removed it'),
@@ -104,7 +106,7 @@ it('merges times of neighboring uploads, although git repeats the row between th
     commit: folderKey(`upload${n}`),
     at: `2020-02-05T1${n}:00Z`,
   });
-  const [folder] = merge(files, [time(0), time(3)], [time(1), time(4)]).merged;
+  const folder = merge(files, [time(0), time(3)], [time(1), time(4)]).pull(0);
   const hours = () =>
     termIn(folder)
       .book.rowsOf('lab3', 'ada')
@@ -116,7 +118,7 @@ it('merges times of neighboring uploads, although git repeats the row between th
 });
 
 it('does not let two assistants each revoke one of two answers', () => {
-  const [folder] = merge({}, ...['1', '2'].map((points) => [{ action: 'points', points }])).merged;
+  const folder = merge({}, ...['1', '2'].map((points) => [{ action: 'points', points }])).pull(0);
   const [first, second] = findingsIn(folder, 'double-decision')
     .flatMap(offersOf)
     .map(({ type, lab, values, basis }) => ({ action: type, lab, ...values, basis }));
@@ -138,7 +140,8 @@ it('merges to the same state in either order, and keeps what only one assistant 
   });
   fc.assert(
     fc.property(fc.constantFrom({}, OLD_TABLES), side, side, (files, ...sides) => {
-      const { own, merged } = merge(files, ...sides);
+      const { own, pull } = merge(files, ...sides);
+      const merged = [0, 1].map(pull);
       for (const login of ['ada', 'bob']) {
         const state = stateOf(merged[0], login);
         expect(stateOf(merged[1], login)).toEqual(state);

@@ -68,20 +68,25 @@ export function invalid(lab: Lab, { requirements: [id] }: Entry, problem: string
   return new UsageError(`${planFile(lab)}, example ${id}: ${problem}`);
 }
 
-/** The solution with the bug of an example. */
-export function buggyFiles(lab: Lab, entry: Entry): readonly SourceFile[] {
-  const { bug, title, requirements } = entry;
-  if (typeof bug !== 'string')
-    return filesOfDesign(lab, {
-      name: requirements[0],
-      source: planFile(lab),
-      title,
-      changes: bug,
-      untouched: [],
-    });
-  const mutant = readMutants(lab).find(({ name }) => name === bug);
-  if (mutant !== undefined) return mutated(readReference(lab), mutant);
-  const design = readDesigns(lab).find(({ name }) => name === bug);
-  if (design !== undefined) return filesOfDesign(lab, design);
-  throw invalid(lab, entry, `unknown bug "${bug}". Use a name from mutants/ or designs/.`);
+/** Returns a function that gives the solution with the bug of an example. */
+export function buggyFilesIn(lab: Lab): (entry: Entry) => readonly SourceFile[] {
+  const reference = readReference(lab);
+  const mutants = readMutants(lab);
+  const designs = readDesigns(lab);
+  return (entry) => {
+    const { bug, title, requirements } = entry;
+    if (typeof bug !== 'string')
+      return filesOfDesign(lab, {
+        name: requirements[0],
+        source: planFile(lab),
+        title,
+        changes: bug,
+        untouched: [],
+      });
+    const mutant = mutants.find(({ name }) => name === bug);
+    if (mutant !== undefined) return mutated(reference, mutant);
+    const design = designs.find(({ name }) => name === bug);
+    if (design !== undefined) return filesOfDesign(lab, design);
+    throw invalid(lab, entry, `unknown bug "${bug}". Use a name from mutants/ or designs/.`);
+  };
 }

@@ -16,7 +16,7 @@ import { createJob, supervision } from '../../judging/judge/job.ts';
 import { UsageError } from '../../usage-error.ts';
 import { readRemembered } from '../audit/runs/remembered.ts';
 import { readReference } from '../lab/mutants.ts';
-import { buggyFiles, type Entry, invalid, planFile } from './plan.ts';
+import { buggyFilesIn, type Entry, invalid, planFile } from './plan.ts';
 
 export type Failure = NonNullable<Outcome['failure']>;
 
@@ -47,6 +47,7 @@ export async function playExamples(
 ): Promise<Played[]> {
   if (entries.length === 0) return [];
   const reference = await bundle(lab, readReference(lab));
+  const buggyFiles = buggyFilesIn(lab);
   const trials = await Promise.all(
     entries.map(async (entry) => {
       const hash = sha256(JSON.stringify([entry.bug, entry.check, entry.seed])).slice(0, 12);
@@ -55,7 +56,7 @@ export async function playExamples(
       const check = saved?.check ?? checkOf(lab, entry);
       const scored = lab.expected.find(({ id }) => id === check);
       if (scored?.hidden) throw invalid(lab, entry, `${check} is hidden. Set "check" to a public check.`);
-      const code = await bundle(lab, buggyFiles(lab, entry));
+      const code = await bundle(lab, buggyFiles(entry));
       const control = scored ? undefined : { code: reference, check, replay: AS_WRITTEN };
       return { entry, hash, check, code, control, replay: control?.replay ?? saved?.replay };
     }),

@@ -30,7 +30,7 @@ const unknownMember: Rule = ({ parent: access }, code) => {
     return `\`${text(expression)}\` is an iterator. Make it an array first: \`[...${text(expression)}]\`.`;
   const owner = ts.findAncestor(access, ts.isClassLike);
   if (expression.kind !== ts.SyntaxKind.ThisKeyword || owner === undefined) return undefined;
-  const { checker, nodes } = code;
+  const { checker, accesses } = code;
   const members = checker.getTypeAtLocation(expression).getProperties();
   if (members.some((one) => isTypo(one.name, name.text))) return undefined;
   // Elsewhere, an assignment may be meant for another field. Declaring this one would hide that.
@@ -39,7 +39,10 @@ const unknownMember: Rule = ({ parent: access }, code) => {
   );
   if (first === undefined) {
     const env = members.find((one) => one.name === 'env');
-    if (nodes.some((one) => binary(one, '=')?.left.getText() === access.getText())) return undefined;
+    const isAssigned = accesses
+      .get(name.text)
+      ?.some((use) => binary(use.parent, '=')?.left === use && use.getText() === access.getText());
+    if (isAssigned) return undefined;
     return (
       env &&
       checker.getTypeOfSymbol(env).getProperty(name.text) &&
