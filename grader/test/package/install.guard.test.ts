@@ -25,7 +25,7 @@ function hashesIn(folder) {
   return Object.fromEntries(files.map((path) => [path, sha256(readFileSync(join(folder, path)))]));
 }
 
-const { home, tool, npx, dsLabs } = installTool(gitUrl);
+const { home, tool, course, npx, dsLabs } = installTool(gitUrl);
 
 describe('the tool, installed from a git URL', () => {
   // So each test of an installed tool holds for both. The other files install the tarball, which is quicker.
@@ -62,5 +62,27 @@ describe('the tool, installed from a git URL', () => {
     for (const name of ['use.mjs', 'typed.mts']) writeFileSync(join(home, name), code);
     expect((await run(home, ['node', 'use.mjs'])).stdout).toBe('function function');
     await run(home, 'npx tsc --noEmit --strict --module nodenext --types node typed.mts'.split(' '));
+  });
+
+  it('creates a course that installs elsewhere, and keeps its files in an update', async () => {
+    await run(home, ['npx', 'ds-labs', 'init', 'my course']);
+    await npx('new-lab lab12-broadcast');
+    const clone = join(scratchFolder(), 'clone');
+    commitAll(course);
+    git(home, ['clone', '-q', course, clone]);
+    expect((await run(clone, ['npm', 'ci'])).all).not.toContain('allowScripts');
+    await run(clone, ['npm', 'install']);
+    const versionsIn = (folder) => {
+      const { packages } = JSON.parse(readFileSync(join(folder, 'package-lock.json'), 'utf8'));
+      return Object.entries(packages).map(([path, { version }]) => `${path}@${version}`);
+    };
+    const untested = versionsIn(clone).filter((one) => !versionsIn(root).includes(one));
+    expect(untested).toEqual(['@undefined', `node_modules/${TOOL.name}@${TOOL.version}`]);
+    cpSync(await tarball(), join(clone, 'vendor/next.tgz'));
+    await run(clone, ['npm', 'install', './vendor/next.tgz']);
+    // As the workflow for official grading starts it.
+    await run(clone, ['node', 'node_modules/.bin/ds-labs', 'lab12', '--check', '--solution']);
+    const changed = line(git(clone, ['ls-files', '-mo', '--exclude-standard'])).split('\n');
+    expect(changed.sort()).toEqual(['package-lock.json', 'package.json', 'vendor/next.tgz']);
   });
 });

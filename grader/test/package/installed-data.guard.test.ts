@@ -1,19 +1,13 @@
-import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as XLSX from '@e965/xlsx';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { TOOL } from '../../src/course/tool.ts';
-import { git, line } from '../../src/git.ts';
-import { scratchFolder } from '../scratch-folder.ts';
-import { commitAll, installTool, root, run, tarball } from './installed-tool.ts';
+import { installTool, root, run, tarball } from './installed-tool.ts';
 
-const { home, course, npx, dsLabs } = installTool(tarball);
+const { home, dsLabs } = installTool(tarball);
 
 describe('a course without our solutions', () => {
-  beforeAll(async () => {
-    await run(home, ['npx', 'ds-labs', 'init', 'my course']);
-    await npx('new-lab lab12-broadcast');
-  });
+  beforeAll(() => run(home, ['npx', 'ds-labs', 'init', 'my course']));
 
   describe('reads', () => {
     const term = join(home, 'term');
@@ -62,25 +56,5 @@ describe('a course without our solutions', () => {
       const { stdout } = await dsLabs(`lab4 --replay ${from}/failure.json --impl ${from}/submission`, 1);
       expect(stdout).toContain('Two values are chosen');
     });
-  });
-
-  it('creates a course that installs elsewhere, and keeps its files in an update', async () => {
-    const clone = join(scratchFolder(), 'clone');
-    commitAll(course);
-    git(home, ['clone', '-q', course, clone]);
-    expect((await run(clone, ['npm', 'ci'])).all).not.toContain('allowScripts');
-    await run(clone, ['npm', 'install']);
-    const versionsIn = (folder) => {
-      const { packages } = JSON.parse(readFileSync(join(folder, 'package-lock.json'), 'utf8'));
-      return Object.entries(packages).map(([path, { version }]) => `${path}@${version}`);
-    };
-    const untested = versionsIn(clone).filter((one) => !versionsIn(root).includes(one));
-    expect(untested).toEqual(['@undefined', `node_modules/${TOOL.name}@${TOOL.version}`]);
-    cpSync(await tarball(), join(clone, 'vendor/next.tgz'));
-    await run(clone, ['npm', 'install', './vendor/next.tgz']);
-    // As the workflow for official grading starts it.
-    await run(clone, ['node', 'node_modules/.bin/ds-labs', 'lab12', '--check', '--solution']);
-    const changed = line(git(clone, ['ls-files', '-mo', '--exclude-standard'])).split('\n');
-    expect(changed.sort()).toEqual(['package-lock.json', 'package.json', 'vendor/next.tgz']);
   });
 });

@@ -72,7 +72,7 @@ export function installTool(source: () => string | Promise<string>) {
   /** Starts the link that npx finds, because npx itself takes as long as most commands. */
   const dsLabs = (words, exitCode = 0, cwd = course) =>
     run(cwd, [join(home, 'node_modules/.bin/ds-labs'), ...words.split(' ')], exitCode);
-  let installed: string[];
+  let installed: string[] | undefined;
 
   beforeAll(async () => {
     // Without --prefix, npm would use a project in a folder above. Without --allow-git, npm 12 refuses git.
@@ -81,7 +81,7 @@ export function installTool(source: () => string | Promise<string>) {
     installed = snapshot(tool);
   });
   afterAll(async () => {
-    const used = snapshot(tool);
+    const used = installed && snapshot(tool);
     await run(home, ['chmod', '-R', 'u+w', '.']);
     expect(used, 'the tool has written into its own folder').toEqual(installed);
   });
