@@ -28,6 +28,7 @@ const project = (name: string, groupOrder: number, isolate = false) => ({
     name,
     isolate,
     include: tests(`.${name}.test.ts`),
+    setupFiles: ['grader/test/after-each-file.ts'],
     exclude: realTime(name),
     sequence: { groupOrder },
     // Beside the complete audits, a test gets a fraction of a core.
@@ -59,7 +60,7 @@ process.once('exit', () => removeFolder(join(tmpdir(), `lab-tests-${process.pid}
 export default defineConfig({
   plugins: [inlineCss],
   test: {
-    setupFiles: ['grader/test/fixed-seed.ts', 'grader/test/undo-stubs.ts', 'grader/test/stop-servers.ts'],
+    setupFiles: ['grader/test/fixed-seed.ts', 'grader/test/undo-stubs.ts'],
     tags: skipped.tags,
     reporters: [
       new Durations(import.meta.dirname),

@@ -1,9 +1,8 @@
-/** A command leaves its page server running on purpose. This stops those of a test file when the file ends. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { afterAll } from 'vitest';
 import { isInScratchFolder } from './scratch-folder.ts';
 
-function stopPageServers(): void {
+/** A command leaves its page server running on purpose. This stops those in the scratch folders of this process. */
+export function stopPageServers(): void {
   // Without /proc, a server stops by itself a few seconds after the last test, because its folder is gone.
   if (process.platform !== 'linux') return;
   for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
@@ -15,5 +14,3 @@ function stopPageServers(): void {
     }
   }
 }
-
-afterAll(stopPageServers);

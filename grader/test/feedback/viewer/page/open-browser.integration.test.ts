@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { cpSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
+import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
@@ -9,6 +9,7 @@ import { adviseTunnel, openPage } from '../../../../src/feedback/viewer/page/ope
 import { pageAddress } from '../../../../src/feedback/viewer/page/page-address.ts';
 import { readRecord } from '../../../../src/feedback/viewer/page/server-record.ts';
 import { scratchFolder } from '../../../scratch-folder.ts';
+import { stopPageServers } from '../../../stop-servers.ts';
 
 /** More than a socket buffers. */
 const HTML = `<p>${'å'.repeat(4_000_000)}</p>`;
@@ -66,6 +67,16 @@ it('shares one server, which serves no file by its name', async () => {
   expect(await pageAddress(page)).toBe(address);
   for (const name of ['my page.html', page, '../../../a'])
     expect((await fetch(new URL(encodeURIComponent(name), address))).status).toBe(404);
+});
+
+it('has no server left after a test file', { tags: ['linux'] }, async () => {
+  const socket = connect(Number(new URL(await pageAddress(page)).port), '127.0.0.1');
+  await once(socket, 'connect');
+  const closed = new Promise((resolve) => socket.on('error', () => {}).once('close', resolve));
+  const kill = vi.spyOn(process, 'kill');
+  stopPageServers();
+  expect(kill).toHaveBeenCalled();
+  await closed;
 });
 
 it('gives working links to commands that start together', async () => {

@@ -1,0 +1,4 @@
+import { afterAll } from 'vitest';
+import { stopPageServers } from './stop-servers.ts';
+
+afterAll(stopPageServers);
