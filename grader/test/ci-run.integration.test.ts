@@ -1,14 +1,12 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { execa } from 'execa';
 import { toolRoot } from 'harness/runtime';
 import { describe, expect, it } from 'vitest';
-import { parse } from 'yaml';
+import { SHARDS } from './ci-shards.ts';
 import { scratchFolder } from './scratch-folder.ts';
 
 const root = toolRoot();
-const SHARDS: string[] = parse(readFileSync(join(root, '.github/workflows/ci.yml'), 'utf8')).jobs.guard
-  .strategy.matrix.shard;
 
 /** Runs the script with stand-ins. Its npm fails if the last word is `failing`. */
 async function runScript(hash: string, failing = '') {
@@ -32,7 +30,7 @@ describe('.ci/run', { tags: ['unix', 'bash'] }, () => {
     const [fixed, ...others] = SHARDS;
     const sampled = [];
     for (const i of others.keys()) {
-      const { commands, exitCode } = await runScript(`fffffff${i.toString(16)}`.padEnd(40, 'f'));
+      const { commands, exitCode } = await runScript((0xffff_ff00 + i).toString(16).padEnd(40, 'f'));
       expect([exitCode, commands.slice(0, -1)]).toEqual([0, ['ci', 'run setup', 'test', guard(fixed)]]);
       sampled.push(commands.at(-1));
     }

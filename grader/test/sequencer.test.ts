@@ -2,6 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { toolRoot } from 'harness/runtime';
 import { expect, it } from 'vitest';
+import { SHARDS } from './ci-shards.ts';
 import { LongestFirst } from './sequencer.ts';
 import { SLOW_FILES, secondsOf } from './slow-files.ts';
 
@@ -26,15 +27,26 @@ async function shardsOf(paths: readonly string[], count: number) {
   );
 }
 
-it.each([1, 2, 4, 9])('has each guard file in exactly one of %i shards, in any order', async (count) => {
-  const shards = await shardsOf(GUARD, count);
-  expect(shards.flat().sort()).toEqual(GUARD);
-  expect(await shardsOf(GUARD.toReversed(), count)).toEqual(shards);
-});
+it.each([1, 2, 4, SHARDS.length])(
+  'has each guard file in exactly one of %i shards, in any order',
+  async (count) => {
+    const shards = await shardsOf(GUARD, count);
+    expect(shards.flat().sort()).toEqual(GUARD);
+    expect(await shardsOf(GUARD.toReversed(), count)).toEqual(shards);
+  },
+);
 
 it('has the attacks, the released data, the laws of terms and the references in shard 1', async () => {
-  const [fixed] = await shardsOf(GUARD, 9);
-  for (const word of ['/attacks/', '/released-data.', '/term-model/', '/labs/references.']) {
+  const [fixed] = await shardsOf(GUARD, SHARDS.length);
+  for (const word of [
+    '/attacks/',
+    '/released-data.',
+    '/old-packets.',
+    '/old-results.',
+    '/migrate.',
+    '/term-model/',
+    '/labs/references.',
+  ]) {
     const files = GUARD.filter((path) => path.includes(word));
     expect(files, word).not.toEqual([]);
     expect(fixed).toEqual(expect.arrayContaining(files));
@@ -42,7 +54,7 @@ it('has the attacks, the released data, the laws of terms and the references in 
 });
 
 it('balances the other shards', async () => {
-  const [, ...others] = await shardsOf(GUARD, 9);
+  const [, ...others] = await shardsOf(GUARD, SHARDS.length);
   const seconds = others.map((shard) => shard.reduce((sum, path) => sum + secondsOf(path), 0));
   expect(Math.max(...seconds) / Math.min(...seconds)).toBeLessThan(1.1);
 });

@@ -28,8 +28,9 @@ export function partOf(testFile: string): { number: number; part: Part } {
 }
 
 /**
- * The first part has the reference, the starter code and the stages, whose points are compared. The other parts take the rest in turns,
- * and each keeps a group of designs together. They also judge the reference, whose outcomes let them skip checks.
+ * The first part has the reference, the starter code and the designs that stop at a stage, because `stageFaults` compares their points.
+ * The other parts take the rest in turns, and keep each group of designs together.
+ * They also judge the reference, whose outcomes let them skip checks.
  */
 export function implementationsOf(lab: Lab, { index, count }: Part): readonly Implementation[] {
   const all = implementations(lab);

@@ -1,0 +1,3 @@
+import { guardLab } from './guard-lab.ts';
+
+guardLab(import.meta.filename);
