@@ -60,7 +60,7 @@ process.once('exit', () => removeFolder(join(tmpdir(), `lab-tests-${process.pid}
 export default defineConfig({
   plugins: [inlineCss],
   test: {
-    setupFiles: ['grader/test/fixed-seed.ts', 'grader/test/undo-stubs.ts'],
+    setupFiles: ['grader/test/fixed-seed.ts', 'grader/test/undo-stubs.ts', 'grader/test/no-flushing.ts'],
     tags: skipped.tags,
     reporters: [
       new Durations(import.meta.dirname),
