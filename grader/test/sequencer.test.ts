@@ -44,7 +44,9 @@ it('has the attacks, the released data, the laws of terms and the references in 
     '/old-packets.',
     '/old-results.',
     '/migrate.',
-    '/term-model/',
+    '/term-model/terms.',
+    '/term-model/laws/',
+    '/term-model/lazy/',
     '/labs/references.',
   ]) {
     const files = GUARD.filter((path) => path.includes(word));

@@ -4,7 +4,7 @@ import { secondsOf } from './slow-files.ts';
 
 /** What protects a grade: the attacks, the released data, the laws of terms, and each lab's reference. */
 const FIXED_PART =
-  /^grader\/test\/(attacks\/|formats\/|gradebook\/migrate|term-model\/|labs\/references).*\.guard(-isolated)?\.test\.ts$/;
+  /^grader\/test\/(attacks\/|formats\/|gradebook\/migrate|term-model\/(?!transcripts)|labs\/references).*\.guard(-isolated)?\.test\.ts$/;
 
 /** Starts the longest files first, and spreads them over the shards, so that no core waits for one of them at the end. */
 export class LongestFirst extends BaseSequencer {

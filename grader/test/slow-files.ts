@@ -96,7 +96,7 @@ export const SLOW_FILES: Readonly<Record<string, number>> = {
   'grader/test/term-model/laws/one-course.guard-isolated.test.ts': 40,
   'grader/test/term-model/lazy/lazy.guard-isolated.test.ts': 430,
   'grader/test/term-model/terms.guard-isolated.test.ts': 200,
-  'grader/test/term-model/transcripts/transcripts.guard-isolated.test.ts': 70,
+  'grader/test/term-model/transcripts/transcripts.guard-isolated.test.ts': 90,
   'grader/test/term/exam/preparing.guard-isolated.test.ts': 60,
   'grader/test/term/exam/room/repair.guard.test.ts': 70,
   'grader/test/term/exam/room/room.guard.test.ts': 120,
