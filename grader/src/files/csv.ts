@@ -240,8 +240,7 @@ export function addRows<Column extends string>(
   rows: readonly Readonly<Partial<Record<Column, string | undefined>>>[],
   read: typeof readTableFile = readTableFile,
 ): void {
-  const isEmpty = tableFiles(path).every((one) => readInput(one, 'table').toString('utf8').trim() === '');
-  const old = isEmpty ? NO_TABLE : requireTable(path, read);
+  const old = tableToExtend(path, read);
   const missing = header.filter(
     (name) =>
       old.columns.length === 0 || (!old.columns.includes(columnKey(name)) && rows.some((row) => row[name])),
@@ -258,6 +257,12 @@ export function addRows<Column extends string>(
     }),
   }));
   writeTable(path, table, [...table.rows, ...added]);
+}
+
+/** Like `requireTable`, but an empty file has no columns. */
+export function tableToExtend(path: string, read: typeof readTableFile): Table {
+  const isEmpty = tableFiles(path).every((one) => readInput(one, 'table').toString('utf8').trim() === '');
+  return isEmpty ? NO_TABLE : requireTable(path, read);
 }
 
 /** Writes a table that got new rows. Throws `UsageError` instead of writing a file that can't be read again. */

@@ -19,7 +19,7 @@ export interface Headed {
 
 /** Throws `UsageError` if a row above the header may have data, as after sorting the header along with the rows. */
 export function findHeader(all: readonly CsvRecord[], file: string): Headed {
-  const records = all.filter(({ cells }) => cells.some(isFilled));
+  const records = withWidestHeader(all.filter(({ cells }) => cells.some(isFilled)));
   const start = headerIndex(records, file);
   const titles = records.splice(0, start);
   const [first, second] = records;
@@ -29,6 +29,18 @@ export function findHeader(all: readonly CsvRecord[], file: string): Headed {
     isFilled(second.cells[index]) ? (second.cells[index] ?? '') : (first.cells[index] ?? ''),
   );
   return { titles: [...titles, first], records: [{ cells, line: second.line }, ...records.slice(2)] };
+}
+
+/** If one of two merged copies of a file got more columns, the file has both headers. The wider one takes the place of the first. */
+function withWidestHeader(records: CsvRecord[]): CsvRecord[] {
+  const first = records.find(({ cells }) => !isTitle(cells));
+  if (first === undefined) return records;
+  const isVersion = ({ cells, line }: CsvRecord): boolean =>
+    line > first.line && cells.every((cell, index) => cell === (first.cells[index] ?? cell));
+  const versions = records.filter(isVersion);
+  if (versions.every(({ cells }) => cells.length === first.cells.length)) return records;
+  const { cells } = versions.reduce((a, b) => (b.cells.length > a.cells.length ? b : a), first);
+  return records.flatMap((one) => (one === first ? { ...first, cells } : isVersion(one) ? [] : one));
 }
 
 export function isFilled(cell: string | undefined): boolean {

@@ -32,3 +32,17 @@ export function once<T>(compute: () => T): () => T {
     return result.value;
   };
 }
+
+type Find<T> = (keys: readonly string[]) => T[];
+
+/** Returns a function that finds the rows with any of some keys, in their order. */
+export function indexOf<T>(rows: readonly T[], keysOf: (row: T) => readonly string[]): Find<T> {
+  const groups = groupBy(
+    rows.flatMap((row, place) => keysOf(row).map((key) => ({ key, row, place }))),
+    ({ key }) => key,
+  );
+  return (keys) => {
+    const found = keys.flatMap((key) => groups.get(key) ?? []).sort((a, b) => a.place - b.place);
+    return [...new Set(found.map(({ row }) => row))];
+  };
+}

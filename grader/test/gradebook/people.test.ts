@@ -1,4 +1,5 @@
 /** A decision is about a person. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
@@ -11,10 +12,21 @@ import { release } from '../../src/term/gradebook/actions/release.ts';
 import { findStudent } from '../../src/term/gradebook/book/book.ts';
 import { WHOLE_CLASS, withEffects } from '../../src/term/gradebook/effects/effects.ts';
 import { perform, undo } from '../../src/term/gradebook/remedies/actions.ts';
-import { offersOf } from '../../src/term/gradebook/remedies/offers.ts';
 import { changeFolder } from '../../src/term/gradebook/tables/change.ts';
 import { personJson } from '../../src/term/report/person.ts';
-import { A, B, findingsIn, groups, NOW, result, roster, rows, termIn, termWith } from '../remedies/cases.ts';
+import {
+  A,
+  B,
+  findingsIn,
+  groups,
+  NOW,
+  offersOf,
+  result,
+  roster,
+  rows,
+  termIn,
+  termWith,
+} from '../remedies/cases.ts';
 import { errorsOf, writeInto } from './folders.ts';
 
 const AUTHOR = { by: 'ta', at: NOW };
@@ -198,11 +210,11 @@ describe('a change to the roster', () => {
     answer(folder, 0);
   });
 
-  it('says which row to delete if a merge brings back a moved adjustment', () => {
+  it('says what to correct if a merge brings back a moved adjustment', () => {
     const both = ['ann', 'bob'].map((login) => `a1-0123abcd,${login},3,points,5,why,ta,2020-03-01\n`);
     const adjustments = `id,login,lab,kind,value,reason,by,at\n${both.join('')}`;
     expect(errorsOf({ ...roster(ANN, BOB), 'adjustments.csv': adjustments })).toContain(
-      'delete the row of the wrong student',
+      'write the right student in both rows',
     );
   });
 
@@ -223,10 +235,8 @@ describe('a change to the roster', () => {
     const give = () => answer(folder, 0);
     expect(withEffects(folder, () => bookIn(folder), WHOLE_CLASS, give, 'terminal').lines).toEqual(
       expect.arrayContaining([
-        'Removed from adjustments.csv: a1, ann, oral-not-passed, why',
-        'Added to adjustments.csv: a1, bob, oral-not-passed, why',
-        'Removed from marks.csv: ann, 80',
-        'Added to marks.csv: bob, 80',
+        expect.stringContaining('change of a row in adjustments.csv: ann → bob'),
+        expect.stringContaining('change of a row in marks.csv: ann → bob'),
       ]),
     );
   });

@@ -1,11 +1,11 @@
 /** What staff type is used, or named. */
+
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseArrival } from '../../src/files/times.ts';
 import { adjust } from '../../src/term/gradebook/actions/adjust.ts';
 import { planPurge } from '../../src/term/gradebook/actions/purge.ts';
 import { ACTIONS } from '../../src/term/gradebook/remedies/actions.ts';
-import { offersOf } from '../../src/term/gradebook/remedies/offers.ts';
 import { upgradeFolder } from '../../src/term/gradebook/tables/change.ts';
 import { addLines } from '../../src/term/grading/submissions-file.ts';
 import {
@@ -16,6 +16,7 @@ import {
   groups,
   NOW,
   ON_TIME,
+  offersOf,
   result,
   roster,
   rows,

@@ -4,8 +4,8 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { archive } from '../../src/term/gradebook/actions/archive.ts';
 import { planPurge, purge } from '../../src/term/gradebook/actions/purge.ts';
 import { basisOfChoice } from '../../src/term/gradebook/book/choice-basis.ts';
+import { basisOfStep } from '../../src/term/gradebook/remedies/basis.ts';
 import { commandOf } from '../../src/term/gradebook/remedies/command.ts';
-import { basisOfStep } from '../../src/term/gradebook/remedies/seen-facts.ts';
 import { readSeen, recordSeen } from '../../src/term/gradebook/tables/seen.ts';
 import { siteOf } from '../../src/term/pages/site.ts';
 import { personJson } from '../../src/term/report/person.ts';
@@ -26,12 +26,12 @@ const POINTS = { points: '1', request: 'none', reason: 'Kept' };
 /** Prints a command about Ada now. The returned function pastes it. */
 function print(folder: string, type, values) {
   const step = { type, lab: 'lab3', name: 'ada', values, label: 'Label' };
-  const basis = basisOfStep(termIn(folder).book.work[0], step);
+  const { book } = termIn(folder);
+  const basis = basisOfStep(book, book.work[0], step);
   return () => runCommand(folder, ...wordsOf(commandOf({ ...step, basis }, { private: folder, by: 'ta' })));
 }
 function recordedIn(folder: string) {
-  const { log, adjustments } = termIn(folder).book;
-  return [...log.lines, ...adjustments];
+  return termIn(folder).book.decisions.all.map(({ id, by, at, cells }) => ({ id, by, at, cells }));
 }
 
 it.each([
@@ -59,19 +59,20 @@ it.each([
 it('takes independent commands of one screen in sequence', async () => {
   const folder = termWith({ ...TERM, ...PUSH });
   const pastes = [
-    // A choice depends on the times, but they don't depend on it.
+    // Points and a choice depend on the work, but new work doesn't depend on them.
+    print(folder, 'points', POINTS),
     print(folder, 'choose', { commit: B }),
     print(folder, 'submission', { repository: 'copy', at: '2020-02-05T10:00' }),
     print(folder, 'time', { commit: A, at: '2020-02-05T11:00' }),
     print(folder, 'time', { commit: B, at: '2020-02-05T12:00' }),
-    print(folder, 'points', POINTS),
-    print(folder, 'points', { ...POINTS, reason: 'Another check' }),
   ];
+  const samePoints = print(folder, 'points', { ...POINTS, reason: 'Another check' });
   const afterGrading = print(folder, 'extension', EXTEND);
   for (const paste of pastes) expect(await paste()).toMatchObject({ stderr: '' });
+  expect(await samePoints()).toMatchObject({ stderr: expect.stringContaining('its case was decided') });
   gradeByHand(folder);
   expect(await afterGrading()).toMatchObject({ stderr: '' });
-  expect(scoreIn(folder)).toBe('66 points');
+  expect(scoreIn(folder)).toBe('65 points');
 });
 
 it('refuses the forms of a page from before a push', () => {
@@ -119,15 +120,11 @@ it('exports, archives and purges decisions and seen times', () => {
   });
   const logsIn = (path: string) => readdirSync(path).filter((name) => name.endsWith('.jsonl'));
   expect(logsIn(archive(folder, '{}', join(folder, 'archive/2020')).folder)).toEqual([
-    'decisions.jsonl',
     'roster-history.jsonl',
     'seen.jsonl',
   ]);
   purge(folder, planPurge(folder, '2020-02-15', book.course));
-  expect([recordedIn(folder), readSeen(folder)]).toMatchObject([
-    [{ row: { login: 'bob' }, after: [] }],
-    [seen[1]],
-  ]);
+  expect([recordedIn(folder), readSeen(folder)]).toMatchObject([[{ cells: { login: 'bob' } }], [seen[1]]]);
   purge(folder, planPurge(folder, '2020-03-01', book.course));
   expect(logsIn(folder)).toEqual([]);
 });

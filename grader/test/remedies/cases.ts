@@ -1,8 +1,10 @@
 /** A small term for each kind of finding, with hand-made results. */
+
 import { type FindingKind, KINDS, traitsOf } from '../../src/term/gradebook/attention/kinds.ts';
 import { listFindings } from '../../src/term/gradebook/attention/list.ts';
 import { readBook } from '../../src/term/gradebook/book/book.ts';
 import { FORMAT } from '../../src/term/gradebook/folder/folder-format.ts';
+import { offersOf as offersInBook } from '../../src/term/gradebook/remedies/offers.ts';
 import { readPolicy } from '../../src/term/gradebook/tables/policy.ts';
 import { labsOf, termOf } from '../../src/term/gradebook/term.ts';
 import { COURSE } from '../gradebook/doubt.ts';
@@ -341,10 +343,12 @@ export const termIn = (folder: string) => termOf(readBook(folder, readPolicy(fol
 
 export const findingsIn = (folder: string, kind?: string) => findingsOfTerm(termIn(folder), kind);
 
-export function findingsOfTerm({ students }, kind?: string) {
-  const all = listFindings(labsOf(students, ['lab3', 'lab4']));
+export function findingsOfTerm({ book, students }, kind?: string) {
+  const all = listFindings(labsOf(students, ['lab3', 'lab4'])).map((one) => ({ ...one, book }));
   return all.filter((one) => kind === undefined || one.kind === (VARIANTS[kind] ?? kind));
 }
+
+export const offersOf = (finding) => offersInBook(finding.book, finding);
 
 /** Stands in for the judge: new work gets 100 points, and each result becomes reliable. */
 export function gradeByHand(folder: string): boolean {

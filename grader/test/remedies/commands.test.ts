@@ -4,9 +4,10 @@ import { utils, write } from '@e965/xlsx';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { needsGitHub, perform, undo } from '../../src/term/gradebook/remedies/actions.ts';
 import { commandOf } from '../../src/term/gradebook/remedies/command.ts';
-import { missingFields, offersOf } from '../../src/term/gradebook/remedies/offers.ts';
+import { missingFields } from '../../src/term/gradebook/remedies/offers.ts';
 import { previewOf } from '../../src/term/gradebook/remedies/preview.ts';
 import { describeScores } from '../../src/term/gradebook/scores/what-if.ts';
+import { isCounting } from '../../src/term/gradebook/tables/decided.ts';
 import { siteOf } from '../../src/term/pages/site.ts';
 import { UndoLog } from '../../src/term/report/undo-log.ts';
 import { folderWith, resultFiles, writeInto } from '../gradebook/folders.ts';
@@ -25,6 +26,7 @@ import {
   LATE,
   NOW,
   ON_TIME,
+  offersOf,
   roster,
   rows,
   TYPED,
@@ -195,9 +197,11 @@ describe('enter', () => {
     const folder = group();
     const lines = () => tablesIn(folder)[file].trim().split('\n').slice(1);
     for (const _ of [1, 2]) await enter(folder, `${words} --student north`);
-    expect(lines()).toHaveLength(count);
+    const entered = lines();
+    expect(entered).toHaveLength(count);
     await enter(folder, `${words} --student north --remove`);
-    expect(lines()).toEqual([]);
+    expect(lines()).toEqual([...entered, ...entered.map(() => expect.stringMatching(/,d\d-\w+,d\d-/))]);
+    expect(termIn(folder).book.decisions.all.filter(isCounting)).toEqual([]);
   });
 
   it.each([
@@ -227,12 +231,19 @@ describe('enter', () => {
     const correct = () =>
       perform(folder, read, { type: 'extension', lab: 'lab3', name: 'ada', values }, author);
     const edits = correct();
-    expect(tablesIn(folder)['extensions.csv']).toBe(text.replace('2021-02-09 ', '2020-02-09T'));
+    const [header, ...lines] = text.trim().split('\r\n');
+    expect(tablesIn(folder)['extensions.csv'].split('\r\n')).toEqual([
+      `${header};revokes;id;by;at;partOf;saw;settles;key`,
+      ...lines,
+      expect.stringMatching(/^called;ada;3;2020-02-09T12:00;ill;;d1-/),
+      expect.stringMatching(/^called;ada;3;2021-02-09 12:00;Replaced;same row;d2-/),
+      '',
+    ]);
     undo(folder, read, edits, author);
-    expect(tablesIn(folder)['extensions.csv']).toBe(text);
+    expect(read().extensions.map(({ source }) => source.at(-1))).toEqual(['2', '3']);
     const again = correct();
     writeInto(folder, extensions('3,ada,2020-02-10T12:00,ill'));
-    expect(() => undo(folder, read, again, author)).toThrow('have changed since');
+    expect(() => undo(folder, read, again, author)).toThrow('decided again since');
   });
 });
 
@@ -299,7 +310,7 @@ describe('a form', () => {
     const choices = `lab,owner,commit,reason\n3,bob,${B},own\n`;
     const { folder, send } = served(pair('north', { 'choices.csv': `${choices}3,north,${A},all\n` }));
     send('choose', { owner: 'north', remove: 'yes' });
-    expect(tablesIn(folder)['choices.csv']).toBe(choices);
+    expect(termIn(folder).book.choices).toMatchObject([{ owner: 'bob', commit: B }]);
   });
 
   it('does not bring a choice back beside a later one', () => {
@@ -307,7 +318,7 @@ describe('a form', () => {
     send('choose', { owner: 'north', commit: A });
     const undoRemoval = send('choose', { owner: 'north', remove: 'yes' });
     send('choose', { owner: 'north', commit: B });
-    expectRefusal(undoRemoval, 'have changed since');
+    expectRefusal(undoRemoval, 'decided again since');
   });
 
   it('does not move a table away with rows that were entered later', () => {
@@ -321,7 +332,7 @@ describe('a form', () => {
     const { folder, send, expectRefusal } = served({});
     const undoLogin = send('login', { lab: '', old: 'ada', new: 'alder' });
     writeInto(folder, roster('Ada Alder,1,alder,ada@example.org,'));
-    expectRefusal(undoLogin, 'have changed since');
+    expectRefusal(undoLogin, 'roster.csv has changed since');
   });
 
   it('keeps the old login if the rename cannot be written', () => {

@@ -1,8 +1,8 @@
 /** A decision about the work in an earlier group settles its case, whatever its reason says. */
+
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { perform } from '../../src/term/gradebook/remedies/actions.ts';
-import { offersOf } from '../../src/term/gradebook/remedies/offers.ts';
-import { CASES, extensions, findingsIn, LATE, NOW, result, termIn, termWith } from './cases.ts';
+import { CASES, extensions, findingsIn, LATE, NOW, offersOf, result, termIn, termWith } from './cases.ts';
 
 beforeEach(() => vi.setSystemTime(NOW));
 afterEach(() => vi.useRealTimers());

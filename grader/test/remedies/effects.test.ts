@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { postAnswers } from '../../src/platforms/github/post-answers.ts';
-import { offersOf } from '../../src/term/gradebook/remedies/offers.ts';
 import { previewOf } from '../../src/term/gradebook/remedies/preview.ts';
 import { scoreDetails } from '../../src/term/gradebook/scores/score-details.ts';
 import { siteOf } from '../../src/term/pages/site.ts';
@@ -18,6 +17,7 @@ import {
   LATE,
   NOW,
   ON_TIME,
+  offersOf,
   roster,
   rows,
   termIn,
@@ -63,8 +63,8 @@ describe('a command prints', () => {
   it('each row that it removes', async () => {
     const folder = pair(extensions('3,ada,2020-02-20T12:00,ill', '3,bob,2020-02-20T12:00,away'));
     const stdout = await decide(folder, 'enter extension --student north --remove');
-    expect(stdout).toContain('Removed from extensions.csv: 3, ada, 2020-02-20T12:00, ill\n');
-    expect(stdout).toContain('Removed from extensions.csv: 3, bob, 2020-02-20T12:00, away\n');
+    expect(stdout).toContain(': extension until 2020-02-20 12:00 in lab3 for ada (ill)\nRevoked ');
+    expect(stdout).toContain(': extension until 2020-02-20 12:00 in lab3 for bob (away)\n');
     expect(stdout).toContain('ada, bob, lab3: score 80 points → 80 points, 1 late day');
   });
 

@@ -1,12 +1,12 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, readFileSync } from 'node:fs';
+import { appendFileSync, cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { offersOf } from '../../src/term/gradebook/remedies/offers.ts';
+import { ADJUSTMENT_COLUMNS } from '../../src/term/gradebook/tables/adjustment-rows.ts';
 import { folderKey } from '../../src/term/gradebook/tables/submissions.ts';
 import { folderWith, writeInto } from '../gradebook/folders.ts';
-import { A, B, extensions, findingsIn, NOW, rows, termIn, termWith } from './cases.ts';
+import { A, B, extensions, findingsIn, NOW, offersOf, rows, termIn, termWith } from './cases.ts';
 import { Desk, type Form, forms, scoreIn, stateOf, TERM, UNDO } from './desk.ts';
 
 beforeEach(() => vi.setSystemTime(NOW));
@@ -76,27 +76,86 @@ it.each<Form[]>([
 ])('brings up %j against %j, and each remedy settles it', (first, second) => {
   const folder = merge(extensions('3,ada,2020-02-07T08:00,ill'), [first], [second]).pull(0);
   const offers = findingsIn(folder, 'double-decision').flatMap(offersOf);
-  expect(offers).toHaveLength(2);
-  for (const { type, values, basis } of offers) {
-    const desk = new Desk(folder).send({ action: type, ...values, basis });
+  expect(offers.filter(({ type }) => type === 'revoke')).toHaveLength(2);
+  for (const index of offers.keys()) {
+    const { type, lab, values, basis } = findingsIn(folder, 'double-decision').flatMap(offersOf)[index];
+    const desk = new Desk(folder).send({ action: type, lab, ...values, basis });
     expect(findingsIn(folder, 'double-decision')).toEqual([]);
     desk.send(UNDO);
     expect(findingsIn(folder, 'double-decision')).toHaveLength(1);
   }
 });
 
-it('ignores a removed row that git brings back, until it is entered again', () => {
-  const folder = merge(
+it('brings no removed row back', () => {
+  const { pull } = merge(
     extensions('3,ada,2020-02-09T12:00,why'),
     [{ action: 'extension', remove: 'yes' }],
     [extension('10', 'bob')],
-  ).pull(0);
+  );
+  for (const folder of [0, 1].map(pull))
+    expect([scoreIn(folder), termIn(folder).book.ignored()]).toEqual(['64 points, 1 late day', []]);
+});
+
+/** A line of `decisions.jsonl`, as version 12 wrote it. */
+const logged = (id: string, change: string, table: string, row: object, by = 'old') =>
+  `${JSON.stringify({ id: id.repeat(12), by, at: NOW, change, table, row: { lab: 'lab3', reason: 'why', ...row }, after: [] })}\n`;
+
+it('ignores a row that version 12 removed and git brought back, until it is entered again', () => {
+  const folder = termWith({
+    ...TERM,
+    ...extensions('3,ada,2020-02-09T12:00,why', '3,bob,2020-02-10T12:00,why'),
+    'decisions.jsonl':
+      logged('a', 'remove', 'extensions.csv', { login: 'ada', until: '2020-02-09T12:00' }, 'ta0') +
+      logged('b', 'add', 'extensions.csv', { login: 'bob', until: '2020-02-10T12:00' }),
+  });
   expect(scoreIn(folder)).toBe('64 points, 1 late day');
   expect(termIn(folder).book.ignored()).toEqual([
     expect.stringContaining('row 2 is ignored: ta0 removed it'),
   ]);
   new Desk(folder).send(extension('09'));
   expect([scoreIn(folder), termIn(folder).book.ignored()]).toEqual(['64 points', []]);
+});
+
+it.each([
+  ['creates', {}],
+  [
+    'extends',
+    {
+      ...extensions('3,bob,2020-02-08T12:00,why'),
+      'adjustments.csv': `${ADJUSTMENT_COLUMNS}\na1,ada,lab3,points,1,why,ta,2020-03-01\n`,
+    },
+  ],
+])('reads the rows of an assistant with version 12 who %s the tables', (_, files: object) => {
+  const extend = (file: string, header: string, row: string) => ({
+    [file]: `${files[file] ?? `${header}\n`}${row}\n`,
+  });
+  const { own, pull } = merge(
+    files,
+    [extension('09'), { action: 'points', points: '2' }, { action: 'left', login: 'bob' }, UNDO],
+    [],
+  );
+  writeInto(own[1], {
+    '.gitattributes': readFileSync(join(own[0], '.gitattributes'), 'utf8'),
+    ...extend('extensions.csv', 'lab,login,until,reason', 'lab3,ada,2020-02-10T12:00,why'),
+    ...extend('left.csv', 'login', 'cyd'),
+    ...extend(
+      'adjustments.csv',
+      ADJUSTMENT_COLUMNS.join(),
+      `a2-n2-0123abcd,ada,lab3,points,4,why,old,${NOW}`,
+    ),
+    'decisions.jsonl': logged('a', 'add', 'extensions.csv', { login: 'ada', until: '2020-02-10T12:00' }),
+  });
+  commit(own[1]);
+  for (const folder of [0, 1].map(pull)) {
+    const { book } = termIn(folder);
+    expect(stateOf(folder, 'ada').extensions).toEqual(['2020-02-09T12:00', '2020-02-10T12:00']);
+    expect(book.adjustments.map(({ value }) => value)).toEqual(expect.arrayContaining(['2', '4']));
+    expect([...book.enrollment.left]).toEqual(['cyd']);
+    expect(findingsIn(folder, 'double-decision').map(({ text }) => text)).toEqual([
+      expect.stringContaining('old recorded the +4 points'),
+      expect.stringContaining('old recorded the extension until 2020-02-10'),
+    ]);
+  }
 });
 
 it('merges times of neighboring uploads, although git repeats the row between them', () => {
@@ -129,7 +188,7 @@ it('does not let two assistants each revoke one of two answers', () => {
 it('counts a removed row that is typed again, and asks about it', () => {
   const folder = termWith(TERM);
   new Desk(folder).send(extension('09'), UNDO);
-  writeInto(folder, extensions('3,ada,2020-02-09 12:00,why'));
+  appendFileSync(join(folder, 'extensions.csv'), '3,ada,2020-02-09 12:00,why\n');
   expect([scoreIn(folder), findingsIn(folder, 'double-decision').length]).toEqual(['64 points', 1]);
 });
 

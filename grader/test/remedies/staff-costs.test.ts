@@ -1,10 +1,10 @@
 /** Staff are asked before their own action costs a student points. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { FORMAT } from '../../src/term/gradebook/folder/folder-format.ts';
 import { perform } from '../../src/term/gradebook/remedies/actions.ts';
-import { offersOf } from '../../src/term/gradebook/remedies/offers.ts';
 import { previewOf } from '../../src/term/gradebook/remedies/preview.ts';
 import { changeFolder } from '../../src/term/gradebook/tables/change.ts';
 import { personJson } from '../../src/term/report/person.ts';
@@ -22,6 +22,7 @@ import {
   LATE,
   NOW,
   ON_TIME,
+  offersOf,
   pushedBy,
   result,
   roster,

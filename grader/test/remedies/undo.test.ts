@@ -54,7 +54,7 @@ it('takes an undone time out of the result', async () => {
   expect(termIn(folder).book.work[0].submissions.map(({ at }) => at)).toEqual([undefined]);
 });
 
-it('restores the state before each decision, and only appends to the log', () =>
+it('restores the state before each decision, and only adds records', () =>
   fc.assert(
     fc.asyncProperty(fc.array(forms, { minLength: 2, maxLength: 6 }), async (all) => {
       const folder = termWith(TERM);
@@ -64,13 +64,16 @@ it('restores the state before each decision, and only appends to the log', () =>
         await desk.send({ ...form, owner: 'ada' }).grading;
         states[desk.changes.length] = stateOf(folder, 'ada');
       }
-      const { lines } = termIn(folder).book.log;
+      const recorded = () => termIn(folder).book.decisions.all.filter(({ key }) => key);
+      const ids = recorded().map(({ id }) => id);
       for (const state of states.toReversed().slice(1)) {
         await desk.send(UNDO).grading;
         expect(stateOf(folder, 'ada')).toEqual(state);
       }
-      const undone = lines.toReversed().map(({ id }) => ({ undoes: id, by: 'ta', at: NOW }));
-      expect(termIn(folder).book.log.lines).toMatchObject([...lines, ...undone]);
+      const undone = recorded().filter(({ id }) => !ids.includes(id));
+      expect(undone.map(({ revokes }) => revokes).sort()).toEqual(ids.sort());
+      expect(recorded()).toHaveLength(2 * ids.length);
+      for (const one of undone) expect(one).toMatchObject({ by: 'ta', at: NOW });
     }),
     { seed: 1, numRuns: 10, endOnFailure: true },
   ));

@@ -21,7 +21,7 @@ const given: NewAdjustment = {
 };
 
 const read = (folder: string) => readBook(folder, course2020);
-const untagged = (text: string) => text.replace(/(-n\d)?-[0-9a-f]{8}\b/g, '');
+const untagged = (text: string) => text.replace(/-[0-9a-f]{8}\b/g, '');
 const idsIn = (folder: string) => read(folder).adjustments.map(({ id }) => untagged(id));
 const textOf = (folder: string) => readFileSync(join(folder, 'adjustments.csv'), 'utf8');
 
@@ -39,9 +39,18 @@ describe('adjust', () => {
     const folder = folderWith({ 'roster.csv': ROSTER, 'adjustments.csv': before });
     expect(adjust(folder, course2020, [given])[0]?.id).toMatch(/^a8-/);
     adjust(folder, course2020, [{ ...given, kind: 'revoke', lab: undefined, value: 'a8' }]);
-    expect(untagged(textOf(folder))).toBe(
-      `${before}\r\n2020-05-01T10:00:00Z;a8;ada;lab3;points;-5;"said, ""no""";ta\r\n2020-05-01T10:00:00Z;a9;ada;;revoke;a8;"said, ""no""";ta\r\n`,
-    );
+    const [header, row] = before.split('\r\n');
+    expect(
+      untagged(textOf(folder))
+        .replace(/;k\w{12};/g, ';KEY;')
+        .split('\r\n'),
+    ).toEqual([
+      `${header};partOf;saw;settles;key;request;requestChecksum;isPersonal;result;sheet`,
+      `${row};;;;;;;;;`,
+      '2020-05-01T10:00:00Z;a8;ada;lab3;points;-5;"said, ""no""";ta;;a7;;KEY;;;;;',
+      '2020-05-01T10:00:00Z;a9;ada;;revoke;a8;"said, ""no""";ta;;a7 a8;;KEY;;;;;',
+      '',
+    ]);
     const [ada] = termOf(read(folder)).students;
     expect(ada?.grades.labs[2]?.adjustment.rows.map(({ id }) => id)).toEqual(['a7']);
   });

@@ -67,7 +67,7 @@ describe('release', () => {
     expect([early, later].map(hasButton)).toEqual([false, true]);
     expect(() => press(early)).toThrow("Lab 3 isn't released until Tue 25 February 2020 23:59 has passed");
     expect(existsSync(join(folder, 'releases.jsonl'))).toBe(false);
-    expect(press(later)).toEqual([{ kind: 'release' }]);
+    expect(press(later)).toBe('released');
   });
 
   it('flags scores that change afterwards, until the lab is released again', () => {

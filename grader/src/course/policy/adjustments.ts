@@ -20,6 +20,14 @@ export const ADJUSTMENT_KINDS = [
 ] as const;
 export type AdjustmentKind = (typeof ADJUSTMENT_KINDS)[number];
 
+export interface AnsweredRequest {
+  readonly issue: number;
+  /** Keeps apart the issues of a student's old and new group. */
+  readonly checksum: string;
+  /** The answer is meant for one member, even if the others leave the group later. */
+  readonly isPersonal: boolean;
+}
+
 /** A row of `adjustments.csv`. */
 export interface Adjustment {
   readonly id: string;
@@ -46,6 +54,12 @@ export interface Adjustment {
   readonly reason: string;
   readonly by: string;
   readonly at: string;
+  /** For points: the regrade request that they answer. Undefined if the row doesn't say. */
+  readonly request?: AnsweredRequest | 'none' | undefined;
+  /** For points: the name of the result that counted when they were given. */
+  readonly result?: string | undefined;
+  /** For a row that was imported from the marking sheet: the lab of its packet. */
+  readonly sheet?: string | undefined;
   /** File and row. */
   readonly source: string;
 }

@@ -6,7 +6,7 @@ import { isFields, type Upgrade } from './fields.ts';
  * A format has the number of the release that last changed it, so no format that this tool knows has a higher one. Releases 1
  * and 2 both wrote `/1`; their data differs in its fields.
  */
-export const FORMAT_VERSION = 12;
+export const FORMAT_VERSION = 13;
 
 /** Today's schema of `origin.json` also reads this format. */
 export const OLD_ORIGIN = 'lab-origin/5';

@@ -1,5 +1,5 @@
-import { indexOf } from '../../term/gradebook/book/rows-of.ts';
 import { isSameRepository, type RepositoryAccess } from '../../term/gradebook/tables/collected.ts';
+import { indexOf } from '../../term/lookup.ts';
 
 type Named = Pick<RepositoryAccess, 'name' | 'id'>;
 

@@ -1,5 +1,5 @@
 import { escapeInline } from '../../feedback/formats/markdown-text.ts';
-import { answersTo, type Decision, requestsOf } from '../../term/gradebook/book/answers.ts';
+import { answersTo, type GivenPoints, requestsOf } from '../../term/gradebook/book/answers.ts';
 import { idlePoints } from '../../term/gradebook/scores/idle-points.ts';
 import { forgetRegradeRequest } from '../../term/gradebook/tables/regrades.ts';
 import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
@@ -51,19 +51,19 @@ export async function postAnswers(
 }
 
 /** An answer claims no points that it doesn't give. */
-function trueHeadline(answer: Decision, labs: OwnerEntry['labs']): string {
+function trueHeadline(answer: GivenPoints, labs: OwnerEntry['labs']): string {
   const idleIds = labs.flatMap(({ assessment }) => idlePoints(assessment).map(({ id }) => id));
   const idleCount = answer.ids.filter((id) => idleIds.includes(id)).length;
   if (idleCount === 0) return pointsHeadline(answer);
   return idleCount === answer.ids.length ? UNCHANGED : MIXED;
 }
 
-function pointsHeadline({ value }: Decision): string {
+function pointsHeadline({ value }: GivenPoints): string {
   const points = Number(value);
   return points === 0 ? UNCHANGED : `${points > 0 ? '+' : ''}${points} points`;
 }
 
-export function isPosted(answer: Decision, comments: readonly Comment[]): boolean {
+export function isPosted(answer: GivenPoints, comments: readonly Comment[]): boolean {
   const posted = comments.map(({ body }) => body?.replaceAll('\r\n', '\n').trim());
   // A comment that has the reason without escapes counts too.
   return [pointsHeadline(answer), UNCHANGED, MIXED].some((headline) =>
@@ -72,7 +72,7 @@ export function isPosted(answer: Decision, comments: readonly Comment[]): boolea
 }
 
 function commentFor(
-  { reason, isForAll }: Decision,
+  { reason, isForAll }: GivenPoints,
   headline: string,
   format: (text: string) => string,
 ): string {

@@ -69,9 +69,8 @@ function isAccepted(book: Book, { lab, members }: Owner, writtenAt: string): boo
 
 /** Also if the correction was undone. */
 function wasCorrected(book: Book, { lab, owner, members }: Owner): boolean {
-  const history = book.work.find((one) => one.lab === lab && one.owner === owner)?.historyOf(members);
   return (
     book.rowsOf(lab, owner).some(({ timeSource }) => timeSource === 'staff') ||
-    history?.lines.some(({ table }) => table === 'submissions.csv') === true
+    book.decisions.of(...members).some((one) => one.lab === lab && one.table === 'submissions.csv')
   );
 }

@@ -67,7 +67,14 @@ function recordMarks(book: Book, file: string, now: string): ImportedMarks {
     throw new UsageError(`Nothing was recorded. Fix these errors first:\n  ${errors.join('\n  ')}`);
   const skipped: string[] = [];
   const planned = marks.flatMap((mark) => planAdjustments(mark, book, now, skipped));
-  return { rows: adjust(book.folder, book.course, planned, 'oral'), skipped };
+  return {
+    rows: adjust(
+      book.folder,
+      book.course,
+      planned.map((row) => ({ ...row, sheet: row.lab })),
+    ),
+    skipped,
+  };
 }
 
 /** Validates a row. `sources`: where each packet was found, to detect duplicates. */

@@ -4,23 +4,16 @@ import { columnKey, escapeFormula, requireTable, writeTable } from '../../files/
 import { parseWholeNumber } from '../../files/numbers.ts';
 import { parseInstant } from '../../files/times.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
+import { readDecidedTable } from '../gradebook/tables/decided.ts';
 import { readTermTable } from '../gradebook/tables/people/student-column.ts';
-import { instantOf, type SubmissionRow } from '../gradebook/tables/submissions.ts';
+import {
+  instantOf,
+  OUTSIDER_COLUMNS,
+  SUBMISSION_COLUMNS,
+  type SubmissionRow,
+} from '../gradebook/tables/submissions.ts';
 
-const COLUMNS = [
-  'lab',
-  'owner',
-  'repository',
-  'commit',
-  'submittedAt',
-  'timeSource',
-  'sequence',
-  'codeHash',
-  'writtenAt',
-] as const;
-/** Few terms have a push from outside a group, so the file gets these columns with the first one. */
-const OUTSIDER_COLUMNS = ['writtenBy', 'ownWorkAt'] as const;
-const ALL_COLUMNS = [...COLUMNS, ...OUTSIDER_COLUMNS];
+const ALL_COLUMNS = [...SUBMISSION_COLUMNS, ...OUTSIDER_COLUMNS];
 type Column = (typeof ALL_COLUMNS)[number];
 
 /** A push that belongs in `submissions.csv`. */
@@ -34,13 +27,16 @@ export function addLines(folder: string, lines: readonly SubmissionLine[]): void
   changeFolder(folder, () => {
     const path = join(folder, 'submissions.csv');
     const table = requireTable(path, readTermTable);
-    const needed = lines.some(({ writtenBy }) => writtenBy !== undefined) ? ALL_COLUMNS : COLUMNS;
+    const needed = lines.some(({ writtenBy }) => writtenBy !== undefined) ? ALL_COLUMNS : SUBMISSION_COLUMNS;
     const header = [...table.header, ...needed.filter((name) => !table.columns.includes(columnKey(name)))];
     const columns = header.map((title, index) =>
       ALL_COLUMNS.find((name) => columnKey(name) === (table.columns[index] ?? columnKey(title))),
     );
+    const counting = new Set(
+      readDecidedTable(folder, 'submissions.csv', []).rows.map(({ source }) => source),
+    );
     const rows = table.rows.map((row) => ({
-      key: keyOf((name) => row.cell(name)),
+      key: counting.has(row.source) ? keyOf((name) => row.cell(name)) : '',
       cells: header.map((_, index) => row.cells[index] ?? ''),
     }));
     const known = new Map(rows.map(({ key, cells }) => [key, cells]));

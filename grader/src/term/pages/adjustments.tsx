@@ -6,7 +6,7 @@ import { Ratings } from '../grade-report/ratings.tsx';
 import { isAttempt } from '../gradebook/tables/adjustment-rows.ts';
 import { parseMarks } from '../gradebook/tables/attempts.ts';
 import type { StudentEntry } from '../gradebook/term.ts';
-import { RemedyForm } from './forms/remedy-form.tsx';
+import { TakeBack } from './decisions.tsx';
 import type { View } from './frame/site-view.tsx';
 
 /** Adjustments of some students, with whether they still apply. */
@@ -61,20 +61,14 @@ export function AdjustmentsTable({
         {
           title: 'Undo',
           isOmitted: !view.isServed,
-          cell: (row) =>
-            inForce.has(row) &&
-            row.kind !== 'revoke' && (
-              <RemedyForm
-                view={view}
-                offer={{
-                  type: 'revoke',
-                  lab: '',
-                  name: row.login,
-                  values: { id: row.id },
-                  label: 'Revoke the adjustment',
-                }}
-              />
-            ),
+          cell: ({ id, kind }) => {
+            const decision = view.term.book.decisions.withId(id);
+            return (
+              kind !== 'revoke' &&
+              decision &&
+              !decision.partOf && <TakeBack view={view} decision={decision} />
+            );
+          },
         },
       ]}
     />

@@ -97,7 +97,7 @@ export function ApprovalCard({ view, owner }: { readonly view: View; readonly ow
             <pre>{commandLine('approve', `--student ${work.owner} --lab ${labNumber(work.lab)}`)}</pre>
           )}
         </header>
-        {isOpen && view.isServed && <AttemptForm owner={owner} />}
+        {isOpen && view.isServed && <AttemptForm view={view} owner={owner} />}
       </section>
     </>
   );
@@ -138,9 +138,9 @@ function canAttempt({ assessment }: StudentLabEntry): boolean {
   return assessment.approval?.state === 'waiting';
 }
 
-function AttemptForm({ owner: { work, labs } }: { readonly owner: OwnerEntry }) {
+function AttemptForm({ view, owner: { work, labs } }: { readonly view: View; readonly owner: OwnerEntry }) {
   return (
-    <WorkForm action="approve" work={work}>
+    <WorkForm view={view} action="approve" work={work}>
       {labs.filter(canAttempt).map(({ student: { login, name }, assessment }) => (
         <>
           <input

@@ -1,82 +1,20 @@
-import { localTime, plainTime } from '../../course/policy/dates.ts';
+import { localTime } from '../../course/policy/dates.ts';
 import { labName } from '../../course/policy/lab-id.ts';
+import { hasCommit } from '../../course/policy/limit.ts';
 import { plainText } from '../../plain-text.ts';
 import { memberName } from '../gradebook/actions/adjust.ts';
 import { formatVersion, idOfRow, rowName, versionName } from '../gradebook/attention/version-text.ts';
 import type { Book, OwnerWork } from '../gradebook/book/book.ts';
-import type { Step, Values } from '../gradebook/remedies/action.ts';
+import { decisionText, nounOf } from '../gradebook/book/decision-text.ts';
+import type { Decision } from '../gradebook/book/decisions.ts';
+import type { Step } from '../gradebook/remedies/action.ts';
 import { ACTIONS } from '../gradebook/remedies/actions.ts';
+import { basisFor, basisOfStep } from '../gradebook/remedies/basis.ts';
 import { groupExtension } from '../gradebook/remedies/favors.ts';
-import type { Offer } from '../gradebook/remedies/offers.ts';
-import { basisOfStep } from '../gradebook/remedies/seen-facts.ts';
-import { sameName } from '../names.ts';
+import { isCounting } from '../gradebook/tables/decided.ts';
+import { instantOf } from '../gradebook/tables/submissions.ts';
 import { RemedyForm } from './forms/remedy-form.tsx';
 import type { View } from './frame/site-view.tsx';
-
-/** A row that staff have entered, and the step that removes it. */
-interface Decision extends Omit<Offer, 'logins'> {
-  readonly text: string;
-}
-
-const NAMES = {
-  extension: 'extension',
-  exemption: 'exemption',
-  choose: 'choice',
-  repository: 'assignment of the repository',
-  confirm: 'confirmation',
-} as const;
-
-function decisionsAbout(book: Book, work: OwnerWork, logins: readonly string[]): Decision[] {
-  const { lab, owner } = work;
-  const of = <T extends { readonly lab: string; readonly login: string }>(rows: readonly T[]): T[] =>
-    rows.filter((row) => row.lab === lab && logins.includes(row.login));
-  const isOwn = (row: { readonly lab: string; readonly owner: string }): boolean =>
-    row.lab === lab && [owner, ...logins].some((name) => sameName(name, row.owner));
-  const { rows } = work.historyOf(logins);
-  const signed = (text: string, source: string): string => {
-    const line = rows.find((row) => row.source === source)?.added;
-    return line === undefined ? text : `${text} (${line.by}, ${localTime(line.at, book.course.timeZone)})`;
-  };
-  const decision = (type: keyof typeof NAMES, name: string, text: string, values: Values = {}): Decision => {
-    const step = { type, lab, name, values: { ...values, remove: 'yes' } };
-    return { ...step, text, label: `Remove the ${NAMES[type]}`, basis: basisOfStep(work, step) };
-  };
-  const chosenName = (commit: string): string => {
-    const chosen = work.submissions.find(({ commits }) => commits.some((one) => one.startsWith(commit)));
-    return chosen === undefined ? commit : versionName(book, work, chosen);
-  };
-  return [
-    ...of(book.extensions).map(({ login, until, reason, source }) =>
-      decision(
-        'extension',
-        memberName(work, login),
-        signed(`Extension until ${plainTime(until)}: ${reason}`, source),
-        {
-          until,
-        },
-      ),
-    ),
-    ...of(book.exemptions).map(({ login, reason, source }) =>
-      decision('exemption', memberName(work, login), signed(`Exempt: ${reason}`, source)),
-    ),
-    ...book.choices
-      .filter(isOwn)
-      .map((row) =>
-        decision('choose', row.owner, signed(`Chose ${chosenName(row.commit)}: ${row.reason}`, row.source)),
-      ),
-    ...book.assigned
-      .filter(isOwn)
-      .map((row) => decision('repository', row.owner, signed(`The repository is ${row.name}`, row.source))),
-    ...of(book.confirmations).map(({ login, anomaly, by, reason }) =>
-      decision(
-        'confirm',
-        memberName(work, login),
-        `${by} settled ${anomaly.replace(/\b([0-9a-f]{12})[0-9a-f]+/g, '$1')}: ${reason}`,
-        { finding: anomaly },
-      ),
-    ),
-  ];
-}
 
 interface DecisionsProps {
   readonly view: View;
@@ -85,27 +23,20 @@ interface DecisionsProps {
   readonly login?: string;
 }
 
-/** What staff have entered besides adjustments, and the forms for more. */
+/** What staff have decided besides adjustments, and the forms for more. */
 export function Decisions({ view, work, login }: DecisionsProps) {
-  const decisions = work.flatMap((one) =>
-    decisionsAbout(view.term.book, one, login === undefined ? one.members : [login]),
-  );
-  if (decisions.length === 0 && !view.isServed) return null;
+  const { decisions } = view.term.book;
+  const all =
+    login === undefined
+      ? work.flatMap(({ lab, members }) => decisions.of(...members).filter((one) => one.lab === lab))
+      : decisions.of(login);
+  const listed = all.filter(isListed);
+  if (listed.length === 0 && !view.isServed) return null;
+  const labOf = ({ lab }: Decision): string => (lab === undefined ? 'All labs' : labName(lab));
   return (
     <>
       <h2 id="decisions">Decisions</h2>
-      {decisions.length > 0 && (
-        <ul class="todo">
-          {decisions.map(({ text, ...step }) => (
-            <li>
-              <span class="who">{login === undefined ? plainText(step.name) : labName(step.lab)}</span>
-              <span>{plainText(text)}</span>
-              {view.isServed && <RemedyForm view={view} offer={step} />}
-              <GroupExtension view={view} decision={step} />
-            </li>
-          ))}
-        </ul>
-      )}
+      <DecisionList view={view} decisions={listed} titleOf={login === undefined ? nameIn : labOf} />
       {view.isServed &&
         work.map((one) => (
           <EntryForms
@@ -118,8 +49,107 @@ export function Decisions({ view, work, login }: DecisionsProps) {
   );
 }
 
-function GroupExtension({ view, decision }: { readonly view: View; readonly decision: Step }) {
-  const group = groupExtension(view.term.book, { ...decision, values: { until: decision.values.until } });
+/** The decisions that are on no student's page, such as that a student has left. */
+export function TermDecisions({ view }: { readonly view: View }) {
+  const listed = view.term.book.decisions.all.filter(
+    (one) => isListed(one) && one.lab === undefined && one.logins.length === 0 && one.partOf === undefined,
+  );
+  if (listed.length === 0) return null;
+  return (
+    <details id="decisions">
+      <summary>Decisions about students who left, and about files</summary>
+      <DecisionList view={view} decisions={listed} titleOf={() => 'Term'} />
+    </details>
+  );
+}
+
+/** A revocation shows in its target, and a row that `collect` wrote is no decision. */
+function isListed({ adjustment, revokes, table, isTyped }: Decision): boolean {
+  return adjustment === undefined && revokes === undefined && !(isTyped && table === 'submissions.csv');
+}
+
+function nameIn({ cells, logins }: Decision): string {
+  return cells.owner ?? logins.join(', ');
+}
+
+interface ListProps {
+  readonly view: View;
+  readonly decisions: readonly Decision[];
+  readonly titleOf: (decision: Decision) => string;
+}
+
+function DecisionList({ view, decisions, titleOf }: ListProps) {
+  if (decisions.length === 0) return null;
+  const { book } = view.term;
+  return (
+    <ul class="todo">
+      {decisions.map((one) => (
+        <li>
+          <span class="who">{plainText(titleOf(one))}</span>
+          <span class={isCounting(one) ? undefined : 'soft'}>
+            {plainText(sentenceOf(book, one))}{' '}
+            <small class="soft" title={one.source}>
+              {one.id}
+            </small>
+          </span>
+          <TakeBack view={view} decision={one} />
+          {one.table === 'extensions.csv' && isCounting(one) && <GroupExtension view={view} decision={one} />}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function sentenceOf(book: Book, one: Decision): string {
+  const { timeZone } = book.course;
+  const signed = ({ by, at }: Decision): string => {
+    const instant = instantOf(at, timeZone);
+    return [by, instant === undefined ? at : localTime(instant, timeZone)].filter(Boolean).join(', ');
+  };
+  const work = book.workOf(one.logins[0] ?? '').find(({ lab }) => lab === one.lab);
+  const chosen =
+    one.table === 'choices.csv' &&
+    work?.submissions.find((other) => hasCommit(other, one.cells.commit ?? ''));
+  const text = work && chosen ? `choice of ${versionName(book, work, chosen)}` : decisionText(one, timeZone);
+  const revocation = book.decisions.revocationOf(one);
+  return [
+    text.charAt(0).toUpperCase() + text.slice(1),
+    one.cells.reason && `: ${one.cells.reason}`,
+    signed(one) && ` (${signed(one)})`,
+    revocation && `. No longer in force${signed(revocation) && ` (${signed(revocation)})`}.`,
+    one.state === 'overruled' && '. Another row counts instead.',
+  ]
+    .filter(Boolean)
+    .join('');
+}
+
+/** The button that takes a decision back, or that restores it. One that was replaced returns when its replacement is taken back. */
+export function TakeBack({ view, decision }: { readonly view: View; readonly decision: Decision }) {
+  const { book } = view.term;
+  const revocation = book.decisions.revocationOf(decision);
+  const whole = revocation && book.decisions.withId(revocation.partOf);
+  if (!view.isServed || (whole && whole.revokes === undefined)) return null;
+  const step = {
+    type: 'revoke',
+    lab: '',
+    name: decision.logins[0] ?? '',
+    values: { id: (revocation ?? decision).id },
+  } as const;
+  const label = `${revocation ? 'Restore' : 'Take back'} the ${nounOf(decision)}`;
+  return <RemedyForm view={view} offer={{ ...step, label, basis: basisFor(book, step, { logins: [] }) }} />;
+}
+
+function GroupExtension({ view, decision }: { readonly view: View; readonly decision: Decision }) {
+  const { book } = view.term;
+  const [login] = decision.logins;
+  const row = book.extensions.find(({ source }) => source === decision.source);
+  if (login === undefined || row === undefined) return null;
+  const group = groupExtension(book, {
+    type: 'extension',
+    lab: row.lab,
+    name: `@${login}`,
+    values: { until: row.until },
+  });
   if (group === undefined) return null;
   return (
     <div class="commands">
@@ -149,7 +179,7 @@ function EntryForms({
           name,
           values: {},
           label: ACTIONS[type].label,
-          basis: basisOfStep(work, { type, lab, name, values: {} }),
+          basis: basisOfStep(book, work, { type, lab, name, values: {} }),
         }}
         options={commit ? { commit } : {}}
         isDetailed

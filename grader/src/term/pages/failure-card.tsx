@@ -64,6 +64,7 @@ export function FailureCard({ view, work, graded, group, requests }: CardProps) 
       </div>
       {view.isServed ? (
         <AnswerForm
+          view={view}
           work={work}
           check={check}
           requests={requests}

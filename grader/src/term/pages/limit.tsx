@@ -36,7 +36,7 @@ export function LimitCard({ view, owner: { work, labs }, graded }: LimitProps) {
         {isCostly && !view.isServed && <pre>{liftCommand(work.owner, work.lab)}</pre>}
       </header>
       {isCostly && view.isServed && (
-        <WorkForm action="lift" work={work}>
+        <WorkForm view={view} action="lift" work={work}>
           <input type="hidden" name="commit" value={graded.grading.commit ?? graded.key} />
           <label class="comment">
             Reason

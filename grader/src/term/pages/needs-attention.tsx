@@ -133,7 +133,7 @@ interface RemediesProps extends Pick<ListProps, 'view' | 'isAboutOne'> {
 
 /** The buttons of a finding, and the commands of what has no button. */
 function Remedies({ view, finding, isAboutOne, hasPreviews }: RemediesProps) {
-  const offers = offersOf(finding);
+  const offers = offersOf(view.term.book, finding);
   const buttons = offers.filter((offer) => view.isServed && !needsGitHub(offer));
   const commands = offers.filter((offer) => !view.isServed || needsGitHub(offer));
   const form = (offer: Offer, index: number) => (

@@ -13,6 +13,7 @@ import { labsOf, type StudentEntry, type StudentLabEntry } from '../gradebook/te
 import { lastChances } from '../status/at-risk.ts';
 import { readRuns } from '../status/staff/runs.ts';
 import { WaitingCounts } from './approval.tsx';
+import { TermDecisions } from './decisions.tsx';
 import { LastRun } from './frame/last-run.tsx';
 import type { Page } from './frame/page.tsx';
 import { LocalTime, passedSort, searchTexts, type View, workPath } from './frame/site-view.tsx';
@@ -72,6 +73,7 @@ export function overviewPage(view: View): Page {
         <h2>Students</h2>
         <StudentsTable view={view} />
         <h2>Labs</h2>
+        <TermDecisions view={view} />
         <LabsTable view={view} />
         <CausesTable view={view} labs={labs} />
         <h2>{course.slipDays.free === 0 ? 'Grades' : 'Grades and slip days'}</h2>

@@ -88,7 +88,7 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
         )}
         {view.isServed ? (
           <section class="failure">
-            <AnswerForm work={work} requests={requests} />
+            <AnswerForm view={view} work={work} requests={requests} />
           </section>
         ) : (
           <pre>

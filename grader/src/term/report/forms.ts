@@ -2,15 +2,16 @@
 
 import { resolve } from 'node:path';
 import { UsageError } from '../../usage-error.ts';
-import { isRecorded, membersOf } from '../gradebook/actions/adjust.ts';
+import { membersOf } from '../gradebook/actions/adjust.ts';
 import { recordAttempt } from '../gradebook/actions/attempts.ts';
+import type { Author } from '../gradebook/actions/record.ts';
+import { recordedWith } from '../gradebook/actions/record.ts';
 import { findingsOf } from '../gradebook/attention/holds/rules.ts';
 import type { Book } from '../gradebook/book/book.ts';
-import { type Author, FIELDS, type Step, subjectsOf } from '../gradebook/remedies/action.ts';
+import { FIELDS, type Step, subjectsOf } from '../gradebook/remedies/action.ts';
 import { ACTIONS, needsGitHub } from '../gradebook/remedies/actions.ts';
-import type { Edit } from '../gradebook/remedies/edit.ts';
+import { requireCurrent } from '../gradebook/remedies/basis.ts';
 import { defaultReason } from '../gradebook/remedies/offers.ts';
-import { requireCurrent } from '../gradebook/remedies/seen-facts.ts';
 import { isInside } from '../gradebook/remedies/submissions.ts';
 import { studentLab } from '../gradebook/scores/student-lab.ts';
 
@@ -49,7 +50,7 @@ export function requireKnownPath(book: Book, step: Step): void {
 }
 
 /** Records an attempt at approval for the members who were there. */
-export function approve(book: Book, form: URLSearchParams, { by, at, key }: Author): Edit[] {
+export function approve(book: Book, form: URLSearchParams, { by, at, key }: Author): string[] {
   const field = (name: string): string => fieldOf(form, name);
   const [lab, owner, kind] = [field('lab'), field('owner'), field('outcome')];
   if (kind !== 'approved' && kind !== 'not-approved')
@@ -59,11 +60,11 @@ export function approve(book: Book, form: URLSearchParams, { by, at, key }: Auth
   if (stranger !== undefined)
     throw new UsageError(`Nothing was recorded: ${stranger} is not in ${owner}. Reload the page.`);
   const values = { basis: field('basis') };
-  if (values.basis && !(key && isRecorded(book, key))) {
+  if (values.basis && !(key && recordedWith(book, key).length > 0)) {
     const { work } = subjectsOf(book, { name: owner, lab });
-    requireCurrent(work, work.members, { type: 'approve', values });
+    requireCurrent(book, { type: 'approve', lab, values }, { work, logins: work.members });
   }
   const attendees = logins.map((login) => ({ login, commit: field(`commit-${login}`) }));
   const { rows } = recordAttempt(book, attendees, { lab, kind, reason: field('comment'), by, at }, key);
-  return rows.map(({ login, id }) => ({ kind: 'adjustment', login, id }));
+  return rows.map(({ id }) => id);
 }

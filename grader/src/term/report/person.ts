@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { parseLabId } from '../../course/policy/lab-id.ts';
 import { formatJson, parseValidJson } from '../../files/json.ts';
 import { forStudent, revealed } from '../../judging/result/audience.ts';
 import { isAboutCopying } from '../gradebook/attention/finding.ts';
@@ -7,12 +8,16 @@ import { type Book, findStudent, type OwnerWork } from '../gradebook/book/book.t
 import { requireValid } from '../gradebook/folder/folder-errors.ts';
 import { ledgerText } from '../gradebook/scores/ledger-text.ts';
 import { scoreDetails } from '../gradebook/scores/score-details.ts';
+import { meaningCells } from '../gradebook/tables/decided-tables.ts';
 import { formatMark, partField } from '../gradebook/tables/marks.ts';
 import { forLogin, releaseFor } from '../gradebook/tables/releases.ts';
+import type { Student } from '../gradebook/tables/roster.ts';
 import { readSeen } from '../gradebook/tables/seen.ts';
 import { readUploads } from '../gradebook/tables/uploads.ts';
 import { readWritten } from '../gradebook/tables/written-grades.ts';
 import { type StudentLabEntry, termOf } from '../gradebook/term.ts';
+import type { LogLine } from '../gradebook/upgrade/decision-log.ts';
+import { readLog } from '../gradebook/upgrade/decision-log.ts';
 import { sameName } from '../names.ts';
 import { studentJson } from './json.ts';
 import { earlierRowsOf, oralOf, similarityOf } from './person-files.ts';
@@ -70,12 +75,9 @@ export function personJson(book: Book, login: string): string {
       source: marks.source,
     })),
     confirmations: rowsAbout(book.confirmations),
-    decisions: [
-      ...own.flatMap((work) => work.historyOf([student.login]).lines),
-      ...book.log.lines.filter(({ row }) => row.lab === undefined && isOwn(row.login ?? row.old ?? '')),
-    ]
-      .filter(({ table, row }) => !PRIVATE_REASONS.includes(table) || isOwnReason(row.reason))
-      .map(({ id, by, at, change, table, row, undoes }) => ({ id, by, at, change, table, row, undoes })),
+    decisions: decisionsOf(book, student).filter(
+      ({ table, row }) => !PRIVATE_REASONS.includes(table) || isOwnReason(row.reason),
+    ),
     seen: readSeen(book.folder).filter(({ lab, owner = '' }) => {
       const name = book.withOwnerNow({ lab, owner }).owner;
       return isOwn(name) || own.some((work) => work.lab === lab && sameName(work.owner, name));
@@ -128,6 +130,44 @@ export function personJson(book: Book, login: string): string {
     similarity: similarityOf(book, own),
   });
   return withoutHiddenNames(json, unreleased);
+}
+
+/** The lines of an old term's log, and then the records in the tables. Adjustments have their own list. */
+function decisionsOf(
+  book: Book,
+  student: Student,
+): Pick<LogLine, 'id' | 'by' | 'at' | 'change' | 'table' | 'row' | 'undoes'>[] {
+  const { decisions, enrollment, course } = book;
+  const isOwn = ({ table, row }: LogLine): boolean =>
+    row.lab === undefined
+      ? enrollment.byLogin.get(row.login ?? row.old ?? '') === student
+      : decisions.subjectsOf(table, row).logins.includes(student.login);
+  // Each lab has the lines about an owner before those about a login.
+  const rankOf = ({ row }: LogLine): number =>
+    row.lab === undefined
+      ? Infinity
+      : 2 * course.labs.findIndex(({ id }) => id === parseLabId(row.lab ?? '')) +
+        Number(row.owner === undefined);
+  const logged = readLog(book.folder)
+    .lines.filter(isOwn)
+    .sort((a, b) => rankOf(a) - rankOf(b) || 0);
+  const recorded = decisions.of(student.login).filter(({ key, adjustment }) => key && !adjustment);
+  return [
+    ...logged.map(({ id, by, at, change, table, row, undoes }) => ({
+      id,
+      by,
+      at,
+      change,
+      table,
+      row,
+      undoes,
+    })),
+    ...recorded.map((one) => {
+      const { id, by, at, table, revokes } = one;
+      const change = decisions.originOf(one).isTakenBack ? 'remove' : 'add';
+      return { id, by, at, change, table, row: meaningCells(one), undoes: revokes } as const;
+    }),
+  ];
 }
 
 /** Findings and the reasons of decisions quote checks too, so their titles and hints are replaced in all strings. */

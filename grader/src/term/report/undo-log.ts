@@ -4,11 +4,10 @@ import { labName } from '../../course/policy/lab-id.ts';
 import { now } from '../../files/times.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import { type Subject, withEffects } from '../gradebook/effects/effects.ts';
-import type { Step } from '../gradebook/remedies/action.ts';
-import { canUndo, needsGrading, perform, undo } from '../gradebook/remedies/actions.ts';
-import type { Edit } from '../gradebook/remedies/edit.ts';
+import type { Step, Taken } from '../gradebook/remedies/action.ts';
+import { needsGrading, perform, undo } from '../gradebook/remedies/actions.ts';
+import { isRepeated } from '../gradebook/remedies/basis.ts';
 import { groupExtension } from '../gradebook/remedies/favors.ts';
-import { isRepeated } from '../gradebook/remedies/repeats.ts';
 import { requireShownRelease } from '../gradebook/remedies/shown-release.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
 import type { Activity, Change } from '../pages/frame/activity.tsx';
@@ -27,7 +26,7 @@ const ALREADY_UNDONE = 'Nothing was changed: this is already undone.';
 interface Done extends Change {
   readonly step: Step | undefined;
   readonly subject: Subject;
-  readonly edits: readonly Edit[];
+  readonly ids: readonly string[];
 }
 
 /** What a form did. */
@@ -88,32 +87,31 @@ export class UndoLog {
     const author = { by: this.#by, at: now(), key };
     const step = action === 'approve' ? undefined : stepOf(action, form);
     if (step?.type === 'submission') requireKnownPath(this.#read(), step);
-    // Unlike a command, a form is also outdated by its own author's decisions: they came from another tab.
     if (step?.values.basis && isRepeated(this.#read(), step)) return ALREADY_RECORDED;
     if (step?.type === 'release') requireShownRelease(this.#read(), step.lab, fieldOf(form, 'shown'));
-    const subject = { name: fieldOf(form, 'owner'), lab: fieldOf(form, 'lab') };
-    const take = (): readonly Edit[] =>
+    const subject = { name: fieldOf(form, 'owner'), lab: fieldOf(form, 'lab'), id: step?.values.id };
+    const take = (): Taken =>
       step ? perform(this.#folder, this.#read, step, author) : approve(this.#read(), form, author);
-    const { result: edits, book, lines } = withEffects(this.#folder, this.#read, subject, take);
+    const { result: taken, book, lines } = withEffects(this.#folder, this.#read, subject, take);
     const task = step && needsGrading(book, step) ? this.#gradeAfter(step) : undefined;
-    if (edits.length === 0) return task ? { task } : ALREADY_RECORDED;
+    if (taken.length === 0) return task ? { task } : ALREADY_RECORDED;
     let message: string | undefined;
     if (step?.type === 'extension') message = groupExtension(book, step)?.text;
     if (step?.type === 'release')
       message = `Released, but students don't see it yet. \`${commandLine('deadline')}\` publishes it.`;
     const about = [subject.name, subject.lab && labName(subject.lab)].filter(Boolean).join(', ');
     const text = `${about && `${about}: `}${step?.label ?? 'Record the attempt'}`;
-    const change = { id: randomUUID(), text, effects: lines, canUndo: canUndo(edits) };
-    this.#done.set(change.id, { ...change, step, subject, edits });
+    const change = { id: randomUUID(), text, effects: lines, canUndo: taken !== 'released' };
+    this.#done.set(change.id, { ...change, step, subject, ids: taken === 'released' ? [] : taken });
     return { change, message, task };
   }
 
   #undo(id: string): Result {
     const done = this.#done.get(id);
     if (!done?.canUndo) return { message: ALREADY_UNDONE, undone: id };
-    const { step, subject, edits, text } = done;
+    const { step, subject, ids, text } = done;
     const { lines } = withEffects(this.#folder, this.#read, subject, () =>
-      undo(this.#folder, this.#read, edits, { by: this.#by, at: now() }),
+      undo(this.#folder, this.#read, ids, { by: this.#by, at: now() }),
     );
     this.#done.delete(id);
     // Grading that is under way can still replace the result of a plain folder.

@@ -15,7 +15,6 @@ import { forLogin, releaseFor } from '../gradebook/tables/releases.ts';
 import { recordSeen, type Seen } from '../gradebook/tables/seen.ts';
 import type { OwnerEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
 import { labsOf } from '../gradebook/term.ts';
-import { sameName } from '../names.ts';
 import { type Audience, audienceOf, type Topic, usualDeadline } from './news.ts';
 import { individualWork } from './personal/home.ts';
 import { isVerdict, noticeOf } from './personal/notices.ts';
@@ -139,12 +138,12 @@ function wasPublished(term: Term, entry: OwnerEntry, one: StudentLabEntry, kind:
 
 /** The decisions that gave her more time. A row that staff typed into `extensions.csv` has no date. */
 function grantsOf(
-  { log }: Book,
+  { decisions }: Book,
   { login, assessment: { lab, resits } }: StudentLabEntry,
 ): { readonly at: string }[] {
-  const extensions = log.lines.filter(
-    ({ table, row }) => table === 'extensions.csv' && row.lab === lab && sameName(row.login ?? '', login),
-  );
+  const extensions = decisions
+    .of(login)
+    .filter((one) => one.table === 'extensions.csv' && one.lab === lab && !one.isTyped);
   return [...extensions, ...resits.map(({ row }) => row)];
 }
 

@@ -20,8 +20,8 @@ export function attentionLines(book: Book, listed: readonly ListedFinding[], giv
   const warnings = book.warnings().map(({ text }) => text);
   return [
     ...book.ignored().map((note) => `Note: ${plainText(note)}`),
-    ...section('Held back for now (nothing to decide)', listLines(waiting, given)),
-    ...section('Needs attention', [...warnings, ...listLines(listed.filter(needsAttention), given)]),
+    ...section('Held back for now (nothing to decide)', listLines(book, waiting, given)),
+    ...section('Needs attention', [...warnings, ...listLines(book, listed.filter(needsAttention), given)]),
   ];
 }
 
@@ -29,19 +29,20 @@ function section(title: string, lines: readonly string[]): string[] {
   return lines.length === 0 ? [] : [`\n— ${title}`, ...lines.map((line) => plainText(line))];
 }
 
-function listLines(findings: readonly ListedFinding[], given: GivenOptions): string[] {
+function listLines(book: Book, findings: readonly ListedFinding[], given: GivenOptions): string[] {
   const omitted = new Set(
     findings.filter(({ category }) => !ALWAYS_SHOWN.includes(category)).slice(MAX_OTHERS),
   );
   const lines = findings
     .filter((finding) => !omitted.has(finding))
-    .flatMap((finding) => findingLines(finding, given));
+    .flatMap((finding) => findingLines(book, finding, given));
   const more = omitted.size > 0 ? [`… and ${omitted.size} more in the report`] : [];
   return [...lines, ...more];
 }
 
 /** A finding, and the commands that settle it. */
 export function findingLines(
+  book: Book,
   finding: ListedFinding,
   given: GivenOptions,
   namesHeld = holdsGroup(finding),
@@ -51,7 +52,7 @@ export function findingLines(
     // With a line break, a student's file name could pose as a command.
     `${[...finding.owners, ...finding.labs].join(', ')}: ${finding.text.replaceAll('\n', ' ')}`,
     ...(namesHeld ? [`  Held back: ${[...logins].join(', ')}`] : []),
-    ...offersOf(finding).flatMap((offer) => [`  ${offer.label}:`, `    ${commandOf(offer, given)}`]),
+    ...offersOf(book, finding).flatMap((offer) => [`  ${offer.label}:`, `    ${commandOf(offer, given)}`]),
   ];
 }
 

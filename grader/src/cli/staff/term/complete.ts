@@ -40,8 +40,8 @@ export const COMPLETE_COMMAND: Command = command({
     requireListed(parseLabs(named), course);
     const author = { by: nameOf(by), at: now() };
     const record = (book: Book): StudentLab[] => {
-      const labs = labIds(named).map((lab) => concerned(book, lab, student, remove));
-      return labs.flatMap((own) => recordCompletion(book, own, author, remove, student !== undefined));
+      const all = labIds(named).flatMap((lab) => concerned(book, lab, student, remove));
+      return recordCompletion(book, all, author, remove, student !== undefined);
     };
     const whyNothing = remove
       ? 'no such work is recorded as complete'

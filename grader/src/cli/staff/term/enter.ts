@@ -66,9 +66,9 @@ export const ENTER_COMMAND: Command = command({
     const isForLab = ACTIONS[type].scope === 'lab';
     const taken: readonly string[] = [
       ...fields,
-      ...(isForWork ? ['student', 'lab', 'basis'] : isForLab ? ['lab'] : []),
+      ...(isForWork ? ['student', 'lab'] : isForLab ? ['lab'] : []),
     ];
-    const others = ['student', 'lab', 'basis', ...Object.values(WORDS).flatMap(([, ...all]) => all)];
+    const others = ['student', 'lab', ...Object.values(WORDS).flatMap(([, ...all]) => all)];
     const extra = others.find((name) => given[name] !== undefined && !taken.includes(name));
     if (extra !== undefined)
       throw new UsageError(`\`enter ${what}\` takes no --${extra}, only --${taken.join(', --')}.`);
@@ -88,11 +88,7 @@ export const ENTER_COMMAND: Command = command({
     const folder = privateFolderAt(options.private);
     const author = { by: authorOf(options.by), at: now() };
     const whyNothing = remove ? 'there is no such row' : 'there is nothing new to enter';
-    const enter = (read: () => Book): void => {
-      for (const edit of perform(folder, read, step, author))
-        if (edit.kind === 'move') printLines([`Renamed ${edit.from} to ${edit.to}.`]);
-    };
-    const { book } = decideAndPrint(folder, step, enter, whyNothing);
+    const { book } = decideAndPrint(folder, step, (read) => perform(folder, read, step, author), whyNothing);
     if (isForWork && !needsGrading(book, step)) printNextSteps(book, step, options);
     return 0;
   },

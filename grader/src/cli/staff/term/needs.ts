@@ -6,6 +6,7 @@ import { editedRules } from '../../../term/gradebook/age/rules.ts';
 import { isAboutCopying, needsAttention } from '../../../term/gradebook/attention/finding.ts';
 import { traitsOf } from '../../../term/gradebook/attention/kinds.ts';
 import type { ListedFinding } from '../../../term/gradebook/attention/list.ts';
+import type { Book } from '../../../term/gradebook/book/book.ts';
 import type { GivenOptions } from '../../../term/gradebook/remedies/command.ts';
 import type { Term } from '../../../term/gradebook/term.ts';
 import { lastChances } from '../../../term/status/at-risk.ts';
@@ -25,7 +26,7 @@ export function needsOf(term: Term, listed: readonly ListedFinding[], given: Giv
   return [
     ...lastChances(term).map(({ keys, lines }) => ({ keys, lines: [...lines, LAST_CHANCE_ADVICE] })),
     ...term.book.warnings().map(({ subject, text }) => ({ keys: [`warning ${subject}`], lines: [text] })),
-    ...findings.map((finding) => findingNeed(finding, given)),
+    ...findings.map((finding) => findingNeed(term.book, finding, given)),
     ...rosterGaps(term.book, given).map(gapNeed),
     ...[next, ...also, ...later].filter(isMailed).map((job) => jobNeed(term, job, given)),
     ...(next.kind === 'done' ? [endOfTerm(term, next, given)] : []),
@@ -53,14 +54,14 @@ function endOfTerm({ book }: Term, done: NextStep, given: GivenOptions): Need {
 }
 
 /** Another push with the same problem is nothing new, but another request or suspicion is. */
-function findingNeed(listed: ListedFinding, given: GivenOptions): Need {
+function findingNeed(book: Book, listed: ListedFinding, given: GivenOptions): Need {
   const keys = listed.cases.map(({ one, finding }) => {
     const matter = finding.request || isAboutCopying(finding) ? finding.key : finding.kind;
     return `finding ${one.work.lab} ${one.login} ${matter}`;
   });
   return {
     keys,
-    lines: findingLines(listed, given, listed.isBlocking),
+    lines: findingLines(book, listed, given, listed.isBlocking),
     isForDeadline: traitsOf(listed.kind).endsBy === 'grading',
   };
 }

@@ -1,7 +1,7 @@
 import { formatResit } from '../../../course/policy/resits.ts';
 import { now, parseLocalTime } from '../../../files/times.ts';
 import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
-import { decideOnce } from '../../../term/gradebook/remedies/repeats.ts';
+import { decideOnce } from '../../../term/gradebook/remedies/basis.ts';
 import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, integer, text } from '../../parsing/command.ts';

@@ -1,8 +1,10 @@
 /** Records and undoes the outcome of an exam. */
+
 import { now } from '../../../files/times.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { adjust, isRecorded } from '../../gradebook/actions/adjust.ts';
-import { decide } from '../../gradebook/actions/decide.ts';
+import { adjust } from '../../gradebook/actions/adjust.ts';
+import { recordedWith } from '../../gradebook/actions/record.ts';
+import { findDecision, takeBack } from '../../gradebook/actions/take-back.ts';
 import type { Book } from '../../gradebook/book/book.ts';
 import {
   MARKS,
@@ -28,7 +30,7 @@ export function recordOutcome(
   const outcome = (Object.keys(ORAL_KINDS) as OralResult[]).find((one) => one === field('outcome'));
   if (outcome === undefined) throw new UsageError('Nothing was recorded: choose passed, failed or absent.');
   const request = JSON.stringify([field('form'), login, outcome]);
-  if (isRecorded(book, request)) return true;
+  if (recordedWith(book, request).length > 0) return true;
   const texts = { note: field('note'), comment: field('comment'), outcome };
   const shown = form.get('shown')?.split(' ') ?? examinee.attempts.map(({ id }) => id);
   const isRefused = examinee.attempts.some(({ id }) => !shown.includes(id));
@@ -58,7 +60,7 @@ export function recordOutcome(
     )
     .join(' ');
   const rows = rowsOfExam({ ...texts, login, lab: undefined, by, at: now(), commits, marks });
-  const [attempt] = adjust(book.folder, book.course, rows, 'a', request);
+  const [attempt] = adjust(book.folder, book.course, rows, request);
   changeDraft(sitting, () => ({ recordedAs: attempt?.id, known: shown, isRefused: undefined }));
   return true;
 }
@@ -67,15 +69,5 @@ export function undoOutcome(book: Book, { by, examinee }: Sitting, id: string): 
   const attempt = examinee.attempts.find((one) => one.id === id);
   // It may have been undone already.
   if (attempt === undefined) return;
-  const { login, lab } = attempt;
-  const reason = 'Undone on the exam page';
-  decide(book.folder, book.course, {
-    name: `@${login}`,
-    lab,
-    kind: 'revoke',
-    value: id,
-    reason,
-    by,
-    at: now(),
-  });
+  takeBack(book, [findDecision(book, id)], 'Undone on the exam page', { by, at: now() });
 }

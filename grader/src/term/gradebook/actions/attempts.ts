@@ -5,7 +5,8 @@ import { UsageError } from '../../../usage-error.ts';
 import { howToFetch, whyNoAttempt, whyNotEnough } from '../attention/decisions/approvals.ts';
 import type { Book } from '../book/book.ts';
 import { studentLab } from '../scores/student-lab.ts';
-import { adjust, isRecorded, type NewAdjustment, type Recorded } from './adjust.ts';
+import { adjust, type NewAdjustment, type Recorded } from './adjust.ts';
+import { recordedWith } from './record.ts';
 
 /** One student's part in an attempt. An empty `commit` stands for the submission that counts. */
 interface Attendee {
@@ -25,7 +26,7 @@ export function recordAttempt(
 ): Recorded {
   const { folder, course } = book;
   const { lab, kind } = given;
-  if (key !== undefined && isRecorded(book, key)) return { rows: [], notes: [] };
+  if (key !== undefined && recordedWith(book, key).length > 0) return { rows: [], notes: [] };
   if (lab === undefined) throw new UsageError(`${kind} requires --lab.`);
   if (attendees.length === 0) throw new UsageError('Nothing was recorded: select at least one student.');
   const all = attendees.map((one) => ({ ...studentLab(book, one.login, lab), ...one }));
@@ -53,7 +54,7 @@ export function recordAttempt(
     ...(note.trim() === '' ? [] : [{ ...given, login, kind: 'note', value: '', reason: note } as const]),
   ]);
   return {
-    rows: adjust(folder, course, rows, 'a', key).filter((row) => row.kind === kind),
+    rows: adjust(folder, course, rows, key).filter((row) => row.kind === kind),
     notes: all
       .filter((one) => !open.includes(one))
       .map(({ login, assessment }) => `Skipped ${login}: ${whyNoAttempt(course, assessment)}.`),

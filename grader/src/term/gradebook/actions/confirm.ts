@@ -3,8 +3,11 @@ import { isCalled } from '../../names.ts';
 import type { Finding } from '../attention/finding.ts';
 import { findingsOf } from '../attention/holds/rules.ts';
 import type { Book } from '../book/book.ts';
+import type { Decision } from '../book/decisions.ts';
 import { studentLab } from '../scores/student-lab.ts';
+import { isCounting } from '../tables/decided.ts';
 import type { Confirmation } from '../tables/decisions.ts';
+import { CONFIRMATIONS } from '../tables/decisions.ts';
 
 /** What staff can confirm in one lab of a student. */
 export function openAnomalies(book: Book, login: string, lab: string): readonly Finding[] {
@@ -41,4 +44,11 @@ export function dismissalsFor(
       `${given.lab} lists no pair ${pair.join(' and ')}. Write both names as the report has them, with a comma.`,
     );
   return rows;
+}
+
+/** The confirmations in force for one lab of these students. */
+export function confirmationsOf({ decisions }: Book, logins: readonly string[], lab: string): Decision[] {
+  return decisions
+    .of(...logins)
+    .filter((one) => one.table === CONFIRMATIONS && one.lab === lab && isCounting(one));
 }

@@ -1,20 +1,13 @@
+import { isDeepStrictEqual } from 'node:util';
 import { commandLine } from '../../../course/command-line.ts';
+import type { Adjustment } from '../../../course/policy/adjustments.ts';
 import { inForce, isFinalAbsence, isSanction } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { isCalled } from '../../names.ts';
-import {
-  answersTo,
-  NO_REQUEST,
-  PERSONAL,
-  requestsOf,
-  subjectFor,
-  subjectOf,
-  unnamedSince,
-} from '../book/answers.ts';
+import { answersTo, answerTo, requestsOf, unnamedSince } from '../book/answers.ts';
 import { type Book, type OwnerWork, openBook } from '../book/book.ts';
 import { isAttempt, plainValue } from '../tables/adjustment-rows.ts';
-import { restOfDecision } from '../tables/attempts.ts';
 import { changeFolder } from '../tables/change.ts';
 import type { RegradeRequest } from '../tables/regrades.ts';
 import { adjust, membersOf, type NewAdjustment, type Recorded } from './adjust.ts';
@@ -24,7 +17,7 @@ import { liftsFor } from './lift.ts';
 /** The number of the issue that a decision answers. Undefined if staff didn't say. */
 type RequestName = number | 'none' | undefined;
 
-interface NewDecision extends Change {
+interface Given extends Change {
   /** The student or group that the decision is about. */
   readonly name: string;
   readonly request?: RequestName;
@@ -33,11 +26,11 @@ interface NewDecision extends Change {
 }
 
 /** A decision as it applies to each student. */
-type Change = Omit<NewAdjustment, 'login' | 'subject'>;
+type Change = Omit<NewAdjustment, 'login' | 'request'>;
 
 /** The regrade request that points answer. */
 interface Answer {
-  readonly subject?: string;
+  readonly request?: Adjustment['request'];
   readonly notes?: readonly string[];
   /** Revocations of earlier rows that the answer replaces. */
   readonly revocations?: readonly NewAdjustment[];
@@ -49,11 +42,11 @@ export function parseRequestName(text: string | undefined): RequestName {
   throw new UsageError(`--request requires the number of an issue or "none", not "${text}".`);
 }
 
-/** Records an adjustment for a student or group, with the regrade request that it answers. A repeated call with the same `key` adds nothing. */
+/** Records an adjustment other than a revocation for a student or group, with the regrade request that it answers. A repeated call with the same `key` adds nothing. */
 export function decide(
   folder: string,
   course: DatedCourse,
-  { name, request, note, ...given }: NewDecision,
+  { name, request, note, ...given }: Given,
   key?: string,
 ): Recorded {
   if (typeof request === 'number' && !isPoints(given))
@@ -68,7 +61,7 @@ export function decide(
     }
     const answer = isPoints(change) ? answerOf(book, name, logins, change, request) : {};
     const rows = rowsFor(book, logins, change, answer);
-    return { rows: adjust(folder, course, rows, 'a', key), notes: answer.notes ?? [] };
+    return { rows: adjust(folder, course, rows, key), notes: answer.notes ?? [] };
   });
 }
 
@@ -81,27 +74,15 @@ function rowsFor(
   book: Book,
   logins: readonly string[],
   change: Change,
-  { subject, revocations = [] }: Answer,
+  { request, revocations = [] }: Answer,
 ): NewAdjustment[] {
   const isNew = (row: NewAdjustment): boolean => !isInForce(book, row);
   if (change.kind === 'lift-limit' && change.lab !== undefined)
     return liftsFor(book, logins, change.lab, change.value)
       .map((lift) => ({ ...change, ...lift }))
       .filter(isNew);
-  if (change.kind === 'revoke')
-    return logins.flatMap((login) => revokeWhole(book, { ...change, login })).filter(isNew);
   const closed = isSanction(change) ? logins.flatMap((login) => closeCases(book, { ...change, login })) : [];
-  return [...closed, ...revocations, ...logins.map((login) => ({ ...change, login, subject })).filter(isNew)];
-}
-
-/** Revoking an attempt also revokes its texts and marks, and restoring it restores them. */
-function revokeWhole({ adjustments }: Book, revocation: NewAdjustment): NewAdjustment[] {
-  const own = adjustments.filter(({ login }) => login === revocation.login);
-  const target =
-    own.find(({ id }) => id === revocation.value) ??
-    own.find(({ id }) => id.startsWith(`${revocation.value}-`));
-  const rest = target === undefined ? [] : restOfDecision(target, own);
-  return [revocation, ...rest.map(({ id }) => ({ ...revocation, value: id }))];
+  return [...closed, ...revocations, ...logins.map((login) => ({ ...change, login, request })).filter(isNew)];
 }
 
 /** Points answer the request that staff named. Otherwise, points for a whole group answer its only unanswered request. */
@@ -112,7 +93,7 @@ function answerOf(
   change: Change,
   request: RequestName,
 ): Answer {
-  if (request === 'none') return { subject: NO_REQUEST };
+  if (request === 'none') return { request };
   const work = logins.flatMap((login) => book.workOf(login)).find(({ lab }) => lab === change.lab);
   const open = work === undefined ? [] : requestsOf(book, work);
   const named = open.find(({ issue }) => issue === request);
@@ -124,7 +105,7 @@ function answerOf(
   const isForAll = isCalled(work.owner, name) || work.members.every((login) => login === work.owner);
   if (named === undefined) return impliedAnswer(book, work, open, isForAll);
   return {
-    subject: subjectFor(book, named) + (isForAll ? '' : PERSONAL),
+    request: answerTo(book, named, !isForAll),
     notes: [describe(named, isForAll)],
     revocations: logins.flatMap((login) => revokeUnnamed(book, work, named, { ...change, login })),
   };
@@ -140,10 +121,10 @@ function impliedAnswer(
   const [only] = unanswered;
   if (only === undefined) return {};
   if (unanswered.length === 1 && isForAll)
-    return { subject: subjectFor(book, only), notes: [describe(only, true)] };
+    return { request: answerTo(book, only, false), notes: [describe(only, true)] };
   const why = isForAll ? `${work.owner} has several` : `it is for one member of ${work.owner}`;
   return {
-    subject: NO_REQUEST,
+    request: 'none',
     notes: [
       `This answers no regrade request, because ${why}. Still open: ${list(unanswered)}.`,
       'To make it an answer, repeat the command with --request NUMBER. The points then count once.',
@@ -151,20 +132,12 @@ function impliedAnswer(
   };
 }
 
-/** Whether a row would only repeat a revocation, a lift, a resit, a final absence, or the answer to a request. */
+/** Whether a row would only repeat a lift, a resit, a final absence, or the answer to a request. */
 function isInForce(
   { adjustments, regradeRequests }: Book,
-  { login, lab, kind, value, reason, subject }: NewAdjustment,
+  { login, lab, kind, value, reason, request }: NewAdjustment,
 ): boolean {
-  const own = adjustments.filter((row) => row.login === login);
-  const current = inForce(own);
-  if (kind === 'revoke') {
-    const revocations = own.filter((row) => row.kind === kind && `${row.value}-`.startsWith(`${value}-`));
-    const target = own.filter(({ id }) => `${id}-`.startsWith(`${value}-`));
-    const isRevoked = (id: string): boolean =>
-      own.some((row) => row.kind === kind && row.value === id && !isRevoked(row.id));
-    return target.length === 1 && revocations.some(({ id }) => !isRevoked(id));
-  }
+  const current = inForce(adjustments.filter((row) => row.login === login));
   const same = current.filter((row) => row.lab === lab && row.kind === kind && row.value === value);
   // A sanction also fixes the score of the resits before it, so the same resit is a new one after it.
   const sanctioned = current.findLastIndex((row) => row.lab === lab && isSanction(row));
@@ -172,10 +145,10 @@ function isInForce(
   if (kind === 'lift-limit' || isFinalAbsence({ kind, value })) return same.length > 0;
   const earlier = regradeRequests.flatMap(({ reopenedAfter = [] }) => reopenedAfter);
   return (
-    subject !== undefined &&
-    subject !== NO_REQUEST &&
+    typeof request === 'object' &&
     same.some(
-      (row) => subjectOf(row) === subject && row.reason === reason.trim() && !earlier.includes(row.id),
+      (row) =>
+        isDeepStrictEqual(row.request, request) && row.reason === reason.trim() && !earlier.includes(row.id),
     )
   );
 }

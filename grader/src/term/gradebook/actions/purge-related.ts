@@ -8,10 +8,12 @@ import { formatJson } from '../../../files/json.ts';
 import { byOwner, groupBy } from '../../lookup.ts';
 import { ownerName, sameName } from '../../names.ts';
 import { readCollected } from '../tables/collected.ts';
-import { DECIDED_TABLES, decisionOf, readDecidedTable } from '../tables/decided.ts';
-import { formatLog, readLog } from '../tables/decision-log.ts';
+import type { DecidedTable } from '../tables/decided.ts';
+import { isCounting, readDecidedTable } from '../tables/decided.ts';
+import { DECIDED_TABLES, meaningOf } from '../tables/decided-tables.ts';
 import { People } from '../tables/people/people.ts';
 import { formatUploads, isNoteOf, readUploads } from '../tables/uploads.ts';
+import { formatLog, LOG_FILE, readLog } from '../upgrade/decision-log.ts';
 import { childrenOf } from './archive.ts';
 import type { ResultDate } from './purge-dates.ts';
 
@@ -107,7 +109,26 @@ export function withoutSearches(folder: string, deleted: readonly Row[], all: re
   };
 }
 
-/** The record of a row is deleted with the row. That of a removed row is deleted once all its lines are old. */
+/**
+ * The sources of the rows that a table keeps. Revoked rows and their revocations go with the last row in force about their matter. If
+ * there is none, they go once they are all old.
+ */
+export function rowsThatStay(
+  { rows, records }: DecidedTable,
+  isDeleted: ((row: Row) => boolean) | undefined,
+  isOld: (at: string) => boolean,
+): ReadonlySet<string> {
+  const kept = new Set(rows.flatMap((row) => (isDeleted?.(row) ? [] : row.source)));
+  for (const same of groupBy(records, ({ matter }) => matter).values()) {
+    const stays = same.some(isCounting)
+      ? same.some(({ source }) => kept.has(source))
+      : same.some(({ at }) => at !== '' && !isOld(at));
+    if (stays) for (const one of same) if (!isCounting(one)) kept.add(one.source);
+  }
+  return kept;
+}
+
+/** In an old term's log, the record of a row is deleted with the row. That of a removed row is deleted once all its lines are old. */
 export function withoutDecisions(
   folder: string,
   deletedRows: ReadonlySet<string>,
@@ -115,13 +136,17 @@ export function withoutDecisions(
 ): RewrittenFile {
   const log = readLog(folder);
   const rows = groupBy(
-    Object.keys(DECIDED_TABLES).flatMap((file) => readDecidedTable(folder, file, []).decided),
-    decisionOf,
+    Object.keys(DECIDED_TABLES)
+      .flatMap((file) => readDecidedTable(folder, file, []).records)
+      .filter(({ source }) => source !== LOG_FILE),
+    ({ decision }) => decision,
   );
-  const deleted = [...groupBy(log.lines, decisionOf)].flatMap(([decision, lines]) =>
-    (rows.get(decision)?.every(({ source }) => deletedRows.has(source)) ?? lines.every(({ at }) => isOld(at)))
-      ? lines
-      : [],
+  const deleted = [...groupBy(log.lines, ({ table, row }) => meaningOf(table, row).decision)].flatMap(
+    ([decision, lines]) =>
+      (rows.get(decision)?.every(({ source }) => deletedRows.has(source)) ??
+      lines.every(({ at }) => isOld(at)))
+        ? lines
+        : [],
   );
   return { text: formatLog(log.without(deleted)), rows: deleted.length };
 }

@@ -23,7 +23,9 @@ import { originalsOf } from '../results/originals.ts';
 import { WAIVERS_FILE } from '../results/waivers.ts';
 import { changeFolder } from '../tables/change.ts';
 import { COLLECTED_FILE } from '../tables/collected.ts';
-import { LOG_FILE } from '../tables/decision-log.ts';
+import type { DecidedTable } from '../tables/decided.ts';
+import { readDecidedTable } from '../tables/decided.ts';
+import { DECIDED_TABLES, FILE_EDITS } from '../tables/decided-tables.ts';
 import { HISTORY_FILE } from '../tables/people/roster-history.ts';
 import { isAnswer } from '../tables/people/stamped-rows.ts';
 import { readTermTable } from '../tables/people/student-column.ts';
@@ -31,6 +33,7 @@ import { DECLINED_RULES, RELEASED_COURSE } from '../tables/policy.ts';
 import { formatSeen, readSeen, SEEN_FILE } from '../tables/seen.ts';
 import { UPLOADS_FILE } from '../tables/uploads.ts';
 import { formatWritten, readWritten, WRITTEN_FILE } from '../tables/written-grades.ts';
+import { LOG_FILE } from '../upgrade/decision-log.ts';
 import { childrenOf, TERM_FILES, termFiles } from './archive.ts';
 import { strayCopies } from './purge-copies.ts';
 import {
@@ -47,6 +50,7 @@ import {
   isChoiceDeleted,
   oldCases,
   type RewrittenFile,
+  rowsThatStay,
   unusedClones,
   uploadFolders,
   withoutDecisions,
@@ -92,8 +96,7 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
   const isOldRow = (column: string) => (row: Row) => isOld(dateIn(row, column)) === true;
   const results = readResultDates(folder);
   const releases = readReleaseDates(folder);
-  const submissions = readRows(folder, 'submissions.csv');
-  const extensions = readRows(folder, 'extensions.csv');
+  const submissions = countingRows(folder, 'submissions.csv');
   const adjustments = readRows(folder, 'adjustments.csv');
 
   const ages = agesIn(folder, isOld, course, results);
@@ -137,14 +140,19 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
     const deletedCount = table.rows.length - kept.length;
     if (deletedCount > 0) rewritten.set(file, { text: formatTable(table, kept), rows: deletedCount });
   };
-  deleteRows('submissions.csv', submissions, (row) => oldSubmissions.includes(row));
-  deleteRows('extensions.csv', extensions, isOldRow('until'));
-  // The roster's history stays as long as the roster, and so do the answers about it.
-  deleteRows(
-    'confirmations.csv',
-    readRows(folder, 'confirmations.csv'),
-    (row) => isOldRow('at')(row) && !isAnswer(row),
-  );
+  const isOldDecision: Readonly<Record<string, (row: Row) => boolean>> = {
+    'submissions.csv': (row) => oldSubmissions.includes(row),
+    'extensions.csv': isOldRow('until'),
+    // The roster's history stays as long as the roster, and so do the answers about it.
+    'confirmations.csv': (row) => isOldRow('at')(row) && !isAnswer(row),
+    'choices.csv': (row) => isChoiceDeleted(row, results, oldResults, oldSubmissions),
+    [FILE_EDITS]: isOldRow('at'),
+  };
+  for (const file of Object.keys(DECIDED_TABLES)) {
+    const table = file === 'submissions.csv' ? submissions : countingRows(folder, file);
+    const stays = rowsThatStay(table, isOldDecision[file], (at) => isOld(dateOf(at)) === true);
+    deleteRows(file, readRows(folder, file), ({ source }) => !stays.has(source));
+  }
   const searches = withoutSearches(folder, oldSubmissions, submissions.rows);
   if (searches.rows > 0) rewritten.set(COLLECTED_FILE, searches);
   const uploads = withoutUploads(folder, oldSubmissions, submissions.rows);
@@ -152,9 +160,6 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
   paths.push(...uploads.paths);
   const oldAdjustments = oldCases(adjustments.rows, isOldRow('at'));
   deleteRows('adjustments.csv', adjustments, (row) => oldAdjustments.has(row));
-  deleteRows('choices.csv', readRows(folder, 'choices.csv'), (row) =>
-    isChoiceDeleted(row, results, oldResults, oldSubmissions),
-  );
   const owners = oldResults.map(({ lab, owner }) => `${lab}/${owner.toLowerCase()}/`);
   for (const sheet of MARKING_SHEETS)
     deleteRows(
@@ -216,8 +221,8 @@ export function agesIn(
 ): boolean[] {
   return [
     ...results.map(({ date }) => date),
-    ...readRows(folder, 'submissions.csv').rows.map((row) => submissionDate(row, timeZone)),
-    ...readRows(folder, 'extensions.csv').rows.map((row) => dateIn(row, 'until')),
+    ...countingRows(folder, 'submissions.csv').rows.map((row) => submissionDate(row, timeZone)),
+    ...countingRows(folder, 'extensions.csv').rows.map((row) => dateIn(row, 'until')),
     ...readRows(folder, 'adjustments.csv').rows.map((row) => dateIn(row, 'at')),
     ...readReleaseDates(folder).map(({ date }) => date),
   ].flatMap((date) => isOld(date) ?? []);
@@ -284,6 +289,13 @@ function checkRemainingData(folder: string, { paths, rewritten }: PurgePlan, cou
 export function readRows(folder: string, file: string, read = readTermTable): Table {
   const errors: ValidationErrors = [];
   const table = read(join(folder, file), errors);
+  if (errors.length > 0) throw new UsageError(`Nothing was deleted: ${errors.join('; ')}.`);
+  return table;
+}
+
+function countingRows(folder: string, file: string): DecidedTable {
+  const errors: ValidationErrors = [];
+  const table = readDecidedTable(folder, file, errors);
   if (errors.length > 0) throw new UsageError(`Nothing was deleted: ${errors.join('; ')}.`);
   return table;
 }

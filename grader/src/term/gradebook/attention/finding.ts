@@ -61,6 +61,8 @@ export interface OpenRequest extends RegradeRequest {
 export interface Found extends Omit<Finding, 'category' | 'key' | 'isBlocking' | 'waitsFor'> {
   /** The rest of the key, such as a commit. */
   readonly subject?: string;
+  /** Only one of its own remedies ends it, so staff aren't offered to confirm it. */
+  readonly needsChoice?: boolean;
   /** Instead of the rule's category, for a case that is less urgent. */
   readonly category?: 'anomaly' | 'chore' | 'note' | undefined;
 }

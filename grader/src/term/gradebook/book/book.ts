@@ -9,15 +9,14 @@ import { sameName } from '../../names.ts';
 import { validated } from '../folder/folder-errors.ts';
 import { type Graded, type ListResults, listResults, type ResultFolder } from '../results/results.ts';
 import type { Search } from '../tables/collected.ts';
-import { leftoverNotes } from '../tables/decided.ts';
 import { type Owner, ownersOf } from '../tables/owners.ts';
 import { fitText } from '../tables/people/people.ts';
 import { type RegradeRequest, readRegradeRequests } from '../tables/regrades.ts';
 import type { Student } from '../tables/roster.ts';
 import type { SubmissionRow } from '../tables/submissions.ts';
 import { contradictionsOf } from './contradictions.ts';
+import { Decisions } from './decisions.ts';
 import { type Facts, openFacts, readAll } from './facts.ts';
-import { historiesOf } from './history.ts';
 import { ignoredOf, notesOf, type Warning, warningsOf } from './notes.ts';
 import { checkChoices, recordsOf } from './records.ts';
 import { unusedRows } from './unused-rows.ts';
@@ -27,9 +26,11 @@ export { PrivateFolderError } from '../folder/folder-errors.ts';
 export type { OwnerWork };
 
 /** The validated contents of the private folder. */
-export interface Book extends Omit<Facts, 'readSubmissions' | 'listResults'> {
+export interface Book
+  extends Omit<Facts, 'readSubmissions' | 'listResults' | 'readRecords' | 'leftoverNotes'> {
   /** When it was opened. */
   readonly now: string;
+  readonly decisions: Decisions;
   /** In the order of the roster. */
   readonly students: readonly Student[];
   /** Ordered by lab and owner. */
@@ -109,18 +110,16 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
   const index = once(() => ({ rowsOf: byOwner(rows()), foldersOf: byOwner(folders()) }));
   const resultsIn = (some: readonly ResultFolder[]): Graded[] =>
     validated(folder, (errors) => some.flatMap(({ read }) => read(errors)));
-  const historyOf = historiesOf(facts);
+  const owners = ownersOf(course, roster.students, groups);
+  const decisions = new Decisions(facts, owners);
   const readWork = ({ lab, owner, members }: Owner): Submitted =>
     matchResults(
       resultsIn(index().foldersOf(lab, owner)),
       index().rowsOf(lab, owner),
       passMarkOf(course, lab),
-      historyOf({ lab, owner, members }, []).lines,
+      decisions.of(...members).filter((one) => one.lab === lab && one.table === 'submissions.csv'),
     );
-
-  const work = ownersOf(course, roster.students, groups).map(
-    (owner) => new OwnerWork(owner, readWork, historyOf),
-  );
+  const work = owners.map((owner) => new OwnerWork(owner, readWork));
   const membershipsOf = byLogin(work.flatMap((one) => one.members.map((login) => ({ login, one }))));
   const workOf = (login: string): OwnerWork[] => membershipsOf(login).map(({ one }) => one);
   const codeByLab = new Map(
@@ -144,7 +143,7 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
   const ignored = (): string[] => [
     ...ignoredOf(facts),
     ...contradictionsOf(facts, rows()),
-    ...leftoverNotes(facts.decidedRows()),
+    ...facts.leftoverNotes(),
   ];
   const unused = once(() => unusedRows(facts, rows()));
   const searchesOf = byOwner(searches);
@@ -153,6 +152,7 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
   return {
     ...facts,
     now: now(),
+    decisions,
     students: roster.students,
     work,
     workOf,

@@ -24,7 +24,7 @@ function aboutEnrollment({ roster: { staff }, enrollment: { students, listedButL
       .filter(({ login }) => !staff.includes(login.toLowerCase()))
       .map(
         ({ login, source }) =>
-          `${source}: ${login} is also in left.csv, and so gets no grade; delete one of the rows`,
+          `${source}: ${login} is also in left.csv, and so gets no grade; if the student is back, take back the withdrawal on the report's first page`,
       ),
     ...students
       .filter(({ login }) => staff.includes(login.toLowerCase()))
@@ -51,7 +51,7 @@ function aboutExemptions({ exemptions, adjustments }: Facts): string[] {
       .filter((row) => row.lab === lab && row.kind === 'carried-over')
       .map(
         ({ source }) =>
-          `${source}: ${login} has a carried-over score for ${lab}, but is also exempt from it; remove one of the two`,
+          `${source}: ${login} has a carried-over score for ${lab}, but is also exempt from it; take back one of the two`,
       ),
   );
 }

@@ -11,12 +11,15 @@ import { isArchive } from '../folder/folder-format.ts';
 import { misnamedAdvice } from '../folder/misnamed-files.ts';
 import type { ListResults, ResultFolder } from '../results/results.ts';
 import { readWaivers, type Waiver } from '../results/waivers.ts';
-import { readAdjustments } from '../tables/adjustment-rows.ts';
+import type { AdjustmentRecord } from '../tables/adjustment-records.ts';
+import { recordsOfAdjustments } from '../tables/adjustment-records.ts';
+import { ADJUSTMENTS, readAdjustments } from '../tables/adjustment-rows.ts';
+import { isRecordColumn } from '../tables/append.ts';
 import { fromCanvas, isCanvasExport } from '../tables/canvas-groups.ts';
 import { type Collected, readCollected, type Search } from '../tables/collected.ts';
-import type { DecidedRow } from '../tables/decided.ts';
-import { DECIDED_TABLES, readDecidedTable } from '../tables/decided.ts';
-import { type DecisionLog, readLog } from '../tables/decision-log.ts';
+import type { DecidedTable } from '../tables/decided.ts';
+import { readDecidedTable } from '../tables/decided.ts';
+import { DECIDED_TABLES } from '../tables/decided-tables.ts';
 import {
   type AssignedRepository,
   type Confirmation,
@@ -28,6 +31,7 @@ import { placeholderGroups, readGroups } from '../tables/groups.ts';
 import { type Marks, readMarks } from '../tables/marks.ts';
 import { type Owner, ownersOf, unknownOwner } from '../tables/owners.ts';
 import { withCells } from '../tables/people/student-column.ts';
+import type { DecisionRecord } from '../tables/records.ts';
 import { forLogin, type Release, readReleases } from '../tables/releases.ts';
 import { currentName, withCurrentLogins } from '../tables/renames.ts';
 import { type Roster, readRoster } from '../tables/roster.ts';
@@ -79,8 +83,9 @@ export interface Facts {
   readonly searches: readonly Search[];
   readonly confirmations: readonly Confirmation[];
   readonly assigned: readonly AssignedRepository[];
-  readonly log: DecisionLog;
-  readonly decidedRows: () => readonly DecidedRow[];
+  /** The records of all tables of decisions, also those that are revoked. */
+  readonly readRecords: () => readonly (DecisionRecord & Partial<AdjustmentRecord>)[];
+  readonly leftoverNotes: () => string[];
   /** A note for each table with columns that are ignored. */
   readonly unreadColumns: () => string[];
   /** Why groups in the roster are not used. */
@@ -105,13 +110,11 @@ export function openFacts(
     throw new PrivateFolderError(`${folder} has no roster.csv. ${advice}`);
   }
   const tables = new Map<string, Table>();
-  const decided = new Map<string, readonly DecidedRow[]>();
-  const decidedIn = (file: string): readonly DecidedRow[] =>
-    decided.get(file) ?? readDecidedTable(folder, file, []).decided;
-  const log = readLog(folder);
+  const decided = new Map<string, DecidedTable>();
+  const decidedIn = (file: string): DecidedTable => decided.get(file) ?? readDecidedTable(folder, file, []);
   const tableOf = (file: string, found: ValidationErrors): Table => {
     const table = readDecidedTable(folder, file, found);
-    decided.set(file, table.decided);
+    decided.set(file, table);
     // Marks have their own note, and `collect` keeps the columns that staff add to submissions.
     if (file !== 'marks.csv' && file !== 'submissions.csv') tables.set(table.workbook ?? file, table);
     return table;
@@ -200,8 +203,8 @@ export function openFacts(
     return false;
   };
   const withBasis = (row: ChoiceRow): ChoiceRow => {
-    const basis = decidedIn('choices.csv').find(({ source }) => source === row.source)?.added?.work;
-    return basis === undefined ? row : { ...row, basis };
+    const basis = decidedIn('choices.csv').records.find(({ source }) => source === row.source)?.cells.work;
+    return basis ? { ...row, basis } : row;
   };
   const marksErrors: ValidationErrors = [];
   const readValidMarks = (): Marks[] => {
@@ -210,6 +213,9 @@ export function openFacts(
   };
   const labs = course.labs.map(({ id }) => id);
   const age = ({ lab, owner }: Search): number => (isOwner(lab, owner) ? 0 : 1);
+  const extensions = readStudentRows('extensions.csv', readExtensions);
+  const exemptions = readStudentRows('exemptions.csv', readExemptions);
+  const adjustments = readStudentRows(ADJUSTMENTS, readAdjustments);
   return {
     folder,
     course,
@@ -218,9 +224,9 @@ export function openFacts(
     groupTitles,
     hasGroupsForAllLabs: (lab) =>
       (written.columns.includes('lab') ? inRoster.groups : groups).some((one) => one.lab === lab),
-    extensions: readStudentRows('extensions.csv', readExtensions),
-    exemptions: readStudentRows('exemptions.csv', readExemptions),
-    adjustments: readStudentRows('adjustments.csv', readAdjustments),
+    extensions,
+    exemptions,
+    adjustments,
     choices: readOwnerRows('choices.csv', readChoices).map(withBasis).map(withOwnerNow).filter(hasOwner),
     marks: readValidMarks(),
     marksErrors,
@@ -232,17 +238,19 @@ export function openFacts(
     formerRows,
     collected,
     searches: [...collected.searches].sort((a, b) => age(a) - age(b)).map(withOwnerNow),
-    log,
-    decidedRows: () =>
-      Object.keys(DECIDED_TABLES)
-        .filter((file) => log.lines.some(({ table }) => table === file))
-        .flatMap(decidedIn),
+    readRecords: () => [
+      ...Object.keys(DECIDED_TABLES).flatMap((file) => decidedIn(file).records),
+      ...recordsOfAdjustments(adjustments, decidedIn(ADJUSTMENTS)),
+    ],
+    leftoverNotes: () => Object.keys(DECIDED_TABLES).flatMap((file) => decidedIn(file).leftoverNotes),
     unreadColumns: () =>
       [...tables].flatMap(([file, table]) => {
         const { rows } = enrollment.questions.asMeant(file, table);
         const names = rows.every((row) => isFormer(ids.loginFor(loginIn(row))))
           ? []
-          : (table.unreadColumns?.() ?? []).filter((name) => !OF_CLASSROOM.test(name));
+          : (table.unreadColumns?.() ?? []).filter(
+              (name) => !OF_CLASSROOM.test(name) && !isRecordColumn(file, name),
+            );
         return names.length === 0 ? [] : [`${file}: these columns are not used: ${names.join(', ')}`];
       }),
     groupNotes: () => {

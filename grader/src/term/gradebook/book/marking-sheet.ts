@@ -4,7 +4,6 @@ import { byId } from '../../../course/policy/recorded-order.ts';
 import type { Row } from '../../../files/csv.ts';
 import { parseDecimal } from '../../../files/numbers.ts';
 import { parseDateOrTime } from '../../../files/times.ts';
-import { isImported, packetLabOf } from '../tables/adjustment-rows.ts';
 import { ORAL_KINDS, type OralResult } from '../tables/attempts.ts';
 import type { Book } from './book.ts';
 
@@ -64,9 +63,7 @@ function withLogin({ enrollment: { ids }, isOwner }: Book, packet: string): stri
 
 /** What was imported from this row, in the order of the imports. A later import may have an earlier date. */
 export function importsOf({ adjustments }: Book, { login, lab }: Mark): Adjustment[] {
-  return adjustments
-    .filter((one) => one.login === login && isImported(one) && packetLabOf(one) === lab)
-    .sort(byId);
+  return adjustments.filter((one) => one.login === login && one.sheet === lab).sort(byId);
 }
 
 /** The last exam among `imports`, if it is the one that the row has. */

@@ -68,7 +68,7 @@ export function warningsOf(facts: Facts, unused: readonly SubmissionRow[]): Warn
     ...unused.map((row) => ({ subject: `${row.lab} ${row.owner}`, text: unusedRowText(facts, row) })),
     ...enrollment.unusedLeavers.map(({ cell, source }) => ({
       subject: cell('login'),
-      text: `${source} is not used: "${cell('login')}" ${fitText(cell('login'), enrollment.ids.holdersOf(cell('login')))}; write the login if the student has left, or delete the row`,
+      text: `${source} is not used: "${cell('login')}" ${fitText(cell('login'), enrollment.ids.holdersOf(cell('login')))}; write the login of the student who has left`,
     })),
     ...misnamedFiles(folder).map(({ name, expected }) => ({
       subject: name,
@@ -111,7 +111,7 @@ function mistypedLeavers({ enrollment, roster, collected, releases, formerRows }
     .filter((typed) => typed !== '' && !known.has(typed))
     .flatMap((typed) => {
       if (/^\d+$/.test(typed) && enrollment.ids.holdersOf(typed).length === 0)
-        return `left.csv: "${typed}" is no known login or student id; correct it, or delete its row`;
+        return `left.csv: "${typed}" is no known login or student id; correct it`;
       const meant = enrollment.students.find(
         ({ login, name }) =>
           distance(typed, login.toLowerCase()) <= (typed.length > 3 ? 2 : 1) || sameName(name, typed),

@@ -16,8 +16,8 @@ export interface ListedVersion extends Version {
 const known = new WeakMap<OwnerWork, readonly ListedVersion[]>();
 const knownCandidates = new WeakMap<object, ReadonlyMap<ListedVersion, Role>>();
 
-const branchesIn = oncePerLab(({ log }, lab) =>
-  log.lines.filter((line) => line.isBranch && line.row.lab === lab).flatMap(({ row }) => row.commit ?? []),
+const branchesIn = oncePerLab(({ decisions }, lab) =>
+  decisions.all.flatMap((one) => (one.lab === lab && one.cells.isbranch ? (one.cells.commit ?? []) : [])),
 );
 
 /** All pushes, oldest first. Of two with the same time and sequence, an ungraded one may be the later. */

@@ -1,25 +1,11 @@
 /** Finds the few rows of a class that a rule or page about one student needs, without reading the others. */
 
 import type { Adjustment } from '../../../course/policy/adjustments.ts';
-import { byLogin, groupBy } from '../../lookup.ts';
+import { byLogin, indexOf } from '../../lookup.ts';
 import type { Marks } from '../tables/marks.ts';
 import { folderOfRow, type UploadNote } from '../tables/uploads.ts';
 import type { Book, OwnerWork } from './book.ts';
 import { oncePerBook, oncePerLab } from './once-per-lab.ts';
-
-type Find<T> = (keys: readonly string[]) => T[];
-
-/** Returns a function that finds the rows with any of some keys, in their order. */
-export function indexOf<T>(rows: readonly T[], keysOf: (row: T) => readonly string[]): Find<T> {
-  const groups = groupBy(
-    rows.flatMap((row, place) => keysOf(row).map((key) => ({ key, row, place }))),
-    ({ key }) => key,
-  );
-  return (keys) => {
-    const found = keys.flatMap((key) => groups.get(key) ?? []).sort((a, b) => a.place - b.place);
-    return [...new Set(found.map(({ row }) => row))];
-  };
-}
 
 const adjustmentsIn = oncePerBook(({ adjustments }) => indexOf(adjustments, ({ login }) => [login]));
 

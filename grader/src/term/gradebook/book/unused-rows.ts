@@ -30,7 +30,7 @@ export function unusedRowText(
   const wanted = isGroupLab(course, lab) ? 'group' : 'login';
   return holders.length > 0
     ? `${source} is not used: "${owner}" ${fitText(owner, holders)}; write the ${wanted} if the row should count, or delete it`
-    : `${source} is not used: ${unknownOwner(course, lab, typedOwner ?? owner)}; correct its owner or lab, or delete the row`;
+    : `${source} is not used: ${unknownOwner(course, lab, typedOwner ?? owner)}; correct its owner or lab`;
 }
 
 /** Staff may copy a collected row with its `timeSource`, so the owner must have been collected too. */

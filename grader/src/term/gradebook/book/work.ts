@@ -2,11 +2,10 @@ import { highestFailing, type PassMark } from '../../../course/policy/pass-mark.
 import { distinctSubmissions, type Push, type Submission } from '../../../course/policy/submissions.ts';
 import { once } from '../../lookup.ts';
 import { type Graded, unreadableReason } from '../results/results.ts';
-import type { LogLine } from '../tables/decision-log.ts';
 import type { Owner } from '../tables/owners.ts';
 import { pushHistory } from '../tables/push-history.ts';
-import { isResultOfRow, isUpload, type SubmissionRow, TRUST } from '../tables/submissions.ts';
-import type { History } from './history.ts';
+import type { DecisionRecord } from '../tables/records.ts';
+import { isResultOfRow, isUpload, type SubmissionRow, TIME_SOURCES, TRUST } from '../tables/submissions.ts';
 
 /** The results and the rows of `submissions.csv` of one lab and owner, matched with each other. */
 export interface Submitted {
@@ -20,18 +19,14 @@ export interface Submitted {
   readonly results: readonly Graded[];
 }
 
-type HistoryOf = (work: Owner, logins: readonly string[]) => History;
-
 /** The work of one student or group on one lab. Its results are read when they are first needed. */
 export class OwnerWork implements Owner, Submitted {
   readonly lab: string;
   readonly owner: string;
   readonly members: readonly string[];
   readonly #load: () => Submitted;
-  readonly #historyOf: HistoryOf;
 
-  constructor({ lab, owner, members }: Owner, read: (owner: Owner) => Submitted, historyOf: HistoryOf) {
-    this.#historyOf = historyOf;
+  constructor({ lab, owner, members }: Owner, read: (owner: Owner) => Submitted) {
     this.lab = lab;
     this.owner = owner;
     this.members = members;
@@ -62,10 +57,6 @@ export class OwnerWork implements Owner, Submitted {
     return this.#load().results;
   }
 
-  historyOf(logins: readonly string[]): History {
-    return this.#historyOf(this, logins);
-  }
-
   resultOf(submission: Submission | undefined): Graded | undefined {
     return this.graded.find(({ grading, key }) => (grading.commit ?? key) === submission?.first.commit);
   }
@@ -75,12 +66,12 @@ export function matchResults(
   results: readonly Graded[],
   rows: readonly SubmissionRow[],
   mark: PassMark,
-  lines: readonly LogLine[] = [],
+  records: readonly DecisionRecord[] = [],
 ): Submitted {
   const pushes = pushHistory(rows);
   const graded = results
     .filter((one) => !isOutdated(one, rows))
-    .flatMap((one) => withoutUndone(one, pushes, lines) ?? []);
+    .flatMap((one) => withoutUndone(one, pushes, records) ?? []);
   return {
     submissions: distinctSubmissions(
       graded.flatMap((one) => pushesOf(one, pushes)).map((push) => limitedBelow(mark, push)),
@@ -102,20 +93,22 @@ export function isOutdated(one: Graded, rows: readonly SubmissionRow[]): boolean
 function withoutUndone(
   one: Graded,
   pushes: readonly SubmissionRow[],
-  lines: readonly LogLine[],
+  records: readonly DecisionRecord[],
 ): Graded | undefined {
   const { grading } = one;
-  const undone = lines.filter(
-    ({ table, change, row: { commit } }) =>
-      table === 'submissions.csv' && change === 'remove' && commit && grading.commit?.startsWith(commit),
+  const undone = records.flatMap(({ revokes, cells }) =>
+    revokes !== undefined && cells.commit && grading.commit?.startsWith(cells.commit) ? [cells] : [],
   );
   if (undone.length === 0) return one;
-  const before = pushes.find((row) => isResultOfRow(row, one)) ?? undone.find(({ result }) => result)?.result;
-  if (before === 'none') return undefined;
+  const row = pushes.find((push) => isResultOfRow(push, one));
+  const first = undone.find(({ isnew, earliertimesource }) => isnew || earliertimesource);
+  if (row === undefined && first?.isnew) return undefined;
   const hasUndoneTime =
-    grading.timeSource === 'staff' && undone.some(({ row }) => row.submittedat === grading.submittedAt);
-  if (before === undefined || !hasUndoneTime) return one;
-  return { ...one, grading: { ...grading, submittedAt: before.submittedAt, timeSource: before.timeSource } };
+    grading.timeSource === 'staff' && undone.some(({ submittedat }) => submittedat === grading.submittedAt);
+  const timeSource = row?.timeSource ?? TIME_SOURCES.find((source) => source === first?.earliertimesource);
+  if (timeSource === undefined || !hasUndoneTime) return one;
+  const submittedAt = row === undefined ? first?.earliertime || undefined : row.submittedAt;
+  return { ...one, grading: { ...grading, submittedAt, timeSource } };
 }
 
 /** A limited result must not pass because the mark was lowered after it was graded. */

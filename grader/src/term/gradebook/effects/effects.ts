@@ -1,11 +1,11 @@
 /**
  * What a decision did. Every command and button that records or removes one shows these lines.
  *
- * The gradebook is read before and after the decision. The lines name the rows that differ, and then each deadline, score, state and
+ * The gradebook is read before and after the decision. The lines name the new records, and then each deadline, score, state and
  * grade that differs. If a row doesn't change what it aims at, a line says why.
  */
 
-import { labName, parseLabId } from '../../../course/policy/lab-id.ts';
+import { labName } from '../../../course/policy/lab-id.ts';
 import { unlessInvalid } from '../../../usage-error.ts';
 import { groupBy } from '../../lookup.ts';
 import { membersOf } from '../actions/adjust.ts';
@@ -18,16 +18,19 @@ import {
   type Standing,
   standingOf,
 } from '../scores/what-if.ts';
+import { REMARKS } from '../tables/adjustment-rows.ts';
 import { changeFolder } from '../tables/change.ts';
 import { type StudentEntry, type StudentLabEntry, termOf } from '../term.ts';
-import { aimOf, type Medium, REMARKS } from './no-effect.ts';
-import { describeRowsPlainly } from './plain-rows.ts';
-import { changedRows, describeRows, type RowChange, storedRows } from './row-changes.ts';
+import { aimOf } from './no-effect.ts';
+import type { Medium } from './row-changes.ts';
+import { changedRows, describeRows, type RowChange } from './row-changes.ts';
 
 /** The student or group that a decision names. Either text can be empty. Without a name, it can touch the whole class. */
 export interface Subject {
   readonly name: string;
   readonly lab: string;
+  /** For a revocation, the id of its target, which can be about more students than the one it names. */
+  readonly id?: string | undefined;
 }
 
 export const WHOLE_CLASS: Subject = { name: '', lab: '' };
@@ -63,7 +66,7 @@ export function withEffects<T>(
 ): Decided<T> {
   return changeFolder(folder, () => {
     const old = read();
-    const oldRows = storedRows(old);
+    const known = new Set(old.decisions.all.map(({ id }) => id));
     const oldStandings = new Map(
       studentsOf(old, subject).map((entry) => [
         entry.student.login,
@@ -72,7 +75,7 @@ export function withEffects<T>(
     );
     const result = decide();
     const book = read();
-    const rows = changedRows(oldRows, storedRows(book));
+    const rows = changedRows(known, book);
     const loginNow = (login: string): string | undefined =>
       book.enrollment.byLogin.get(book.enrollment.loginNow(login))?.login;
     const standings = new Map([...oldStandings].map(([login, standing]) => [loginNow(login), standing]));
@@ -89,7 +92,7 @@ export function withEffects<T>(
       ...gone.map((login) => ({ login, text: 'no longer gets grades' })),
     ];
     const lines = [
-      ...(medium === 'page' ? describeRowsPlainly(rows, book.course.timeZone) : describeRows(rows)),
+      ...describeRows(rows, book.course.timeZone, medium),
       ...linesOf(changes, medium),
       ...explainIdle(book, rows, students, changes, medium),
     ];
@@ -98,9 +101,11 @@ export function withEffects<T>(
 }
 
 /** The members of a group share their submissions, so a decision about one can touch the others. */
-function studentsOf(book: Book, { name, lab }: Subject): readonly StudentEntry[] {
+function studentsOf(book: Book, { name, lab, id }: Subject): readonly StudentEntry[] {
   const { students } = termOf(book);
-  if (name === '') return students;
+  const isAboutOthers =
+    id && !book.decisions.all.some((one) => one.adjustment && `${one.id}-`.startsWith(`${id}-`));
+  if (name === '' || isAboutOthers) return students;
   // The decision itself reports an unknown name.
   const named = unlessInvalid(() => membersOf(book, name, lab || undefined)) ?? [];
   const partners = named.flatMap((login) => book.workOf(login).find((one) => one.lab === lab)?.members ?? []);
@@ -148,8 +153,8 @@ function explainIdle(
   const personal: Effect[] = [];
   for (const row of mainRows(rows)) {
     const aim = aimOf(row);
-    const { name, lab } = subjectOf(row);
-    const logins = unlessInvalid(() => membersOf(book, name, lab || undefined)) ?? [];
+    const { lab = '', table } = row.decision;
+    const logins = table === 'renames.csv' ? [] : row.decision.logins;
     if (logins.length === 0 && changes.length === 0 && !('value' in aim))
       general.add(`This has no effect on any deadline, score or grade, because ${aim.whyNot}.`);
     for (const { entry, before, after } of students.filter((one) =>
@@ -164,7 +169,7 @@ function explainIdle(
       const now = after?.labs.get(lab)?.[aim.value];
       const one = after && entry.labs.find(({ work }) => work.lab === lab);
       if (one === undefined) continue;
-      if ('table' in row && row.table === 'submissions.csv' && one.work.ungraded.length > 0)
+      if (table === 'submissions.csv' && one.work.ungraded.length > 0)
         personal.push({ login, lab, text: 'not graded yet' });
       else if (before?.labs.get(lab)?.[aim.value] === now)
         personal.push({
@@ -177,18 +182,10 @@ function explainIdle(
   return [...linesOf(personal, medium), ...general];
 }
 
-/** A revocation acts through the row that it revokes, and a remark beside another row needs no explanation. */
+/** A remark beside another row needs no explanation. */
 function mainRows(rows: readonly RowChange[]): readonly RowChange[] {
-  const acting = rows.filter((one) => !('row' in one) || one.row.kind !== 'revoke');
-  const main = acting.filter((one) => !('row' in one) || !REMARKS.includes(one.row.kind));
-  return main.length > 0 ? main : acting;
-}
-
-function subjectOf(change: RowChange): Subject {
-  if (change.type === 'moved') return WHOLE_CLASS;
-  if ('row' in change) return { name: `@${change.row.login}`, lab: change.row.lab ?? '' };
-  const { login, owner = '', lab = '' } = change.cells;
-  return { name: login === undefined ? owner : `@${login}`, lab: lab && parseLabId(lab) };
+  const main = rows.filter(({ decision }) => !REMARKS.some((kind) => kind === decision.adjustment?.kind));
+  return main.length > 0 ? main : rows;
 }
 
 /** Students with the same effect share a line. */

@@ -2,14 +2,13 @@
 
 import type { Adjustment, AdjustmentKind } from '../../../course/policy/adjustments.ts';
 import { plainTime } from '../../../course/policy/dates.ts';
+import { adjustmentText } from '../book/decision-text.ts';
 import { isCutByCap, liftCommand } from '../scores/limit-text.ts';
 import type { LabStanding } from '../scores/what-if.ts';
+import { REMARKS } from '../tables/adjustment-rows.ts';
+import { FILE_EDITS } from '../tables/decided-tables.ts';
 import type { StudentLabEntry } from '../term.ts';
-import { adjustmentText } from './plain-rows.ts';
-import type { AdjustmentChange, RowChange, TableChange } from './row-changes.ts';
-
-/** Where effects are shown. Only the terminal needs ids and commands. */
-export type Medium = 'page' | 'terminal';
+import type { Medium, RowChange } from './row-changes.ts';
 
 /** A row about one lab aims at one of its values. */
 export interface LabAim {
@@ -23,16 +22,16 @@ export interface GeneralAim {
 }
 
 export function aimOf(change: RowChange): LabAim | GeneralAim {
-  if (change.type === 'moved') return { whyNot: 'none depends on this file' };
-  return 'table' in change ? aimOfTable(change) : aimOfAdjustment(change);
+  const { adjustment } = change.decision;
+  return adjustment === undefined ? aimOfTable(change) : aimOfAdjustment(adjustment);
 }
 
-function aimOfTable({ table, type }: TableChange): LabAim | GeneralAim {
+function aimOfTable({ type, decision: { table } }: RowChange): LabAim | GeneralAim {
   switch (table) {
     case 'extensions.csv':
       return { value: 'deadline', whyNot: whySameDeadline };
     case 'exemptions.csv':
-      return atScore(type === 'added' ? 'the student was already exempt' : 'the row did not count');
+      return atScore(type !== 'revoked' ? 'the student was already exempt' : 'the row did not count');
     case 'choices.csv':
       return atScore('the submission that counts is worth the same as before');
     case 'submissions.csv':
@@ -41,16 +40,14 @@ function aimOfTable({ table, type }: TableChange): LabAim | GeneralAim {
       return { value: 'state', whyNot: whySameState };
     case 'repositories.csv':
       return { whyNot: 'the repository is read when the lab is next collected' };
-    case 'adjustments.csv':
-    case 'groups.csv':
-    case 'marks.csv':
-      return { whyNot: 'none depends on this row for now' };
+    case FILE_EDITS:
+      return { whyNot: 'none depends on this file for now' };
     default:
       return { whyNot: 'no work or decision moves to or from a student in the roster' };
   }
 }
 
-function aimOfAdjustment({ row }: AdjustmentChange): LabAim | GeneralAim {
+function aimOfAdjustment(row: Adjustment): LabAim | GeneralAim {
   if (row.lab === undefined) return { whyNot: whyIdle(row.kind) };
   switch (row.kind) {
     case 'points':
@@ -79,9 +76,6 @@ function whyIdle(kind: AdjustmentKind): string {
   if (kind === 'misconduct') return 'another case holds the student back';
   return 'passing doesn’t depend on this attempt for now';
 }
-
-/** These kinds never change a grade. */
-export const REMARKS: readonly AdjustmentKind[] = ['note', 'comment', 'marks'];
 
 /** An exemption or a fixed score stops every decision about points, so it is named first. */
 function atScore(otherwise: string | LabAim['whyNot']): LabAim {

@@ -1,9 +1,9 @@
 import { parseArrival, parseLocalTime } from '../../../files/times.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { membersOf } from '../actions/adjust.ts';
+import type { Author } from '../actions/record.ts';
 import type { Remedy } from '../attention/remedy.ts';
 import { type Book, findStudent, type OwnerWork } from '../book/book.ts';
-import type { Edit } from './edit.ts';
 
 /** The values that actions take. Each is a field of a form and an option of a command. */
 export const FIELDS = [
@@ -40,14 +40,6 @@ export interface Step {
   readonly values: Values;
 }
 
-/** Who takes a step, and when. */
-export interface Author {
-  readonly by: string;
-  readonly at: string;
-  /** Identifies a form, so that sending it again adds no adjustment. */
-  readonly key?: string | undefined;
-}
-
 /** Something that staff can do, on a page or in the terminal. */
 export interface Action {
   /** What it applies to: a lab of a student or group, a student, a whole lab, or the term. */
@@ -62,9 +54,12 @@ export interface Action {
   readonly command: readonly [string, ...string[]];
   /** The options of the command, where their names differ from those of the values. */
   readonly options?: Readonly<Partial<Record<Field, string>>>;
-  /** Changes the private folder, unless it already has this state. Without it, the action grades, or needs GitHub. */
-  readonly apply?: (book: Book, step: Step, author: Author) => readonly Edit[];
+  /** Records the decision, unless the folder already has this state. Without it, the action grades, or needs GitHub. */
+  readonly apply?: (book: Book, step: Step, author: Author) => Taken;
 }
+
+/** The ids of the new records. A release has none, because students may have seen it, so that it can't be taken back. */
+export type Taken = readonly string[] | 'released';
 
 /** Throws `UsageError` if the step lacks the value. */
 export function required({ values }: Step, field: Field): string {

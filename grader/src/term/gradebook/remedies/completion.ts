@@ -1,15 +1,12 @@
-import { parseLabId } from '../../../course/policy/lab-id.ts';
+import { confirmationsOf } from '../actions/confirm.ts';
+import type { Author } from '../actions/record.ts';
+import { record } from '../actions/record.ts';
 import { completionKey } from '../age/sources.ts';
 import { isLeftOut } from '../attention/downloads/left-out.ts';
 import type { Book } from '../book/book.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
-import { readDecidedTable } from '../tables/decided.ts';
-import { appendToLog } from '../tables/decision-log.ts';
-import { CONFIRMATION_COLUMNS } from '../tables/decisions.ts';
-import type { Author } from './action.ts';
-import { linesOf, replaceRows } from './edit.ts';
-
-const FILE = 'confirmations.csv';
+import { CONFIRMATIONS } from '../tables/decisions.ts';
+import { newRows, removals } from './replace-rows.ts';
 
 /**
  * Records that no more work will come in these labs of students, or takes that back. Unless staff have named them, it skips those whom
@@ -18,11 +15,10 @@ const FILE = 'confirmations.csv';
 export function recordCompletion(
   book: Book,
   all: readonly StudentLab[],
-  { by, at }: Author,
+  author: Author,
   shouldRemove: boolean,
   areNamed = false,
 ): StudentLab[] {
-  const { folder, enrollment } = book;
   const leftOut = shouldRemove || areNamed ? [] : all.filter((one) => isLeftOut(book, one));
   const own = all.filter((one) => !leftOut.includes(one));
   const rows = own.map(({ login, assessment }) => ({
@@ -30,21 +26,14 @@ export function recordCompletion(
     login,
     anomaly: completionKey(assessment),
     reason: 'No more work will come',
-    by,
-    at,
   }));
-  const old = readDecidedTable(folder, FILE, []).rows.filter(({ cell }) =>
-    rows.some(
-      ({ lab, login, anomaly }) =>
-        anomaly === cell('anomaly') &&
-        lab === parseLabId(cell('lab')) &&
-        login === enrollment.byLogin.get(enrollment.ids.loginFor(cell('login')))?.login,
-    ),
+  const old = rows.flatMap(({ lab, login, anomaly }) =>
+    confirmationsOf(book, [login], lab).filter(({ cells }) => cells.anomaly === anomaly),
   );
-  const edits = replaceRows(folder, FILE, CONFIRMATION_COLUMNS, { old, rows: shouldRemove ? [] : rows });
-  appendToLog(
-    folder,
-    edits.flatMap(linesOf).map((line) => ({ ...line, by, at })),
+  record(
+    book,
+    shouldRemove ? removals(book, CONFIRMATIONS, old, 'Removed') : newRows(CONFIRMATIONS, rows),
+    author,
   );
   return leftOut;
 }

@@ -1,37 +1,32 @@
 /** Actions that record a decision with its author: adjustments, confirmations and releases. */
 
 import type { AdjustmentKind } from '../../../course/policy/adjustments.ts';
-import { parseLabId } from '../../../course/policy/lab-id.ts';
 import { formatResit } from '../../../course/policy/resits.ts';
-import { confirmationsFor, dismissalsFor, openAnomalies } from '../actions/confirm.ts';
+import { membersOf } from '../actions/adjust.ts';
+import { confirmationsFor, confirmationsOf, dismissalsFor, openAnomalies } from '../actions/confirm.ts';
 import { decide, parseRequestName } from '../actions/decide.ts';
+import type { Author } from '../actions/record.ts';
+import { record } from '../actions/record.ts';
 import { needsRelease, release, wasRevealed } from '../actions/release.ts';
+import { findDecision, takeBack } from '../actions/take-back.ts';
 import { requireDecidedRules } from '../age/rules.ts';
 import type { Finding } from '../attention/finding.ts';
 import type { Book } from '../book/book.ts';
-import { studentLab } from '../scores/student-lab.ts';
-import { readDecidedTable } from '../tables/decided.ts';
-import { CONFIRMATION_COLUMNS } from '../tables/decisions.ts';
+import { CONFIRMATIONS } from '../tables/decisions.ts';
 import { termOf } from '../term.ts';
-import { type Action, type Author, localTimeIn, required, type Step, subjectsOf } from './action.ts';
-import { type Edit, replaceRows } from './edit.ts';
+import { type Action, localTimeIn, required, type Step, subjectsOf } from './action.ts';
+import { newRows, removals } from './replace-rows.ts';
 
-const CONFIRMATIONS = 'confirmations.csv';
-
-function record(
+function adjustFor(
   book: Book,
   { name, lab, values }: Step,
   { by, at, key }: Author,
   kind: AdjustmentKind,
   value: string,
-): Edit[] {
+): string[] {
   const request = parseRequestName(values.request || undefined);
   const decision = { name, lab: lab || undefined, kind, value, reason: values.reason ?? '', by, at, request };
-  return decide(book.folder, book.course, decision, key).rows.map(({ login, id }) => ({
-    kind: 'adjustment',
-    login,
-    id,
-  }));
+  return decide(book.folder, book.course, decision, key).rows.map(({ id }) => id);
 }
 
 export const POINTS: Action = {
@@ -39,7 +34,7 @@ export const POINTS: Action = {
   fields: ['points', 'reason'],
   label: 'Record the points',
   command: ['adjust'],
-  apply: (book, step, author) => record(book, step, author, 'points', step.values.points ?? ''),
+  apply: (book, step, author) => adjustFor(book, step, author, 'points', step.values.points ?? ''),
 };
 
 export const MISCONDUCT: Action = {
@@ -48,7 +43,7 @@ export const MISCONDUCT: Action = {
   label: 'Record misconduct, with a new score',
   command: ['adjust', '--kind', 'misconduct'],
   options: { points: 'value' },
-  apply: (book, step, author) => record(book, step, author, 'misconduct', required(step, 'points')),
+  apply: (book, step, author) => adjustFor(book, step, author, 'misconduct', required(step, 'points')),
 };
 
 export const LIFT: Action = {
@@ -57,19 +52,24 @@ export const LIFT: Action = {
   label: 'Lift the limit',
   command: ['adjust', '--kind', 'lift-limit'],
   options: { commit: 'value' },
-  apply: (book, step, author) => record(book, step, author, 'lift-limit', step.values.commit ?? ''),
+  apply: (book, step, author) => adjustFor(book, step, author, 'lift-limit', step.values.commit ?? ''),
 };
 
 export const REVOKE: Action = {
   scope: 'student',
   fields: ['id'],
   optional: ['reason'],
-  label: 'Revoke the adjustment',
+  label: 'Take back the decision',
   command: ['adjust', '--kind', 'revoke'],
   options: { id: 'value' },
-  // It names a student, even if a group has the same name.
-  apply: (book, step, author) =>
-    record(book, { ...step, name: step.name.replace(/^@?/, '@') }, author, 'revoke', required(step, 'id')),
+  apply: (book, step, author) => {
+    const { name, lab } = step;
+    const reason = required(step, 'reason');
+    // Without a lab, it names a student, even if a group has the same name.
+    const logins =
+      name === '' ? undefined : membersOf(book, lab ? name : name.replace(/^@?/, '@'), lab || undefined);
+    return takeBack(book, [findDecision(book, required(step, 'id'), logins)], reason, author);
+  },
 };
 
 export const RESIT: Action = {
@@ -85,7 +85,7 @@ export const RESIT: Action = {
       from: from ? localTimeIn(book, step, 'from') : undefined,
       cap: cap ? Number(cap) : undefined,
     });
-    return record(book, step, author, 'resit', value);
+    return adjustFor(book, step, author, 'resit', value);
   },
 };
 
@@ -96,32 +96,19 @@ export const CONFIRM: Action = {
   optional: ['reason'],
   label: 'Keep the grade',
   command: ['confirm'],
-  apply: (book, step, { by, at }) => {
+  apply: (book, step, author) => {
     const { lab, values } = step;
     const { logins } = subjectsOf(book, step);
     const isMeant = (key: string): boolean => !values.finding || `${key} `.startsWith(`${values.finding} `);
     if (values.remove) {
-      const old = readDecidedTable(book.folder, CONFIRMATIONS, []).rows.filter(
-        ({ cell }) =>
-          parseLabId(cell('lab')) === lab &&
-          logins.includes(
-            book.enrollment.byLogin.get(book.enrollment.ids.loginFor(cell('login')))?.login ?? '',
-          ) &&
-          isMeant(cell('anomaly')),
-      );
-      return replaceRows(book.folder, CONFIRMATIONS, CONFIRMATION_COLUMNS, { old });
+      const old = confirmationsOf(book, logins, lab).filter(({ cells }) => isMeant(cells.anomaly ?? ''));
+      return record(book, removals(book, CONFIRMATIONS, old, values.reason || 'Removed'), author);
     }
     const open = (login: string): Finding[] =>
       openAnomalies(book, login, lab).filter(({ key }) => isMeant(key));
+    const { by, at } = author;
     const rows = confirmationsFor(logins, { lab, reason: values.reason ?? '', by, at }, open);
-    const chooser = logins.find((login) =>
-      open(login).some(({ remedies }) => remedies?.some(({ type }) => type === 'choose')),
-    );
-    const keeps = chooser && studentLab(book, chooser, lab).assessment.counted.submission?.first.commit;
-    return replaceRows(book.folder, CONFIRMATIONS, CONFIRMATION_COLUMNS, {
-      rows,
-      details: keeps ? { keeps } : undefined,
-    });
+    return record(book, newRows(CONFIRMATIONS, rows), author);
   },
 };
 
@@ -132,12 +119,14 @@ export const DISMISS: Action = {
   label: 'Dismiss the suspicion',
   command: ['similarity'],
   options: { pair: 'dismiss' },
-  apply: (book, step, { by, at }) => {
+  apply: (book, step, author) => {
+    const { by, at } = author;
     const pair = required(step, 'pair')
       .split(',')
       .map((name) => name.trim());
     const rows = dismissalsFor(book, pair, { lab: step.lab, reason: step.values.reason ?? '', by, at });
-    return replaceRows(book.folder, CONFIRMATIONS, CONFIRMATION_COLUMNS, { rows });
+    // The rows of all students are one decision.
+    return record(book, [newRows(CONFIRMATIONS, rows).flat()], author);
   },
 };
 
@@ -151,6 +140,6 @@ export const RELEASE: Action = {
     const term = termOf(book);
     if (book.releases.some((one) => one.lab === lab) && !needsRelease(term, lab)) return [];
     release(book, { lab, by, at, reveal: wasRevealed(term, lab) });
-    return [{ kind: 'release' }];
+    return 'released';
   },
 };

@@ -3,22 +3,25 @@
 import { plainTime } from '../../../course/policy/dates.ts';
 import { dueDatesOf } from '../../../course/policy/grades/due-dates.ts';
 import { UsageError } from '../../../usage-error.ts';
+import { record } from '../actions/record.ts';
 import type { Book } from '../book/book.ts';
 import { type Action, localTimeIn, required, type Step, subjectsOf } from './action.ts';
-import { replaceRows } from './edit.ts';
+import { newRows, removals, replacement } from './replace-rows.ts';
+
+const EXTENSIONS = 'extensions.csv';
+const EXEMPTIONS = 'exemptions.csv';
 
 export const EXTENSION: Action = {
   scope: 'work',
   fields: ['until', 'reason'],
   label: 'Grant an extension',
   command: ['enter', 'extension'],
-  apply: (book, step) => {
+  apply: (book, step, author) => {
     const { lab, values, name } = step;
     const { logins } = subjectsOf(book, step);
-    const edit = (change: Parameters<typeof replaceRows>[3]) =>
-      replaceRows(book.folder, 'extensions.csv', ['lab', 'login', 'until', 'reason'], change);
     const own = book.extensions.filter((row) => row.lab === lab && logins.includes(row.login));
-    if (values.remove) return edit({ old: extensionsToRemove(book, step, own) });
+    if (values.remove)
+      return record(book, removals(book, EXTENSIONS, extensionsToRemove(book, step, own), 'Removed'), author);
     const until = localTimeIn(book, step, 'until');
     const deadline = book.course.labs.find(({ id }) => id === lab)?.deadline ?? '';
     if (until <= deadline)
@@ -28,13 +31,26 @@ export const EXTENSION: Action = {
     const lacking = logins.filter((login) => !own.some((row) => row.login === login && row.until === until));
     if (!values.replaces) {
       const reason = required(step, 'reason');
-      return edit({ rows: lacking.map((login) => ({ lab, login, until, reason })) });
+      return record(
+        book,
+        newRows(
+          EXTENSIONS,
+          lacking.map((login) => ({ lab, login, until, reason })),
+        ),
+        author,
+      );
     }
     const replaced = localTimeIn(book, step, 'replaces');
     const old = own.filter((row) => row.until === replaced);
     if (old.length === 0 && lacking.length > 0)
       throw new UsageError(`${name} has no extension until ${plainTime(replaced)} in ${lab}.`);
-    return edit({ old, rows: old.map(() => ({ until, reason: values.reason || undefined })) });
+    const reason = values.reason || undefined;
+    const corrected = old.filter((row) => until !== row.until || (reason ?? row.reason) !== row.reason);
+    return record(
+      book,
+      corrected.map((row) => replacement(book, EXTENSIONS, [row], { until, reason })),
+      author,
+    );
   },
 };
 
@@ -84,18 +100,13 @@ export const EXEMPTION: Action = {
   fields: ['reason'],
   label: 'Exempt from the lab',
   command: ['enter', 'exemption'],
-  apply: (book, step) => {
+  apply: (book, step, author) => {
     const { lab } = step;
     const { logins } = subjectsOf(book, step);
     const own = book.exemptions.filter((row) => row.lab === lab && logins.includes(row.login));
     const lacking = logins.filter((login) => !own.some((row) => row.login === login));
-    return replaceRows(
-      book.folder,
-      'exemptions.csv',
-      ['lab', 'login', 'reason'],
-      step.values.remove
-        ? { old: own }
-        : { rows: lacking.map((login) => ({ lab, login, reason: required(step, 'reason') })) },
-    );
+    if (step.values.remove) return record(book, removals(book, EXEMPTIONS, own, 'Removed'), author);
+    const rows = lacking.map((login) => ({ lab, login, reason: required(step, 'reason') }));
+    return record(book, newRows(EXEMPTIONS, rows), author);
   },
 };

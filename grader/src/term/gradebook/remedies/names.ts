@@ -1,14 +1,18 @@
 /** Actions about the names of students, groups and files. */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { requireTable } from '../../../files/csv.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { OWNER, ownerName, sameName } from '../../names.ts';
+import { editRow, renameFile } from '../actions/file-edits.ts';
+import type { NewRow } from '../actions/record.ts';
+import { record } from '../actions/record.ts';
 import { type Book, findStudent } from '../book/book.ts';
 import { misnamedFiles, usableAs } from '../folder/misnamed-files.ts';
 import { type Action, required } from './action.ts';
-import { moveFile, replaceRows } from './edit.ts';
 import { reassign, splitNames } from './reassign.ts';
+import { newRows } from './replace-rows.ts';
 
 export const RENAME: Action = {
   scope: 'term',
@@ -16,30 +20,40 @@ export const RENAME: Action = {
   label: 'Rename',
   command: ['enter', 'rename'],
   apply: (book, step, author) => {
-    const { folder, enrollment, work } = book;
-    const edits = reassign(book, required(step, 'old'), required(step, 'new'), author);
-    if (edits !== undefined) return edits;
+    const { enrollment, work } = book;
+    const ids = reassign(book, required(step, 'old'), required(step, 'new'), author);
+    if (ids !== undefined) return ids;
     const [old, next] = [ownerName(required(step, 'old')), ownerName(required(step, 'new'))];
     if (enrollment.renames.get(old)?.to === next.toLowerCase()) return [];
     if (!enrollment.byLogin.has(next) && !work.some(({ owner }) => sameName(owner, next)))
       throw new UsageError(`"${next}" is not in roster.csv or groups.csv. Enter the new name there first.`);
-    return replaceRows(folder, 'renames.csv', ['old', 'new'], { rows: [{ old, new: next }] });
+    return record(book, [[renameRow(book, old, next)]], author);
   },
 };
+
+/** Throws `UsageError` if the old name already has another new one. */
+function renameRow({ enrollment }: Book, old: string, next: string): NewRow {
+  const other = enrollment.renames.get(old);
+  if (other?.source !== undefined && !sameName(other.to, next))
+    throw new UsageError(
+      `${old} is already renamed in ${other.source}. Rename ${other.to} instead, or take that back.`,
+    );
+  return { table: 'renames.csv', cells: { old, new: next } };
+}
 
 export const LEFT: Action = {
   scope: 'term',
   fields: ['login'],
   label: 'Mark as left',
   command: ['enter', 'left'],
-  apply: (book, step) => {
-    const { folder, enrollment, roster } = book;
+  apply: (book, step, author) => {
+    const { enrollment, roster } = book;
     const given = required(step, 'login').toLowerCase();
     // A name can have a comma.
     const names = roster.unlinked.some(({ keys }) => keys.includes(given)) ? [given] : splitNames(given);
     const logins = [...new Set(names.map((name) => leaverKey(book, name)))];
     const rows = logins.filter((login) => !enrollment.left.has(login)).map((login) => ({ login }));
-    return replaceRows(folder, 'left.csv', ['login'], { rows });
+    return record(book, newRows('left.csv', rows), author);
   },
 };
 
@@ -62,15 +76,18 @@ export const LOGIN: Action = {
   fields: ['old', 'new'],
   label: 'Change the roster',
   command: ['enter', 'login'],
-  apply: (book, step) => {
+  apply: (book, step, author) => {
     const [old, next] = [required(step, 'old'), required(step, 'new')];
     if (book.enrollment.byLogin.get(old)?.login === next) return [];
     const student = findStudent(book, old);
     const { columns } = requireTable(join(book.folder, 'roster.csv'));
     const column = columns.includes('githubusername') ? 'github_username' : 'login';
-    const edits = replaceRows(book.folder, 'roster.csv', [], { old: [student], rows: [{ [column]: next }] });
-    const rows = [{ old: student.login, new: next }];
-    return [...edits, ...replaceRows(book.folder, 'renames.csv', ['old', 'new'], { rows })];
+    const rename = renameRow(book, student.login, next);
+    return record(
+      book,
+      [[rename, editRow(book.folder, 'roster.csv', student.source, { [column]: next })]],
+      author,
+    );
   },
 };
 
@@ -79,12 +96,13 @@ export const SET_ASIDE: Action = {
   fields: ['file'],
   label: 'Set this file aside',
   command: ['enter', 'set-aside'],
-  apply: ({ folder }, step) => {
+  apply: (book, step, author) => {
+    const { folder } = book;
     const file = required(step, 'file');
     if (misnamedFiles(folder).some(({ name }) => name === file)) {
       let backup = `${file}.bak`;
       for (let count = 2; existsSync(join(folder, backup)); count++) backup = `${file}.${count}.bak`;
-      return moveFile(folder, file, backup);
+      return record(book, [[renameFile(folder, file, backup)]], author);
     }
     if (existsSync(join(folder, `${file}.bak`))) return [];
     throw new UsageError(`${file} is not among the unread files of ${folder}.`);
@@ -96,10 +114,11 @@ export const USE_FILE: Action = {
   fields: ['file'],
   label: 'Use this file',
   command: ['enter', 'use-file'],
-  apply: ({ folder }, step) => {
+  apply: (book, step, author) => {
+    const { folder } = book;
     const file = required(step, 'file');
     const name = usableAs(folder, file);
-    if (name !== undefined) return moveFile(folder, file, name);
+    if (name !== undefined) return record(book, [[renameFile(folder, file, name)]], author);
     if (!existsSync(join(folder, file))) return [];
     throw new UsageError(
       `${file} can't become a table of ${folder}. Copy its rows into the table, and set it aside.`,

@@ -2,9 +2,10 @@ import { groupBy } from '../../lookup.ts';
 import { memberName } from '../actions/adjust.ts';
 import type { Case, ListedFinding } from '../attention/list.ts';
 import type { Remedy } from '../attention/remedy.ts';
+import type { Book } from '../book/book.ts';
 import type { Field, Step, Values } from './action.ts';
 import { ACTIONS } from './actions.ts';
-import { basisOfStep } from './seen-facts.ts';
+import { basisOfStep } from './basis.ts';
 
 /** A remedy for particular students. */
 export interface Offer extends Step {
@@ -16,7 +17,7 @@ export interface Offer extends Step {
 }
 
 /** The remedies of a line in "Needs attention". A group gets one for all members if they all have the finding. */
-export function offersOf({ cases }: Pick<ListedFinding, 'cases'>): Offer[] {
+export function offersOf(book: Book, { cases }: Pick<ListedFinding, 'cases'>): Offer[] {
   const all = cases.flatMap((one) => (one.finding.remedies ?? []).map((remedy) => offerOf(one, remedy)));
   const ofOwners = groupBy(all, ({ offer: { type, lab, name, values } }) =>
     JSON.stringify([type, lab, name, values]),
@@ -31,7 +32,7 @@ export function offersOf({ cases }: Pick<ListedFinding, 'cases'>): Offer[] {
     const offers = isForSome
       ? logins.map((login) => ({ ...offer, name: memberName(work, login), logins: [login] }))
       : [{ ...offer, logins }];
-    return offers.map((one) => ({ ...one, basis: basisOfStep(work, one) }));
+    return offers.map((one) => ({ ...one, basis: basisOfStep(book, work, one) }));
   });
 }
 

@@ -59,7 +59,7 @@ function recordAfter(
         : undefined;
     }
     case 'revoke':
-      return withRow('revoke', id);
+      return book.decisions.withId(id)?.adjustment && withRow('revoke', id);
     case 'lift':
       return withRow('lift-limit', commit);
     case 'extension':

@@ -1,18 +1,21 @@
 /** Answers to the question of whom some rows are about. */
+
 import { commandLine } from '../../../course/command-line.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { groupBy } from '../../lookup.ts';
 import { sameName } from '../../names.ts';
+import { editRow } from '../actions/file-edits.ts';
+import type { Author, NewDecision } from '../actions/record.ts';
+import { record } from '../actions/record.ts';
 import type { Book } from '../book/book.ts';
-import { CONFIRMATION_COLUMNS } from '../tables/decisions.ts';
+import { DECIDED_TABLES } from '../tables/decided-tables.ts';
+import { CONFIRMATIONS } from '../tables/decisions.ts';
 import { OTHER_COLUMNS } from '../tables/people/identity.ts';
 import type { People } from '../tables/people/people.ts';
 import type { PersonalRow } from '../tables/people/personal-rows.ts';
 import { type Question, tanglesOf } from '../tables/people/questions.ts';
 import { answerKey } from '../tables/people/stamped-rows.ts';
 import { SPLIT_NAME_COLUMNS, splitNameIn } from '../tables/people/student-column.ts';
-import type { Author } from './action.ts';
-import { type Edit, replaceRows } from './edit.ts';
+import { newRows, replacement } from './replace-rows.ts';
 
 const ROW = /^\w+\.(csv|xlsx), row \d+$/;
 
@@ -24,7 +27,7 @@ export function splitNames(list: string): string[] {
  * Gives the rows of the questions in `old` to the students in `next`. Both are lists with commas, unless `old` is one row. Returns
  * undefined if `old` names no question.
  */
-export function reassign(book: Book, old: string, next: string, author: Author): Edit[] | undefined {
+export function reassign(book: Book, old: string, next: string, author: Author): string[] | undefined {
   const names = ROW.test(old) ? [old] : splitNames(old);
   const logins = splitNames(next);
   const positionOf = ({ name }: Question): number => names.findIndex((one) => sameName(one, name));
@@ -51,7 +54,7 @@ export function reassign(book: Book, old: string, next: string, author: Author):
       throw new UsageError(`For ${question.name}, --new must be ${question.answers.join(' or ')}.`);
     return { question, login };
   });
-  return editsFor(book, answers, author);
+  return record(book, [rowsFor(book, answers)], author);
 }
 
 interface Answer {
@@ -59,21 +62,22 @@ interface Answer {
   readonly login: string;
 }
 
-function editsFor(book: Book, answers: readonly Answer[], { by, at }: Author): Edit[] {
+function rowsFor(book: Book, answers: readonly Answer[]): NewDecision {
   const { folder, course, enrollment } = book;
   const changes = answers
     .flatMap(({ question, login }) =>
       question.rows.map((row) => ({ row, cells: cellsFor(enrollment.ids, row, login) })),
     )
     .filter(({ cells }) => Object.keys(cells).length > 0);
-  const ofTables = [...groupBy(changes, ({ row }) => row.file)].flatMap(([file, own]) =>
-    replaceRows(folder, file, [], {
-      old: own.map(({ row }) => row),
-      rows: own.map(({ cells }) => cells),
-      // The result of an entered commit must not stay with its earlier owner.
-      details: file === 'submissions.csv' ? { result: 'none' } : undefined,
-    }),
-  );
+  const ofTables = changes.flatMap(({ row: { file, source }, cells }): NewDecision => {
+    if (!(file in DECIDED_TABLES)) return [editRow(folder, file, source, cells)];
+    // The result of an entered commit must not stay with its earlier owner.
+    const details = file === 'submissions.csv' ? { isnew: 'yes' } : {};
+    return replacement(book, file, [{ source }], cells).map((row) => ({
+      ...row,
+      cells: { ...row.cells, ...details },
+    }));
+  });
   const rows = answers.flatMap(({ question: { entry, name, answers: logins }, login }) =>
     entry === undefined
       ? []
@@ -82,11 +86,9 @@ function editsFor(book: Book, answers: readonly Answer[], { by, at }: Author): E
           login: [login, ...logins].find((one) => enrollment.byLogin.has(one)) ?? login,
           anomaly: answerKey(entry, name, login),
           reason: 'Checked after a change to the roster',
-          by,
-          at,
         },
   );
-  return [...ofTables, ...replaceRows(folder, 'confirmations.csv', CONFIRMATION_COLUMNS, { rows })];
+  return [...newRows(CONFIRMATIONS, rows).flat(), ...ofTables];
 }
 
 /** The cells that must change so that a row points only to this student. */

@@ -5,6 +5,8 @@ import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { hasCommit } from '../../../course/policy/limit.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { sameName } from '../../names.ts';
+import type { NewDecision } from '../actions/record.ts';
+import { record } from '../actions/record.ts';
 import { rowsOfferedFor } from '../attention/collecting/file-times.ts';
 import { misdated } from '../attention/downloads/worksheet.ts';
 import { worksheetOf } from '../attention/downloads/worksheet-clock.ts';
@@ -12,14 +14,13 @@ import { formatVersion, idOfRow, rowName } from '../attention/version-text.ts';
 import type { Book, OwnerWork } from '../book/book.ts';
 import { basisOfChoice } from '../book/choice-basis.ts';
 import { isConfirmed } from '../book/confirmed.ts';
-import { disputesIn } from '../book/disputes.ts';
-import type { Details } from '../tables/decision-log.ts';
+import { conflictsOf } from '../book/conflicts.ts';
 import type { ChoiceRow } from '../tables/rows.ts';
 import { folderName, type SubmissionRow } from '../tables/submissions.ts';
 import { type Action, type Field, instantIn, required, type Step, subjectsOf } from './action.ts';
-import { type Edit, replaceRows } from './edit.ts';
+import { newRows, removals, replacement } from './replace-rows.ts';
 
-const COLUMNS = ['lab', 'owner', 'repository', 'commit', 'submittedAt', 'timeSource', 'sequence'];
+const SUBMISSIONS = 'submissions.csv';
 const MIN_ID_LENGTH = 7;
 
 export const CHOOSE: Action = {
@@ -28,7 +29,7 @@ export const CHOOSE: Action = {
   optional: ['reason'],
   label: 'Count this submission',
   command: ['enter', 'choice'],
-  apply: (book, step) => {
+  apply: (book, step, author) => {
     const { lab, values } = step;
     const { logins, work } = subjectsOf(book, step);
     const owner = logins.length === work.members.length ? work.owner : (logins[0] ?? '');
@@ -41,8 +42,6 @@ export const CHOOSE: Action = {
     const old = book.choices.filter(
       (row) => row.lab === lab && names.some((name) => sameName(name, row.owner)),
     );
-    const edit = (rows: Record<string, string>[], details?: Details): Edit[] =>
-      replaceRows(book.folder, 'choices.csv', ['lab', 'owner', 'commit', 'reason'], { old, rows, details });
     const commit = values.commit?.trim().toLowerCase() ?? '';
     if (values.remove) {
       const isNamed = (row: ChoiceRow): boolean =>
@@ -53,7 +52,7 @@ export const CHOOSE: Action = {
         old.filter((row) => !isNamed(row)).map((row) => `${row.source}: ${row.owner}, ${row.commit}`),
         'commit',
       );
-      return edit([]);
+      return record(book, removals(book, 'choices.csv', old, 'Removed'), author);
     }
     const [chosen, other] = work.submissions.filter(({ commits }) =>
       commits.some((one) => one.startsWith(commit)),
@@ -77,13 +76,17 @@ export const CHOOSE: Action = {
     for (const login of logins)
       for (const { id } of book.course.labs) if (id !== lab) book.recordOf(login, id);
     const basis = basisOfChoice(book.withoutChoicesIn(lab), logins, lab);
-    const isDisputed = disputesIn(work.historyOf(logins), work.owner).some(
-      ({ row }) => row.table === 'choices.csv',
-    );
+    const isDisputed = logins
+      .flatMap((login) => conflictsOf(book, login, lab))
+      .some(({ decisions }) => decisions.some(({ table }) => table === 'choices.csv'));
     const same = isChosen ? old[0] : undefined;
     if (same?.basis === basis && !isDisputed) return [];
     const reason = values.reason?.trim() || same?.reason || 'Chosen by staff';
-    return edit([{ lab, owner, commit, reason }], { work: basis });
+    return record(
+      book,
+      [replacement(book, 'choices.csv', old, { lab, owner, commit, reason, work: basis })],
+      author,
+    );
   },
 };
 
@@ -100,16 +103,17 @@ export const TIME: Action = {
   fields: ['commit', 'at'],
   label: 'Save the time',
   command: ['enter', 'time'],
-  apply: (book, step) => {
+  apply: (book, step, author) => {
     const { work } = subjectsOf(book, step);
     const [push, at] = [pushOf(book, work, step), instantIn(book, step, 'at')];
     const old = rowsOfferedFor(book, work, at).filter(({ commit }) => commit === push.commit);
-    if (old.length === 0) return setTime(book, work, push, at);
+    if (old.length === 0) return record(book, withTime(book, work, push, at), author);
     // This is the time of its files. The push keeps its place, or an older one would count instead.
-    return replaceRows(book.folder, 'submissions.csv', COLUMNS, {
-      old,
-      rows: old.map(() => ({ writtenAt: at })),
-    });
+    return record(
+      book,
+      old.map((row) => replacement(book, SUBMISSIONS, [row], { writtenAt: at })),
+      author,
+    );
   },
 };
 
@@ -118,7 +122,7 @@ export const MOODLE_TIMES: Action = {
   fields: [],
   label: 'Count lateness as Moodle does',
   command: ['enter', 'moodle-times'],
-  apply: (book, { lab }) => {
+  apply: (book, { lab }, author) => {
     if (!book.course.labs.some(({ id }) => id === lab)) throw new UsageError(`The course has no ${lab}.`);
     const times = new Map<SubmissionRow, string | undefined>();
     for (const status of worksheetOf(book, lab).statuses) {
@@ -126,10 +130,10 @@ export const MOODLE_TIMES: Action = {
       const pushes = book.workOf(status.login).find((one) => one.lab === lab)?.pushes ?? [];
       for (const row of misdated(status, pushes)) times.set(row, status.corrected);
     }
-    return replaceRows(book.folder, 'submissions.csv', COLUMNS, {
-      old: [...times.keys()],
-      rows: [...times.values()].map((submittedAt) => ({ submittedAt, timeSource: 'staff' })),
-    });
+    const corrections = [...times].map(([row, submittedAt]) =>
+      replacement(book, SUBMISSIONS, [row], { submittedAt, timeSource: 'staff' }),
+    );
+    return record(book, corrections, author);
   },
 };
 
@@ -147,7 +151,12 @@ export function pushOf(book: Book, work: OwnerWork, { values }: Step): Submissio
 }
 
 /** A plain folder has one row. A commit keeps the rows that the platform gave it, and gets one of staff. */
-function setTime(book: Book, { lab, owner }: OwnerWork, push: SubmissionRow, submittedAt: string): Edit[] {
+function withTime(
+  book: Book,
+  { lab, owner }: OwnerWork,
+  push: SubmissionRow,
+  submittedAt: string,
+): NewDecision[] {
   const { commit, repository, sequence, codeHash } = push;
   const old =
     commit === ''
@@ -155,14 +164,11 @@ function setTime(book: Book, { lab, owner }: OwnerWork, push: SubmissionRow, sub
       : book.rowsOf(lab, owner).find((row) => row.commit === commit && row.timeSource === 'staff');
   if (old?.timeSource === 'staff' && old.submittedAt === submittedAt) return [];
   const time = { submittedAt, timeSource: 'staff' };
-  return replaceRows(
-    book.folder,
-    'submissions.csv',
-    COLUMNS,
-    old === undefined
-      ? { rows: [{ lab, owner, repository, commit, sequence: String(sequence), codeHash, ...time }] }
-      : { old: [old], rows: [time] },
-  );
+  return old === undefined
+    ? newRows(SUBMISSIONS, [
+        { lab, owner, repository, commit, sequence: String(sequence), codeHash, ...time },
+      ])
+    : [replacement(book, SUBMISSIONS, [old], time)];
 }
 
 export const SUBMISSION: Action = {
@@ -170,7 +176,7 @@ export const SUBMISSION: Action = {
   fields: ['repository', 'at'],
   label: 'Add the submission',
   command: ['enter', 'submission'],
-  apply: (book, step) => {
+  apply: (book, step, author) => {
     const { work } = subjectsOf(book, step);
     const { lab, owner } = work;
     const commit = step.values.commit?.trim().toLowerCase() ?? '';
@@ -179,19 +185,26 @@ export const SUBMISSION: Action = {
     const same = work.pushes.find(
       (row) => row.commit === commit && (commit !== '' || folderName(row.repository) === repository),
     );
-    if (same !== undefined) return setTime(book, work, same, submittedAt);
+    if (same !== undefined) return record(book, withTime(book, work, same, submittedAt), author);
     // A corrected copy has the time of the original, and replaces it.
     const ties = work.pushes.filter((row) => row.submittedAt === submittedAt).map((row) => row.sequence);
     const sequence = String(Math.max(0, ...ties) + 1);
     const row = { lab, owner, repository, commit, submittedAt, timeSource: 'staff', sequence };
-    const result = work.graded.find(({ grading }) => grading.commit === commit)?.grading ?? 'none';
+    const result = work.graded.find(({ grading }) => grading.commit === commit)?.grading;
     const isBranch = book
       .searchesOf(lab, owner)
       .some(({ findings }) =>
         findings.some((seen) => seen.kind === 'other-branch' && seen.commit === commit),
       );
-    const details = isBranch ? ({ result, isBranch } as const) : ({ result } as const);
-    return replaceRows(book.folder, 'submissions.csv', COLUMNS, { rows: [row], details });
+    // Its result must not outlast the row, nor keep the row's time.
+    const before = result
+      ? { earlierTime: result.submittedAt, earlierTimeSource: result.timeSource }
+      : { isNew: 'yes' };
+    return record(
+      book,
+      newRows(SUBMISSIONS, [{ ...row, ...before, isBranch: isBranch ? 'yes' : '' }]),
+      author,
+    );
   },
 };
 
@@ -221,7 +234,7 @@ export const REPOSITORY: Action = {
   fields: ['repository'],
   label: 'Use this repository',
   command: ['enter', 'repository'],
-  apply: (book, step) => {
+  apply: (book, step, author) => {
     const { lab, owner } = subjectsOf(book, step).work;
     const old = book.assigned.filter((row) => row.lab === lab && sameName(row.owner, owner));
     const { remove, repository } = step.values;
@@ -230,10 +243,9 @@ export const REPOSITORY: Action = {
       others.map((row) => `${row.source}: ${row.owner}, ${row.name}`),
       'repository',
     );
-    const rows = remove ? [] : [{ lab, owner, repository: required(step, 'repository') }];
-    const isEntered = rows.length > 0 && old.some(({ name }) => name === rows[0]?.repository);
-    return isEntered
-      ? []
-      : replaceRows(book.folder, 'repositories.csv', ['lab', 'owner', 'repository'], { old, rows });
+    if (remove) return record(book, removals(book, 'repositories.csv', old, 'Removed'), author);
+    const row = { lab, owner, repository: required(step, 'repository') };
+    if (old.some(({ name }) => name === row.repository)) return [];
+    return record(book, [replacement(book, 'repositories.csv', old, row)], author);
   },
 };

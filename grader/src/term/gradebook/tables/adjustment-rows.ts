@@ -6,16 +6,25 @@ import {
 } from '../../../course/policy/adjustments.ts';
 import { inRecordedOrder } from '../../../course/policy/recorded-order.ts';
 import { parseResit, plainResit } from '../../../course/policy/resits.ts';
-import type { Table, ValidationErrors } from '../../../files/csv.ts';
-import { isOldOralImport } from '../../../files/formats/gradebook.ts';
+import type { Row, Table, ValidationErrors } from '../../../files/csv.ts';
 import { parseDecimal, parseWholeNumber } from '../../../files/numbers.ts';
 import { parseDateOrTime, parseLocalTime } from '../../../files/times.ts';
 import { byLogin } from '../../lookup.ts';
+import { fieldsInId, hasTag } from '../upgrade/adjustment-ids.ts';
 import { parseMarks } from './attempts.ts';
+import { recordFieldsIn } from './records.ts';
 import { hasColumns, type KnownNames, parseLab, parseStudent } from './rows.ts';
 
-/** The columns of `adjustments.csv`, in the order of a new file. */
+export const ADJUSTMENTS = 'adjustments.csv';
+
+/** The columns that `adjustments.csv` must have, in the order of a new file. */
 export const ADJUSTMENT_COLUMNS = ['id', 'login', 'lab', 'kind', 'value', 'reason', 'by', 'at'] as const;
+
+/** The columns for the optional fields of an adjustment. */
+export const ADJUSTMENT_DETAILS = ['request', 'requestChecksum', 'isPersonal', 'result', 'sheet'] as const;
+
+/** These kinds never change a grade. */
+export const REMARKS: readonly AdjustmentKind[] = ['note', 'comment', 'marks'];
 
 export function readAdjustments(table: Table, known: KnownNames, errors: ValidationErrors): Adjustment[] {
   if (!hasColumns(table, ADJUSTMENT_COLUMNS, errors)) return [];
@@ -40,16 +49,21 @@ export function readAdjustments(table: Table, known: KnownNames, errors: Validat
     ];
     errors.push(...problems.map((problem) => `${row.source}: ${problem}`));
     if (errors.length > before || login === undefined || kind === undefined) return [];
-    return [{ ...required, login, lab, kind, value, source: row.source }];
+    const details = recordFieldsIn(row) ? detailsIn(row) : fieldsInId({ ...required, lab });
+    return [{ ...required, login, lab, kind, value, ...details, source: row.source }];
   });
   const hasInvalidRows = errors.length > errorCount;
   const byId = new Map<string, Adjustment>();
   for (const row of rows) {
     const other = byId.get(row.id);
     if (other === undefined) byId.set(row.id, row);
-    else if (row.login !== other.login && isSameRecord({ ...row, login: other.login }, other))
+    else if (
+      row.login !== other.login &&
+      hasTag(row.id) &&
+      isSameRecord({ ...row, login: other.login }, other)
+    )
       errors.push(
-        `${row.source}: id ${row.id} is for ${row.login} here, and for ${other.login} in ${other.source}; delete the row of the wrong student`,
+        `${row.source}: id ${row.id} is for ${row.login} here, and for ${other.login} in ${other.source}; write the right student in both rows`,
       );
     else if (!isSameRecord(row, other))
       errors.push(`${row.source}: id ${row.id} is already in ${other.source}; give this row another id`);
@@ -62,9 +76,18 @@ export function readAdjustments(table: Table, known: KnownNames, errors: Validat
     else if (target.login !== row.login)
       errors.push(`${row.source}: revokes ${row.value}, which is about ${target.login}`);
     else if (revokesItself(row, byId))
-      errors.push(`${row.source}: revokes ${row.value}, which leads back to this row; delete one of them`);
+      errors.push(
+        `${row.source}: revokes ${row.value}, which leads back to this row; write the id of the decision to revoke`,
+      );
   }
   return orderedForEachStudent([...byId.values()], known.course.timeZone);
+}
+
+function detailsIn({ cell }: Row): Pick<Adjustment, 'request' | 'result' | 'sheet'> {
+  const [issue, checksum, personal, result, sheet] = ADJUSTMENT_DETAILS.map((name) => cell(name));
+  const request =
+    issue === 'none' ? issue : { issue: Number(issue), checksum: checksum ?? '', isPersonal: !!personal };
+  return { ...(issue && { request }), ...(result && { result }), ...(sheet && { sheet }) };
 }
 
 /** Puts each student's rows into their recorded order. They only swap places, so lists of the whole class still follow the file. */
@@ -85,12 +108,16 @@ function revokesItself(row: Adjustment, byId: ReadonlyMap<string, Adjustment>): 
   return seen.has(row.id);
 }
 
-/** Whether a merge has repeated a row that a command recorded. Only these rows have a tag in their id. */
+/** Whether a merge has repeated a row. Only a command's id shows that without the reason and the time. */
 function isSameRecord(a: Adjustment, b: Adjustment): boolean {
-  return (
-    /-[0-9a-f]{8,}$/.test(a.id) &&
-    (['login', 'lab', 'kind', 'value'] as const).every((key) => a[key] === b[key])
-  );
+  const keys = [
+    'login',
+    'lab',
+    'kind',
+    'value',
+    ...(hasTag(a.id) ? [] : (['reason', 'by', 'at'] as const)),
+  ] as const;
+  return keys.every((key) => a[key] === b[key]);
 }
 
 /** Error messages about the time of an adjustment. A missing time is not reported here. */
@@ -186,13 +213,8 @@ function isResit(value: string): boolean {
 }
 
 /** Whether an adjustment was imported from a marking sheet. */
-export function isImported({ id, reason }: Pick<Adjustment, 'id' | 'reason'>): boolean {
-  return /^oral\d+(-lab\d+)?(-\w+)?$/.test(id) || isOldOralImport(reason);
-}
-
-/** The lab of the packet from which a row was imported. A pass for all labs has it in its id. */
-export function packetLabOf({ id, lab }: Pick<Adjustment, 'id' | 'lab'>): string | undefined {
-  return lab ?? /^oral\d+-(lab\d+)-/.exec(id)?.[1];
+export function isImported({ sheet }: Pick<Adjustment, 'sheet'>): boolean {
+  return sheet !== undefined;
 }
 
 /** The reason that a student may read. It is empty for reasons that examiners wrote for themselves, or that may name other students. */

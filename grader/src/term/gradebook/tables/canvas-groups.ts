@@ -45,7 +45,7 @@ export function fromCanvas(table: Table, people: People, errors: ValidationError
     const who = row.cell('name') || idsIn(row).join(', ');
     errors.push(
       found.length === 0
-        ? `${row.source}: "${who}" is not in the roster with these ids; correct the student's canvasId, studentId or sisLogin there, or delete this row`
+        ? `${row.source}: "${who}" is not in the roster with these ids; correct the student's canvasId, studentId or sisLogin there, or export the groups again`
         : `${row.source}: "${who}" fits ${found.join(' and ')}; correct their ids in the roster, or give each their own canvasId there`,
     );
     return undefined;

@@ -1,160 +1,135 @@
-/** The tables that buttons and commands write. Git keeps the rows of both sides, and the log tells which of them stand. */
+/** Reads the tables of decisions other than `adjustments.csv`, and tells which of their rows are in force. */
 
 import { join } from 'node:path';
-import { parseLabId } from '../../../course/policy/lab-id.ts';
 import type { Row, Table, ValidationErrors } from '../../../files/csv.ts';
-import { parseDateOrTime } from '../../../files/times.ts';
 import { groupBy } from '../../lookup.ts';
-import { type DecisionLog, type LogLine, readLog } from './decision-log.ts';
+import { type DecisionLog, readLog } from '../upgrade/decision-log.ts';
+import { DECIDED_TABLES } from './decided-tables.ts';
+import { withLog } from './logged-records.ts';
 import type { Folder } from './people/personal-rows.ts';
 import { readTermTable } from './people/student-column.ts';
+import type { DecisionRecord } from './records.ts';
+import { revokedIn } from './records.ts';
+import type { TableRecord, Unsettled } from './row-records.ts';
+import { recordsOfRows, SAME_ROW } from './row-records.ts';
 
-/** The text of a row, by `columnKey`. */
-export type Cells = Readonly<Record<string, string>>;
-
-interface Columns {
-  /** What a row is about. */
-  readonly matter: readonly string[];
-  /** What it decides. */
-  readonly value: readonly string[];
-  /** Whether a matter can have only one such row. */
-  readonly isExclusive?: (row: Cells) => boolean;
+export interface DecidedTable extends Table {
+  /** Of `submissions.csv`, only the rows about a submission that has a recorded decision. */
+  readonly records: readonly TableRecord[];
+  /** One for each row that an old term's log has removed, and that a merge brought back. */
+  readonly leftoverNotes: readonly string[];
 }
 
-export const DECIDED_TABLES: Readonly<Record<string, Columns>> = {
-  'confirmations.csv': { matter: ['lab', 'login', 'anomaly'], value: [] },
-  'extensions.csv': { matter: ['lab', 'login'], value: ['until'] },
-  'exemptions.csv': { matter: ['lab', 'login'], value: [] },
-  'choices.csv': { matter: ['lab', 'owner'], value: ['commit'], isExclusive: () => true },
-  'repositories.csv': { matter: ['lab', 'owner'], value: ['repository'], isExclusive: () => true },
-  'submissions.csv': {
-    matter: ['lab', 'owner', 'repository', 'commit'],
-    value: ['submittedat', 'timesource'],
-    isExclusive: ({ commit, timesource }) => !commit || timesource === 'staff',
-  },
-  'renames.csv': { matter: ['old'], value: ['new'] },
-  'left.csv': { matter: ['login'], value: [] },
-};
+/** A book is opened several times for each decision, and `readTermTable` returns the same rows while the file is the same. */
+const known = new WeakMap<
+  Table['rows'],
+  { log: DecisionLog; table: DecidedTable; errors: ValidationErrors }
+>();
 
-type TableRow = Pick<LogLine, 'table' | 'row'>;
-
-/** A row about a matter that the log has. */
-export interface DecidedRow extends TableRow {
-  readonly source: string;
-  /** Undefined if the row was typed. */
-  readonly added: LogLine | undefined;
-  /** The removal after which it is in the table again. */
-  readonly removed: LogLine | undefined;
-  /** `leftover`: only a merge brought it back. `overruled`: another row about the matter counts. */
-  readonly state: 'counts' | 'leftover' | 'overruled';
-}
-
-export function cellsOf({ columns }: Table, { cells }: Pick<Row, 'cells'>): Cells {
-  return Object.fromEntries(columns.map((key, at) => [key || `#${at}`, cells[at] ?? '']));
-}
-
-/** The cells that the log keeps. Undefined for a table that it doesn't cover. */
-export function loggedCells({ table, row }: TableRow): Cells | undefined {
-  const columns = DECIDED_TABLES[table];
-  const names = columns && [...columns.matter, ...columns.value, 'reason'];
-  return names && Object.fromEntries(Object.entries(row).filter(([name]) => names.includes(name)));
-}
-
-export function matterOf({ table, row }: TableRow): string {
-  return `${table} ${meaningOf(row, DECIDED_TABLES[table]?.matter)}`;
-}
-
-/** Equal for rows that decide the same, also after a spreadsheet saved them. */
-export function decisionOf(one: TableRow): string {
-  return `${matterOf(one)} ${meaningOf(one.row, DECIDED_TABLES[one.table]?.value)}`;
-}
-
-function meaningOf(row: Cells, columns: readonly string[] = []): string {
-  return JSON.stringify(
-    columns.map((name) => {
-      const text = row[name]?.trim() ?? '';
-      if (name === 'lab') return parseLabId(text);
-      if (name !== 'until' && name !== 'submittedat') return text.toLowerCase();
-      return parseDateOrTime(text).value?.replace(/(?<=T\d\d:\d\d):00$/, '') ?? text;
-    }),
-  );
-}
-
-/** Whether a table can't have both rows. */
-export function excludes(a: TableRow, b: TableRow): boolean {
-  return (
-    [a, b].every(({ table, row }) => DECIDED_TABLES[table]?.isExclusive?.(row)) && matterOf(a) === matterOf(b)
-  );
-}
-
-function decidedRows(log: DecisionLog, file: string, table: Table): DecidedRow[] {
-  const all = log.lines.filter((line) => line.table === file);
-  if (all.length === 0) return [];
-  const rowsOf = groupBy(
-    table.rows.map((row) => ({ table: file, row: cellsOf(table, row), source: row.source })),
-    matterOf,
-  );
-  return [...groupBy(all, matterOf)].flatMap(([matter, lines]) => {
-    const own = rowsOf.get(matter) ?? [];
-    const linesOf = groupBy(lines, decisionOf);
-    const wasEdited = log
-      .latest(lines)
-      .every((line) => line.change === 'add' && !own.some((row) => decisionOf(row) === decisionOf(line)));
-    const rows = own.map((one): DecidedRow => {
-      const same = linesOf.get(decisionOf(one)) ?? [];
-      const added = log
-        .latest(same.filter((line) => log.isActive(line)))
-        .find(({ change }) => change === 'add');
-      const wasRemoved = same.some(({ change, row }) => change === 'remove' && row.reason === one.row.reason);
-      const removed =
-        added || wasEdited || !wasRemoved
-          ? undefined
-          : log.latest(same).find(({ change }) => change === 'remove');
-      // Git restores a deleted row if the other side changed the next one. Without such a change, staff may have typed it again.
-      const isLeftover = removed !== undefined && all.some((line) => log.areConcurrent(line, removed));
-      return { ...one, added, removed, state: isLeftover ? 'leftover' : 'counts' };
-    });
-    const [newest] = log.latest(rows.flatMap(({ added }) => added ?? []));
-    const winner = newest && rows.find(({ added }) => added === newest);
-    return rows.map(
-      (one): DecidedRow =>
-        winner && one !== winner && one.state === 'counts' && excludes(one, winner)
-          ? { ...one, state: 'overruled' }
-          : one,
-    );
-  });
-}
-
-/** Reads a table with only the rows that count. */
-export function readDecidedTable(
-  folder: string,
-  file: string,
-  errors: ValidationErrors,
-): Table & { readonly decided: readonly DecidedRow[] } {
+/** Reads any table of the private folder, with only the rows that count. */
+export function readDecidedTable(folder: string, file: string, errors: ValidationErrors): DecidedTable {
   const stored = readTermTable(join(folder, file), errors);
+  if (!(file in DECIDED_TABLES)) return { ...stored, records: [], leftoverNotes: [] };
   const log = readLog(folder);
-  // `collect` adds rows without the log.
-  if (file !== 'submissions.csv' && log.lines.every((line) => line.table !== file))
-    return { ...stored, decided: [] };
-  // A merge can also repeat the rows between two changes.
-  const table = {
-    ...stored,
-    rows: [...groupBy(stored.rows, ({ cells }) => cells.join('\0')).values()].map(([first]) => first),
-  };
-  const decided = decidedRows(log, file, table);
-  const ignored = new Set(decided.flatMap(({ state, source }) => (state === 'counts' ? [] : source)));
-  return { ...table, decided, rows: table.rows.filter(({ source }) => !ignored.has(source)) };
+  // All missing tables have the same rows.
+  let read = stored.rows.length === 0 ? undefined : known.get(stored.rows);
+  if (read?.log !== log) {
+    const found: ValidationErrors = [];
+    read = { log, table: withRecords(file, stored, log, found), errors: found };
+    known.set(stored.rows, read);
+  }
+  errors.push(...read.errors);
+  return read.table;
 }
 
-export function leftoverNotes(rows: readonly DecidedRow[]): string[] {
-  return rows
-    .filter(({ state }) => state === 'leftover')
-    .map(
-      ({ source, removed }) =>
-        `${source} is ignored: ${removed?.by} removed it, and a merge can bring such a row back. Delete the row. If it should count, enter it again with its command or button.`,
-    );
+function withRecords(file: string, stored: Table, log: DecisionLog, errors: ValidationErrors): DecidedTable {
+  // `collect` writes most of these rows, and they are no decisions.
+  const all = file === 'submissions.csv' ? withoutCopies(stored.rows) : stored.rows;
+  const decided = file === 'submissions.csv' ? withDecisions(all, log) : all;
+  const { records: unsettled, leftoverNotes } = withLog(log, file, recordsOfRows(file, decided, errors));
+  const records = withStates(withTargets(unsettled));
+  const counting = new Set(records.filter(isCounting).map(({ source }) => source));
+  const ignored = new Set(decided.filter(({ source }) => !counting.has(source)));
+  const rows = all.filter((row) => !ignored.has(row));
+  return { ...stored, rows: file === 'submissions.csv' ? rows : withoutCopies(rows), records, leftoverNotes };
+}
+
+/** Whether a record is a decision that counts, and no revocation. */
+export function isCounting({ state, revokes }: DecisionRecord): boolean {
+  return state === 'in force' && revokes === undefined;
+}
+
+/** A merge can repeat the rows between two changes, with or without the empty cells of new columns. */
+function withoutCopies(rows: readonly Row[]): Row[] {
+  return [...groupBy(rows, ({ cells }) => cells.join(' \0').replace(/( \0)+$/, '')).values()].map(
+    ([first]) => first,
+  );
+}
+
+function withDecisions(rows: readonly Row[], log: DecisionLog): readonly Row[] {
+  const idOf = (commit = '', repository = ''): string => (commit || repository).trim().toLowerCase();
+  const ids = new Set([
+    ...rows.flatMap(({ cell }) =>
+      cell('key') || cell('revokes') ? idOf(cell('commit'), cell('repository')) : [],
+    ),
+    ...log.lines.flatMap(({ table, row }) =>
+      table === 'submissions.csv' ? idOf(row.commit, row.repository) : [],
+    ),
+  ]);
+  return ids.size === 0 ? [] : rows.filter(({ cell }) => ids.has(idOf(cell('commit'), cell('repository'))));
+}
+
+/** Gives each revocation the id of its target, which is empty if staff have deleted that row. */
+function withTargets(records: readonly Unsettled[]): Unsettled[] {
+  const idsByName = new Map(records.map(({ name, decision, id }) => [`${name} ${decision}`, id]));
+  return records.map((one) =>
+    one.revokes?.startsWith(SAME_ROW)
+      ? { ...one, revokes: idsByName.get(`${one.revokes} ${one.decision}`) ?? '' }
+      : one,
+  );
+}
+
+function withStates(records: readonly Unsettled[]): TableRecord[] {
+  const isRevoked = revokedIn(records);
+  const standing = records.filter(({ id, revokes }) => revokes === undefined && !isRevoked(id));
+  const overruled = new Set([...groupBy(standing, ({ slot }) => slot).values()].flatMap(overruledAmong));
+  return records.map((one) => ({
+    ...one,
+    state: isRevoked(one.id) ? 'revoked' : overruled.has(one) ? 'overruled' : 'in force',
+  }));
+}
+
+/** The newest recorded row counts. The reader of the table decides about rows that are all typed. */
+function overruledAmong(rivals: readonly Unsettled[]): Unsettled[] {
+  const recorded = rivals.filter(({ isTyped }) => !isTyped);
+  if (rivals.length === 1 || recorded.length === 0) return [];
+  const [newest] = recorded.sort((a, b) => (`${a.at} ${a.id}` < `${b.at} ${b.id}` ? 1 : -1));
+  return rivals.filter((one) => one !== newest && (!one.isTyped || one.slot === one.matter));
+}
+
+/** The record of a row that `readDecidedTable` has none for. */
+export function recordOfRow(folder: string, file: string, source: string): TableRecord {
+  const { rows } = readDecidedTable(folder, file, []);
+  const idOf = ({ cell }: Row): string => cell('commit') || cell('repository');
+  const id = rows.filter((row) => row.source === source).map(idOf)[0];
+  // Its name depends on the rows that decide the same.
+  const found = recordsOfRows(
+    file,
+    rows.filter((row) => idOf(row) === id),
+    [],
+  ).find((one) => one.source === source);
+  if (found === undefined) throw new Error(`${source} is not in force`);
+  return { ...found, state: 'in force' };
 }
 
 export function tablesIn(folder: string): Folder {
   return { path: folder, table: (file) => readDecidedTable(folder, file, []) };
+}
+
+/** Whether only one of two records can count. */
+export function isRival(
+  a: DecisionRecord & Partial<TableRecord>,
+  b: DecisionRecord & Partial<TableRecord>,
+): boolean {
+  return a.slot !== undefined && a.slot === b.slot;
 }

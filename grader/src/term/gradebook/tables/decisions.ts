@@ -2,6 +2,8 @@ import type { Table, ValidationErrors } from '../../../files/csv.ts';
 import { NameMap } from '../../names.ts';
 import { hasColumns, type KnownNames, parseLab, parseOwner, parseStudent } from './rows.ts';
 
+export const CONFIRMATIONS = 'confirmations.csv';
+
 export const CONFIRMATION_COLUMNS = ['lab', 'login', 'anomaly', 'reason', 'by', 'at'] as const;
 
 /** Staff have seen an anomaly, which is named by its key, and the grade is right despite it. */
@@ -47,7 +49,8 @@ export function readAssignedRepositories(
     if (lab === undefined || owner === undefined) return [];
     for (const what of [`owner ${owner}`, `repository ${name}`]) {
       const key = `${lab} ${what}`;
-      if (seen.has(key)) errors.push(`${source}: ${what} is already in ${seen.get(key)}; keep one row`);
+      if (seen.has(key))
+        errors.push(`${source}: ${what} is already in ${seen.get(key)}; correct one of the two rows`);
       seen.set(key, source);
     }
     return [{ lab, owner, name, source }];

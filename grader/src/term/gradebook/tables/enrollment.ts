@@ -4,6 +4,7 @@ import type { Row, Table, ValidationErrors } from '../../../files/csv.ts';
 import { once } from '../../lookup.ts';
 import { NameMap } from '../../names.ts';
 import { nameStamp, type Waiver } from '../results/waivers.ts';
+import { hasTag } from '../upgrade/adjustment-ids.ts';
 import type { Collected } from './collected.ts';
 import { readDecidedTable, tablesIn } from './decided.ts';
 import { People } from './people/people.ts';
@@ -83,7 +84,7 @@ export function readEnrollment(
   errors.push(...[written, renamed].flatMap((one) => titlesOfStudents(one, isStudent)));
   const leavers = questions.asMeant('left.csv', written);
   // A command writes an id only for a student without a login. If she gets one, she is back.
-  const entered = new Set(written.decided.flatMap(({ added, source }) => (added ? source : [])));
+  const entered = new Set(written.records.flatMap(({ isTyped, source }) => (isTyped ? [] : source)));
   const leaverIn = (row: Row): string =>
     entered.has(row.source) ? loginIn(row) : loginFor(loginIn(row)).toLowerCase();
   const left = new Set(hasColumns(leavers, ['login'], errors) ? leavers.rows.map(leaverIn) : []);
@@ -116,7 +117,7 @@ export function readEnrollment(
         ...releases.flatMap(loginsOf),
         // Commands check the login, and give their rows a tag.
         ...table('adjustments.csv', [])
-          .rows.filter((row) => /-[0-9a-f]{8,}$/.test(row.cell('id')))
+          .rows.filter((row) => hasTag(row.cell('id')))
           .map(loginIn),
         ...table('confirmations.csv', []).rows.map(loginIn),
       ]),

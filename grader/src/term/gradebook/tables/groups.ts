@@ -81,7 +81,7 @@ function parseMembers(row: Row, hasLabs: boolean, known: KnownNames, errors: Val
   const canvasGroup = plainId(row.cell('canvas_group_id'));
   if (title === '' || (canvasGroup === '' && NO_TITLE.test(title))) {
     errors.push(
-      `${source}: "${title}" is not a group name; write one such as "Group 1", or delete the row if the student works alone`,
+      `${source}: "${title}" is not a group name; write one such as "Group 1"; a student who works alone needs no row`,
     );
     return [];
   }

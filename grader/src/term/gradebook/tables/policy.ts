@@ -10,13 +10,13 @@ import {
   readCourse,
   readDatedCourse,
 } from '../../../course/policy/course.ts';
-import { readTableFile } from '../../../files/csv.ts';
 import { formatJson, writeJson } from '../../../files/json.ts';
 import { readText } from '../../../files/text.ts';
 import { UsageError, unlessInvalid } from '../../../usage-error.ts';
 import { COURSE_ID_FILE, readCourseId } from '../folder/course-id.ts';
 import { undoInterruptedChange } from '../folder/journal.ts';
 import { readTermRecord, SYNTHETIC_MARKER, TERM_RECORD, writeTermRecord } from '../folder/term-record.ts';
+import { readDecidedTable } from './decided.ts';
 import { readReleases } from './releases.ts';
 import { readSubmissions, type SubmissionRow } from './submissions.ts';
 
@@ -182,7 +182,7 @@ function requireSameTerm(folder: string, course: DatedCourse): void {
 
 /** Errors in the table are reported when the book is read. */
 function submissionsIn(folder: string, course: DatedCourse): readonly SubmissionRow[] {
-  const table = readTableFile(join(folder, 'submissions.csv'), []);
+  const table = readDecidedTable(folder, 'submissions.csv', []);
   return readSubmissions(table, { course, students: new Map() }, []);
 }
 

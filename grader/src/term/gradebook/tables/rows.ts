@@ -30,7 +30,7 @@ export function parseStudent(
 ): string | undefined {
   const login = row.cell('login');
   const student = students.get(login);
-  if (login === '') errors.push(`${row.source}: the login is missing; add it, or delete the row`);
+  if (login === '') errors.push(`${row.source}: the login is missing; add it`);
   else if (student === undefined)
     errors.push(
       `${row.source}: "${login}" is not in the roster; correct the login, or add it to left.csv or renames.csv`,

@@ -16,6 +16,20 @@ import { SubmissionTime } from '../../../judging/result/schema.ts';
 import type { Graded } from '../results/results.ts';
 import { hasColumns, type KnownNames, parseLab, parseOwner } from './rows.ts';
 
+export const SUBMISSION_COLUMNS = [
+  'lab',
+  'owner',
+  'repository',
+  'commit',
+  'submittedAt',
+  'timeSource',
+  'sequence',
+  'codeHash',
+  'writtenAt',
+] as const;
+/** Few terms have a push from outside a group, so the file gets these columns with the first one. */
+export const OUTSIDER_COLUMNS = ['writtenBy', 'ownWorkAt'] as const;
+
 /** A row of `submissions.csv`. */
 export interface SubmissionRow {
   readonly lab: string;
@@ -57,7 +71,7 @@ export const TRUST: Readonly<Record<TimeSource, number>> = {
   none: 3,
 };
 const WHOLE_SECOND_IN_UTC = z.regexes.datetime({ precision: 0 });
-const TIME_SOURCES = Object.keys(TRUST) as TimeSource[];
+export const TIME_SOURCES = Object.keys(TRUST) as TimeSource[];
 
 export function readSubmissions(table: Table, known: KnownNames, errors: ValidationErrors): SubmissionRow[] {
   const columns = ['lab', 'owner', 'repository', 'commit', 'submittedAt', 'timeSource', 'sequence'];

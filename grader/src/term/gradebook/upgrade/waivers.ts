@@ -11,7 +11,7 @@ import { type Row, readTableFile } from '../../../files/csv.ts';
 import { parseValidJson } from '../../../files/json.ts';
 import { listFiles } from '../../../files/list.ts';
 import { now } from '../../../files/times.ts';
-import { hasCurrentFormat, isArchive, isOlderThan } from '../folder/folder-format.ts';
+import { isArchive, isOlderThan } from '../folder/folder-format.ts';
 import { type Condition, nameStamp, stampOf, stampsOf, textOf, type Waiver } from '../results/waivers.ts';
 
 /** The lines by which earlier upgrades noted the facts of each lab. They stay in `seen.jsonl`, but only this file reads them. */
@@ -63,9 +63,9 @@ const Observations = z.object({
   ),
 });
 
-/** Empty for a folder of today's format. */
+/** Empty for a folder that has all conditions. */
 export function waiversOfOldFolder(folder: string): Waiver[] {
-  if (hasCurrentFormat(folder)) return [];
+  if (!isOlderThan(folder, 12, 1)) return [];
   const seen = linesOf(folder, 'seen.jsonl', Seen);
   return [...seen.flatMap(fromSnapshot), ...fromVersion(folder, seen)];
 }

@@ -3,21 +3,28 @@ import type { RenderableProps } from 'preact';
 import type { CheckResult } from '../../../judging/result/schema.ts';
 import { plainText } from '../../../plain-text.ts';
 import type { OwnerWork } from '../../gradebook/book/work.ts';
-import { basisFor } from '../../gradebook/remedies/seen-facts.ts';
+import { basisFor } from '../../gradebook/remedies/basis.ts';
 import type { RegradeRequest } from '../../gradebook/tables/regrades.ts';
+import type { View } from '../frame/site-view.tsx';
 import { WorkTarget } from './target.tsx';
 
 interface WorkProps {
+  readonly view: View;
   readonly work: OwnerWork;
 }
 
 /** A form about the work of a student or group on one lab. */
 export function WorkForm({
+  view,
   action,
   work,
   children,
 }: RenderableProps<WorkProps & { readonly action: 'adjust' | 'lift' | 'approve' }>) {
-  const basis = basisFor(work, work.members, { type: action === 'adjust' ? 'points' : action, values: {} });
+  const basis = basisFor(
+    view.term.book,
+    { type: action === 'adjust' ? 'points' : action, lab: work.lab, values: {} },
+    { work, logins: work.members },
+  );
   return (
     <form class="answer" method="post">
       <input type="hidden" name="action" value={action} />
@@ -38,9 +45,9 @@ interface AnswerProps extends WorkProps {
 }
 
 /** Records an adjustment of points, and the regrade request that it answers. */
-export function AnswerForm({ work, check, requests, suggested }: AnswerProps) {
+export function AnswerForm({ view, work, check, requests, suggested }: AnswerProps) {
   return (
-    <WorkForm action="adjust" work={work}>
+    <WorkForm view={view} action="adjust" work={work}>
       {check === undefined ? null : (
         <input type="hidden" name="check" value={check.hidden ? check.title : check.id} />
       )}

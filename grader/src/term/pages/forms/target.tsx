@@ -15,9 +15,17 @@ export function WorkTarget({ work }: { readonly work: Pick<OwnerWork, 'owner' | 
 export function StepTarget({ book, step }: { readonly book: Book; readonly step: Step }) {
   const { type, name, lab, values } = step;
   if (type === 'revoke') {
-    const login = name.replace(/^@/, '');
-    const row = book.adjustments.find((one) => one.id === values.id && one.login === login);
-    return <Target parts={[login, row?.lab === undefined ? 'all labs' : labName(row.lab)]} />;
+    const target = book.decisions.withId(values.id);
+    const logins = target === undefined ? [] : book.decisions.wholeOf(target).flatMap((one) => one.logins);
+    if (logins.length === 0) return null;
+    return (
+      <Target
+        parts={[
+          [...new Set(logins)].join(', '),
+          target?.lab === undefined ? 'all labs' : labName(target.lab),
+        ]}
+      />
+    );
   }
   const shared = OF_GROUP.includes(type) && unlessInvalid(() => subjectsOf(book, step).work);
   if (shared) return <WorkTarget work={shared} />;

@@ -4,15 +4,16 @@ import { Temporal } from 'temporal-polyfill';
 import { plainTime } from '../../../../course/policy/dates.ts';
 import { lastInstant } from '../../../../course/policy/lateness.ts';
 import { isBy } from '../../../../course/policy/submissions.ts';
-import { basisOf, NO_RESULT, resultName } from '../../book/basis.ts';
 import type { Book } from '../../book/book.ts';
+import type { Conflict } from '../../book/conflicts.ts';
 import { conflictsOf } from '../../book/conflicts.ts';
-import { disputesIn } from '../../book/disputes.ts';
+import { decisionText } from '../../book/decision-text.ts';
+import type { Decision } from '../../book/decisions.ts';
 import { oncePerLab } from '../../book/once-per-lab.ts';
+import { NO_RESULT, resultName } from '../../book/result-name.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
 import type { Found } from '../finding.ts';
 import type { Remedy } from '../remedy.ts';
-import { disputed } from './disputes.ts';
 
 /** An open case holds a student back in all labs. */
 export function openMisconduct({ grades: { labs, general } }: StudentLab): Found[] {
@@ -31,7 +32,7 @@ export function outdatedPoints({ assessment, graded }: StudentLab): Found[] {
   if (assessment.adjustment.rows.length === 0) return [];
   const now = graded && resultName(graded);
   return assessment.adjustment.rows.flatMap((row): Found[] => {
-    const then = basisOf(row)?.result;
+    const then = row.result;
     if (graded === undefined || then === undefined || then === now || Number(row.value) === 0) return [];
     const text = `the adjustment of ${row.value} points (${row.source}) was made ${then === NO_RESULT ? 'without a score, but a score' : `for a score of ${Number.parseInt(then, 10)}, but a new score`} of ${graded.result.points} counts now`;
     const remedies: Remedy[] = [
@@ -42,30 +43,46 @@ export function outdatedPoints({ assessment, graded }: StudentLab): Found[] {
   });
 }
 
-/** Two assistants decided the same matter, each in their own copy of the folder. */
+/** Two assistants decided the same case, each in their own copy of the folder. */
 export function doubleDecisions({ login, work }: StudentLab, book: Book): Found[] {
-  const adjusted = conflictsOf(book, login, work.lab).map(({ rows: [other, row], cause, verdict }): Found => {
-    const what =
-      other.kind === row.kind && cause === 'unaware'
-        ? `each recorded ${row.kind}${verdict === 'approval' ? ' for the same attempt,' : ''} without knowing of the other, and both count`
-        : `recorded ${other.kind} and ${row.kind}, ${cause === 'unaware' ? 'without knowing of each other' : "and their times don't tell which is later"}`;
-    const text = `${other.by} (${other.source}) and ${row.by} (${row.source}) ${what}`;
-    const remedies: Remedy[] = [
-      ...[other, row].map(
-        ({ id, by, source }): Remedy => ({
+  const textOf = (one: Decision): string => {
+    const { record, isTakenBack } = book.decisions.originOf(one);
+    const what = `the ${decisionText(record, book.course.timeZone).replace(/^an? /, '')}`;
+    if (one.revokes === undefined) return what;
+    return `the ${isTakenBack || record === one ? 'removal' : 'return'} of ${what}`;
+  };
+  return conflictsOf(book, login, work.lab).map(({ decisions, cause }): Found => {
+    const [a, b] = decisions.map((one) => `${one.by || 'staff'} recorded ${textOf(one)} (${one.source})`);
+    const revocations = decisions
+      // A removal in an old term's log left no row to restore.
+      .filter(({ revokes }) => revokes !== '')
+      .map(
+        (one): Remedy => ({
           type: 'revoke',
-          id,
-          label: other.by === row.by ? `Revoke ${source}` : `Revoke the decision by ${by}`,
+          id: one.id,
+          label: `Revoke ${textOf(one)} by ${one.by || 'staff'}`,
         }),
-      ),
-      { type: 'confirm', label: 'Keep both' },
-    ];
-    return { kind: 'double-decision', subject: [other.id, row.id].sort().join(' '), text, remedies };
+      );
+    // Otherwise, a reader of the table couldn't tell which row counts.
+    const needsChoice = cause === 'overruled';
+    return {
+      kind: 'double-decision',
+      subject: decisions
+        .map(({ id }) => id)
+        .sort()
+        .join(' '),
+      text: `${a}, and ${b}, ${CAUSES[cause]}`,
+      remedies: needsChoice ? revocations : [...revocations, { type: 'confirm', label: 'Keep both' }],
+      needsChoice,
+    };
   });
-  return book.log.lines.length === 0
-    ? adjusted
-    : [...adjusted, ...disputesIn(work.historyOf([login]), work.owner).map((one) => disputed(book, one))];
 }
+
+const CAUSES: Readonly<Record<Conflict['cause'], string>> = {
+  unaware: 'without knowing of each other, and both count',
+  overruled: 'and only the first of them counts',
+  unordered: "and their times don't tell which is later",
+};
 
 const plausibleEnd = oncePerLab(({ course }) =>
   Temporal.PlainDateTime.from(course.lastDay).add({ months: 6 }).toString(),

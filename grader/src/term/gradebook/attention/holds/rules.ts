@@ -164,13 +164,13 @@ function apply(rule: Rule, one: StudentLab, book: Book): readonly Finding[] {
   if (all.length === 0) return NOTHING;
   return all
     .map((found) => weighMissingWork(found, one.assessment))
-    .flatMap(({ subject = '', category = rule.category, remedies = [], ...found }) => {
+    .flatMap(({ subject = '', category = rule.category, remedies = [], needsChoice, ...found }) => {
       const key = `${found.kind} ${subject}`.trim();
       if (category !== 'blocker' && isConfirmed(book, one.login, one.work.lab, key)) return [];
       const score = shownScore(one.release, one.login, one.assessment);
       // A score that is already released stays so.
       const isBlocking = category === 'blocker' || (category === 'anomaly' && score.status !== 'released');
-      const canConfirm = rule.category === 'anomaly' && !traitsOf(found.kind).isOfAllLabs;
+      const canConfirm = rule.category === 'anomaly' && !needsChoice && !traitsOf(found.kind).isOfAllLabs;
       const offered = category === 'note' ? [] : canConfirm ? withConfirmation(remedies, score) : remedies;
       return {
         ...found,

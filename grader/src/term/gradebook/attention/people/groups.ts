@@ -6,8 +6,6 @@ import { isBy } from '../../../../course/policy/submissions.ts';
 import { isOldReasonForGroup } from '../../../../files/formats/gradebook.ts';
 import { parseLocalTime } from '../../../../files/times.ts';
 import { formatCount } from '../../../../plain-text.ts';
-import { NO_REQUEST, subjectOf } from '../../book/answers.ts';
-import { basisOf } from '../../book/basis.ts';
 import type { Book } from '../../book/book.ts';
 import { groupsLeft, joinedAfter } from '../../book/membership.ts';
 import { releasedScore } from '../../scores/score.ts';
@@ -50,7 +48,7 @@ export function changedGroups(one: StudentLab, book: Book): Found[] {
 /** Whether a row gives points in place of work: no result counted when it was recorded, and it answers no regrade request. */
 function standsForWork(row: Adjustment, group: string): boolean {
   if (row.kind !== 'points') return false;
-  const isInPlace = subjectOf(row) === NO_REQUEST && basisOf(row)?.result === undefined;
+  const isInPlace = row.request === 'none' && row.result === undefined;
   return (isInPlace && Number(row.value) >= 0) || isOldReasonForGroup(row.reason, group);
 }
 

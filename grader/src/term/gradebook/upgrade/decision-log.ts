@@ -1,16 +1,14 @@
-/**
- * Who added or removed which row of a table, when, and on what basis. It is a file of its own, because git can't merge copies of a
- * table with different columns. Lines can be in any order and can repeat.
- */
-import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { parseValidJson } from '../../../files/json.ts';
 import { readInput } from '../../../files/limits.ts';
-import { writeFile } from '../../../files/write.ts';
 import { UsageError } from '../../../usage-error.ts';
 
+/**
+ * The log of versions 6 to 12: who added or removed which row of a table. Nothing adds to it any more. Lines can be in any order
+ * and can repeat.
+ */
 export const LOG_FILE = 'decisions.jsonl';
 
 const Details = z.object({
@@ -31,7 +29,6 @@ const Details = z.object({
   /** For a submission: it is the work of an unmerged branch. */
   isBranch: z.literal(true).optional(),
 });
-export type Details = z.infer<typeof Details>;
 
 const Line = z.strictObject({
   id: z.string(),
@@ -51,7 +48,6 @@ const Line = z.strictObject({
   after: z.array(z.string()),
 });
 export type LogLine = z.infer<typeof Line>;
-export type NewLine = Omit<LogLine, 'id' | 'after'>;
 
 export class DecisionLog {
   /** In the order of the file. */
@@ -126,22 +122,6 @@ export function readLog(folder: string): DecisionLog {
   });
   last = { text, log: new DecisionLog(lines) };
   return last.log;
-}
-
-/** Call it within `changeFolder`. */
-export function appendToLog(folder: string, given: readonly NewLine[]): LogLine[] {
-  const path = join(folder, LOG_FILE);
-  const { lines } = readLog(folder);
-  const known = new Set(lines.flatMap((line) => line.after));
-  let after = lines.map(({ id }) => id).filter((id) => !known.has(id));
-  const added = given.map((one) => {
-    const line = Line.parse({ ...one, id: randomBytes(6).toString('hex'), after });
-    after = [line.id];
-    return line;
-  });
-  const old = textOf(path);
-  if (added.length > 0) writeFile(path, old.replace(/[^\n]$/, '$&\n') + formatLog(added));
-  return added;
 }
 
 export function formatLog(lines: readonly LogLine[]): string {
