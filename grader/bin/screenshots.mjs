@@ -71,7 +71,7 @@ async function loadPicturedTerm() {
     outfile,
     bundle: true,
     platform: 'node',
-    external: ['esbuild', 'fs-native-extensions', 'ts-morph', 'playwright-core'],
+    external: ['esbuild', 'ts-morph', 'playwright-core'],
     plugins: [loadBuildFile('css.ts').inlineCss],
     logLevel: 'error',
     define: { 'import.meta.dirname': '__dirname', 'import.meta.url': JSON.stringify(pathToFileURL(outfile)) },

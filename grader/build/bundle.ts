@@ -21,16 +21,7 @@ const FOR_NODE: BuildOptions = {
   sourcesContent: false,
   // Optional packages of ws.
   define: { 'process.env.WS_NO_BUFFER_UTIL': '"1"', 'process.env.WS_NO_UTF_8_VALIDATE': '"1"' },
-  external: [
-    'esbuild',
-    'ts-morph',
-    'typescript',
-    'vitest',
-    'vitest/*',
-    'playwright-core',
-    'fsevents',
-    'fs-native-extensions',
-  ],
+  external: ['esbuild', 'ts-morph', 'typescript', 'vitest', 'vitest/*', 'playwright-core', 'fsevents'],
 };
 
 export const ES_MODULE: BuildOptions = {

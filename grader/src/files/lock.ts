@@ -3,7 +3,7 @@
  * does. The file that a killed process leaves behind locks nothing.
  */
 import { closeSync, fchmodSync, fstatSync, openSync, rmSync, statSync } from 'node:fs';
-import { tryLock } from 'fs-native-extensions';
+import { createRequire } from 'node:module';
 import { UsageError } from '../usage-error.ts';
 
 const PAUSE_MS = 50;
@@ -42,8 +42,10 @@ export function withLockSync<T>(path: string, work: () => T): T {
 
 /** Returns the descriptor of the locked file, or undefined if another process has the lock. */
 function take(path: string): number | undefined {
+  const { tryLock } = loadLocking();
   for (;;) {
-    const descriptor = openSync(path, 'a');
+    // Windows can't lock a file that is open only for appending.
+    const descriptor = openSync(path, 'a+');
     const { uid, ino } = fstatSync(descriptor);
     // If this process is killed, a colleague who shares the folder must be able to lock its file.
     if (uid === process.getuid?.()) fchmodSync(descriptor, 0o666);
@@ -52,6 +54,21 @@ function take(path: string): number | undefined {
     if (isLocked && statSync(path, { throwIfNoEntry: false })?.ino === ino) return descriptor;
     closeSync(descriptor);
     if (!isLocked) return undefined;
+  }
+}
+
+/** The package has native code, which a command that locks nothing must not depend on. */
+function loadLocking(): typeof import('fs-native-extensions') {
+  try {
+    return createRequire(import.meta.url)('fs-native-extensions');
+  } catch (error) {
+    throw new UsageError(
+      [
+        `Can't lock the private folder, because the package fs-native-extensions doesn't load: ${(error as Error).message.replace(/\n.*/s, '')}`,
+        "It doesn't run on Alpine or another Linux with musl. There, use the course's container, or a system such as Debian.",
+        "On other systems, install it again in the course's folder:  npm ci --include=optional",
+      ].join('\n'),
+    );
   }
 }
 

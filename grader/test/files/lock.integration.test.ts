@@ -19,6 +19,7 @@ function start(code) {
     write: false,
     platform: 'node',
     packages: 'external',
+    define: { 'import.meta.url': JSON.stringify(import.meta.url) },
   });
   const child = execa(process.execPath, ['-e', outputFiles[0].text], {
     cwd: import.meta.dirname,
@@ -57,6 +58,28 @@ it('loses no update of processes that take turns', async () => {
       locks.withLockSync(file + '.lock', () => fs.writeFileSync(file, String(Number(fs.readFileSync(file)) + 1)));`;
   await Promise.all([code, code, code].map(start));
   expect(readFileSync(counter, 'utf8')).toBe('900');
+});
+
+it('loads the native module only to lock, and explains a system that lacks it', async () => {
+  const folder = scratchFolder();
+  const { stdout } = await start(`const Module = require('node:module');
+    console.log(Object.keys(require.cache).some((file) => file.includes('fs-native-extensions')));
+    Module._extensions['.node'] = () => { throw new Error('No build for this system'); };
+    locks.withLock(${JSON.stringify(join(folder, 'a.lock'))}, () => console.log('runs')).catch((error) => console.log(String(error)));`);
+  expect(stdout.split('\n')).toEqual([
+    'false',
+    expect.stringMatching(/^UsageError: Can't lock .* fs-native-extensions doesn't load: ./),
+    expect.stringContaining('Alpine'),
+    expect.stringContaining('npm ci'),
+  ]);
+  expect(readdirSync(folder)).toEqual([]);
+});
+
+it('locks a file that is open for reading, as Windows requires', async () => {
+  const { stdout } = await start(`const library = require('fs-native-extensions');
+    library.tryLock = (descriptor) => require('node:fs').readSync(descriptor, Buffer.alloc(1)) === 0;
+    console.log(locks.withLockSync(${JSON.stringify(join(scratchFolder(), 'a.lock'))}, () => 'runs'));`);
+  expect(stdout).toBe('runs');
 });
 
 it('is no package of students', () => {
