@@ -1,11 +1,21 @@
 import { once } from 'node:events';
-import { readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import {
+  existsSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  statSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { execa } from 'execa';
 import { builtFile } from 'harness/runtime';
-import { expect, it, onTestFinished } from 'vitest';
-import { withLock } from '../../src/files/lock.ts';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { sha256 } from '../../src/files/hash.ts';
+import { withLock, withLockSync } from '../../src/files/lock.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
 /** Starts a process that runs `code` with the exports of lock.ts. */
@@ -18,7 +28,7 @@ function start(code) {
     bundle: true,
     write: false,
     platform: 'node',
-    packages: 'external',
+    external: ['fs-native-extensions'],
     define: { 'import.meta.url': JSON.stringify(import.meta.url) },
   });
   const child = execa(process.execPath, ['-e', outputFiles[0].text], {
@@ -58,6 +68,28 @@ it('loses no update of processes that take turns', async () => {
       locks.withLockSync(file + '.lock', () => fs.writeFileSync(file, String(Number(fs.readFileSync(file)) + 1)));`;
   await Promise.all([code, code, code].map(start));
   expect(readFileSync(counter, 'utf8')).toBe('900');
+});
+
+it("locks a file on the container's own disk, however a path is spelled", { tags: ['unix'] }, async () => {
+  const [folder, other] = [scratchFolder(), scratchFolder()];
+  symlinkSync(folder, join(other, 'link'));
+  vi.stubEnv('LAB_CONTAINER_PORTS', '7440-7445');
+  const path = join(folder, 'a.lock');
+  const holder = start(`process.umask(0o077); process.env.TMPDIR = ${JSON.stringify(folder)};
+    locks.withLock(${JSON.stringify(path)}, () => new Promise(() => { console.log('locked'); process.stdin.resume(); }));`);
+  await once(holder.stdout, 'data');
+  expect(readdirSync(folder)).toEqual([]);
+  for (const same of [path, join(other, 'link', 'a.lock')])
+    await expect(withLock(same, () => 'runs')).rejects.toThrow('Another process is using this folder');
+  for (const free of [join(folder, 'b.lock'), join(other, 'a.lock')])
+    expect(await withLock(free, () => 'runs')).toBe('runs');
+  holder.kill('SIGKILL');
+  await holder;
+  // Each user can lock and delete the file that a killed process has left.
+  const left = join('/tmp/ds-labs-locks', sha256(join(realpathSync(folder), 'a.lock')));
+  expect([dirname(left), left].map((one) => statSync(one).mode & 0o1777)).toEqual([0o777, 0o666]);
+  expect(withLockSync(path, () => readdirSync(folder))).toEqual([]);
+  expect(existsSync(left)).toBe(false);
 });
 
 it('loads the native module only to lock, and explains a system that lacks it', async () => {
