@@ -2,7 +2,6 @@
 import {
   chmodSync,
   existsSync,
-  mkdirSync,
   opendirSync,
   readdirSync,
   renameSync,
@@ -14,11 +13,12 @@ import {
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { replaceFile } from 'harness/files';
 import { UsageError } from '../usage-error.ts';
+import { shareWithGroup } from './sharing.ts';
 import { isScratch, keepAccess, makeFolder, removeAbandoned, scratchPath, writeTree } from './write.ts';
 
 /**
  * Who can read new files: only their owner, those whom the umask allows, or all who can enter the folder, such as a web server.
- * A file that is replaced keeps its permissions.
+ * A file that is replaced keeps its permissions. See also `sharing.ts`.
  */
 export type Access = 'private' | 'ordinary' | 'public';
 
@@ -49,7 +49,7 @@ export function withStaging(folder: string, access: Access, work: (stage: Stage)
       makeFolder(folder, folderMode(access));
       makeIgnoredFolder(scratch);
     }
-    if (!staged.has(dirname(from))) mkdirSync(dirname(from), { recursive: true });
+    if (!staged.has(dirname(from))) makeFolder(dirname(from), 0o777);
     staged.add(dirname(from));
     const old = requireNoFolder(to);
     try {
@@ -58,7 +58,10 @@ export function withStaging(folder: string, access: Access, work: (stage: Stage)
       throw Object.assign(error as Error, { path: to });
     }
     if (old !== undefined) keepAccess(from, old);
-    else if (access === 'public') chmodSync(from, 0o644);
+    else {
+      if (access === 'public') chmodSync(from, 0o644);
+      shareWithGroup(from);
+    }
     return () => {
       if (!created.has(dirname(to))) makeSubfolder(dirname(to), access);
       created.add(dirname(to));

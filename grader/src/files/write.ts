@@ -12,6 +12,7 @@ import {
 import { basename, dirname, join, resolve } from 'node:path';
 import { replaceFile } from 'harness/files';
 import { UsageError } from '../usage-error.ts';
+import { shareWithGroup } from './sharing.ts';
 
 /** The temporary file of a process that is still writing, with its process id. */
 const SCRATCH = /^(.+)\.(\d+)\.scratch$/;
@@ -26,8 +27,8 @@ export function redirectWrites(to: Redirect): void {
 }
 
 /**
- * Writes a file atomically, and creates its folder. A new file is readable only by its owner; an existing one keeps its
- * permissions. Deletes temporary files of processes that were killed while writing.
+ * Writes a file atomically, and creates its folder. A new file is readable only by its owner, except as in `sharing.ts`; an existing
+ * one keeps its permissions. Deletes temporary files of processes that were killed while writing.
  */
 export function writeFile(path: string, content: string | Uint8Array): void {
   if (redirect?.(path, content)) return;
@@ -38,6 +39,7 @@ export function writeFile(path: string, content: string | Uint8Array): void {
     writeFileSync(scratch, content, { mode: 0o600, flush: true });
     const old = statSync(path, { throwIfNoEntry: false });
     if (old?.isFile()) keepAccess(scratch, old);
+    else shareWithGroup(scratch);
     replaceFile(scratch, path);
   } catch (error) {
     rmSync(scratch, { force: true });
@@ -79,14 +81,22 @@ export function keepAccess(path: string, old: Stats): void {
   }
 }
 
+/** Creates an empty file, unless it exists. For a file that is written in place. */
+export function makeFile(path: string, mode = 0o600): void {
+  if (existsSync(path)) return;
+  writeFileSync(path, '', { flag: 'a', mode });
+  shareWithGroup(path);
+}
+
 /** Writes files by their path in `folder`, which no one else may use yet: unlike `writeFile`, this is not atomic. */
 export function writeTree(folder: string, files: Iterable<readonly [string, string | Uint8Array]>): void {
   const created = new Set<string>();
   for (const [name, content] of files) {
     const path = join(folder, name);
-    if (!created.has(dirname(path))) mkdirSync(dirname(path), { recursive: true });
+    if (!created.has(dirname(path))) makeFolder(dirname(path), 0o777);
     created.add(dirname(path));
     writeFileSync(path, content);
+    shareWithGroup(path);
   }
 }
 
@@ -101,8 +111,10 @@ export function makeFolder(path: string, mode = 0o700): void {
     mkdirSync(path, { mode });
   } catch (error) {
     // Another process may have created it first.
-    if (!isFolder(path)) throw error;
+    if (isFolder(path)) return;
+    throw error;
   }
+  shareWithGroup(path);
 }
 
 function isFolder(path: string): boolean {

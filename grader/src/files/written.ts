@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { sha256 } from './hash.ts';
-import { makeFolder } from './write.ts';
+import { makeFile, makeFolder } from './write.ts';
 
 /** The record that a folder of output has of its own files. */
 export const WRITTEN_FILE = '.written';
@@ -59,6 +59,7 @@ export class Written {
     if (this.has(path, content)) return;
     this.note(path, content);
     makeFolder(dirname(this.#file));
+    makeFile(this.#file, 0o666);
     // Appending a line needs no lock.
     appendFileSync(this.#file, `${this.#keyOf(path)} ${shortHash(content)}\n`);
   }

@@ -1,7 +1,9 @@
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { sha256 } from '../../files/hash.ts';
+import { isShared } from '../../files/sharing.ts';
 import { toUtc } from '../../files/times.ts';
+import { makeFolder } from '../../files/write.ts';
 import { GitError, git, line, MissingCommit } from '../../git.ts';
 import { type Entry, parseEntry } from '../../submissions/selection.ts';
 import { gitAccess } from './git-access.ts';
@@ -37,7 +39,7 @@ export class Clone {
     };
     // After an interruption, there may be only an empty folder. A private folder that is shared through git loses empty folders.
     if (!['HEAD', 'objects', 'refs'].every((name) => existsSync(join(folder, name)))) {
-      mkdirSync(folder, { recursive: true });
+      makeFolder(folder, 0o777);
       this.#git('init', '-q', '--bare', '--template=');
     }
   }
@@ -101,7 +103,7 @@ export class Clone {
     const input = [head, ...earlier.map((commit) => `^${commit}`), ''].join('\n');
     const args = ['rev-list', `--max-count=${MAX_COMMITS_OF_PUSH}`, '--stdin'];
     if (fileName !== undefined) args.push('--full-history', '--', `*${fileName.replace(/[[*?\\]/g, '\\$&')}`);
-    return line(git(this.#folder, args, { env: this.#env, input })).match(/\w+/g) ?? [];
+    return line(this.#run(args, input)).match(/\w+/g) ?? [];
   }
 
   /** Adds a commit that is `parent` with some files replaced. The same arguments give the same id in each clone. */
@@ -116,7 +118,7 @@ export class Clone {
       ...files.map(({ mode, id, path }) => `M ${mode} ${id} ${quoted(path)}`),
       '',
     ].join('\n');
-    git(this.#folder, ['fast-import', '--quiet'], { env: this.#env, input });
+    this.#run(['fast-import', '--quiet'], input);
     return line(this.#git('rev-parse', branch));
   }
 
@@ -153,10 +155,15 @@ export class Clone {
   #fetch(url: string, refspec: string, input = ''): void {
     const settings = ['-c', 'transfer.fsckObjects=true', '-c', 'fetch.unpackLimit=1'];
     const options = ['-q', '--no-tags', '--no-recurse-submodules', '--no-write-fetch-head'];
-    git(this.#folder, [...settings, 'fetch', ...options, url, refspec], { env: this.#env, input });
+    this.#run([...settings, 'fetch', ...options, url, refspec], input);
   }
 
   #git(...args: string[]): Buffer {
-    return git(this.#folder, args, { env: this.#env });
+    return this.#run(args);
+  }
+
+  #run(args: readonly string[], input = ''): Buffer {
+    const sharing = isShared(this.#folder) ? ['-c', 'core.sharedRepository=group'] : [];
+    return git(this.#folder, [...sharing, ...args], { env: this.#env, input });
   }
 }

@@ -6,7 +6,7 @@ import { createHmac } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sha256 } from '../../files/hash.ts';
-import { writeFile } from '../../files/write.ts';
+import { makeFile, writeFile } from '../../files/write.ts';
 import type { Reply, Send } from './network.ts';
 
 /** The headers that describe the body, and that a 304 may lack. */
@@ -74,7 +74,8 @@ class StoredAnswers {
     const gitignore = join(this.#folder, '.gitignore');
     try {
       if (!existsSync(gitignore)) writeFile(gitignore, '*\n');
-      writeFileSync(this.#pathOf(url), `${this.#sign(url, answer)}\n${answer}\n`, { mode: 0o600 });
+      makeFile(this.#pathOf(url));
+      writeFileSync(this.#pathOf(url), `${this.#sign(url, answer)}\n${answer}\n`);
     } catch (error) {
       this.#canWrite = false;
       console.log(

@@ -1,15 +1,9 @@
-import {
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { copyFileSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { sha256 } from '../../../files/hash.ts';
+import { shareWithGroup } from '../../../files/sharing.ts';
 import { writeFolder } from '../../../files/staging.ts';
+import { makeFolder, writeTree } from '../../../files/write.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { FORMAT_FILE, isArchive } from '../folder/folder-format.ts';
 import { outsideRepository } from '../folder/location.ts';
@@ -54,13 +48,14 @@ function copyTerm(folder: string, policyText: string, out: string): number {
     const sums: string[] = [];
     const add = (name: string, write: (path: string) => void) => {
       const path = join(copy, name);
-      mkdirSync(dirname(path), { recursive: true });
+      makeFolder(dirname(path), 0o777);
       write(path);
+      shareWithGroup(path);
       sums.push(`${sha256(readFileSync(path))}  ${name}`);
     };
     for (const name of files) add(name, (path) => copyFileSync(join(folder, name), path));
     add('course.json', (path) => writeFileSync(path, policyText));
-    writeFileSync(join(copy, 'SHA256SUMS'), `${sums.join('\n')}\n`);
+    writeTree(copy, [['SHA256SUMS', `${sums.join('\n')}\n`]]);
   });
   return files.length + 1;
 }

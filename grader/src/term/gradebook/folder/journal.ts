@@ -24,7 +24,8 @@ import { sha256 } from '../../../files/hash.ts';
 import { parseValidJson } from '../../../files/json.ts';
 import { withLockSync } from '../../../files/lock.ts';
 import { realPath } from '../../../files/real-path.ts';
-import { keepAccess, makeFolder, redirectWrites } from '../../../files/write.ts';
+import { notePrivateFolder, shareWithGroup } from '../../../files/sharing.ts';
+import { keepAccess, makeFile, makeFolder, redirectWrites } from '../../../files/write.ts';
 import { plainText } from '../../../plain-text.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { ChangedLines, changedLines, withoutChange } from './changed-lines.ts';
@@ -69,6 +70,7 @@ export function withJournal<T>(folder: string, work: () => T): T {
   const real = realpathSync(folder);
   const outer = running.get(real);
   if (outer !== undefined) return outer.attempt(work);
+  notePrivateFolder(real);
   return withLockSync(join(folder, '.change.lock'), () => {
     const journal = new Journal(real);
     journal.undoInterrupted();
@@ -221,6 +223,7 @@ class Journal {
     makeFolder(this.#at(JOURNAL));
     writeFileSync(this.#at(path), content, { mode: 0o600, flush: true });
     if (replaced !== undefined) keepAccess(this.#at(path), replaced);
+    else shareWithGroup(this.#at(path));
     return path;
   }
 
@@ -231,8 +234,9 @@ class Journal {
   #log(step: Step): void {
     const line = `${JSON.stringify(step)}\n`;
     makeFolder(this.#at(JOURNAL));
+    makeFile(this.#at(LOG));
     this.#remember(step, line);
-    writeFileSync(this.#at(LOG), line, { flag: 'a', mode: 0o600, flush: true });
+    writeFileSync(this.#at(LOG), line, { flag: 'a', flush: true });
   }
 
   #remember(step: Step, line: string): void {

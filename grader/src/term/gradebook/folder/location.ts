@@ -3,6 +3,7 @@ import { join, resolve } from 'node:path';
 import { courseRoot } from 'harness/runtime';
 import { manualPage } from '../../../course/command-line.ts';
 import { isInside } from '../../../files/real-path.ts';
+import { notePrivateFolder } from '../../../files/sharing.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { hasCurrentFormat } from './folder-format.ts';
 import { undoInterruptedChange } from './journal.ts';
@@ -22,6 +23,7 @@ export function privateFolderPath(option: string | undefined): string {
     named === undefined
       ? join(courseRoot(), '..', 'distributed-systems-labs-private')
       : outsideRepository(requireFolder(resolve(named)));
+  notePrivateFolder(path);
   undoInterruptedChange(path);
   return path;
 }
