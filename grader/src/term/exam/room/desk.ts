@@ -2,6 +2,7 @@
 import type { WebSocket } from 'ws';
 import { parseValidJson } from '../../../files/json.ts';
 import { refusalOf } from '../../replies.ts';
+import { hasUnseen } from './drafts.ts';
 import { examinerParts } from './examiner.tsx';
 import { Action, type News, StudentAction } from './messages.ts';
 import type { Session } from './session.ts';
@@ -73,6 +74,7 @@ export class Desk {
     const shown = keepsStage ? undefined : session?.shown;
     const seen = session?.sitting.seen;
     const saved = seen && { note: seen.get('note') ?? '', comment: seen.get('comment') ?? '' };
+    const isOutdated = session && hasUnseen(session.sitting, session.draft);
     for (const [socket, old] of this.#windows) {
       const isExaminer = socket === this.#examiner;
       const parts = {
@@ -84,7 +86,12 @@ export class Desk {
       const news: News = {
         parts: Object.fromEntries(Object.entries(parts).filter(([id, html]) => old.parts?.[id] !== html)),
         view: hasView ? undefined : view,
-        ...(isExaminer && { seconds: session?.seconds, saved, isStale: action?.type === 'discard' }),
+        ...(isExaminer && {
+          seconds: session?.seconds,
+          saved,
+          isOutdated,
+          isStale: action?.type === 'discard',
+        }),
       };
       socket.send(JSON.stringify(news));
     }

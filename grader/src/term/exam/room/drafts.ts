@@ -46,10 +46,15 @@ export function differences(a: Entries, b: Entries): string[] {
   return [...new Set([...a.keys(), ...b.keys()])].filter((name) => a.get(name) !== b.get(name));
 }
 
-/** Throws `UsageError` if the page hasn't seen these entries of the draft. By default, all. */
-export function requireSeen({ seen }: Sitting, draft: Draft, names?: readonly string[]): void {
-  if (seen && differences(seen, entriesOf(draft)).some((name) => names?.includes(name) ?? true))
-    throw new UsageError(`Not saved. ${UNSEEN}`);
+/** Whether the page hasn't seen one of these entries of the draft. By default, all. */
+export function hasUnseen({ seen }: Sitting, draft: Draft, names?: readonly string[]): boolean {
+  return (
+    seen !== undefined && differences(seen, entriesOf(draft)).some((name) => names?.includes(name) ?? true)
+  );
+}
+
+export function requireSeen(sitting: Sitting, draft: Draft, names?: readonly string[]): void {
+  if (hasUnseen(sitting, draft, names)) throw new UsageError(`Not saved. ${UNSEEN}`);
 }
 
 export function readDraft(sitting: Sitting): Draft {

@@ -14,7 +14,7 @@ import { groupBy } from '../../lookup.ts';
 import { commitOf } from '../draw.ts';
 import { formatTopic, Key } from '../question-view.tsx';
 import { type Draft, isBegun } from '../saved-drafts.ts';
-import { differences, entriesOf, isOvertaken, type Sitting, UNSEEN } from './drafts.ts';
+import { hasUnseen, isOvertaken, type Sitting, UNSEEN } from './drafts.ts';
 import type { Action } from './messages.ts';
 import { renderRoom } from './page.tsx';
 import { type Agenda, type Entry, needsQuestions, replayOf } from './queue.ts';
@@ -193,9 +193,7 @@ export function examinerParts(
   const seen = isShowing
     ? 'The student sees this column, and nothing else'
     : 'The student’s window is waiting for a question. Only you see this report.';
-  const { seen: entries } = session.sitting;
-  const warning =
-    error ?? (entries && differences(entries, entriesOf(draft)).length > 0 ? UNSEEN : undefined);
+  const warning = error ?? (hasUnseen(session.sitting, draft) ? UNSEEN : undefined);
   const hasDraft = session.seconds !== undefined || `${draft.note}${draft.comment}${draft.outcome}` !== '';
   return {
     list: [...listed.map((one, i) => button(one, `${i + 1}. `)), ...earlier]

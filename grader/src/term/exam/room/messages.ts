@@ -31,6 +31,8 @@ export interface News {
   readonly view?: View | undefined;
   /** The note and the comment as this page last loaded or saved them. */
   readonly saved?: Readonly<Record<string, string>> | undefined;
+  /** Another tab has changed the draft, so it may no longer have these texts. */
+  readonly isOutdated?: boolean | undefined;
   /** The draft was discarded, so the page must load again. */
   readonly isStale?: boolean;
   /** The time on the clock, once it runs. */

@@ -112,6 +112,8 @@ export class Session {
         throw new UsageError('Not saved: this exam was recorded in another tab.');
       if (draft.known.some((id) => !this.draft.known.includes(id)))
         throw new UsageError('Not saved: the next attempt has begun in another tab. Reload this page.');
+      // The page learns of another tab's changes also if its own is refused.
+      this.draft = draft;
       const next = { ...draft, seconds: this.seconds ?? draft.seconds, ...change(draft) };
       changed = differences(entriesOf(draft), entriesOf(next));
       requireSeen(this.sitting, draft, changed);
@@ -133,6 +135,7 @@ export class Session {
       isRefused: undefined,
       overtaken: isOvertaken(draft, this.sitting) ? [...overtaken, draft] : overtaken,
     }));
+    this.sitting.seen?.clear();
     this.#startedAt = undefined;
     this.unsaved = {};
   }

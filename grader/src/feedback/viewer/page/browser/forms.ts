@@ -3,7 +3,15 @@
  * in the element `[data-results]`. The tab remembers its own results, so the server needn't tell tabs apart.
  */
 import { type Reply, WANTS_REPLY } from '../reply.ts';
-import { askBeforeLeaving, forgetTyped, keepTyped, restoreTyped, store, stored } from './typed.ts';
+import {
+  askBeforeLeaving,
+  forgetTyped,
+  keepSavedTexts,
+  keepTyped,
+  restoreTyped,
+  store,
+  stored,
+} from './typed.ts';
 
 const MAX_CHANGES = 50;
 const GONE =
@@ -93,6 +101,7 @@ async function onSubmit(event: SubmitEvent): Promise<void> {
   if (typeof reply !== 'string') return accept(form, reply);
   isSending = false;
   if (submitter?.dataset.busy) submitter.textContent = label;
+  keepSavedTexts(form);
   const refusal = notice(reply, 'alert');
   // The server may have replaced this part of the page meanwhile.
   (form.isConnected ? form : results)?.append(refusal);

@@ -13,6 +13,8 @@ interface Typed {
 const KEY = `typed ${location.pathname}`;
 /** These hidden fields differ each time that a form is rendered. The others identify it. */
 const PASSING = /^(form|basis|shown|label|commit-.*)$/;
+/** The forms whose saved texts are kept too. */
+const inDoubt = new Set<HTMLFormElement | null>();
 
 export function stored<T>(key: string, initial: T): T {
   return JSON.parse(sessionStorage.getItem(key) ?? 'null') ?? initial;
@@ -54,27 +56,39 @@ function typedIn(control: Control): Typed {
   return { base: control.defaultValue, value: control.value, button };
 }
 
-function unsaved(): (readonly [string, Typed])[] {
+function isUnsaved(control: Control): boolean {
+  const { base, value } = typedIn(control);
+  return value !== base;
+}
+
+function toKeep(): (readonly [string, Typed])[] {
   return controls()
-    .map(([name, control]) => [name, typedIn(control)] as const)
-    .filter(([, { base, value }]) => value !== base);
+    .filter(([, one]) => isUnsaved(one) || (one instanceof HTMLTextAreaElement && inDoubt.has(one.form)))
+    .map(([name, control]) => [name, typedIn(control)]);
 }
 
 export function hasUnsaved(): boolean {
-  return unsaved().length > 0;
+  return controls().some(([, control]) => isUnsaved(control));
 }
 
 export function keepTyped(): void {
-  store(KEY, unsaved());
+  store(KEY, toKeep());
+}
+
+/** For a form that is refused or out of date: another tab may have deleted the texts that this one has saved. */
+export function keepSavedTexts(form: HTMLFormElement): void {
+  inDoubt.add(form);
+  keepTyped();
 }
 
 /** For a form that was accepted or discarded. */
 export function forgetTyped(form: HTMLFormElement): void {
   const own = new Set(controls().flatMap(([name, control]) => (control.form === form ? name : [])));
   form.reset();
+  inDoubt.delete(form);
   store(
     KEY,
-    unsaved().filter(([name]) => !own.has(name)),
+    toKeep().filter(([name]) => !own.has(name)),
   );
 }
 
@@ -101,7 +115,8 @@ export function restoreTyped(): string[] {
 function joined(saved: string, { base, value }: Typed): string {
   if (saved === base || value.startsWith(saved)) return value;
   if (saved.startsWith(value)) return saved;
-  return `${saved}\n${value.startsWith(base) ? value.slice(base.length).trimStart() : value}`;
+  const isContinued = saved.startsWith(base) && value.startsWith(base);
+  return `${saved}\n${isContinued ? value.slice(base.length).trimStart() : value}`;
 }
 
 /** A new server has another address, whose pages can't read what this tab has kept. */

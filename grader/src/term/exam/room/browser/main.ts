@@ -4,6 +4,7 @@ import {
   askBeforeLeaving,
   forgetTyped,
   hasUnsaved,
+  keepSavedTexts,
   keepTyped,
 } from '../../../../feedback/viewer/page/browser/typed.ts';
 import type { Action, News, View } from '../messages.ts';
@@ -58,8 +59,9 @@ function visibleLines(): HTMLElement[] {
   return all('[data-file]:not([hidden]) .line');
 }
 
-function take({ parts = {}, view: next, seconds, saved, isStale }: News): void {
+function take({ parts = {}, view: next, seconds, saved, isOutdated, isStale }: News): void {
   if (saved !== undefined) noteSaved(saved);
+  if (isOutdated && outcomeForm !== null) keepSavedTexts(outcomeForm);
   if (isStale && outcomeForm !== null) forgetTyped(outcomeForm);
   if (isStale) location.reload();
   for (const [id, html] of Object.entries(parts)) {
