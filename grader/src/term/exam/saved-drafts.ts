@@ -40,7 +40,7 @@ const SingleDraft = z.object({
 });
 
 const Draft = SingleDraft.extend({
-  /** Earlier drafts that a colleague's outcome ended, the oldest first. That outcome may yet be undone. */
+  /** Earlier drafts that an outcome ended, their own or a colleague's, the oldest first. That outcome may yet be undone. */
   overtaken: z.array(SingleDraft).readonly().optional(),
 });
 export type Draft = z.infer<typeof Draft>;

@@ -2,7 +2,7 @@
  * What an examiner has entered during an exam. It is saved after each change.
  *
  * A draft belongs to one attempt, and ends with its own outcome. If a colleague records one first, it stays until its examiner records it as
- * another attempt, or starts a new one. The new draft then keeps it, and it is back if that outcome is undone.
+ * another attempt, or starts a new one. The next draft keeps a draft that has ended either way, and it is back if that outcome is undone.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -62,9 +62,11 @@ export function readDraft(sitting: Sitting): Draft {
   const file = fileOf(sitting);
   const saved = existsSync(file) ? readDraftFile(file) : undefined;
   const blank: Draft = { schema: SCHEMA, by: sitting.by, known, ...BLANK };
-  if (saved === undefined || known.includes(saved.recordedAs ?? '')) return blank;
+  if (saved === undefined) return blank;
+  const { overtaken = [], ...last } = saved;
+  if (known.includes(last.recordedAs ?? '')) return { ...blank, overtaken: [...overtaken, last] };
   if (isBegun(saved) || !isOvertaken(saved, sitting)) return restored(saved, sitting.examinee.attempts);
-  return { ...blank, overtaken: saved.overtaken };
+  return { ...blank, overtaken };
 }
 
 /** Whether the examiner's page shows an outcome that was recorded after the draft began. */
