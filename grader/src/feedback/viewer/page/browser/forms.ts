@@ -29,7 +29,10 @@ interface Sent {
 const results = document.querySelector<HTMLElement>('[data-results]');
 const KEY = `sent ${results?.dataset.results}`;
 const readSent = (): Sent => stored<Sent>(KEY, { changes: [], tasks: [] });
-let isSending = false;
+/** The form that awaits its reply or its next page, and the button that sent it. */
+let sending:
+  | { readonly form: HTMLFormElement; readonly submitter: HTMLElement | null; readonly label: string }
+  | undefined;
 
 function notice(text: string, role: 'status' | 'alert'): HTMLElement {
   const element = document.createElement('p');
@@ -88,24 +91,36 @@ function accept(form: HTMLFormElement, reply: Reply): void {
   else location.assign(reply.next);
 }
 
+function removeRefusals(): void {
+  for (const old of document.querySelectorAll('form > .refusal')) old.remove();
+}
+
+function refuse(form: HTMLFormElement, reason: string): void {
+  removeRefusals();
+  keepSavedTexts(form);
+  const refusal = notice(reason, 'alert');
+  // The server may have replaced this part of the page meanwhile.
+  (form.isConnected ? form : results)?.append(refusal);
+  refusal.scrollIntoView({ block: 'nearest' });
+}
+
 async function onSubmit(event: SubmitEvent): Promise<void> {
   const { target: form, submitter } = event;
   if (!(form instanceof HTMLFormElement) || !form.matches('[method=post]')) return;
   event.preventDefault();
-  if (isSending) return;
-  isSending = true;
-  for (const old of document.querySelectorAll('form > .refusal')) old.remove();
+  if (sending?.form === form && sending.submitter === submitter) return;
+  // The first reply loads another page, which would never show the second.
+  if (sending)
+    return refuse(form, `Not done: “${sending.label}” is still running. Try again when it has finished.`);
   const label = submitter?.textContent ?? '';
+  sending = { form, submitter, label };
+  removeRefusals();
   if (submitter?.dataset.busy) submitter.textContent = submitter.dataset.busy;
   const reply = await post(form, submitter).catch(() => GONE);
   if (typeof reply !== 'string') return accept(form, reply);
-  isSending = false;
+  sending = undefined;
   if (submitter?.dataset.busy) submitter.textContent = label;
-  keepSavedTexts(form);
-  const refusal = notice(reply, 'alert');
-  // The server may have replaced this part of the page meanwhile.
-  (form.isConnected ? form : results)?.append(refusal);
-  refusal.scrollIntoView({ block: 'nearest' });
+  refuse(form, reply);
 }
 
 /** The second click of a double click can land on the next page, where another button has that place. */
