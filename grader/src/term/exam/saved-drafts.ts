@@ -8,7 +8,7 @@ import { readJson } from '../../files/json.ts';
 import { childrenOf } from '../gradebook/actions/archive.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import { adjustmentsOf } from '../gradebook/book/rows-of.ts';
-import { type Attempt, attemptsIn, MARKS } from '../gradebook/tables/attempts.ts';
+import { type Attempt, attemptsIn, JudgedRepair, MARKS } from '../gradebook/tables/attempts.ts';
 
 export const SCHEMA = 'oral-draft/8';
 
@@ -17,8 +17,7 @@ const Answer = z.object({
   topic: z.string(),
   mark: z.enum(MARKS).optional(),
   hints: z.array(z.enum(HINTS)).readonly(),
-  /** The last repair, and what came of it. */
-  repair: z.object({ line: z.string(), verdict: z.string(), isRight: z.boolean().optional() }).optional(),
+  repair: JudgedRepair.optional(),
 });
 export type Answer = z.infer<typeof Answer>;
 

@@ -13,6 +13,7 @@ import { formatReadiness } from '../../../src/term/exam/room/readiness.ts';
 import { Session } from '../../../src/term/exam/room/session.ts';
 import { adjust } from '../../../src/term/gradebook/actions/adjust.ts';
 import { readBook } from '../../../src/term/gradebook/book/book.ts';
+import { attemptsIn } from '../../../src/term/gradebook/tables/attempts.ts';
 import { termOf } from '../../../src/term/gradebook/term.ts';
 import { course2020 } from '../../gradebook/records.ts';
 import { makeTerm } from './term.ts';
@@ -199,6 +200,45 @@ it('keeps only the outdated packet that an exam uses, and judges no repair by th
   await session.take({ type: 'show', id }, () => {});
   await session.take({ type: 'repair', at: '1 a.ts', text: 'b();' }, () => {});
   expect(session.shown.repair.verdict).toContain('no longer has a score');
+});
+
+/** A room that shows a planted bug. `run` sends its repair. */
+async function withBug() {
+  readCode.mockResolvedValue({ read: { judged: [{ path: 'a.ts', text: 'a();' }] }, missing: [] });
+  const folder = makeTerm();
+  const room = roomOf(folder, 'ada');
+  await room.prepare();
+  const session = room.sit();
+  const { id } = session.agenda.plan.find(({ question }) => question.kind === 'planted-bug');
+  await session.take({ type: 'show', id }, () => {});
+  return {
+    folder,
+    room,
+    session,
+    run: () => session.take({ type: 'repair', at: '1 a.ts', text: 'a();' }, () => {}),
+  };
+}
+
+it('records a repair that is still running as inconclusive', async () => {
+  const { folder, session, run } = await withBug();
+  const running = run();
+  const form = new URLSearchParams('outcome=passed');
+  recordOutcome(readBook(folder, course2020), session.sitting, session.agenda, form);
+  await expect(running).rejects.toThrow('was recorded');
+  expect(attemptsIn(readBook(folder, course2020).adjustments)[0].marks).toEqual([
+    [
+      expect.any(String),
+      'open',
+      [],
+      { line: 'a.ts:1  a();', verdict: expect.stringMatching(/^Inconclusive/) },
+    ],
+  ]);
+});
+
+it('drops the verdict of a repair that was discarded while it ran', async () => {
+  const { room, session, run } = await withBug();
+  await Promise.all([run(), session.take({ type: 'discard' }, () => {})]);
+  expect(room.sit().draft.answers).toEqual({});
 });
 
 it('keeps the questions of a second attempt from a command that began during the first', async () => {

@@ -38,9 +38,12 @@ export class Desk {
       const hasUnsaved = Object.keys(this.#session?.unsaved ?? {}).length > 0;
       if (isExaminer && (hasUnsaved ? action.type === 'enter' : action.type !== 'view'))
         this.#error = undefined;
-      this.#session
+      const session = this.#session;
+      session
         ?.take(action, () => this.#update(action, socket))
         .catch((error: unknown) => {
+          // A repair can end after the examiner has gone on to the next student.
+          if (session !== this.#session) return;
           this.#error = refusalOf(error);
           this.#update();
         });

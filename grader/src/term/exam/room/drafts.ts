@@ -27,14 +27,14 @@ export interface Sitting {
   readonly seen?: Entries | undefined;
 }
 
-/** What a draft adds to the record: the note, the comment, and each question's mark and hints by its id. None is empty. */
+/** What a draft adds to the record: the note, the comment, and each question's mark, hints and repaired line by its id. None is empty. */
 export type Entries = Map<string, string>;
 
 export const UNSEEN = 'This exam was changed in another tab. Reload this page: your text stays.';
 
 export function entriesOf({ note, comment, answers }: Draft): Entries {
   const marks = Object.entries(answers).map(
-    ([id, { mark = '', hints }]) => [id, mark + hints.join()] as const,
+    ([id, { mark = '', hints, repair }]) => [id, mark + hints.join() + (repair?.line ?? '')] as const,
   );
   return new Map(
     [['note', note] as const, ['comment', comment] as const, ...marks].filter(([, text]) => text),

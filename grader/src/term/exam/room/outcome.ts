@@ -46,12 +46,16 @@ export function recordOutcome(
       topic: topicOf(work.lab, question),
       mark: MARKS.find((one) => one === field(`${work.lab}-${i}`)),
       hints: [],
+      repair: undefined,
     })),
   );
-  const marks: Marks = [...Object.values(answers), ...posted].flatMap(({ topic, mark, hints }): Marks => {
-    if (hints.length > 0) return [[topic, mark ?? 'open', hints]];
-    return mark === undefined ? [] : [[topic, mark]];
-  });
+  const marks: Marks = [...Object.values(answers), ...posted].flatMap(
+    ({ topic, mark, hints, repair }): Marks => {
+      if (repair !== undefined) return [[topic, mark ?? 'open', hints, repair]];
+      if (hints.length > 0) return [[topic, mark ?? 'open', hints]];
+      return mark === undefined ? [] : [[topic, mark]];
+    },
+  );
   // An exam that has begun stays on its code, even if another submission counts by now.
   const commits = labs
     .flatMap(

@@ -26,6 +26,7 @@ import type { Shown } from './stage.tsx';
 
 /** So many lines are visible above the one that the code opens at. */
 const MARGIN = 2;
+const UNFINISHED = 'Inconclusive: the run did not finish.';
 
 export class Session {
   readonly agenda: Agenda;
@@ -37,7 +38,7 @@ export class Session {
   #shownId: string | undefined;
   /** When the clock was at zero, once it runs. */
   #startedAt: number | undefined;
-  /** By question: the repair that is being judged. Only its verdict is saved. */
+  /** By question: the repair that is being judged. Its progress is not saved. */
   readonly #running = new Map<string, NonNullable<Answer['repair']>>();
 
   constructor(
@@ -187,6 +188,8 @@ export class Session {
       this.#running.set(entry.id, { line: repaired, ...verdict });
       onChange();
     };
+    // The exam may be recorded before the verdict is known.
+    this.#answer(entry, () => ({ repair: { line: repaired, verdict: UNFINISHED } }));
     report({ verdict: 'Running…' });
     try {
       const repair = {
@@ -197,7 +200,12 @@ export class Session {
         original: resultOf(entry),
       };
       const verdict = await judgeRepair(this.sandbox, repair, report);
-      this.#answer(entry, () => ({ repair: { line: repaired, ...verdict } }));
+      this.save(({ answers }) => {
+        const answer = answers[entry.id];
+        // It may have been discarded or replaced meanwhile.
+        if (answer?.repair?.line !== repaired) return {};
+        return { answers: { ...answers, [entry.id]: { ...answer, repair: { line: repaired, ...verdict } } } };
+      });
     } finally {
       this.#running.delete(entry.id);
       onChange();

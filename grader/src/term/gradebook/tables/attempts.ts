@@ -10,9 +10,22 @@ import {
 import { parseValidJson } from '../../../files/json.ts';
 
 export const MARKS = ['right', 'partly', 'wrong'] as const;
-/** Each question's topic, how it was answered, and the hints that were given. */
+/** The student's last repair of a bug, and what came of it. */
+export const JudgedRepair = z.object({
+  line: z.string(),
+  verdict: z.string(),
+  isRight: z.boolean().optional(),
+});
+/** Each question's topic, how it was answered, the hints that were given, and the repair. */
 const Marks = z
-  .array(z.tuple([z.string(), z.enum([...MARKS, 'open']), z.array(z.string()).readonly().optional()]))
+  .array(
+    z.tuple([
+      z.string(),
+      z.enum([...MARKS, 'open']),
+      z.array(z.string()).readonly().optional(),
+      JudgedRepair.optional(),
+    ]),
+  )
   .readonly();
 export type Marks = z.infer<typeof Marks>;
 
