@@ -8,10 +8,15 @@ const WORDS = { right: 'right', partly: 'partly right', wrong: 'wrong', open: 'n
 export function Ratings({ marks }: { readonly marks: Marks }): JSX.Element {
   return (
     <>
-      {marks.map(([topic, mark, hints = []]) => (
+      {marks.map(([topic, mark, hints = [], repair]) => (
         <div>
           {plainText(topic)}: <b>{WORDS[mark]}</b>
           {hints.length > 0 && plainText(`, after seeing the ${hints.join(' and the ')}`)}
+          {repair && (
+            <div>
+              Repair: <code>{plainText(repair.line)}</code> “{plainText(repair.verdict)}”
+            </div>
+          )}
         </div>
       ))}
     </>
