@@ -98,6 +98,7 @@ export const SLOW_FILES: Readonly<Record<string, number>> = {
   'grader/test/term-model/terms.guard-isolated.test.ts': 200,
   'grader/test/term-model/transcripts/transcripts.guard-isolated.test.ts': 90,
   'grader/test/term/exam/preparing.guard-isolated.test.ts': 60,
+  'grader/test/term/exam/room/nothing-lost.guard-isolated.test.ts': 50,
   'grader/test/term/exam/room/repair.guard.test.ts': 70,
   'grader/test/term/exam/room/room.guard.test.ts': 120,
   'grader/test/term/pages/pages.guard.test.ts': 110,

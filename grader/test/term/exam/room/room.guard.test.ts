@@ -123,7 +123,7 @@ it('an exam goes from the queue to its outcome, and the student sees no answer',
   ]);
   expect(attempt.marks.map(([, ...rest]) => rest)).toEqual([
     ['right'],
-    ['right', ['step', 'function']],
+    ['right', ['step', 'function'], expect.objectContaining({ isRight: true })],
     ['right'],
     ['wrong'],
   ]);
