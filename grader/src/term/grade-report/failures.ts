@@ -2,6 +2,7 @@ import { isWarning } from '../../judging/points/deductions.ts';
 import { gravestChecks, harmOfSearch } from '../../judging/points/limit.ts';
 import { causesOf } from '../../judging/result/same-cause.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
+import { formatCount } from '../../plain-text.ts';
 import { anchorOf, unseenViolations } from '../gradebook/attention/results/safety.ts';
 
 type Checks = [CheckResult, ...CheckResult[]];
@@ -10,6 +11,8 @@ type Checks = [CheckResult, ...CheckResult[]];
 export interface FailureGroup {
   readonly checks: readonly [CheckResult, ...CheckResult[]];
   readonly lost: number;
+  /** The titles of the optional parts that earn nothing because of it. `lost` includes their passed checks. */
+  readonly forfeits?: readonly string[];
   readonly isWarning?: boolean;
   readonly anchor: string;
   /** Why it doesn't simply cost the points of its checks. */
@@ -42,13 +45,34 @@ export function groupFailures(result: Result): readonly FailureGroup[] {
   );
 }
 
-function groupOf(own: Checks, { checks, parts }: Result): FailureGroup {
-  const [{ id }] = own;
-  const part = parts.find(({ forfeited }) => forfeited?.check === id);
-  const forfeited = checks.filter((one) => one.part === part?.id && one.verdict === 'pass');
-  const lost = [...own, ...forfeited].reduce((sum, { points, earned }) => sum + points - earned, 0);
-  const group = { checks: own, lost, anchor: id };
-  if (part !== undefined) return { ...group, note: `This violation costs all points of “${part.title}”.` };
+/** The points that these checks didn't earn. A bonus doesn't count, so it can't be lost. */
+export function lostBy(checks: readonly CheckResult[], { parts }: Pick<Result, 'parts'>): number {
+  return checks
+    .filter(({ part }) => !parts.some(({ id, bonus }) => id === part && bonus))
+    .reduce((sum, { points, earned }) => sum + points - earned, 0);
+}
+
+/** The checks that didn't run, and are in no group of failures. */
+export function skippedChecks({ checks }: Pick<Result, 'checks'>): CheckResult[] {
+  return checks.filter(({ verdict, failure }) => verdict === 'not-run' && !failure);
+}
+
+function groupOf(own: Checks, result: Result): FailureGroup {
+  const parts = result.parts.filter(({ forfeited }) => own.some(({ id }) => id === forfeited?.check));
+  const passed = result.checks.filter(
+    ({ part, verdict }) => verdict === 'pass' && parts.some(({ id }) => id === part),
+  );
+  const group = { checks: own, lost: lostBy([...own, ...passed], result), anchor: own[0].id };
+  if (parts.length > 0) {
+    const forfeits = parts.map(({ title }) => title);
+    const points = lostBy(passed, result);
+    const more = points === 0 ? '' : `, including ${formatCount(points, 'point')} of checks that passed`;
+    return {
+      ...group,
+      forfeits,
+      note: `This failure costs all points of “${forfeits.join('” and “')}”${more}.`,
+    };
+  }
   return own.some(({ earned }) => earned > 0)
     ? { ...group, note: 'A broken requirement is charged once, however many checks fail.' }
     : group;

@@ -54,7 +54,7 @@ export function GradeReport({ book, entry }: StudentProps): JSX.Element {
         {entry.labs.map((one) => {
           const { assessment, score } = one;
           const { extension } = assessment.dueDates;
-          const lost = lostPoints(one, MAX_CAUSES);
+          const lost = lostPoints(course, one, MAX_CAUSES);
           return (
             <tbody>
               <tr>

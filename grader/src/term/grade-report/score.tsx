@@ -1,7 +1,7 @@
 import { limitSuffix, pointsOf, type ShownScore } from '../gradebook/scores/score.ts';
 import type { ReleasedScore } from '../gradebook/tables/releases.ts';
 
-function formatPoints(score: ReleasedScore): string {
+export function formatPoints(score: ReleasedScore): string {
   return score.exempt ? 'exempt' : (pointsOf(score)?.toFixed2() ?? '–');
 }
 

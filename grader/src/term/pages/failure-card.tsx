@@ -2,7 +2,7 @@ import { explain } from '../../feedback/explanation/explanation.ts';
 import { ExplanationView } from '../../feedback/viewer/explanation/explanation-view.tsx';
 import type { CheckFailure, CheckResult } from '../../judging/result/schema.ts';
 import { formatCount, plainText } from '../../plain-text.ts';
-import type { FailureGroup } from '../grade-report/failures.ts';
+import { type FailureGroup, lostBy } from '../grade-report/failures.ts';
 import type { OpenRequest } from '../gradebook/attention/finding.ts';
 import type { OwnerWork } from '../gradebook/book/work.ts';
 import type { Graded } from '../gradebook/results/results.ts';
@@ -55,7 +55,7 @@ export function FailureCard({ view, work, graded, group, requests }: CardProps) 
             <ul>
               {others.map((other) => (
                 <li id={other.id}>
-                  <CheckTitle check={other} /> <span class="soft">−{other.points - other.earned}</span>
+                  <CheckTitle check={other} /> <span class="soft">−{lostBy([other], graded.result)}</span>
                 </li>
               ))}
             </ul>

@@ -33,6 +33,7 @@ import {
 } from './frame/site-view.tsx';
 import { NeedsAttention } from './needs-attention.tsx';
 import { PassMarks } from './pass-marks.tsx';
+import { PointsTable } from './points-table.tsx';
 import { AwaitedWork } from './status.tsx';
 
 const OUTCOME_TITLES: Readonly<Record<Outcome['outcome'], string>> = {
@@ -97,7 +98,14 @@ export function studentPage(view: View, entry: StudentEntry): Page {
             ))}
           </p>
         )}
-        <LostPoints view={view} labs={labs} />
+        <PointsTable
+          title="Lab"
+          rows={labs.map((one) => ({
+            name: <a href={view.up + workPath(one.work)}>{labName(one.work.lab)}</a>,
+            lines: lostPoints(course, one),
+            score: one.score,
+          }))}
+        />
         <h2>Lab grade</h2>
         <GradeCalculation view={view} grades={grades} />
         {withoutExemptions && (
@@ -114,33 +122,6 @@ export function studentPage(view: View, entry: StudentEntry): Page {
       </>
     ),
   };
-}
-
-function LostPoints({ view, labs }: { readonly view: View; readonly labs: readonly StudentLabEntry[] }) {
-  const rows = labs
-    .map((one) => ({ work: one.work, lines: lostPoints(one) }))
-    .filter(({ lines }) => lines.length > 0);
-  if (rows.length === 0) return null;
-  return (
-    <>
-      <h2>Points lost and added</h2>
-      <Table
-        rows={rows}
-        columns={[
-          {
-            title: 'Lab',
-            fit: 'w',
-            cell: ({ work }) => <a href={view.up + workPath(work)}>{labName(work.lab)}</a>,
-          },
-          {
-            title: 'Points and cause',
-            cell: ({ lines }) =>
-              lines.map((line) => <div style="overflow-wrap:anywhere">{plainText(line)}</div>),
-          },
-        ]}
-      />
-    </>
-  );
 }
 
 /** `72.22 (lab part not passed)`. */

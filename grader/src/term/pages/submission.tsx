@@ -1,11 +1,13 @@
 import { commandLine } from '../../course/command-line.ts';
 import { labName, labNumber } from '../../course/policy/lab-id.ts';
+import { FULL_POINTS } from '../../course/policy/pass-mark.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { wasJudged } from '../../judging/result/final.ts';
 import type { CheckResult } from '../../judging/result/schema.ts';
 import { formatCount, plainText } from '../../plain-text.ts';
-import { groupFailures } from '../grade-report/failures.ts';
+import { groupFailures, lostBy, skippedChecks } from '../grade-report/failures.ts';
 import { Score } from '../grade-report/score.tsx';
+import { checkedPoints, formatStep, loss, scoreSteps } from '../grade-report/score-steps.ts';
 import { slipColumns } from '../grade-report/slip-columns.ts';
 import { studentPath } from '../grade-report/student-path.ts';
 import { LabVerdict } from '../grade-report/verdicts.tsx';
@@ -31,6 +33,7 @@ import {
 } from './frame/site-view.tsx';
 import { LimitCard, type LimitProps } from './limit.tsx';
 import { NeedsAttention, Notes } from './needs-attention.tsx';
+import { PointsTable } from './points-table.tsx';
 
 /** The page about the work of a student or group on one lab. */
 export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Page {
@@ -76,6 +79,7 @@ export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Pa
             name={results.length === 1 ? '' : `Submission ${index + 1} of ${results.length}: `}
           />
         ))}
+        <MemberPoints view={view} owner={owner} />
         <Decisions view={view} work={[work]} />
         <h2 id="adjustments">Adjustments</h2>
         {adjustments.length === 0 ? (
@@ -141,6 +145,17 @@ function MembersTable({ view, owner }: { readonly view: View; readonly owner: Ow
   );
 }
 
+/** Explains each score that isn't simply the points of the checks. */
+function MemberPoints({ view, owner }: { readonly view: View; readonly owner: OwnerEntry }) {
+  const rows = owner.labs.map(({ student, assessment, score }) => {
+    const steps = scoreSteps(view.term.book.course, assessment);
+    const lost = FULL_POINTS - checkedPoints(assessment);
+    const checks = lost === 0 || steps.length === 0 ? [] : [loss(lost, 'in the checks')];
+    return { name: plainText(student.name), lines: [...checks, ...steps].map(formatStep), score };
+  });
+  return <PointsTable title="Name" rows={rows} />;
+}
+
 interface ResultProps extends LimitProps {
   readonly requests: readonly OpenRequest[];
   readonly name: string;
@@ -151,6 +166,7 @@ function ResultView({ view, owner, graded, requests, name }: ResultProps) {
   const { result, grading, path, key } = graded;
   const detailed = graded.load();
   const failures = groupFailures(detailed);
+  const skipped = skippedChecks(result);
   return (
     <>
       <h2>
@@ -182,7 +198,7 @@ function ResultView({ view, owner, graded, requests, name }: ResultProps) {
         />
       ))}
       <CheckList title="Passed" checks={result.checks.filter(({ verdict }) => verdict === 'pass')} />
-      <CheckList title="Not run" checks={result.checks.filter(({ verdict }) => verdict === 'not-run')} />
+      <CheckList title="Not run" checks={skipped} lost={lostBy(skipped, result)} />
       {detailed.grading?.code?.map((file) => (
         <details>
           <summary>{plainText(file.path)}</summary>
@@ -203,12 +219,19 @@ function ResultView({ view, owner, graded, requests, name }: ResultProps) {
   );
 }
 
-function CheckList({ title, checks }: { readonly title: string; readonly checks: readonly CheckResult[] }) {
+interface CheckListProps {
+  readonly title: string;
+  readonly checks: readonly CheckResult[];
+  readonly lost?: number;
+}
+
+function CheckList({ title, checks, lost = 0 }: CheckListProps) {
   if (checks.length === 0) return null;
   return (
     <details>
       <summary>
         {title}: {formatCount(checks.length, 'check')}
+        {lost > 0 && <small class="bad"> −{lost}</small>}
       </summary>
       <ul class="plain">
         {checks.map((check) => (

@@ -8,6 +8,8 @@ it('gives one line to an optional part that was not begun', () => {
     { points: 4, part: 'extra', isBasic: true, failure: UNWRITTEN },
     { points: 10, part: 'extra', failure: STUCK },
   ]);
-  const assessment = { adjustment: { rows: [] }, counted: {} };
-  expect(lostPoints({ assessment, graded: { result } })).toEqual([expect.stringMatching(/^−14 Not begun/)]);
+  const assessment = { adjustment: { rows: [] }, counted: {}, line: { work: { kind: 'nothing' } } };
+  expect(lostPoints({}, { assessment, graded: { result } })).toEqual([
+    expect.stringMatching(/^−14 Not begun/),
+  ]);
 });
