@@ -22,7 +22,7 @@ export function GradeReport({ book, entry }: StudentProps): JSX.Element {
   const { course, now } = book;
   const sum = formatSum(course, entry.grades.grade);
   const undecided = undecidedOf(entry);
-  const days = slipColumns(course);
+  const days = slipColumns(course, entry.labs);
   return (
     <article class="grades" aria-label="Grade report">
       <p>

@@ -4,6 +4,7 @@ import { isPractice } from '../../course/policy/grades/lab-grade.ts';
 import type { Book } from '../gradebook/book/book.ts';
 import { formatOpenLabPart } from '../gradebook/scores/open-text.ts';
 import type { StudentEntry } from '../gradebook/term.ts';
+import { extraDaysTitle } from './slip-columns.ts';
 import { formatFinal, Passed } from './verdicts.tsx';
 
 export interface StudentProps {
@@ -28,7 +29,7 @@ export function Standing({ book, entry: { grades, labs } }: StudentProps): JSX.E
           ),
         )}
         {free !== 0 && fact('Slip days left', freeDaysLeft(course, grades))}
-        {fact(free === 0 ? 'Late days' : 'Extra days', grades.grade.extraDays)}
+        {fact(extraDaysTitle(course), grades.grade.extraDays)}
         {fact(
           'Final grade',
           grades.finalPassed === undefined ? (

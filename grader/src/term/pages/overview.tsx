@@ -4,6 +4,7 @@ import { passMarkOf } from '../../course/policy/pass-mark.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { formatCount, plainText } from '../../plain-text.ts';
 import { LimitMark, StillReleased } from '../grade-report/score.tsx';
+import { extraDaysTitle } from '../grade-report/slip-columns.ts';
 import { studentPath } from '../grade-report/student-path.ts';
 import { formatFinal, Passed } from '../grade-report/verdicts.tsx';
 import { needsAttention } from '../gradebook/attention/finding.ts';
@@ -145,8 +146,7 @@ function LabsTable({ view }: { readonly view: View }) {
 
 function StudentsTable({ view }: { readonly view: View }) {
   const { students, book } = view.term;
-  const daysLate = ({ grades }: StudentEntry) =>
-    grades.labs.reduce((sum, { line }) => sum + line.ledger.days, 0);
+  const daysLate = ({ grades }: StudentEntry) => grades.labs.reduce((sum, lab) => sum + lab.daysLate, 0);
   return (
     <DataTable
       id="students"
@@ -166,7 +166,7 @@ function StudentsTable({ view }: { readonly view: View }) {
           holds: ({ labs }) => labs.some(({ blockers }) => !blockers.every(needsAttention)),
         },
         {
-          title: book.course.slipDays.free === 0 ? 'Late days' : 'Extra days',
+          title: extraDaysTitle(book.course),
           holds: ({ grades }) => grades.grade.extraDays > 0,
         },
       ]}

@@ -196,7 +196,7 @@ function SlipDays({ view, labs }: { readonly view: View; readonly labs: readonly
         },
         { title: 'Due', cell: ({ assessment }) => <DueDate view={view} assessment={assessment} /> },
         { title: 'Submitted', cell: ({ assessment }) => <Submitted view={view} assessment={assessment} /> },
-        ...slipColumns(view.term.book.course),
+        ...slipColumns(view.term.book.course, labs),
         { title: 'Score', numeric: true, cell: ({ score }) => <Score score={score} /> },
         { title: 'Grade', cell: ({ assessment }) => <LabVerdict assessment={assessment} /> },
         {

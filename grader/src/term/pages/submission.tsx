@@ -133,7 +133,7 @@ function MembersTable({ view, owner }: { readonly view: View; readonly owner: Ow
           cell: ({ assessment }) => <LabVerdict assessment={assessment} />,
           sort: ({ assessment }) => passedSort(hasPassed(assessment)),
         },
-        ...slipColumns(view.term.book.course),
+        ...slipColumns(view.term.book.course, owner.labs),
         { title: 'Released', fit: 'w', cell: ({ release }) => <Released view={view} release={release} /> },
         {
           title: 'Oral exam',
