@@ -1,5 +1,5 @@
 import { finalParts } from '../../course/policy/grades/final-grade.ts';
-import type { Grades } from '../../course/policy/grades/grades.ts';
+import { type Grades, givenFinal } from '../../course/policy/grades/grades.ts';
 import { markText, passes } from '../../course/policy/pass-mark.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
@@ -25,6 +25,7 @@ export function FinalParts({ view, grades }: { readonly view: View; readonly gra
       };
     });
   if (parts.length === 0) return null;
+  const final = givenFinal(grades);
   const labs = {
     name: 'labs',
     share: course.finalGrade.labs,
@@ -55,6 +56,12 @@ export function FinalParts({ view, grades }: { readonly view: View; readonly gra
           ]}
         />
       </section>
+      {final && (
+        <p>
+          Final grade: <strong>{final.toFixed2()}</strong>, the weighted mean of these scores before they are
+          rounded down.
+        </p>
+      )}
     </>
   );
 }

@@ -73,7 +73,7 @@ export function labPage(view: View, lab: LabEntry): Page {
           Points and days late
           <small>
             mean {mean(statistics.scores)?.toFixed2() ?? '–'}, median{' '}
-            {median(statistics.scores)?.toFixed2() ?? '–'}
+            {median(statistics.scores)?.toFixed2() ?? '–'}, among students with a submission that counts
           </small>
         </h2>
         <div class="plots">

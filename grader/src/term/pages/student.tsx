@@ -7,6 +7,7 @@ import { extraDayName, tooLateText } from '../../course/policy/grades/late-text.
 import { requiredExam } from '../../course/policy/grades/outlook.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { lateSentences } from '../../course/policy/late-wording.ts';
+import { Rational } from '../../course/policy/rational.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { formatCount, plainText } from '../../plain-text.ts';
 import { lostPoints } from '../grade-report/lost-points.ts';
@@ -129,6 +130,11 @@ function describeGrade({ grade: { grade }, labPartPassed }: Grades): string {
   return `${grade?.toFixed2() ?? 'none'} (lab part ${formatPassed(labPartPassed)})`;
 }
 
+/** At least two decimals. A term of a sum isn't rounded, or the sum could be off. */
+function formatExact(points: Rational): string {
+  return Rational.parse(points.toFixed2()).equals(points) ? points.toFixed2() : points.toDecimal();
+}
+
 function GradeCalculation({ view, grades }: { readonly view: View; readonly grades: Grades }) {
   const { grade } = grades;
   const { mode } = view.term.book.course.slipDays;
@@ -146,20 +152,21 @@ function GradeCalculation({ view, grades }: { readonly view: View; readonly grad
         <>
           {index === 0 ? '' : ' + '}
           <PolicyLink view={view} path={policyOfLab(view, lab, 'weight')}>
-            {String(weight)}
+            {weight?.toDecimal()}
           </PolicyLink>{' '}
-          × {counted?.toFixed2()}
+          × {counted && formatExact(counted)}
         </>
       ))}
-      ) ÷ ({parts.map(({ weight }) => String(weight)).join(' + ')}) = {grade.mean.toFixed2()}
+      ) ÷ ({parts.map(({ weight }) => weight?.toDecimal()).join(' + ')}) = {grade.mean.toFixed2()}
       {mode === 'lab-grade' ? (
         <>
           , minus{' '}
           <PolicyLink view={view} path="slipDays.pointsPerExtraDay">
-            {grade.slipCost.toFixed2()}
+            {formatExact(grade.slipCost)}
           </PolicyLink>{' '}
           for <a href="#ledger">{formatCount(grade.extraDays, extraDayName(view.term.book.course))}</a>:{' '}
           <strong>{grade.grade.toFixed2()}</strong>
+          {grade.slipCost.exceeds(grade.mean) && ' (a grade is never below 0)'}
         </>
       ) : (
         <> (after deductions for {extraDayName(view.term.book.course)}s)</>
