@@ -2,11 +2,10 @@ import { type Adjustment, notRevoked } from '../../course/policy/adjustments.ts'
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
-import { Ratings } from '../grade-report/ratings.tsx';
 import { isAttempt } from '../gradebook/tables/adjustment-rows.ts';
-import { parseMarks } from '../gradebook/tables/attempts.ts';
 import type { StudentEntry } from '../gradebook/term.ts';
 import { TakeBack } from './decisions.tsx';
+import { AdjustmentWords } from './adjustment-words.tsx';
 import type { View } from './frame/site-view.tsx';
 
 /** Adjustments of some students, with whether they still apply. */
@@ -43,14 +42,7 @@ export function AdjustmentsTable({
         { title: 'Id', cell: ({ id, source }) => <span title={source}>{plainText(id)}</span> },
         { title: 'Student', isOmitted: members.length === 1, cell: ({ login }) => login },
         { title: 'Lab', cell: ({ lab }) => (lab === undefined ? 'all' : labNumber(lab)) },
-        { title: 'Kind', cell: ({ kind }) => kind },
-        {
-          title: 'Value',
-          cell: ({ kind, value }) => {
-            const marks = kind === 'marks' ? parseMarks(value) : undefined;
-            return marks === undefined ? plainText(value) : <Ratings marks={marks} />;
-          },
-        },
+        { title: 'Decision', cell: (row) => <AdjustmentWords book={view.term.book} row={row} /> },
         { title: 'Reason', cell: ({ reason }) => plainText(reason) },
         { title: 'By', cell: ({ by }) => plainText(by) },
         { title: 'At', cell: ({ at }) => plainText(at) },

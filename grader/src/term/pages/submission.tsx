@@ -1,6 +1,7 @@
 import { commandLine } from '../../course/command-line.ts';
 import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { FULL_POINTS } from '../../course/policy/pass-mark.ts';
+import type { TimeSource } from '../../course/policy/submissions.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { wasJudged } from '../../judging/result/final.ts';
 import type { CheckResult } from '../../judging/result/schema.ts';
@@ -34,6 +35,14 @@ import {
 import { LimitCard, type LimitProps } from './limit.tsx';
 import { NeedsAttention, Notes } from './needs-attention.tsx';
 import { PointsTable } from './points-table.tsx';
+
+const TIME_SOURCES: Readonly<Record<TimeSource, string>> = {
+  push: 'the push',
+  workflow: 'the workflow run',
+  staff: 'staff',
+  'commit-unverified': 'the commit’s own date (unverified)',
+  none: 'none',
+};
 
 /** The page about the work of a student or group on one lab. */
 export function submissionPage(view: View, lab: LabEntry, owner: OwnerEntry): Page {
@@ -264,7 +273,7 @@ function SubmissionsTable({ owner, view }: { readonly owner: OwnerEntry; readonl
             cell: ({ first }) => <LocalTime view={view} at={first.at} />,
             sort: ({ at }) => at?.epochMilliseconds ?? '',
           },
-          { title: 'Time source', cell: ({ first }) => first.timeSource },
+          { title: 'Time source', cell: ({ first }) => TIME_SOURCES[first.timeSource] },
           {
             title: hasCommits ? 'Commit' : 'Upload',
             fit: 'w',

@@ -199,7 +199,7 @@ it('report --serve records points and a comment, and shows them at once', async 
     await page.locator('#adjustments-table tbody tr', { hasText: 'It is stored later' }).first().waitFor();
     const rows = await page.locator('#adjustments-table tbody tr').allTextContents();
     expect(rows.length).toBeGreaterThan(0);
-    expect(rows.every((row) => /points2\.5store: It is stored laterTove/.test(row))).toBe(true);
+    expect(rows.every((row) => /\+2\.5 pointsstore: It is stored laterTove/.test(row))).toBe(true);
     const other = await fetch(server.address.replace(/\/[^/]+\/$/, '/guess/'));
     expect(other.status).toBe(404);
   } finally {
