@@ -22,7 +22,7 @@ import { ScoreHistogram } from './lab.tsx';
 import { CausesTable, ExaminersTable } from './lecture.tsx';
 import { NeedsAttention } from './needs-attention.tsx';
 import { PointsHistogram } from './pass-marks.tsx';
-import { OWNER_FILTERS, studentsIn } from './statistics/owner-filters.ts';
+import { STUDENT_FILTERS, studentsIn } from './statistics/owner-filters.ts';
 import { Histogram } from './statistics/plots.tsx';
 import { labStatistics, mean, median } from './statistics/statistics.ts';
 import { StatusTable, WhatIsNext } from './status.tsx';
@@ -120,7 +120,7 @@ function LabsTable({ view }: { readonly view: View }) {
             </a>
           ),
         },
-        ...OWNER_FILTERS.map(({ title, holds }) => ({
+        ...STUDENT_FILTERS.map(({ title, holds }) => ({
           title,
           numeric: true,
           isOmitted: !rows.some(({ students }) => students.some(holds)),
@@ -146,6 +146,7 @@ function LabsTable({ view }: { readonly view: View }) {
 
 function StudentsTable({ view }: { readonly view: View }) {
   const { students, book } = view.term;
+  const outcomes = new Map(students.map((entry) => [entry, outcomeOf(book, entry)]));
   const daysLate = ({ grades }: StudentEntry) => grades.labs.reduce((sum, lab) => sum + lab.daysLate, 0);
   return (
     <DataTable
@@ -154,9 +155,11 @@ function StudentsTable({ view }: { readonly view: View }) {
       rows={students}
       search={searchTexts}
       filters={[
-        { title: 'Passed', holds: ({ grades }) => grades.labPartPassed === true },
-        { title: 'Not passed', holds: ({ grades }) => grades.labPartPassed === false },
-        { title: 'Not final', holds: ({ grades }) => grades.labPartPassed === undefined },
+        { title: 'Passed', holds: (entry) => outcomes.get(entry)?.outcome === 'passed' },
+        // A student who fails so far is in both of these.
+        { title: 'Not passed', holds: ({ grades }) => grades.finalPassed === false },
+        { title: 'Not final', holds: (entry) => outcomes.get(entry)?.outcome === 'not final' },
+        { title: 'Lab part passed', holds: ({ grades }) => grades.labPartPassed === true },
         {
           title: 'Held back',
           holds: ({ labs }) => labs.some(({ blockers }) => blockers.some(needsAttention)),
@@ -203,13 +206,14 @@ function StudentsTable({ view }: { readonly view: View }) {
           title: 'Final grade',
           numeric: true,
           isOmitted: book.marks.length === 0 && book.course.letters === undefined,
-          cell: ({ grades }) => formatFinal(grades),
+          cell: ({ grades }) =>
+            formatFinal(grades) || (grades.finalPassed === false && <Passed passed={false} />),
           sort: ({ grades }) => givenFinal(grades)?.toNumber() ?? '',
         },
         {
           title: 'Why not passed',
           isOmitted: students.every(({ grades }) => grades.finalPassed !== false),
-          cell: (entry) => plainText(outcomeOf(book, entry).failure),
+          cell: (entry) => plainText(outcomes.get(entry)?.failure ?? ''),
         },
       ]}
     />

@@ -105,8 +105,8 @@ it('has counts that agree with their lists', () => {
       for (const title of ['Not submitted', 'Carried over', 'Passed', 'Not passed', 'Late'])
         expect(countOf(title), title).toBe(memberCount(listed(title)));
 
-    const { Passed = [], 'Held back': held = [] } = listsOf(overview, 'students');
-    expect(overview).toContain(`${Passed.length} passed the labs`);
+    const { 'Lab part passed': passed = [], 'Held back': held = [] } = listsOf(overview, 'students');
+    expect(overview).toContain(`${passed.length} passed the labs`);
     expect(Number(/(\d+) students? (?:is|are) held back/.exec(overview)?.[1] ?? 0)).toBe(held.length);
   });
   fc.assert(property, { numRuns: 25 });

@@ -156,11 +156,12 @@ describe('the pages of a report, in a browser', () => {
 
     const search = page.getByRole('searchbox');
     await search.fill('passed');
-    const results = await found.locator('.verdict').allTextContents();
+    const results = await found.locator('td.w .verdict').allTextContents();
     expect(new Set(results)).toEqual(new Set(['passed']));
     await search.fill('');
     await page.getByRole('button', { name: /^Not passed \d/ }).click();
-    expect(new Set(await found.locator('.verdict').allTextContents())).toEqual(new Set(['not passed']));
+    expect(await found.count()).toBeGreaterThan(0);
+    for (const row of await found.allTextContents()) expect(row).toContain('not passed');
     await page.getByRole('button', { name: /^All \d/ }).click();
 
     await search.fill('240001');
