@@ -6,6 +6,7 @@ import { siteOf } from '../../../src/term/pages/site.ts';
 import { folderWith, resultFiles } from '../../gradebook/folders.ts';
 import { course2020, POLICY_2020 } from '../../gradebook/records.ts';
 import { A, groups, LATE, NOW, ON_TIME, roster, rows, termIn, termWith } from '../../remedies/cases.ts';
+import { filtersOf, tableOf, textOf } from './shown.ts';
 
 afterEach(() => vi.useRealTimers());
 
@@ -60,29 +61,13 @@ function generatedTerm(students, isGrouped: boolean) {
   };
 }
 
-const textOf = (html: string): string => html.replace(/<.*?>/g, '');
-const tableOf = (html: string, id: string): string => html.split(`<table id="${id}"`)[1].split('</table>')[0];
-
-/** The first cells of the rows that each filter shows. Checks the number on its button. */
-function listsOf(html: string, id: string): Record<string, string[]> {
-  const all = [...tableOf(html, id).matchAll(/data-filters(?:="(.*?)")?><td.*?>(.*?)<\/td>/g)];
-  const chips = html.matchAll(/data-filter="(\d+)">(.*?) <span>(\d+)/g);
-  return Object.fromEntries(
-    [...chips].map(([, index, title, count]) => {
-      const shown = all.filter(([, filters = '']) => filters.split(' ').includes(index));
-      expect(shown, title).toHaveLength(Number(count));
-      return [title, shown.map(([, , cell]) => textOf(cell))];
-    }),
-  );
-}
-
 it('has counts that agree with their lists', () => {
   vi.setSystemTime(NOW);
   const terms = fc.tuple(fc.array(student, { minLength: 4, maxLength: 4 }), fc.boolean());
   const property = fc.property(terms, ([students, isGrouped]) => {
     const { site, submitted, exempt } = generatedTerm(students, isGrouped);
     const [overview, lab] = ['index.html', 'labs/lab3.html'].map((path) => site.get(path)());
-    const owners = listsOf(lab, 'owners');
+    const owners = filtersOf(lab, 'owners');
     const listed = (...titles: string[]) => titles.flatMap((title) => owners[title] ?? []);
     expect(listed('Submitted').sort()).toEqual(submitted.sort());
     expect(listed('Passed', 'Not submitted').filter((owner) => exempt.includes(owner))).toEqual([]);
@@ -105,7 +90,7 @@ it('has counts that agree with their lists', () => {
       for (const title of ['Not submitted', 'Carried over', 'Passed', 'Not passed', 'Late'])
         expect(countOf(title), title).toBe(memberCount(listed(title)));
 
-    const { 'Lab part passed': passed = [], 'Held back': held = [] } = listsOf(overview, 'students');
+    const { 'Lab part passed': passed = [], 'Held back': held = [] } = filtersOf(overview, 'students');
     expect(overview).toContain(`${passed.length} passed the labs`);
     expect(Number(/(\d+) students? (?:is|are) held back/.exec(overview)?.[1] ?? 0)).toBe(held.length);
   });
