@@ -1,4 +1,5 @@
 /** The steps from the points of a lab's checks to its score, in the order in which `limitedScore` and `labLine` take them. */
+
 import type { Adjustment } from '../../course/policy/adjustments.ts';
 import type { Course } from '../../course/policy/course.ts';
 import { deductionOf, givenScore, type LabAssessment } from '../../course/policy/grades/grades.ts';
@@ -6,7 +7,7 @@ import { extraDayName } from '../../course/policy/grades/late-text.ts';
 import { FULL_POINTS } from '../../course/policy/pass-mark.ts';
 import { Rational } from '../../course/policy/rational.ts';
 import { formatCount } from '../../plain-text.ts';
-import { adjustmentText } from '../gradebook/effects/plain-rows.ts';
+import { adjustmentText } from '../gradebook/book/decision-text.ts';
 
 export interface Step {
   /** What it adds to the score. A step with 0 is only a remark. */

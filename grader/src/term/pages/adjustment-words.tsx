@@ -8,8 +8,8 @@ import { formatCount, plainText } from '../../plain-text.ts';
 import { Ratings } from '../grade-report/ratings.tsx';
 import { versionName } from '../gradebook/attention/version-text.ts';
 import type { Book } from '../gradebook/book/book.ts';
+import { adjustmentText } from '../gradebook/book/decision-text.ts';
 import { adjustmentsOf } from '../gradebook/book/rows-of.ts';
-import { adjustmentText } from '../gradebook/effects/plain-rows.ts';
 import { isAttempt } from '../gradebook/tables/adjustment-rows.ts';
 import { parseMarks } from '../gradebook/tables/attempts.ts';
 
