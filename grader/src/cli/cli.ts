@@ -61,7 +61,7 @@ export async function execute(
       throw new UsageError(error === undefined ? `${message}. See --help.` : error.message);
     })
     .demandCommand(1, `Choose a command, such as ${(isAlone ? names : ORDINARY_TERM).join(', ')}`);
-  addCommands(parser, commands.map(withNextStep).map(withEscapes).map(change), done);
+  addCommands(parser, commands.map(withNextStep).map(withPlatformRules).map(withEscapes).map(change), done);
   // yargs formats the help of every command that runs. Wrapping its lines would delay each check.
   if (!args.includes('--help')) parser.wrap(null);
   await parser.parseAsync();
@@ -85,6 +85,15 @@ function withNextStep(one: Command): Command {
     const { printNextStep, HOLD_EXAMS } = await import('./staff/term/status.ts');
     printNextStep({ private: folder, by }, hasPreparedExams ? HOLD_EXAMS : undefined);
     return exitCode;
+  };
+  return { ...one, run };
+}
+
+function withPlatformRules(one: Command): Command {
+  const run: Command['run'] = async (args) => {
+    if ('private' in one.options() || nameOf(one) === 'demo')
+      (await import('../platforms/rules.ts')).addPlatformRules();
+    return one.run(args);
   };
   return { ...one, run };
 }

@@ -1,4 +1,4 @@
-/** What Moodle's worksheet says about each student. `attention/downloads/worksheet.ts` compares it with the private folder. */
+/** What Moodle's worksheet says about each student. `cases/worksheet.ts` compares it with the private folder. */
 import { parseInstant } from '../../files/times.ts';
 import type { Book } from '../../term/gradebook/book/book.ts';
 import type { Status } from '../../term/gradebook/tables/uploads.ts';

@@ -5,13 +5,9 @@ import { parseWholeNumber } from '../../files/numbers.ts';
 import { parseInstant } from '../../files/times.ts';
 import { changeFolder } from '../gradebook/tables/change.ts';
 import { readDecidedTable } from '../gradebook/tables/decided.ts';
+import { OUTSIDER_COLUMNS, SUBMISSION_COLUMNS } from '../gradebook/tables/decided-tables.ts';
 import { readTermTable } from '../gradebook/tables/people/student-column.ts';
-import {
-  instantOf,
-  OUTSIDER_COLUMNS,
-  SUBMISSION_COLUMNS,
-  type SubmissionRow,
-} from '../gradebook/tables/submissions.ts';
+import { instantOf, type SubmissionRow } from '../gradebook/tables/submissions.ts';
 
 const ALL_COLUMNS = [...SUBMISSION_COLUMNS, ...OUTSIDER_COLUMNS];
 type Column = (typeof ALL_COLUMNS)[number];

@@ -6,8 +6,8 @@ import type { Book } from '../book/book.ts';
 import type { Decision } from '../book/decisions.ts';
 import { studentLab } from '../scores/student-lab.ts';
 import { isCounting } from '../tables/decided.ts';
+import { CONFIRMATIONS } from '../tables/decided-tables.ts';
 import type { Confirmation } from '../tables/decisions.ts';
-import { CONFIRMATIONS } from '../tables/decisions.ts';
 
 /** What staff can confirm in one lab of a student. */
 export function openAnomalies(book: Book, login: string, lab: string): readonly Finding[] {

@@ -24,7 +24,7 @@ interface Traits {
 
 /** Grouped by the folder of their rules. */
 export const KINDS = {
-  // collecting/: Did we collect all work?
+  // platforms/github/cases/: Did we collect all work?
   'not-collected': { endsBy: 'collecting' },
   'missing-repository': { ifHarmless: 'chore' },
   unfetchable: { ifHarmless: 'chore', startsWithName: true },
@@ -43,7 +43,7 @@ export const KINDS = {
   'other-file-time': {},
   'unused-row': { canChangeReleased: true },
 
-  // downloads/: Whose is an upload, when did it come, and is it whole? `unreadable` also covers commits.
+  // platforms/downloads/cases/: Whose is an upload, when did it come, and is it whole? `unreadable` also covers commits.
   'unassigned-upload': { ifHarmless: 'note' },
   'upload-of-member': { ifHarmless: 'note' },
   'foreign-upload': {},
@@ -105,7 +105,7 @@ export const KINDS = {
   'failed-by-closing': { startsWithName: true },
   'undecided-days': { endsBy: 'earlier-lab', known: 'after-grading' },
 
-  // cases/: Is there a request or a suspicion?
+  // inquiries/: Is there a request or a suspicion?
   'regrade-request': {},
   'identical-code': {},
   'similar-code': {},

@@ -2,10 +2,10 @@ import { confirmationsOf } from '../actions/confirm.ts';
 import type { Author } from '../actions/record.ts';
 import { record } from '../actions/record.ts';
 import { completionKey } from '../age/sources.ts';
-import { isLeftOut } from '../attention/downloads/left-out.ts';
+import { platformRules } from '../attention/platform-rules.ts';
 import type { Book } from '../book/book.ts';
 import type { StudentLab } from '../scores/student-lab.ts';
-import { CONFIRMATIONS } from '../tables/decisions.ts';
+import { CONFIRMATIONS } from '../tables/decided-tables.ts';
 import { newRows, removals } from './replace-rows.ts';
 
 /**
@@ -19,7 +19,7 @@ export function recordCompletion(
   shouldRemove: boolean,
   areNamed = false,
 ): StudentLab[] {
-  const leftOut = shouldRemove || areNamed ? [] : all.filter((one) => isLeftOut(book, one));
+  const leftOut = shouldRemove || areNamed ? [] : all.filter((one) => platformRules().isLeftOut(book, one));
   const own = all.filter((one) => !leftOut.includes(one));
   const rows = own.map(({ login, assessment }) => ({
     lab: assessment.lab,

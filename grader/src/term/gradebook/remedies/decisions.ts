@@ -12,7 +12,7 @@ import { findDecision, takeBack } from '../actions/take-back.ts';
 import { requireDecidedRules } from '../age/rules.ts';
 import type { Finding } from '../attention/finding.ts';
 import type { Book } from '../book/book.ts';
-import { CONFIRMATIONS } from '../tables/decisions.ts';
+import { CONFIRMATIONS } from '../tables/decided-tables.ts';
 import { termOf } from '../term.ts';
 import { type Action, localTimeIn, required, type Step, subjectsOf } from './action.ts';
 import { newRows, removals } from './replace-rows.ts';

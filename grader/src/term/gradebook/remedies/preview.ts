@@ -11,8 +11,8 @@ import {
   withWork,
 } from '../../../course/policy/what-if/edits.ts';
 import { parseArrival } from '../../../files/times.ts';
-import { rowsOfferedFor } from '../attention/collecting/file-times.ts';
 import type { Book } from '../book/book.ts';
+import { rowsOfferedFor } from '../book/searches.ts';
 import { describeScores } from '../scores/what-if.ts';
 import type { Step } from './action.ts';
 import { missingFields, type Offer } from './offers.ts';

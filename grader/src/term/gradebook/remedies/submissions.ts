@@ -7,14 +7,12 @@ import { UsageError } from '../../../usage-error.ts';
 import { sameName } from '../../names.ts';
 import type { NewDecision } from '../actions/record.ts';
 import { record } from '../actions/record.ts';
-import { rowsOfferedFor } from '../attention/collecting/file-times.ts';
-import { misdated } from '../attention/downloads/worksheet.ts';
-import { worksheetOf } from '../attention/downloads/worksheet-clock.ts';
+import { platformRules } from '../attention/platform-rules.ts';
 import { formatVersion, idOfRow, rowName } from '../attention/version-text.ts';
 import type { Book, OwnerWork } from '../book/book.ts';
 import { basisOfChoice } from '../book/choice-basis.ts';
-import { isConfirmed } from '../book/confirmed.ts';
 import { conflictsOf } from '../book/conflicts.ts';
+import { rowsOfferedFor } from '../book/searches.ts';
 import type { ChoiceRow } from '../tables/rows.ts';
 import { folderName, type SubmissionRow } from '../tables/submissions.ts';
 import { type Action, type Field, instantIn, required, type Step, subjectsOf } from './action.ts';
@@ -124,13 +122,7 @@ export const MOODLE_TIMES: Action = {
   command: ['enter', 'moodle-times'],
   apply: (book, { lab }, author) => {
     if (!book.course.labs.some(({ id }) => id === lab)) throw new UsageError(`The course has no ${lab}.`);
-    const times = new Map<SubmissionRow, string | undefined>();
-    for (const status of worksheetOf(book, lab).statuses) {
-      if (isConfirmed(book, status.login, lab, `other-lateness ${status.at}`)) continue;
-      const pushes = book.workOf(status.login).find((one) => one.lab === lab)?.pushes ?? [];
-      for (const row of misdated(status, pushes)) times.set(row, status.corrected);
-    }
-    const corrections = [...times].map(([row, submittedAt]) =>
+    const corrections = [...platformRules().correctedTimes(book, lab)].map(([row, submittedAt]) =>
       replacement(book, SUBMISSIONS, [row], { submittedAt, timeSource: 'staff' }),
     );
     return record(book, corrections, author);

@@ -4,9 +4,7 @@ import * as z from 'zod';
 import { parseLabId } from '../../../course/policy/lab-id.ts';
 import { parseValidJson } from '../../../files/json.ts';
 import { parseDateOrTime } from '../../../files/times.ts';
-import { CONFIRMATION_COLUMNS } from './decisions.ts';
 import type { Cells, DecisionRecord } from './records.ts';
-import { OUTSIDER_COLUMNS, SUBMISSION_COLUMNS } from './submissions.ts';
 
 interface Columns {
   /** Those of a new file, before `RECORD_COLUMNS`. */
@@ -20,6 +18,24 @@ interface Columns {
   /** Whether a matter can have only one such row. */
   readonly isExclusive?: (row: Cells) => boolean;
 }
+
+export const SUBMISSION_COLUMNS = [
+  'lab',
+  'owner',
+  'repository',
+  'commit',
+  'submittedAt',
+  'timeSource',
+  'sequence',
+  'codeHash',
+  'writtenAt',
+] as const;
+/** Few terms have a push from outside a group, so the file gets these columns with the first one. */
+export const OUTSIDER_COLUMNS = ['writtenBy', 'ownWorkAt'] as const;
+
+export const CONFIRMATIONS = 'confirmations.csv';
+
+export const CONFIRMATION_COLUMNS = ['lab', 'login', 'anomaly', 'reason', 'by', 'at'] as const;
 
 /** The records of changes to other tables, and of files that were renamed. */
 export const FILE_EDITS = 'file-edits.csv';

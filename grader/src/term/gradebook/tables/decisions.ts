@@ -1,10 +1,7 @@
 import type { Table, ValidationErrors } from '../../../files/csv.ts';
 import { NameMap } from '../../names.ts';
+import { CONFIRMATION_COLUMNS } from './decided-tables.ts';
 import { hasColumns, type KnownNames, parseLab, parseOwner, parseStudent } from './rows.ts';
-
-export const CONFIRMATIONS = 'confirmations.csv';
-
-export const CONFIRMATION_COLUMNS = ['lab', 'login', 'anomaly', 'reason', 'by', 'at'] as const;
 
 /** Staff have seen an anomaly, which is named by its key, and the grade is right despite it. */
 export type Confirmation = Readonly<Record<(typeof CONFIRMATION_COLUMNS)[number], string>>;

@@ -16,20 +16,6 @@ import { SubmissionTime } from '../../../judging/result/schema.ts';
 import type { Graded } from '../results/results.ts';
 import { hasColumns, type KnownNames, parseLab, parseOwner } from './rows.ts';
 
-export const SUBMISSION_COLUMNS = [
-  'lab',
-  'owner',
-  'repository',
-  'commit',
-  'submittedAt',
-  'timeSource',
-  'sequence',
-  'codeHash',
-  'writtenAt',
-] as const;
-/** Few terms have a push from outside a group, so the file gets these columns with the first one. */
-export const OUTSIDER_COLUMNS = ['writtenBy', 'ownWorkAt'] as const;
-
 /** A row of `submissions.csv`. */
 export interface SubmissionRow {
   readonly lab: string;

@@ -12,8 +12,8 @@ import { BRANCH_RULE, GOING_BACK, MERGE_RULE, TIME_RULE } from '../../../course/
 import { escapeInline } from '../../../feedback/formats/markdown-text.ts';
 import { dueAt } from '../../gradebook/age/moments.ts';
 import { hasRepository } from '../../gradebook/age/sources.ts';
-import { unmergedBranches } from '../../gradebook/attention/collecting/branches.ts';
 import type { Book } from '../../gradebook/book/book.ts';
+import { unmergedBranches } from '../../gradebook/book/searches.ts';
 import type { StudentLabEntry } from '../../gradebook/term.ts';
 import { isFailing, isFixed, isRequired, noticeOf } from './notices.ts';
 

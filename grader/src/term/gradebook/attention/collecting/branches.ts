@@ -8,20 +8,10 @@ import { lastInstant } from '../../../../course/policy/lateness.ts';
 import { isBy } from '../../../../course/policy/submissions.ts';
 import type { Book } from '../../book/book.ts';
 import { pendingRows } from '../../book/pending.ts';
+import { unmergedBranches } from '../../book/searches.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
-import type { Observation } from '../../tables/collected.ts';
 import type { Found } from '../finding.ts';
 import { enterWork } from '../remedy.ts';
-import { lastSearch } from './last-search.ts';
-
-export type UnmergedBranch = Extract<Observation, { kind: 'other-branch' }>;
-
-/** The branches with work on the lab that is not submitted. They don't depend on any result, so students may always hear of them. */
-export function unmergedBranches(book: Book, { work }: StudentLab): UnmergedBranch[] {
-  return (lastSearch(book, work)?.findings ?? [])
-    .filter((seen) => seen.kind === 'other-branch')
-    .filter(({ commit }) => book.rowsOf(work.lab, work.owner).every((row) => row.commit !== commit));
-}
 
 export function unmergedWork(one: StudentLab, book: Book): Found[] {
   return unmergedBranches(book, one).map(({ kind, name, commit, clone, pushedAt }) => ({

@@ -5,30 +5,13 @@ import { daysLate } from '../../../../course/policy/lateness.ts';
 import { candidatesAmong } from '../../../../course/policy/what-if/candidates.ts';
 import { isInWindow } from '../../../../course/policy/windows.ts';
 import { formatCount } from '../../../../plain-text.ts';
-import type { Book, OwnerWork } from '../../book/book.ts';
+import type { Book } from '../../book/book.ts';
 import { versionsOf } from '../../book/pending.ts';
+import { offeredTimes } from '../../book/searches.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
-import { type SubmissionRow, timesOf } from '../../tables/submissions.ts';
+import { timesOf } from '../../tables/submissions.ts';
 import type { Found } from '../finding.ts';
 import { rowName } from '../version-text.ts';
-import { lastSearch } from './last-search.ts';
-
-/** The times that `collect` found, by the row that they are for. */
-function offeredTimes(book: Book, work: OwnerWork): Map<SubmissionRow, string> {
-  const times = new Map<SubmissionRow, string>();
-  for (const seen of lastSearch(book, work)?.findings ?? []) {
-    if (seen.kind !== 'other-file-time') continue;
-    const row = work.pushes.find((one) => one.commit === seen.name && one.submittedAt === seen.pushedAt);
-    if (row?.writtenAt !== undefined) times.set(row, seen.writtenAt);
-  }
-  return times;
-}
-
-/** The pushes for whose files staff are offered the time `at`. Entering it keeps such a push in its place. */
-export function rowsOfferedFor(book: Book, work: OwnerWork, at: string): SubmissionRow[] {
-  const offered = offeredTimes(book, work);
-  return work.pushes.filter((row) => [offered.get(row), row.ownWorkAt].includes(at));
-}
 
 /** Only for work that may count, and whose late days would change. */
 export function otherFileTimes({ work, assessment }: StudentLab, book: Book): Found[] {

@@ -7,6 +7,7 @@ import { sameName } from '../../../names.ts';
 import { accessOf, lateStart } from '../../book/access.ts';
 import type { Book } from '../../book/book.ts';
 import { oncePerLab } from '../../book/once-per-lab.ts';
+import { lastSearch } from '../../book/searches.ts';
 import { shownScore } from '../../scores/score.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
 import type { Observation } from '../../tables/collected.ts';
@@ -14,7 +15,6 @@ import type { SubmissionRow } from '../../tables/submissions.ts';
 import { timesOf } from '../../tables/submissions.ts';
 import type { Found } from '../finding.ts';
 import { enterCopy, type Remedy } from '../remedy.ts';
-import { lastSearch } from './last-search.ts';
 
 const isCollected = oncePerLab((book, lab) => book.searches.some((one) => one.lab === lab && !one.isPending));
 

@@ -7,6 +7,7 @@ import { isBy } from '../../../../course/policy/submissions.ts';
 import { formatCount } from '../../../../plain-text.ts';
 import { indexOf } from '../../../lookup.ts';
 import type { Book } from '../../book/book.ts';
+import { isConfirmed } from '../../book/confirmed.ts';
 import { oncePerLab } from '../../book/once-per-lab.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
 import { isUpload, type SubmissionRow } from '../../tables/submissions.ts';
@@ -87,7 +88,7 @@ function missingExtension({ lab, login, extension }: Status, one: StudentLab, bo
 }
 
 /** The uploads that still have the time which this status contradicts. */
-export function misdated({ at, corrected }: Status, pushes: readonly SubmissionRow[]): SubmissionRow[] {
+function misdated({ at, corrected }: Status, pushes: readonly SubmissionRow[]): SubmissionRow[] {
   return pushes.filter((row) => corrected !== undefined && isUpload(row) && row.submittedAt === at);
 }
 
@@ -120,4 +121,15 @@ function otherLateness(status: Status, { work, assessment }: StudentLab, book: B
       { type: 'confirm', label: 'Keep the time' },
     ],
   };
+}
+
+/** The times that Moodle's lateness implies, except where staff have kept ours. */
+export function correctedTimes(book: Book, lab: string): Map<SubmissionRow, string | undefined> {
+  const times = new Map<SubmissionRow, string | undefined>();
+  for (const status of worksheetOf(book, lab).statuses) {
+    if (isConfirmed(book, status.login, lab, `other-lateness ${status.at}`)) continue;
+    const pushes = book.workOf(status.login).find((one) => one.lab === lab)?.pushes ?? [];
+    for (const row of misdated(status, pushes)) times.set(row, status.corrected);
+  }
+  return times;
 }

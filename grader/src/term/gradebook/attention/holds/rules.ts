@@ -2,6 +2,7 @@
 
 import type { LabLine } from '../../../../course/policy/grades/lab-grade.ts';
 import { dependsOnEarlierLabs } from '../../../../course/policy/late-rule.ts';
+import { once } from '../../../lookup.ts';
 import type { Book } from '../../book/book.ts';
 import { isConfirmed } from '../../book/confirmed.ts';
 import { oncePerLab } from '../../book/once-per-lab.ts';
@@ -10,10 +11,6 @@ import { formatScore, shownScore } from '../../scores/score.ts';
 import { type StudentLab, studentLab } from '../../scores/student-lab.ts';
 import { identicalCode, similarCode } from '../cases/copying.ts';
 import { openRequests } from '../cases/requests.ts';
-import { unmergedWork } from '../collecting/branches.ts';
-import { otherFileTimes } from '../collecting/file-times.ts';
-import { lateRepository, missedWork, missingAccess } from '../collecting/repositories.ts';
-import { unusedFurtherWork, unusedOnlyWork } from '../collecting/unused-rows.ts';
 import { failedByClosing, failedByDays } from '../consequences/failed-by-days.ts';
 import { changedScores, runningAttempts, vanishedScores } from '../consequences/released.ts';
 import { approvalProblems } from '../decisions/approvals.ts';
@@ -26,22 +23,13 @@ import {
 import { unimportedMarks } from '../decisions/unimported-marks.ts';
 import { unreadFiles } from '../decisions/unread-files.ts';
 import { unreadMarks } from '../decisions/unread-marks.ts';
-import { leftOutOfDownload } from '../downloads/left-out.ts';
-import {
-  changedTimes,
-  competingUploads,
-  doubtfulUploads,
-  unassignedUploads,
-  undecidedTimes,
-  unreadableWork,
-  uploadsOfMembers,
-} from '../downloads/uploads.ts';
-import { worksheetConflicts } from '../downloads/worksheet.ts';
 import { CATEGORIES, type Category, type Finding, type Found } from '../finding.ts';
 import { traitsOf } from '../kinds.ts';
 import { weighMissingWork } from '../missing-work.ts';
 import { changedGroups } from '../people/groups.ts';
 import { changedLogins, unclearRows } from '../people/logins.ts';
+import type { Rule } from '../platform-rules.ts';
+import { platformRules } from '../platform-rules.ts';
 import type { Remedy } from '../remedy.ts';
 import { overlookedWork, resultNotes, unreliableResult } from '../results/results.ts';
 import {
@@ -53,6 +41,7 @@ import {
 } from '../results/safety.ts';
 import { unknownRivals, unreliableRivals } from '../versions/other-work.ts';
 import { doubtfulVersions, hiddenWork } from '../versions/staff-costs.ts';
+import { unusedFurtherWork, unusedOnlyWork } from '../versions/unused-rows.ts';
 import {
   costlyMerges,
   costlySubmissions,
@@ -63,15 +52,8 @@ import {
 import { waitOf } from '../waiting.ts';
 import { findUnwaived } from './waived-findings.ts';
 
-interface Rule {
-  readonly category: Category;
-  readonly find: (one: StudentLab, book: Book) => Found[];
-  /** Whether it also applies to a student who is exempt from the lab. */
-  readonly evenIfExempt?: true;
-}
-
 /** Everything that can need attention. `report.json` and `labs.csv` list the findings in this order. */
-const RULES: readonly Rule[] = [
+const allRules = once((): readonly Rule[] => [
   { category: 'blocker', find: openMisconduct, evenIfExempt: true },
   { category: 'blocker', find: unclearRows, evenIfExempt: true },
   { category: 'changed', find: changedScores, evenIfExempt: true },
@@ -90,10 +72,6 @@ const RULES: readonly Rule[] = [
   { category: 'anomaly', find: undecidedDays },
   { category: 'anomaly', find: changedLogins },
   { category: 'anomaly', find: changedGroups },
-  { category: 'anomaly', find: missedWork },
-  { category: 'anomaly', find: otherFileTimes },
-  { category: 'anomaly', find: missingAccess },
-  { category: 'anomaly', find: lateRepository },
   { category: 'anomaly', find: vanishedScores },
   { category: 'anomaly', find: mistypedExtensions },
   { category: 'anomaly', find: hiddenViolations },
@@ -101,15 +79,7 @@ const RULES: readonly Rule[] = [
   { category: 'anomaly', find: unsafePasses },
   { category: 'anomaly', find: idleLifts },
   { category: 'anomaly', find: approvalProblems, evenIfExempt: true },
-  { category: 'anomaly', find: unassignedUploads },
-  { category: 'anomaly', find: uploadsOfMembers },
-  { category: 'anomaly', find: changedTimes },
-  { category: 'anomaly', find: doubtfulUploads },
-  { category: 'anomaly', find: leftOutOfDownload },
-  { category: 'anomaly', find: worksheetConflicts },
-  { category: 'blocker', find: competingUploads },
-  { category: 'blocker', find: undecidedTimes },
-  { category: 'blocker', find: unreadableWork },
+  ...platformRules().rules,
   { category: 'blocker', find: unreliableResult },
   { category: 'blocker', find: unknownVersion },
   { category: 'identical', find: identicalCode, evenIfExempt: true },
@@ -121,11 +91,10 @@ const RULES: readonly Rule[] = [
   { category: 'failure', find: failedByDays },
   { category: 'failure', find: failedByClosing },
   { category: 'failure', find: unusedFurtherWork },
-  { category: 'failure', find: unmergedWork },
   { category: 'failure', find: costlyMerges },
   { category: 'note', find: costlySubmissions },
   { category: 'regrade', find: openRequests, evenIfExempt: true },
-];
+]);
 
 /** The categories that can hold a student back. */
 export const BLOCKING: readonly Category[] = ['blocker', 'anomaly'];
@@ -144,7 +113,7 @@ export function findingsOf(
   const known = cache.get(one.assessment.line) ?? [];
   cache.set(one.assessment.line, known);
   const findings: Finding[] = [];
-  RULES.forEach((rule, index) => {
+  allRules().forEach((rule, index) => {
     if (!categories.includes(rule.category) || (isExempt && !rule.evenIfExempt)) return;
     known[index] ??= apply(rule, one, book);
     findings.push(...known[index]);

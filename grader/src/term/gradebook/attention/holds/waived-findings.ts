@@ -6,22 +6,20 @@ import { workOfOwners } from '../../book/rows-of.ts';
 import { stampOf } from '../../results/waivers.ts';
 import { shownScore } from '../../scores/score.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
-import { unmergedWork } from '../collecting/branches.ts';
-import { unusedFurtherWork, unusedOnlyWork } from '../collecting/unused-rows.ts';
 import { failedByClosing, failedByDays } from '../consequences/failed-by-days.ts';
 import { unimportedMarks } from '../decisions/unimported-marks.ts';
 import { unreadMarks } from '../decisions/unread-marks.ts';
 import type { Finding, Found } from '../finding.ts';
+import type { Find } from '../platform-rules.ts';
 import { idOfRow } from '../version-text.ts';
 import { hiddenWork } from '../versions/staff-costs.ts';
+import { unusedFurtherWork, unusedOnlyWork } from '../versions/unused-rows.ts';
 
-type Find = (one: StudentLab, book: Book) => Found[];
 type IsWaived = (book: Book, one: StudentLab, found: Found) => boolean;
 
 const WAIVED = new Map<Find, IsWaived>([
   [failedByDays, (book, one) => isWaivedInGrade(book, one, 'late-days')],
   [failedByClosing, (book, one) => isWaivedInGrade(book, one, 'ignored-work')],
-  [unmergedWork, isBranchWaived],
   [unusedOnlyWork, isRowWaived],
   [unusedFurtherWork, isRowWaived],
   [hiddenWork, isCarriedScoreWaived],
@@ -35,8 +33,9 @@ const WAIVED = new Map<Find, IsWaived>([
 /** Runs a rule, and leaves out what a waiver settles. A branch stays as a note, as it does in a lab that passed. */
 export function findUnwaived(find: Find, one: StudentLab, book: Book): Found[] {
   return find(one, book).flatMap((found): Found | [] => {
-    if (!WAIVED.get(find)?.(book, one, found)) return found;
-    return find === unmergedWork ? { ...found, category: 'note' } : [];
+    if (found.kind === 'other-branch')
+      return isBranchWaived(book, one, found) ? { ...found, category: 'note' } : found;
+    return WAIVED.get(find)?.(book, one, found) ? [] : found;
   });
 }
 

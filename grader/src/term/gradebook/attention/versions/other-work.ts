@@ -19,8 +19,8 @@ import { wasKeptAgainst } from '../../book/confirmed.ts';
 import { candidatesOf, type ListedVersion, pendingRows, versionsOf } from '../../book/pending.ts';
 import { shownScore } from '../../scores/score.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
-import { unreadableWork } from '../downloads/uploads.ts';
 import type { Found } from '../finding.ts';
+import { platformRules } from '../platform-rules.ts';
 import type { Remedy } from '../remedy.ts';
 import { overlookedWork, unreliableResult } from '../results/results.ts';
 import { choices, formatVersion, rowName, versionName } from '../version-text.ts';
@@ -108,7 +108,7 @@ export function unknownRivals(one: StudentLab, book: Book): Found[] {
     const isLast = assessment.windows.some(
       (window) => lastPushed(work.submissions, window)?.submission === submission,
     );
-    return [...unreadableWork(other, book), ...(isLast ? overlookedWork(other) : [])];
+    return [...platformRules().unreadableWork(other, book), ...(isLast ? overlookedWork(other) : [])];
   });
 }
 

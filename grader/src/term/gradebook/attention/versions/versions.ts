@@ -11,8 +11,8 @@ import type { Book } from '../../book/book.ts';
 import { pendingRows } from '../../book/pending.ts';
 import type { StudentLab } from '../../scores/student-lab.ts';
 import { timesOf } from '../../tables/submissions.ts';
-import { undecidedTimes } from '../downloads/uploads.ts';
 import type { Found } from '../finding.ts';
+import { platformRules } from '../platform-rules.ts';
 import { rowName, timeRemedy, versionName } from '../version-text.ts';
 
 /** The reasons why the version that counts isn't known yet. */
@@ -33,7 +33,14 @@ export function unknownVersion(own: StudentLab, book: Book): Found[] {
   for (const one of assessment.submissions.filter(({ trusted }) => !trusted)) {
     const { commit, at } = one.first;
     // That finding also offers the times that fit.
-    if (at ? !mayCount(one) : undecidedTimes(own, book).some(({ subject }) => subject === commit)) continue;
+    if (
+      at
+        ? !mayCount(one)
+        : platformRules()
+            .undecidedTimes(own, book)
+            .some(({ subject }) => subject === commit)
+    )
+      continue;
     const text = at
       ? `the submission time is only the date of commit ${commit.slice(0, 12)}, which can be set to anything`
       : `${versionName(book, work, one)} has no submission time`;
