@@ -1,6 +1,5 @@
 import { examineeOf } from '../src/term/exam/room/queue.ts';
-import type { Student } from '../src/term/gradebook/tables/roster.ts';
-import type { StudentEntry, Term } from '../src/term/gradebook/term.ts';
+import type { Student, StudentEntry, Term } from '../src/term/gradebook/gradebook.ts';
 
 /** The student whose oral exam the demo prepares. It is the one with the most points, because working code gives the most questions. */
 export function examinedStudent(term: Term): Student | undefined {

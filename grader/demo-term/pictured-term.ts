@@ -7,14 +7,14 @@ import { mutated, readMutants, readReference } from '../src/authoring/lab/mutant
 import { readLab } from '../src/course/catalogue.ts';
 import { readCourseHere } from '../src/course/course-here.ts';
 import { feedbackPages } from '../src/platforms/github/feedback-pages.ts';
-import { readBook } from '../src/term/gradebook/book/book.ts';
-import { readPolicy } from '../src/term/gradebook/tables/policy.ts';
-import { recordSeen } from '../src/term/gradebook/tables/seen.ts';
-import { termOf } from '../src/term/gradebook/term.ts';
+import { addPlatformRules } from '../src/platforms/rules.ts';
+import { readBook, readPolicy, recordSeen, termOf } from '../src/term/gradebook/gradebook.ts';
 import { termCourse } from './course.ts';
 import { type PlannedPush, planTerm } from './plan.ts';
 import { type Sample, termLab } from './samples.ts';
 import { createTerm } from './term.ts';
+
+addPlatformRules();
 
 const SIZE = { students: 8, groups: 4, seed: 0 };
 

@@ -5,12 +5,14 @@ import { commandLine } from '../src/course/command-line.ts';
 import type { Course, DatedCourse } from '../src/course/policy/course.ts';
 import { quote } from '../src/course/shell-text.ts';
 import { demoFolder } from '../src/course-container.ts';
-import { TERM_FILES } from '../src/term/gradebook/actions/archive.ts';
-import { readBook } from '../src/term/gradebook/book/book.ts';
-import { outsideRepository } from '../src/term/gradebook/folder/location.ts';
-import { SYNTHETIC_MARKER } from '../src/term/gradebook/folder/term-record.ts';
-import { readPolicy } from '../src/term/gradebook/tables/policy.ts';
-import { termOf } from '../src/term/gradebook/term.ts';
+import {
+  outsideRepository,
+  readBook,
+  readPolicy,
+  SYNTHETIC_MARKER,
+  TERM_FILES,
+  termOf,
+} from '../src/term/gradebook/gradebook.ts';
 import { batch } from '../src/term/grading/batch.ts';
 import { writeTermReport } from '../src/term/report/report.ts';
 import { UsageError } from '../src/usage-error.ts';

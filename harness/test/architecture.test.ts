@@ -249,8 +249,8 @@ const LAYERS = {
   'grader/src': 'cli platforms authoring term playground feedback judging host submissions jail course files',
   'grader/src/judging': 'explain remember score judge load plan hints points result',
   'grader/src/term': 'report pages status exam grade-report similarity grading gradebook',
-  'grader/src/term/gradebook':
-    'effects remedies actions attention age scores book tables upgrade results folder',
+  'grader/src/term/gradebook': 'personal-data decisions release cases grades facts folder',
+  'grader/src/term/gradebook/facts': 'book tables records people upgrade results',
   'harness/src':
     'programs judge diagnose cluster interactive run guarantees checks explore evidence sim sockets linearizability host load node system',
 };
@@ -268,6 +268,37 @@ it.each(Object.entries(LAYERS))('the folders of %s import only downwards', (fold
       .map((to) => `${from} → ${to}`),
   );
   expect(upwards).toEqual([]);
+});
+
+describe('the gradebook', () => {
+  const GRADEBOOK = 'grader/src/term/gradebook/';
+
+  it('has a folder for each step in design.md', () => {
+    const design = readFileSync(join(root, 'docs', 'design.md'), 'utf8');
+    const folders = [...design.matchAll(/^\| \w+ \| `([\w-]+)\/` \|/gm)].map(([, name]) => name);
+    expect(folders.reverse()).toEqual(LAYERS['grader/src/term/gradebook'].split(' '));
+  });
+
+  it('is entered only through gradebook.ts', () => {
+    const entered = sources
+      .filter(({ path }) => path.startsWith('grader/') && !path.startsWith(GRADEBOOK))
+      .filter(({ path }) => !path.startsWith('grader/test/'))
+      .flatMap(({ path, imports }) => imports.map((name) => resolveImport(path, name)))
+      .filter((path) => path.startsWith(GRADEBOOK));
+    expect([...new Set(entered)]).toEqual([`${GRADEBOOK}gradebook.ts`]);
+  });
+
+  it('has no rule about one platform', () => {
+    const platform = /\b(Canvas|Moodle|GitHub|readUploads|lastSearch)\b/;
+    const rules = sources
+      .map(({ path }) => path)
+      .filter((path) => /\/cases\/.*\.ts$/.test(path) && !path.endsWith('/kinds.ts'))
+      .filter((path) =>
+        platform.test(readFileSync(join(root, path), 'utf8').replace(/\/\*.*?\*\/|\/\/[^\n]*/gs, '')),
+      );
+    expect(rules).not.toEqual([]);
+    expect(rules.filter((path) => !path.startsWith('grader/src/platforms/'))).toEqual([]);
+  });
 });
 
 it('judging/ prints nothing, and only its plan knows the purpose of a check', () => {

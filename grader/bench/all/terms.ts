@@ -7,7 +7,7 @@ import { formatJson } from '../../src/files/json.ts';
 import { writeTree } from '../../src/files/write.ts';
 import type { Overlay } from '../../src/submissions/overlay.ts';
 import { readFolder } from '../../src/submissions/read-folder.ts';
-import { resultFilesIn } from '../../src/term/gradebook/results/result-file.ts';
+import { resultFilesIn } from '../../src/term/gradebook/gradebook.ts';
 import { pathOf } from '../../src/term/grading/result-path.ts';
 import { similarTerm } from '../gradebook/similar-term.ts';
 import { loginsOf, longTraceTerm, syntheticTerm, uploadOf, uploadTerm } from '../gradebook/term.ts';

@@ -17,14 +17,20 @@ import { parseHeads, storeHeads } from '../../src/platforms/github/heads.ts';
 import { connect, findOrganization } from '../../src/platforms/github/organization.ts';
 import { clonePath } from '../../src/platforms/github/pushes.ts';
 import { stampOf } from '../../src/platforms/github/unchanged.ts';
-import { release } from '../../src/term/gradebook/actions/release.ts';
-import { openBook, readBook } from '../../src/term/gradebook/book/book.ts';
-import { changeFolder } from '../../src/term/gradebook/tables/change.ts';
-import { storeCollected } from '../../src/term/gradebook/tables/collected.ts';
-import { readPolicy } from '../../src/term/gradebook/tables/policy.ts';
-import { recordSeen } from '../../src/term/gradebook/tables/seen.ts';
-import { termOf } from '../../src/term/gradebook/term.ts';
+import { addPlatformRules } from '../../src/platforms/rules.ts';
+import {
+  changeFolder,
+  openBook,
+  readBook,
+  readPolicy,
+  recordSeen,
+  release,
+  storeCollected,
+  termOf,
+} from '../../src/term/gradebook/gradebook.ts';
 import { recordPublished } from '../../src/term/status/published.ts';
+
+addPlatformRules();
 
 const [folder = '', heads = ''] = process.argv.slice(2);
 

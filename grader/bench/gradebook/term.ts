@@ -2,7 +2,7 @@ import type { SourceFile } from 'harness/runtime';
 import { formatCsv } from '../../src/files/csv.ts';
 import { sha256 } from '../../src/files/hash.ts';
 import { formatJson } from '../../src/files/json.ts';
-import { folderKey } from '../../src/term/gradebook/tables/submissions.ts';
+import { folderKey } from '../../src/term/gradebook/gradebook.ts';
 import { type SyntheticSubmission, syntheticResult } from './results.ts';
 
 const HOUR_MS = 3_600_000;

@@ -9,8 +9,7 @@ import { type Command, command, flag, integer, text } from './parsing/command.ts
 import { BY, COLUMN, DOWNLOAD, LABS, ORGANIZATION, PRIVATE, SANDBOX } from './parsing/options.ts';
 
 async function policyAt(folder: string | undefined) {
-  const { privateFolderAt } = await import('../term/gradebook/folder/location.ts');
-  const { readPolicy } = await import('../term/gradebook/tables/policy.ts');
+  const { privateFolderAt, readPolicy } = await import('../term/gradebook/gradebook.ts');
   return readPolicy(privateFolderAt(folder));
 }
 
@@ -371,7 +370,7 @@ export const GENERAL_COMMANDS: readonly Command[] = [
     }),
     run: async ({ student, private: named, at }) => {
       const { slipCommand } = await import('./staff/term/slip.ts');
-      const { privateFolderAt } = await import('../term/gradebook/folder/location.ts');
+      const { privateFolderAt } = await import('../term/gradebook/gradebook.ts');
       const folder = privateFolderAt(named);
       return slipCommand((await policyAt(named)).course, folder, student, at);
     },

@@ -2,9 +2,14 @@ import type { Course } from '../course/policy/course.ts';
 import { isPractice } from '../course/policy/grades/lab-grade.ts';
 import { passes, passMarkOf } from '../course/policy/pass-mark.ts';
 import { Rational } from '../course/policy/rational.ts';
-import { formatOpenLabPart } from '../term/gradebook/scores/open-text.ts';
-import { changesSince, pointsOf, releasedVerdict } from '../term/gradebook/scores/score.ts';
-import type { StudentEntry, Term } from '../term/gradebook/term.ts';
+import {
+  changesSince,
+  formatOpenLabPart,
+  pointsOf,
+  releasedVerdict,
+  type StudentEntry,
+  type Term,
+} from '../term/gradebook/gradebook.ts';
 
 /** `none`: released, but there is nothing to enter. `held`: not released to this student. */
 export type PlatformValue =

@@ -1,13 +1,7 @@
 /** The rules that hold a score back because of something on GitHub or in a download. */
 
-import { unmergedWork } from '../term/gradebook/attention/collecting/branches.ts';
-import { otherFileTimes } from '../term/gradebook/attention/collecting/file-times.ts';
-import {
-  lateRepository,
-  missedWork,
-  missingAccess,
-} from '../term/gradebook/attention/collecting/repositories.ts';
-import { leftOutOfDownload } from '../term/gradebook/attention/downloads/left-out.ts';
+import { type Rule, setPlatformRules } from '../term/gradebook/gradebook.ts';
+import { isLeftOut, leftOutOfDownload } from './downloads/cases/left-out.ts';
 import {
   changedTimes,
   competingUploads,
@@ -16,12 +10,15 @@ import {
   undecidedTimes,
   unreadableWork,
   uploadsOfMembers,
-} from '../term/gradebook/attention/downloads/uploads.ts';
-import { worksheetConflicts } from '../term/gradebook/attention/downloads/worksheet.ts';
-import type { Rule } from '../term/gradebook/attention/platform-rules.ts';
-import { setPlatformRules } from '../term/gradebook/attention/platform-rules.ts';
+} from './downloads/cases/uploads.ts';
+import { correctedTimes, worksheetConflicts } from './downloads/cases/worksheet.ts';
+import { unmergedWork } from './github/cases/branches.ts';
+import { otherFileTimes } from './github/cases/file-times.ts';
+import { renamedLogin } from './github/cases/logins.ts';
+import { lateRepository, missedWork, missingAccess } from './github/cases/repositories.ts';
 
 const RULES: readonly Rule[] = [
+  { category: 'anomaly', find: renamedLogin },
   { category: 'anomaly', find: missedWork },
   { category: 'anomaly', find: otherFileTimes },
   { category: 'anomaly', find: missingAccess },

@@ -10,7 +10,7 @@ import { labNumbers, readLab, readLabOf } from '../../src/course/catalogue.ts';
 import { checksHash } from '../../src/course/checks-hash.ts';
 import { requireValidPoints } from '../../src/course/points.ts';
 import { checksIn, sum, withStages } from '../../src/course/stages.ts';
-import { checksHere } from '../../src/term/gradebook/age/results.ts';
+import { checksHere } from '../../src/term/gradebook/grades/age/results.ts';
 
 const lab5With = (stages) => readLabOf({ labs: [{ id: 'lab5', stages }] }, 5);
 const pointsOf = (lab) =>

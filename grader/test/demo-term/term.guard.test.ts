@@ -1,8 +1,8 @@
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
-import { termOf } from '../../src/term/gradebook/term.ts';
+import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
+import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
 import { reportFiles } from '../../src/term/report/report.ts';
 import { course2020 } from '../gradebook/records.ts';
 import { scratchFolder } from '../scratch-folder.ts';

@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import { parseResit } from '../../src/course/policy/resits.ts';
 import { escapeFormula } from '../../src/files/csv.ts';
 import { parseNumber } from '../../src/platforms/canvas/numbers.ts';
-import { splitNames } from '../../src/term/gradebook/remedies/reassign.ts';
-import { idKey } from '../../src/term/gradebook/tables/people/identity.ts';
+import { splitNames } from '../../src/term/gradebook/decisions/remedies/reassign.ts';
+import { idKey } from '../../src/term/gradebook/facts/people/identity.ts';
 import { groupName } from '../../src/term/names.ts';
 import { bookOf, errorsOf, ROSTER } from '../gradebook/folders.ts';
 

@@ -10,9 +10,9 @@ import { Written } from '../../src/files/written.ts';
 import { git } from '../../src/git.ts';
 import { Clone } from '../../src/platforms/github/clone.ts';
 import { withStoredAnswers } from '../../src/platforms/github/stored-answers.ts';
-import { archive } from '../../src/term/gradebook/actions/archive.ts';
 import { withJournal } from '../../src/term/gradebook/folder/journal.ts';
 import { privateFolderAt } from '../../src/term/gradebook/folder/location.ts';
+import { archive } from '../../src/term/gradebook/personal-data/archive.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
 /** Not the group of this user's new files, if the user can have another. */

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { dateOf } from '../../src/course/policy/dates.ts';
 import { parseDecimal, parseWholeNumber } from '../../src/files/numbers.ts';
 import { parseDateOrTime, parseInstant, parseLocalTime } from '../../src/files/times.ts';
-import { olderThan } from '../../src/term/gradebook/actions/purge-dates.ts';
-import { adjustmentErrors, plainValue } from '../../src/term/gradebook/tables/adjustment-rows.ts';
+import { adjustmentErrors, plainValue } from '../../src/term/gradebook/facts/tables/adjustment-rows.ts';
+import { olderThan } from '../../src/term/gradebook/personal-data/purge-dates.ts';
 
 describe('times', () => {
   it.each([

@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import { readFailure } from '../../src/judging/result/saved-failures.ts';
 import { readDraftFile } from '../../src/term/exam/saved-drafts.ts';
 import { readPacket } from '../../src/term/exam/saved-packet.ts';
+import { formatScores, readResultFile } from '../../src/term/gradebook/facts/results/result-file.ts';
+import { upgradeFolder } from '../../src/term/gradebook/facts/tables/change.ts';
 import { formatVersionOf } from '../../src/term/gradebook/folder/folder-format.ts';
-import { formatScores, readResultFile } from '../../src/term/gradebook/results/result-file.ts';
-import { upgradeFolder } from '../../src/term/gradebook/tables/change.ts';
 import { folderWith, resultOf } from '../gradebook/folders.ts';
 
 const fileWith = (json) => join(folderWith({ 'a.json': JSON.stringify(json) }), 'a.json');

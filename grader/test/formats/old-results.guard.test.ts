@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { formatResult } from '../../src/feedback/formats/index.ts';
 import { Result, StoredResult } from '../../src/judging/result/schema.ts';
-import { readOriginal } from '../../src/term/gradebook/results/originals.ts';
-import { readResultFile, resultFilesIn } from '../../src/term/gradebook/results/result-file.ts';
+import { readOriginal } from '../../src/term/gradebook/facts/results/originals.ts';
+import { readResultFile, resultFilesIn } from '../../src/term/gradebook/facts/results/result-file.ts';
 import { lostFields, unpack } from './releases.ts';
 
 const OLD_NAME = /\.failure\b.*\.(story|wrong|untilWrong|left|inside|what|calmAt|way|by)\b/;

@@ -14,13 +14,17 @@ import { readStudentFiles } from '../../src/submissions/student-files.ts';
 import { readDraft } from '../../src/term/exam/room/drafts.ts';
 import { agendaOf, examineeOf } from '../../src/term/exam/room/queue.ts';
 import { readPacket, startsAlike } from '../../src/term/exam/saved-packet.ts';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
-import { readOriginal } from '../../src/term/gradebook/results/originals.ts';
-import { loadResult, readResultFile, resultFilesIn } from '../../src/term/gradebook/results/result-file.ts';
-import { readComparison } from '../../src/term/gradebook/results/saved-pairs.ts';
-import { readPolicy } from '../../src/term/gradebook/tables/policy.ts';
-import { readSecrets } from '../../src/term/gradebook/tables/seeds.ts';
-import { termOf } from '../../src/term/gradebook/term.ts';
+import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
+import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
+import { readOriginal } from '../../src/term/gradebook/facts/results/originals.ts';
+import {
+  loadResult,
+  readResultFile,
+  resultFilesIn,
+} from '../../src/term/gradebook/facts/results/result-file.ts';
+import { readComparison } from '../../src/term/gradebook/facts/results/saved-pairs.ts';
+import { readPolicy } from '../../src/term/gradebook/facts/tables/policy.ts';
+import { readSecrets } from '../../src/term/gradebook/facts/tables/seeds.ts';
 import { solutionOf } from '../cli/submissions.ts';
 import { runCommand } from '../run-command.ts';
 import { lostFields, unpack } from './releases.ts';

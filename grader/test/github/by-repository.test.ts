@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { byRepository } from '../../src/platforms/github/by-repository.ts';
-import { isSameRepository } from '../../src/term/gradebook/tables/collected.ts';
+import { isSameRepository } from '../../src/term/gradebook/facts/tables/collected.ts';
 
 const repository = fc.record({
   name: fc.constantFrom('a', 'A', 'b', '1'),

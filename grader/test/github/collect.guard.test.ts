@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { collectCommand } from '../../src/cli/staff/term/collect.ts';
-import { openBook } from '../../src/term/gradebook/book/book.ts';
+import { openBook } from '../../src/term/gradebook/facts/book/book.ts';
 import { writeInto } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
 import { git, root } from '../handout/handout.ts';

@@ -1,7 +1,7 @@
-import { release } from '../../src/term/gradebook/actions/release.ts';
-import { storeCollected } from '../../src/term/gradebook/tables/collected.ts';
-import { recordSeen } from '../../src/term/gradebook/tables/seen.ts';
-import { termOf } from '../../src/term/gradebook/term.ts';
+import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
+import { storeCollected } from '../../src/term/gradebook/facts/tables/collected.ts';
+import { recordSeen } from '../../src/term/gradebook/facts/tables/seen.ts';
+import { release } from '../../src/term/gradebook/release/release.ts';
 import { COURSE, Uploads } from '../gradebook/doubt.ts';
 import { resultFiles, writeInto } from '../gradebook/folders.ts';
 import { oslo } from '../gradebook/records.ts';

@@ -2,7 +2,7 @@ import { mkdirSync, rmSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { gradesOf } from '../../src/course/policy/grades/grades.ts';
-import { PrivateFolderError, readBook } from '../../src/term/gradebook/book/book.ts';
+import { PrivateFolderError, readBook } from '../../src/term/gradebook/facts/book/book.ts';
 import { bookOf, errorsOf, folderWith, ROSTER, resultFiles, writeInto } from './folders.ts';
 import { course2020 } from './records.ts';
 

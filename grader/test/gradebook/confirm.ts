@@ -1,5 +1,5 @@
-import { type Book, openBook } from '../../src/term/gradebook/book/book.ts';
-import { perform } from '../../src/term/gradebook/remedies/actions.ts';
+import { perform } from '../../src/term/gradebook/decisions/remedies/actions.ts';
+import { type Book, openBook } from '../../src/term/gradebook/facts/book/book.ts';
 
 /** Takes the action of the command `confirm` for each student. */
 export function confirm(book: Book, logins: readonly string[], { lab, reason, by, at }): void {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
+import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
 import { folderWith } from './folders.ts';
 import { course2020 } from './records.ts';
 

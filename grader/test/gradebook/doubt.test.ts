@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { rulesPage } from '../../src/feedback/formats/rules-page.ts';
-import { canBeSettled } from '../../src/term/gradebook/attention/finding.ts';
+import { canBeSettled } from '../../src/term/gradebook/cases/finding.ts';
 import { runCommand } from '../run-command.ts';
 import { confirm } from './confirm.ts';
 import { Uploads } from './doubt.ts';

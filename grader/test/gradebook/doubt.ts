@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { vi } from 'vitest';
-import { decide } from '../../src/term/gradebook/actions/decide.ts';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
-import { readPolicy } from '../../src/term/gradebook/tables/policy.ts';
-import { termOf } from '../../src/term/gradebook/term.ts';
+import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
+import { decide } from '../../src/term/gradebook/decisions/decide.ts';
+import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
+import { readPolicy } from '../../src/term/gradebook/facts/tables/policy.ts';
 import { folderWith, resultFiles, writeInto } from './folders.ts';
 import { oslo } from './records.ts';
 

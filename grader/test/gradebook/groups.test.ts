@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Authors } from '../../src/platforms/downloads/authors.ts';
-import { membersOf } from '../../src/term/gradebook/actions/adjust.ts';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
-import { formatUploads, UPLOADS_FILE } from '../../src/term/gradebook/tables/uploads.ts';
-import { termOf } from '../../src/term/gradebook/term.ts';
+import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
+import { membersOf } from '../../src/term/gradebook/decisions/adjust.ts';
+import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
+import { formatUploads, UPLOADS_FILE } from '../../src/term/gradebook/facts/tables/uploads.ts';
 import { OWNER, ownerName } from '../../src/term/names.ts';
 import { folderWith, ROSTER } from './folders.ts';
 import { course2020 } from './records.ts';

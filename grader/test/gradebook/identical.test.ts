@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { termOf } from '../../src/term/gradebook/term.ts';
+import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
 import { personJson } from '../../src/term/report/person.ts';
 import { bookOf, type Given, ROSTER, resultFiles, resultOf } from './folders.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { forLogin } from '../../src/term/gradebook/tables/releases.ts';
+import { forLogin } from '../../src/term/gradebook/facts/tables/releases.ts';
 import { NameMap } from '../../src/term/names.ts';
 
 it('finds a name in any spelling', () => {

@@ -5,14 +5,14 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { importMarks } from '../../src/term/exam/marking.ts';
-import { adjust } from '../../src/term/gradebook/actions/adjust.ts';
-import { termFiles } from '../../src/term/gradebook/actions/archive.ts';
-import { planPurge, purge } from '../../src/term/gradebook/actions/purge.ts';
-import { release } from '../../src/term/gradebook/actions/release.ts';
-import { findStudent } from '../../src/term/gradebook/book/book.ts';
-import { WHOLE_CLASS, withEffects } from '../../src/term/gradebook/effects/effects.ts';
-import { perform, undo } from '../../src/term/gradebook/remedies/actions.ts';
-import { changeFolder } from '../../src/term/gradebook/tables/change.ts';
+import { adjust } from '../../src/term/gradebook/decisions/adjust.ts';
+import { WHOLE_CLASS, withEffects } from '../../src/term/gradebook/decisions/effects/effects.ts';
+import { perform, undo } from '../../src/term/gradebook/decisions/remedies/actions.ts';
+import { findStudent } from '../../src/term/gradebook/facts/book/book.ts';
+import { changeFolder } from '../../src/term/gradebook/facts/tables/change.ts';
+import { termFiles } from '../../src/term/gradebook/personal-data/archive.ts';
+import { planPurge, purge } from '../../src/term/gradebook/personal-data/purge.ts';
+import { release } from '../../src/term/gradebook/release/release.ts';
 import { personJson } from '../../src/term/report/person.ts';
 import {
   A,

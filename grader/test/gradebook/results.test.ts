@@ -1,8 +1,8 @@
 import { relative } from 'node:path';
 import { assert, describe, expect, it } from 'vitest';
 import { gradesOf } from '../../src/course/policy/grades/grades.ts';
-import { type Book, findStudent } from '../../src/term/gradebook/book/book.ts';
-import { sourceOf } from '../../src/term/gradebook/book/source.ts';
+import { type Book, findStudent } from '../../src/term/gradebook/facts/book/book.ts';
+import { sourceOf } from '../../src/term/gradebook/facts/book/source.ts';
 import { bookOf, errorsOf, type Given, ROSTER, resultFiles, resultOf } from './folders.ts';
 import { course2020 } from './records.ts';
 

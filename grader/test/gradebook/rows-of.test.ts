@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { adjustmentsOf } from '../../src/term/gradebook/book/rows-of.ts';
+import { adjustmentsOf } from '../../src/term/gradebook/facts/book/rows-of.ts';
 import { indexOf } from '../../src/term/lookup.ts';
 
 const keys = fc.array(fc.constantFrom('ada', 'bob', 'cy', 'dee'), { maxLength: 3 });

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
+import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
 import { folderWith, ROSTER, resultFiles } from './folders.ts';
 import { course2020, POLICY_2020 } from './records.ts';
 

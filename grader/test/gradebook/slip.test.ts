@@ -1,7 +1,7 @@
 import { Temporal } from 'temporal-polyfill';
 import { describe, expect, it } from 'vitest';
 import { slipText } from '../../src/cli/staff/term/slip.ts';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
+import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
 import { folderWith, ROSTER, resultFiles } from './folders.ts';
 import { course2020, daysAfter, oslo } from './records.ts';
 

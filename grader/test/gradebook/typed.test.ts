@@ -3,10 +3,10 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseArrival } from '../../src/files/times.ts';
-import { adjust } from '../../src/term/gradebook/actions/adjust.ts';
-import { planPurge } from '../../src/term/gradebook/actions/purge.ts';
-import { ACTIONS } from '../../src/term/gradebook/remedies/actions.ts';
-import { upgradeFolder } from '../../src/term/gradebook/tables/change.ts';
+import { adjust } from '../../src/term/gradebook/decisions/adjust.ts';
+import { ACTIONS } from '../../src/term/gradebook/decisions/remedies/actions.ts';
+import { upgradeFolder } from '../../src/term/gradebook/facts/tables/change.ts';
+import { planPurge } from '../../src/term/gradebook/personal-data/purge.ts';
 import { addLines } from '../../src/term/grading/submissions-file.ts';
 import {
   A,

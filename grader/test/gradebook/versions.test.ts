@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
-import { rowsThatCount } from '../../src/term/gradebook/book/pending.ts';
-import { termOf } from '../../src/term/gradebook/term.ts';
+import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
+import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
+import { rowsThatCount } from '../../src/term/gradebook/facts/book/pending.ts';
 import { type FileContents, folderWith, ROSTER, resultFiles, writeInto } from './folders.ts';
 import { course2020, daysAfter } from './records.ts';
 

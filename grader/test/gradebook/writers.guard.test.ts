@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
+import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
 import { serveReport } from '../../src/term/report/serve.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';

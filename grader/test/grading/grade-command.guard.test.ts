@@ -6,7 +6,7 @@ import { execa } from 'execa';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { findPrograms } from '../../src/jail/run.ts';
 import { Result } from '../../src/judging/result/schema.ts';
-import { loadResult, readResultFile } from '../../src/term/gradebook/results/result-file.ts';
+import { loadResult, readResultFile } from '../../src/term/gradebook/facts/results/result-file.ts';
 import { folderOf, Repository, reference, skeleton } from '../attacks/repository.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';

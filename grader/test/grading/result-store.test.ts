@@ -2,10 +2,10 @@ import { existsSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, wr
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { archive } from '../../src/term/gradebook/actions/archive.ts';
-import { planPurge, purge } from '../../src/term/gradebook/actions/purge.ts';
-import { migrateResults } from '../../src/term/gradebook/results/migrate.ts';
-import { originalsOf, readOriginal } from '../../src/term/gradebook/results/originals.ts';
+import { migrateResults } from '../../src/term/gradebook/facts/results/migrate.ts';
+import { originalsOf, readOriginal } from '../../src/term/gradebook/facts/results/originals.ts';
+import { archive } from '../../src/term/gradebook/personal-data/archive.ts';
+import { planPurge, purge } from '../../src/term/gradebook/personal-data/purge.ts';
 import { merge } from '../../src/term/grading/merge.ts';
 import { ResultStore } from '../../src/term/grading/result-store.ts';
 import { describeChanges } from '../../src/term/grading/score-changes.ts';

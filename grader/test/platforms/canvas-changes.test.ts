@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
-import { archive } from '../../src/term/gradebook/actions/archive.ts';
-import { planPurge } from '../../src/term/gradebook/actions/purge.ts';
-import { readWritten } from '../../src/term/gradebook/tables/written-grades.ts';
+import { readWritten } from '../../src/term/gradebook/facts/tables/written-grades.ts';
+import { archive } from '../../src/term/gradebook/personal-data/archive.ts';
+import { planPurge } from '../../src/term/gradebook/personal-data/purge.ts';
 import { personJson } from '../../src/term/report/person.ts';
 import { folderWith, resultFiles, writeInto } from '../gradebook/folders.ts';
 import { DownloadTerm } from './download-term.ts';

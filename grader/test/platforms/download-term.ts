@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strToU8, zipSync } from 'fflate';
 import { listFiles } from '../../src/files/list.ts';
-import { termOf } from '../../src/term/gradebook/term.ts';
+import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
 import { COURSE, Uploads } from '../gradebook/doubt.ts';
 import { folderWith, resultFiles, writeInto } from '../gradebook/folders.ts';
 import { runCommand } from '../run-command.ts';

@@ -3,9 +3,9 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { ignoredUploadLines } from '../../src/cli/staff/term/attention.ts';
 import { deadlineCommand } from '../../src/cli/staff/term/deadline.ts';
 import { htmlFile } from '../../src/platforms/feedback/html-file.tsx';
-import { planPurge } from '../../src/term/gradebook/actions/purge.ts';
-import { listFindings } from '../../src/term/gradebook/attention/list.ts';
-import { readPolicy } from '../../src/term/gradebook/tables/policy.ts';
+import { listFindings } from '../../src/term/gradebook/cases/list.ts';
+import { readPolicy } from '../../src/term/gradebook/facts/tables/policy.ts';
+import { planPurge } from '../../src/term/gradebook/personal-data/purge.ts';
 import { personJson } from '../../src/term/report/person.ts';
 import { DownloadTerm, worksheet, worksheetOfGroup } from './download-term.ts';
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { termOf } from '../../src/term/gradebook/term.ts';
+import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
 import { writeInto } from '../gradebook/folders.ts';
 import { DownloadTerm, worksheet } from './download-term.ts';
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import { gradesOf } from '../../src/course/policy/grades/grades.ts';
-import { release } from '../../src/term/gradebook/actions/release.ts';
-import { releasedScore } from '../../src/term/gradebook/scores/score.ts';
+import { releasedScore } from '../../src/term/gradebook/grades/score.ts';
+import { release } from '../../src/term/gradebook/release/release.ts';
 import { labGradeSection } from '../../src/term/status/personal/lab-grade-section.ts';
 import { scoresPage } from '../../src/term/status/personal/scores-page.ts';
 import { LABS, policies, pushes } from '../course/policy/arbitraries.ts';

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { attentionLines } from '../../src/cli/staff/term/attention.ts';
 import { needsOf } from '../../src/cli/staff/term/needs.ts';
 import { findingsAbout, isOpen } from '../../src/cli/staff/term/status.ts';
-import { canBeSettled } from '../../src/term/gradebook/attention/finding.ts';
+import { canBeSettled } from '../../src/term/gradebook/cases/finding.ts';
 import { siteOf } from '../../src/term/pages/site.ts';
 import { statusOf } from '../../src/term/status/status.ts';
 import { B, CASES, findingsIn, LATE, NOW, ON_TIME, result, rows, seen, termIn, termWith } from './cases.ts';

@@ -1,12 +1,12 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { archive } from '../../src/term/gradebook/actions/archive.ts';
-import { planPurge, purge } from '../../src/term/gradebook/actions/purge.ts';
-import { basisOfChoice } from '../../src/term/gradebook/book/choice-basis.ts';
-import { basisOfStep } from '../../src/term/gradebook/remedies/basis.ts';
-import { commandOf } from '../../src/term/gradebook/remedies/command.ts';
-import { readSeen, recordSeen } from '../../src/term/gradebook/tables/seen.ts';
+import { basisOfStep } from '../../src/term/gradebook/decisions/remedies/basis.ts';
+import { commandOf } from '../../src/term/gradebook/decisions/remedies/command.ts';
+import { basisOfChoice } from '../../src/term/gradebook/facts/book/choice-basis.ts';
+import { readSeen, recordSeen } from '../../src/term/gradebook/facts/tables/seen.ts';
+import { archive } from '../../src/term/gradebook/personal-data/archive.ts';
+import { planPurge, purge } from '../../src/term/gradebook/personal-data/purge.ts';
 import { siteOf } from '../../src/term/pages/site.ts';
 import { personJson } from '../../src/term/report/person.ts';
 import { resultFiles, writeInto } from '../gradebook/folders.ts';

@@ -1,12 +1,12 @@
 /** A small term for each kind of finding, with hand-made results. */
 
-import { type FindingKind, KINDS, traitsOf } from '../../src/term/gradebook/attention/kinds.ts';
-import { listFindings } from '../../src/term/gradebook/attention/list.ts';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
+import { type FindingKind, KINDS, traitsOf } from '../../src/term/gradebook/cases/kinds.ts';
+import { listFindings } from '../../src/term/gradebook/cases/list.ts';
+import { labsOf, termOf } from '../../src/term/gradebook/cases/term/term.ts';
+import { offersOf as offersInBook } from '../../src/term/gradebook/decisions/remedies/offers.ts';
+import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
+import { readPolicy } from '../../src/term/gradebook/facts/tables/policy.ts';
 import { FORMAT } from '../../src/term/gradebook/folder/folder-format.ts';
-import { offersOf as offersInBook } from '../../src/term/gradebook/remedies/offers.ts';
-import { readPolicy } from '../../src/term/gradebook/tables/policy.ts';
-import { labsOf, termOf } from '../../src/term/gradebook/term.ts';
 import { COURSE } from '../gradebook/doubt.ts';
 import { type FileContents, folderWith, resultFiles, resultOf, writeInto } from '../gradebook/folders.ts';
 import { oslo } from '../gradebook/records.ts';

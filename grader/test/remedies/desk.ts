@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describeScores } from '../../src/term/gradebook/scores/what-if.ts';
+import { describeScores } from '../../src/term/gradebook/grades/what-if.ts';
 import { type Grade, type Result, UndoLog } from '../../src/term/report/undo-log.ts';
 import { resultFiles } from '../gradebook/folders.ts';
 import { A, B, findingsOfTerm, LATE, ON_TIME, roster, rows, termIn } from './cases.ts';

@@ -1,7 +1,7 @@
 /** A decision about the work in an earlier group settles its case, whatever its reason says. */
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { perform } from '../../src/term/gradebook/remedies/actions.ts';
+import { perform } from '../../src/term/gradebook/decisions/remedies/actions.ts';
 import { CASES, extensions, findingsIn, LATE, NOW, offersOf, result, termIn, termWith } from './cases.ts';
 
 beforeEach(() => vi.setSystemTime(NOW));

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { perform } from '../../src/term/gradebook/remedies/actions.ts';
+import { perform } from '../../src/term/gradebook/decisions/remedies/actions.ts';
 import { writeInto } from '../gradebook/folders.ts';
 import { B, findingsIn, NOW, ON_TIME, result, rows, seen, termIn, termWith } from './cases.ts';
 

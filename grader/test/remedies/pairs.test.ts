@@ -1,8 +1,8 @@
 import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { ACTIONS } from '../../src/term/gradebook/remedies/actions.ts';
-import { missingFields } from '../../src/term/gradebook/remedies/offers.ts';
+import { ACTIONS } from '../../src/term/gradebook/decisions/remedies/actions.ts';
+import { missingFields } from '../../src/term/gradebook/decisions/remedies/offers.ts';
 import { siteOf } from '../../src/term/pages/site.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import {

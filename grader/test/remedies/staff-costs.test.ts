@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { perform } from '../../src/term/gradebook/decisions/remedies/actions.ts';
+import { previewOf } from '../../src/term/gradebook/decisions/remedies/preview.ts';
+import { changeFolder } from '../../src/term/gradebook/facts/tables/change.ts';
 import { FORMAT } from '../../src/term/gradebook/folder/folder-format.ts';
-import { perform } from '../../src/term/gradebook/remedies/actions.ts';
-import { previewOf } from '../../src/term/gradebook/remedies/preview.ts';
-import { changeFolder } from '../../src/term/gradebook/tables/change.ts';
 import { personJson } from '../../src/term/report/person.ts';
 import { writeInto } from '../gradebook/folders.ts';
 import { oslo } from '../gradebook/records.ts';

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readTableFile } from '../../src/files/csv.ts';
-import { adjust, type NewAdjustment } from '../../src/term/gradebook/actions/adjust.ts';
-import { planPurge } from '../../src/term/gradebook/actions/purge.ts';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
-import { termOf } from '../../src/term/gradebook/term.ts';
+import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
+import { adjust, type NewAdjustment } from '../../src/term/gradebook/decisions/adjust.ts';
+import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
+import { planPurge } from '../../src/term/gradebook/personal-data/purge.ts';
 import { folderWith, ROSTER, resultFiles, writeInto } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
 

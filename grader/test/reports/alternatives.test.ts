@@ -1,7 +1,7 @@
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
-import { termOf } from '../../src/term/gradebook/term.ts';
+import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
+import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
 import { siteOf } from '../../src/term/pages/site.ts';
 import { csvFiles } from '../../src/term/report/tables.ts';
 import { folderWith, ROSTER, resultFiles } from '../gradebook/folders.ts';

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { canvasForDeadline } from '../../src/cli/staff/term/canvas.ts';
 import { fillCanvas } from '../../src/platforms/canvas/fill.ts';
 import { parseNumber } from '../../src/platforms/canvas/numbers.ts';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
-import { termOf } from '../../src/term/gradebook/term.ts';
+import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
+import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
 import { folderWith, ROSTER, resultFiles } from '../gradebook/folders.ts';
 import { course2020, oslo } from '../gradebook/records.ts';
 

@@ -1,8 +1,8 @@
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
 import { readDatedCourse } from '../../src/course/policy/course.ts';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
-import { termOf } from '../../src/term/gradebook/term.ts';
+import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
+import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
 import { personJson } from '../../src/term/report/person.ts';
 import { reportFiles } from '../../src/term/report/report.ts';
 import { folderWith, ROSTER, resultFiles } from '../gradebook/folders.ts';

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { listFindings } from '../../src/term/gradebook/attention/list.ts';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
-import { labsOf, termOf } from '../../src/term/gradebook/term.ts';
+import { listFindings } from '../../src/term/gradebook/cases/list.ts';
+import { labsOf, termOf } from '../../src/term/gradebook/cases/term/term.ts';
+import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
 import { folderWith, ROSTER, resultFiles } from '../gradebook/folders.ts';
 import { course2020, oslo, POLICY_2020 } from '../gradebook/records.ts';
 import { runCommand } from '../run-command.ts';

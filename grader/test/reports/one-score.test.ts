@@ -4,9 +4,9 @@ import { type DatedCourse, readDatedCourse } from '../../src/course/policy/cours
 import { gradesOf } from '../../src/course/policy/grades/grades.ts';
 import { Rational } from '../../src/course/policy/rational.ts';
 import { fillCanvas } from '../../src/platforms/canvas/fill.ts';
-import { release } from '../../src/term/gradebook/actions/release.ts';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
-import { termOf } from '../../src/term/gradebook/term.ts';
+import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
+import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
+import { release } from '../../src/term/gradebook/release/release.ts';
 import { reportFiles } from '../../src/term/report/report.ts';
 import { bookOf, folderWith, resultFiles, writeInto } from '../gradebook/folders.ts';
 import { course2020, oslo, POLICY_2020 } from '../gradebook/records.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { release } from '../../src/term/gradebook/actions/release.ts';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
+import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
 import { packetPath } from '../../src/term/gradebook/folder/packet-files.ts';
+import { release } from '../../src/term/gradebook/release/release.ts';
 import { personJson } from '../../src/term/report/person.ts';
 import { folderWith, ROSTER, resultFiles, resultOf, writeInto } from '../gradebook/folders.ts';
 import { course2020, oslo } from '../gradebook/records.ts';

@@ -2,10 +2,10 @@ import { existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { archive } from '../../src/term/gradebook/actions/archive.ts';
-import { planPurge, purge } from '../../src/term/gradebook/actions/purge.ts';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
-import { termOf } from '../../src/term/gradebook/term.ts';
+import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
+import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
+import { archive } from '../../src/term/gradebook/personal-data/archive.ts';
+import { planPurge, purge } from '../../src/term/gradebook/personal-data/purge.ts';
 import { folderWith, ROSTER, resultFiles } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
 

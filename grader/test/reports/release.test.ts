@@ -1,12 +1,12 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { adjust } from '../../src/term/gradebook/actions/adjust.ts';
-import { release } from '../../src/term/gradebook/actions/release.ts';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
-import { RELEASE } from '../../src/term/gradebook/remedies/decisions.ts';
-import { ledgerText } from '../../src/term/gradebook/scores/ledger-text.ts';
-import { termOf } from '../../src/term/gradebook/term.ts';
+import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
+import { adjust } from '../../src/term/gradebook/decisions/adjust.ts';
+import { RELEASE } from '../../src/term/gradebook/decisions/remedies/decisions.ts';
+import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
+import { ledgerText } from '../../src/term/gradebook/grades/ledger-text.ts';
+import { release } from '../../src/term/gradebook/release/release.ts';
 import { siteOf } from '../../src/term/pages/site.ts';
 import { folderWith, type Given, ROSTER, resultFiles, resultOf, writeInto } from '../gradebook/folders.ts';
 import { course2020, oslo, POLICY_2020 } from '../gradebook/records.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { similarityCommand } from '../../src/cli/staff/term/similarity.ts';
-import { readBook } from '../../src/term/gradebook/book/book.ts';
+import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
 import { writeInto } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
 import { HOSTILE, makeTerm } from '../term/exam/term.ts';

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import { importMarks } from '../../src/term/exam/marking.ts';
-import { release } from '../../src/term/gradebook/actions/release.ts';
 import { FORMAT_FILE } from '../../src/term/gradebook/folder/folder-format.ts';
+import { release } from '../../src/term/gradebook/release/release.ts';
 import { Uploads } from '../gradebook/doubt.ts';
 
 afterEach(() => vi.useRealTimers());

@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import { feedbackPages } from '../../src/platforms/github/feedback-pages.ts';
-import { release } from '../../src/term/gradebook/actions/release.ts';
-import { canImprove } from '../../src/term/gradebook/attention/missing-work.ts';
-import { termOf } from '../../src/term/gradebook/term.ts';
+import { canImprove } from '../../src/term/gradebook/cases/missing-work.ts';
+import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
+import { release } from '../../src/term/gradebook/release/release.ts';
 import { Uploads } from '../gradebook/doubt.ts';
 import { resultFiles, writeInto } from '../gradebook/folders.ts';
 import { oslo } from '../gradebook/records.ts';

@@ -5,7 +5,7 @@ import { toolRoot } from 'harness/runtime';
 import { displacedLabs } from '../../course/lab-folders.ts';
 import { finishFolder, isEmptyFolder, writeFolder } from '../../files/staging.ts';
 import { writeTree } from '../../files/write.ts';
-import { COURSE_ID_FILE, newCourseIdText } from '../../term/gradebook/folder/course-id.ts';
+import { COURSE_ID_FILE, newCourseIdText } from '../../term/gradebook/gradebook.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type CourseFiles, courseFiles, sourceOfLabs, TARBALL } from './course-files.ts';
 import { courseLock, LOCK_FILE } from './course-packages.ts';

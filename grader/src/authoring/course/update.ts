@@ -13,7 +13,7 @@ import { byLabNumber } from '../../course/policy/lab-id.ts';
 import { formatPaths, notCommitted } from '../../files/outputs.ts';
 import { replaceFiles } from '../../files/staging.ts';
 import { ifInGit } from '../../git.ts';
-import { COURSE_ID_FILE, newCourseIdText } from '../../term/gradebook/folder/course-id.ts';
+import { COURSE_ID_FILE, newCourseIdText } from '../../term/gradebook/gradebook.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { Packages } from '../lock-file.ts';
 import { placeContainerFiles } from './container-files.ts';

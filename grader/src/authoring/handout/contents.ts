@@ -17,7 +17,7 @@ import { listFiles } from '../../files/list.ts';
 import { readText } from '../../files/text.ts';
 import { plainText } from '../../plain-text.ts';
 import { keepHandedOut } from '../../submissions/starter-history.ts';
-import type { TermRules } from '../../term/gradebook/age/student-rules.ts';
+import type { TermRules } from '../../term/gradebook/gradebook.ts';
 import { UsageError } from '../../usage-error.ts';
 import { withCoursePassages, withPassages } from './course-passages.ts';
 import { editorSettings } from './editor-settings.ts';

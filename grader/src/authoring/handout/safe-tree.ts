@@ -1,9 +1,7 @@
 import type { Tree } from '../../course/assignment-manifest.ts';
 import type { Lab } from '../../course/catalogue.ts';
 import type { Platform } from '../../course/rules/platform.ts';
-import { platformsIn } from '../../term/gradebook/age/platforms.ts';
-import { termRules } from '../../term/gradebook/age/student-rules.ts';
-import { privateFolderPath } from '../../term/gradebook/folder/location.ts';
+import { platformsIn, privateFolderPath, termRules } from '../../term/gradebook/gradebook.ts';
 import { UsageError } from '../../usage-error.ts';
 import { handoutTree } from './contents.ts';
 import { findLeaks, type Leak } from './leak-scan.ts';

@@ -8,7 +8,7 @@ import { sha256 } from '../../files/hash.ts';
 import { parseJson } from '../../files/json.ts';
 import { listFiles } from '../../files/list.ts';
 import { blobIds } from '../../submissions/overlay.ts';
-import { privateFolderPath } from '../../term/gradebook/folder/location.ts';
+import { privateFolderPath } from '../../term/gradebook/gradebook.ts';
 import { generateSkeleton, solutionParts } from '../lab/generate-skeleton.ts';
 import { readMutants } from '../lab/mutants.ts';
 import { HANDWRITTEN } from '../lab/skeletons.ts';

@@ -1,8 +1,12 @@
 /** Canvas can change the grades that it imports. An export doesn't show the settings that do so, only their effect. */
 import { formatCount } from '../../plain-text.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
-import { isNoteOf, readUploads } from '../../term/gradebook/tables/uploads.ts';
-import { readWritten, type WrittenGrade } from '../../term/gradebook/tables/written-grades.ts';
+import {
+  type Book,
+  isNoteOf,
+  readUploads,
+  readWritten,
+  type WrittenGrade,
+} from '../../term/gradebook/gradebook.ts';
 import { groupBy } from '../../term/lookup.ts';
 import type { Target } from './columns.ts';
 import type { CanvasExport } from './export.ts';

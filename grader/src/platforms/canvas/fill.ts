@@ -1,7 +1,6 @@
 import { Rational } from '../../course/policy/rational.ts';
 import { formatCount } from '../../plain-text.ts';
-import type { WrittenGrade } from '../../term/gradebook/tables/written-grades.ts';
-import type { StudentEntry, Term } from '../../term/gradebook/term.ts';
+import type { StudentEntry, Term, WrittenGrade } from '../../term/gradebook/gradebook.ts';
 import { UsageError } from '../../usage-error.ts';
 import { outdatedNotes, type PlatformValue, platformValue, whySkipped } from '../platform-value.ts';
 import { CanvasChanges, type Cell } from './changes.ts';

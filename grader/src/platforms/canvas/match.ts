@@ -1,4 +1,4 @@
-import type { StudentEntry } from '../../term/gradebook/term.ts';
+import type { StudentEntry } from '../../term/gradebook/gradebook.ts';
 import { groupBy } from '../../term/lookup.ts';
 import type { CanvasExport } from './export.ts';
 

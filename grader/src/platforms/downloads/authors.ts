@@ -3,9 +3,14 @@
 import { join } from 'node:path';
 import { requireTable } from '../../files/csv.ts';
 import { normalized } from '../../plain-text.ts';
-import type { Book, OwnerWork } from '../../term/gradebook/book/book.ts';
-import { readRoster, type Student } from '../../term/gradebook/tables/roster.ts';
-import type { Recipient, Unassigned } from '../../term/gradebook/tables/uploads.ts';
+import {
+  type Book,
+  type OwnerWork,
+  type Recipient,
+  readRoster,
+  type Student,
+  type Unassigned,
+} from '../../term/gradebook/gradebook.ts';
 import { groupBy, once } from '../../term/lookup.ts';
 import { groupName, ownerName, sameName } from '../../term/names.ts';
 import type { Upload } from './layout.ts';

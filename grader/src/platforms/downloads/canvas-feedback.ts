@@ -8,8 +8,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strToU8, unzipSync, zipSync } from 'fflate';
-import type { UploadNote } from '../../term/gradebook/tables/uploads.ts';
-import type { LabEntry, Term } from '../../term/gradebook/term.ts';
+import type { LabEntry, Term, UploadNote } from '../../term/gradebook/gradebook.ts';
 import { groupBy } from '../../term/lookup.ts';
 import { loadErrors } from '../../term/status/personal/load-errors.ts';
 import { htmlFile } from '../feedback/html-file.tsx';

@@ -9,19 +9,25 @@ import { writeFolder } from '../../files/staging.ts';
 import { writeTree } from '../../files/write.ts';
 import { formatCount, plainText } from '../../plain-text.ts';
 import { keepStarterCode, starterHistory } from '../../submissions/starter-history.ts';
-import { hasRepository } from '../../term/gradebook/age/sources.ts';
-import { isCorrectedTo } from '../../term/gradebook/attention/downloads/worksheet-clock.ts';
-import { type Book, openBook } from '../../term/gradebook/book/book.ts';
-import { deletePath } from '../../term/gradebook/folder/journal.ts';
-import { changeFolder } from '../../term/gradebook/tables/change.ts';
-import { recordSeen } from '../../term/gradebook/tables/seen.ts';
-import { isNoteOf, readUploads, type UploadNote, writeUploads } from '../../term/gradebook/tables/uploads.ts';
+import {
+  type Book,
+  changeFolder,
+  deletePath,
+  hasRepository,
+  isNoteOf,
+  openBook,
+  readUploads,
+  recordSeen,
+  type UploadNote,
+  writeUploads,
+} from '../../term/gradebook/gradebook.ts';
 import type { Ask } from '../../term/grading/replaced-checks.ts';
 import { addLines } from '../../term/grading/submissions-file.ts';
 import { someNames } from '../../term/status/next-step.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type OpenDownload, openDownload } from './archive.ts';
 import { Authors, prefixOf } from './authors.ts';
+import { isCorrectedTo } from './cases/worksheet-clock.ts';
 import { type ContentsOf, hashOf, ownPathsIn, withContents } from './contents.ts';
 import { coverageOf } from './coverage.ts';
 import type { Found } from './found.ts';

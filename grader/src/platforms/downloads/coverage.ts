@@ -1,6 +1,5 @@
 /** Finds the students about whom a download says anything. Canvas and Moodle give an assistant only her own section or group. */
-import type { Book, OwnerWork } from '../../term/gradebook/book/book.ts';
-import type { UploadNote } from '../../term/gradebook/tables/uploads.ts';
+import type { Book, OwnerWork, UploadNote } from '../../term/gradebook/gradebook.ts';
 import type { Authors } from './authors.ts';
 import type { Found } from './found.ts';
 import type { SheetRow } from './sheet.ts';

@@ -1,4 +1,4 @@
-import type { UploadNote } from '../../term/gradebook/tables/uploads.ts';
+import type { UploadNote } from '../../term/gradebook/gradebook.ts';
 import type { Author } from './authors.ts';
 import type { Upload } from './layout.ts';
 

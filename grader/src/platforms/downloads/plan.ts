@@ -1,8 +1,8 @@
 /** What a download adds to the private folder. An upload that is known adds nothing. */
-import { isContradicted } from '../../term/gradebook/attention/downloads/worksheet-clock.ts';
-import type { Book, OwnerWork } from '../../term/gradebook/book/book.ts';
-import { isNoteOf, type UploadNote } from '../../term/gradebook/tables/uploads.ts';
+
+import { type Book, isNoteOf, type OwnerWork, type UploadNote } from '../../term/gradebook/gradebook.ts';
 import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
+import { isContradicted } from './cases/worksheet-clock.ts';
 import type { Found } from './found.ts';
 import { hasSameBytes, isEarlierReading, knownRow, lastFileId } from './known-upload.ts';
 import { decideTime, NO_TIME } from './times.ts';

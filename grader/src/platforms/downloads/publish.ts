@@ -5,10 +5,15 @@ import { join } from 'node:path';
 import { listFiles } from '../../files/list.ts';
 import { writeOutputFolder } from '../../files/output-folder.ts';
 import { formatCount } from '../../plain-text.ts';
-import { hasRepository } from '../../term/gradebook/age/sources.ts';
-import { changeFolder } from '../../term/gradebook/tables/change.ts';
-import { isFromPlainFolder, readUploads, type Uploads } from '../../term/gradebook/tables/uploads.ts';
-import type { LabEntry, Term } from '../../term/gradebook/term.ts';
+import {
+  changeFolder,
+  hasRepository,
+  isFromPlainFolder,
+  type LabEntry,
+  readUploads,
+  type Term,
+  type Uploads,
+} from '../../term/gradebook/gradebook.ts';
 import { groupBy } from '../../term/lookup.ts';
 import { noticeOf } from '../../term/status/personal/notices.ts';
 import { scoresPage } from '../../term/status/personal/scores-page.ts';

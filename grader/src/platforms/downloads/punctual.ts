@@ -3,8 +3,7 @@
 import { plainTime } from '../../course/policy/dates.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { formatCount, plainText } from '../../plain-text.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
-import type { UploadNote } from '../../term/gradebook/tables/uploads.ts';
+import type { Book, UploadNote } from '../../term/gradebook/gradebook.ts';
 import type { Ask } from '../../term/grading/replaced-checks.ts';
 import { someNames } from '../../term/status/next-step.ts';
 import { UsageError } from '../../usage-error.ts';

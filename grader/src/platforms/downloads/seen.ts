@@ -3,10 +3,13 @@ import { join } from 'node:path';
 import { hashJson } from '../../course/checks-hash.ts';
 import { listFiles } from '../../files/list.ts';
 import { toUtc } from '../../files/times.ts';
-import { seenIn } from '../../term/gradebook/age/sources.ts';
-import type { Book, OwnerWork } from '../../term/gradebook/book/book.ts';
-import type { Seen } from '../../term/gradebook/tables/seen.ts';
-import type { UploadNote } from '../../term/gradebook/tables/uploads.ts';
+import {
+  type Book,
+  type OwnerWork,
+  type Seen,
+  seenIn,
+  type UploadNote,
+} from '../../term/gradebook/gradebook.ts';
 import { isMissing } from './coverage.ts';
 import type { Found } from './found.ts';
 

@@ -3,11 +3,7 @@ import { existsSync } from 'node:fs';
 import { parseLabId } from '../../course/policy/lab-id.ts';
 import { columnKey, type Row, readExactFile, requireTable } from '../../files/csv.ts';
 import { normalized } from '../../plain-text.ts';
-import {
-  EMAIL_COLUMNS,
-  ID_COLUMNS,
-  identifierIn,
-} from '../../term/gradebook/tables/people/student-column.ts';
+import { EMAIL_COLUMNS, ID_COLUMNS, identifierIn } from '../../term/gradebook/gradebook.ts';
 import { UsageError } from '../../usage-error.ts';
 
 /** A cell is empty if the table lacks its column. */

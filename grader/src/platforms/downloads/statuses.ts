@@ -1,7 +1,6 @@
 /** What Moodle's worksheet says about each student. `cases/worksheet.ts` compares it with the private folder. */
 import { parseInstant } from '../../files/times.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
-import type { Status } from '../../term/gradebook/tables/uploads.ts';
+import type { Book, Status } from '../../term/gradebook/gradebook.ts';
 import type { Authors } from './authors.ts';
 import type { Found } from './found.ts';
 import type { SheetRow } from './sheet.ts';

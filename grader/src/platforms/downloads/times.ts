@@ -3,9 +3,7 @@ import { dueDatesOf } from '../../course/policy/grades/grades.ts';
 import { lastInstant } from '../../course/policy/lateness.ts';
 import { isBy } from '../../course/policy/submissions.ts';
 import { parseArrival, parseInstant, parseLocalTime } from '../../files/times.ts';
-import { wasCompleted } from '../../term/gradebook/age/sources.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
-import type { UploadNote } from '../../term/gradebook/tables/uploads.ts';
+import { type Book, type UploadNote, wasCompleted } from '../../term/gradebook/gradebook.ts';
 import type { Author } from './authors.ts';
 import type { Upload } from './layout.ts';
 

@@ -14,12 +14,18 @@ import { pictureSvg } from '../../feedback/viewer/export/svg.tsx';
 import { forStudent, revealed } from '../../judging/result/audience.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
 import { formatCount } from '../../plain-text.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
-import { costlyCap } from '../../term/gradebook/scores/limit-text.ts';
-import { formatScore, pointsOf, releasedVerdict } from '../../term/gradebook/scores/score.ts';
-import { VERDICT_TEXTS } from '../../term/gradebook/scores/verdict.ts';
-import type { ReleasedScore } from '../../term/gradebook/tables/releases.ts';
-import type { LabEntry, OwnerEntry, Term } from '../../term/gradebook/term.ts';
+import {
+  type Book,
+  costlyCap,
+  formatScore,
+  type LabEntry,
+  type OwnerEntry,
+  pointsOf,
+  type ReleasedScore,
+  releasedVerdict,
+  type Term,
+  VERDICT_TEXTS,
+} from '../../term/gradebook/gradebook.ts';
 import { homeOf } from '../../term/status/personal/home.ts';
 import { knownTo } from '../../term/status/personal/known.ts';
 import { lateWorkText } from '../../term/status/personal/late-work-text.ts';

@@ -1,9 +1,11 @@
-import { isStaff } from '../../term/gradebook/book/access.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
-import { wasEverMember } from '../../term/gradebook/book/membership.ts';
-import { oncePerBook } from '../../term/gradebook/book/once-per-lab.ts';
-import type { Account } from '../../term/gradebook/tables/collected.ts';
-import type { Owner } from '../../term/gradebook/tables/owners.ts';
+import {
+  type Account,
+  type Book,
+  isStaff,
+  type Owner,
+  oncePerBook,
+  wasEverMember,
+} from '../../term/gradebook/gradebook.ts';
 import { groupBy } from '../../term/lookup.ts';
 import { sameName } from '../../term/names.ts';
 import { UsageError } from '../../usage-error.ts';

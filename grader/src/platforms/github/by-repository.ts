@@ -1,4 +1,4 @@
-import { isSameRepository, type RepositoryAccess } from '../../term/gradebook/tables/collected.ts';
+import { isSameRepository, type RepositoryAccess } from '../../term/gradebook/gradebook.ts';
 import { indexOf } from '../../term/lookup.ts';
 
 type Named = Pick<RepositoryAccess, 'name' | 'id'>;

@@ -6,9 +6,7 @@
 import type { Lab } from '../../course/catalogue.ts';
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { formatCount, plainText } from '../../plain-text.ts';
-import { type Book, openBook } from '../../term/gradebook/book/book.ts';
-import { storeCollected } from '../../term/gradebook/tables/collected.ts';
-import { readSeen } from '../../term/gradebook/tables/seen.ts';
+import { type Book, openBook, readSeen, storeCollected } from '../../term/gradebook/gradebook.ts';
 import { findAccounts } from './accounts.ts';
 import type { Repositories } from './client.ts';
 import { followRenames, type Located, locate } from './locate.ts';

@@ -1,5 +1,4 @@
-import type { Book } from '../../term/gradebook/book/book.ts';
-import type { Account } from '../../term/gradebook/tables/collected.ts';
+import type { Account, Book } from '../../term/gradebook/gradebook.ts';
 import { NameMap, sameName } from '../../term/names.ts';
 import type { GitHub, Repositories } from './client.ts';
 import { locate } from './locate.ts';

@@ -1,7 +1,6 @@
 import { labName } from '../../course/policy/lab-id.ts';
 import { rulesPage } from '../../feedback/formats/rules-page.ts';
-import { waitsForRules } from '../../term/gradebook/age/rules.ts';
-import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
+import { type OwnerEntry, type Term, waitsForRules } from '../../term/gradebook/gradebook.ts';
 import { newsFor } from '../../term/status/heard.ts';
 import { homeOf, repositoryName } from '../../term/status/personal/home.ts';
 import { scoresPage } from '../../term/status/personal/scores-page.ts';

@@ -12,7 +12,7 @@
 import { posix } from 'node:path';
 import { MAX_BYTES } from '../../submissions/file-rules.ts';
 import { type Entry, isFile, TOOL_FOLDER } from '../../submissions/selection.ts';
-import { compareRows, isFromPlatform } from '../../term/gradebook/tables/push-history.ts';
+import { compareRows, isFromPlatform } from '../../term/gradebook/gradebook.ts';
 import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
 import type { PushEvent, User } from './client.ts';
 import type { Clone } from './clone.ts';

@@ -1,5 +1,4 @@
-import type { Book } from '../../term/gradebook/book/book.ts';
-import type { Search } from '../../term/gradebook/tables/collected.ts';
+import type { Book, Search } from '../../term/gradebook/gradebook.ts';
 import { groupBy } from '../../term/lookup.ts';
 import { NameMap } from '../../term/names.ts';
 import { unless } from './api.ts';

@@ -6,7 +6,7 @@
  * The issue is kept closed, because collecting reads the issues of each repository that has open ones. Mentions still notify.
  */
 
-import type { Book } from '../../term/gradebook/book/book.ts';
+import type { Book } from '../../term/gradebook/gradebook.ts';
 import { sameName } from '../../term/names.ts';
 import { lastStamps, stampOf } from '../../term/status/heard.ts';
 import type { Audience, Topic } from '../../term/status/news.ts';

@@ -8,10 +8,14 @@ import { localTime } from '../../course/policy/dates.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { isBy } from '../../course/policy/submissions.ts';
 import { costsPoints } from '../../course/policy/what-if/repairs.ts';
-import { editedRules } from '../../term/gradebook/age/rules.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
-import { releasedVerdict } from '../../term/gradebook/scores/score.ts';
-import { labsOf, type StudentEntry, type StudentLabEntry } from '../../term/gradebook/term.ts';
+import {
+  type Book,
+  editedRules,
+  labsOf,
+  releasedVerdict,
+  type StudentEntry,
+  type StudentLabEntry,
+} from '../../term/gradebook/gradebook.ts';
 import { groupBy } from '../../term/lookup.ts';
 import type { Audience, Topic } from '../../term/status/news.ts';
 import { formatMoment } from '../../term/status/next-step.ts';

@@ -1,8 +1,13 @@
 /** Notifies students of the news on pages that were just pushed, and records it. */
 
 import { formatCount } from '../../plain-text.ts';
-import { recordSeen, type Seen } from '../../term/gradebook/tables/seen.ts';
-import type { OwnerEntry, StudentEntry, Term } from '../../term/gradebook/term.ts';
+import {
+  type OwnerEntry,
+  recordSeen,
+  type Seen,
+  type StudentEntry,
+  type Term,
+} from '../../term/gradebook/gradebook.ts';
 import { heardLine, newsFor } from '../../term/status/heard.ts';
 import { Refused } from './api.ts';
 import type { GitHub, Repository } from './client.ts';

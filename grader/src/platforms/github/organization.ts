@@ -3,12 +3,14 @@ import { join } from 'node:path';
 import * as z from 'zod';
 import { manualPage } from '../../course/command-line.ts';
 import { readJson, writeJson } from '../../files/json.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
-import { isArchive } from '../../term/gradebook/folder/folder-format.ts';
-import { GITHUB_ANSWERS } from '../../term/gradebook/folder/output.ts';
-import { changeFolder } from '../../term/gradebook/tables/change.ts';
-import { readCollected } from '../../term/gradebook/tables/collected.ts';
-import type { Owner } from '../../term/gradebook/tables/owners.ts';
+import {
+  type Book,
+  changeFolder,
+  GITHUB_ANSWERS,
+  isArchive,
+  type Owner,
+  readCollected,
+} from '../../term/gradebook/gradebook.ts';
 import { NameMap } from '../../term/names.ts';
 import { UsageError } from '../../usage-error.ts';
 import { GitHub, type Repository } from './client.ts';

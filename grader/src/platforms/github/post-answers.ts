@@ -1,8 +1,13 @@
 import { escapeInline } from '../../feedback/formats/markdown-text.ts';
-import { answersTo, type GivenPoints, requestsOf } from '../../term/gradebook/book/answers.ts';
-import { idlePoints } from '../../term/gradebook/scores/idle-points.ts';
-import { forgetRegradeRequest } from '../../term/gradebook/tables/regrades.ts';
-import type { OwnerEntry, Term } from '../../term/gradebook/term.ts';
+import {
+  answersTo,
+  forgetRegradeRequest,
+  type GivenPoints,
+  idlePoints,
+  type OwnerEntry,
+  requestsOf,
+  type Term,
+} from '../../term/gradebook/gradebook.ts';
 import { isCurrent, releasedLab } from '../../term/status/personal/released-lab.ts';
 import type { Comment, GitHub } from './client.ts';
 

@@ -6,10 +6,14 @@ import type { TimeSource } from '../../course/policy/submissions.ts';
 import { GitError } from '../../git.ts';
 import { wantedOf } from '../../submissions/overlay.ts';
 import { starterHistory } from '../../submissions/starter-history.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
-import type { OtherFileTime } from '../../term/gradebook/tables/collected.ts';
-import type { Owner } from '../../term/gradebook/tables/owners.ts';
-import { compareRows, isFromPlatform, pushHistory } from '../../term/gradebook/tables/push-history.ts';
+import {
+  type Book,
+  compareRows,
+  isFromPlatform,
+  type OtherFileTime,
+  type Owner,
+  pushHistory,
+} from '../../term/gradebook/gradebook.ts';
 import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
 import { printNeed } from '../../term/status/staff/need.ts';
 import { outsiderLogin, studentLogin } from './accounts.ts';

@@ -4,10 +4,13 @@
  */
 
 import { plainText } from '../../plain-text.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
-import type { Observation, Search } from '../../term/gradebook/tables/collected.ts';
-import { pushHistory } from '../../term/gradebook/tables/push-history.ts';
-import type { RegradeRequest } from '../../term/gradebook/tables/regrades.ts';
+import {
+  type Book,
+  type Observation,
+  pushHistory,
+  type RegradeRequest,
+  type Search,
+} from '../../term/gradebook/gradebook.ts';
 import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
 import { printNeed } from '../../term/status/staff/need.ts';
 import { studentLogin } from './accounts.ts';

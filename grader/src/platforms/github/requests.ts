@@ -1,10 +1,10 @@
-import { answersTo } from '../../term/gradebook/book/answers.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
 import {
+  answersTo,
+  type Book,
   isSameRequest,
   type RegradeRequest,
   readRegradeRequests,
-} from '../../term/gradebook/tables/regrades.ts';
+} from '../../term/gradebook/gradebook.ts';
 import { sameName } from '../../term/names.ts';
 import { type Comment, type GitHub, type Issue, REGRADE, type Repository } from './client.ts';
 import { isNews } from './news-issue.ts';

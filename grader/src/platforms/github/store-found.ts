@@ -4,15 +4,17 @@ import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { courseRoot } from 'harness/runtime';
 import { keepStarterCode } from '../../submissions/starter-history.ts';
-import { type Book, openBook } from '../../term/gradebook/book/book.ts';
-import { changeFolder } from '../../term/gradebook/tables/change.ts';
-import { type Search, storeCollected } from '../../term/gradebook/tables/collected.ts';
 import {
+  type Book,
+  changeFolder,
+  openBook,
   type RegradeRequest,
   readRegradeRequests,
+  recordSeen,
+  type Search,
+  storeCollected,
   writeRegradeRequests,
-} from '../../term/gradebook/tables/regrades.ts';
-import { recordSeen } from '../../term/gradebook/tables/seen.ts';
+} from '../../term/gradebook/gradebook.ts';
 import { addLines, type SubmissionLine } from '../../term/grading/submissions-file.ts';
 import { once } from '../../term/lookup.ts';
 import type { Located } from './locate.ts';

@@ -5,10 +5,7 @@
 
 import { dueDatesOf } from '../../course/policy/grades/grades.ts';
 import { isBy } from '../../course/policy/submissions.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
-import type { OtherFileTime } from '../../term/gradebook/tables/collected.ts';
-import type { Owner } from '../../term/gradebook/tables/owners.ts';
-import { releaseFor } from '../../term/gradebook/tables/releases.ts';
+import { type Book, type OtherFileTime, type Owner, releaseFor } from '../../term/gradebook/gradebook.ts';
 import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
 
 interface Kept {

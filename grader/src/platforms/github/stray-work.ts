@@ -12,7 +12,7 @@ import {
   workIn,
 } from '../../submissions/selection.ts';
 import { starterHistory } from '../../submissions/starter-history.ts';
-import type { Observation } from '../../term/gradebook/tables/collected.ts';
+import type { Observation } from '../../term/gradebook/gradebook.ts';
 import { printNeed } from '../../term/status/staff/need.ts';
 import type { Repository } from './client.ts';
 import { Clone } from './clone.ts';

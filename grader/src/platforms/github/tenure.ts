@@ -1,11 +1,7 @@
 /** Since when a repository belongs to this term, and to each of its members. */
 import type { DatedCourse } from '../../course/policy/course.ts';
 import { toUtc } from '../../files/times.ts';
-import { dueAt } from '../../term/gradebook/age/moments.ts';
-import { seenIn } from '../../term/gradebook/age/sources.ts';
-import type { Book } from '../../term/gradebook/book/book.ts';
-import type { Member } from '../../term/gradebook/tables/collected.ts';
-import type { Owner } from '../../term/gradebook/tables/owners.ts';
+import { type Book, dueAt, type Member, type Owner, seenIn } from '../../term/gradebook/gradebook.ts';
 import { once } from '../../term/lookup.ts';
 import { NameMap, sameName } from '../../term/names.ts';
 import { isEverStudent, studentLogin } from './accounts.ts';

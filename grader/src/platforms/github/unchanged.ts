@@ -5,7 +5,7 @@ import { FORMAT_VERSION } from '../../files/formats/versions.ts';
 import { sha256 } from '../../files/hash.ts';
 import { withScratch } from '../../files/scratch.ts';
 import { GitError, git, line } from '../../git.ts';
-import type { Seen } from '../../term/gradebook/tables/seen.ts';
+import type { Seen } from '../../term/gradebook/gradebook.ts';
 import { NameMap } from '../../term/names.ts';
 import { unless } from './api.ts';
 import { FEEDBACK_BRANCHES } from './feedback-branch.ts';

@@ -1,6 +1,6 @@
 /** Scores go only to private repositories. Any other one needs a person at once, because it shows the work and all earlier pages. */
 
-import type { Book } from '../../term/gradebook/book/book.ts';
+import type { Book } from '../../term/gradebook/gradebook.ts';
 import { printNeed } from '../../term/status/staff/need.ts';
 import type { Repositories, Repository } from './client.ts';
 

@@ -4,7 +4,7 @@ import { labNumber } from '../../course/policy/lab-id.ts';
 import { Rational } from '../../course/policy/rational.ts';
 import { escapeFormula, formatCsv } from '../../files/csv.ts';
 import { plainText } from '../../plain-text.ts';
-import type { StudentEntry, Term } from '../../term/gradebook/term.ts';
+import type { StudentEntry, Term } from '../../term/gradebook/gradebook.ts';
 import { sameName } from '../../term/names.ts';
 import { UsageError } from '../../usage-error.ts';
 import { formatScore } from '../canvas/numbers.ts';

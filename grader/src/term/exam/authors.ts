@@ -1,4 +1,4 @@
-import type { Student } from '../gradebook/tables/roster.ts';
+import type { Student } from '../gradebook/gradebook.ts';
 
 /** A member of the group, from the roster. */
 export type Member = Pick<Student, 'login' | 'name' | 'email'>;

@@ -11,12 +11,17 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Offer, Question } from '../../feedback/questions/question.ts';
 import { sha256 } from '../../files/hash.ts';
 import { unlessInvalid } from '../../usage-error.ts';
-import { type Book, openBook } from '../gradebook/book/book.ts';
-import { adjustmentsOf } from '../gradebook/book/rows-of.ts';
-import { packetPath } from '../gradebook/folder/packet-files.ts';
-import { type Attempt, attemptsIn } from '../gradebook/tables/attempts.ts';
-import { changeFolder } from '../gradebook/tables/change.ts';
-import type { OwnerEntry, StudentLabEntry } from '../gradebook/term.ts';
+import {
+  type Attempt,
+  adjustmentsOf,
+  attemptsIn,
+  type Book,
+  changeFolder,
+  type OwnerEntry,
+  openBook,
+  packetPath,
+  type StudentLabEntry,
+} from '../gradebook/gradebook.ts';
 import { groupBy } from '../lookup.ts';
 import { showsHiddenCheck } from './hidden-checks.ts';
 import { type Packet, packetOf } from './packet.ts';

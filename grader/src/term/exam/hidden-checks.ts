@@ -1,7 +1,6 @@
 /** What an exam may tell one student about hidden checks: no more than her own release has. */
 import type { Question } from '../../feedback/questions/question.ts';
-import { forLogin } from '../gradebook/tables/releases.ts';
-import type { StudentLabEntry } from '../gradebook/term.ts';
+import { forLogin, type StudentLabEntry } from '../gradebook/gradebook.ts';
 
 /** Whether the result that counts was released to her. A later one may have other checks. */
 export function isReleased({ release, login, graded, score }: StudentLabEntry): boolean {

@@ -5,14 +5,25 @@ import { areOrderedByTime } from '../../course/policy/recorded-order.ts';
 import { addRows, type Row, readExactFile, readTable, type ValidationErrors } from '../../files/csv.ts';
 import { readInput } from '../../files/limits.ts';
 import { UsageError } from '../../usage-error.ts';
-import { adjust, type NewAdjustment, type RecordedAdjustment } from '../gradebook/actions/adjust.ts';
-import { type Book, readBook } from '../gradebook/book/book.ts';
-import { importsOf, type Mark, markIn, sameExam } from '../gradebook/book/marking-sheet.ts';
-import { adjustmentsOf } from '../gradebook/book/rows-of.ts';
-import { studentLab } from '../gradebook/scores/student-lab.ts';
-import { adjustmentErrors, isImported, timeErrors } from '../gradebook/tables/adjustment-rows.ts';
-import { attemptsIn, rowsOfExam } from '../gradebook/tables/attempts.ts';
-import { changeFolder } from '../gradebook/tables/change.ts';
+import {
+  adjust,
+  adjustmentErrors,
+  adjustmentsOf,
+  attemptsIn,
+  type Book,
+  changeFolder,
+  importsOf,
+  isImported,
+  type Mark,
+  markIn,
+  type NewAdjustment,
+  type RecordedAdjustment,
+  readBook,
+  rowsOfExam,
+  sameExam,
+  studentLab,
+  timeErrors,
+} from '../gradebook/gradebook.ts';
 import type { Packet } from './packet.ts';
 
 const COLUMNS = ['packet', 'name', 'outcome', 'points', 'reason', 'by', 'at', 'comment'] as const;

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Destination, requireReplaceable } from '../../files/outputs.ts';
 import { Written } from '../../files/written.ts';
-import { type PacketName, packetId } from '../gradebook/folder/packet-files.ts';
+import { type PacketName, packetId } from '../gradebook/gradebook.ts';
 
 const ENDINGS = [
   'json',

@@ -3,14 +3,17 @@ import { scoreOf } from '../../course/policy/grades/grades.ts';
 import { forStudent } from '../../judging/result/audience.ts';
 import { withPlace } from '../../judging/result/problem-text.ts';
 import type { CheckResult } from '../../judging/result/schema.ts';
-import { packetId } from '../gradebook/folder/packet-files.ts';
-import { withTraces } from '../gradebook/results/results.ts';
-import { describeLimit } from '../gradebook/scores/limit-text.ts';
-import { hasPassed } from '../gradebook/scores/verdict.ts';
-import { reasonForStudent } from '../gradebook/tables/adjustment-rows.ts';
-import { attemptsIn } from '../gradebook/tables/attempts.ts';
-import type { Student } from '../gradebook/tables/roster.ts';
-import type { OwnerEntry, StudentLabEntry } from '../gradebook/term.ts';
+import {
+  attemptsIn,
+  describeLimit,
+  hasPassed,
+  type OwnerEntry,
+  packetId,
+  reasonForStudent,
+  type Student,
+  type StudentLabEntry,
+  withTraces,
+} from '../gradebook/gradebook.ts';
 import { type Authorship, type Share, shareOf } from './authorship.ts';
 import { isReleased } from './hidden-checks.ts';
 import type { Drawing } from './pool.ts';

@@ -13,7 +13,7 @@ import { formatCount, label, plainText } from '../../plain-text.ts';
 import GRADE_REPORT_STYLE from '../grade-report/grade-report.css?inline';
 import { GradeReport } from '../grade-report/grade-report.tsx';
 import type { StudentProps } from '../grade-report/standing.tsx';
-import { MARKS } from '../gradebook/tables/attempts.ts';
+import { MARKS } from '../gradebook/gradebook.ts';
 import PRINT_STYLE from './print.css?inline';
 import { printedCode } from './printed-code.ts';
 import { AskedView, formatTopic, Key, QUESTION_STYLE } from './question-view.tsx';

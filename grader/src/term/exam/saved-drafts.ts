@@ -5,10 +5,15 @@ import { upgradeDraft } from '../../files/formats/draft.ts';
 import { anyVersion } from '../../files/formats/versions.ts';
 import { sha256 } from '../../files/hash.ts';
 import { readJson } from '../../files/json.ts';
-import { childrenOf } from '../gradebook/actions/archive.ts';
-import type { Book } from '../gradebook/book/book.ts';
-import { adjustmentsOf } from '../gradebook/book/rows-of.ts';
-import { type Attempt, attemptsIn, JudgedRepair, MARKS } from '../gradebook/tables/attempts.ts';
+import {
+  type Attempt,
+  adjustmentsOf,
+  attemptsIn,
+  type Book,
+  childrenOf,
+  JudgedRepair,
+  MARKS,
+} from '../gradebook/gradebook.ts';
 
 export const SCHEMA = 'oral-draft/8';
 

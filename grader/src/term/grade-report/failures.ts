@@ -3,7 +3,7 @@ import { gravestChecks, harmOfSearch } from '../../judging/points/limit.ts';
 import { causesOf } from '../../judging/result/same-cause.ts';
 import type { CheckResult, Result } from '../../judging/result/schema.ts';
 import { formatCount } from '../../plain-text.ts';
-import { anchorOf, unseenViolations } from '../gradebook/attention/results/safety.ts';
+import { anchorOf, unseenViolations } from '../gradebook/gradebook.ts';
 
 type Checks = [CheckResult, ...CheckResult[]];
 

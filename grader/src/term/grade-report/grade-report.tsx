@@ -3,10 +3,13 @@ import type { JSX } from 'preact';
 import { localTime, plainTime } from '../../course/policy/dates.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { label } from '../../plain-text.ts';
-import { isAboutCopying } from '../gradebook/attention/finding.ts';
-import { isNote, listFindings } from '../gradebook/attention/list.ts';
-import { scoreDetails } from '../gradebook/scores/score-details.ts';
-import type { StudentEntry } from '../gradebook/term.ts';
+import {
+  isAboutCopying,
+  isNote,
+  listFindings,
+  type StudentEntry,
+  scoreDetails,
+} from '../gradebook/gradebook.ts';
 import { lostPoints } from './lost-points.ts';
 import { Score } from './score.tsx';
 import { slipColumns } from './slip-columns.ts';

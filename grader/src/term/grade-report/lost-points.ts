@@ -3,8 +3,7 @@ import { isNotBegun } from '../../judging/points/limit.ts';
 import { wasJudged } from '../../judging/result/final.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { formatCount } from '../../plain-text.ts';
-import { describeLimit } from '../gradebook/scores/limit-text.ts';
-import type { StudentLab } from '../gradebook/scores/student-lab.ts';
+import { describeLimit, type StudentLab } from '../gradebook/gradebook.ts';
 import { groupFailures, skippedChecks } from './failures.ts';
 import { formatStep, loss, scoreSteps } from './score-steps.ts';
 

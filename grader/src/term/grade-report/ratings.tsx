@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { plainText } from '../../plain-text.ts';
-import type { Marks } from '../gradebook/tables/attempts.ts';
+import type { Marks } from '../gradebook/gradebook.ts';
 
 const WORDS = { right: 'right', partly: 'partly right', wrong: 'wrong', open: 'not rated' } as const;
 

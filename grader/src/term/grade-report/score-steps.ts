@@ -7,7 +7,7 @@ import { extraDayName } from '../../course/policy/grades/late-text.ts';
 import { FULL_POINTS } from '../../course/policy/pass-mark.ts';
 import { Rational } from '../../course/policy/rational.ts';
 import { formatCount } from '../../plain-text.ts';
-import { adjustmentText } from '../gradebook/book/decision-text.ts';
+import { adjustmentText } from '../gradebook/gradebook.ts';
 
 export interface Step {
   /** What it adds to the score. A step with 0 is only a remark. */

@@ -1,5 +1,4 @@
-import { limitSuffix, pointsOf, type ShownScore } from '../gradebook/scores/score.ts';
-import type { ReleasedScore } from '../gradebook/tables/releases.ts';
+import { limitSuffix, pointsOf, type ReleasedScore, type ShownScore } from '../gradebook/gradebook.ts';
 
 export function formatPoints(score: ReleasedScore): string {
   return score.exempt ? 'exempt' : (pointsOf(score)?.toFixed2() ?? '–');

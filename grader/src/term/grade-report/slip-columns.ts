@@ -1,5 +1,5 @@
 import type { Course } from '../../course/policy/course.ts';
-import type { StudentLabEntry } from '../gradebook/term.ts';
+import type { StudentLabEntry } from '../gradebook/gradebook.ts';
 
 type Lab = Pick<StudentLabEntry, 'assessment'>;
 

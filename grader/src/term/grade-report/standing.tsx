@@ -1,9 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { freeDaysLeft } from '../../course/policy/grades/grades.ts';
 import { isPractice } from '../../course/policy/grades/lab-grade.ts';
-import type { Book } from '../gradebook/book/book.ts';
-import { formatOpenLabPart } from '../gradebook/scores/open-text.ts';
-import type { StudentEntry } from '../gradebook/term.ts';
+import { type Book, formatOpenLabPart, type StudentEntry } from '../gradebook/gradebook.ts';
 import { extraDaysTitle } from './slip-columns.ts';
 import { formatFinal, Passed } from './verdicts.tsx';
 

@@ -1,6 +1,6 @@
 import { type Grades, givenFinal, type LabAssessment } from '../../course/policy/grades/grades.ts';
 import { plainText } from '../../plain-text.ts';
-import { currentVerdict, VERDICT_TEXTS } from '../gradebook/scores/verdict.ts';
+import { currentVerdict, VERDICT_TEXTS } from '../gradebook/gradebook.ts';
 
 export function Passed({ passed }: { readonly passed: boolean | undefined }) {
   if (passed === undefined) return <span class="soft">not final</span>;

@@ -14,15 +14,15 @@ import { readFolder } from '../../submissions/read-folder.ts';
 import { type ReadSubmission, readRepository } from '../../submissions/read-repository.ts';
 import { UnavailableSubmission, type UnreadableSubmission, unreadable } from '../../submissions/selection.ts';
 import { UsageError } from '../../usage-error.ts';
-import { misnamedAdvice } from '../gradebook/folder/misnamed-files.ts';
-import { readDecidedTable } from '../gradebook/tables/decided.ts';
 import {
   folderKey,
   folderName,
+  misnamedAdvice,
   mostTrusted,
+  readDecidedTable,
   readSubmissions,
   type SubmissionRow,
-} from '../gradebook/tables/submissions.ts';
+} from '../gradebook/gradebook.ts';
 import { groupBy } from '../lookup.ts';
 import { resultPath } from './result-path.ts';
 

@@ -7,12 +7,17 @@ import type { Sandbox } from '../../jail/sandbox.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { UnreadableSubmission } from '../../submissions/selection.ts';
 import { unlessInvalid } from '../../usage-error.ts';
-import { type Book, type OwnerWork, openBook } from '../gradebook/book/book.ts';
-import { needsSearch } from '../gradebook/results/conditions.ts';
-import { loadResult, readResultFile } from '../gradebook/results/result-file.ts';
-import { listResultsIn } from '../gradebook/results/results.ts';
-import { studentLab } from '../gradebook/scores/student-lab.ts';
-import type { SubmissionRow } from '../gradebook/tables/submissions.ts';
+import {
+  type Book,
+  listResultsIn,
+  loadResult,
+  needsSearch,
+  type OwnerWork,
+  openBook,
+  readResultFile,
+  type SubmissionRow,
+  studentLab,
+} from '../gradebook/gradebook.ts';
 import { groupBy } from '../lookup.ts';
 import { ownerKey, readRow, resultPathOf } from './batch-rows.ts';
 import type { Cache } from './cache.ts';

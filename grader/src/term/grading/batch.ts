@@ -14,14 +14,22 @@ import { Result } from '../../judging/result/schema.ts';
 import { formatCount } from '../../plain-text.ts';
 import { UnavailableSubmission, UnreadableSubmission } from '../../submissions/selection.ts';
 import { UsageError, unlessInvalid } from '../../usage-error.ts';
-import { findStudent, openBook } from '../gradebook/book/book.ts';
-import { rowsThatCount } from '../gradebook/book/pending.ts';
-import { privateFolderAt } from '../gradebook/folder/location.ts';
-import { loadResult, readResultFile, withoutTraces } from '../gradebook/results/result-file.ts';
-import { readGroups } from '../gradebook/tables/groups.ts';
-import { requireOwnCourse } from '../gradebook/tables/policy.ts';
-import { drawSeeds, type LabSeeds, readSecrets } from '../gradebook/tables/seeds.ts';
-import { folderName, type SubmissionRow } from '../gradebook/tables/submissions.ts';
+import {
+  drawSeeds,
+  findStudent,
+  folderName,
+  type LabSeeds,
+  loadResult,
+  openBook,
+  privateFolderAt,
+  readGroups,
+  readResultFile,
+  readSecrets,
+  requireOwnCourse,
+  rowsThatCount,
+  type SubmissionRow,
+  withoutTraces,
+} from '../gradebook/gradebook.ts';
 import { groupBy } from '../lookup.ts';
 import { isCalled, NameMap } from '../names.ts';
 import { oncePerCommit, readRow, readRows, resultKey, resultPathOf, shardOf } from './batch-rows.ts';

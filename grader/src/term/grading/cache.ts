@@ -4,9 +4,15 @@ import { checksHash } from '../../course/checks-hash.ts';
 import { cachedByFile } from '../../files/cached-by-file.ts';
 import { isFinal } from '../../judging/result/final.ts';
 import type { Result } from '../../judging/result/schema.ts';
-import { hasOtherRules, majorVersion, searchedSoFar } from '../gradebook/results/conditions.ts';
-import { findOriginal } from '../gradebook/results/originals.ts';
-import { loadResult, type ResultFile, resultFilesIn } from '../gradebook/results/result-file.ts';
+import {
+  findOriginal,
+  hasOtherRules,
+  loadResult,
+  majorVersion,
+  type ResultFile,
+  resultFilesIn,
+  searchedSoFar,
+} from '../gradebook/gradebook.ts';
 import type { Terms } from './official-result.ts';
 import { pathOf, resultPath } from './result-path.ts';
 import { readExisting } from './result-store.ts';

@@ -6,22 +6,23 @@ import { isFinal } from '../../judging/result/final.ts';
 import { type Result, StoredResult } from '../../judging/result/schema.ts';
 import { formatCount } from '../../plain-text.ts';
 import { UsageError } from '../../usage-error.ts';
-import { checksHere } from '../gradebook/age/results.ts';
-import { privateFolderAt } from '../gradebook/folder/location.ts';
 import {
   type Conditions,
+  checksHere,
   conditionsOf,
   differences,
-  searchedSoFar,
-} from '../gradebook/results/conditions.ts';
-import { keepOriginal, originalsOf, readOriginal, unpack } from '../gradebook/results/originals.ts';
-import {
+  keepOriginal,
+  originalsOf,
+  privateFolderAt,
   type ResultFile,
+  readCourseOf,
+  readOriginal,
   readResultFile,
   resultFilesIn,
+  searchedSoFar,
+  unpack,
   withoutTraces,
-} from '../gradebook/results/result-file.ts';
-import { readCourseOf } from '../gradebook/tables/policy.ts';
+} from '../gradebook/gradebook.ts';
 import { mergePseudonyms } from './pseudonyms.ts';
 import { adoptChecksFor, type Checks } from './replaced-checks.ts';
 import { reasonToKeep } from './replacement.ts';

@@ -1,11 +1,7 @@
 /** Which results `deadline` has to make, or make again. */
 
 import type { Sandbox } from '../../jail/sandbox.ts';
-import { whyOutdated } from '../gradebook/age/results.ts';
-import type { Book } from '../gradebook/book/book.ts';
-import { neededRows } from '../gradebook/book/pending.ts';
-import type { Graded } from '../gradebook/results/results.ts';
-import { isResultOfRow } from '../gradebook/tables/submissions.ts';
+import { type Book, type Graded, isResultOfRow, neededRows, whyOutdated } from '../gradebook/gradebook.ts';
 import { byOwner, once } from '../lookup.ts';
 import { toolHash } from './tool-hash.ts';
 

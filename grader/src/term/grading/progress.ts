@@ -2,8 +2,7 @@ import { isFinal, wasJudged } from '../../judging/result/final.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { formatCount, plainText } from '../../plain-text.ts';
 import { canRedraw } from '../../terminal-text.ts';
-import { findIdentical, formatIdentical } from '../gradebook/results/identical.ts';
-import type { SubmissionRow } from '../gradebook/tables/submissions.ts';
+import { findIdentical, formatIdentical, type SubmissionRow } from '../gradebook/gradebook.ts';
 
 /** The outcome of a row. */
 export interface Ended {

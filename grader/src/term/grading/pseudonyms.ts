@@ -5,8 +5,7 @@ import { commandLine } from '../../course/command-line.ts';
 import { formatCsv, readTableFile } from '../../files/csv.ts';
 import { requireReplaceable } from '../../files/outputs.ts';
 import { writeFile } from '../../files/write.ts';
-import { readSecrets } from '../gradebook/tables/seeds.ts';
-import type { SubmissionRow } from '../gradebook/tables/submissions.ts';
+import { readSecrets, type SubmissionRow } from '../gradebook/gradebook.ts';
 
 /** Maps pseudonyms to owners. It is stored next to the results. */
 const FILE = 'pseudonyms.csv';

@@ -11,10 +11,16 @@ import { labName } from '../../course/policy/lab-id.ts';
 import { now } from '../../files/times.ts';
 import { ifInGit } from '../../git.ts';
 import { UsageError } from '../../usage-error.ts';
-import { wereReplaced } from '../gradebook/age/results.ts';
-import { changeFolder } from '../gradebook/tables/change.ts';
-import { isPastTerm, readCourseOf, requireOwnCourse } from '../gradebook/tables/policy.ts';
-import { readSeen, recordSeen, type Seen } from '../gradebook/tables/seen.ts';
+import {
+  changeFolder,
+  isPastTerm,
+  readCourseOf,
+  readSeen,
+  recordSeen,
+  requireOwnCourse,
+  type Seen,
+  wereReplaced,
+} from '../gradebook/gradebook.ts';
 import type { ResultStore } from './result-store.ts';
 
 /** The folders of a course that its checks are built from. */

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { LAB_ID } from '../../course/policy/lab-id.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { UsageError } from '../../usage-error.ts';
-import { folderKey } from '../gradebook/tables/submissions.ts';
+import { folderKey } from '../gradebook/gradebook.ts';
 import { OWNER } from '../names.ts';
 
 /** The id of a result: its commit, otherwise the folder of its row, otherwise the hash of its files. */

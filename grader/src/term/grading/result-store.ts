@@ -10,15 +10,16 @@ import { readInput } from '../../files/limits.ts';
 import { writeFile } from '../../files/write.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { UsageError } from '../../usage-error.ts';
-import { outsideRepository } from '../gradebook/folder/location.ts';
-import { findOriginal, keepOriginal } from '../gradebook/results/originals.ts';
 import {
+  changeFolder,
+  findOriginal,
   formatScores,
+  keepOriginal,
+  outsideRepository,
   type ResultFile,
   readResultFile,
   withoutTraces,
-} from '../gradebook/results/result-file.ts';
-import { changeFolder } from '../gradebook/tables/change.ts';
+} from '../gradebook/gradebook.ts';
 import { reasonToKeep } from './replacement.ts';
 import { pathOf } from './result-path.ts';
 

@@ -5,9 +5,7 @@ import { passes } from '../../course/policy/pass-mark.ts';
 import type { Result } from '../../judging/result/schema.ts';
 import { formatCount } from '../../plain-text.ts';
 import { unlessInvalid } from '../../usage-error.ts';
-import { type Book, openBook } from '../gradebook/book/book.ts';
-import { bookWith } from '../gradebook/scores/what-if.ts';
-import { readPolicy } from '../gradebook/tables/policy.ts';
+import { type Book, bookWith, openBook, readPolicy } from '../gradebook/gradebook.ts';
 import { gradingOf, pathOf, resultId } from './result-path.ts';
 import type { Replacement, ResultStore } from './result-store.ts';
 

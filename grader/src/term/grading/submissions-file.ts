@@ -3,11 +3,15 @@ import { parseLabId } from '../../course/policy/lab-id.ts';
 import { columnKey, escapeFormula, requireTable, writeTable } from '../../files/csv.ts';
 import { parseWholeNumber } from '../../files/numbers.ts';
 import { parseInstant } from '../../files/times.ts';
-import { changeFolder } from '../gradebook/tables/change.ts';
-import { readDecidedTable } from '../gradebook/tables/decided.ts';
-import { OUTSIDER_COLUMNS, SUBMISSION_COLUMNS } from '../gradebook/tables/decided-tables.ts';
-import { readTermTable } from '../gradebook/tables/people/student-column.ts';
-import { instantOf, type SubmissionRow } from '../gradebook/tables/submissions.ts';
+import {
+  changeFolder,
+  instantOf,
+  OUTSIDER_COLUMNS,
+  readDecidedTable,
+  readTermTable,
+  SUBMISSION_COLUMNS,
+  type SubmissionRow,
+} from '../gradebook/gradebook.ts';
 
 const ALL_COLUMNS = [...SUBMISSION_COLUMNS, ...OUTSIDER_COLUMNS];
 type Column = (typeof ALL_COLUMNS)[number];

@@ -6,12 +6,14 @@ import { hasCommit } from '../../course/policy/limit.ts';
 import { parseResit } from '../../course/policy/resits.ts';
 import { formatCount, plainText } from '../../plain-text.ts';
 import { Ratings } from '../grade-report/ratings.tsx';
-import { versionName } from '../gradebook/attention/version-text.ts';
-import type { Book } from '../gradebook/book/book.ts';
-import { adjustmentText } from '../gradebook/book/decision-text.ts';
-import { adjustmentsOf } from '../gradebook/book/rows-of.ts';
-import { isAttempt } from '../gradebook/tables/adjustment-rows.ts';
-import { parseMarks } from '../gradebook/tables/attempts.ts';
+import {
+  adjustmentsOf,
+  adjustmentText,
+  type Book,
+  isAttempt,
+  parseMarks,
+  versionName,
+} from '../gradebook/gradebook.ts';
 
 interface Props {
   readonly book: Book;

@@ -2,10 +2,9 @@ import { type Adjustment, notRevoked } from '../../course/policy/adjustments.ts'
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
-import { isAttempt } from '../gradebook/tables/adjustment-rows.ts';
-import type { StudentEntry } from '../gradebook/term.ts';
-import { TakeBack } from './decisions.tsx';
+import { isAttempt, type StudentEntry } from '../gradebook/gradebook.ts';
 import { AdjustmentWords } from './adjustment-words.tsx';
+import { TakeBack } from './decisions.tsx';
 import type { View } from './frame/site-view.tsx';
 
 /** Adjustments of some students, with whether they still apply. */

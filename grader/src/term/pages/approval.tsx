@@ -3,10 +3,15 @@ import { needsApproval } from '../../course/policy/approval.ts';
 import { labName, labNumber } from '../../course/policy/lab-id.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { formatCount, plainText } from '../../plain-text.ts';
-import { dueAt } from '../gradebook/age/moments.ts';
-import { whyNotEnough } from '../gradebook/attention/decisions/approvals.ts';
-import { approvalSummary, formatApproval } from '../gradebook/scores/verdict.ts';
-import type { LabEntry, OwnerEntry, StudentLabEntry } from '../gradebook/term.ts';
+import {
+  approvalSummary,
+  dueAt,
+  formatApproval,
+  type LabEntry,
+  type OwnerEntry,
+  type StudentLabEntry,
+  whyNotEnough,
+} from '../gradebook/gradebook.ts';
 import { WorkForm } from './forms/answer-form.tsx';
 import { Links, LocalTime, type View, workPath } from './frame/site-view.tsx';
 

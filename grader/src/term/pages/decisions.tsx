@@ -2,17 +2,25 @@ import { localTime } from '../../course/policy/dates.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { hasCommit } from '../../course/policy/limit.ts';
 import { plainText } from '../../plain-text.ts';
-import { memberName } from '../gradebook/actions/adjust.ts';
-import { formatVersion, idOfRow, rowName, versionName } from '../gradebook/attention/version-text.ts';
-import type { Book, OwnerWork } from '../gradebook/book/book.ts';
-import { decisionText, nounOf } from '../gradebook/book/decision-text.ts';
-import type { Decision } from '../gradebook/book/decisions.ts';
-import type { Step } from '../gradebook/remedies/action.ts';
-import { ACTIONS } from '../gradebook/remedies/actions.ts';
-import { basisFor, basisOfStep } from '../gradebook/remedies/basis.ts';
-import { groupExtension } from '../gradebook/remedies/favors.ts';
-import { isCounting } from '../gradebook/tables/decided.ts';
-import { instantOf } from '../gradebook/tables/submissions.ts';
+import {
+  ACTIONS,
+  type Book,
+  basisFor,
+  basisOfStep,
+  type Decision,
+  decisionText,
+  formatVersion,
+  groupExtension,
+  idOfRow,
+  instantOf,
+  isCounting,
+  memberName,
+  nounOf,
+  type OwnerWork,
+  rowName,
+  type Step,
+  versionName,
+} from '../gradebook/gradebook.ts';
 import { RemedyForm } from './forms/remedy-form.tsx';
 import type { View } from './frame/site-view.tsx';
 

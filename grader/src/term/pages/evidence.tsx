@@ -3,10 +3,13 @@
 import { labName } from '../../course/policy/lab-id.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
-import { type Copy, identicalCopies } from '../gradebook/attention/cases/copying.ts';
-import type { ListedFinding } from '../gradebook/attention/list.ts';
-import { adjustmentText } from '../gradebook/book/decision-text.ts';
-import { adjustmentsOf } from '../gradebook/book/rows-of.ts';
+import {
+  adjustmentsOf,
+  adjustmentText,
+  type Copy,
+  identicalCopies,
+  type ListedFinding,
+} from '../gradebook/gradebook.ts';
 import { LocalTime, type View, workPath } from './frame/site-view.tsx';
 
 interface Props {

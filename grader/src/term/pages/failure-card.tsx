@@ -3,9 +3,7 @@ import { ExplanationView } from '../../feedback/viewer/explanation/explanation-v
 import type { CheckFailure, CheckResult } from '../../judging/result/schema.ts';
 import { formatCount, plainText } from '../../plain-text.ts';
 import { type FailureGroup, lostBy } from '../grade-report/failures.ts';
-import type { OpenRequest } from '../gradebook/attention/finding.ts';
-import type { OwnerWork } from '../gradebook/book/work.ts';
-import type { Graded } from '../gradebook/results/results.ts';
+import type { Graded, OpenRequest, OwnerWork } from '../gradebook/gradebook.ts';
 import { AnswerForm } from './forms/answer-form.tsx';
 import type { View } from './frame/site-view.tsx';
 import { CheckTitle } from './result-view.tsx';

@@ -4,8 +4,7 @@ import { markText, passes } from '../../course/policy/pass-mark.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
 import { Passed } from '../grade-report/verdicts.tsx';
-import { marksOf } from '../gradebook/book/rows-of.ts';
-import { formatMark } from '../gradebook/tables/marks.ts';
+import { formatMark, marksOf } from '../gradebook/gradebook.ts';
 import { OptionalPolicyLink, type View } from './frame/site-view.tsx';
 
 /** Shows which part of the final grade is missing or failed. */

@@ -7,9 +7,14 @@ import { formatCount } from '../../plain-text.ts';
 import { groupFailures } from '../grade-report/failures.ts';
 import { LimitMark, StillReleased } from '../grade-report/score.tsx';
 import { studentPath } from '../grade-report/student-path.ts';
-import { listFindings } from '../gradebook/attention/list.ts';
-import { hasPassed } from '../gradebook/scores/verdict.ts';
-import { type LabEntry, labsOf, type OwnerEntry, type Term } from '../gradebook/term.ts';
+import {
+  hasPassed,
+  type LabEntry,
+  labsOf,
+  listFindings,
+  type OwnerEntry,
+  type Term,
+} from '../gradebook/gradebook.ts';
 import { WaitingTable } from './approval.tsx';
 import { ReleaseForm } from './forms/release-form.tsx';
 import type { Page } from './frame/page.tsx';

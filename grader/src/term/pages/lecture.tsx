@@ -7,8 +7,7 @@ import { ExplanationView } from '../../feedback/viewer/explanation/explanation-v
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { failuresInOrder } from '../../judging/points/next-failure.ts';
 import { formatCount, plainText } from '../../plain-text.ts';
-import { attemptsIn, ORAL_KINDS } from '../gradebook/tables/attempts.ts';
-import type { LabEntry } from '../gradebook/term.ts';
+import { attemptsIn, type LabEntry, ORAL_KINDS } from '../gradebook/gradebook.ts';
 import { groupBy } from '../lookup.ts';
 import type { Page } from './frame/page.tsx';
 import { Links, type View, workPath } from './frame/site-view.tsx';

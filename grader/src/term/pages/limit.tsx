@@ -1,7 +1,5 @@
 import { formatCount, plainText } from '../../plain-text.ts';
-import type { Graded } from '../gradebook/results/results.ts';
-import { liftCommand } from '../gradebook/scores/limit-text.ts';
-import type { OwnerEntry } from '../gradebook/term.ts';
+import { type Graded, liftCommand, type OwnerEntry } from '../gradebook/gradebook.ts';
 import { WorkForm } from './forms/answer-form.tsx';
 import { WorkTarget } from './forms/target.tsx';
 import type { View } from './frame/site-view.tsx';

@@ -3,12 +3,18 @@
 import { commandLine } from '../../course/command-line.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { formatCount, plainText } from '../../plain-text.ts';
-import { type Category, needsAttention } from '../gradebook/attention/finding.ts';
-import { traitsOf } from '../gradebook/attention/kinds.ts';
-import { isNote, type ListedFinding, listedAs } from '../gradebook/attention/list.ts';
-import { needsGitHub } from '../gradebook/remedies/actions.ts';
-import { type Offer, offersOf } from '../gradebook/remedies/offers.ts';
-import { previewOf } from '../gradebook/remedies/preview.ts';
+import {
+  type Category,
+  isNote,
+  type ListedFinding,
+  listedAs,
+  needsAttention,
+  needsGitHub,
+  type Offer,
+  offersOf,
+  previewOf,
+  traitsOf,
+} from '../gradebook/gradebook.ts';
 import { Evidence } from './evidence.tsx';
 import { RemedyForm } from './forms/remedy-form.tsx';
 import { Links, type View, workPath } from './frame/site-view.tsx';

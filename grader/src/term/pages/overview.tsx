@@ -7,10 +7,14 @@ import { LimitMark, StillReleased } from '../grade-report/score.tsx';
 import { extraDaysTitle } from '../grade-report/slip-columns.ts';
 import { studentPath } from '../grade-report/student-path.ts';
 import { formatFinal, Passed } from '../grade-report/verdicts.tsx';
-import { needsAttention } from '../gradebook/attention/finding.ts';
-import { listFindings } from '../gradebook/attention/list.ts';
-import { outcomeOf } from '../gradebook/outcome.ts';
-import { labsOf, type StudentEntry, type StudentLabEntry } from '../gradebook/term.ts';
+import {
+  labsOf,
+  listFindings,
+  needsAttention,
+  outcomeOf,
+  type StudentEntry,
+  type StudentLabEntry,
+} from '../gradebook/gradebook.ts';
 import { lastChances } from '../status/at-risk.ts';
 import { readRuns } from '../status/staff/runs.ts';
 import { WaitingCounts } from './approval.tsx';

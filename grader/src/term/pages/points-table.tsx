@@ -3,7 +3,7 @@ import { FULL_POINTS } from '../../course/policy/pass-mark.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
 import { formatPoints } from '../grade-report/score.tsx';
-import type { ShownScore } from '../gradebook/scores/score.ts';
+import type { ShownScore } from '../gradebook/gradebook.ts';
 
 interface PointsRow {
   readonly name: ComponentChildren;

@@ -1,6 +1,6 @@
 import { courseRules } from '../../course/rules/rules.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
-import { platformsIn } from '../gradebook/age/platforms.ts';
+import { platformsIn } from '../gradebook/gradebook.ts';
 import type { Page } from './frame/page.tsx';
 import type { View } from './frame/site-view.tsx';
 

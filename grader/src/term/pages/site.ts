@@ -7,7 +7,7 @@
  */
 import { jsonLines } from '../../files/json-lines.ts';
 import { studentPath } from '../grade-report/student-path.ts';
-import type { Term } from '../gradebook/term.ts';
+import type { Term } from '../gradebook/gradebook.ts';
 import { type Page, pageHtml } from './frame/page.tsx';
 import { type View, workPath } from './frame/site-view.tsx';
 import { labPage } from './lab.tsx';

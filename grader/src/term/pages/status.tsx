@@ -1,7 +1,6 @@
 import { labName } from '../../course/policy/lab-id.ts';
 import { Table } from '../../feedback/viewer/page/data-table.tsx';
-import { seenIn } from '../gradebook/age/sources.ts';
-import type { StudentLabEntry } from '../gradebook/term.ts';
+import { type StudentLabEntry, seenIn } from '../gradebook/gradebook.ts';
 import type { NextStep, StepLine } from '../status/next-step.ts';
 import { formatMoment, headlineOf, linesOf } from '../status/next-step.ts';
 import {

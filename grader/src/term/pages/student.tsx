@@ -15,11 +15,15 @@ import { Score } from '../grade-report/score.tsx';
 import { slipColumns } from '../grade-report/slip-columns.ts';
 import { Standing } from '../grade-report/standing.tsx';
 import { LabVerdict } from '../grade-report/verdicts.tsx';
-import { listFindings } from '../gradebook/attention/list.ts';
-import { type Outcome, outcomeOf } from '../gradebook/outcome.ts';
-import { noGradeText } from '../gradebook/scores/ledger-text.ts';
-import { formatPassed } from '../gradebook/scores/verdict.ts';
-import type { StudentEntry, StudentLabEntry } from '../gradebook/term.ts';
+import {
+  formatPassed,
+  listFindings,
+  noGradeText,
+  type Outcome,
+  outcomeOf,
+  type StudentEntry,
+  type StudentLabEntry,
+} from '../gradebook/gradebook.ts';
 import { AdjustmentsTable } from './adjustments.tsx';
 import { Decisions } from './decisions.tsx';
 import { FinalParts } from './final-grade.tsx';

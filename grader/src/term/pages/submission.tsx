@@ -12,11 +12,14 @@ import { checkedPoints, formatStep, loss, scoreSteps } from '../grade-report/sco
 import { slipColumns } from '../grade-report/slip-columns.ts';
 import { studentPath } from '../grade-report/student-path.ts';
 import { LabVerdict } from '../grade-report/verdicts.tsx';
-import type { OpenRequest } from '../gradebook/attention/finding.ts';
-import { listFindings } from '../gradebook/attention/list.ts';
-import { adjustmentsOf } from '../gradebook/book/rows-of.ts';
-import { hasPassed } from '../gradebook/scores/verdict.ts';
-import type { LabEntry, OwnerEntry } from '../gradebook/term.ts';
+import {
+  adjustmentsOf,
+  hasPassed,
+  type LabEntry,
+  listFindings,
+  type OpenRequest,
+  type OwnerEntry,
+} from '../gradebook/gradebook.ts';
 import { AdjustmentsTable } from './adjustments.tsx';
 import { ApprovalCard } from './approval.tsx';
 import { Decisions } from './decisions.tsx';

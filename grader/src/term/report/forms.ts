@@ -2,18 +2,23 @@
 
 import { resolve } from 'node:path';
 import { UsageError } from '../../usage-error.ts';
-import { membersOf } from '../gradebook/actions/adjust.ts';
-import { recordAttempt } from '../gradebook/actions/attempts.ts';
-import type { Author } from '../gradebook/actions/record.ts';
-import { recordedWith } from '../gradebook/actions/record.ts';
-import { findingsOf } from '../gradebook/attention/holds/rules.ts';
-import type { Book } from '../gradebook/book/book.ts';
-import { FIELDS, type Step, subjectsOf } from '../gradebook/remedies/action.ts';
-import { ACTIONS, needsGitHub } from '../gradebook/remedies/actions.ts';
-import { requireCurrent } from '../gradebook/remedies/basis.ts';
-import { defaultReason } from '../gradebook/remedies/offers.ts';
-import { isInside } from '../gradebook/remedies/submissions.ts';
-import { studentLab } from '../gradebook/scores/student-lab.ts';
+import {
+  ACTIONS,
+  type Author,
+  type Book,
+  defaultReason,
+  FIELDS,
+  findingsOf,
+  isInside,
+  membersOf,
+  needsGitHub,
+  recordAttempt,
+  recordedWith,
+  requireCurrent,
+  type Step,
+  studentLab,
+  subjectsOf,
+} from '../gradebook/gradebook.ts';
 
 export function fieldOf(form: URLSearchParams, name: string): string {
   return form.get(name)?.trim() ?? '';

@@ -3,11 +3,15 @@ import { deductionOf, type Grades, scoreOf } from '../../course/policy/grades/gr
 import type { Rational } from '../../course/policy/rational.ts';
 import { formatJson } from '../../files/json.ts';
 import { toUtc } from '../../files/times.ts';
-import type { Finding } from '../gradebook/attention/finding.ts';
-import { currentVerdict, hasPassed } from '../gradebook/scores/verdict.ts';
-import type { Release } from '../gradebook/tables/releases.ts';
-import { forLogin } from '../gradebook/tables/releases.ts';
-import type { StudentEntry, Term } from '../gradebook/term.ts';
+import {
+  currentVerdict,
+  type Finding,
+  forLogin,
+  hasPassed,
+  type Release,
+  type StudentEntry,
+  type Term,
+} from '../gradebook/gradebook.ts';
 import { checkStatistics } from '../pages/statistics/statistics.ts';
 import { commandsOf } from '../status/next-step.ts';
 import { statusOf } from '../status/status.ts';

@@ -7,12 +7,17 @@ import { requireKnownVersion } from '../../files/formats/versions.ts';
 import { parseValidJson } from '../../files/json.ts';
 import { readInput } from '../../files/limits.ts';
 import { draftsOf } from '../exam/saved-drafts.ts';
-import { childrenOf } from '../gradebook/actions/archive.ts';
-import { comparisonOf } from '../gradebook/attention/cases/copying.ts';
-import type { Book, OwnerWork } from '../gradebook/book/book.ts';
-import { packetPath } from '../gradebook/folder/packet-files.ts';
-import { comparisonPath, isOf } from '../gradebook/results/saved-pairs.ts';
-import type { Field, Identity } from '../gradebook/tables/people/identity.ts';
+import {
+  type Book,
+  childrenOf,
+  comparisonOf,
+  comparisonPath,
+  type Identity,
+  type IdentityField,
+  isOf,
+  type OwnerWork,
+  packetPath,
+} from '../gradebook/gradebook.ts';
 import { sameName } from '../names.ts';
 
 /** The parts of a packet that are only about its student. The other parts contain names and code of the group. */
@@ -72,7 +77,7 @@ export function similarityOf(book: Book, works: readonly OwnerWork[]): readonly 
 
 /** The rows that the roster had for a student before today's, without an id or address that is another student's. */
 export function earlierRowsOf({ enrollment: { ids, notedLogins } }: Book, login: string): Identity[] {
-  const ownIn = (entry: Identity, field: Field): string =>
+  const ownIn = (entry: Identity, field: IdentityField): string =>
     ids.othersWith(field, entry[field], login).length === 0 ? entry[field] : '';
   return [...new Set(notedLogins)]
     .flatMap((one) => ids.earlierWith(one))

@@ -2,22 +2,29 @@ import * as z from 'zod';
 import { parseLabId } from '../../course/policy/lab-id.ts';
 import { formatJson, parseValidJson } from '../../files/json.ts';
 import { forStudent, revealed } from '../../judging/result/audience.ts';
-import { isAboutCopying } from '../gradebook/attention/finding.ts';
-import { isAccountOf } from '../gradebook/book/access.ts';
-import { type Book, findStudent, type OwnerWork } from '../gradebook/book/book.ts';
-import { requireValid } from '../gradebook/folder/folder-errors.ts';
-import { ledgerText } from '../gradebook/scores/ledger-text.ts';
-import { scoreDetails } from '../gradebook/scores/score-details.ts';
-import { meaningCells } from '../gradebook/tables/decided-tables.ts';
-import { formatMark, partField } from '../gradebook/tables/marks.ts';
-import { forLogin, releaseFor } from '../gradebook/tables/releases.ts';
-import type { Student } from '../gradebook/tables/roster.ts';
-import { readSeen } from '../gradebook/tables/seen.ts';
-import { readUploads } from '../gradebook/tables/uploads.ts';
-import { readWritten } from '../gradebook/tables/written-grades.ts';
-import { type StudentLabEntry, termOf } from '../gradebook/term.ts';
-import type { LogLine } from '../gradebook/upgrade/decision-log.ts';
-import { readLog } from '../gradebook/upgrade/decision-log.ts';
+import {
+  type Book,
+  findStudent,
+  forLogin,
+  formatMark,
+  isAboutCopying,
+  isAccountOf,
+  type LogLine,
+  ledgerText,
+  meaningCells,
+  type OwnerWork,
+  partField,
+  readLog,
+  readSeen,
+  readUploads,
+  readWritten,
+  releaseFor,
+  requireValid,
+  type Student,
+  type StudentLabEntry,
+  scoreDetails,
+  termOf,
+} from '../gradebook/gradebook.ts';
 import { sameName } from '../names.ts';
 import { studentJson } from './json.ts';
 import { earlierRowsOf, oralOf, similarityOf } from './person-files.ts';

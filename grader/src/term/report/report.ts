@@ -1,8 +1,5 @@
 import { join, relative, resolve, sep } from 'node:path';
-import type { Book } from '../gradebook/book/book.ts';
-import { writeReport } from '../gradebook/folder/output.ts';
-import { ledgerText } from '../gradebook/scores/ledger-text.ts';
-import { type Term, termOf } from '../gradebook/term.ts';
+import { type Book, ledgerText, type Term, termOf, writeReport } from '../gradebook/gradebook.ts';
 import { type SiteOptions, siteOf } from '../pages/site.ts';
 import { reportJson } from './json.ts';
 import { csvFiles } from './tables.ts';

@@ -3,14 +3,19 @@
 import { givenFinal } from '../../course/policy/grades/grades.ts';
 import { escapeFormula, FOR_EXCEL, formatCsv } from '../../files/csv.ts';
 import { plainText } from '../../plain-text.ts';
-import { outcomeOf } from '../gradebook/outcome.ts';
-import { describeLimit } from '../gradebook/scores/limit-text.ts';
-import { pointsOf } from '../gradebook/scores/score.ts';
-import { hasPassed } from '../gradebook/scores/verdict.ts';
-import { ADJUSTMENT_COLUMNS } from '../gradebook/tables/adjustment-rows.ts';
-import { formatMark, partField, partNames } from '../gradebook/tables/marks.ts';
-import type { ReleasedScore } from '../gradebook/tables/releases.ts';
-import type { StudentEntry, Term } from '../gradebook/term.ts';
+import {
+  ADJUSTMENT_COLUMNS,
+  describeLimit,
+  formatMark,
+  hasPassed,
+  outcomeOf,
+  partField,
+  partNames,
+  pointsOf,
+  type ReleasedScore,
+  type StudentEntry,
+  type Term,
+} from '../gradebook/gradebook.ts';
 import { checkStatistics } from '../pages/statistics/statistics.ts';
 import { findingTexts } from './json.ts';
 

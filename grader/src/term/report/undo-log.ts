@@ -2,14 +2,20 @@ import { randomUUID } from 'node:crypto';
 import { commandLine } from '../../course/command-line.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { now } from '../../files/times.ts';
-import type { Book } from '../gradebook/book/book.ts';
-import { type Subject, withEffects } from '../gradebook/effects/effects.ts';
-import type { Step, Taken } from '../gradebook/remedies/action.ts';
-import { needsGrading, perform, undo } from '../gradebook/remedies/actions.ts';
-import { isRepeated } from '../gradebook/remedies/basis.ts';
-import { groupExtension } from '../gradebook/remedies/favors.ts';
-import { requireShownRelease } from '../gradebook/remedies/shown-release.ts';
-import { changeFolder } from '../gradebook/tables/change.ts';
+import {
+  type Book,
+  changeFolder,
+  groupExtension,
+  isRepeated,
+  needsGrading,
+  perform,
+  requireShownRelease,
+  type Step,
+  type Subject,
+  type Taken,
+  undo,
+  withEffects,
+} from '../gradebook/gradebook.ts';
 import type { Activity, Change } from '../pages/frame/activity.tsx';
 import { refusalOf } from '../replies.ts';
 import { approve, fieldOf, requireKnownPath, stepOf } from './forms.ts';

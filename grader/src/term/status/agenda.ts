@@ -7,9 +7,7 @@
 
 import type { DatedCourse } from '../../course/policy/course.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
-import { dueAt } from '../gradebook/age/moments.ts';
-import type { Book } from '../gradebook/book/book.ts';
-import type { Term } from '../gradebook/term.ts';
+import { type Book, dueAt, type Term } from '../gradebook/gradebook.ts';
 import { rowsToGrade } from '../grading/outdated.ts';
 import { factsOf } from './facts.ts';
 import { type Given, isEarlyIn, labSteps } from './lab-plan.ts';

@@ -2,7 +2,7 @@
 
 import { labName } from '../../course/policy/lab-id.ts';
 import { plainText } from '../../plain-text.ts';
-import type { Term } from '../gradebook/term.ts';
+import type { Term } from '../gradebook/gradebook.ts';
 import { groupBy } from '../lookup.ts';
 import { formatMoment } from './next-step.ts';
 import { lastChanceOf, REMINDER_MS } from './personal/last-chance.ts';

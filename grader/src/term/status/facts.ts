@@ -10,22 +10,33 @@ import { lastInstant } from '../../course/policy/lateness.ts';
 import { unlessInvalid } from '../../usage-error.ts';
 import { examinedLabs, examineeOf } from '../exam/room/queue.ts';
 import { isPrepared } from '../exam/room/readiness.ts';
-import { unreleased } from '../gradebook/actions/release.ts';
-import { checkpointsOf, dueAt, freeUntil } from '../gradebook/age/moments.ts';
-import { platformsIn } from '../gradebook/age/platforms.ts';
-import type { RuleChange } from '../gradebook/age/rule-changes.ts';
-import { editedRules, waitsForRules } from '../gradebook/age/rules.ts';
-import type { Unseen } from '../gradebook/age/sources.ts';
-import { isUnderway, knowsItsAge, seenIn, sourcesOf } from '../gradebook/age/sources.ts';
-import { canBeSettled } from '../gradebook/attention/finding.ts';
-import { areGapsWaived } from '../gradebook/attention/holds/waived-findings.ts';
-import { traitsOf } from '../gradebook/attention/kinds.ts';
-import type { Book } from '../gradebook/book/book.ts';
-import { isArchive } from '../gradebook/folder/folder-format.ts';
-import type { Source } from '../gradebook/tables/seen.ts';
-import { readUploads } from '../gradebook/tables/uploads.ts';
-import type { LabEntry, StudentEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
-import { labsOf } from '../gradebook/term.ts';
+import {
+  areGapsWaived,
+  type Book,
+  canBeSettled,
+  checkpointsOf,
+  dueAt,
+  editedRules,
+  freeUntil,
+  isArchive,
+  isUnderway,
+  knowsItsAge,
+  type LabEntry,
+  labsOf,
+  platformsIn,
+  type RuleChange,
+  readUploads,
+  type Source,
+  type StudentEntry,
+  type StudentLabEntry,
+  seenIn,
+  sourcesOf,
+  type Term,
+  traitsOf,
+  type Unseen,
+  unreleased,
+  waitsForRules,
+} from '../gradebook/gradebook.ts';
 import { failedTasks } from './failed-steps.ts';
 import { newsFor } from './heard.ts';
 import { canRepair } from './personal/last-chance.ts';

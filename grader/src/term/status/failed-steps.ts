@@ -1,9 +1,6 @@
 /** The steps of `deadline` that failed. `seen.jsonl` has their tasks for each owner, and a failure counts until midnight. */
 
-import type { Book } from '../gradebook/book/book.ts';
-import { oncePerBook } from '../gradebook/book/once-per-lab.ts';
-import type { Seen } from '../gradebook/tables/seen.ts';
-import { readSeen, recordSeen } from '../gradebook/tables/seen.ts';
+import { type Book, oncePerBook, readSeen, recordSeen, type Seen } from '../gradebook/gradebook.ts';
 import { byOwner } from '../lookup.ts';
 import { endOfDay } from './next-step.ts';
 import type { Step } from './step.ts';

@@ -6,15 +6,22 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { recordedAt } from '../../course/policy/recorded-order.ts';
-import { editedRules } from '../gradebook/age/rules.ts';
-import { seenIn } from '../gradebook/age/sources.ts';
-import { accessOf } from '../gradebook/book/access.ts';
-import type { Book, OwnerWork } from '../gradebook/book/book.ts';
-import { isArchive } from '../gradebook/folder/folder-format.ts';
-import { forLogin, releaseFor } from '../gradebook/tables/releases.ts';
-import { recordSeen, type Seen } from '../gradebook/tables/seen.ts';
-import type { OwnerEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
-import { labsOf } from '../gradebook/term.ts';
+import {
+  accessOf,
+  type Book,
+  editedRules,
+  forLogin,
+  isArchive,
+  labsOf,
+  type OwnerEntry,
+  type OwnerWork,
+  recordSeen,
+  releaseFor,
+  type Seen,
+  type StudentLabEntry,
+  seenIn,
+  type Term,
+} from '../gradebook/gradebook.ts';
 import { type Audience, audienceOf, type Topic, usualDeadline } from './news.ts';
 import { individualWork } from './personal/home.ts';
 import { isVerdict, noticeOf } from './personal/notices.ts';

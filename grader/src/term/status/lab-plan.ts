@@ -1,8 +1,6 @@
 /** The steps that one lab still needs. */
 
-import { earlyUntil } from '../gradebook/age/early.ts';
-import type { Unseen } from '../gradebook/age/sources.ts';
-import { isUnconfirmed } from '../gradebook/age/sources.ts';
+import { earlyUntil, isUnconfirmed, type Unseen } from '../gradebook/gradebook.ts';
 import type { EntryFacts, LabFacts, TermFacts } from './facts.ts';
 import { endOfDay } from './next-step.ts';
 import type { Step, Task } from './step.ts';

@@ -8,9 +8,13 @@
 import { hashJson } from '../../course/checks-hash.ts';
 import { lastInstant } from '../../course/policy/lateness.ts';
 import { isBy } from '../../course/policy/submissions.ts';
-import type { Book } from '../gradebook/book/book.ts';
-import { releasedVerdict } from '../gradebook/scores/score.ts';
-import type { OwnerEntry, StudentEntry, StudentLabEntry } from '../gradebook/term.ts';
+import {
+  type Book,
+  type OwnerEntry,
+  releasedVerdict,
+  type StudentEntry,
+  type StudentLabEntry,
+} from '../gradebook/gradebook.ts';
 import { hasJoined, homeOf } from './personal/home.ts';
 import { releasedGrade } from './personal/lab-grade-section.ts';
 import { hasOffer, offerOf, REMINDER_MS } from './personal/last-chance.ts';

@@ -4,7 +4,7 @@ import { formatClock, formatDate, localTime } from '../../course/policy/dates.ts
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { quote, separator } from '../../course/shell-text.ts';
 import { toUtc } from '../../files/times.ts';
-import type { GivenOptions } from '../gradebook/remedies/command.ts';
+import type { GivenOptions } from '../gradebook/gradebook.ts';
 import type { Kind, Step } from './step.ts';
 
 /** Steps as staff read them. */

@@ -6,17 +6,26 @@
  */
 
 import { hashJson } from '../../course/checks-hash.ts';
-import { waitsForRules } from '../gradebook/age/rules.ts';
-import { hasRepository, seenIn } from '../gradebook/age/sources.ts';
-import { isWaivedInGrade } from '../gradebook/age/waived.ts';
-import { answersTo, requestsOf } from '../gradebook/book/answers.ts';
-import type { Book, OwnerWork } from '../gradebook/book/book.ts';
-import { oncePerBook, oncePerLab } from '../gradebook/book/once-per-lab.ts';
-import { isArchive } from '../gradebook/folder/folder-format.ts';
-import { forLogin } from '../gradebook/tables/releases.ts';
-import type { Seen } from '../gradebook/tables/seen.ts';
-import { recordSeen } from '../gradebook/tables/seen.ts';
-import type { OwnerEntry, StudentEntry, StudentLabEntry, Term } from '../gradebook/term.ts';
+import {
+  answersTo,
+  type Book,
+  forLogin,
+  hasRepository,
+  isArchive,
+  isWaivedInGrade,
+  type OwnerEntry,
+  type OwnerWork,
+  oncePerBook,
+  oncePerLab,
+  recordSeen,
+  requestsOf,
+  type Seen,
+  type StudentEntry,
+  type StudentLabEntry,
+  seenIn,
+  type Term,
+  waitsForRules,
+} from '../gradebook/gradebook.ts';
 import { byLogin } from '../lookup.ts';
 import { hasPlace, homeOf, isOnGitHub, repositoryName } from './personal/home.ts';
 import { knownTo } from './personal/known.ts';

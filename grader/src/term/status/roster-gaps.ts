@@ -5,20 +5,22 @@ import { dueDatesOf } from '../../course/policy/grades/due-dates.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { isBy } from '../../course/policy/submissions.ts';
 import { plainText } from '../../plain-text.ts';
-import { dueAt } from '../gradebook/age/moments.ts';
-import { hasRepository, sourcesOf } from '../gradebook/age/sources.ts';
 import {
   accessOf,
+  type Book,
+  commandOf,
+  dueAt,
+  type GivenOptions,
   hasAdjustment,
+  hasRepository,
+  isConfirmed,
   lateStart,
+  type Step as Remedy,
   type StrayAccess,
+  sourcesOf,
   strayAccess,
-} from '../gradebook/book/access.ts';
-import type { Book } from '../gradebook/book/book.ts';
-import { isConfirmed } from '../gradebook/book/confirmed.ts';
-import type { Step as Remedy } from '../gradebook/remedies/action.ts';
-import { commandOf, type GivenOptions } from '../gradebook/remedies/command.ts';
-import { withoutGroup } from '../gradebook/tables/owners.ts';
+  withoutGroup,
+} from '../gradebook/gradebook.ts';
 import { groupBy } from '../lookup.ts';
 import { type Step, stepOf } from './step.ts';
 

@@ -1,10 +1,6 @@
 /** The plan of a term in words: a row for each lab, and what to do next. */
 
-import type { Unseen } from '../gradebook/age/sources.ts';
-import { wayBackToTerm } from '../gradebook/tables/policy.ts';
-import type { Seen } from '../gradebook/tables/seen.ts';
-import { isSource } from '../gradebook/tables/seen.ts';
-import type { Term } from '../gradebook/term.ts';
+import { isSource, type Seen, type Term, type Unseen, wayBackToTerm } from '../gradebook/gradebook.ts';
 import { groupBy } from '../lookup.ts';
 import type { LabFacts, TermFacts } from './facts.ts';
 import { factsOf } from './facts.ts';

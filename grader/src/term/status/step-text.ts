@@ -4,7 +4,7 @@ import { FILE } from '../../course/course-here.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { quote } from '../../course/shell-text.ts';
 import { formatCount } from '../../plain-text.ts';
-import { formatChange } from '../gradebook/age/rule-changes.ts';
+import { formatChange } from '../gradebook/gradebook.ts';
 import type { LabFacts, TermFacts } from './facts.ts';
 import { lacksRepositories } from './lab-plan.ts';
 import type { NextStep } from './next-step.ts';

@@ -1,8 +1,8 @@
 import { formatResult } from '../../../src/feedback/formats/index.ts';
 import { resultText } from '../../../src/feedback/terminal/result-text.ts';
 import type { Result } from '../../../src/judging/result/schema.ts';
-import { readBook } from '../../../src/term/gradebook/book/book.ts';
-import { termOf } from '../../../src/term/gradebook/term.ts';
+import { termOf } from '../../../src/term/gradebook/cases/term/term.ts';
+import { readBook } from '../../../src/term/gradebook/facts/book/book.ts';
 import { reportFiles } from '../../../src/term/report/report.ts';
 import { terminalOf } from '../../../src/terminal-text.ts';
 import { folderWith } from '../../gradebook/folders.ts';

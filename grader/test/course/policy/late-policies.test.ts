@@ -7,10 +7,10 @@ import { slipText } from '../../../src/cli/staff/term/slip.ts';
 import { type DatedCourse, readDatedCourse } from '../../../src/course/policy/course.ts';
 import { formatDeadline } from '../../../src/feedback/terminal/score-text.ts';
 import { latenessNow } from '../../../src/judging/score/lateness-now.ts';
-import { readBook } from '../../../src/term/gradebook/book/book.ts';
-import { rowsThatCount } from '../../../src/term/gradebook/book/pending.ts';
-import { studentLab } from '../../../src/term/gradebook/scores/student-lab.ts';
-import { termOf } from '../../../src/term/gradebook/term.ts';
+import { termOf } from '../../../src/term/gradebook/cases/term/term.ts';
+import { readBook } from '../../../src/term/gradebook/facts/book/book.ts';
+import { rowsThatCount } from '../../../src/term/gradebook/facts/book/pending.ts';
+import { studentLab } from '../../../src/term/gradebook/grades/student-lab.ts';
 import { writeTermReport } from '../../../src/term/report/report.ts';
 import {
   type FileContents,

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { gradesOf, scoreOf } from '../../../src/course/policy/grades/grades.ts';
 import { platformValue } from '../../../src/platforms/platform-value.ts';
 import { importMarks } from '../../../src/term/exam/marking.ts';
-import { attemptsIn } from '../../../src/term/gradebook/tables/attempts.ts';
+import { attemptsIn } from '../../../src/term/gradebook/facts/tables/attempts.ts';
 import { Uploads } from '../../gradebook/doubt.ts';
 import { adjustment, oslo, recordOf } from '../../gradebook/records.ts';
 import { LABS, policies, pushes } from './arbitraries.ts';

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { release } from '../../../src/term/gradebook/actions/release.ts';
-import { completionKey } from '../../../src/term/gradebook/age/sources.ts';
-import { upgradeFolder } from '../../../src/term/gradebook/tables/change.ts';
-import { recordSeen } from '../../../src/term/gradebook/tables/seen.ts';
+import { upgradeFolder } from '../../../src/term/gradebook/facts/tables/change.ts';
+import { recordSeen } from '../../../src/term/gradebook/facts/tables/seen.ts';
+import { completionKey } from '../../../src/term/gradebook/grades/age/sources.ts';
+import { release } from '../../../src/term/gradebook/release/release.ts';
 import { confirm } from '../confirm.ts';
 import { Uploads } from '../doubt.ts';
 

@@ -3,8 +3,12 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { askInTerminal } from '../../../src/cli/staff/ask.ts';
 import { listFiles } from '../../../src/files/list.ts';
-import { platformsIn } from '../../../src/term/gradebook/age/platforms.ts';
-import { formatUploads, isFromPlainFolder, readUploads } from '../../../src/term/gradebook/tables/uploads.ts';
+import {
+  formatUploads,
+  isFromPlainFolder,
+  readUploads,
+} from '../../../src/term/gradebook/facts/tables/uploads.ts';
+import { platformsIn } from '../../../src/term/gradebook/grades/age/platforms.ts';
 import { folderWith, writeInto } from '../../gradebook/folders.ts';
 import { oslo } from '../../gradebook/records.ts';
 import { DownloadTerm, ROSTER, zip } from '../download-term.ts';

@@ -2,9 +2,9 @@
 import { parse } from 'csv-parse/sync';
 import { expect } from 'vitest';
 import { plainTime } from '../../../src/course/policy/dates.ts';
-import { readBook } from '../../../src/term/gradebook/book/book.ts';
-import { readPolicy } from '../../../src/term/gradebook/tables/policy.ts';
-import { termOf } from '../../../src/term/gradebook/term.ts';
+import { termOf } from '../../../src/term/gradebook/cases/term/term.ts';
+import { readBook } from '../../../src/term/gradebook/facts/book/book.ts';
+import { readPolicy } from '../../../src/term/gradebook/facts/tables/policy.ts';
 import { csvFiles } from '../../../src/term/report/tables.ts';
 import { DAY, DUE, localTime } from '../world.ts';
 import type { Ran, Row } from './office.ts';

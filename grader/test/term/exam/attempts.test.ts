@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { inRecordedOrder } from '../../../src/course/policy/recorded-order.ts';
-import { attemptsIn, decisiveExam } from '../../../src/term/gradebook/tables/attempts.ts';
+import { attemptsIn, decisiveExam } from '../../../src/term/gradebook/facts/tables/attempts.ts';
 
 const rowsOf = (...rows) =>
   rows.map(([kind, day, lab, reason = ''], i) => ({

@@ -5,7 +5,7 @@ import { readLab } from '../../../src/course/catalogue.ts';
 import { aboutFailures } from '../../../src/feedback/questions/about-code.ts';
 import { Key } from '../../../src/term/exam/question-view.tsx';
 import { SCHEMA } from '../../../src/term/exam/saved-packet.ts';
-import { adjust } from '../../../src/term/gradebook/actions/adjust.ts';
+import { adjust } from '../../../src/term/gradebook/decisions/adjust.ts';
 import { serveReport } from '../../../src/term/report/serve.ts';
 import { folderWith, ROSTER, resultFiles, writeInto } from '../../gradebook/folders.ts';
 import { course2020, POLICY_2020 } from '../../gradebook/records.ts';

@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { savedExam } from '../../../src/term/exam/draw.ts';
 import { isReleased, isRevealed } from '../../../src/term/exam/hidden-checks.ts';
 import { SCHEMA } from '../../../src/term/exam/saved-packet.ts';
-import { release } from '../../../src/term/gradebook/actions/release.ts';
-import { readBook } from '../../../src/term/gradebook/book/book.ts';
-import { labsOf, termOf } from '../../../src/term/gradebook/term.ts';
+import { labsOf, termOf } from '../../../src/term/gradebook/cases/term/term.ts';
+import { readBook } from '../../../src/term/gradebook/facts/book/book.ts';
+import { release } from '../../../src/term/gradebook/release/release.ts';
 import { folderWith, resultFiles, writeInto } from '../../gradebook/folders.ts';
 import { course2020 } from '../../gradebook/records.ts';
 

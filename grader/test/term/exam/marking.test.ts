@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { gradesOf } from '../../../src/course/policy/grades/grades.ts';
 import { importMarks, writeMarkingSheet } from '../../../src/term/exam/marking.ts';
-import { adjust } from '../../../src/term/gradebook/actions/adjust.ts';
-import { readBook } from '../../../src/term/gradebook/book/book.ts';
-import { reasonForStudent } from '../../../src/term/gradebook/tables/adjustment-rows.ts';
+import { adjust } from '../../../src/term/gradebook/decisions/adjust.ts';
+import { readBook } from '../../../src/term/gradebook/facts/book/book.ts';
+import { reasonForStudent } from '../../../src/term/gradebook/facts/tables/adjustment-rows.ts';
 import { folderWith, resultFiles } from '../../gradebook/folders.ts';
 import { course2020 } from '../../gradebook/records.ts';
 

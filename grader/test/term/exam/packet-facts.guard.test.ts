@@ -4,9 +4,9 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { oralCommand } from '../../../src/cli/staff/term/oral.ts';
 import type { Packet } from '../../../src/term/exam/packet.ts';
 import type { StudentCopy } from '../../../src/term/exam/student-copy.ts';
-import { adjust } from '../../../src/term/gradebook/actions/adjust.ts';
-import { release } from '../../../src/term/gradebook/actions/release.ts';
-import { readBook } from '../../../src/term/gradebook/book/book.ts';
+import { adjust } from '../../../src/term/gradebook/decisions/adjust.ts';
+import { readBook } from '../../../src/term/gradebook/facts/book/book.ts';
+import { release } from '../../../src/term/gradebook/release/release.ts';
 import { course2020 } from '../../gradebook/records.ts';
 import { makeTerm } from './term.ts';
 

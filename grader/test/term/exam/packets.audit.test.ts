@@ -9,7 +9,7 @@ import { addCommands } from '../../../src/cli/parsing/command.ts';
 import { oralCommand, replayCommand } from '../../../src/cli/staff/term/oral.ts';
 import { TERM_COMMANDS } from '../../../src/cli/staff/term/report.ts';
 import type { Packet } from '../../../src/term/exam/packet.ts';
-import { readBook } from '../../../src/term/gradebook/book/book.ts';
+import { readBook } from '../../../src/term/gradebook/facts/book/book.ts';
 import { personJson } from '../../../src/term/report/person.ts';
 import { launch } from '../../feedback/viewer/chromium.ts';
 import { course2020 } from '../../gradebook/records.ts';

@@ -11,10 +11,10 @@ import { recordOutcome, undoOutcome } from '../../../src/term/exam/room/outcome.
 import { agendaOf, examineeOf } from '../../../src/term/exam/room/queue.ts';
 import { formatReadiness } from '../../../src/term/exam/room/readiness.ts';
 import { Session } from '../../../src/term/exam/room/session.ts';
-import { adjust } from '../../../src/term/gradebook/actions/adjust.ts';
-import { readBook } from '../../../src/term/gradebook/book/book.ts';
-import { attemptsIn } from '../../../src/term/gradebook/tables/attempts.ts';
-import { termOf } from '../../../src/term/gradebook/term.ts';
+import { termOf } from '../../../src/term/gradebook/cases/term/term.ts';
+import { adjust } from '../../../src/term/gradebook/decisions/adjust.ts';
+import { readBook } from '../../../src/term/gradebook/facts/book/book.ts';
+import { attemptsIn } from '../../../src/term/gradebook/facts/tables/attempts.ts';
 import { course2020 } from '../../gradebook/records.ts';
 import { makeTerm } from './term.ts';
 

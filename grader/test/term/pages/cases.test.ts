@@ -1,8 +1,8 @@
 /** A case says whom it is about and why, and its buttons say what they change. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { withEffects } from '../../../src/term/gradebook/effects/effects.ts';
-import { outcomeOf } from '../../../src/term/gradebook/outcome.ts';
-import { perform } from '../../../src/term/gradebook/remedies/actions.ts';
+import { outcomeOf } from '../../../src/term/gradebook/cases/term/outcome.ts';
+import { withEffects } from '../../../src/term/gradebook/decisions/effects/effects.ts';
+import { perform } from '../../../src/term/gradebook/decisions/remedies/actions.ts';
 import { siteOf } from '../../../src/term/pages/site.ts';
 import { type FileContents, resultOf } from '../../gradebook/folders.ts';
 import {

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import axe from 'axe-core';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { readBook } from '../../../src/term/gradebook/book/book.ts';
+import { readBook } from '../../../src/term/gradebook/facts/book/book.ts';
 import { writeTermReport } from '../../../src/term/report/report.ts';
 import { serveReport } from '../../../src/term/report/serve.ts';
 import { gradedTerm, POINTS } from '../../demo-term/labs.ts';

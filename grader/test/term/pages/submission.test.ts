@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { readBook } from '../../../src/term/gradebook/book/book.ts';
-import { termOf } from '../../../src/term/gradebook/term.ts';
+import { termOf } from '../../../src/term/gradebook/cases/term/term.ts';
+import { readBook } from '../../../src/term/gradebook/facts/book/book.ts';
 import { siteOf } from '../../../src/term/pages/site.ts';
 import { folderWith, ROSTER, resultFiles, resultOf } from '../../gradebook/folders.ts';
 import { course2020, POLICY_2020 } from '../../gradebook/records.ts';

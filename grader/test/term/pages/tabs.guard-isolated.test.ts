@@ -2,9 +2,9 @@
 import type { Page } from 'playwright-core';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { notRevoked } from '../../../src/course/policy/adjustments.ts';
-import { decide } from '../../../src/term/gradebook/actions/decide.ts';
-import { readBook } from '../../../src/term/gradebook/book/book.ts';
-import { attemptsIn } from '../../../src/term/gradebook/tables/attempts.ts';
+import { decide } from '../../../src/term/gradebook/decisions/decide.ts';
+import { readBook } from '../../../src/term/gradebook/facts/book/book.ts';
+import { attemptsIn } from '../../../src/term/gradebook/facts/tables/attempts.ts';
 import { serveReport } from '../../../src/term/report/serve.ts';
 import { launch, poll } from '../../feedback/viewer/chromium.ts';
 import { resultFiles } from '../../gradebook/folders.ts';
@@ -13,8 +13,8 @@ import { CASES, ON_TIME, roster, termIn, termWith } from '../../remedies/cases.t
 import { makeTerm } from '../exam/term.ts';
 
 const disk = vi.hoisted(() => ({ code: '' }));
-vi.mock('../../../src/term/gradebook/tables/change.ts', async (original) => {
-  const real = await original<typeof import('../../../src/term/gradebook/tables/change.ts')>();
+vi.mock('../../../src/term/gradebook/facts/tables/change.ts', async (original) => {
+  const real = await original<typeof import('../../../src/term/gradebook/facts/tables/change.ts')>();
   const changeFolder = (...given: Parameters<typeof real.changeFolder>) => {
     if (disk.code)
       throw Object.assign(new Error(`${disk.code}: write`), { code: disk.code, syscall: 'write' });

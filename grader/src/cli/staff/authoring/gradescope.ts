@@ -14,14 +14,14 @@ import { EXCHANGE_FOLDER, isInCourseContainer } from '../../../course-container.
 import { sha256 } from '../../../files/hash.ts';
 import type { Round } from '../../../platforms/gradescope/settings.ts';
 import { autograderZip, isAutograderZip } from '../../../platforms/gradescope/zip.ts';
-import { announceTermRules } from '../../../term/gradebook/age/student-rules.ts';
 import {
+  announceTermRules,
+  drawSeeds,
   outsideRepository,
   privateFolderAt,
   privateFolderPath,
-} from '../../../term/gradebook/folder/location.ts';
-import { requireCurrentTerm } from '../../../term/gradebook/tables/policy.ts';
-import { drawSeeds } from '../../../term/gradebook/tables/seeds.ts';
+  requireCurrentTerm,
+} from '../../../term/gradebook/gradebook.ts';
 import { toolHash } from '../../../term/grading/tool-hash.ts';
 import { UsageError } from '../../../usage-error.ts';
 

@@ -20,9 +20,12 @@ import { isInside, realPath } from '../../../files/real-path.ts';
 import { finishFolder, isEmptyFolder, writeFolder } from '../../../files/staging.ts';
 import { git, line } from '../../../git.ts';
 import { formatCount } from '../../../plain-text.ts';
-import { platformsIn } from '../../../term/gradebook/age/platforms.ts';
-import { announceTermRules, type TermRules } from '../../../term/gradebook/age/student-rules.ts';
-import { privateFolderPath } from '../../../term/gradebook/folder/location.ts';
+import {
+  announceTermRules,
+  platformsIn,
+  privateFolderPath,
+  type TermRules,
+} from '../../../term/gradebook/gradebook.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type GradescopeOptions, gradescopeCommand } from './gradescope.ts';
 import { type SiteOptions, siteCommand } from './site.ts';

@@ -12,8 +12,7 @@ import { untilInterrupted } from '../../../feedback/viewer/page/local-server.ts'
 import { adviseTunnel, openAddress } from '../../../feedback/viewer/page/open-browser.ts';
 import { formatCount } from '../../../plain-text.ts';
 import { keepHandedOut } from '../../../submissions/starter-history.ts';
-import type { TermRules } from '../../../term/gradebook/age/student-rules.ts';
-import { privateFolderPath } from '../../../term/gradebook/folder/location.ts';
+import { privateFolderPath, type TermRules } from '../../../term/gradebook/gradebook.ts';
 
 export interface SiteOptions {
   readonly serve?: boolean | undefined;

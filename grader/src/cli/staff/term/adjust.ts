@@ -1,14 +1,17 @@
 import type { AdjustmentKind } from '../../../course/policy/adjustments.ts';
 import { ADJUSTMENT_KINDS } from '../../../course/policy/adjustments.ts';
 import { now } from '../../../files/times.ts';
-import { parseRequestName } from '../../../term/gradebook/actions/decide.ts';
-import type { Author } from '../../../term/gradebook/actions/record.ts';
-import type { Book } from '../../../term/gradebook/book/book.ts';
-import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
-import type { Field, Step } from '../../../term/gradebook/remedies/action.ts';
-import { perform } from '../../../term/gradebook/remedies/actions.ts';
-import { decideOnce } from '../../../term/gradebook/remedies/basis.ts';
-import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
+import {
+  type Author,
+  type Book,
+  decideOnce,
+  type Field,
+  parseRequestName,
+  perform,
+  privateFolderAt,
+  readPolicy,
+  type Step,
+} from '../../../term/gradebook/gradebook.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, text } from '../../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../../parsing/options.ts';

@@ -3,13 +3,17 @@ import { needsApproval } from '../../../course/policy/approval.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
 import { now } from '../../../files/times.ts';
 import { connect, rememberedOrganization } from '../../../platforms/github/organization.ts';
-import { decide } from '../../../term/gradebook/actions/decide.ts';
-import { dueAt } from '../../../term/gradebook/age/moments.ts';
-import { sourcesOf } from '../../../term/gradebook/age/sources.ts';
-import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
-import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
-import { subjectsOf } from '../../../term/gradebook/remedies/action.ts';
-import { readPolicy, requireCurrentTerm } from '../../../term/gradebook/tables/policy.ts';
+import {
+  type Book,
+  decide,
+  dueAt,
+  openBook,
+  privateFolderAt,
+  readPolicy,
+  requireCurrentTerm,
+  sourcesOf,
+  subjectsOf,
+} from '../../../term/gradebook/gradebook.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, flag, text } from '../../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../../parsing/options.ts';

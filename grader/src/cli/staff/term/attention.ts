@@ -1,10 +1,14 @@
 import { commandLine } from '../../../course/command-line.ts';
 import { plainText } from '../../../plain-text.ts';
-import { type Category, needsAttention } from '../../../term/gradebook/attention/finding.ts';
-import type { ListedFinding } from '../../../term/gradebook/attention/list.ts';
-import type { Book } from '../../../term/gradebook/book/book.ts';
-import { commandOf, type GivenOptions } from '../../../term/gradebook/remedies/command.ts';
-import { offersOf } from '../../../term/gradebook/remedies/offers.ts';
+import {
+  type Book,
+  type Category,
+  commandOf,
+  type GivenOptions,
+  type ListedFinding,
+  needsAttention,
+  offersOf,
+} from '../../../term/gradebook/gradebook.ts';
 
 /** These can mean that a wrong grade is released, so none is left out. */
 const ALWAYS_SHOWN: readonly Category[] = ['anomaly', 'failure', 'changed'];

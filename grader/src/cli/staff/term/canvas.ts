@@ -6,12 +6,15 @@ import { formatCount, plainText } from '../../../plain-text.ts';
 import { findTargets } from '../../../platforms/canvas/columns.ts';
 import { isFilledExport, readExport } from '../../../platforms/canvas/export.ts';
 import { fillCanvas } from '../../../platforms/canvas/fill.ts';
-import { isArchive } from '../../../term/gradebook/folder/folder-format.ts';
-import { outsideRepository, privateFolderPath } from '../../../term/gradebook/folder/location.ts';
-import { EXPORTS } from '../../../term/gradebook/folder/output.ts';
-import { changeFolder } from '../../../term/gradebook/tables/change.ts';
-import { recordWritten } from '../../../term/gradebook/tables/written-grades.ts';
-import type { Term } from '../../../term/gradebook/term.ts';
+import {
+  changeFolder,
+  EXPORTS,
+  isArchive,
+  outsideRepository,
+  privateFolderPath,
+  recordWritten,
+  type Term,
+} from '../../../term/gradebook/gradebook.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { withLabIds } from '../../parsing/options.ts';
 

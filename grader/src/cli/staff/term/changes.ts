@@ -5,12 +5,16 @@ import { localTime } from '../../../course/policy/dates.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { isLostToDays } from '../../../course/policy/what-if/repairs.ts';
 import { formatCount } from '../../../plain-text.ts';
-import { readiness, unreleased } from '../../../term/gradebook/actions/release.ts';
-import type { Book } from '../../../term/gradebook/book/book.ts';
-import { formatScore } from '../../../term/gradebook/scores/score.ts';
-import type { ReleasedScore } from '../../../term/gradebook/tables/releases.ts';
-import { forLogin } from '../../../term/gradebook/tables/releases.ts';
-import type { StudentLabEntry, Term } from '../../../term/gradebook/term.ts';
+import {
+  type Book,
+  forLogin,
+  formatScore,
+  type ReleasedScore,
+  readiness,
+  type StudentLabEntry,
+  type Term,
+  unreleased,
+} from '../../../term/gradebook/gradebook.ts';
 
 export interface Changes {
   /** The labs that have any. */

@@ -10,15 +10,19 @@ import {
   findOrganization,
   type OrganizationOptions,
 } from '../../../platforms/github/organization.ts';
-import { canBeSettled } from '../../../term/gradebook/attention/finding.ts';
-import { BLOCKING, findingsOf } from '../../../term/gradebook/attention/holds/rules.ts';
-import { traitsOf } from '../../../term/gradebook/attention/kinds.ts';
-import { listFindings } from '../../../term/gradebook/attention/list.ts';
-import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
-import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
-import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
-import { requireCurrentTerm } from '../../../term/gradebook/tables/policy.ts';
-import { drawSeeds } from '../../../term/gradebook/tables/seeds.ts';
+import {
+  BLOCKING,
+  type Book,
+  canBeSettled,
+  drawSeeds,
+  findingsOf,
+  listFindings,
+  openBook,
+  privateFolderAt,
+  requireCurrentTerm,
+  studentLab,
+  traitsOf,
+} from '../../../term/gradebook/gradebook.ts';
 import { unlessInvalid } from '../../../usage-error.ts';
 import { askInTerminal } from '../ask.ts';
 import { printAttention } from './attention.ts';

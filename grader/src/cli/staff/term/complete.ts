@@ -2,17 +2,20 @@ import { requireListed } from '../../../authoring/handout/listed-labs.ts';
 import { parseLabs } from '../../../course/parse-labs.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { now } from '../../../files/times.ts';
-import { membersOf } from '../../../term/gradebook/actions/adjust.ts';
-import { awaitedBy } from '../../../term/gradebook/age/awaited.ts';
-import { dueAt, runningUntil } from '../../../term/gradebook/age/moments.ts';
-import { isComplete } from '../../../term/gradebook/age/sources.ts';
-import type { Book } from '../../../term/gradebook/book/book.ts';
-import { WHOLE_CLASS } from '../../../term/gradebook/effects/effects.ts';
-import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
-import { recordCompletion } from '../../../term/gradebook/remedies/completion.ts';
-import type { StudentLab } from '../../../term/gradebook/scores/student-lab.ts';
-import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
-import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
+import {
+  awaitedBy,
+  type Book,
+  dueAt,
+  isComplete,
+  membersOf,
+  privateFolderAt,
+  readPolicy,
+  recordCompletion,
+  runningUntil,
+  type StudentLab,
+  studentLab,
+  WHOLE_CLASS,
+} from '../../../term/gradebook/gradebook.ts';
 import { groupBy } from '../../../term/lookup.ts';
 import { someNames } from '../../../term/status/next-step.ts';
 import { UsageError } from '../../../usage-error.ts';

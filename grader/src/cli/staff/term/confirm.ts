@@ -1,7 +1,5 @@
 import { now } from '../../../files/times.ts';
-import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
-import type { Step } from '../../../term/gradebook/remedies/action.ts';
-import { perform } from '../../../term/gradebook/remedies/actions.ts';
+import { perform, privateFolderAt, type Step } from '../../../term/gradebook/gradebook.ts';
 import { type Command, command, flag, text } from '../../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../../parsing/options.ts';
 import { BASIS, decideAndPrint, printOpenCases } from './decision.ts';

@@ -5,16 +5,21 @@ import { join } from 'node:path';
 import { sha256 } from '../../../files/hash.ts';
 import { writeFile } from '../../../files/write.ts';
 import { plainText } from '../../../plain-text.ts';
-import type { Recorded } from '../../../term/gradebook/actions/adjust.ts';
-import { findingsOf } from '../../../term/gradebook/attention/holds/rules.ts';
-import { listFindings } from '../../../term/gradebook/attention/list.ts';
-import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
-import { type Decided, type Subject, withEffects } from '../../../term/gradebook/effects/effects.ts';
-import { subjectsOf } from '../../../term/gradebook/remedies/action.ts';
-import type { GivenOptions } from '../../../term/gradebook/remedies/command.ts';
-import { rememberResults } from '../../../term/gradebook/results/results.ts';
-import { studentLab } from '../../../term/gradebook/scores/student-lab.ts';
-import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
+import {
+  type Book,
+  type Decided,
+  findingsOf,
+  type GivenOptions,
+  listFindings,
+  openBook,
+  type Recorded,
+  readPolicy,
+  rememberResults,
+  type Subject,
+  studentLab,
+  subjectsOf,
+  withEffects,
+} from '../../../term/gradebook/gradebook.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { text } from '../../parsing/command.ts';
 import { printAttention } from './attention.ts';

@@ -2,23 +2,22 @@ import { join } from 'node:path';
 import { readCourseHere } from '../../../course/course-here.ts';
 import { now } from '../../../files/times.ts';
 import { formatCount, plainText } from '../../../plain-text.ts';
-import { settingName } from '../../../term/gradebook/age/rule-changes.ts';
 import {
   applyChanges,
+  DECLINED_RULES,
   declineChanges,
   formatChanges,
-  readEditedRules,
-} from '../../../term/gradebook/age/rules.ts';
-import { formatRulesNote } from '../../../term/gradebook/age/student-rules.ts';
-import { openBook, PrivateFolderError } from '../../../term/gradebook/book/book.ts';
-import {
-  DECLINED_RULES,
+  formatRulesNote,
   hasSavedRules,
+  openBook,
   ownPolicyFile,
   type Policy,
+  PrivateFolderError,
+  readEditedRules,
   readPolicy,
-} from '../../../term/gradebook/tables/policy.ts';
-import { termOf } from '../../../term/gradebook/term.ts';
+  settingName,
+  termOf,
+} from '../../../term/gradebook/gradebook.ts';
 import { groupBy } from '../../../term/lookup.ts';
 import { startRecords } from '../../../term/status/heard.ts';
 import { unlessInvalid } from '../../../usage-error.ts';

@@ -1,10 +1,16 @@
 import { now } from '../../../files/times.ts';
-import type { Book } from '../../../term/gradebook/book/book.ts';
-import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
-import type { Field, Step } from '../../../term/gradebook/remedies/action.ts';
-import { ACTIONS, needsGrading, perform } from '../../../term/gradebook/remedies/actions.ts';
-import { commandOf, type GivenOptions } from '../../../term/gradebook/remedies/command.ts';
-import { groupExtension } from '../../../term/gradebook/remedies/favors.ts';
+import {
+  ACTIONS,
+  type Book,
+  commandOf,
+  type Field,
+  type GivenOptions,
+  groupExtension,
+  needsGrading,
+  perform,
+  privateFolderAt,
+  type Step,
+} from '../../../term/gradebook/gradebook.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, flag, text } from '../../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../../parsing/options.ts';

@@ -5,8 +5,12 @@ import { hasSockets, listedLabNumbers, readLabOf } from '../../../course/catalog
 import { commandLine } from '../../../course/command-line.ts';
 import { parseLabs } from '../../../course/parse-labs.ts';
 import type { Course } from '../../../course/policy/course.ts';
-import { privateFolderAt, privateFolderPath } from '../../../term/gradebook/folder/location.ts';
-import { readCourseOf, requireOwnCourse } from '../../../term/gradebook/tables/policy.ts';
+import {
+  privateFolderAt,
+  privateFolderPath,
+  readCourseOf,
+  requireOwnCourse,
+} from '../../../term/gradebook/gradebook.ts';
 import { askingAboutChecks } from '../../../term/grading/replaced-checks.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { askInTerminal } from '../ask.ts';
@@ -82,7 +86,7 @@ export async function gradeWhat(options: WhatOptions): Promise<number> {
       return exitCode;
     }
     case 'seeds': {
-      const { drawSeeds } = await import('../../../term/gradebook/tables/seeds.ts');
+      const { drawSeeds } = await import('../../../term/gradebook/gradebook.ts');
       const named = options.labs === undefined ? undefined : parseLabs(options.labs);
       const folder = privateFolderAt(options.private);
       requireOwnCourse(folder);

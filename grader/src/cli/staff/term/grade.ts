@@ -19,11 +19,14 @@ import type { Overlay } from '../../../submissions/overlay.ts';
 import { readFolder } from '../../../submissions/read-folder.ts';
 import { type ReadSubmission, readRepository } from '../../../submissions/read-repository.ts';
 import { UnavailableSubmission, UnreadableSubmission, unreadable } from '../../../submissions/selection.ts';
-import { privateFolderPath } from '../../../term/gradebook/folder/location.ts';
-import { needsSearch } from '../../../term/gradebook/results/conditions.ts';
-import { findIdentical, formatIdentical } from '../../../term/gradebook/results/identical.ts';
-import { requireOwnCourse } from '../../../term/gradebook/tables/policy.ts';
-import { drawSeeds } from '../../../term/gradebook/tables/seeds.ts';
+import {
+  drawSeeds,
+  findIdentical,
+  formatIdentical,
+  needsSearch,
+  privateFolderPath,
+  requireOwnCourse,
+} from '../../../term/gradebook/gradebook.ts';
 import { gradeLab } from '../../../term/grading/grade.ts';
 import type { Provenance, Terms } from '../../../term/grading/official-result.ts';
 import { adoptChecksFor, askingAboutChecks, checksOf } from '../../../term/grading/replaced-checks.ts';

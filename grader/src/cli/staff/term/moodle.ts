@@ -4,11 +4,14 @@ import { Rational } from '../../../course/policy/rational.ts';
 import { writeOutputs } from '../../../files/outputs.ts';
 import { formatCount, plainText } from '../../../plain-text.ts';
 import { gradeItems, isMoodleImport, moodleImport } from '../../../platforms/moodle/import.ts';
-import { readBook } from '../../../term/gradebook/book/book.ts';
-import { outsideRepository, privateFolderAt } from '../../../term/gradebook/folder/location.ts';
-import { EXPORTS } from '../../../term/gradebook/folder/output.ts';
-import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
-import { termOf } from '../../../term/gradebook/term.ts';
+import {
+  EXPORTS,
+  outsideRepository,
+  privateFolderAt,
+  readBook,
+  readPolicy,
+  termOf,
+} from '../../../term/gradebook/gradebook.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, text } from '../../parsing/command.ts';
 import { PRIVATE, withLabIds } from '../../parsing/options.ts';

@@ -2,13 +2,16 @@
 
 import { join } from 'node:path';
 import { commandLine } from '../../../course/command-line.ts';
-import { editedRules } from '../../../term/gradebook/age/rules.ts';
-import { isAboutCopying, needsAttention } from '../../../term/gradebook/attention/finding.ts';
-import { traitsOf } from '../../../term/gradebook/attention/kinds.ts';
-import type { ListedFinding } from '../../../term/gradebook/attention/list.ts';
-import type { Book } from '../../../term/gradebook/book/book.ts';
-import type { GivenOptions } from '../../../term/gradebook/remedies/command.ts';
-import type { Term } from '../../../term/gradebook/term.ts';
+import {
+  type Book,
+  editedRules,
+  type GivenOptions,
+  isAboutCopying,
+  type ListedFinding,
+  needsAttention,
+  type Term,
+  traitsOf,
+} from '../../../term/gradebook/gradebook.ts';
 import { lastChances } from '../../../term/status/at-risk.ts';
 import { commandsOf, linesOf, type NextStep } from '../../../term/status/next-step.ts';
 import { type RosterGap, rosterGaps } from '../../../term/status/roster-gaps.ts';

@@ -21,13 +21,19 @@ import { examinedLabs } from '../../../term/exam/room/queue.ts';
 import { stepKey } from '../../../term/exam/run-records.ts';
 import { runInSandbox } from '../../../term/exam/runs.ts';
 import { readPacket, startsAlike } from '../../../term/exam/saved-packet.ts';
-import { type Book, findStudent } from '../../../term/gradebook/book/book.ts';
-import { sourceOf } from '../../../term/gradebook/book/source.ts';
-import { WHOLE_CLASS } from '../../../term/gradebook/effects/effects.ts';
-import { outsideRepository } from '../../../term/gradebook/folder/location.ts';
-import { packetPath } from '../../../term/gradebook/folder/packet-files.ts';
-import { changeFolder } from '../../../term/gradebook/tables/change.ts';
-import { type OwnerEntry, type StudentLabEntry, type Term, termOf } from '../../../term/gradebook/term.ts';
+import {
+  type Book,
+  changeFolder,
+  findStudent,
+  type OwnerEntry,
+  outsideRepository,
+  packetPath,
+  type StudentLabEntry,
+  sourceOf,
+  type Term,
+  termOf,
+  WHOLE_CLASS,
+} from '../../../term/gradebook/gradebook.ts';
 import { Slots } from '../../../term/grading/slots.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { decideAndPrint, printLines } from './decision.ts';

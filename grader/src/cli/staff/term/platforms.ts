@@ -15,11 +15,17 @@ import { publishLabs } from '../../../platforms/github/publish.ts';
 import { reviewAccess, withdrawAccess } from '../../../platforms/github/roster/access.ts';
 import { ofThisTerm } from '../../../platforms/github/tenure.ts';
 import { reportPublic } from '../../../platforms/github/visibility.ts';
-import { waitsForRules } from '../../../term/gradebook/age/rules.ts';
-import { hasRepository, isUnderway, sourcesOf } from '../../../term/gradebook/age/sources.ts';
-import type { Book, OwnerWork } from '../../../term/gradebook/book/book.ts';
-import { recordSeen } from '../../../term/gradebook/tables/seen.ts';
-import type { OwnerEntry, Term } from '../../../term/gradebook/term.ts';
+import {
+  type Book,
+  hasRepository,
+  isUnderway,
+  type OwnerEntry,
+  type OwnerWork,
+  recordSeen,
+  sourcesOf,
+  type Term,
+  waitsForRules,
+} from '../../../term/gradebook/gradebook.ts';
 import type { Ask } from '../../../term/grading/replaced-checks.ts';
 import { once } from '../../../term/lookup.ts';
 import { startRecords } from '../../../term/status/heard.ts';

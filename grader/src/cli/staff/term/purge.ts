@@ -1,10 +1,14 @@
 /** `npm run purge`: lists or deletes old data about people. */
 import { formatCount, plainText } from '../../../plain-text.ts';
-import { type PurgePlan, planPurge, purge } from '../../../term/gradebook/actions/purge.ts';
-import { describeLeft } from '../../../term/gradebook/actions/purge-left.ts';
-import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
-import { changeFolder } from '../../../term/gradebook/tables/change.ts';
-import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
+import {
+  changeFolder,
+  describeLeft,
+  type PurgePlan,
+  planPurge,
+  privateFolderAt,
+  purge,
+  readPolicy,
+} from '../../../term/gradebook/gradebook.ts';
 import { type Command, command, flag, text } from '../../parsing/command.ts';
 import { PRIVATE } from '../../parsing/options.ts';
 

@@ -1,12 +1,18 @@
 /** `npm run release`, and the question that it shares with `deadline`. */
 
 import { now } from '../../../files/times.ts';
-import { describeRelease, release, requireReleasable } from '../../../term/gradebook/actions/release.ts';
-import { earlyQuestion } from '../../../term/gradebook/age/early.ts';
-import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
-import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
-import { changeFolder } from '../../../term/gradebook/tables/change.ts';
-import { readPolicy, requireOwnCourse } from '../../../term/gradebook/tables/policy.ts';
+import {
+  type Book,
+  changeFolder,
+  describeRelease,
+  earlyQuestion,
+  openBook,
+  privateFolderAt,
+  readPolicy,
+  release,
+  requireOwnCourse,
+  requireReleasable,
+} from '../../../term/gradebook/gradebook.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, flag } from '../../parsing/command.ts';
 import { BY, LABS, labIds, nameOf, PRIVATE } from '../../parsing/options.ts';

@@ -28,13 +28,18 @@ import {
 } from '../../../platforms/github/roster/repositories.ts';
 import { ofThisTerm } from '../../../platforms/github/tenure.ts';
 import { keepStarterCode } from '../../../submissions/starter-history.ts';
-import { announceTermRules } from '../../../term/gradebook/age/student-rules.ts';
-import { type Book, openBook, readBook } from '../../../term/gradebook/book/book.ts';
-import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
-import { changeFolder } from '../../../term/gradebook/tables/change.ts';
-import { type Member, storeCollected } from '../../../term/gradebook/tables/collected.ts';
-import { requireCurrentTerm } from '../../../term/gradebook/tables/policy.ts';
-import { recordSeen } from '../../../term/gradebook/tables/seen.ts';
+import {
+  announceTermRules,
+  type Book,
+  changeFolder,
+  type Member,
+  openBook,
+  privateFolderAt,
+  readBook,
+  recordSeen,
+  requireCurrentTerm,
+  storeCollected,
+} from '../../../term/gradebook/gradebook.ts';
 import {
   lacksGroups,
   missingGroups,

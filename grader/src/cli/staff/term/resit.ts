@@ -1,8 +1,6 @@
 import { formatResit } from '../../../course/policy/resits.ts';
 import { now, parseLocalTime } from '../../../files/times.ts';
-import { privateFolderAt } from '../../../term/gradebook/folder/location.ts';
-import { decideOnce } from '../../../term/gradebook/remedies/basis.ts';
-import { readPolicy } from '../../../term/gradebook/tables/policy.ts';
+import { decideOnce, privateFolderAt, readPolicy } from '../../../term/gradebook/gradebook.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, integer, text } from '../../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../../parsing/options.ts';

@@ -6,9 +6,7 @@ import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { passes, passMarkOf } from '../../../course/policy/pass-mark.ts';
 import { readAnnouncedCourse } from '../../../course/rules/announced-course.ts';
 import { rulesPage } from '../../../feedback/formats/rules-page.ts';
-import { platformsIn } from '../../../term/gradebook/age/platforms.ts';
-import { announceTermRules } from '../../../term/gradebook/age/student-rules.ts';
-import { privateFolderPath } from '../../../term/gradebook/folder/location.ts';
+import { announceTermRules, platformsIn, privateFolderPath } from '../../../term/gradebook/gradebook.ts';
 import { type Command, command } from '../../parsing/command.ts';
 
 /** The audits of our labs show that work which skips the main task earns no more than this. */

@@ -8,12 +8,15 @@ import { withSandbox } from '../../../jail/open.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
 import { readGradedFiles } from '../../../submissions/graded-files.ts';
 import { UnreadableSubmission } from '../../../submissions/selection.ts';
-import type { Book } from '../../../term/gradebook/book/book.ts';
-import { sourceOf } from '../../../term/gradebook/book/source.ts';
-import { writeReport } from '../../../term/gradebook/folder/output.ts';
-import { COMPARISON_SCHEMA } from '../../../term/gradebook/results/saved-pairs.ts';
-import { changeFolder } from '../../../term/gradebook/tables/change.ts';
-import { labsOf, termOf } from '../../../term/gradebook/term.ts';
+import {
+  type Book,
+  COMPARISON_SCHEMA,
+  changeFolder,
+  labsOf,
+  sourceOf,
+  termOf,
+  writeReport,
+} from '../../../term/gradebook/gradebook.ts';
 import { type Comparison, compare } from '../../../term/similarity/compare.ts';
 import { pageOf, similarityPages } from '../../../term/similarity/pages.tsx';
 import { cleanText, type Submission } from '../../../term/similarity/submission.ts';

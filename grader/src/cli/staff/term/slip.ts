@@ -12,9 +12,13 @@ import { isBy } from '../../../course/policy/submissions.ts';
 import { offerFor } from '../../../course/policy/what-if/repairs.ts';
 import { parseInstant } from '../../../files/times.ts';
 import { plainText } from '../../../plain-text.ts';
-import { type Book, findStudent, openBook } from '../../../term/gradebook/book/book.ts';
-import { ledgerText } from '../../../term/gradebook/scores/ledger-text.ts';
-import { releaseFor } from '../../../term/gradebook/tables/releases.ts';
+import {
+  type Book,
+  findStudent,
+  ledgerText,
+  openBook,
+  releaseFor,
+} from '../../../term/gradebook/gradebook.ts';
 import { explainedTable, whyNoRepair } from '../../../term/status/personal/repair-table.ts';
 import { UsageError } from '../../../usage-error.ts';
 

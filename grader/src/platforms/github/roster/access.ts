@@ -1,17 +1,20 @@
 /** Records who has access to the term's repositories, and withdraws what the tool gave and no longer fits. */
 
 import { plainText } from '../../../plain-text.ts';
-import { isAccountOf, ownersOfRepository, type StrayAccess } from '../../../term/gradebook/book/access.ts';
-import { type Book, openBook } from '../../../term/gradebook/book/book.ts';
-import { oncePerBook } from '../../../term/gradebook/book/once-per-lab.ts';
 import {
+  type Book,
   type Holder,
+  isAccountOf,
   isSameRepository,
+  oncePerBook,
+  openBook,
+  ownersOfRepository,
   type RepositoryAccess,
   readCollected,
   type Search,
+  type StrayAccess,
   storeCollected,
-} from '../../../term/gradebook/tables/collected.ts';
+} from '../../../term/gradebook/gradebook.ts';
 import { groupBy } from '../../../term/lookup.ts';
 import { sameName } from '../../../term/names.ts';
 import { printNeed } from '../../../term/status/staff/need.ts';

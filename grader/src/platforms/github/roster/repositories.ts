@@ -15,11 +15,15 @@ import { commandLine } from '../../../course/command-line.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { GitError, git, line } from '../../../git.ts';
 import { formatCount, plainText } from '../../../plain-text.ts';
-import { accessOf } from '../../../term/gradebook/book/access.ts';
-import type { Book } from '../../../term/gradebook/book/book.ts';
-import { commandOf, type GivenOptions } from '../../../term/gradebook/remedies/command.ts';
-import type { Member } from '../../../term/gradebook/tables/collected.ts';
-import { readSeen, recordSeen } from '../../../term/gradebook/tables/seen.ts';
+import {
+  accessOf,
+  type Book,
+  commandOf,
+  type GivenOptions,
+  type Member,
+  readSeen,
+  recordSeen,
+} from '../../../term/gradebook/gradebook.ts';
 import { NameMap, sameName } from '../../../term/names.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { isEverStudent, studentLogin } from '../accounts.ts';

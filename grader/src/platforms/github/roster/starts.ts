@@ -1,8 +1,12 @@
 /** When a member first had access to a repository, whoever gave it. */
-import { isAccountOf } from '../../../term/gradebook/book/access.ts';
-import type { Book } from '../../../term/gradebook/book/book.ts';
-import { oncePerBook } from '../../../term/gradebook/book/once-per-lab.ts';
-import type { Holder, Member, Search } from '../../../term/gradebook/tables/collected.ts';
+import {
+  type Book,
+  type Holder,
+  isAccountOf,
+  type Member,
+  oncePerBook,
+  type Search,
+} from '../../../term/gradebook/gradebook.ts';
 import { byRepository } from '../by-repository.ts';
 import type { GitHub, Repository } from '../client.ts';
 import { withStart } from '../tenure.ts';

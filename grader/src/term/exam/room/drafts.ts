@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { sha256 } from '../../../files/hash.ts';
 import { writeJson } from '../../../files/json.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { changeFolder } from '../../gradebook/tables/change.ts';
+import { changeFolder } from '../../gradebook/gradebook.ts';
 import { type Draft, draftFolder, isBegun, readDraftFile, restored, SCHEMA } from '../saved-drafts.ts';
 import type { Examinee } from './queue.ts';
 

@@ -1,7 +1,7 @@
 /** What the two windows of an exam and their server tell each other. */
 import * as z from 'zod';
 import { HINTS } from '../../../feedback/questions/question.ts';
-import { MARKS } from '../../gradebook/tables/attempts.ts';
+import { MARKS } from '../../gradebook/gradebook.ts';
 
 const text = z.string().max(2000);
 

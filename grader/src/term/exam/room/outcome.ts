@@ -2,17 +2,18 @@
 
 import { now } from '../../../files/times.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { adjust } from '../../gradebook/actions/adjust.ts';
-import { recordedWith } from '../../gradebook/actions/record.ts';
-import { findDecision, takeBack } from '../../gradebook/actions/take-back.ts';
-import type { Book } from '../../gradebook/book/book.ts';
 import {
+  adjust,
+  type Book,
+  findDecision,
   MARKS,
   type Marks,
   ORAL_KINDS,
   type OralResult,
+  recordedWith,
   rowsOfExam,
-} from '../../gradebook/tables/attempts.ts';
+  takeBack,
+} from '../../gradebook/gradebook.ts';
 import { commitOf } from '../draw.ts';
 import { changeDraft, requireSeen, type Sitting } from './drafts.ts';
 import { type Agenda, topicOf } from './queue.ts';

@@ -4,11 +4,17 @@ import { listedLabNumbers } from '../../../course/catalogue.ts';
 import type { Course } from '../../../course/policy/course.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { KINDS, type Question } from '../../../feedback/questions/question.ts';
-import { oncePerBook } from '../../gradebook/book/once-per-lab.ts';
-import { adjustmentsOf } from '../../gradebook/book/rows-of.ts';
-import { packetId } from '../../gradebook/folder/packet-files.ts';
-import { type Attempt, attemptsIn, decisiveExam } from '../../gradebook/tables/attempts.ts';
-import type { StudentEntry, StudentLabEntry, Term } from '../../gradebook/term.ts';
+import {
+  type Attempt,
+  adjustmentsOf,
+  attemptsIn,
+  decisiveExam,
+  oncePerBook,
+  packetId,
+  type StudentEntry,
+  type StudentLabEntry,
+  type Term,
+} from '../../gradebook/gradebook.ts';
 import { isCurrent, packetFile, savedExam } from '../draw.ts';
 import { DEFAULT_MINUTES, planExam } from '../plan.ts';
 import { replayCommandLine } from '../replay-command.ts';

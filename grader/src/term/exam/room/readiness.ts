@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { UsageError } from '../../../usage-error.ts';
-import type { Book } from '../../gradebook/book/book.ts';
+import type { Book } from '../../gradebook/gradebook.ts';
 import { isCurrent, packetFile } from '../draw.ts';
 import { openDrafts } from '../saved-drafts.ts';
 import { readOccasion } from '../saved-packet.ts';

@@ -9,8 +9,7 @@ import { type Answer, type Handlers, serveLocally } from '../../../feedback/view
 import { WANTS_REPLY } from '../../../feedback/viewer/page/reply.ts';
 import { withSandbox } from '../../../jail/open.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
-import { withEffects } from '../../gradebook/effects/effects.ts';
-import type { Term } from '../../gradebook/term.ts';
+import { type Term, withEffects } from '../../gradebook/gradebook.ts';
 import { replyWith } from '../../replies.ts';
 import { prepareExams } from '../draw.ts';
 import { printedKeys, printedQuestions } from '../print.tsx';

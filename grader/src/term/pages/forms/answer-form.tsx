@@ -2,9 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { RenderableProps } from 'preact';
 import type { CheckResult } from '../../../judging/result/schema.ts';
 import { plainText } from '../../../plain-text.ts';
-import type { OwnerWork } from '../../gradebook/book/work.ts';
-import { basisFor } from '../../gradebook/remedies/basis.ts';
-import type { RegradeRequest } from '../../gradebook/tables/regrades.ts';
+import { basisFor, type OwnerWork, type RegradeRequest } from '../../gradebook/gradebook.ts';
 import type { View } from '../frame/site-view.tsx';
 import { WorkTarget } from './target.tsx';
 

@@ -2,11 +2,14 @@ import { randomUUID } from 'node:crypto';
 import { commandLine } from '../../../course/command-line.ts';
 import { labName, labNumber } from '../../../course/policy/lab-id.ts';
 import { formatCount } from '../../../plain-text.ts';
-import { needsRelease, unreleased } from '../../gradebook/actions/release.ts';
-import { waitText } from '../../gradebook/age/early.ts';
-import { waitsForRules } from '../../gradebook/age/rules.ts';
-import { checksumOfRelease } from '../../gradebook/remedies/shown-release.ts';
-import type { LabEntry } from '../../gradebook/term.ts';
+import {
+  checksumOfRelease,
+  type LabEntry,
+  needsRelease,
+  unreleased,
+  waitsForRules,
+  waitText,
+} from '../../gradebook/gradebook.ts';
 import type { View } from '../frame/site-view.tsx';
 
 /** Releases the results of a lab, or shows the command for it. */

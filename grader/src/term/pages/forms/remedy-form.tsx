@@ -1,9 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { plainText } from '../../../plain-text.ts';
-import type { Field } from '../../gradebook/remedies/action.ts';
-import { ACTIONS, needsGitHub } from '../../gradebook/remedies/actions.ts';
-import { commandOf } from '../../gradebook/remedies/command.ts';
-import { missingFields, type Offer } from '../../gradebook/remedies/offers.ts';
+import {
+  ACTIONS,
+  commandOf,
+  type Field,
+  missingFields,
+  needsGitHub,
+  type Offer,
+} from '../../gradebook/gradebook.ts';
 import type { View } from '../frame/site-view.tsx';
 import { StepTarget } from './target.tsx';
 

@@ -2,10 +2,14 @@
 import { labName } from '../../../course/policy/lab-id.ts';
 import { plainText } from '../../../plain-text.ts';
 import { unlessInvalid } from '../../../usage-error.ts';
-import { membersOf } from '../../gradebook/actions/adjust.ts';
-import type { Book, OwnerWork } from '../../gradebook/book/book.ts';
-import { type Step, subjectsOf } from '../../gradebook/remedies/action.ts';
-import { OF_GROUP } from '../../gradebook/remedies/offers.ts';
+import {
+  type Book,
+  membersOf,
+  OF_GROUP,
+  type OwnerWork,
+  type Step,
+  subjectsOf,
+} from '../../gradebook/gradebook.ts';
 
 /** Such as `ada, Lab 3`, or `north (ada, bob), Lab 3`. */
 export function WorkTarget({ work }: { readonly work: Pick<OwnerWork, 'owner' | 'members' | 'lab'> }) {

@@ -4,11 +4,16 @@ import type { RenderableProps } from 'preact';
 import { hasOralExam } from '../../../course/policy/course.ts';
 import { localTime } from '../../../course/policy/dates.ts';
 import { plainText } from '../../../plain-text.ts';
-import type { OwnerWork } from '../../gradebook/book/book.ts';
-import { packetPath } from '../../gradebook/folder/packet-files.ts';
-import type { GivenOptions } from '../../gradebook/remedies/command.ts';
-import type { Release } from '../../gradebook/tables/releases.ts';
-import type { OwnerEntry, StudentEntry, StudentLabEntry, Term } from '../../gradebook/term.ts';
+import {
+  type GivenOptions,
+  type OwnerEntry,
+  type OwnerWork,
+  packetPath,
+  type Release,
+  type StudentEntry,
+  type StudentLabEntry,
+  type Term,
+} from '../../gradebook/gradebook.ts';
 import type { Activity } from './activity.tsx';
 
 /** The data that every page needs. */

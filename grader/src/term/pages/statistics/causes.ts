@@ -1,7 +1,6 @@
 import { failuresInOrder } from '../../../judging/points/next-failure.ts';
 import { endedPublicly } from '../../../judging/result/audience.ts';
-import type { Graded } from '../../gradebook/results/results.ts';
-import type { LabEntry } from '../../gradebook/term.ts';
+import type { Graded, LabEntry } from '../../gradebook/gradebook.ts';
 import { groupBy } from '../../lookup.ts';
 
 /** A mistake that students made. */

@@ -1,7 +1,11 @@
 /** Sorts the students or groups of a lab. The lab's page lists them with these filters, and all counts of them use the same ones. */
 import type { Filter } from '../../../feedback/viewer/page/data-table.tsx';
-import { hasPassed } from '../../gradebook/scores/verdict.ts';
-import type { LabEntry, OwnerEntry, StudentLabEntry } from '../../gradebook/term.ts';
+import {
+  hasPassed,
+  type LabEntry,
+  type OwnerEntry,
+  type StudentLabEntry,
+} from '../../gradebook/gradebook.ts';
 
 type Owner = Pick<OwnerEntry, 'work' | 'labs'>;
 

@@ -1,7 +1,7 @@
 import { scoreOf } from '../../../course/policy/grades/grades.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import type { CheckResult } from '../../../judging/result/schema.ts';
-import { type LabEntry, labsOf, type Term } from '../../gradebook/term.ts';
+import { type LabEntry, labsOf, type Term } from '../../gradebook/gradebook.ts';
 import { groupBy } from '../../lookup.ts';
 
 /** A bar of a histogram. */

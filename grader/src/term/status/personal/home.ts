@@ -4,11 +4,16 @@
  * If she has joined none, the page waits for her in the first one that exists, and staff are asked to send it.
  */
 
-import { hasRepository, sourcesOf } from '../../gradebook/age/sources.ts';
-import { accessOf, canOnlyRead } from '../../gradebook/book/access.ts';
-import type { Book, OwnerWork } from '../../gradebook/book/book.ts';
-import { isUpload } from '../../gradebook/tables/submissions.ts';
-import type { StudentEntry } from '../../gradebook/term.ts';
+import {
+  accessOf,
+  type Book,
+  canOnlyRead,
+  hasRepository,
+  isUpload,
+  type OwnerWork,
+  type StudentEntry,
+  sourcesOf,
+} from '../../gradebook/gradebook.ts';
 
 export function isOnGitHub(book: Book, lab: string): boolean {
   return sourcesOf(book, lab).includes('github');

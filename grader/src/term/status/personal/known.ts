@@ -11,11 +11,14 @@ import type { LabGrade } from '../../../course/policy/grades/lab-grade.ts';
 import { lastInstant } from '../../../course/policy/lateness.ts';
 import type { Submission } from '../../../course/policy/submissions.ts';
 import { isLostToDays, supposedPush } from '../../../course/policy/what-if/repairs.ts';
-import { editedRules } from '../../gradebook/age/rules.ts';
-import type { Book } from '../../gradebook/book/book.ts';
-import { oncePerBook } from '../../gradebook/book/once-per-lab.ts';
-import { pointsOf } from '../../gradebook/scores/score.ts';
-import type { StudentEntry, StudentLabEntry } from '../../gradebook/term.ts';
+import {
+  type Book,
+  editedRules,
+  oncePerBook,
+  pointsOf,
+  type StudentEntry,
+  type StudentLabEntry,
+} from '../../gradebook/gradebook.ts';
 import {
   hasNewWork,
   isAsReleased,

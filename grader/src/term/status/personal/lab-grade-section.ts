@@ -5,8 +5,7 @@ import { labName } from '../../../course/policy/lab-id.ts';
 import { markText, passMarkOf } from '../../../course/policy/pass-mark.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import { formatCount } from '../../../plain-text.ts';
-import { pointsOf } from '../../gradebook/scores/score.ts';
-import type { ReleasedScore } from '../../gradebook/tables/releases.ts';
+import { pointsOf, type ReleasedScore } from '../../gradebook/gradebook.ts';
 
 export function releasedGrade(
   course: Course,

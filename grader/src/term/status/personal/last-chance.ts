@@ -10,9 +10,7 @@ import {
   type Repair,
   repairAt,
 } from '../../../course/policy/what-if/repairs.ts';
-import type { Book } from '../../gradebook/book/book.ts';
-import { oncePerLab } from '../../gradebook/book/once-per-lab.ts';
-import type { StudentEntry, StudentLabEntry } from '../../gradebook/term.ts';
+import { type Book, oncePerLab, type StudentEntry, type StudentLabEntry } from '../../gradebook/gradebook.ts';
 import { knownTo } from './known.ts';
 import { loadErrors } from './load-errors.ts';
 import { isFailing, isFixed, isRequired, noticeOf } from './notices.ts';

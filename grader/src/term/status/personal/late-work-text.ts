@@ -10,11 +10,13 @@ import { ignoredText } from '../../../course/policy/late-wording.ts';
 import { isBy } from '../../../course/policy/submissions.ts';
 import { BRANCH_RULE, GOING_BACK, MERGE_RULE, TIME_RULE } from '../../../course/rules/time-rule.ts';
 import { escapeInline } from '../../../feedback/formats/markdown-text.ts';
-import { dueAt } from '../../gradebook/age/moments.ts';
-import { hasRepository } from '../../gradebook/age/sources.ts';
-import type { Book } from '../../gradebook/book/book.ts';
-import { unmergedBranches } from '../../gradebook/book/searches.ts';
-import type { StudentLabEntry } from '../../gradebook/term.ts';
+import {
+  type Book,
+  dueAt,
+  hasRepository,
+  type StudentLabEntry,
+  unmergedBranches,
+} from '../../gradebook/gradebook.ts';
 import { isFailing, isFixed, isRequired, noticeOf } from './notices.ts';
 
 /** The names of the branches that she is told about, while a merge is accepted. */

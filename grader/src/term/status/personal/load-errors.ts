@@ -5,10 +5,7 @@ import { escapeInline } from '../../../feedback/formats/markdown-text.ts';
 import { endedPublicly } from '../../../judging/result/audience.ts';
 import { withAdvice } from '../../../judging/result/problem-text.ts';
 import type { CheckResult, Result } from '../../../judging/result/schema.ts';
-import { hasRepository } from '../../gradebook/age/sources.ts';
-import type { Book } from '../../gradebook/book/book.ts';
-import { pendingRows } from '../../gradebook/book/pending.ts';
-import type { StudentLabEntry } from '../../gradebook/term.ts';
+import { type Book, hasRepository, pendingRows, type StudentLabEntry } from '../../gradebook/gradebook.ts';
 import { isRequired, lastWork, noticeOf } from './notices.ts';
 
 const MAX_ERRORS = 5;

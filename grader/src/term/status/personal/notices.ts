@@ -21,12 +21,14 @@ import { lastAdjustment } from '../../../course/policy/adjustments.ts';
 import { isPractice } from '../../../course/policy/grades/lab-grade.ts';
 import { lastInstant } from '../../../course/policy/lateness.ts';
 import { isBy, lastPushed, type Submission } from '../../../course/policy/submissions.ts';
-import { dueAt } from '../../gradebook/age/moments.ts';
-import { isUnderway } from '../../gradebook/age/sources.ts';
-import type { Book } from '../../gradebook/book/book.ts';
-import { releasedVerdict } from '../../gradebook/scores/score.ts';
-import { forLogin } from '../../gradebook/tables/releases.ts';
-import type { StudentLabEntry } from '../../gradebook/term.ts';
+import {
+  type Book,
+  dueAt,
+  forLogin,
+  isUnderway,
+  releasedVerdict,
+  type StudentLabEntry,
+} from '../../gradebook/gradebook.ts';
 
 export interface Notice {
   readonly state: 'passes' | 'enough' | 'fails' | 'open' | 'held' | 'failed';

@@ -1,10 +1,13 @@
 /** A student is told why she is held back only if she can end the hold herself. None of these causes depends on hidden checks. */
 
-import type { Finding } from '../../gradebook/attention/finding.ts';
-import { BLOCKING, findingsOf } from '../../gradebook/attention/holds/rules.ts';
-import { traitsOf } from '../../gradebook/attention/kinds.ts';
-import type { Book } from '../../gradebook/book/book.ts';
-import type { StudentLabEntry } from '../../gradebook/term.ts';
+import {
+  BLOCKING,
+  type Book,
+  type Finding,
+  findingsOf,
+  type StudentLabEntry,
+  traitsOf,
+} from '../../gradebook/gradebook.ts';
 import { noticeOf } from './notices.ts';
 
 /** What keeps her work or her repair from being graded, if she can fix it herself. */

@@ -1,10 +1,14 @@
 import { join } from 'node:path';
 import { parseJson } from '../../../files/json.ts';
 import { type Result, StoredResult } from '../../../judging/result/schema.ts';
-import type { Book } from '../../gradebook/book/book.ts';
-import { findOriginal } from '../../gradebook/results/originals.ts';
-import { forLogin, type Release, type ReleasedScore } from '../../gradebook/tables/releases.ts';
-import type { StudentLabEntry } from '../../gradebook/term.ts';
+import {
+  type Book,
+  findOriginal,
+  forLogin,
+  type Release,
+  type ReleasedScore,
+  type StudentLabEntry,
+} from '../../gradebook/gradebook.ts';
 
 /** A lab that was released to a student. */
 export interface ReleasedLab {

@@ -2,9 +2,12 @@
 
 import { labName } from '../../../course/policy/lab-id.ts';
 import { costsPoints } from '../../../course/policy/what-if/repairs.ts';
-import { hasRepository } from '../../gradebook/age/sources.ts';
-import type { Book } from '../../gradebook/book/book.ts';
-import type { StudentEntry, StudentLabEntry } from '../../gradebook/term.ts';
+import {
+  type Book,
+  hasRepository,
+  type StudentEntry,
+  type StudentLabEntry,
+} from '../../gradebook/gradebook.ts';
 import { knownTo } from './known.ts';
 import { offerOf, shownRepairs } from './last-chance.ts';
 import { noticeOf } from './notices.ts';

@@ -13,13 +13,17 @@ import { labName } from '../../../course/policy/lab-id.ts';
 import { type LedgerLine, slipLedger } from '../../../course/policy/ledger.ts';
 import { escapeInline } from '../../../feedback/formats/markdown-text.ts';
 import { formatCount } from '../../../plain-text.ts';
-import { runningUntil } from '../../gradebook/age/moments.ts';
-import type { Book } from '../../gradebook/book/book.ts';
-import { adjustmentsOf } from '../../gradebook/book/rows-of.ts';
-import { formatScore, releasedVerdict } from '../../gradebook/scores/score.ts';
-import { releasedDetails, scoreDetails } from '../../gradebook/scores/score-details.ts';
-import { decisiveExam } from '../../gradebook/tables/attempts.ts';
-import type { StudentEntry } from '../../gradebook/term.ts';
+import {
+  adjustmentsOf,
+  type Book,
+  decisiveExam,
+  formatScore,
+  releasedDetails,
+  releasedVerdict,
+  runningUntil,
+  type StudentEntry,
+  scoreDetails,
+} from '../../gradebook/gradebook.ts';
 import { labGradeSection } from './lab-grade-section.ts';
 import { noticeOf } from './notices.ts';
 import { changesOf, isCurrent, isHeld, type ReleasedLab, releasedLab } from './released-lab.ts';

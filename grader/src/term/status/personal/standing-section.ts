@@ -10,9 +10,13 @@ import { Rational } from '../../../course/policy/rational.ts';
 import { freeDaysUsed } from '../../../course/policy/what-if/repairs.ts';
 import { formatDate } from '../../../course/rules/rules.ts';
 import { formatCount } from '../../../plain-text.ts';
-import { editedRules, waitsForRules } from '../../gradebook/age/rules.ts';
-import type { Book } from '../../gradebook/book/book.ts';
-import type { StudentEntry, StudentLabEntry } from '../../gradebook/term.ts';
+import {
+  type Book,
+  editedRules,
+  type StudentEntry,
+  type StudentLabEntry,
+  waitsForRules,
+} from '../../gradebook/gradebook.ts';
 import { hasPassedLabs, type Known, knownTo } from './known.ts';
 import { hasOffer } from './last-chance.ts';
 import { lateWorkText } from './late-work-text.ts';

@@ -4,9 +4,7 @@ import { daysLateOf, dueDatesOf } from '../../../course/policy/grades/due-dates.
 import { labName } from '../../../course/policy/lab-id.ts';
 import { GOING_BACK } from '../../../course/rules/time-rule.ts';
 import { formatCount } from '../../../plain-text.ts';
-import type { Book } from '../../gradebook/book/book.ts';
-import { pendingRows } from '../../gradebook/book/pending.ts';
-import type { StudentLabEntry } from '../../gradebook/term.ts';
+import { type Book, pendingRows, type StudentLabEntry } from '../../gradebook/gradebook.ts';
 import { canSubmit } from './late-work-text.ts';
 import { isRequired, lastWork } from './notices.ts';
 

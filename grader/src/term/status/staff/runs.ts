@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { parseValidJson, writeJson } from '../../../files/json.ts';
-import { RUNS_FILE } from '../../gradebook/folder/output.ts';
+import { RUNS_FILE } from '../../gradebook/gradebook.ts';
 
 const Failure = z.object({ when: z.string(), why: z.string() });
 export type RunFailure = z.infer<typeof Failure>;

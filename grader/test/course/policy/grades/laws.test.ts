@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { gradesOf } from '../../../../src/course/policy/grades/grades.ts';
 import { Rational } from '../../../../src/course/policy/rational.ts';
 import type { Push } from '../../../../src/course/policy/submissions.ts';
-import { pointsOf, releasedScore } from '../../../../src/term/gradebook/scores/score.ts';
+import { pointsOf, releasedScore } from '../../../../src/term/gradebook/grades/score.ts';
 import { adjustment, course2020, exemption, extension, push, recordOf } from '../../../gradebook/records.ts';
 import { LABS, points, policies, pushes, pushesOf } from '../arbitraries.ts';
 import {

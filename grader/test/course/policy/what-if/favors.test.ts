@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { gradesOf, scoreOf } from '../../../../src/course/policy/grades/grades.ts';
 import { Rational } from '../../../../src/course/policy/rational.ts';
 import { displacedWork } from '../../../../src/course/policy/what-if/better-work.ts';
-import { rowsThatCount } from '../../../../src/term/gradebook/book/pending.ts';
+import { rowsThatCount } from '../../../../src/term/gradebook/facts/book/pending.ts';
 import { Uploads } from '../../../gradebook/doubt.ts';
 import { adjustment, course2020, extension, oslo, recordOf } from '../../../gradebook/records.ts';
 import { runCommand } from '../../../run-command.ts';

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { gradesOf, scoreOf } from '../../../../src/course/policy/grades/grades.ts';
-import { readBook } from '../../../../src/term/gradebook/book/book.ts';
-import { neededRows } from '../../../../src/term/gradebook/book/pending.ts';
-import { studentLab } from '../../../../src/term/gradebook/scores/student-lab.ts';
+import { readBook } from '../../../../src/term/gradebook/facts/book/book.ts';
+import { neededRows } from '../../../../src/term/gradebook/facts/book/pending.ts';
+import { studentLab } from '../../../../src/term/gradebook/grades/student-lab.ts';
 import { COURSE, Uploads } from '../../../gradebook/doubt.ts';
 import { resultFiles, writeInto } from '../../../gradebook/folders.ts';
 import { adjustment, daysAfter, oslo, recordOf } from '../../../gradebook/records.ts';

@@ -2,8 +2,8 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { poolOf, readCode } from '../../../../src/term/exam/pool.ts';
-import { readBook } from '../../../../src/term/gradebook/book/book.ts';
-import { attemptsIn } from '../../../../src/term/gradebook/tables/attempts.ts';
+import { readBook } from '../../../../src/term/gradebook/facts/book/book.ts';
+import { attemptsIn } from '../../../../src/term/gradebook/facts/tables/attempts.ts';
 import { personJson } from '../../../../src/term/report/person.ts';
 import { serveReport } from '../../../../src/term/report/serve.ts';
 import { launch, open, poll } from '../../../feedback/viewer/chromium.ts';

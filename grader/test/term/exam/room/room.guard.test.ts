@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
-import { readBook } from '../../../../src/term/gradebook/book/book.ts';
-import { attemptsIn } from '../../../../src/term/gradebook/tables/attempts.ts';
+import { readBook } from '../../../../src/term/gradebook/facts/book/book.ts';
+import { attemptsIn } from '../../../../src/term/gradebook/facts/tables/attempts.ts';
 import { serveReport } from '../../../../src/term/report/serve.ts';
 import { launch, open, poll, violationsOf } from '../../../feedback/viewer/chromium.ts';
 import { course2020 } from '../../../gradebook/records.ts';

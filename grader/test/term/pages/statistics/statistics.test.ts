@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CheckFailure, CheckResult } from '../../../../src/judging/result/schema.ts';
-import { readBook } from '../../../../src/term/gradebook/book/book.ts';
-import { termOf } from '../../../../src/term/gradebook/term.ts';
+import { termOf } from '../../../../src/term/gradebook/cases/term/term.ts';
+import { readBook } from '../../../../src/term/gradebook/facts/book/book.ts';
 import { classCauses } from '../../../../src/term/pages/statistics/causes.ts';
 import { hardestChecks } from '../../../../src/term/pages/statistics/statistics.ts';
 import { folderWith, type Given, ROSTER, resultFiles } from '../../../gradebook/folders.ts';

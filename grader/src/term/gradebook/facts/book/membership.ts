@@ -1,0 +1,66 @@
+/** Who was in which group, and when. */
+
+import { byLogin } from '../../../lookup.ts';
+import { sameName } from '../../../names.ts';
+import type { Owner } from '../tables/owners.ts';
+import { readUploads } from '../tables/uploads.ts';
+import type { Book } from './book.ts';
+import { oncePerLab } from './once-per-lab.ts';
+import { workOfUpload } from './rows-of.ts';
+
+const searchesByAuthor = oncePerLab(({ searches, enrollment }, lab) =>
+  byLogin(
+    searches
+      .filter((search) => search.lab === lab)
+      .flatMap((search) =>
+        search.authors.map((login) => ({ login: enrollment.byLogin.get(login)?.login ?? '', search })),
+      ),
+  ),
+);
+
+const uploadsByAuthor = oncePerLab((book, lab) =>
+  byLogin(
+    readUploads(book.folder)
+      .uploads.filter((note) => note.lab === lab)
+      .flatMap((note) => {
+        const work = workOfUpload(book, note);
+        if (work === undefined) return [];
+        return note.authors.map((login) => ({
+          login: book.enrollment.byLogin.get(login)?.login ?? '',
+          owner: work.owner,
+        }));
+      }),
+  ),
+);
+
+/** The other groups that had work while a member of `owner` was in them. */
+export function groupsLeft(book: Book, lab: string, owner: string, login: string): string[] {
+  // If the repository was renamed with its group, no work is lost.
+  const id = book.searchesOf(lab, owner)[0]?.repository?.id;
+  const authoredBy = searchesByAuthor(book, lab);
+  const others = authoredBy(login)
+    .filter(({ search }) => id === undefined || search.repository?.id !== id)
+    .map(({ search }) => search.owner);
+  // A new export of groups moves students in earlier labs too, which staff may not intend.
+  if (book.hasGroupsForAllLabs(lab))
+    others.push(...uploadsByAuthor(book, lab)(login).map((one) => one.owner));
+  return [...new Set(others)].filter((other) => !sameName(other, owner));
+}
+
+/** Whether a student, under any of their logins, was first seen in a group only after `at`. */
+export function joinedAfter(book: Book, lab: string, owner: string, login: string, at = ''): boolean {
+  const own = book
+    .searchesOf(lab, owner)
+    .flatMap(({ members = [] }) => members)
+    .filter((one) => book.enrollment.byLogin.get(one.login)?.login === login);
+  return own.length > 0 && own.every(({ since = '' }) => Date.parse(since) > Date.parse(at));
+}
+
+/** Whether a login is that of a present or former member, under any of their logins. */
+export function wasEverMember(book: Book, { lab, owner, members }: Owner, login: string): boolean {
+  const { loginNow } = book.enrollment;
+  const renamed = book.collected.accounts.filter(({ renamedTo = '' }) => sameName(renamedTo, login));
+  const logins = [login, ...renamed.map((one) => one.login)].map(loginNow);
+  const known = book.searchesOf(lab, owner).flatMap((search) => search.members ?? []);
+  return [...members, ...known.map((one) => one.login)].some((one) => logins.includes(loginNow(one)));
+}

@@ -1,0 +1,18 @@
+/** Finds the platforms of a term in its private folder, because course.json names none. */
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Platform } from '../../../../course/rules/platform.ts';
+import { isOtherCourse } from '../../facts/tables/policy.ts';
+import { readUploads } from '../../facts/tables/uploads.ts';
+
+/** GitHub once the term has an organization, and Canvas or Moodle once it has a download of theirs. */
+export function platformsIn(folder: string): Platform[] {
+  if (isOtherCourse(folder)) return [];
+  const { uploads, recipients } = readUploads(folder);
+  const platforms: Platform[] = [];
+  if (existsSync(join(folder, 'github.json'))) platforms.push('GitHub');
+  if (uploads.some(({ fileId }) => fileId !== undefined)) platforms.push('Canvas');
+  if (recipients.length > 0) platforms.push('Moodle');
+  return platforms;
+}
