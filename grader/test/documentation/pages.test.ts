@@ -62,7 +62,7 @@ describe('the page for contributors', () => {
 
 it('the design names only files and folders that exist', () => {
   const [page] = readPages('docs/design.md');
-  const starts = ['', 'grader/src', 'grader/src/term/gradebook/attention'];
+  const starts = ['', 'grader/src', 'grader/src/term/gradebook', 'grader/src/course/policy'];
   const paths = page.text.match(/(?<=[`\s])[\w/-]+(\.tsx?\b|\/(?=[`\s]))/g);
   expect(paths.filter((path) => !starts.some((start) => existsSync(join(root, start, path))))).toEqual([]);
 });

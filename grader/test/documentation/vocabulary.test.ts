@@ -12,7 +12,7 @@ const RETIRED =
 
 /** Where the words mean something else: a pattern for `path: text`, and the meaning. */
 const EXCEPTIONS: readonly (readonly [RegExp, string])[] = [
-  [/result file|^term\/(gradebook\/results\/|grading\/(merge|result-path)\.ts)/, 'a file in results/'],
+  [/result file|^term\/(gradebook\/facts\/results\/|grading\/(merge|result-path)\.ts)/, 'a file in results/'],
   [/^playground\/page\/.*result|See the result|authoring\/audit\b/i, 'all that a run of the checks shows'],
   [/^judging\/hints\/|the result of `|commit the result/, 'what a function or a command returns'],
   [/pending timers|byte order mark|Mark as left/, 'nothing about grades'],

@@ -30,11 +30,11 @@ it.each([
   expect(read(fileWith(named(version)))).toEqual(
     named({ 'oral-draft': 8, 'oral-packet': 12, 'lab-failure': 12 }[format] ?? 10),
   );
-  expect(() => read(fileWith(named(13)))).toThrow('update the tool');
+  expect(() => read(fileWith(named(14)))).toThrow('update the tool');
 });
 
 it.each([7, 9, 10, 11])('upgrades a private folder of format %d', (version) => {
   const folder = folderWith({ 'format.json': `{"schema":"lab-private-folder/${version}"}` });
   upgradeFolder(folder);
-  expect(formatVersionOf(folder)).toBe(12);
+  expect(formatVersionOf(folder)).toBe(13);
 });

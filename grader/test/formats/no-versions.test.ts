@@ -5,7 +5,8 @@ import { expect, it } from 'vitest';
 import { listFiles } from '../../src/files/list.ts';
 
 const SOURCE = join(import.meta.dirname, '../../src');
-const CONVERSION = /^(files\/formats\/|term\/gradebook\/(upgrade\/|folder\/folder-format\.ts))/;
+const CONVERSION =
+  /^(files\/formats\/|term\/gradebook\/(facts\/upgrade\/|facts\/records\/logged-records\.ts|folder\/folder-format\.ts))/;
 
 const sources = listFiles(SOURCE)
   .filter((path) => /\.tsx?$/.test(path) && !CONVERSION.test(path))

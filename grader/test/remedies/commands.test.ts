@@ -331,8 +331,11 @@ describe('a form', () => {
   it('undoes a new login in both tables or in none', () => {
     const { folder, send, expectRefusal } = served({});
     const undoLogin = send('login', { lab: '', old: 'ada', new: 'alder' });
-    writeInto(folder, roster('Ada Alder,1,alder,ada@example.org,'));
+    writeInto(folder, roster('Ada Alder,1,birch,ada@example.org,'));
     expectRefusal(undoLogin, 'roster.csv has changed since');
+    writeInto(folder, roster('Ada Alder,1,alder,ada@example.org,'));
+    undoLogin();
+    expect(termIn(folder).book.students).toMatchObject([{ login: 'ada', email: 'ada@example.org' }]);
   });
 
   it('keeps the old login if the rename cannot be written', () => {

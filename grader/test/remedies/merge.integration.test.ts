@@ -3,10 +3,11 @@ import { appendFileSync, cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { isCounting } from '../../src/term/gradebook/facts/records/decided.ts';
 import { ADJUSTMENT_COLUMNS } from '../../src/term/gradebook/facts/tables/adjustment-rows.ts';
 import { folderKey } from '../../src/term/gradebook/facts/tables/submissions.ts';
 import { folderWith, writeInto } from '../gradebook/folders.ts';
-import { A, B, extensions, findingsIn, NOW, offersOf, rows, termIn, termWith } from './cases.ts';
+import { A, adjustments, B, extensions, findingsIn, NOW, offersOf, rows, termIn, termWith } from './cases.ts';
 import { Desk, type Form, forms, scoreIn, stateOf, TERM, UNDO } from './desk.ts';
 
 beforeEach(() => vi.setSystemTime(NOW));
@@ -156,6 +157,61 @@ it.each([
       expect.stringContaining('old recorded the extension until 2020-02-10'),
     ]);
   }
+});
+
+it('asks about a row that version 12 removed, if a merge with a newer record brings it back', () => {
+  const { own, pull } = merge(extensions('3,ada,2020-02-09T12:00,why'), [extension('10', 'bob')], []);
+  writeInto(own[1], {
+    '.gitattributes': readFileSync(join(own[0], '.gitattributes'), 'utf8'),
+    ...extensions(),
+    'decisions.jsonl': logged('a', 'remove', 'extensions.csv', { login: 'ada', until: '2020-02-09T12:00' }),
+  });
+  commit(own[1]);
+  for (const folder of [0, 1].map(pull))
+    expect(findingsIn(folder, 'double-decision')).toMatchObject([{ isBlocking: true, owners: ['ada'] }]);
+});
+
+const correction = (day: string) => ({ ...extension(day), replaces: '2021-02-20T12:00' });
+const MISTYPED = extensions('3,ada,2021-02-20T12:00,ill');
+
+it('keeps a date replaced while one of two corrections stands', () => {
+  const folder = merge(MISTYPED, [correction('08')], [correction('09')]).pull(0);
+  const offer = findingsIn(folder, 'double-decision')
+    .flatMap(offersOf)
+    .find(({ label }) => label.includes('02-08'));
+  new Desk(folder).send({ action: 'revoke', ...offer.values });
+  expect(stateOf(folder, 'ada').extensions).toEqual(['2020-02-09T12:00']);
+});
+
+it('counts the same button once if two assistants press it, until it is taken back', () => {
+  const [{ basis }] = findingsIn(termWith({ ...TERM, ...MISTYPED }), 'distant-extension').flatMap(offersOf);
+  const press = { ...correction('08'), basis };
+  const { pull } = merge(MISTYPED, [press], [{ action: 'exemption', owner: 'bob' }, press]);
+  for (const folder of [0, 1].map(pull)) {
+    expect(stateOf(folder, 'ada').extensions).toEqual(['2020-02-08T12:00']);
+    expect(findingsIn(folder, 'double-decision')).toEqual([]);
+    const { id } = termIn(folder).book.decisions.of('ada').find(isCounting);
+    new Desk(folder).send({ action: 'revoke', id });
+    expect(stateOf(folder, 'ada').extensions).toEqual(['2021-02-20T12:00']);
+  }
+});
+
+it('holds back both students to whom an old login was given', () => {
+  const rename = (next: string) => [{ action: 'rename', lab: '', owner: '', old: 'eda', new: next }];
+  const folder = merge({}, rename('ada'), rename('bob')).pull(0);
+  const held = findingsIn(folder, 'double-decision').flatMap(({ cases }) =>
+    cases.map(({ one }) => one.login),
+  );
+  expect(new Set(held)).toEqual(new Set(['ada', 'bob']));
+});
+
+it('keeps an adjustment deleted while another assistant records the first one', () => {
+  const typed = [1, 2, 3, 4, 5].map((points) => `a${points},points,${points}`);
+  const { own, pull } = merge(adjustments(...typed), [{ action: 'points', points: '6' }], []);
+  const text = readFileSync(join(own[1], 'adjustments.csv'), 'utf8');
+  writeInto(own[1], { 'adjustments.csv': text.replace(/^a3,.*\n/m, '') });
+  commit(own[1]);
+  expect(termIn(pull(0)).book.adjustments.map(({ value }) => value)).toEqual(['1', '2', '4', '5', '6']);
 });
 
 it('merges times of neighboring uploads, although git repeats the row between them', () => {

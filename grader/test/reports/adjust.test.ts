@@ -46,7 +46,7 @@ describe('adjust', () => {
         .split('\r\n'),
     ).toEqual([
       `${header};partOf;saw;settles;key;request;requestChecksum;isPersonal;result;sheet`,
-      `${row};;;;;;;;;`,
+      row,
       '2020-05-01T10:00:00Z;a8;ada;lab3;points;-5;"said, ""no""";ta;;a7;;KEY;;;;;',
       '2020-05-01T10:00:00Z;a9;ada;;revoke;a8;"said, ""no""";ta;;a7 a8;;KEY;;;;;',
       '',

@@ -106,7 +106,7 @@ it('leaves a grade of an earlier version final, until the sheet changes', () => 
   const one = new Examined();
   for (const lab of ['lab3', 'lab4'])
     release(one.book(), { lab, by: 'ta', at: '2020-05-01T10:00:00Z', reveal: false });
-  one.fill('failed,2020-05-10,').write(FORMAT_FILE, one.read(FORMAT_FILE).replace(/\b12\b/, '11'));
+  one.fill('failed,2020-05-10,').write(FORMAT_FILE, one.read(FORMAT_FILE).replace(/\b13\b/, '11'));
   expect(one.outcome).toEqual({ isFinal: true, passed: true });
   one.decide('note', 'lab3', '');
   expect(one.read('waivers.jsonl')).toContain('read-marks');

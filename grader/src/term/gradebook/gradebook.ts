@@ -118,6 +118,7 @@ export {
   reasonForStudent,
   timeErrors,
 } from './facts/tables/adjustment-rows.ts';
+export { columnsOfTable } from './facts/tables/append.ts';
 export {
   type Attempt,
   attemptsIn,

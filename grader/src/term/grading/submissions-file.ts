@@ -5,6 +5,7 @@ import { parseWholeNumber } from '../../files/numbers.ts';
 import { parseInstant } from '../../files/times.ts';
 import {
   changeFolder,
+  columnsOfTable,
   instantOf,
   OUTSIDER_COLUMNS,
   readDecidedTable,
@@ -27,7 +28,9 @@ export function addLines(folder: string, lines: readonly SubmissionLine[]): void
   changeFolder(folder, () => {
     const path = join(folder, 'submissions.csv');
     const table = requireTable(path, readTermTable);
-    const needed = lines.some(({ writtenBy }) => writtenBy !== undefined) ? ALL_COLUMNS : SUBMISSION_COLUMNS;
+    const used = lines.some(({ writtenBy }) => writtenBy !== undefined) ? ALL_COLUMNS : SUBMISSION_COLUMNS;
+    // A new table has room for decisions, so that all its rows have the same columns.
+    const needed = table.header.length === 0 ? columnsOfTable('submissions.csv') : used;
     const header = [...table.header, ...needed.filter((name) => !table.columns.includes(columnKey(name)))];
     const columns = header.map((title, index) =>
       ALL_COLUMNS.find((name) => columnKey(name) === (table.columns[index] ?? columnKey(title))),
@@ -37,7 +40,10 @@ export function addLines(folder: string, lines: readonly SubmissionLine[]): void
     );
     const rows = table.rows.map((row) => ({
       key: counting.has(row.source) ? keyOf((name) => row.cell(name)) : '',
-      cells: header.map((_, index) => row.cells[index] ?? ''),
+      cells:
+        header.length === table.header.length
+          ? [...row.cells]
+          : header.map((_, index) => row.cells[index] ?? ''),
     }));
     const known = new Map(rows.map(({ key, cells }) => [key, cells]));
     let isChanged = table.header.length === 0;
@@ -65,7 +71,12 @@ export function addLines(folder: string, lines: readonly SubmissionLine[]): void
       }
     }
     if (!isChanged) return;
-    writeTable(path, { ...table, header }, rows);
+    // A short row can have got a cell beyond its end.
+    writeTable(
+      path,
+      { ...table, header },
+      rows.map(({ cells }) => ({ cells: Array.from(cells, (cell = '') => cell) })),
+    );
   });
 }
 

@@ -54,11 +54,7 @@ export function AdjustmentsTable({
           isOmitted: !view.isServed,
           cell: ({ id, kind }) => {
             const decision = view.term.book.decisions.withId(id);
-            return (
-              kind !== 'revoke' &&
-              decision &&
-              !decision.partOf && <TakeBack view={view} decision={decision} />
-            );
+            return kind !== 'revoke' && decision && <TakeBack view={view} decision={decision} />;
           },
         },
       ]}

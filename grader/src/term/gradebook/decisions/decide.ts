@@ -42,7 +42,7 @@ export function parseRequestName(text: string | undefined): RequestName {
   throw new UsageError(`--request requires the number of an issue or "none", not "${text}".`);
 }
 
-/** Records an adjustment other than a revocation for a student or group, with the regrade request that it answers. A repeated call with the same `key` adds nothing. */
+/** Records an adjustment for a student or group, with the regrade request that it answers. A repeated call with the same `key` adds nothing. */
 export function decide(
   folder: string,
   course: DatedCourse,

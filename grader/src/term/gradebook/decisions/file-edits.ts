@@ -59,19 +59,31 @@ function checksumOf(folder: string, file: string): string {
   return `c${sha256(readFileSync(join(folder, file))).slice(0, 12)}`;
 }
 
+/** Changes only the cells that differ, since staff may have edited the others. */
 function replaceRow(folder: string, file: string, from: Cells, to: Cells): void {
   const path = join(folder, file);
   const table = requireTable(path, readTermTable);
-  const changed = table.rows.find((row) => isDeepStrictEqual(filledCells(table, row), from));
-  if (changed === undefined)
-    throw new UsageError(
-      `This row of ${file} has changed since. Take back the later change first, or edit the file.`,
+  const columns = Object.keys({ ...from, ...to }).filter((key) => from[key] !== to[key]);
+  const rowWith = (wanted: Cells): Row | undefined => {
+    const [similar, other] = table.rows.filter((row) =>
+      [...columns, 'id'].every((key) => filledCells(table, row)[key] === wanted[key]),
     );
-  const cells = table.columns.map((key, index) => to[key || `#${index}`] ?? '');
+    return (
+      table.rows.find((row) => isDeepStrictEqual(filledCells(table, row), wanted)) ??
+      (other ? undefined : similar)
+    );
+  };
+  const changed = rowWith(from);
+  if (changed === undefined && rowWith(to) === undefined)
+    throw new UsageError(
+      `This row of ${file} has changed since. Take back the later change first, or write ${columns.map((key) => `"${to[key] ?? ''}"`).join(' and ')} in it yourself.`,
+    );
+  const cellsOf = ({ cells }: Row): string[] =>
+    table.columns.map((key, index) => (columns.includes(key) ? to[key] : cells[index]) ?? '');
   writeTable(
     path,
     table,
-    table.rows.map((row) => (row === changed ? { cells } : row)),
+    table.rows.map((row) => (row === changed ? { cells: cellsOf(row) } : row)),
   );
 }
 

@@ -92,16 +92,17 @@ function keyCell(key: string): string {
   return `k${sha256(key).slice(0, 12)}`;
 }
 
-/** Ids such as `a7-3f9c2b1d` for adjustments, and `d2-3f9c2b1d` for the other tables. The tag keeps the ids of two assistants apart. */
+/** Ids such as `a7-3f9c2b1d` for adjustments, and `d2-3f9c2b1d` for the other tables. Two assistants get the same tag only for the same row of the same command. */
 function idsFor({ decisions }: Book, key: string): (table: string) => string {
   const highest = (pattern: RegExp): number =>
     decisions.all.reduce((max, { id }) => Math.max(max, Number(pattern.exec(id)?.[1] ?? 0)), 0);
   const last = { a: 0, d: highest(/^d(\d+)-[0-9a-f]{8}$/) };
   for (const { adjustment } of decisions.all)
     last.a = Math.max(last.a, Number(/^(?:a|oral)(\d+)/.exec(adjustment?.id ?? '')?.[1] ?? 0));
+  let count = 0;
   return (table) => {
     const letter = table === ADJUSTMENTS ? 'a' : 'd';
-    return `${letter}${++last[letter]}-${key.slice(1, 9)}`;
+    return `${letter}${++last[letter]}-${sha256(`${key} ${count++}`).slice(0, 8)}`;
   };
 }
 

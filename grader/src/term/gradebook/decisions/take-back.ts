@@ -6,7 +6,7 @@ import type { Decision } from '../facts/book/decisions.ts';
 import { isRival } from '../facts/records/decided.ts';
 import { FILE_EDITS } from '../facts/records/decided-tables.ts';
 import type { Cells } from '../facts/records/records.ts';
-import { ADJUSTMENTS } from '../facts/tables/adjustment-rows.ts';
+import { ADJUSTMENTS, REMARKS } from '../facts/tables/adjustment-rows.ts';
 import { redoEdit } from './file-edits.ts';
 import type { Author, NewDecision, NewRow } from './record.ts';
 import { record } from './record.ts';
@@ -30,8 +30,7 @@ export function takeBack(book: Book, targets: readonly Decision[], reason: strin
   const { decisions } = book;
   const taken = new Set<Decision>();
   const revocations = targets.map((target): NewDecision => {
-    const whole = decisions.wholeOf(target).flatMap((part) => [part, ...twinsOf(book, part)]);
-    const open = [...new Set(whole)].filter((one) => one.state !== 'revoked' && !taken.has(one));
+    const open = takenWith(book, target).filter((one) => one.state !== 'revoked' && !taken.has(one));
     for (const one of open) taken.add(one);
     return open.map((one) => revocationOf(one, reason));
   });
@@ -44,13 +43,21 @@ export function takeBack(book: Book, targets: readonly Decision[], reason: strin
   return record(book, revocations, author);
 }
 
-/** A merge can leave the same decision twice in a table, and it counts as long as one of them does. */
-function twinsOf({ decisions }: Book, one: Decision): Decision[] {
-  if (one.revokes !== undefined)
-    return decisions.on(one.cases).filter(({ revokes }) => revokes === one.revokes);
-  return decisions
-    .on(one.cases)
-    .filter((other) => other.revokes === undefined && other.value === one.value && isRival(one, other));
+/** The records that must be revoked so that a decision no longer counts. A remark on an attempt can be revoked alone. */
+function takenWith({ decisions }: Book, target: Decision): Decision[] {
+  if (REMARKS.some((kind) => kind === target.adjustment?.kind)) return [target];
+  const [main = target] = decisions.wholeOf(target);
+  if (main.state === 'revoked') return [];
+  // A merge can leave the same decision twice in a table.
+  const isTwin = (other: Decision): boolean =>
+    other.state !== 'revoked' &&
+    other.revokes === main.revokes &&
+    (main.revokes === undefined
+      ? other.value === main.value && isRival(main, other)
+      : other.partOf === undefined);
+  return [
+    ...new Set([main, ...decisions.on(main.cases).filter(isTwin)].flatMap((one) => decisions.wholeOf(one))),
+  ];
 }
 
 /** The row that takes back one record. It repeats what it takes back, so that a reader of the table sees that. */

@@ -18,7 +18,7 @@ import { HISTORY_FILE } from '../facts/people/roster-history.ts';
 import { isAnswer } from '../facts/people/stamped-rows.ts';
 import { readTermTable } from '../facts/people/student-column.ts';
 import type { DecidedTable } from '../facts/records/decided.ts';
-import { readDecidedTable } from '../facts/records/decided.ts';
+import { readDecidedTable, textOfRow } from '../facts/records/decided.ts';
 import { DECIDED_TABLES, FILE_EDITS } from '../facts/records/decided-tables.ts';
 import { originalsOf } from '../facts/results/originals.ts';
 import { WAIVERS_FILE } from '../facts/results/waivers.ts';
@@ -151,7 +151,9 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
   for (const file of Object.keys(DECIDED_TABLES)) {
     const table = file === 'submissions.csv' ? submissions : countingRows(folder, file);
     const stays = rowsThatStay(table, isOldDecision[file], (at) => isOld(dateOf(at)) === true);
-    deleteRows(file, readRows(folder, file), ({ source }) => !stays.has(source));
+    const stored = readRows(folder, file);
+    const kept = new Set(stored.rows.filter(({ source }) => stays.has(source)).map(textOfRow));
+    deleteRows(file, stored, (row) => !kept.has(textOfRow(row)));
   }
   const searches = withoutSearches(folder, oldSubmissions, submissions.rows);
   if (searches.rows > 0) rewritten.set(COLLECTED_FILE, searches);

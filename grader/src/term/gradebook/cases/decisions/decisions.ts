@@ -11,6 +11,7 @@ import { decisionText } from '../../facts/book/decision-text.ts';
 import type { Decision } from '../../facts/book/decisions.ts';
 import { oncePerLab } from '../../facts/book/once-per-lab.ts';
 import { NO_RESULT, resultName } from '../../facts/book/result-name.ts';
+import { NO_TARGET } from '../../facts/records/records.ts';
 import type { StudentLab } from '../../grades/student-lab.ts';
 import type { Found } from '../finding.ts';
 import type { Remedy } from '../remedy.ts';
@@ -54,8 +55,7 @@ export function doubleDecisions({ login, work }: StudentLab, book: Book): Found[
   return conflictsOf(book, login, work.lab).map(({ decisions, cause }): Found => {
     const [a, b] = decisions.map((one) => `${one.by || 'staff'} recorded ${textOf(one)} (${one.source})`);
     const revocations = decisions
-      // A removal in an old term's log left no row to restore.
-      .filter(({ revokes }) => revokes !== '')
+      .filter(({ revokes }) => revokes !== NO_TARGET)
       .map(
         (one): Remedy => ({
           type: 'revoke',
@@ -74,6 +74,9 @@ export function doubleDecisions({ login, work }: StudentLab, book: Book): Found[
       text: `${a}, and ${b}, ${CAUSES[cause]}`,
       remedies: needsChoice ? revocations : [...revocations, { type: 'confirm', label: 'Keep both' }],
       needsChoice,
+      ...(decisions.some(({ table }) => table === 'renames.csv') && {
+        textForStudent: 'two decisions about a changed name contradict each other',
+      }),
     };
   });
 }

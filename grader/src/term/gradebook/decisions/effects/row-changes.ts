@@ -19,11 +19,15 @@ export interface RowChange {
 
 /** `known` has the ids of the records from before the step. */
 export function changedRows(known: ReadonlySet<string>, { decisions }: Book): RowChange[] {
-  return decisions.all
+  const changed = decisions.all
     .filter(({ id, key }) => key !== undefined && !known.has(id))
-    .map((one): RowChange => {
-      const { record: decision, isTakenBack } = decisions.originOf(one);
-      return { type: decision === one ? 'recorded' : isTakenBack ? 'revoked' : 'restored', decision };
+    .map((one) => decisions.originOf(one))
+    // Another revocation can still hold what one of them restores.
+    .filter(({ record, isTakenBack }) => isTakenBack === (record.state === 'revoked'));
+  return [...new Set(changed.map(({ record }) => record))]
+    .map((decision): RowChange => {
+      if (decision.state === 'revoked') return { type: 'revoked', decision };
+      return { type: known.has(decision.id) ? 'restored' : 'recorded', decision };
     })
     .sort((a, b) => Number(b.type === 'revoked') - Number(a.type === 'revoked'));
 }

@@ -6,7 +6,7 @@ import { isCounting, isRival } from '../records/decided.ts';
 import { isAttempt, isImported } from '../tables/adjustment-rows.ts';
 import { knewByTurn } from '../upgrade/adjustment-ids.ts';
 import type { Book } from './book.ts';
-import { overlap } from './case-names.ts';
+import { isAboutTerm, overlap } from './case-names.ts';
 import type { Decision, Decisions } from './decisions.ts';
 
 /** Decisions about one student of which it is unknown which one was meant to stand. */
@@ -35,7 +35,13 @@ const CUMULATIVE: readonly AdjustmentKind[] = [
 
 /** The conflicts that affect a lab, including those of decisions about all labs. */
 export function conflictsOf(book: Book, login: string, lab: string): Conflict[] {
-  const own = book.decisions.of(login).filter((one) => (one.lab ?? lab) === lab && one.state !== 'revoked');
+  const { decisions } = book;
+  const ofLab = decisions.of(login).filter((one) => (one.lab ?? lab) === lab);
+  // Another decision about the same old name can give it to another student.
+  const ofNames = decisions
+    .on(ofLab.flatMap(({ cases }) => cases.filter(isAboutTerm)))
+    .filter(({ lab }) => !lab);
+  const own = [...new Set([...ofLab, ...ofNames])].filter(({ state }) => state !== 'revoked');
   if (own.length < 2) return [];
   // The decision that replaces another stands for the revocation of that one.
   const standing = own
@@ -43,7 +49,7 @@ export function conflictsOf(book: Book, login: string, lab: string): Conflict[] 
     .sort(inOrder);
   const open = standing.flatMap((one, index): Conflict[] => {
     const earlier = standing.slice(0, index);
-    const missed = earlier.find((other) => areUnaware(book.decisions, other, one));
+    const missed = earlier.find((other) => areUnaware(decisions, other, one));
     const other = missed ?? earlier.find((before) => areUnordered(book, before, one));
     if (other === undefined) return [];
     const cause = missed === undefined ? 'unordered' : 'unaware';
@@ -68,12 +74,13 @@ function inOrder(a: Decision, b: Decision): number {
 function areUnaware(decisions: Decisions, a: Decision, b: Decision): boolean {
   if (a.saw(b) || b.saw(a)) return false;
   if (!overlap(a.cases, b.cases)) return overlap(a.cases, b.settles) || overlap(a.settles, b.cases);
-  // Taking back what the other author never saw leaves things as that author found them.
-  const matters = ({ revokes }: Decision, other: Decision): boolean => {
-    const target = decisions.withId(revokes);
-    return target === undefined || (target.key === undefined && other.key === undefined) || other.saw(target);
-  };
-  return !agree(a, b) && matters(a, b) && matters(b, a);
+  return !agree(a, b) && affects(decisions, a, b) && affects(decisions, b, a);
+}
+
+/** False for the revocation of a record that the author of `other` never saw, which leaves things as that author found them. */
+function affects(decisions: Decisions, { revokes }: Decision, other: Decision): boolean {
+  const target = decisions.withId(revokes);
+  return target === undefined || other.saw(target);
 }
 
 function agree(a: Decision, b: Decision): boolean {

@@ -26,7 +26,7 @@ interface Index {
   readonly byId: ReadonlyMap<string, Decision>;
   readonly partsOf: ReadonlyMap<string, readonly Decision[]>;
   readonly byLogin: (logins: readonly string[]) => Decision[];
-  readonly byStudentOfCase: (names: readonly string[]) => Decision[];
+  readonly byCase: (names: readonly string[]) => Decision[];
 }
 
 /** The records are read when they are first needed. */
@@ -44,7 +44,7 @@ export class Decisions {
       byId: new Map(all.map((one) => [one.id, one])),
       partsOf: groupBy(all, ({ partOf = '' }) => partOf),
       byLogin: indexOf(all, ({ logins }) => logins),
-      byStudentOfCase: indexOf(all, ({ cases, settles }) => [...cases, ...settles].map(studentIn)),
+      byCase: indexOf(all, ({ cases, settles }) => [...cases, ...settles].flatMap(keysOfCase)),
     };
   });
 
@@ -76,10 +76,10 @@ export class Decisions {
 
   /** All records that have decided one of these cases, also those that are revoked. */
   on(cases: readonly string[]): Decision[] {
-    const students = cases.map(studentIn);
-    return (students.includes(EVERYONE) ? this.all : this.#index().byStudentOfCase(students)).filter((one) =>
-      overlap(cases, [...one.cases, ...one.settles]),
-    );
+    const keys = cases.map((name) => (studentIn(name) === EVERYONE ? firstWords(name, 4) : studentIn(name)));
+    return this.#index()
+      .byCase(keys)
+      .filter((one) => overlap(cases, [...one.cases, ...one.settles]));
   }
 
   /** The revocation in force that has taken a record back. */
@@ -102,13 +102,8 @@ export class Decisions {
 
   subjectsOf(table: string, cells: Cells): Subjects {
     const lab = cells.lab ? parseLabId(cells.lab) : undefined;
-    const name = cells.owner ?? cells.new;
-    // A new name is about its students in all labs.
-    const labs = lab === undefined ? this.#facts.course.labs.map(({ id }) => id) : [lab];
     const logins =
-      name === undefined
-        ? this.#loginsOf(cells.login ?? '')
-        : [...new Set(labs.flatMap((id) => this.#membersOf(id, name)))];
+      cells.owner === undefined ? this.#studentsIn(cells) : [...this.#membersOf(lab ?? '', cells.owner)];
     return { lab, logins, cases: casesOfRow(table, cells, logins) };
   }
 
@@ -117,6 +112,13 @@ export class Decisions {
       isAboutTerm(name) ? name : withStudent(name, this.#loginsOf(studentIn(name))[0] ?? studentIn(name)),
     );
     return { ...record, ...this.subjectsOf(table, cells), settles };
+  }
+
+  /** A new name that is no student's is about the members of that group in all labs. */
+  #studentsIn({ login = '', new: name }: Cells): string[] {
+    const own = this.#loginsOf(name ?? login);
+    if (name === undefined || own.length > 0) return own;
+    return [...new Set(this.#facts.course.labs.flatMap(({ id }) => this.#membersOf(id, name)))];
   }
 
   #membersOf(lab: string, name: string): readonly string[] {
@@ -139,4 +141,14 @@ function originOf<T extends DecisionRecord>(
   for (let next = withId(one.revokes ?? ''); next && !chain.includes(next); next = withId(next.revokes ?? ''))
     chain.push(next);
   return { record: chain.at(-1) ?? one, isTakenBack: chain.length % 2 === 0 };
+}
+
+/** A case is looked up by its student, or for all students by its lab and perhaps its kind of finding. */
+function keysOfCase(name: string): string[] {
+  const forAll = withStudent(name, EVERYONE);
+  return [studentIn(name), firstWords(forAll, 3), firstWords(forAll, 4)];
+}
+
+function firstWords(name: string, count: number): string {
+  return name.split(' ', count).join(' ');
 }

@@ -30,7 +30,7 @@ export const SUBMISSION_COLUMNS = [
   'codeHash',
   'writtenAt',
 ] as const;
-/** Few terms have a push from outside a group, so the file gets these columns with the first one. */
+/** Few terms have a push from outside a group, so a typed table gets these columns with the first one. */
 export const OUTSIDER_COLUMNS = ['writtenBy', 'ownWorkAt'] as const;
 
 export const CONFIRMATIONS = 'confirmations.csv';

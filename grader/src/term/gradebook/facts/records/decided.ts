@@ -9,7 +9,7 @@ import { type DecisionLog, readLog } from '../upgrade/decision-log.ts';
 import { DECIDED_TABLES } from './decided-tables.ts';
 import { withLog } from './logged-records.ts';
 import type { DecisionRecord } from './records.ts';
-import { revokedIn } from './records.ts';
+import { NO_TARGET, revokedIn } from './records.ts';
 import type { TableRecord, Unsettled } from './row-records.ts';
 import { recordsOfRows, SAME_ROW } from './row-records.ts';
 
@@ -61,9 +61,12 @@ export function isCounting({ state, revokes }: DecisionRecord): boolean {
 
 /** A merge can repeat the rows between two changes, with or without the empty cells of new columns. */
 function withoutCopies(rows: readonly Row[]): Row[] {
-  return [...groupBy(rows, ({ cells }) => cells.join(' \0').replace(/( \0)+$/, '')).values()].map(
-    ([first]) => first,
-  );
+  return [...groupBy(rows, textOfRow).values()].map(([first]) => first);
+}
+
+/** Equal for the copies of a row. */
+export function textOfRow({ cells }: Row): string {
+  return cells.join('\0').replace(/\0+$/, '');
 }
 
 function withDecisions(rows: readonly Row[], log: DecisionLog): readonly Row[] {
@@ -79,14 +82,18 @@ function withDecisions(rows: readonly Row[], log: DecisionLog): readonly Row[] {
   return ids.size === 0 ? [] : rows.filter(({ cell }) => ids.has(idOf(cell('commit'), cell('repository'))));
 }
 
-/** Gives each revocation the id of its target, which is empty if staff have deleted that row. */
+/** Gives each revocation of a typed row the id of that row. If the row stands below it, it may be a new one, so it counts and staff are asked. */
 function withTargets(records: readonly Unsettled[]): Unsettled[] {
-  const idsByName = new Map(records.map(({ name, decision, id }) => [`${name} ${decision}`, id]));
-  return records.map((one) =>
-    one.revokes?.startsWith(SAME_ROW)
-      ? { ...one, revokes: idsByName.get(`${one.revokes} ${one.decision}`) ?? '' }
-      : one,
-  );
+  const above = new Map<string, string>();
+  return records.map((one) => {
+    above.set(`${one.name} ${one.decision}`, one.id);
+    if (!one.revokes?.startsWith(SAME_ROW)) return one;
+    const revokes = above.get(`${one.revokes} ${one.decision}`);
+    if (revokes !== undefined) return { ...one, revokes };
+    const saw = (other: DecisionRecord): boolean =>
+      !(other.isTyped && other.value === one.value) && one.saw(other);
+    return { ...one, revokes: NO_TARGET, saw };
+  });
 }
 
 function withStates(records: readonly Unsettled[]): TableRecord[] {

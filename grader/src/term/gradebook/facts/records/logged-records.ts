@@ -7,7 +7,7 @@ import { type DecisionLog, LOG_FILE } from '../upgrade/decision-log.ts';
 import type { Meaning } from './decided-tables.ts';
 import { meaningOf } from './decided-tables.ts';
 import type { DecisionRecord } from './records.ts';
-import { caseName } from './records.ts';
+import { caseName, NO_TARGET } from './records.ts';
 import type { TableRecord, Unsettled } from './row-records.ts';
 import { SAME_ROW, typedRecord } from './row-records.ts';
 
@@ -53,7 +53,12 @@ export function withLog(
     });
   const removals = lines
     .filter(({ line }) => line.change === 'remove')
-    .map(({ line, ...meaning }) => recordOf(typedRecord(file, LOG_FILE, meaning, 1, ''), line));
+    .map(({ line, ...meaning }): Unsettled => {
+      const removal = recordOf(typedRecord(file, LOG_FILE, meaning, 1, NO_TARGET), line);
+      // If its row is back, staff are asked whether that was meant.
+      const back = [...logged].flatMap(([row, { removed }]) => (removed === line ? row.id : []));
+      return { ...removal, saw: (other) => !back.includes(other.id) && removal.saw(other) };
+    });
   const leftoverNotes = leftovers
     .filter(({ row }) => records.every(({ decision }) => decision !== row.decision))
     .map(
@@ -102,11 +107,16 @@ function withLine(
     change === 'remove' &&
     !log.latest(ofMatter.map((one) => one.line).filter((one) => log.isActive(one))).includes(line);
   const saw = (other: DecisionRecord & Pick<TableRecord, 'line'>): boolean => {
-    if (other.line === undefined) return other.key === undefined || isSuperseded();
-    const isSameChoice =
-      other.line.change === 'remove' || keeps?.startsWith(other.cells.commit?.toLowerCase() ?? '');
-    return log.knew(line, other.line) || (keeps !== undefined && !!isSameChoice) || isSuperseded();
+    if (isSuperseded()) return true;
+    // Its author saw the typed rows, but none that was recorded after the upgrade.
+    if (other.line === undefined) return other.key === undefined;
+    return log.knew(line, other.line) || keepsChoice(line, other.line);
   };
   const settles = keeps ? [caseName('choice', row.cells.login, parseLabId(row.cells.lab ?? ''))] : [];
   return { ...row, line, id, by, at, isTyped: false, cells: { ...row.cells, ...details }, settles, saw };
+}
+
+/** A confirmation that kept a commit contradicts only the choice of another one. */
+function keepsChoice({ keeps }: LogLine, { change, row: { commit = '' } }: LogLine): boolean {
+  return keeps !== undefined && (change === 'remove' || keeps.startsWith(commit.toLowerCase()));
 }

@@ -7,6 +7,9 @@ export const RECORD_COLUMNS = ['revokes', 'id', 'by', 'at', 'partOf', 'saw', 'se
 
 export const CASE_SEPARATOR = ' | ';
 
+/** In `revokes`, for a target whose row is no longer in its table. */
+export const NO_TARGET = 'gone';
+
 /** The text of a row, by `columnKey`. */
 export type Cells = Readonly<Record<string, string>>;
 

@@ -3,6 +3,7 @@
 import type { Row, ValidationErrors } from '../../../../files/csv.ts';
 import { sha256 } from '../../../../files/hash.ts';
 import { columnKey } from '../../../../files/headings.ts';
+import { groupBy } from '../../../lookup.ts';
 import { identifierIn } from '../people/student-column.ts';
 import type { LogLine } from '../upgrade/decision-log.ts';
 import type { Meaning } from './decided-tables.ts';
@@ -27,43 +28,51 @@ const NAME = /^(same row( \d+)?|d\d+-[0-9a-f]{8}|[0-9a-f]{12}(-\d+)?)$/;
 
 export function recordsOfRows(file: string, rows: readonly Row[], errors: ValidationErrors): Unsettled[] {
   const { header = [], details = [] } = DECIDED_TABLES[file] ?? {};
-  const decisionsById = new Map<string, string>();
-  const copies = new Map<string, number>();
-  return rows.flatMap((row): Unsettled | [] => {
-    const cellsIn = (columns: readonly string[]): Cells =>
-      Object.fromEntries(columns.map((name) => [columnKey(name), row.cell(name)]));
-    const cells = cellsIn(header);
+  const read = rows.map((row) => {
+    const cells = cellsIn(row, header);
     const meaning = meaningOf(file, cells.login === '' ? { ...cells, login: identifierIn(row) } : cells);
     const fields = recordFieldsIn(row);
-    const [id, revokes] = [fields ? row.cell('id') : '', row.cell('revokes') || undefined];
+    return {
+      row,
+      meaning,
+      fields,
+      id: fields ? row.cell('id') : '',
+      revokes: row.cell('revokes') || undefined,
+    };
+  });
+  // Staff may start a new row from a copy of a recorded one. The original is the one that a revocation repeats, or else the first.
+  const revoked = new Set(read.map(({ revokes, meaning }) => `${revokes} ${meaning.decision}`));
+  const originals = new Map(
+    [...groupBy(read, ({ id }) => id)].map(([id, same]) => [
+      id,
+      same.find(({ meaning }) => revoked.has(`${id} ${meaning.decision}`)) ?? same[0],
+    ]),
+  );
+  const counts = new Map<string, number>();
+  return read.flatMap((one): Unsettled | [] => {
+    const { row, meaning, fields, id, revokes } = one;
     if (revokes !== undefined && !NAME.test(revokes))
       errors.push(
         `${row.source}: "${revokes}" in the column revokes is no id of a decision; if it is part of another cell, put quotes around that cell`,
       );
-    const first = decisionsById.get(id);
-    if (first === meaning.decision) return [];
-    if (id !== '' && first === undefined) {
-      decisionsById.set(id, meaning.decision);
-      const all = { ...meaning.cells, ...cellsIn(details) };
-      const { by = '', at = '' } = cellsIn(['by', 'at']);
-      return {
-        ...typedRecord(file, row.source, meaning, 1),
-        ...fields,
-        id,
-        name: id,
-        by,
-        at,
-        revokes,
-        cells: all,
-        isTyped: false,
-      };
+    const original = id === '' ? undefined : originals.get(id);
+    if (original === one) {
+      const recorded = { id, name: id, by: row.cell('by'), at: row.cell('at'), revokes, isTyped: false };
+      const cells = { ...meaning.cells, ...cellsIn(row, details) };
+      return { ...typedRecord(file, row.source, meaning, 1), ...fields, ...recorded, cells };
     }
-    // Staff may start a new row from a copy of a recorded one.
-    const typedRevokes = first === undefined ? revokes : undefined;
+    // A merge has repeated it.
+    if (original?.meaning.decision === meaning.decision) return [];
+    const typedRevokes = original === undefined ? revokes : undefined;
     const key = `${typedRevokes ?? ''}${meaning.decision}`;
-    copies.set(key, (copies.get(key) ?? 0) + 1);
-    return typedRecord(file, row.source, meaning, copies.get(key) ?? 1, typedRevokes);
+    const copy = (counts.get(key) ?? 0) + 1;
+    counts.set(key, copy);
+    return typedRecord(file, row.source, meaning, copy, typedRevokes);
   });
+}
+
+function cellsIn(row: Row, columns: readonly string[]): Cells {
+  return Object.fromEntries(columns.map((name) => [columnKey(name), row.cell(name)]));
 }
 
 export function typedRecord(

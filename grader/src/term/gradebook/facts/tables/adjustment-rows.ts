@@ -57,11 +57,7 @@ export function readAdjustments(table: Table, known: KnownNames, errors: Validat
   for (const row of rows) {
     const other = byId.get(row.id);
     if (other === undefined) byId.set(row.id, row);
-    else if (
-      row.login !== other.login &&
-      hasTag(row.id) &&
-      isSameRecord({ ...row, login: other.login }, other)
-    )
+    else if (row.login !== other.login && isSameRecord({ ...row, login: other.login }, other))
       errors.push(
         `${row.source}: id ${row.id} is for ${row.login} here, and for ${other.login} in ${other.source}; write the right student in both rows`,
       );
@@ -108,16 +104,9 @@ function revokesItself(row: Adjustment, byId: ReadonlyMap<string, Adjustment>): 
   return seen.has(row.id);
 }
 
-/** Whether a merge has repeated a row. Only a command's id shows that without the reason and the time. */
+/** Whether a merge has repeated a row that a command recorded. */
 function isSameRecord(a: Adjustment, b: Adjustment): boolean {
-  const keys = [
-    'login',
-    'lab',
-    'kind',
-    'value',
-    ...(hasTag(a.id) ? [] : (['reason', 'by', 'at'] as const)),
-  ] as const;
-  return keys.every((key) => a[key] === b[key]);
+  return hasTag(a.id) && (['login', 'lab', 'kind', 'value'] as const).every((key) => a[key] === b[key]);
 }
 
 /** Error messages about the time of an adjustment. A missing time is not reported here. */

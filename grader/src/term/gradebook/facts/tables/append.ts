@@ -9,9 +9,6 @@ import type { Cells } from '../records/records.ts';
 import { RECORD_COLUMNS } from '../records/records.ts';
 import { ADJUSTMENT_COLUMNS, ADJUSTMENT_DETAILS, ADJUSTMENTS } from './adjustment-rows.ts';
 
-/** Merging repeats the rows of a table whose lines all changed. The readers of these tell such a copy from a row that staff typed again. */
-const PADDED: readonly string[] = [ADJUSTMENTS, 'submissions.csv'];
-
 /** A row with a `source` keeps the cells of that row which it doesn't name. */
 export function appendRecords(
   folder: string,
@@ -21,7 +18,7 @@ export function appendRecords(
   const path = join(folder, file);
   const old = tableToExtend(path, readTermTable);
   // All at once and in one order, so that two assistants add the same.
-  const missing = [...new Set(columnsOf(file))].filter((name) => !old.columns.includes(columnKey(name)));
+  const missing = [...new Set(columnsOfTable(file))].filter((name) => !old.columns.includes(columnKey(name)));
   const table = {
     ...old,
     header: [...old.header, ...missing],
@@ -35,14 +32,11 @@ export function appendRecords(
       return text === undefined ? (sources.get(source)?.[index] ?? '') : escapeFormula(text);
     }),
   }));
-  const kept =
-    missing.length > 0 && PADDED.includes(file)
-      ? old.rows.map(({ cells }) => ({ cells: table.columns.map((_, index) => cells[index] ?? '') }))
-      : old.rows;
-  writeTable(path, table, [...kept, ...added]);
+  writeTable(path, table, [...old.rows, ...added]);
 }
 
-function columnsOf(file: string): readonly string[] {
+/** All columns that a table of decisions can have. */
+export function columnsOfTable(file: string): readonly string[] {
   // An adjustment is revoked by one of the kind `revoke`.
   if (file === ADJUSTMENTS)
     return [
@@ -56,5 +50,5 @@ function columnsOf(file: string): readonly string[] {
 
 /** Whether `appendRecords` gives a table this column. */
 export function isRecordColumn(file: string, name: string): boolean {
-  return (file === ADJUSTMENTS || file in DECIDED_TABLES) && columnsOf(file).includes(name);
+  return (file === ADJUSTMENTS || file in DECIDED_TABLES) && columnsOfTable(file).includes(name);
 }
