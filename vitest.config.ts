@@ -28,7 +28,8 @@ const project = (name: string, groupOrder: number, isolate = false) => ({
     name,
     isolate,
     include: tests(`.${name}.test.ts`),
-    setupFiles: ['grader/test/after-each-file.ts'],
+    // An isolated file imports the rules itself, because a module that is loaded here can't be mocked.
+    setupFiles: ['grader/test/after-each-file.ts', ...(isolate ? [] : ['grader/test/platform-rules.ts'])],
     exclude: realTime(name),
     sequence: { groupOrder },
     // Beside the complete audits, a test gets a fraction of a core.
@@ -97,7 +98,7 @@ export default defineConfig({
           isolate: false,
           include: tests('.test.ts'),
           exclude: tests('.{integration,isolated,guard,guard-isolated,audit}.test.ts'),
-          setupFiles: ['grader/test/no-processes.ts'],
+          setupFiles: ['grader/test/no-processes.ts', 'grader/test/platform-rules.ts'],
         },
       },
       project('integration', 1),

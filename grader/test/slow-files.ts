@@ -86,6 +86,7 @@ export const SLOW_FILES: Readonly<Record<string, number>> = {
   'grader/test/playground/tutorial.guard.test.ts': 60,
   'grader/test/playground/verdicts/sample.guard.test.ts': 140,
   'grader/test/playground/work/work.guard.test.ts': 100,
+  'grader/test/remedies/pairs.test.ts': 50,
   'grader/test/remedies/commands.test.ts': 70,
   'grader/test/remedies/pages.guard.test.ts': 50,
   'grader/test/similarity/pages.guard.test.ts': 50,

@@ -1,15 +1,12 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Result } from '../../src/judging/result/schema.ts';
-import { addPlatformRules } from '../../src/platforms/rules.ts';
 import { type Book, PrivateFolderError, readBook } from '../../src/term/gradebook/facts/book/book.ts';
 import { requireValid } from '../../src/term/gradebook/folder/folder-errors.ts';
 import { resultId } from '../../src/term/grading/result-path.ts';
 import { scratchFolder } from '../scratch-folder.ts';
+import '../platform-rules.ts';
 import { course2020 } from './records.ts';
-
-// Commands do this themselves, but tests also call the gradebook directly.
-addPlatformRules();
 
 export type FileContents = Readonly<Record<string, string | Uint8Array>>;
 

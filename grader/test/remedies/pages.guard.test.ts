@@ -136,7 +136,7 @@ it('enters decisions for a group, shows errors beside what was typed, and lists 
     expect(await page.locator('#adjustments-table tbody tr').count()).toBe(2);
     await enter('Exempt from the lab');
     expect(await outcome()).toContain('→ exempt');
-    await send(page.locator('li', { hasText: 'Exempt: Our mistake' }).first().locator('form'));
+    await send(page.locator('li', { hasText: 'Exemption: Our mistake' }).first().locator('form'));
     expect(await outcome()).toMatch(/ada.*→ 40 points/);
     expect(await page.locator('ul.plain').first().textContent()).toBe('<b>a note</b>');
     await page.getByRole('link', { name: 'Overview' }).click();

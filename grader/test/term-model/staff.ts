@@ -10,6 +10,7 @@ import { ADJUSTMENT_COLUMNS } from '../../src/term/gradebook/facts/tables/adjust
 import { type Policy, readPolicy } from '../../src/term/gradebook/facts/tables/policy.ts';
 import { batch } from '../../src/term/grading/batch.ts';
 import { confirm } from '../gradebook/confirm.ts';
+import '../platform-rules.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { utc } from './fakes.ts';
 import { DAY, LAST_DAY, type LabId, MARKS, type World } from './world.ts';

@@ -127,7 +127,7 @@ function steadyLines(output: string): string[] {
       .replace(/^(\d+\/\d+ {2}lab|\d+ submissions?( to grade| would pass|:)).*\n/gm, '')
       // Unlike most real terms, those of the model have a private course.json.
       .replace(/^Note: this term's rules come from .*\n/gm, '')
-      .replace(/(--basis |\ba\d+-)[\w-]+/g, '$1…')
+      .replace(/(--basis |\b[ad]\d+-)[\w-]+/g, '$1…')
       .replace(/^\n+|\n+$/g, '')
       .split('\n')
   );

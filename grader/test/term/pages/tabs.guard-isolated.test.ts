@@ -2,14 +2,15 @@
 import type { Page } from 'playwright-core';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { notRevoked } from '../../../src/course/policy/adjustments.ts';
-import { decide } from '../../../src/term/gradebook/decisions/decide.ts';
+import { takeBack } from '../../../src/term/gradebook/decisions/take-back.ts';
 import { readBook } from '../../../src/term/gradebook/facts/book/book.ts';
 import { attemptsIn } from '../../../src/term/gradebook/facts/tables/attempts.ts';
 import { serveReport } from '../../../src/term/report/serve.ts';
 import { launch, poll } from '../../feedback/viewer/chromium.ts';
 import { resultFiles } from '../../gradebook/folders.ts';
 import { course2020 } from '../../gradebook/records.ts';
-import { CASES, ON_TIME, roster, termIn, termWith } from '../../remedies/cases.ts';
+import { CASES, findingsIn, ON_TIME, roster, TYPED, termIn, termWith } from '../../remedies/cases.ts';
+import { Desk } from '../../remedies/desk.ts';
 import { makeTerm } from '../exam/term.ts';
 
 const disk = vi.hoisted(() => ({ code: '' }));
@@ -103,6 +104,45 @@ describe('the report', () => {
       ]);
     },
   );
+
+  it.each([
+    ['identical-code', 'Dismiss the suspicion', 'Record misconduct, with', 'tab'],
+    ['identical-code', 'Record misconduct, with', 'Dismiss the suspicion', 'server'],
+    ['distant-extension', 'Keep the deadline', 'Correct the date', 'server'],
+    ['ignored-points', 'Keep the grade', 'Lift the limit', 'tab'],
+  ])(
+    'in the case %s, refuses after “%s” the button “%s” of another %s',
+    async (kind, first, second, other) => {
+      const folder = termWith(CASES[kind]);
+      const server = await serve(folder);
+      const formFor = async (from, label: string) => {
+        const page = await tab(from, 'report/index.html');
+        for (const fold of await page.locator(`[data-kind=${kind}] summary`).all()) await fold.click();
+        const form = page.locator(`[data-kind=${kind}] form`, { hasText: label }).first();
+        for (const input of await form.locator('input[required]').all())
+          await input.fill(TYPED[await input.getAttribute('name')]);
+        return form;
+      };
+      const own = await formFor(server, first);
+      const stale = await formFor(other === 'tab' ? server : await serve(folder, 'Ulf'), second);
+      await loading(own.page(), own.getByRole('button').click());
+      const recorded = () => termIn(folder).book.decisions.all.map(({ id }) => id);
+      const before = recorded();
+      await stale.getByRole('button').click();
+      expect(await inSight(stale.getByRole('alert'))).toContain('its case was decided');
+      expect(recorded()).toEqual(before);
+    },
+  );
+
+  it('takes a decision back on the page of its student, after a restart', async () => {
+    const folder = termWith(CASES['identical-code']);
+    new Desk(folder).send({ action: 'dismiss', owner: '', pair: 'ada,bob' });
+    const page = await tab(await serve(folder), 'report/students/bob.html');
+    await loading(page, page.getByRole('button', { name: 'Take back the confirmation' }).click());
+    expect(findingsIn(folder, 'identical-code')[0].cases).toHaveLength(2);
+    await loading(page, page.getByRole('button', { name: 'Restore the confirmation' }).click());
+    expect(findingsIn(folder, 'identical-code')).toEqual([]);
+  });
 
   it('undoes the decision of its own tab, also on another page', async () => {
     const folder = term();
@@ -250,15 +290,8 @@ describe('the exam', () => {
     await loading(page, page.locator('form', { hasText: 'passed (Tia' }).getByRole('button').click());
     expect([kinds(), await noteOf(page).inputValue()]).toEqual([['oral-absent'], 'mine']);
     const { id, at } = rowsIn(folder).find(({ kind }) => kind === 'revoke');
-    decide(folder, course2020, {
-      name: 'ada',
-      lab: undefined,
-      kind: 'revoke',
-      value: id,
-      reason: 'r',
-      by: 'Tia',
-      at,
-    });
+    const book = readBook(folder, course2020);
+    takeBack(book, [book.decisions.withId(id)], 'r', { by: 'Tia', at });
     expect(kinds()).toEqual(all);
   });
 

@@ -64,11 +64,11 @@ export const ADJUST_COMMAND: Command = command({
     } as const;
     const values = { [field ?? 'points']: change.value, request, reason, basis };
     const step = { type: type ?? 'points', lab: id ?? '', name: student, values } as const;
-    const decision = { ...change, name: student, request: parseRequestName(request) };
-    const book =
-      kind === 'revoke'
-        ? revoke(folder, step, change)
-        : recordAndPrint(folder, step, decision, () => decideOnce(folder, course, step, decision));
+    const record = (kind: Exclude<AdjustmentKind, 'revoke'>): Book => {
+      const decision = { ...change, kind, name: student, request: parseRequestName(request) };
+      return recordAndPrint(folder, step, decision, () => decideOnce(folder, course, step, decision));
+    };
+    const book = change.kind === 'revoke' ? revoke(folder, step, change) : record(change.kind);
     if (id !== undefined && student !== '') printOpenCases(book, step, { private: named, by });
     return 0;
   },

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { commandLine } from '../../../course/command-line.ts';
-import type { Adjustment } from '../../../course/policy/adjustments.ts';
+import type { Adjustment, AdjustmentKind } from '../../../course/policy/adjustments.ts';
 import { inForce, isFinalAbsence, isSanction } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -18,6 +18,8 @@ import { liftsFor } from './lift.ts';
 type RequestName = number | 'none' | undefined;
 
 interface Given extends Change {
+  /** `takeBack` records a revocation. */
+  readonly kind: Exclude<AdjustmentKind, 'revoke'>;
   /** The student or group that the decision is about. */
   readonly name: string;
   readonly request?: RequestName;

@@ -21,7 +21,7 @@ function adjustFor(
   book: Book,
   { name, lab, values }: Step,
   { by, at, key }: Author,
-  kind: AdjustmentKind,
+  kind: Exclude<AdjustmentKind, 'revoke'>,
   value: string,
 ): string[] {
   const request = parseRequestName(values.request || undefined);
