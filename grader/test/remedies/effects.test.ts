@@ -63,8 +63,8 @@ describe('a command prints', () => {
   it('each row that it removes', async () => {
     const folder = pair(extensions('3,ada,2020-02-20T12:00,ill', '3,bob,2020-02-20T12:00,away'));
     const stdout = await decide(folder, 'enter extension --student north --remove');
-    expect(stdout).toContain(': extension until 2020-02-20 12:00 in lab3 for ada (ill)\nRevoked ');
-    expect(stdout).toContain(': extension until 2020-02-20 12:00 in lab3 for bob (away)\n');
+    expect(stdout).toContain(': extension until Thu 20 February 2020 12:00 in lab3 for ada (ill)\nRevoked ');
+    expect(stdout).toContain(': extension until Thu 20 February 2020 12:00 in lab3 for bob (away)\n');
     expect(stdout).toContain('ada, bob, lab3: score 80 points → 80 points, 1 late day');
   });
 
@@ -165,7 +165,7 @@ describe('a button', () => {
     const activity = { ...desk.activity, ...desk.last };
     const { effects } = activity.change;
     expect(effects).toEqual([
-      'Recorded for ada in Lab 3: extension until 2020-02-20 12:00 (why)',
+      'Recorded for ada in Lab 3: extension until Thu 20 February 2020 12:00 (why)',
       expect.stringMatching(/^ada, Lab 3: deadline Thu 6 February 2020 \S+ → Thu 20 February 2020 12:00$/),
       'ada, Lab 3: score 80 points, 1 late day → 80 points',
     ]);

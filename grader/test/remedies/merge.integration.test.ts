@@ -154,7 +154,7 @@ it.each([
     expect([...book.enrollment.left]).toEqual(['cyd']);
     expect(findingsIn(folder, 'double-decision').map(({ text }) => text)).toEqual([
       expect.stringContaining('old recorded the +4 points'),
-      expect.stringContaining('old recorded the extension until 2020-02-10'),
+      expect.stringContaining('old recorded the extension until Mon 10 February'),
     ]);
   }
 });
@@ -178,7 +178,7 @@ it('keeps a date replaced while one of two corrections stands', () => {
   const folder = merge(MISTYPED, [correction('08')], [correction('09')]).pull(0);
   const offer = findingsIn(folder, 'double-decision')
     .flatMap(offersOf)
-    .find(({ label }) => label.includes('02-08'));
+    .find(({ label }) => label.includes('8 February'));
   new Desk(folder).send({ action: 'revoke', ...offer.values });
   expect(stateOf(folder, 'ada').extensions).toEqual(['2020-02-09T12:00']);
 });

@@ -1,24 +1,42 @@
 import { Rational } from './rational.ts';
 
 /** What staff can record about a student. Rows are never changed: a correction is a new row. */
-export const ADJUSTMENT_KINDS = [
-  'oral-not-passed',
-  'points',
-  'misconduct',
-  'late-registration',
-  'lift-limit',
-  'approved',
-  'not-approved',
-  'resit',
-  'carried-over',
-  'oral-passed',
-  'oral-absent',
-  'note',
-  'comment',
-  'marks',
-  'revoke',
-] as const;
-export type AdjustmentKind = (typeof ADJUSTMENT_KINDS)[number];
+const KINDS = {
+  'oral-not-passed': { addsUp: true },
+  points: { needsLab: true, addsUp: true },
+  misconduct: {},
+  'late-registration': { needsLab: true, addsUp: true, changesTerms: true },
+  'lift-limit': { needsLab: true, changesTerms: true },
+  approved: { needsLab: true, addsUp: true },
+  'not-approved': { needsLab: true, addsUp: true },
+  resit: { needsLab: true, addsUp: true, changesTerms: true },
+  'carried-over': { needsLab: true, addsUp: true },
+  'oral-passed': { addsUp: true },
+  'oral-absent': {},
+  note: { isRemark: true },
+  comment: { isRemark: true },
+  marks: { isRemark: true },
+  revoke: {},
+} as const satisfies Record<string, KindTraits>;
+
+interface KindTraits {
+  readonly needsLab?: true;
+  /** A second row counts too, so even equal rows of two assistants conflict. */
+  readonly addsUp?: true;
+  /** It can change which submission is worth most, so it outdates a choice that was offered before. */
+  readonly changesTerms?: true;
+  /** It never changes a grade, and decides no case. */
+  readonly isRemark?: true;
+}
+
+export type AdjustmentKind = keyof typeof KINDS;
+
+export const ADJUSTMENT_KINDS = Object.keys(KINDS) as readonly AdjustmentKind[];
+
+/** A text that is no kind has none. */
+export function traitsOfKind(kind: string | undefined): KindTraits {
+  return Object.entries<KindTraits>(KINDS).find(([name]) => name === kind)?.[1] ?? {};
+}
 
 export interface AnsweredRequest {
   readonly issue: number;

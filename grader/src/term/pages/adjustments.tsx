@@ -4,7 +4,7 @@ import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { plainText } from '../../plain-text.ts';
 import { isAttempt, type StudentEntry } from '../gradebook/gradebook.ts';
 import { AdjustmentWords } from './adjustment-words.tsx';
-import { TakeBack } from './decisions.tsx';
+import { TakeBack, timeText } from './decisions.tsx';
 import type { View } from './frame/site-view.tsx';
 
 /** Adjustments of some students, with whether they still apply. */
@@ -44,7 +44,7 @@ export function AdjustmentsTable({
         { title: 'Decision', cell: (row) => <AdjustmentWords book={view.term.book} row={row} /> },
         { title: 'Reason', cell: ({ reason }) => plainText(reason) },
         { title: 'By', cell: ({ by }) => plainText(by) },
-        { title: 'At', cell: ({ at }) => plainText(at) },
+        { title: 'At', cell: ({ at }) => plainText(timeText(at, view.term.book.course.timeZone)) },
         {
           title: 'In force',
           cell: (row) => (row.kind === 'revoke' ? '' : stateOf(row)),

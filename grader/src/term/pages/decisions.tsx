@@ -95,9 +95,9 @@ function DecisionList({ view, decisions, titleOf }: ListProps) {
         <li>
           <span class="who">{plainText(titleOf(one))}</span>
           <span class={isCounting(one) ? undefined : 'soft'}>
-            {plainText(sentenceOf(book, one))}{' '}
+            {plainText(sentenceOf(book, one))} <br />
             <small class="soft" title={one.source}>
-              {one.id}
+              id {one.id}
             </small>
           </span>
           <TakeBack view={view} decision={one} />
@@ -108,12 +108,15 @@ function DecisionList({ view, decisions, titleOf }: ListProps) {
   );
 }
 
+/** When a decision was made. A date without a time stays as it was typed. */
+export function timeText(at: string, timeZone: string): string {
+  const instant = instantOf(at, timeZone);
+  return instant === undefined ? at : localTime(instant, timeZone);
+}
+
 function sentenceOf(book: Book, one: Decision): string {
   const { timeZone } = book.course;
-  const signed = ({ by, at }: Decision): string => {
-    const instant = instantOf(at, timeZone);
-    return [by, instant === undefined ? at : localTime(instant, timeZone)].filter(Boolean).join(', ');
-  };
+  const signed = ({ by, at }: Decision): string => [by, timeText(at, timeZone)].filter(Boolean).join(', ');
   const work = book.workOf(one.logins[0] ?? '').find(({ lab }) => lab === one.lab);
   const chosen =
     one.table === 'choices.csv' &&

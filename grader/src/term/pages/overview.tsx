@@ -77,8 +77,8 @@ export function overviewPage(view: View): Page {
         <ExaminersTable view={view} />
         <h2>Students</h2>
         <StudentsTable view={view} />
-        <h2>Labs</h2>
         <TermDecisions view={view} />
+        <h2>Labs</h2>
         <LabsTable view={view} />
         <CausesTable view={view} labs={labs} />
         <h2>{course.slipDays.free === 0 ? 'Grades' : 'Grades and slip days'}</h2>

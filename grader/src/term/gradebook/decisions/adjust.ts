@@ -1,4 +1,10 @@
-import { type Adjustment, inForce, isSanction, notRevoked } from '../../../course/policy/adjustments.ts';
+import {
+  type Adjustment,
+  inForce,
+  isSanction,
+  notRevoked,
+  traitsOfKind,
+} from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { areOrderedByTime, idNumber, recordedAt } from '../../../course/policy/recorded-order.ts';
 import { sha256 } from '../../../files/hash.ts';
@@ -7,13 +13,7 @@ import { isCalled, sameName } from '../../names.ts';
 import { type Book, findStudent, type OwnerWork, openBook } from '../facts/book/book.ts';
 import { NO_RESULT, resultName } from '../facts/book/result-name.ts';
 import { cellsOfAdjustment } from '../facts/tables/adjustment-records.ts';
-import {
-  ADJUSTMENTS,
-  adjustmentErrors,
-  isImported,
-  REMARKS,
-  timeErrors,
-} from '../facts/tables/adjustment-rows.ts';
+import { ADJUSTMENTS, adjustmentErrors, isImported, timeErrors } from '../facts/tables/adjustment-rows.ts';
 import { changeFolder } from '../facts/tables/change.ts';
 import { forLogin } from '../facts/tables/releases.ts';
 import { withPoints } from '../grades/with-points.ts';
@@ -54,7 +54,7 @@ export function adjust(
       const cells = { ...cellsOfAdjustment(row), ...(isImported(row) && { id: importId(row) }) };
       const revokes = row.kind === 'revoke' ? book.decisions.withId(row.value) : undefined;
       // The texts and marks of an attempt follow it.
-      if (!REMARKS.includes(row.kind) || rows[index - 1]?.login !== row.login) decisions.push([]);
+      if (!traitsOfKind(row.kind).isRemark || rows[index - 1]?.login !== row.login) decisions.push([]);
       decisions.at(-1)?.push({ table: ADJUSTMENTS, cells, revokes });
     });
     // Each row has its own author.

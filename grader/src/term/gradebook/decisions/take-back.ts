@@ -1,12 +1,13 @@
 /** Takes decisions back by adding revocations. Revoking a revocation restores its target. */
 
+import { traitsOfKind } from '../../../course/policy/adjustments.ts';
 import { UsageError } from '../../../usage-error.ts';
 import type { Book } from '../facts/book/book.ts';
 import type { Decision } from '../facts/book/decisions.ts';
 import { isRival } from '../facts/records/decided.ts';
 import { FILE_EDITS } from '../facts/records/decided-tables.ts';
 import type { Cells } from '../facts/records/records.ts';
-import { ADJUSTMENTS, REMARKS } from '../facts/tables/adjustment-rows.ts';
+import { ADJUSTMENTS } from '../facts/tables/adjustment-rows.ts';
 import { redoEdit } from './file-edits.ts';
 import type { Author, NewDecision, NewRow } from './record.ts';
 import { record } from './record.ts';
@@ -45,7 +46,7 @@ export function takeBack(book: Book, targets: readonly Decision[], reason: strin
 
 /** The records that must be revoked so that a decision no longer counts. A remark on an attempt can be revoked alone. */
 function takenWith({ decisions }: Book, target: Decision): Decision[] {
-  if (REMARKS.some((kind) => kind === target.adjustment?.kind)) return [target];
+  if (traitsOfKind(target.adjustment?.kind).isRemark) return [target];
   const [main = target] = decisions.wholeOf(target);
   if (main.state === 'revoked') return [];
   // A merge can leave the same decision twice in a table.

@@ -5,13 +5,13 @@
  * grade that differs. If a row doesn't change what it aims at, a line says why.
  */
 
+import { traitsOfKind } from '../../../../course/policy/adjustments.ts';
 import { labName } from '../../../../course/policy/lab-id.ts';
 import { unlessInvalid } from '../../../../usage-error.ts';
 import { groupBy } from '../../../lookup.ts';
 import { needsAttention } from '../../cases/finding.ts';
 import { type StudentEntry, type StudentLabEntry, termOf } from '../../cases/term/term.ts';
 import type { Book } from '../../facts/book/book.ts';
-import { REMARKS } from '../../facts/tables/adjustment-rows.ts';
 import { changeFolder } from '../../facts/tables/change.ts';
 import {
   type Difference,
@@ -183,7 +183,7 @@ function explainIdle(
 
 /** A remark beside another row needs no explanation. */
 function mainRows(rows: readonly RowChange[]): readonly RowChange[] {
-  const main = rows.filter(({ decision }) => !REMARKS.some((kind) => kind === decision.adjustment?.kind));
+  const main = rows.filter(({ decision }) => !traitsOfKind(decision.adjustment?.kind).isRemark);
   return main.length > 0 ? main : rows;
 }
 

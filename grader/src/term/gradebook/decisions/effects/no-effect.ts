@@ -1,11 +1,11 @@
 /** What each kind of row is meant to change, and why it may not. The reasons describe the gradebook after the decision. */
 
 import type { Adjustment, AdjustmentKind } from '../../../../course/policy/adjustments.ts';
+import { traitsOfKind } from '../../../../course/policy/adjustments.ts';
 import { plainTime } from '../../../../course/policy/dates.ts';
 import type { StudentLabEntry } from '../../cases/term/term.ts';
 import { adjustmentText } from '../../facts/book/decision-text.ts';
 import { FILE_EDITS } from '../../facts/records/decided-tables.ts';
-import { REMARKS } from '../../facts/tables/adjustment-rows.ts';
 import { isCutByCap, liftCommand } from '../../grades/limit-text.ts';
 import type { LabStanding } from '../../grades/what-if.ts';
 import type { Medium, RowChange } from './row-changes.ts';
@@ -70,7 +70,7 @@ function aimOfAdjustment(row: Adjustment): LabAim | GeneralAim {
 const SAME_SCORE = 'the score is the same with and without it';
 
 function whyIdle(kind: AdjustmentKind): string {
-  if (REMARKS.includes(kind)) return 'it is only a remark';
+  if (traitsOfKind(kind).isRemark) return 'it is only a remark';
   if (kind === 'oral-absent')
     return 'an absence counts only if it is final, and the student can still take a required exam';
   if (kind === 'misconduct') return 'another case holds the student back';

@@ -4,8 +4,7 @@
  */
 
 import { commandLine } from '../../../../course/command-line.ts';
-import type { AdjustmentKind } from '../../../../course/policy/adjustments.ts';
-import { notRevoked } from '../../../../course/policy/adjustments.ts';
+import { notRevoked, traitsOfKind } from '../../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../../course/policy/course.ts';
 import { sha256 } from '../../../../files/hash.ts';
 import { UsageError } from '../../../../usage-error.ts';
@@ -36,8 +35,6 @@ interface Subjects {
 
 /** These judge the results, so even the first result of a known push outdates them. */
 const JUDGING: readonly Matter['type'][] = ['choose', 'points', 'lift', 'approve'];
-
-const TERMS: readonly AdjustmentKind[] = ['resit', 'late-registration', 'lift-limit'];
 
 /** Undefined for actions that decide no case, such as grading. */
 export function basisFor(book: Book, matter: Matter, given: Subjects): string | undefined {
@@ -191,7 +188,7 @@ function termsOfWork(book: Book, { lab, rows }: OwnerWork, logins: readonly stri
     ),
     ...rows.flatMap(({ timeSource, submittedAt = '' }) => (timeSource === 'staff' ? submittedAt : [])),
     ...notRevoked(adjustmentsOf(book, ...logins)).flatMap((one) =>
-      one.lab === lab && TERMS.includes(one.kind) ? one.id : [],
+      one.lab === lab && traitsOfKind(one.kind).changesTerms ? one.id : [],
     ),
   ];
 }

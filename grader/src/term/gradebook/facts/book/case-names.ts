@@ -3,11 +3,12 @@
  * `*` stands for each student. The topics `name` and `file` are about the term, and have a name in place of the student.
  */
 
+import { traitsOfKind } from '../../../../course/policy/adjustments.ts';
 import { parseLabId } from '../../../../course/policy/lab-id.ts';
 import { FILE_EDITS } from '../records/decided-tables.ts';
 import type { Cells } from '../records/records.ts';
 import { caseName } from '../records/records.ts';
-import { ADJUSTMENTS, isAttempt, REMARKS } from '../tables/adjustment-rows.ts';
+import { ADJUSTMENTS, isAttempt } from '../tables/adjustment-rows.ts';
 import { folderKey } from '../tables/submissions.ts';
 
 export const EVERYONE = '*';
@@ -30,7 +31,7 @@ export function casesOfRow(table: string, cells: Cells, logins: readonly string[
     logins.map((login) => caseName(topic, login, lab && parseLabId(lab), detail));
   switch (table) {
     case ADJUSTMENTS:
-      if (REMARKS.some((one) => one === kind)) return [];
+      if (traitsOfKind(kind).isRemark) return [];
       if (kind.startsWith('oral-')) return each('oral');
       return each(isAttempt(kind) ? 'approval' : kind, requestIn(request));
     case 'renames.csv':

@@ -1,6 +1,7 @@
 /** Two decisions on one case conflict, unless the author of one saw the other. `decisions/remedies/basis.ts` prevents that within one folder. */
 
-import type { Adjustment, AdjustmentKind } from '../../../../course/policy/adjustments.ts';
+import type { Adjustment } from '../../../../course/policy/adjustments.ts';
+import { traitsOfKind } from '../../../../course/policy/adjustments.ts';
 import { areOrderedByTime, byId, idNumber } from '../../../../course/policy/recorded-order.ts';
 import { isCounting, isRival } from '../records/decided.ts';
 import { isAttempt, isImported } from '../tables/adjustment-rows.ts';
@@ -20,18 +21,6 @@ export interface Conflict {
   /** The verdict that depends on it, if any. */
   readonly verdict: 'oral' | 'approval' | undefined;
 }
-
-/** Kinds whose rows add up. Repeating one of the others changes nothing. */
-const CUMULATIVE: readonly AdjustmentKind[] = [
-  'points',
-  'late-registration',
-  'resit',
-  'carried-over',
-  'approved',
-  'not-approved',
-  'oral-passed',
-  'oral-not-passed',
-];
 
 /** The conflicts that affect a lab, including those of decisions about all labs. */
 export function conflictsOf(book: Book, login: string, lab: string): Conflict[] {
@@ -89,7 +78,7 @@ function agree(a: Decision, b: Decision): boolean {
       a.revokes === b.revokes || (a.revokes !== undefined && b.revokes !== undefined && a.value === b.value)
     );
   const kind = a.adjustment?.kind;
-  if (kind !== undefined && CUMULATIVE.includes(kind))
+  if (traitsOfKind(kind).addsUp)
     return (a.lab === undefined || b.lab === undefined) && kind === b.adjustment?.kind;
   return a.table === b.table && a.value === b.value;
 }

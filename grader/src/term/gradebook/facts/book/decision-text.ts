@@ -1,7 +1,8 @@
 /** What a decision says, in the words of a person. Pages, commands and findings all use these. */
 
 import type { Adjustment } from '../../../../course/policy/adjustments.ts';
-import { localTime } from '../../../../course/policy/dates.ts';
+import { localTime, plainTime } from '../../../../course/policy/dates.ts';
+import { parseLocalTime } from '../../../../files/times.ts';
 import { formatCount } from '../../../../plain-text.ts';
 import { FILE_EDITS, rowInEdit } from '../records/decided-tables.ts';
 import type { Cells } from '../records/records.ts';
@@ -37,8 +38,10 @@ function detailsOf({ table, cells }: Decision, timeZone: string): string {
   switch (table) {
     case 'confirmations.csv':
       return `of “${anomaly.replace(/ .*/, '').replaceAll('-', ' ')}”`;
-    case 'extensions.csv':
-      return `until ${until.replace('T', ' ')}`;
+    case 'extensions.csv': {
+      const local = parseLocalTime(until, timeZone).value;
+      return `until ${local === undefined ? until : plainTime(local)}`;
+    }
     case 'choices.csv':
       return `of ${commit.slice(0, 7)}`;
     case 'repositories.csv':

@@ -3,6 +3,7 @@ import {
   type Adjustment,
   type AdjustmentKind,
   isFinalAbsence,
+  traitsOfKind,
 } from '../../../../course/policy/adjustments.ts';
 import { inRecordedOrder } from '../../../../course/policy/recorded-order.ts';
 import { parseResit, plainResit } from '../../../../course/policy/resits.ts';
@@ -22,9 +23,6 @@ export const ADJUSTMENT_COLUMNS = ['id', 'login', 'lab', 'kind', 'value', 'reaso
 
 /** The columns for the optional fields of an adjustment. */
 export const ADJUSTMENT_DETAILS = ['request', 'requestChecksum', 'isPersonal', 'result', 'sheet'] as const;
-
-/** These kinds never change a grade. */
-export const REMARKS: readonly AdjustmentKind[] = ['note', 'comment', 'marks'];
 
 export function readAdjustments(table: Table, known: KnownNames, errors: ValidationErrors): Adjustment[] {
   if (!hasColumns(table, ADJUSTMENT_COLUMNS, errors)) return [];
@@ -145,10 +143,7 @@ export function adjustmentErrors(kind: AdjustmentKind, lab: string | undefined, 
 }
 
 function needsLab(kind: AdjustmentKind, value: string): boolean {
-  if (kind === 'misconduct') return value !== '';
-  return (
-    isAttempt(kind) || ['points', 'carried-over', 'resit', 'late-registration', 'lift-limit'].includes(kind)
-  );
+  return kind === 'misconduct' ? value !== '' : traitsOfKind(kind).needsLab === true;
 }
 
 function valueError(kind: AdjustmentKind, value: string): string | undefined {
