@@ -159,11 +159,13 @@ describe.each([
 
   it('gets only the passes, once, when the same oral marks are imported again', async () => {
     const { term } = unpack(version);
+    // The header gets the columns of a record.
+    const rowsIn = (table: string) => table.slice(table.indexOf('\n'));
     const imported = async () => {
       await run(term, 'oral', 'import', join(term, 'oral', 'marking.csv'));
-      return text(term, 'adjustments.csv');
+      return rowsIn(text(term, 'adjustments.csv'));
     };
-    const before = text(term, 'adjustments.csv');
+    const before = rowsIn(text(term, 'adjustments.csv'));
     const after = await imported();
     expect(after.slice(0, before.length)).toBe(before);
     const added = after.slice(before.length).split('\n').filter(Boolean);
