@@ -185,7 +185,7 @@ describe('late code', () => {
     const { push } = started();
     push(2, commented(1), 'tara');
     expect(await outsider()).toEqual(NONE);
-    expect(readFileSync(join(folder, 'submissions.csv'), 'utf8')).not.toContain('writtenBy');
+    expect(readFileSync(join(folder, 'submissions.csv'), 'utf8')).not.toContain('tara');
     push(3, work(2), 'tara');
     push(4, work(3), 'tara');
     expect(await outsider()).toEqual(['tara', day(-1)]);
@@ -217,7 +217,10 @@ describe('late code', () => {
     const { push } = started();
     push(8, work(2), 'tara');
     await collect();
-    const text = readFileSync(join(folder, 'submissions.csv'), 'utf8').replace(/(,[^,\n]*){2}$/gm, '');
+    const text = readFileSync(join(folder, 'submissions.csv'), 'utf8').replace(
+      /^((?:.*?,){8}.*?),.*/gm,
+      '$1',
+    );
     writeInto(folder, { 'submissions.csv': text, ...files });
     expect(await outsider()).toEqual(expected);
   });
