@@ -101,8 +101,9 @@ describe('npm run collect', () => {
     });
     // The repository of beta is missing.
     expect(await collect()).toBe(1);
-    expect(readFileSync(join(privateFolder, 'submissions.csv'), 'utf8').replace(/,\w{64}/g, '')).toBe(
-      `lab,owner,repository,commit,submittedAt,timeSource,sequence,codeHash,writtenAt
+    const table = readFileSync(join(privateFolder, 'submissions.csv'), 'utf8');
+    expect(table.replace(/,\w{64}|,+$/gm, '')).toBe(
+      `lab,owner,repository,commit,submittedAt,timeSource,sequence,codeHash,writtenAt,writtenBy,ownWorkAt,revokes,id,by,at,partOf,saw,settles,key,isNew,isBranch,earlierTime,earlierTimeSource
 lab3,alpha,repositories/lab3/alpha.git,${one},2026-02-20T09:00:00Z,push,1,2026-02-02T10:00:00Z
 lab3,alpha,repositories/lab3/alpha.git,${two},2026-02-21T10:00:00Z,push,4,2026-02-02T10:00:00Z
 lab3,alpha,repositories/lab3/alpha.git,${oneAgain},2026-02-24T10:00:00Z,push,5,2026-02-02T10:00:00Z

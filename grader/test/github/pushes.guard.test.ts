@@ -146,7 +146,7 @@ describe('collected pushes', () => {
       return [writtenBy, ownWorkAt];
     };
     push('a', 1);
-    expect((await collect()).text).not.toContain('writtenBy');
+    expect((await collect()).rows.at(-1).writtenBy).toBeUndefined();
     expect(await merged('b', 2, 'ada', 'tara')).toEqual([undefined, undefined]);
     expect(await merged('c', 4, 'tara', 'ada')).toEqual(['tara', day(2)]);
   });
