@@ -64,7 +64,7 @@ describe('npm run report', () => {
     const change = ['--student', 'north', '--lab', '4', '--points', '+5', '--reason', 'r', '--by', 'ta'];
     const { stdout, stderr } = await run('adjust', ...change, '--private', folder);
     expect(stderr).toBe('');
-    expect(stdout.replace(/-n1-\S+(?=:)/g, '').split('\n')).toEqual([
+    expect(stdout.replace(/-[0-9a-f]{8}(?=:)/g, '').split('\n')).toEqual([
       'Recorded as a1: points +5 in lab4 for ada',
       'Recorded as a2: points +5 in lab4 for bob',
       'ada, bob, lab4: score 80 points → 85 points',
