@@ -1,6 +1,7 @@
 import { Temporal } from 'temporal-polyfill';
 import type { DatedCourse } from '../src/course/policy/course.ts';
 import { labNumber } from '../src/course/policy/lab-id.ts';
+import { spanOf } from '../src/course/policy/sections.ts';
 import type { TimeSource } from '../src/course/policy/submissions.ts';
 import { SeededRandom } from '../src/term/exam/seeded-random.ts';
 import { FIRST_NAMES, LAST_NAMES } from './names.ts';
@@ -186,7 +187,7 @@ export function planTerm(course: DatedCourse, labs: readonly TermLab[], size: Te
         owner,
         by: members[index % members.length] ?? owner,
         sample,
-        at: timeOf(course, deadline, attempt, random),
+        at: timeOf(course, spanOf(deadline).last, attempt, random),
         timeSource: attempt.timeSource ?? 'push',
         sequence: attempt.sequence ?? 0,
         ...(attempt.chosen === undefined

@@ -5,7 +5,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { feedbackPages } from '../../src/platforms/github/feedback-pages.ts';
 import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
 import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
-import { readPolicy } from '../../src/term/gradebook/facts/tables/policy.ts';
+import { readPolicy } from '../../src/term/gradebook/facts/rules/policy.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 import { APPROVAL } from './approval.ts';

@@ -5,7 +5,7 @@ import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { addRows, readTable } from '../../src/files/csv.ts';
 import { readExport } from '../../src/platforms/canvas/export.ts';
-import { readPolicy } from '../../src/term/gradebook/facts/tables/policy.ts';
+import { readPolicy } from '../../src/term/gradebook/facts/rules/policy.ts';
 import { termFiles } from '../../src/term/gradebook/personal-data/archive.ts';
 import { planPurge } from '../../src/term/gradebook/personal-data/purge.ts';
 import { bookOf, errorsOf, folderWith, ROSTER } from '../gradebook/folders.ts';

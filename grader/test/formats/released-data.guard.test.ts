@@ -23,7 +23,7 @@ import {
   resultFilesIn,
 } from '../../src/term/gradebook/facts/results/result-file.ts';
 import { readComparison } from '../../src/term/gradebook/facts/results/saved-pairs.ts';
-import { readPolicy } from '../../src/term/gradebook/facts/tables/policy.ts';
+import { readPolicy } from '../../src/term/gradebook/facts/rules/policy.ts';
 import { readSecrets } from '../../src/term/gradebook/facts/tables/seeds.ts';
 import { solutionOf } from '../cli/submissions.ts';
 import { runCommand } from '../run-command.ts';

@@ -6,7 +6,7 @@ import { repositoriesCommand } from '../../src/cli/staff/term/repositories.ts';
 import type { Tree } from '../../src/course/assignment-manifest.ts';
 import { readLab } from '../../src/course/catalogue.ts';
 import { git as runGit } from '../../src/git.ts';
-import { readPolicy } from '../../src/term/gradebook/facts/tables/policy.ts';
+import { readPolicy } from '../../src/term/gradebook/facts/rules/policy.ts';
 import { root } from '../handout/handout.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';

@@ -4,7 +4,7 @@ import { vi } from 'vitest';
 import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
 import { decide } from '../../src/term/gradebook/decisions/decide.ts';
 import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
-import { readPolicy } from '../../src/term/gradebook/facts/tables/policy.ts';
+import { readPolicy } from '../../src/term/gradebook/facts/rules/policy.ts';
 import { folderWith, resultFiles, writeInto } from './folders.ts';
 import { oslo } from './records.ts';
 

@@ -11,7 +11,7 @@ import { openAnomalies } from '../../src/term/gradebook/decisions/confirm.ts';
 import { openBook, readBook } from '../../src/term/gradebook/facts/book/book.ts';
 import { migrateResults } from '../../src/term/gradebook/facts/results/migrate.ts';
 import { type ListResults, listResults } from '../../src/term/gradebook/facts/results/results.ts';
-import { readPolicy } from '../../src/term/gradebook/facts/tables/policy.ts';
+import { readPolicy } from '../../src/term/gradebook/facts/rules/policy.ts';
 import { instantOf } from '../../src/term/gradebook/facts/tables/submissions.ts';
 import { releasedScore } from '../../src/term/gradebook/grades/score.ts';
 import { studentLab } from '../../src/term/gradebook/grades/student-lab.ts';

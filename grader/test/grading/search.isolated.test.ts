@@ -6,7 +6,7 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { readLab, skeletonFolder } from '../../src/course/catalogue.ts';
 import { forStudent } from '../../src/judging/result/audience.ts';
 import { groupFailures } from '../../src/term/grade-report/failures.ts';
-import { readPolicy } from '../../src/term/gradebook/facts/tables/policy.ts';
+import { readPolicy } from '../../src/term/gradebook/facts/rules/policy.ts';
 import { batch } from '../../src/term/grading/batch.ts';
 import { merge } from '../../src/term/grading/merge.ts';
 import { rowsToGrade } from '../../src/term/grading/outdated.ts';

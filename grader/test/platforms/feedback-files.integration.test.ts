@@ -4,7 +4,7 @@ import { ignoredUploadLines } from '../../src/cli/staff/term/attention.ts';
 import { deadlineCommand } from '../../src/cli/staff/term/deadline.ts';
 import { htmlFile } from '../../src/platforms/feedback/html-file.tsx';
 import { listFindings } from '../../src/term/gradebook/cases/list.ts';
-import { readPolicy } from '../../src/term/gradebook/facts/tables/policy.ts';
+import { readPolicy } from '../../src/term/gradebook/facts/rules/policy.ts';
 import { planPurge } from '../../src/term/gradebook/personal-data/purge.ts';
 import { personJson } from '../../src/term/report/person.ts';
 import { DownloadTerm, worksheet, worksheetOfGroup } from './download-term.ts';

@@ -5,7 +5,7 @@ import { listFindings } from '../../src/term/gradebook/cases/list.ts';
 import { labsOf, termOf } from '../../src/term/gradebook/cases/term/term.ts';
 import { offersOf as offersInBook } from '../../src/term/gradebook/decisions/remedies/offers.ts';
 import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
-import { readPolicy } from '../../src/term/gradebook/facts/tables/policy.ts';
+import { readPolicy } from '../../src/term/gradebook/facts/rules/policy.ts';
 import { FORMAT } from '../../src/term/gradebook/folder/folder-format.ts';
 import { COURSE } from '../gradebook/doubt.ts';
 import { type FileContents, folderWith, resultFiles, resultOf, writeInto } from '../gradebook/folders.ts';

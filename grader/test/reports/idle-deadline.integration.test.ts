@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
 import { deadlineCommand } from '../../src/cli/staff/term/deadline.ts';
 import { listFiles } from '../../src/files/list.ts';
-import { readPolicy } from '../../src/term/gradebook/facts/tables/policy.ts';
+import { readPolicy } from '../../src/term/gradebook/facts/rules/policy.ts';
 import { watchInputs } from '../../src/term/gradebook/folder/version.ts';
 import { writeInto } from '../gradebook/folders.ts';
 import { adjustments, NOW, result, roster, termWith } from '../remedies/cases.ts';

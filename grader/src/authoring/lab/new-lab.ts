@@ -106,7 +106,7 @@ function requireFreeNumber(root: string, { id, folder }: LabName): void {
 function withPracticeLab(text: string, { id, title }: LabName): string {
   if (readCourse(text, FILE).labs.some((lab) => lab.id === id))
     throw new UsageError(`${FILE} already lists ${id}. Choose another number, or remove that entry.`);
-  const written: { labs: { id: string; deadline: string }[]; lastDay: string } = JSON.parse(text);
+  const written: { labs: { id: string; deadline: unknown }[]; lastDay: string } = JSON.parse(text);
   // The year of a week depends on the deadlines before it, so a later one could move those of the next labs.
   const [next] = written.labs
     .filter((lab) => byLabNumber(id, lab.id) < 0)
@@ -118,7 +118,7 @@ function withPracticeLab(text: string, { id, title }: LabName): string {
       "work": "individual",
       "grading": "practice",
       "hours": [2, 4],
-      "deadline": "${next?.deadline ?? written.lastDay}"
+      "deadline": ${JSON.stringify(next?.deadline ?? written.lastDay)}
     }`;
   const end = endOfLabs(text);
   return text.slice(0, end) + entry.replaceAll('\n', text.includes('\r\n') ? '\r\n' : '\n') + text.slice(end);

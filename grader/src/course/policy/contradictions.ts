@@ -1,4 +1,5 @@
 import { Rational } from './rational.ts';
+import { isBySection, sectionKey } from './sections.ts';
 import type { Settings } from './settings.ts';
 
 /** A setting that can't hold together with the others. */
@@ -19,10 +20,27 @@ export function* contradictionsIn(settings: Settings): Generator<Contradiction> 
       'passAt',
       'passAbove also sets the passing score; keep passAt (at least) or passAbove (more than)',
     );
+  yield* inSections(settings);
   yield* inSlipDays(settings);
   yield* inApproval(settings);
   yield* inFinalGrade(settings);
   yield* inLetters(settings);
+}
+
+function* inSections({ labs }: Settings): Generator<Contradiction> {
+  for (const [index, { deadline }] of labs.entries()) {
+    if (!isBySection(deadline)) continue;
+    const path = ['labs', index, 'deadline'];
+    const names = Object.keys(deadline).map(sectionKey);
+    if (names.length === 0 || names.includes(''))
+      yield { path, message: 'must name each section as the column section of the roster does' };
+    const repeated = Object.keys(deadline).find((name, at) => names.indexOf(sectionKey(name)) < at);
+    if (repeated !== undefined)
+      yield {
+        path: [...path, repeated],
+        message: 'is listed twice, since letter case makes no difference; remove one',
+      };
+  }
 }
 
 function* inSlipDays({ slipDays, labs }: Settings): Generator<Contradiction> {

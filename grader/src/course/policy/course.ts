@@ -5,12 +5,15 @@
  * `contradictions.ts` finds. Single rules are beside it, such as `lateness.ts` and `pass-mark.ts`. `grades/` combines them
  * into the grades of a student, and `what-if/` asks how other work would change these.
  */
+
 import { parseJson } from '../../files/json.ts';
 import { type ParsedTime, parseDate, parseLocalTime } from '../../files/times.ts';
 import { UsageError } from '../../usage-error.ts';
 import { contradictionsIn } from './contradictions.ts';
 import { resolveDate, yearOfWeek } from './course-dates.ts';
 import { byLabNumber } from './lab-id.ts';
+import type { LabDeadline } from './sections.ts';
+import { mapTimes, timesIn } from './sections.ts';
 import { Settings } from './settings.ts';
 
 type WrittenSlipDays = Settings['slipDays'];
@@ -26,7 +29,9 @@ export type Course<Date extends string | undefined = string | undefined> = Omit<
   Settings,
   'labs' | 'lastDay' | 'oralExam' | 'slipDays'
 > & {
-  readonly labs: readonly (Omit<Settings['labs'][number], 'deadline'> & { readonly deadline: Date })[];
+  readonly labs: readonly (Omit<Settings['labs'][number], 'deadline'> & {
+    readonly deadline: LabDeadline<Date>;
+  })[];
   readonly lastDay: Date;
   readonly oralExam?: Date;
   readonly slipDays: SlipDays;
@@ -64,7 +69,9 @@ const CourseWithDates = Settings.transform((file, context): Course => {
     .map(([index, lab]) => ({
       index,
       lab,
-      deadline: resolve(lab.deadline, parseTime, 'labs', index, 'deadline'),
+      deadline: mapTimes(lab.deadline, (time: string, section) =>
+        resolve(time, parseTime, 'labs', index, 'deadline', ...(section === undefined ? [] : [section])),
+      ),
     }))
     .sort((a, b) => a.index - b.index)
     .map(({ lab, deadline }) => ({ ...lab, deadline }));
@@ -72,7 +79,7 @@ const CourseWithDates = Settings.transform((file, context): Course => {
   const oralExam =
     file.oralExam === undefined ? {} : { oralExam: resolve(file.oralExam, parseDate, 'oralExam') };
   for (const { id, deadline } of labs) {
-    if (deadline !== undefined && lastDay !== undefined && deadline > lastDay)
+    if (timesIn(deadline).some(({ time }) => time !== undefined && lastDay !== undefined && time > lastDay))
       issue(['lastDay'], `the deadline of ${id} is after this day; choose a later day`);
   }
   return { ...file, labs, lastDay, ...oralExam, slipDays: withDefaults(file.slipDays) };
@@ -106,7 +113,7 @@ export function hasDates(course: Course): course is DatedCourse {
   const dates = [
     course.lastDay,
     ...(hasOralExam(course) ? [course.oralExam] : []),
-    ...course.labs.map(({ deadline }) => deadline),
+    ...course.labs.flatMap(({ deadline }) => timesIn(deadline).map(({ time }) => time)),
   ];
   return dates.every((date) => date !== undefined);
 }

@@ -27,7 +27,11 @@ const CourseLab = z
     weight: z.number().positive().optional(),
     /** Expected hours of work, from and to. */
     hours: z.tuple([z.number().positive(), z.number().positive()]),
-    deadline: writtenTime,
+    /** One time for the whole class, or one for each section of the roster. */
+    deadline: z.union([writtenTime, z.record(z.string(), writtenTime)], {
+      error:
+        'must be a time, such as "2027-03-12 23:59", or have one for each section, such as { "Tue": "2027-03-09 23:59", "Thu": "2027-03-11 23:59" }',
+    }),
     /** Replaces the course's pass mark for this lab. */
     passAt: passAt.optional(),
     /** The points of stages, before the total is scaled to 100. A stage with 0 is dropped. */

@@ -1,9 +1,10 @@
 import * as z from 'zod';
 import { parseJson } from '../../files/json.ts';
 import { type Course, readCourse } from '../policy/course.ts';
+import { mapTimes, timesIn } from '../policy/sections.ts';
 
 const WrittenDates = z.object({
-  labs: z.array(z.object({ deadline: z.string() })),
+  labs: z.array(z.object({ deadline: z.union([z.string(), z.record(z.string(), z.string())]) })),
   lastDay: z.string(),
   oralExam: z.string().optional(),
 });
@@ -16,7 +17,10 @@ export function readAnnouncedCourse(text: string, path: string): Course {
     ...course,
     labs: course.labs.map((lab, index) => ({
       ...lab,
-      deadline: lab.deadline ?? written.labs[index]?.deadline,
+      deadline: mapTimes(
+        written.labs[index]?.deadline,
+        (week, section) => timesIn(lab.deadline).find((one) => one.section === section)?.time ?? week,
+      ),
     })),
     lastDay: course.lastDay ?? written.lastDay,
     ...(written.oralExam === undefined ? {} : { oralExam: course.oralExam ?? written.oralExam }),

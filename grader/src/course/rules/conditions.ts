@@ -73,7 +73,7 @@ export function staffRules(course: Course): string[] {
 }
 
 /** `Lab 3`, `Labs 1, 2 and 4`. */
-export function labNames(labs: Course['labs']): string {
+export function labNames(labs: readonly { readonly id: string }[]): string {
   const numbers = labs.map(({ id }) => labNumber(id));
   const last = numbers.pop();
   return numbers.length === 0 ? `Lab ${last}` : `Labs ${numbers.join(', ')} and ${last}`;

@@ -7,6 +7,7 @@ import { hasGradedLabs } from '../policy/grades/lab-grade.ts';
 import { byLabNumber, labNumber } from '../policy/lab-id.ts';
 import { lateSentences } from '../policy/late-wording.ts';
 import { highestFailing, markText, passes, passMarkOf } from '../policy/pass-mark.ts';
+import { formatTimes, hasSections, isBySection } from '../policy/sections.ts';
 import { labNames, passingRules, staffRules } from './conditions.ts';
 import type { Platform } from './platform.ts';
 import { feedbackRules, submittingRules, timeRules } from './submitting.ts';
@@ -43,7 +44,7 @@ export function courseRules(given: Course, platforms: readonly Platform[] = []):
 function deadlines(course: Course): RulesSection {
   const row = (lab: CourseLab): string[] => [
     `${labNumber(lab.id)}. ${lab.title}`,
-    formatDate(lab.deadline),
+    formatTimes(lab.deadline, formatDate),
     lab.work,
     [...new Set(lab.hours)].join(' to '),
     { points: `weight ${lab.weight}`, 'pass-fail': 'pass/fail', practice: 'practice' }[lab.grading],
@@ -57,12 +58,23 @@ function deadlines(course: Course): RulesSection {
     },
     rules: [
       `Times are in the time zone ${course.timeZone}.`,
+      ...sectionRules(course),
       `Submissions close for all labs: ${formatDate(course.lastDay)}. Only staff can give you more time.`,
       ...(course.slipDays.maxLateDays === undefined ? [] : ['A lab can close earlier: see "Late work".']),
       'A lab can have hidden checks, which count toward its points. They run only when staff grade your work.',
       ...(course.textbook === undefined ? [] : [`Textbook: ${course.textbook}`]),
     ],
   };
+}
+
+function sectionRules(course: Course): string[] {
+  if (!hasSections(course)) return [];
+  return [
+    'Your deadline is that of your section. If you change sections, a lab for which either date has passed gets the later one.',
+    ...(course.labs.some(({ work, deadline }) => work === 'group' && isBySection(deadline))
+      ? ['A group with members in several sections has the latest of their deadlines.']
+      : []),
+  ];
 }
 
 function limitRules(course: Course): string[] {

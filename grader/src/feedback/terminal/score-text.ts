@@ -1,7 +1,9 @@
 /** The sentences about points: the last line of a screen, and what limits, deductions and deadlines mean. */
+
 import { Temporal } from 'temporal-polyfill';
 import { lateNotice } from '../../course/policy/late-wording.ts';
 import { FULL_POINTS, markText } from '../../course/policy/pass-mark.ts';
+import { sectionName } from '../../course/policy/sections.ts';
 import { isWarning } from '../../judging/points/deductions.ts';
 import { isUnfinished, isUnsafe, isUnwritten, unlimitedHarm } from '../../judging/points/limit.ts';
 import type { CheckResult, Deduction, Result } from '../../judging/result/schema.ts';
@@ -147,18 +149,25 @@ function until(check: string, explained: string | undefined): string {
 /** When the lab is due, or how late a submission would be now; '' if the deadline is not known. */
 export function formatDeadline({ lateness }: Pick<Result, 'lateness'>): string {
   if (lateness === undefined) return '';
-  const { deadline, timeZone, at, days, closedSince, rule } = lateness;
+  const { sections, rule } = lateness;
+  const texts = sections?.map(
+    (own) =>
+      `In ${sectionName(own.section)}: ${formatDue({ ...own, timeZone: lateness.timeZone, at: lateness.at })}`,
+  );
+  const isLate = (sections ?? [lateness]).some(
+    ({ days, closedSince }) => days > 0 && closedSince === undefined,
+  );
+  return [...(texts ?? [formatDue(lateness)]), ...(rule && isLate ? lateNotice(rule) : [])].join(' ');
+}
+
+function formatDue({ deadline, timeZone, at, days, closedSince }: NonNullable<Result['lateness']>): string {
   const [date = '', time] = deadline.split('T');
   const due = `${date} ${time} ${timeZone}`;
   if (closedSince !== undefined) {
     const lastDay = closedSince.replace('T', ' ');
     return `Submissions closed on ${lastDay} (due ${due}). Extensions still apply.`;
   }
-  if (days > 0)
-    return [
-      `Submitting now would be ${formatCount(days, 'day')} late (due ${due}).`,
-      ...(rule ? lateNotice(rule) : []),
-    ].join(' ');
+  if (days > 0) return `Submitting now would be ${formatCount(days, 'day')} late (due ${due}).`;
   const today = Temporal.Instant.from(at).toZonedDateTimeISO(timeZone).toPlainDate();
   const left = today.until(date).days;
   return `Due ${left > 1 ? `in ${left} days` : left === 1 ? 'tomorrow' : 'today'} (${due}).`;

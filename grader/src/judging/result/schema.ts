@@ -352,6 +352,17 @@ export const Result = z.object({
       closedSince: z.string().optional(),
       /** What late days do in this lab, if there are any. */
       rule: LateRule.optional(),
+      /** If sections have their own deadlines, the fields above are those of the last one. */
+      sections: z
+        .array(
+          z.object({
+            section: z.string(),
+            deadline: z.string(),
+            days: z.int(),
+            closedSince: z.string().optional(),
+          }),
+        )
+        .optional(),
     })
     .optional(),
   /** Runs of property-based checks that don't affect the score: with new seeds of --runs, of saved failures, and of the longer search in official grading. */

@@ -2,6 +2,7 @@
 
 import { plainTime } from '../../course/policy/dates.ts';
 import { labName } from '../../course/policy/lab-id.ts';
+import { formatTimes } from '../../course/policy/sections.ts';
 import { formatCount, plainText } from '../../plain-text.ts';
 import type { Book, UploadNote } from '../../term/gradebook/gradebook.ts';
 import type { Ask } from '../../term/grading/replaced-checks.ts';
@@ -42,7 +43,9 @@ export function requirePunctual(
     someNames(some.flatMap(({ line }) => line?.owner ?? []).sort());
   const { graceMinutes } = book.course.slipDays;
   const grace = graceMinutes > 0 ? `, with ${formatCount(graceMinutes, 'minute')} of grace` : '';
-  const due = book.course.labs.flatMap(({ id, deadline }) => (id === lab ? plainTime(deadline) : [])).join();
+  const due = book.course.labs
+    .flatMap(({ id, deadline }) => (id === lab ? formatTimes(deadline, plainTime) : []))
+    .join();
   const changed = undated.filter(({ found }) => found.given.length > 0);
   const fact = [
     `${labName(lab)} was due ${due}${grace}. No submission time is known for the new work of ${namesOf(undated)}.`,

@@ -1,5 +1,5 @@
 /** When an upload was made. The times of the files in a download are those of the download. */
-import { dueDatesOf } from '../../course/policy/grades/grades.ts';
+import { sectionDatesOf } from '../../course/policy/grades/due-dates.ts';
 import { lastInstant } from '../../course/policy/lateness.ts';
 import { isBy } from '../../course/policy/submissions.ts';
 import { parseArrival, parseInstant, parseLocalTime } from '../../files/times.ts';
@@ -36,9 +36,10 @@ export function decideTime(
   given: readonly string[],
   earlierNotes: readonly UploadNote[],
 ): Time {
-  const { course, now, extensionsOf, adjustments } = book;
+  const { course, now, datesOf, adjustments } = book;
   const logins = work?.members ?? unassigned?.candidates ?? [];
-  const usual = dueDatesOf(course, lab, []).deadline;
+  // Canvas may call an upload late as soon as the first section is due.
+  const [{ usual }] = sectionDatesOf(course, lab);
   if (given.length > 0) {
     const late = isLate ? given.filter((at) => !isBy(at, lastInstant({ ...usual, graceMinutes: 0 }))) : given;
     const times = late.length > 0 ? late : given;
@@ -53,9 +54,7 @@ export function decideTime(
   // Staff are asked only about work that has an owner.
   const isUnasked = platform === 'Folder' && work === undefined;
   if (platform === 'Moodle' || isLate || mayBeResit || isAfterEnd || isUnasked) return NO_TIME;
-  const deadlines = (work?.members ?? []).map(
-    (login) => dueDatesOf(course, lab, extensionsOf(login)).deadline.local,
-  );
+  const deadlines = (work?.members ?? []).map((login) => datesOf(login, lab).deadline.local);
   const due = parseInstant(deadlines.sort()[0] ?? usual.local, course.timeZone).value ?? now;
   return { times: [], at: Date.parse(due) < Date.parse(now) ? due : now, isTimeAssumed: true };
 }

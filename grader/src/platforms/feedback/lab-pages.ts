@@ -129,13 +129,11 @@ export function labPages(
   const complete = work.load?.();
   const result =
     complete && (released.some(({ release }) => release.reveal) ? revealed(complete) : forStudent(complete));
-  // One member's extension is not for the whole group to read.
-  const until = common(
-    released.map((one) => (isCurrent(one) && one.lab.assessment.dueDates.extension?.until) || ''),
-  );
+  // One member's extension is not for the whole group to read, so members with different deadlines see them only on their own pages.
+  const due = common(owner.labs.map(({ assessment }) => dueText(assessment)));
   const blocks = [
     `# ${titleOf(lab)}`,
-    `Due ${plainTime(lab.deadline)}${until ? `, extended to ${plainTime(until)}` : ''}. ${submitted}`,
+    due === undefined ? submitted : `${due} ${submitted}`,
     ...describeScore(book, lab, owner, released, result, medium),
     ...lateWorkText(book, owner.labs),
   ];
@@ -163,6 +161,10 @@ export function labPages(
   const changes = common(released.map((one) => changesOf(book, one, format).join('\n- ')));
   if (changes) blocks.push('## Changes since the first release', `- ${changes}`);
   return pages.set(`${lab.id}.md`, `${blocks.join('\n\n')}\n`);
+}
+
+function dueText({ dueDates: { deadline, extension } }: LabAssessment): string {
+  return `${extension === undefined ? 'Due' : 'Deadline extended to'} ${plainTime(deadline.local)}.`;
 }
 
 function missingText({ course }: Book, released: readonly ReleasedLab[]): string {

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import type { Lab } from '../../course/catalogue.ts';
-import { dueDatesOf } from '../../course/policy/grades/grades.ts';
 import { daysLate } from '../../course/policy/lateness.ts';
 import type { TimeSource } from '../../course/policy/submissions.ts';
 import { GitError } from '../../git.ts';
@@ -13,6 +12,7 @@ import {
   type OtherFileTime,
   type Owner,
   pushHistory,
+  usualDeadlineOf,
 } from '../../term/gradebook/gradebook.ts';
 import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
 import { printNeed } from '../../term/status/staff/need.ts';
@@ -242,7 +242,8 @@ function needsFileTime(
 ): boolean {
   const { book } = inspection;
   const { lab, commit, submittedAt } = line;
-  if (!isFromPlatform(line) || submittedAt === undefined || !isLate(submittedAt, inspection)) return false;
+  if (!isFromPlatform(line) || submittedAt === undefined || !isLate(submittedAt, inspection, owner))
+    return false;
   const stored = book
     .rowsOf(lab, owner)
     .find((row) => row.commit === commit && row.submittedAt === submittedAt);
@@ -282,7 +283,7 @@ function submissionsAmong(
       // Late work must change more than our files or their comments, because it costs days.
       const isOurs =
         starter.covers(version) ||
-        (isLate(at, inspection) &&
+        (isLate(at, inspection, owner) &&
           (starter.coversCode(version) ||
             (!isByStudent(inspection.book, push) && isUpdate(version, versions, starter, inspection.lab))));
       if (!isOurs) changes.push({ push, version });
@@ -306,8 +307,8 @@ function submissionsAmong(
   return { lines: [...lines, ...corrections], notes, lost, needsReview: isUnverified || lost.length > 0 };
 }
 
-function isLate(at: string, { lab, book: { course } }: Inspection): boolean {
-  return daysLate(dueDatesOf(course, lab.manifest.id, []).deadline, at) > 0;
+function isLate(at: string, { lab, book }: Inspection, owner: string): boolean {
+  return daysLate(usualDeadlineOf(book, lab.manifest.id, owner), at) > 0;
 }
 
 function isByStudent(book: Book, { actor }: Pick<PushEvent, 'actor'>): boolean {

@@ -3,7 +3,6 @@
  * the stored time only if it is earlier, the work was accepted already, and no score was released since. Otherwise, staff are asked.
  */
 
-import { dueDatesOf } from '../../course/policy/grades/grades.ts';
 import { isBy } from '../../course/policy/submissions.ts';
 import { type Book, type OtherFileTime, type Owner, releaseFor } from '../../term/gradebook/gradebook.ts';
 import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
@@ -59,9 +58,7 @@ function isSamePush(a: SubmissionLine, b: SubmissionLine): boolean {
 
 /** With an earlier time, work that was too late could replace a better submission. */
 function isAccepted(book: Book, { lab, members }: Owner, writtenAt: string): boolean {
-  return members.every((login) =>
-    isBy(writtenAt, dueDatesOf(book.course, lab, book.extensionsOf(login)).cutoff),
-  );
+  return members.every((login) => isBy(writtenAt, book.datesOf(login, lab).cutoff));
 }
 
 /** Also if the correction was undone. */

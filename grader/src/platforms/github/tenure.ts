@@ -1,7 +1,9 @@
 /** Since when a repository belongs to this term, and to each of its members. */
+
 import type { DatedCourse } from '../../course/policy/course.ts';
+import { spanOf } from '../../course/policy/sections.ts';
 import { toUtc } from '../../files/times.ts';
-import { type Book, dueAt, type Member, type Owner, seenIn } from '../../term/gradebook/gradebook.ts';
+import { type Book, firstDueAt, type Member, type Owner, seenIn } from '../../term/gradebook/gradebook.ts';
 import { once } from '../../term/lookup.ts';
 import { NameMap, sameName } from '../../term/names.ts';
 import { isEverStudent, studentLogin } from './accounts.ts';
@@ -14,7 +16,7 @@ const DAY_MS = 86_400_000;
 function startOf({ labs, lastDay }: DatedCourse): number {
   return Math.min(
     Date.parse(lastDay.slice(0, 10)) - 150 * DAY_MS,
-    ...labs.map(({ deadline }) => Date.parse(deadline.slice(0, 10)) - 60 * DAY_MS),
+    ...labs.map(({ deadline }) => Date.parse(spanOf(deadline).first.slice(0, 10)) - 60 * DAY_MS),
   );
 }
 
@@ -101,7 +103,7 @@ export async function findMembers(
 
 /** Notes that a member didn't have the repository before `at`, if the lab was due by then. */
 export function withStart({ course }: Book, lab: string, member: Member, at: string | undefined): Member {
-  const known = member.startedAt === undefined ? dueAt(course, lab) : Date.parse(member.startedAt);
+  const known = member.startedAt === undefined ? firstDueAt(course, lab) : Date.parse(member.startedAt);
   return at !== undefined && Date.parse(at) > known ? { ...member, startedAt: toUtc(at) } : member;
 }
 

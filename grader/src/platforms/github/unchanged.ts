@@ -1,4 +1,5 @@
 /** Finds the repositories for which collecting would give what the private folder has already. */
+
 import { join } from 'node:path';
 import { TOOL } from '../../course/tool.ts';
 import { FORMAT_VERSION } from '../../files/formats/versions.ts';
@@ -6,6 +7,7 @@ import { sha256 } from '../../files/hash.ts';
 import { withScratch } from '../../files/scratch.ts';
 import { GitError, git, line } from '../../git.ts';
 import type { Seen } from '../../term/gradebook/gradebook.ts';
+import { usualDeadlineOf } from '../../term/gradebook/gradebook.ts';
 import { NameMap } from '../../term/names.ts';
 import { unless } from './api.ts';
 import { FEEDBACK_BRANCHES } from './feedback-branch.ts';
@@ -91,10 +93,10 @@ function hashCopy(
   heads: readonly Head[],
 ): string {
   const { id, folder, files, given } = lab.manifest;
-  const { labs, slipDays } = book.course;
+  const { local, graceMinutes } = usualDeadlineOf(book, id, owner);
   return hash([
     [TOOL.version, FORMAT_VERSION, folder, files, given],
-    [labs.find((one) => one.id === id)?.deadline, slipDays.graceMinutes],
+    [local, graceMinutes],
     [repository?.id, repository?.name, repository?.default_branch, members.toSorted(), heads],
     book.searchesOf(id, owner),
     book.rowsOf(id, owner).map(({ source: _, ...row }) => row),

@@ -13,9 +13,10 @@ export {
 } from './cases/finding.ts';
 export { BLOCKING, findingsOf } from './cases/holds/rules.ts';
 export { areGapsWaived } from './cases/holds/waived-findings.ts';
-export { type Copy, comparisonOf, identicalCopies } from './cases/inquiries/copying.ts';
+export { type Copy, comparisonOf, formerPartners, identicalCopies } from './cases/inquiries/copying.ts';
 export { type FindingKind, traitsOf } from './cases/kinds.ts';
 export { isNote, type ListedFinding, listedAs, listFindings } from './cases/list.ts';
+export { knowsDeadline } from './cases/people/sections.ts';
 export { type Rule, setPlatformRules } from './cases/platform-rules.ts';
 export { enterCopy, enterWork, type Remedy } from './cases/remedy.ts';
 export { anchorOf, unseenViolations } from './cases/results/safety.ts';
@@ -49,7 +50,7 @@ export { ACTIONS, needsGitHub, needsGrading, perform, undo } from './decisions/r
 export { basisFor, basisOfStep, decideOnce, isRepeated, requireCurrent } from './decisions/remedies/basis.ts';
 export { commandOf, type GivenOptions } from './decisions/remedies/command.ts';
 export { recordCompletion } from './decisions/remedies/completion.ts';
-export { groupExtension } from './decisions/remedies/favors.ts';
+export { groupExtension } from './decisions/remedies/extension.ts';
 export { defaultReason, missingFields, OF_GROUP, type Offer, offersOf } from './decisions/remedies/offers.ts';
 export { previewOf } from './decisions/remedies/preview.ts';
 export { isInside } from './decisions/remedies/submissions.ts';
@@ -79,9 +80,12 @@ export { adjustmentsOf, marksOf, workOfUpload } from './facts/book/rows-of.ts';
 export { lastSearch, offeredTimes, unmergedBranches } from './facts/book/searches.ts';
 export { sourceOf } from './facts/book/source.ts';
 export { OwnerWork } from './facts/book/work.ts';
+export { changeFolder, upgradeFolder } from './facts/change/change.ts';
+export { forgetRegradeRequest, storeCollected, writeRegradeRequests } from './facts/change/store.ts';
 export type { Identity, IdentityField } from './facts/people/identity.ts';
+export { readSectionLines } from './facts/people/roster-history.ts';
 export { EMAIL_COLUMNS, ID_COLUMNS, identifierIn, readTermTable } from './facts/people/student-column.ts';
-export { isCounting, readDecidedTable } from './facts/records/decided.ts';
+export { isCounting, readDecidedTable, tablesIn } from './facts/records/decided.ts';
 export { meaningCells, OUTSIDER_COLUMNS, SUBMISSION_COLUMNS } from './facts/records/decided-tables.ts';
 export {
   type Conditions,
@@ -110,6 +114,20 @@ export {
   withTraces,
 } from './facts/results/results.ts';
 export { COMPARISON_SCHEMA, comparisonPath, isOf } from './facts/results/saved-pairs.ts';
+export type { Harm } from './facts/rules/harm.ts';
+export {
+  DECLINED_RULES,
+  hasSavedRules,
+  isOtherTerm,
+  isPastTerm,
+  ownPolicyFile,
+  type Policy,
+  readCourseOf,
+  readPolicy,
+  requireCurrentTerm,
+  requireOwnCourse,
+  wayBackToTerm,
+} from './facts/rules/policy.ts';
 export {
   ADJUSTMENT_COLUMNS,
   adjustmentErrors,
@@ -131,7 +149,6 @@ export {
   parseMarks,
   rowsOfExam,
 } from './facts/tables/attempts.ts';
-export { changeFolder, upgradeFolder } from './facts/tables/change.ts';
 export {
   type Account,
   type Holder,
@@ -142,31 +159,15 @@ export {
   type RepositoryAccess,
   readCollected,
   type Search,
-  storeCollected,
 } from './facts/tables/collected.ts';
 export { readGroups } from './facts/tables/groups.ts';
 export { formatMark, partField, partNames } from './facts/tables/marks.ts';
 export { type Owner, withoutGroup } from './facts/tables/owners.ts';
-export {
-  DECLINED_RULES,
-  hasSavedRules,
-  isOtherTerm,
-  isPastTerm,
-  ownPolicyFile,
-  type Policy,
-  readCourseOf,
-  readPolicy,
-  requireCurrentTerm,
-  requireOwnCourse,
-  wayBackToTerm,
-} from './facts/tables/policy.ts';
 export { compareRows, isFromPlatform, pushHistory } from './facts/tables/push-history.ts';
 export {
-  forgetRegradeRequest,
   isSameRequest,
   RegradeRequest,
   readRegradeRequests,
-  writeRegradeRequests,
 } from './facts/tables/regrades.ts';
 export { forLogin, Release, ReleasedScore, releaseFor } from './facts/tables/releases.ts';
 export { readRoster, type Student } from './facts/tables/roster.ts';
@@ -217,8 +218,17 @@ export { SYNTHETIC_MARKER } from './folder/term-record.ts';
 export { watchInputs } from './folder/version.ts';
 // Derive: scores, and until when they can change.
 export { awaitedBy } from './grades/age/awaited.ts';
-export { earlyQuestion, earlyUntil, waitText } from './grades/age/early.ts';
-export { checkpointsOf, dueAt, freeUntil, runningUntil } from './grades/age/moments.ts';
+export { earlyQuestion, earlyUntil, waitsForOwnDays, waitText, withoutWait } from './grades/age/early.ts';
+export {
+  checkpointsOf,
+  firstDueAt,
+  freeUntil,
+  isDueFor,
+  lastDueAt,
+  ownFreeUntil,
+  runningUntil,
+  usualDeadlineOf,
+} from './grades/age/moments.ts';
 export { platformsIn } from './grades/age/platforms.ts';
 export { checksHere, wereReplaced, whyOutdated } from './grades/age/results.ts';
 export { formatChange, type RuleChange, settingName } from './grades/age/rule-changes.ts';

@@ -5,8 +5,8 @@ import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
 import { formatCount, plainText } from '../../plain-text.ts';
 import {
   approvalSummary,
-  dueAt,
   formatApproval,
+  isDueFor,
   type LabEntry,
   type OwnerEntry,
   type StudentLabEntry,
@@ -86,7 +86,7 @@ export function ApprovalCard({ view, owner }: { readonly view: View; readonly ow
   const { work, labs: members } = owner;
   if (!needsApproval(view.term.book.course, work.lab)) return null;
   const isOpen = members.some(canAttempt);
-  const isEarly = Date.parse(view.term.book.now) <= dueAt(view.term.book.course, work.lab);
+  const isEarly = work.members.some((login) => !isDueFor(view.term.book, login, work.lab));
   return (
     <>
       <h2 id="approval">Approval</h2>

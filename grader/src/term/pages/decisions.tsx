@@ -53,6 +53,7 @@ export function Decisions({ view, work, login }: DecisionsProps) {
             name={login === undefined ? one.owner : memberName(one, login)}
           />
         ))}
+      {view.isServed && login !== undefined && <StandingExtension view={view} login={login} />}
     </>
   );
 }
@@ -154,18 +155,28 @@ function GroupExtension({ view, decision }: { readonly view: View; readonly deci
   const { book } = view.term;
   const [login] = decision.logins;
   const row = book.extensions.find(({ source }) => source === decision.source);
-  if (login === undefined || row === undefined) return null;
+  if (login === undefined || row?.lab === undefined) return null;
   const group = groupExtension(book, {
     type: 'extension',
     lab: row.lab,
     name: `@${login}`,
-    values: { until: row.until },
+    values: { until: row.until, days: row.days?.toString() },
   });
   if (group === undefined) return null;
   return (
     <div class="commands">
       <span class="warn">{plainText(group.text)}</span> <RemedyForm view={view} offer={group.offer} />
     </div>
+  );
+}
+
+function StandingExtension({ view, login }: { readonly view: View; readonly login: string }) {
+  const label = 'Grant more days from today on';
+  return (
+    <details class="enter">
+      <summary>All labs: enter a standing extension for {plainText(login)}</summary>
+      <RemedyForm view={view} offer={{ type: 'extension', lab: '', name: `@${login}`, values: {}, label }} />
+    </details>
   );
 }
 

@@ -2,8 +2,9 @@ import { plainTime } from '../../course/policy/dates.ts';
 import { givenScore, scoreOf } from '../../course/policy/grades/grades.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { passMarkOf } from '../../course/policy/pass-mark.ts';
+import { formatTimes } from '../../course/policy/sections.ts';
 import { DataTable } from '../../feedback/viewer/page/data-table.tsx';
-import { formatCount } from '../../plain-text.ts';
+import { formatCount, plainText } from '../../plain-text.ts';
 import { groupFailures } from '../grade-report/failures.ts';
 import { LimitMark, StillReleased } from '../grade-report/score.tsx';
 import { studentPath } from '../grade-report/student-path.ts';
@@ -55,7 +56,7 @@ export function labPage(view: View, lab: LabEntry): Page {
             <p class="soft">
               Due{' '}
               <PolicyLink view={view} path={policyOfLab(view, lab.id, 'deadline')}>
-                {plainTime(lab.deadline)}
+                {plainText(formatTimes(lab.deadline, plainTime))}
               </PolicyLink>{' '}
               · {submitted} of {formatCount(students.length, 'student')} submitted ·{' '}
               <Released view={view} release={lab.release} />

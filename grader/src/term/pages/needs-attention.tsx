@@ -274,7 +274,8 @@ function Description({ view, finding }: { readonly view: View; readonly finding:
         {plainText(text)} · <a href={comparisonHref(view, finding)}>compare</a>
       </>
     );
-  if (category === 'identical') return <>Submitted the same code</>;
+  if (category === 'identical')
+    return <>{['Submitted the same code', ...(finding.partners ?? [])].join('; ')}</>;
   if (finding.check !== undefined)
     return (
       <>

@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { parseLabId } from '../../course/policy/lab-id.ts';
+import { hasSections } from '../../course/policy/sections.ts';
 import { formatJson, parseValidJson } from '../../files/json.ts';
 import { forStudent, revealed } from '../../judging/result/audience.ts';
 import {
@@ -15,6 +16,7 @@ import {
   type OwnerWork,
   partField,
   readLog,
+  readSectionLines,
   readSeen,
   readUploads,
   readWritten,
@@ -23,6 +25,7 @@ import {
   type Student,
   type StudentLabEntry,
   scoreDetails,
+  tablesIn,
   termOf,
 } from '../gradebook/gradebook.ts';
 import { sameName } from '../names.ts';
@@ -59,7 +62,7 @@ export function personJson(book: Book, login: string): string {
   // The log and the releases know only logins. If this one was another student's, they may have her reasons.
   const isReused = book.enrollment.ids.wasAnothers(student.login);
   const ownReasons = [
-    ...[...record.extensions, ...record.exemptions].map(({ reason }) => reason),
+    ...[...rowsAbout(book.extensions), ...record.exemptions].map(({ reason }) => reason),
     ...(entry?.labs ?? []).flatMap(({ assessment }) => scoreDetails(book.course, assessment).reasons),
   ];
   const isOwnReason = (reason = ''): boolean => !isReused || ownReasons.includes(reason);
@@ -72,7 +75,7 @@ export function personJson(book: Book, login: string): string {
       const found = forLogin(details, student.login);
       return found ? { lab, at, ...found, reasons: found.reasons.filter(isOwnReason) } : [];
     }),
-    extensions: record.extensions,
+    extensions: rowsAbout(book.extensions),
     exemptions: record.exemptions,
     adjustments: record.adjustments,
     marks: rowsAbout(book.marks).map((marks) => ({
@@ -91,6 +94,9 @@ export function personJson(book: Book, login: string): string {
     }),
     accounts: book.collected.accounts.filter((one) => book.enrollment.byLogin.get(one.login) === student),
     earlierRosterRows: earlierRowsOf(book, student.login),
+    sections: hasSections(book.course)
+      ? readSectionLines(tablesIn(book.folder)).filter((line) => isOwn(line.login))
+      : undefined,
     access: book.collected.access?.flatMap(({ name, holders, readers = [] }) =>
       [...holders, ...readers.map((one) => ({ ...one, state: 'read-only' }))]
         .filter((one) => isAccountOf(book, one, student.login))

@@ -95,7 +95,12 @@ export class UndoLog {
     if (step?.type === 'submission') requireKnownPath(this.#read(), step);
     if (step?.values.basis && isRepeated(this.#read(), step)) return ALREADY_RECORDED;
     if (step?.type === 'release') requireShownRelease(this.#read(), step.lab, fieldOf(form, 'shown'));
-    const subject = { name: fieldOf(form, 'owner'), lab: fieldOf(form, 'lab'), id: step?.values.id };
+    const subject = {
+      name: fieldOf(form, 'owner'),
+      lab: fieldOf(form, 'lab'),
+      id: step?.values.id,
+      values: step?.values,
+    };
     const take = (): Taken =>
       step ? perform(this.#folder, this.#read, step, author) : approve(this.#read(), form, author);
     const { result: taken, book, lines } = withEffects(this.#folder, this.#read, subject, take);

@@ -18,6 +18,7 @@ const CAUTION =
 interface Listed extends SimilarPair {
   readonly page: string;
   readonly fragmentCount: number;
+  readonly partners: string;
 }
 
 /** The name of the page of the pair with this rank. Pairs without common code come last, and have none. */
@@ -31,16 +32,23 @@ export function* similarityPages(
   title: string,
   comparison: Comparison,
   notes: readonly string[],
+  partnersOf: (pair: SimilarPair) => readonly string[],
 ): Generator<[string, string]> {
   const pairs: Listed[] = [];
   for (const [rank, pair] of comparison.pairs.entries()) {
     const page = pageOf(pair, rank);
     if (page === undefined) continue;
     const code = comparison.commonCodeOf(pair);
-    pairs.push({ ...pair, page, fragmentCount: code.fragments.length });
+    const listed = {
+      ...pair,
+      page,
+      fragmentCount: code.fragments.length,
+      partners: partnersOf(pair).join('; '),
+    };
+    pairs.push(listed);
     yield [
       page,
-      renderPage(`${pair.left.name} and ${pair.right.name}`, <PairView pair={pair} code={code} />),
+      renderPage(`${pair.left.name} and ${pair.right.name}`, <PairView pair={listed} code={code} />),
     ];
   }
   yield [
@@ -101,9 +109,12 @@ function Overview({
           {
             title: 'Submissions',
             cell: (pair) => (
-              <a href={pair.page}>
-                {plainText(pair.left.name)} and {plainText(pair.right.name)}
-              </a>
+              <>
+                <a href={pair.page}>
+                  {plainText(pair.left.name)} and {plainText(pair.right.name)}
+                </a>
+                {pair.partners && <small class="soft"> {pair.partners}</small>}
+              </>
             ),
           },
           {
@@ -125,8 +136,8 @@ function Overview({
   );
 }
 
-function PairView({ pair, code }: { readonly pair: SimilarPair; readonly code: CommonCode }) {
-  const { left, right, similarity } = pair;
+function PairView({ pair, code }: { readonly pair: Listed; readonly code: CommonCode }) {
+  const { left, right, similarity, partners } = pair;
   const { fragments } = code;
   return (
     <>
@@ -137,6 +148,7 @@ function PairView({ pair, code }: { readonly pair: SimilarPair; readonly code: C
         {plainText(left.name)} and {plainText(right.name)}: {percent(similarity)}
       </h1>
       <p>{CAUTION}</p>
+      {partners && <p class="warn">{partners}, so their common code may come from there.</p>}
       {fragments.length > MAX_FRAGMENTS ? (
         <p>
           The {MAX_FRAGMENTS} longest of {fragments.length} fragments.

@@ -7,7 +7,7 @@
 
 import type { DatedCourse } from '../../course/policy/course.ts';
 import type { Sandbox } from '../../jail/sandbox.ts';
-import { type Book, dueAt, type Term } from '../gradebook/gradebook.ts';
+import { type Book, firstDueAt, type Term } from '../gradebook/gradebook.ts';
 import { rowsToGrade } from '../grading/outdated.ts';
 import { factsOf } from './facts.ts';
 import { type Given, isEarlyIn, labSteps } from './lab-plan.ts';
@@ -39,7 +39,7 @@ export class Agenda {
   readonly #leftOut: string[] = [];
 
   constructor(course: DatedCourse, named: readonly string[] | undefined, begun: number, early = false) {
-    this.labs = named ?? course.labs.map(({ id }) => id).filter((id) => dueAt(course, id) < begun);
+    this.labs = named ?? course.labs.map(({ id }) => id).filter((id) => firstDueAt(course, id) < begun);
     this.#named = named ?? [];
     this.#inAllLabs = named ? IN_ALL_LABS.named : IN_ALL_LABS.term;
     this.#begun = begun;

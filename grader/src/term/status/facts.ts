@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { hasOralExam } from '../../course/policy/course.ts';
+import { sectionDatesOf } from '../../course/policy/grades/due-dates.ts';
 import { finalParts } from '../../course/policy/grades/final-grade.ts';
 import { isPractice } from '../../course/policy/grades/lab-grade.ts';
 import { needsOralExam } from '../../course/policy/grades/outlook.ts';
@@ -15,14 +16,15 @@ import {
   type Book,
   canBeSettled,
   checkpointsOf,
-  dueAt,
   editedRules,
+  firstDueAt,
   freeUntil,
   isArchive,
   isUnderway,
   knowsItsAge,
   type LabEntry,
   labsOf,
+  lastDueAt,
   platformsIn,
   type RuleChange,
   readUploads,
@@ -53,8 +55,9 @@ export interface TermFacts {
   readonly usesFolders: boolean;
   readonly hasEarlyVerdict: boolean;
   readonly hasWarnings: boolean;
-  /** The edits of labs/course.json that staff haven't decided about. */
+  /** The edits of the rules that staff haven't decided about. */
   readonly ruleChanges: readonly RuleChange[];
+  readonly rulesFile: string;
   /** The gaps of the roster that keep the term from being final. */
   readonly gapCount: number;
   readonly withdrawals: readonly Step[];
@@ -73,8 +76,10 @@ export interface StudentFacts {
 
 export interface LabFacts {
   readonly lab: string;
+  /** For its first section. */
   readonly dueAt: number;
-  /** Without the grace minutes. */
+  readonly lastDueAt: number;
+  /** Like `dueAt`, without the grace minutes. */
   readonly deadline: number;
   readonly freeUntil: number;
   readonly isPractice: boolean;
@@ -141,7 +146,7 @@ function termFacts(term: Term): TermFacts {
   const gaps = rosterGaps(book).filter(({ keepsOpen }) => keepsOpen);
   const isExamNear =
     (course.oralExamRequired === true || hasOralExam(course)) &&
-    examinedLabs(term).every((lab) => dueAt(course, lab) < now);
+    examinedLabs(term).every((lab) => lastDueAt(course, lab) < now);
   return {
     now,
     timeZone: course.timeZone,
@@ -160,6 +165,7 @@ function termFacts(term: Term): TermFacts {
         ? 0
         : gaps.length,
     ruleChanges: editedRules(book).undecided,
+    rulesFile: editedRules(book).file,
     withdrawals: toWithdraw(book),
     labs,
     students: term.students.map((entry) => ({
@@ -190,7 +196,7 @@ function needsQuestions(term: Term, entry: StudentEntry): boolean {
   return unlessInvalid(() => !examinee.isPassed && !isPrepared(term.book, examinee)) ?? true;
 }
 
-function labFacts(term: Term, { id, deadline, release, owners }: LabEntry): LabFacts {
+function labFacts(term: Term, { id, release, owners }: LabEntry): LabFacts {
   const { book } = term;
   const { course } = book;
   const own = labsOf(term.students, [id]);
@@ -202,8 +208,9 @@ function labFacts(term: Term, { id, deadline, release, owners }: LabEntry): LabF
   );
   return {
     lab: id,
-    dueAt: dueAt(course, id),
-    deadline: lastInstant({ local: deadline, timeZone: course.timeZone, graceMinutes: 0 }).epochMilliseconds,
+    dueAt: firstDueAt(course, id),
+    lastDueAt: lastDueAt(course, id),
+    deadline: lastInstant({ ...sectionDatesOf(course, id)[0].deadline, graceMinutes: 0 }).epochMilliseconds,
     freeUntil: freeUntil(course, id),
     isPractice: isPractice(course, id),
     isReleased: release !== undefined,

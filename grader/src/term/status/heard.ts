@@ -90,7 +90,9 @@ function isUnread(book: Book, work: OwnerWork): boolean {
 /** Students know the usual deadlines from the rules. Only a change of the lab grade is news, so its first value counts as heard. */
 function heardBy(term: Term, entry: OwnerEntry, audience: Audience): string[] {
   const { students, topics } = audience;
-  const usual = topics.flatMap(({ lab, kind }) => (kind === 'deadline' ? usualDeadline(term.book, lab) : []));
+  const usual = topics.flatMap(({ lab, kind }) =>
+    kind === 'deadline' ? students.map(({ student }) => usualDeadline(term.book, student.login, lab)) : [],
+  );
   const grade = topics.filter(({ kind }) => kind === 'grade');
   const recorded =
     recordedFor(term.book, entry, audience) ??
@@ -150,7 +152,7 @@ function grantsOf(
 ): { readonly at: string }[] {
   const extensions = decisions
     .of(login)
-    .filter((one) => one.table === 'extensions.csv' && one.lab === lab && !one.isTyped);
+    .filter((one) => one.table === 'extensions.csv' && (one.lab ?? lab) === lab && !one.isTyped);
   return [...extensions, ...resits.map(({ row }) => row)];
 }
 

@@ -132,7 +132,8 @@ function toFetch({ now }: TermFacts, lab: LabFacts, behind: readonly Waiting[]):
 /** Grading is urgent if a verdict or a release waits for it. */
 function toGrade(term: TermFacts, lab: LabFacts): Step[] {
   const isUrgent = (one: EntryFacts): boolean =>
-    one.isUngraded && (!isEarlyIn(term, lab) || hearsEarly(term, one));
+    one.isUngraded &&
+    (!isEarlyIn(term, lab) || (hearsEarly(term, one) && (lab.lastDueAt < term.now || one.dueAt < term.now)));
   return [
     ...stepsFor('grade', lab, isUrgent),
     ...stepsFor('grade', lab, (one) => one.canGrade && !isUrgent(one)).map(asRoutine),

@@ -14,6 +14,7 @@ import {
   releasedVerdict,
   type StudentEntry,
   type StudentLabEntry,
+  usualDeadlineOf,
 } from '../gradebook/gradebook.ts';
 import { hasJoined, homeOf } from './personal/home.ts';
 import { releasedGrade } from './personal/lab-grade-section.ts';
@@ -90,8 +91,8 @@ function personalTopics(book: Book, student: StudentEntry): Topic[] {
 }
 
 /** A group's page has a verdict until all members have a release, and a result only while none is held back. */
-function groupTopics(book: Book, { work: { lab }, labs }: OwnerEntry): Topic[] {
-  const deadline = usualDeadline(book, lab);
+function groupTopics(book: Book, { work: { lab, owner }, labs }: OwnerEntry): Topic[] {
+  const deadline = topic(lab, 'deadline', usualDeadlineOf(book, lab, owner).local);
   const isReleased = labs.every(({ release }) => release !== undefined);
   const [first = [], ...others] = labs.map((one) => {
     if (!isReleased)
@@ -113,8 +114,9 @@ function groupTopics(book: Book, { work: { lab }, labs }: OwnerEntry): Topic[] {
   return [deadline, ...shared, ...lateOf(usedDaysOfGroup(book, labs))];
 }
 
-export function usualDeadline({ course }: Book, lab: string): Topic {
-  return topic(lab, 'deadline', course.labs.find(({ id }) => id === lab)?.deadline);
+/** That of her section or group. */
+export function usualDeadline({ datesOf }: Book, login: string, lab: string): Topic {
+  return topic(lab, 'deadline', datesOf(login, lab).usual.local);
 }
 
 /** A failure is news again when a moved deadline has passed, because late days start then. */

@@ -1,7 +1,6 @@
 /** Compares the roster with the world: each person has a login, a group, a repository, and access to only their own. */
 
 import { dayCount } from '../../course/policy/dates.ts';
-import { dueDatesOf } from '../../course/policy/grades/due-dates.ts';
 import { labName } from '../../course/policy/lab-id.ts';
 import { isBy } from '../../course/policy/submissions.ts';
 import { plainText } from '../../plain-text.ts';
@@ -9,7 +8,7 @@ import {
   accessOf,
   type Book,
   commandOf,
-  dueAt,
+  firstDueAt,
   type GivenOptions,
   hasAdjustment,
   hasRepository,
@@ -103,14 +102,12 @@ export function missingGroups(book: Book, lab: string): Gap[] {
 function missingRepositories(book: Book, lab: string): Gap[] {
   if (sourcesOf(book, lab).join() !== 'github') return [];
   // An early approval fetches one repository, and says nothing about the others.
-  if (Date.parse(book.now) <= dueAt(book.course, lab) && book.searches.every((one) => one.lab !== lab))
+  if (Date.parse(book.now) <= firstDueAt(book.course, lab) && book.searches.every((one) => one.lab !== lab))
     return [];
   const all = book.work
     .flatMap((work) => (work.lab === lab ? work.members.map((login) => ({ login, work })) : []))
     .filter(({ login }) => takesLab(book, lab, login));
-  const open = all.filter(({ login }) =>
-    isBy(book.now, dueDatesOf(book.course, lab, book.extensionsOf(login)).cutoff),
-  );
+  const open = all.filter(({ login }) => isBy(book.now, book.datesOf(login, lab).cutoff));
   const withoutRepository = open.filter(
     ({ login, work }) =>
       !hasRepository(book, work) &&

@@ -1,6 +1,5 @@
 /** The words and commands for the steps of a plan. */
 
-import { FILE } from '../../course/course-here.ts';
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { quote } from '../../course/shell-text.ts';
 import { formatCount } from '../../plain-text.ts';
@@ -241,11 +240,11 @@ function labOption({ lab }: LabFacts): string {
   return `--lab ${labNumber(lab)}`;
 }
 
-function rulesQuestion({ ruleChanges, labs, students }: TermFacts): string {
+function rulesQuestion({ ruleChanges, rulesFile, labs, students }: TermFacts): string {
   const waiting = labs.filter(({ waitsForRules }) => waitsForRules);
   const logins = students.flatMap(({ login, waitsForRules }) => (waitsForRules ? login : []));
   const sentences = [
-    `say in a terminal whether the edit of ${FILE} applies to this term (${ruleChanges.map(formatChange).join('; ')})`,
+    `say in a terminal whether the edit of ${rulesFile} applies to this term (${ruleChanges.map(formatChange).join('; ')})`,
     waiting.length === 0
       ? 'Until then, the term goes on under its saved rules'
       : `${labNames(waiting)} ${waiting.length === 1 ? 'waits' : 'wait'} for your answer, and students get no news or scores`,

@@ -36,7 +36,7 @@ function effects(course, lab) {
     const { grade, allPassed } = gradeLabs(course, new Map(course.labs.map(({ id }) => [id, work(id)])));
     return [grade.toFixed2(), allPassed];
   });
-  return JSON.stringify([dueDatesOf(course, lab, []).cutoff, grades]);
+  return JSON.stringify([dueDatesOf(course, lab, { extensions: [] }).cutoff, grades]);
 }
 
 const TEXTS = {

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { upgradeFolder } from '../../../src/term/gradebook/facts/tables/change.ts';
+import { upgradeFolder } from '../../../src/term/gradebook/facts/change/change.ts';
 import { recordSeen } from '../../../src/term/gradebook/facts/tables/seen.ts';
 import { completionKey } from '../../../src/term/gradebook/grades/age/sources.ts';
 import { release } from '../../../src/term/gradebook/release/release.ts';

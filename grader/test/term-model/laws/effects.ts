@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import { plainTime } from '../../../src/course/policy/dates.ts';
 import { termOf } from '../../../src/term/gradebook/cases/term/term.ts';
 import { readBook } from '../../../src/term/gradebook/facts/book/book.ts';
-import { readPolicy } from '../../../src/term/gradebook/facts/tables/policy.ts';
+import { readPolicy } from '../../../src/term/gradebook/facts/rules/policy.ts';
 import { csvFiles } from '../../../src/term/report/tables.ts';
 import { DAY, DUE, localTime } from '../world.ts';
 import type { Ran, Row } from './office.ts';

@@ -2,7 +2,7 @@
 import '../../term-model/mocks.ts';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { deadlineCommand } from '../../../src/cli/staff/term/deadline.ts';
-import { readPolicy } from '../../../src/term/gradebook/facts/tables/policy.ts';
+import { readPolicy } from '../../../src/term/gradebook/facts/rules/policy.ts';
 import { Play } from '../../term-model/laws/play.ts';
 import { optionIn } from '../../term-model/laws/screen.ts';
 import { plainTerm } from '../../term-model/lazy/rare-terms.ts';

@@ -6,7 +6,7 @@ import { connect, rememberedOrganization } from '../../../platforms/github/organ
 import {
   type Book,
   decide,
-  dueAt,
+  isDueFor,
   openBook,
   privateFolderAt,
   readPolicy,
@@ -61,8 +61,8 @@ export const APPROVE_COMMAND: Command = command({
 /** `deadline` collects only labs that are due. If fetching fails, work that is already graded can still be approved. */
 async function fetchEarlyWork(book: Book, name: string, lab: string): Promise<void> {
   const { folder, course } = book;
-  const { owner } = subjectsOf(book, { name, lab }).work;
-  if (!needsApproval(course, lab) || dueAt(course, lab) < Date.parse(book.now)) return;
+  const { owner, members } = subjectsOf(book, { name, lab }).work;
+  if (!needsApproval(course, lab) || members.every((login) => isDueFor(book, login, lab))) return;
   const organization = rememberedOrganization(folder);
   if (organization === undefined || sourcesOf(book, lab)[0] === 'download') return;
   const { collectSubmissions } = await import('../../../platforms/github/collect.ts');

@@ -5,8 +5,8 @@ import { now } from '../../../files/times.ts';
 import {
   awaitedBy,
   type Book,
-  dueAt,
   isComplete,
+  isDueFor,
   membersOf,
   privateFolderAt,
   readPolicy,
@@ -59,10 +59,11 @@ export const COMPLETE_COMMAND: Command = command({
 });
 
 function concerned(book: Book, lab: string, student: string | undefined, remove: boolean): StudentLab[] {
-  if (!remove && Date.parse(book.now) <= dueAt(book.course, lab))
-    throw new UsageError(`${labName(lab)} is not due yet. Repeat this after its deadline.`);
-  const logins =
+  const named =
     student === undefined ? book.students.map(({ login }) => login) : membersOf(book, student, lab);
+  const logins = named.filter((login) => remove || isDueFor(book, login, lab));
+  if (logins.length === 0)
+    throw new UsageError(`${labName(lab)} is not due yet. Repeat this after its deadline.`);
   return logins
     .map((login) => studentLab(book, login, lab))
     .filter((one) => {

@@ -1,7 +1,9 @@
 import { join } from 'node:path';
 import { readCourseHere } from '../../../course/course-here.ts';
+import { labName } from '../../../course/policy/lab-id.ts';
 import { now } from '../../../files/times.ts';
 import { formatCount, plainText } from '../../../plain-text.ts';
+import type { Harm } from '../../../term/gradebook/gradebook.ts';
 import {
   applyChanges,
   DECLINED_RULES,
@@ -23,7 +25,7 @@ import { startRecords } from '../../../term/status/heard.ts';
 import { unlessInvalid } from '../../../usage-error.ts';
 import type { askInTerminal } from '../ask.ts';
 
-/** Asks whether the edits of `labs/course.json` apply to this term, unless the run is unattended. Returns the term's policy afterwards. */
+/** Asks whether the edits of the rules apply to this term, unless the run is unattended. Returns the term's policy afterwards. */
 export async function settleRules(
   folder: string,
   policy: Policy,
@@ -31,28 +33,38 @@ export async function settleRules(
 ): Promise<Policy> {
   const own = ownPolicyFile(folder);
   if (own !== undefined && !hasSavedRules(folder)) console.log(formatRulesNote(own));
-  const { undecided, declined } = readEditedRules({ folder, course: policy.course, now: now() });
+  const edits = readEditedRules({ folder, course: policy.course, now: now() });
+  const { file, undecided, declined, harms } = edits;
   if (declined.length > 0)
     console.log(
       plainText(`Note: ${DECLINED_RULES} keeps this term's own ${declined.map(settingName).join(', ')}.`),
     );
   if (undecided.length === 0 || ask === undefined) return policy;
   // Throws if the edit is invalid, so that it can't be accepted.
-  readCourseHere();
-  console.log(formatChanges(undecided));
-  console.log(formatEffects(folder, policy));
+  if (file !== own) readCourseHere();
+  console.log(formatChanges(edits));
+  console.log(harms.length > 0 ? formatHarms(harms) : formatEffects(folder, policy));
   const answer = await ask('Does this apply to this term? Enter alone decides nothing.', null);
   if (answer === undefined) return policy;
   if (answer) {
     recordOldDeadlines(folder, policy);
     applyChanges(folder, undecided);
     console.log('This term now has these rules.');
+  } else if (file === own) {
+    console.log(plainText(`This term keeps its rules. Undo the edit in ${file}, so that it can go on.`));
   } else {
     declineChanges(folder, undecided);
     console.log('This term keeps its rules, and so do the labs that you hand out.');
     console.log(`To be asked again, delete the lines in ${join(folder, DECLINED_RULES)}.`);
   }
   return readPolicy(folder);
+}
+
+function formatHarms(harms: readonly Harm[]): string {
+  const lines = [
+    ...groupBy(harms, ({ lab, text }) => (lab === undefined ? text : `${labName(lab)}: ${text}`)),
+  ].map(([text, same]) => `  ${same.map(({ login }) => login).join(', ')}  ${text}`);
+  return ['A yes makes collected work worse off:', ...lines].join('\n');
 }
 
 /** Students with the same changes share a line. */

@@ -18,7 +18,7 @@ import { BASIS, decideAndPrint, printLines, printOpenCases } from './decision.ts
 
 /** For each word of the command: its action, and the options that it takes. */
 const WORDS = {
-  extension: ['extension', 'until', 'replaces', 'reason', 'remove'],
+  extension: ['extension', 'until', 'days', 'replaces', 'reason', 'remove'],
   exemption: ['exemption', 'reason', 'remove'],
   choice: ['choose', 'commit', 'reason', 'remove'],
   time: ['time', 'commit', 'at'],
@@ -47,6 +47,9 @@ export const ENTER_COMMAND: Command = command({
     student: text('Login, student id, or name of a group'),
     lab: LAB,
     until: text('extension: the new deadline, in the time zone of the course'),
+    days: text(
+      "extension: instead, so many days after the student's own deadline; without --lab, in each lab from today on",
+    ),
     replaces: text('extension: correct the one that lasts until this time'),
     commit: text('choice, time, submission: the id of a commit or upload'),
     at: text('time, submission: when it was submitted, in the time zone of the course'),
@@ -63,7 +66,7 @@ export const ENTER_COMMAND: Command = command({
     by: BY,
     private: PRIVATE,
   }),
-  ordinary: ['student', 'lab', 'until', 'reason', 'remove'],
+  ordinary: ['student', 'lab', 'until', 'days', 'reason', 'remove'],
   run: (options) => {
     const { what, student = '', lab, remove } = options;
     const [type, ...fields] = WORDS[what];
@@ -78,8 +81,16 @@ export const ENTER_COMMAND: Command = command({
     const extra = others.find((name) => given[name] !== undefined && !taken.includes(name));
     if (extra !== undefined)
       throw new UsageError(`\`enter ${what}\` takes no --${extra}, only --${taken.join(', --')}.`);
-    if (isForWork && (student === '' || lab === undefined))
-      throw new UsageError(`\`enter ${what}\` requires --student and --lab.`);
+    const isForAllLabs =
+      what === 'extension' &&
+      lab === undefined &&
+      !options.until &&
+      !options.replaces &&
+      (remove || options.days !== undefined);
+    if (isForWork && (student === '' || (lab === undefined && !isForAllLabs)))
+      throw new UsageError(
+        `\`enter ${what}\` requires --student and --lab.${what === 'extension' ? ' For all labs, give --days instead of --lab and --until.' : ''}`,
+      );
     if (isForLab && lab === undefined) throw new UsageError(`\`enter ${what}\` requires --lab.`);
     const values = Object.fromEntries(
       fields.map((field) => [field, given[field] === undefined ? undefined : String(given[field])]),
@@ -93,9 +104,12 @@ export const ENTER_COMMAND: Command = command({
 
     const folder = privateFolderAt(options.private);
     const author = { by: authorOf(options.by), at: now() };
-    const whyNothing = remove ? 'there is no such row' : 'there is nothing new to enter';
+    const noRow = isForAllLabs
+      ? `${student} has no such standing extension; for that of one lab, add --lab`
+      : 'there is no such row';
+    const whyNothing = remove ? noRow : 'there is nothing new to enter';
     const { book } = decideAndPrint(folder, step, (read) => perform(folder, read, step, author), whyNothing);
-    if (isForWork && !needsGrading(book, step)) printNextSteps(book, step, options);
+    if (isForWork && !isForAllLabs && !needsGrading(book, step)) printNextSteps(book, step, options);
     return 0;
   },
 });

@@ -12,6 +12,7 @@ import {
   type Book,
   COMPARISON_SCHEMA,
   changeFolder,
+  formerPartners,
   labsOf,
   sourceOf,
   termOf,
@@ -68,7 +69,7 @@ async function writeComparison(
     ),
   );
   const comparison = compare(submissions, given, (text) => tokens.get(text), threshold);
-  const files = reportFiles(lab, comparison, notes);
+  const files = reportFiles(book, lab, comparison, notes);
   const folder =
     out === undefined
       ? changeFolder(book.folder, () => writeReport(join(book.folder, 'similarity', id), files))
@@ -81,12 +82,15 @@ async function writeComparison(
 }
 
 function* reportFiles(
+  book: Book,
   { manifest: { id, title } }: Lab,
   comparison: Comparison,
   notes: readonly string[],
 ): Generator<[string, string]> {
   const { submissions, threshold, compared, excluded, pairs } = comparison;
-  yield* similarityPages(id, title, comparison, notes);
+  yield* similarityPages(id, title, comparison, notes, ({ left, right }) =>
+    formerPartners(book, id, [left.people, right.people]),
+  );
   yield [
     'report.json',
     formatJson({

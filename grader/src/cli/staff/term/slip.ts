@@ -4,7 +4,7 @@ import { Temporal } from 'temporal-polyfill';
 import { lastAdjustment } from '../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { dayCount, localTime, plainTime } from '../../../course/policy/dates.ts';
-import { dueDatesOf, freeDaysLeft, gradesOf } from '../../../course/policy/grades/grades.ts';
+import { freeDaysLeft, gradesOf } from '../../../course/policy/grades/grades.ts';
 import { isPractice } from '../../../course/policy/grades/lab-grade.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { lastInstant } from '../../../course/policy/lateness.ts';
@@ -46,7 +46,7 @@ export function slipText(book: Book, login: string, now: Temporal.Instant): stri
     `Cost of submitting late after ${localTime(now, course.timeZone)}, as on the student's page, but including scores that are not released:`,
     ...course.labs.flatMap(({ id, title }) => [
       '',
-      `${labName(id)}: ${title}, due ${plainTime(dueDatesOf(course, id, record.extensions).deadline.local)}`,
+      `${labName(id)}: ${title}, due ${plainTime(book.datesOf(student.login, id).deadline.local)}`,
       ...costLines(book, student.login, id, now).map((line) => `  ${line}`),
       ...partnerLines(book, id, student.login),
     ]),
@@ -76,10 +76,13 @@ function costLines(book: Book, login: string, lab: string, now: Temporal.Instant
     record,
     lab,
     failed.map((one) => one.lab),
+    now.toString(),
   );
   const repairs = offer.repairs.filter(({ by }) => isBy(now.toString(), by));
   if (repairs.length === 0 && own.line.passed)
     return ['The submission has enough points. No late work could replace it and still pass the labs.'];
+  if (repairs.length === 0 && isBy(now.toString(), lastInstant(own.dueDates.deadline)))
+    return [`Work by the deadline costs nothing. ${whyNoRepair(course, lab, offer)}`];
   if (repairs.length === 0) return [whyNoRepair(course, lab, offer)];
   return [
     ...explainedTable(course, record, lab, { ...offer, repairs }, 'submit').flatMap((text) =>

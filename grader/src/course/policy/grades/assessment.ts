@@ -19,6 +19,17 @@ export interface Extension {
   readonly until: string;
   readonly reason: string;
   readonly source: string;
+  /** Set if staff gave days instead of a time. */
+  readonly days?: number;
+  /** It is a partner's standing extension. */
+  readonly isOfPartner?: true;
+}
+
+/** What decides the dates of one student. `schedule.ts` derives it. */
+export interface Schedule {
+  /** The deadline of her section or group, by lab. A lab without an entry has that of its last section. */
+  readonly deadlines?: ReadonlyMap<string, string>;
+  readonly extensions: readonly Extension[];
 }
 
 export interface Exemption {
@@ -46,11 +57,10 @@ export interface LabSubmissions {
 export type CodeSighting = Pick<Push, 'code' | 'at'>;
 
 /** Everything that determines the grades of one student. */
-export interface StudentRecord {
+export interface StudentRecord extends Schedule {
   readonly login: string;
   /** By lab. */
   readonly work: ReadonlyMap<string, LabSubmissions>;
-  readonly extensions: readonly Extension[];
   readonly exemptions: readonly Exemption[];
   /** Including revoked ones. */
   readonly adjustments: readonly Adjustment[];
@@ -63,12 +73,16 @@ export interface StudentRecord {
 /** When a lab is due for one student. */
 export interface DueDates {
   readonly deadline: Deadline;
+  /** That of her section or group, without any extension. */
+  readonly usual: Deadline;
   /** The extension that set this deadline, if any. */
   readonly extension: Extension | undefined;
   /** The end of the first attempt: the course's last day or a later extension, unless `maxLateDays` ends it earlier. In an assessment, it is the start of a resit if the result from then stands. */
   readonly cutoff: Temporal.Instant;
   /** The course's last day or a later extension. Until then, files that were pushed by `cutoff` can still be submitted. */
   readonly closes: Temporal.Instant;
+  /** The end of the slip days that she could use for this lab, or `cutoff` if that is earlier. */
+  readonly freeUntil: Temporal.Instant;
 }
 
 /** One student's result in one lab, with everything that it was computed from. */

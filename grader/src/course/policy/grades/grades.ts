@@ -117,7 +117,7 @@ export function attemptsOf(
   rows: readonly Adjustment[] = inForce(inRecordedOrder(record.adjustments, course.timeZone)),
 ): Pick<LabFacts, 'adjustment' | 'dueDates' | 'resits' | 'windows'> {
   const adjustment = labAdjustment(rows, lab);
-  const dueDates = dueDatesOf(course, lab, record.extensions, adjustment.forgivenDays);
+  const dueDates = dueDatesOf(course, lab, record, adjustment.forgivenDays);
   const resits = resitsOf(course, adjustment.rows, dueDates.cutoff);
   return { adjustment, dueDates, resits, windows: windowsOf(dueDates, resits) };
 }
@@ -166,7 +166,7 @@ function resultOf(
     limitedScore(submission, adjustment, window.resit?.cap);
   const inputs = {
     lab,
-    dueDates: { deadline: dueDates.deadline, extension: dueDates.extension, cutoff, closes: dueDates.closes },
+    dueDates: { ...dueDates, cutoff },
     windows,
     submissions,
     choice,

@@ -189,10 +189,23 @@ export function repairsOf(
   const firstDay = dueDates.extension ? 0 : 1;
   const repairs = new Map<number, Repair>();
   const latest = tryAt(cutoff);
+  // The late days of the other labs can end at other hours, and a repair may be possible only until then.
+  const lastOfDay = (end: Temporal.Instant): Repair | undefined =>
+    rivals
+      .map((other) => attemptsOf(course, record, other).dueDates.deadline)
+      .map((due) => lastInstant(due, Math.max(0, daysLate(due, end) - 1)))
+      .filter((at) => isBy(at.toString(), cutoff) && daysLate(deadline, at) === daysLate(deadline, end))
+      .sort(Temporal.Instant.compare)
+      .flatMap((at) => tryAt(at) ?? [])
+      .at(-1);
   for (let day = Math.max(firstDay, last ? daysLate(deadline, last) : 0); ; day++) {
     const end = lastInstant(deadline, day);
     const repair = end.epochMilliseconds < cutoff.epochMilliseconds && tryAt(end);
-    if (!repair) break;
+    if (!repair) {
+      const last = lastOfDay(end);
+      if (last) repairs.set(last.by.epochMilliseconds, last);
+      break;
+    }
     repairs.set(end.epochMilliseconds, repair);
     // Costs only grow, so the days in between have this one too.
     if (latest && hasSameCost(repair, latest)) break;
@@ -211,12 +224,15 @@ export interface Offer {
   readonly rivals: readonly string[];
 }
 
+/** The `failed` labs are repaired together with this one only if it is due and has failed too. Otherwise, she can repair them first. */
 export function offerFor(
   course: DatedCourse,
   record: StudentRecord,
   lab: string,
   failed: readonly string[],
+  now: string,
 ): Offer {
-  const rivals = rivalsOf(course, record, lab, failed);
+  const isDue = !isBy(now, lastInstant(attemptsOf(course, record, lab).dueDates.deadline));
+  const rivals = isDue && failed.includes(lab) ? rivalsOf(course, record, lab, failed) : [];
   return { rivals, repairs: repairsOf(course, record, lab, rivals) };
 }

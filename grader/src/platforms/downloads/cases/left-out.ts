@@ -1,8 +1,9 @@
 /** Finds the students whom the last download of a lab doesn't cover. They may have submitted work that we haven't seen. */
+
+import { lastInstant } from '../../../course/policy/lateness.ts';
 import {
   awaitedBy,
   type Book,
-  dueAt,
   type Found,
   freeUntil,
   hasRepository,
@@ -10,6 +11,7 @@ import {
   isFromPlainFolder,
   lastAccepted,
   oncePerLab,
+  ownFreeUntil,
   readUploads,
   type StudentLab,
   seenIn,
@@ -49,7 +51,11 @@ export function leftOutOfDownload(one: StudentLab, book: Book): Found[] {
   const gap = gapOf(book, one);
   if (gap === undefined) return [];
   const { lab, pushes } = one.work;
-  const passed = [dueAt(book.course, lab), freeUntil(book.course, lab)].filter((at) => at < gap.leftOutAt);
+  const passed = [
+    lastInstant(one.assessment.dueDates.usual).epochMilliseconds,
+    freeUntil(book.course, lab),
+    ownFreeUntil(book.course, one.assessment),
+  ].filter((at) => at < gap.leftOutAt);
   // Staff enter the work of a student who isn't on the platform.
   const isEntered = gap.coveredAt === 0 && pushes.length > 0;
   if (isEntered || gap.coveredAt > Math.max(0, ...passed)) return [];

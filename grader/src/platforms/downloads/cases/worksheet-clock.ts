@@ -1,6 +1,7 @@
 /** The worksheet's times are in the time zone of whoever downloaded it, but "11 mins late" holds in every zone. */
 
-import { dueDatesOf } from '../../../course/policy/grades/grades.ts';
+import type { DueDates } from '../../../course/policy/grades/assessment.ts';
+import { sectionDatesOf } from '../../../course/policy/grades/due-dates.ts';
 import { parseInstant, toUtc } from '../../../files/times.ts';
 import {
   adjustmentsOf,
@@ -66,14 +67,13 @@ function possibleShifts(book: Book, { lab, login, state, at, secondsLate, extens
   // Moodle then counts from another date.
   const hasResit = adjustmentsOf(book, login).some((one) => one.kind === 'resit' && one.lab === lab);
   if (extension !== undefined || hasResit) return ANY;
-  const rangeWith = (extensions: ReturnType<Book['extensionsOf']>): Range => {
-    const { local, timeZone } = dueDatesOf(book.course, lab, extensions).deadline;
+  const rangeWith = ({ deadline: { local, timeZone } }: DueDates): Range => {
     const early = Date.parse(parseInstant(local, timeZone).value ?? '') - Date.parse(at);
     const minutes = (seconds: number): number => Math.floor((early + seconds * 1000) / MINUTE);
     return [minutes(secondsLate.min ?? -Infinity), minutes(secondsLate.max)];
   };
-  // Our extension may be an override in Moodle, which the status doesn't name.
-  const [usual, own] = [rangeWith([]), rangeWith(book.extensionsOf(login))];
+  // Her section or our extension may be an override in Moodle, which the status doesn't name.
+  const ranges = [book.datesOf(login, lab), ...sectionDatesOf(book.course, lab)].map(rangeWith);
   const distance = ([min, max]: Range): number => Math.max(0, min, -max);
-  return distance(own) <= distance(usual) ? own : usual;
+  return ranges.reduce((best, range) => (distance(range) < distance(best) ? range : best));
 }

@@ -48,6 +48,8 @@ export interface Finding {
   readonly check?: string;
   /** The students or groups whose code is alike. */
   readonly owners?: readonly string[];
+  /** The sentences of its text that say who of them worked together in an earlier lab. */
+  readonly partners?: readonly string[];
   readonly pair?: SavedPair;
   readonly request?: OpenRequest;
 }

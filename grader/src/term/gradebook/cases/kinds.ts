@@ -14,6 +14,8 @@ interface Traits {
   readonly canChangeReleased?: true;
   /** Its own remedies settle it for all labs at once, so staff aren't offered to confirm it in one. */
   readonly isOfAllLabs?: true;
+  /** It is about staff's records and not about the work, so it needs attention also while only other sections are due. */
+  readonly isAboutRecords?: true;
   /** `collect` lists only what is known before grading. By default, that is each finding but a blocker. */
   readonly known?: 'before-grading' | 'after-grading';
   /** Its text starts with a login or the name of a file or repository, which gets no capital. */
@@ -60,9 +62,10 @@ export const KINDS = {
   'doubtful-status': { canChangeReleased: true },
 
   // people/: Who is the student?
-  'possible-rename': { isOfAllLabs: true, startsWithName: true },
-  'renamed-login': { isOfAllLabs: true, startsWithName: true },
+  'possible-rename': { isOfAllLabs: true, startsWithName: true, isAboutRecords: true },
+  'renamed-login': { isOfAllLabs: true, startsWithName: true, isAboutRecords: true },
   'group-changed': {},
+  'unknown-section': { startsWithName: true, isAboutRecords: true },
 
   // versions/: Does the right version count?
   'not-graded': { endsBy: 'grading' },
@@ -87,15 +90,15 @@ export const KINDS = {
   'code-error': { isNote: true },
 
   // decisions/: Do the staff's decisions fit the facts?
-  misconduct: {},
-  'double-decision': { canChangeReleased: true, startsWithName: true },
+  misconduct: { isAboutRecords: true },
+  'double-decision': { canChangeReleased: true, startsWithName: true, isAboutRecords: true },
   'outdated-points': { canChangeReleased: true },
-  'distant-extension': { startsWithName: true },
-  'idle-extension': { startsWithName: true },
-  'ignored-attempt': { startsWithName: true },
+  'distant-extension': { startsWithName: true, isAboutRecords: true },
+  'idle-extension': { startsWithName: true, isAboutRecords: true },
+  'ignored-attempt': { startsWithName: true, isAboutRecords: true },
   'idle-approval': { startsWithName: true },
   'unapproved-code': {},
-  'unread-file': { canChangeReleased: true, isOfAllLabs: true, startsWithName: true },
+  'unread-file': { canChangeReleased: true, isOfAllLabs: true, startsWithName: true, isAboutRecords: true },
 
   // consequences/: Would the outcome be early or harsh? `undecided-days` is in holds/rules.ts, because it depends on earlier holds.
   'running-attempt': { endsBy: 'date', canChangeReleased: true },
@@ -106,7 +109,7 @@ export const KINDS = {
   'undecided-days': { endsBy: 'earlier-lab', known: 'after-grading' },
 
   // inquiries/: Is there a request or a suspicion?
-  'regrade-request': {},
+  'regrade-request': { isAboutRecords: true },
   'identical-code': {},
   'similar-code': {},
 } as const satisfies Record<string, Traits>;

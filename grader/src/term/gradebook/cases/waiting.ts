@@ -5,9 +5,10 @@
 
 import { byOwner } from '../../lookup.ts';
 import type { Book } from '../facts/book/book.ts';
-import { oncePerBook } from '../facts/book/once-per-lab.ts';
+import { oncePerBook, oncePerLab } from '../facts/book/once-per-lab.ts';
 import { readSeen } from '../facts/tables/seen.ts';
 import { awaitedBy } from '../grades/age/awaited.ts';
+import { firstDueAt, isDueFor } from '../grades/age/moments.ts';
 import type { StudentLab } from '../grades/student-lab.ts';
 import type { Finding } from './finding.ts';
 import { type FindingKind, traitsOf } from './kinds.ts';
@@ -24,12 +25,20 @@ const lastFailures = oncePerBook(({ folder }) =>
 export function waitOf(book: Book, one: StudentLab, kind: FindingKind): Finding['waitsFor'] {
   const runUnlessFailed = (task: string): 'run' | undefined =>
     lastFailures(book)(one.work.lab, one.work.owner)[0]?.tasks.includes(task) ? undefined : 'run';
-  const { endsBy } = traitsOf(kind);
+  const { endsBy, isAboutRecords } = traitsOf(kind);
+  if (!isAboutRecords && isInLaterSection(book, one)) return 'date';
   if (endsBy === 'grading') return runUnlessFailed('grade');
   if (endsBy === 'collecting')
     return awaitedBy(book, one)?.source === 'github' ? runUnlessFailed('collect') : undefined;
   return endsBy;
 }
+
+/** The lab is collected for all sections once the first is due. */
+function isInLaterSection(book: Book, { login, work: { lab } }: StudentLab): boolean {
+  return !isDueFor(book, login, lab) && isCollectable(book, lab);
+}
+
+const isCollectable = oncePerLab(({ course, now }, lab) => firstDueAt(course, lab) < Date.parse(now));
 
 /** A finding that is left after a run has collected and graded. */
 export function afterRun(finding: Finding): Finding {

@@ -9,12 +9,12 @@ import { findingsOf } from '../cases/holds/rules.ts';
 import type { Book } from '../facts/book/book.ts';
 import { casesOfButton, EVERYONE, overlap, studentIn, withStudent } from '../facts/book/case-names.ts';
 import type { Decision, Subjects } from '../facts/book/decisions.ts';
+import { changeFolder } from '../facts/change/change.ts';
 import type { Cells } from '../facts/records/records.ts';
 import { CASE_SEPARATOR } from '../facts/records/records.ts';
 import type { TableRecord } from '../facts/records/row-records.ts';
 import { ADJUSTMENTS } from '../facts/tables/adjustment-rows.ts';
 import { appendRecords } from '../facts/tables/append.ts';
-import { changeFolder } from '../facts/tables/change.ts';
 import { studentLab } from '../grades/student-lab.ts';
 
 /** Who decides, and when. */

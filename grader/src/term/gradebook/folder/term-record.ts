@@ -15,7 +15,7 @@ const SCHEMA = 'lab-term/12';
 export interface TermRecord {
   /** Of the first course with an id that used the folder. */
   readonly courseId?: string | undefined;
-  /** `labs/course.json` as the term last used it. Missing once the folder has its own file of rules. */
+  /** The rules as the term last used them. Missing while it has saved rules. */
   readonly rules?: unknown;
 }
 

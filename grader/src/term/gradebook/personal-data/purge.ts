@@ -14,6 +14,7 @@ import { removeAbandonedScratch, withScratch } from '../../../files/scratch.ts';
 import { writeFile } from '../../../files/write.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { PrivateFolderError, readBook } from '../facts/book/book.ts';
+import { changeFolder } from '../facts/change/change.ts';
 import { HISTORY_FILE } from '../facts/people/roster-history.ts';
 import { isAnswer } from '../facts/people/stamped-rows.ts';
 import { readTermTable } from '../facts/people/student-column.ts';
@@ -22,9 +23,8 @@ import { readDecidedTable, textOfRow } from '../facts/records/decided.ts';
 import { DECIDED_TABLES, FILE_EDITS } from '../facts/records/decided-tables.ts';
 import { originalsOf } from '../facts/results/originals.ts';
 import { WAIVERS_FILE } from '../facts/results/waivers.ts';
-import { changeFolder } from '../facts/tables/change.ts';
+import { DECLINED_RULES, RELEASED_COURSE } from '../facts/rules/policy.ts';
 import { COLLECTED_FILE } from '../facts/tables/collected.ts';
-import { DECLINED_RULES, RELEASED_COURSE } from '../facts/tables/policy.ts';
 import { formatSeen, readSeen, SEEN_FILE } from '../facts/tables/seen.ts';
 import { UPLOADS_FILE } from '../facts/tables/uploads.ts';
 import { formatWritten, readWritten, WRITTEN_FILE } from '../facts/tables/written-grades.ts';
@@ -142,6 +142,7 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
   };
   const isOldDecision: Readonly<Record<string, (row: Row) => boolean>> = {
     'submissions.csv': (row) => oldSubmissions.includes(row),
+    // An extension in days has no date, so it stays until the term is over.
     'extensions.csv': isOldRow('until'),
     // The roster's history stays as long as the roster, and so do the answers about it.
     'confirmations.csv': (row) => isOldRow('at')(row) && !isAnswer(row),

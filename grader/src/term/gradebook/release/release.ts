@@ -10,14 +10,14 @@ import type { StudentLabEntry } from '../cases/term/term.ts';
 import { labsOf, type Term } from '../cases/term/term.ts';
 import type { Book } from '../facts/book/book.ts';
 import { pendingRows } from '../facts/book/pending.ts';
+import { changeFolder } from '../facts/change/change.ts';
 import { findOriginal } from '../facts/results/originals.ts';
 import type { Graded } from '../facts/results/results.ts';
-import { changeFolder } from '../facts/tables/change.ts';
-import { keepCourse, requireOwnCourse } from '../facts/tables/policy.ts';
+import { keepCourse, requireOwnCourse } from '../facts/rules/policy.ts';
 import type { Release } from '../facts/tables/releases.ts';
 import { forLogin } from '../facts/tables/releases.ts';
 import { awaitedBy } from '../grades/age/awaited.ts';
-import { requireWaitIsOver } from '../grades/age/early.ts';
+import { requireWaitIsOver, withoutWait } from '../grades/age/early.ts';
 import { requireDecidedRules, waitsForRules } from '../grades/age/rules.ts';
 import { releasedScore } from '../grades/score.ts';
 import { detailsToRelease } from '../grades/score-details.ts';
@@ -50,14 +50,15 @@ export function requireReleasable(
 
 /**
  * Releases the results of a lab and records them in `releases.jsonl`. Students with blockers are held back until the lab is released
- * again. Throws `UsageError` if there is nothing to release. Read `book` within the same `changeFolder`, so that it is current.
+ * again. Throws `UsageError` if there is nothing to release. Read the book within the same `changeFolder`, so that it is current.
  */
 export function release(
-  book: Book,
+  given: Book,
   row: Pick<Release, 'lab' | 'by' | 'at' | 'reveal'>,
   options: ReleaseOptions = {},
 ): Released {
   const { lab } = row;
+  const book = options.early ? withoutWait(given, [lab]) : given;
   requireOwnCourse(book.folder);
   requireReleasable(book, row, options);
   const own = book.students.map(({ login }) => {

@@ -17,6 +17,7 @@ const INPUTS: Readonly<
   at: { title: 'Submitted at', type: 'datetime-local' },
   from: { title: 'From (default: now, or when the last attempt ended)', type: 'datetime-local' },
   until: { title: 'Until', type: 'datetime-local' },
+  days: { title: 'Days', type: 'number' },
   cap: { title: 'Cap', type: 'number' },
   points: { title: 'Points', type: 'number' },
   reason: { title: 'Reason' },

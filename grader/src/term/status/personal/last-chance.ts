@@ -27,7 +27,7 @@ export function offerOf(book: Book, student: StudentEntry, lab: string): Offer {
   if (cached !== undefined) return cached;
   const { record } = knownTo(book, student);
   const failed = student.labs.flatMap((one) => (isFailing(noticeOf(book, one)) ? one.work.lab : []));
-  const offer = offerFor(book.course, record, lab, failed);
+  const offer = offerFor(book.course, record, lab, failed, book.now);
   offersIn(book, lab).set(student, offer);
   return offer;
 }

@@ -12,8 +12,8 @@ import { BRANCH_RULE, GOING_BACK, MERGE_RULE, TIME_RULE } from '../../../course/
 import { escapeInline } from '../../../feedback/formats/markdown-text.ts';
 import {
   type Book,
-  dueAt,
   hasRepository,
+  isDueFor,
   type StudentLabEntry,
   unmergedBranches,
 } from '../../gradebook/gradebook.ts';
@@ -21,7 +21,7 @@ import { isFailing, isFixed, isRequired, noticeOf } from './notices.ts';
 
 /** The names of the branches that she is told about, while a merge is accepted. */
 export function uncountedBranches(book: Book, one: StudentLabEntry): string[] {
-  if (!isRequired(book, one) || Date.parse(book.now) <= dueAt(book.course, one.work.lab)) return [];
+  if (!isRequired(book, one) || !isDueFor(book, one.login, one.work.lab)) return [];
   if (!canSubmit(book, one)) return [];
   return unmergedBranches(book, one)
     .map(({ name }) => name)

@@ -23,8 +23,8 @@ import { lastInstant } from '../../../course/policy/lateness.ts';
 import { isBy, lastPushed, type Submission } from '../../../course/policy/submissions.ts';
 import {
   type Book,
-  dueAt,
   forLogin,
+  isDueFor,
   isUnderway,
   releasedVerdict,
   type StudentLabEntry,
@@ -53,7 +53,7 @@ function releasedState({ course }: Book, { work, score }: StudentLabEntry): 'fai
 function earlyState(book: Book, one: StudentLabEntry): Notice['state'] | undefined {
   const { course, now } = book;
   const { lab, dueDates, passed, line } = one.assessment;
-  if (!isUnderway(book, lab) || Date.parse(now) <= dueAt(course, lab)) return undefined;
+  if (!isUnderway(book, lab) || !isDueFor(book, one.login, lab)) return undefined;
   const due = lastInstant(dueDates.deadline);
   if (isBy(now, due)) return 'open';
   if (isOpenlyHeld(book, one)) return 'held';

@@ -13,6 +13,7 @@ import { formatCount } from '../../../plain-text.ts';
 import {
   type Book,
   editedRules,
+  knowsDeadline,
   type StudentEntry,
   type StudentLabEntry,
   waitsForRules,
@@ -68,7 +69,7 @@ function labBlocks(book: Book, student: StudentEntry, one: StudentLabEntry): str
   const known = knownTo(book, student);
   const notice = noticeOf(book, one);
   const blocks = notice ? [verdictText(book, one, notice, known)] : [];
-  if (notice?.state === 'open')
+  if (notice?.state === 'open' && knowsDeadline(book, one.login, lab))
     blocks.push(`Your deadline is ${plainTime(resits.at(-1)?.until ?? dueDates.deadline.local)}.`);
   blocks.push(...loadErrorText(book, [one]));
   const used = usedDays(book, one);
@@ -82,13 +83,22 @@ function labBlocks(book: Book, student: StudentEntry, one: StudentLabEntry): str
   return [...new Set(blocks)];
 }
 
-function deadlineList({ course }: Book, { labs }: StudentEntry): string {
-  const lines = labs.map(({ assessment: { lab, dueDates, exemption } }) => {
-    const due = `${plainTime(dueDates.deadline.local)}${dueDates.extension ? ' (your extension)' : ''}`;
-    return `- ${labName(lab)}: ${exemption ? 'exempt' : due}`;
-  });
+function deadlineList(book: Book, { labs }: StudentEntry): string {
+  const { course } = book;
+  const lines = labs.map((one) => `- ${labName(one.work.lab)}: ${deadlineText(book, one)}`);
   if (course.oralExam) lines.push(`- Oral exam: ${formatDate(course.oralExam)}`);
   return lines.join('\n');
+}
+
+function deadlineText(
+  book: Book,
+  { login, assessment: { lab, dueDates, exemption } }: StudentLabEntry,
+): string {
+  if (exemption) return 'exempt';
+  if (!knowsDeadline(book, login, lab)) return "depends on your section, which we don't know. Talk to us.";
+  const { deadline, extension } = dueDates;
+  const remark = extension?.isOfPartner ? ' (extended for your group)' : ' (your extension)';
+  return plainTime(deadline.local) + (extension ? remark : '');
 }
 
 function outcomeText(book: Book, student: StudentEntry, { lost }: Known): readonly string[] {

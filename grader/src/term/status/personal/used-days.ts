@@ -1,6 +1,6 @@
 /** The late days of her last work. They follow from its time, so she hears the same whether it gained or lost points. */
 
-import { daysLateOf, dueDatesOf } from '../../../course/policy/grades/due-dates.ts';
+import { daysLateOf } from '../../../course/policy/grades/due-dates.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { GOING_BACK } from '../../../course/rules/time-rule.ts';
 import { formatCount } from '../../../plain-text.ts';
@@ -32,12 +32,11 @@ export function usedDays(book: Book, one: StudentLabEntry): UsedDays | undefined
 
 /** A group hears of it if any member uses days. Extensions are personal, so its days count from the usual deadline. */
 export function usedDaysOfGroup(book: Book, members: readonly StudentLabEntry[]): UsedDays | undefined {
-  const { course } = book;
   const all = members.flatMap((one) => {
     const used = usedDays(book, one);
     const [last] = lastWork(book, one);
     if (used === undefined || last === undefined) return [];
-    const days = daysLateOf(dueDatesOf(course, used.lab, []), last);
+    const days = daysLateOf({ deadline: one.assessment.dueDates.usual }, last);
     return used.days > 0 || days === 0 ? { ...used, days } : [];
   });
   return all.find(({ days }) => days > 0) ?? all[0];

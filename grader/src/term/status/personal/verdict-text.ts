@@ -12,7 +12,13 @@ import { toUtc } from '../../../files/times.ts';
 import { endedPublicly } from '../../../judging/result/audience.ts';
 import type { CheckResult, Result } from '../../../judging/result/schema.ts';
 import { formatCount } from '../../../plain-text.ts';
-import { type Book, freeUntil, hasRepository, type StudentLabEntry } from '../../gradebook/gradebook.ts';
+import {
+  type Book,
+  hasRepository,
+  ownFreeUntil,
+  type StudentLabEntry,
+  waitsForOwnDays,
+} from '../../gradebook/gradebook.ts';
 import type { Known } from './known.ts';
 import { failedToLoad, requiredPublicChecks } from './load-errors.ts';
 import { isFixed, type Notice } from './notices.ts';
@@ -60,8 +66,10 @@ function stateText(book: Book, one: StudentLabEntry, { state, submission }: Noti
       : `${whose} ${course.counts === 'best' || assessment.resits.length > 0 ? 'work up to the ' : ''}push of ${dayOf(course, at)}`;
   const headline = bold(`${name} ${VERBS[state]}`);
   if (state === 'failed') return `${headline} ${need}`;
-  const free = freeUntil(course, work.lab);
-  const isFirst = release === undefined && book.releases.every(({ lab }) => lab !== work.lab);
+  const free = ownFreeUntil(course, assessment);
+  const isFirst =
+    release === undefined &&
+    (book.releases.every(({ lab }) => lab !== work.lab) || waitsForOwnDays(book, one));
   const when = isFirst ? `from ${dayOf(course, toUtc(free + 1))}` : 'with the next release';
   const result = work.resultOf(submission)?.result;
   const follows = `Your score and the details follow ${when}.`;

@@ -1,14 +1,13 @@
 /** Rules about scores that are released, or about to be. */
 
-import { plainTime } from '../../../../course/policy/dates.ts';
-import { dueDatesOf } from '../../../../course/policy/grades/due-dates.ts';
+import { localTime, plainTime } from '../../../../course/policy/dates.ts';
 import { scoreOf } from '../../../../course/policy/grades/grades.ts';
 import { Rational } from '../../../../course/policy/rational.ts';
 import { firstAttempt, isInWindow } from '../../../../course/policy/windows.ts';
 import type { Book } from '../../facts/book/book.ts';
 import { forLogin } from '../../facts/tables/releases.ts';
 import { timesOf } from '../../facts/tables/submissions.ts';
-import { waitText } from '../../grades/age/early.ts';
+import { waitsForOwnDays, waitText } from '../../grades/age/early.ts';
 import { runningUntil } from '../../grades/age/moments.ts';
 import { hasLostByRegrade } from '../../grades/age/results.ts';
 import { isComplete, seenIn } from '../../grades/age/sources.ts';
@@ -19,15 +18,21 @@ import type { Found } from '../finding.ts';
 import type { Remedy } from '../remedy.ts';
 import { choices } from '../version-text.ts';
 
-/** A release would show the hidden checks to a student who can still submit. */
+/** A release would show the hidden checks to a student who can still submit, or do so for free. */
 export function runningAttempts(one: StudentLab, book: Book): Found[] {
-  const until = runningUntil(book, one.assessment);
-  if (until === undefined || isComplete(book, one)) return [];
-  const isExtended = (login: string): boolean =>
-    dueDatesOf(book.course, one.work.lab, book.extensionsOf(login)).deadline.local === until;
-  const extension = one.work.members.every(isExtended) ? 'extension' : `personal extension of ${one.login}`;
-  const text = `the ${isExtended(one.login) ? extension : 'resit'} runs until ${plainTime(until)}, so more work may come`;
+  const { login, work, assessment } = one;
+  const { deadline, freeUntil } = assessment.dueDates;
   const remedies: Remedy[] = [{ type: 'confirm', label: 'Allow a release before then' }];
+  const until = runningUntil(book, assessment);
+  if (until === undefined || isComplete(book, one)) {
+    if (!waitsForOwnDays(book, one)) return [];
+    const text = `the score waits until ${localTime(freeUntil, deadline.timeZone)}, when submitting is no longer free`;
+    // It has the key of the running extension, so staff allow an earlier release only once.
+    return [{ kind: 'running-attempt', subject: deadline.local, text, remedies }];
+  }
+  const isExtended = (member: string): boolean => book.datesOf(member, work.lab).deadline.local === until;
+  const extension = work.members.every(isExtended) ? 'extension' : `personal extension of ${login}`;
+  const text = `the ${isExtended(login) ? extension : 'resit'} runs until ${plainTime(until)}, so more work may come`;
   return [{ kind: 'running-attempt', subject: until, text, remedies }];
 }
 

@@ -99,15 +99,15 @@ function removal(until: string): Remedy {
 export function mistypedExtensions({ login, assessment, work }: StudentLab, book: Book): Found[] {
   const { course } = book;
   const { lab, dueDates, daysLate, counted } = assessment;
-  const own = book.extensionsOf(login).filter((one) => one.lab === lab);
+  const own = book.extensionsOf(login).filter((one) => one.lab === lab && one.days === undefined);
   const { extension: used, deadline } = dueDates;
   const usedIndex = own.findIndex(({ source }) => source === used?.source);
-  const usual = course.labs.find(({ id }) => id === lab)?.deadline ?? '';
+  const usual = dueDates.usual.local;
   return own.flatMap(({ until, source }, index): Found[] => {
     const extension = `${source}: the extension until ${plainTime(until)}`;
     const remedies: Remedy[] = [
       // Of two valid extensions, the later one may be the mistake.
-      used !== undefined && until > usual && until < used.until
+      usedIndex >= 0 && used !== undefined && until > usual && until < used.until
         ? removal(used.until)
         : { type: 'extension', replaces: until, label: 'Correct the date' },
       removal(until),
@@ -118,7 +118,7 @@ export function mistypedExtensions({ login, assessment, work }: StudentLab, book
       return [{ kind: 'distant-extension', subject: until, text, remedies }];
     }
     // It is normal that a later row extends an extension.
-    if (until > usual && (index <= usedIndex || until === used?.until)) return [];
+    if (until > usual && (index <= usedIndex || until === used?.until || used?.days !== undefined)) return [];
     // A later push may count with the extension that was meant.
     const end = course.counts === 'best' ? lastInstant(deadline) : dueDates.cutoff;
     const hasLaterPush = work.pushes.some(({ submittedAt: at }) => at !== undefined && !isBy(at, end));

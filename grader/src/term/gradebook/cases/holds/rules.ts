@@ -28,6 +28,7 @@ import { traitsOf } from '../kinds.ts';
 import { weighMissingWork } from '../missing-work.ts';
 import { changedGroups } from '../people/groups.ts';
 import { changedLogins, unclearRows } from '../people/logins.ts';
+import { unknownSections } from '../people/sections.ts';
 import type { Rule } from '../platform-rules.ts';
 import { platformRules } from '../platform-rules.ts';
 import type { Remedy } from '../remedy.ts';
@@ -56,6 +57,7 @@ import { findUnwaived } from './waived-findings.ts';
 const allRules = once((): readonly Rule[] => [
   { category: 'blocker', find: openMisconduct, evenIfExempt: true },
   { category: 'blocker', find: unclearRows, evenIfExempt: true },
+  { category: 'blocker', find: unknownSections },
   { category: 'changed', find: changedScores, evenIfExempt: true },
   { category: 'note', find: ignoredSubmissions },
   { category: 'note', find: idleChoices },
@@ -157,7 +159,9 @@ function withConfirmation(remedies: readonly Remedy[], { status, current }: Show
   const usual =
     current.points === undefined && !current.exempt ? 'Accept no points for now' : 'Keep the grade';
   const label = status === 'changed' ? `Change the score to ${formatScore(current)}` : usual;
-  if (remedies.every(({ type }) => type !== 'confirm')) return [...remedies, { type: 'confirm', label }];
+  // A button with another `finding` decides something else.
+  if (remedies.every((one) => one.type !== 'confirm' || one.finding !== undefined))
+    return [...remedies, { type: 'confirm', label }];
   return remedies.map((one) => (one.type === 'confirm' ? { label, ...one } : one));
 }
 

@@ -1,4 +1,6 @@
 import { isSanction } from '../../../../course/policy/adjustments.ts';
+import { byLabNumber } from '../../../../course/policy/lab-id.ts';
+import { labNames } from '../../../../course/rules/conditions.ts';
 import { byOwner, groupBy } from '../../../lookup.ts';
 import type { Book, OwnerWork } from '../../facts/book/book.ts';
 import { oncePerLab } from '../../facts/book/once-per-lab.ts';
@@ -66,12 +68,44 @@ function isDecided({ assessment: { adjustment } }: StudentLab): boolean {
 }
 
 function sharedCode(
+  book: Book,
+  lab: string,
   kind: 'identical-code' | 'similar-code',
   owners: readonly string[],
   text: string,
 ): Shared {
   const remedies: Remedy[] = [{ type: 'dismiss', pair: owners.join() }, { type: 'misconduct' }];
-  return { kind, subject: owners.join(' '), text, owners, remedies };
+  const partners = formerPartners(
+    book,
+    lab,
+    workOfOwners(book, lab, owners).map(({ members }) => members),
+  );
+  return {
+    kind,
+    subject: owners.join(' '),
+    text: [text, ...partners].join('; '),
+    partners,
+    owners,
+    remedies,
+  };
+}
+
+/** Such as `ada and bob were partners in Lab 3`. Their common code may come from that lab. */
+export function formerPartners(book: Book, lab: string, groups: readonly (readonly string[])[]): string[] {
+  return groups.flatMap((members, index) =>
+    members.flatMap((login) =>
+      groups
+        .slice(index + 1)
+        .flat()
+        .flatMap((other) => {
+          const labs = book
+            .workOf(login)
+            .filter((work) => byLabNumber(work.lab, lab) < 0 && work.members.includes(other))
+            .map((work) => ({ id: work.lab }));
+          return labs.length === 0 ? [] : `${login} and ${other} were partners in ${labNames(labs)}`;
+        }),
+    ),
+  );
 }
 
 const identicalIn = oncePerLab((book, lab) => {
@@ -79,7 +113,7 @@ const identicalIn = oncePerLab((book, lab) => {
     .filter((one) => one.lab === lab)
     .flatMap(({ owner, graded }) => graded.map(({ result }) => ({ lab, owner, name: owner, result })));
   const found = findIdentical(submitted).map((same) =>
-    sharedCode('identical-code', same.names, formatIdentical(same)),
+    sharedCode(book, lab, 'identical-code', same.names, formatIdentical(same)),
   );
   return forEachOwner(lab, found);
 });
@@ -94,7 +128,8 @@ const similarIn = oncePerLab((book, lab) => {
     const subject = owners.join(' ');
     const text = `${Math.floor(pair.similarity * 100)}% of the code is the same, without starter code`;
     // Owners with several submissions have several pairs. The most similar one is first.
-    if (!found.has(subject)) found.set(subject, { ...sharedCode('similar-code', owners, text), pair });
+    if (!found.has(subject))
+      found.set(subject, { ...sharedCode(book, lab, 'similar-code', owners, text), pair });
   }
   return forEachOwner(lab, [...found.values()]);
 });

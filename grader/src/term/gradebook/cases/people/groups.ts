@@ -3,11 +3,14 @@
 import type { Adjustment } from '../../../../course/policy/adjustments.ts';
 import { lastInstant } from '../../../../course/policy/lateness.ts';
 import { isBy } from '../../../../course/policy/submissions.ts';
+import { labNames } from '../../../../course/rules/conditions.ts';
 import { isOldReasonForGroup } from '../../../../files/formats/gradebook.ts';
 import { parseLocalTime } from '../../../../files/times.ts';
 import { formatCount } from '../../../../plain-text.ts';
+import { sameName } from '../../../names.ts';
 import type { Book } from '../../facts/book/book.ts';
-import { groupsLeft, joinedAfter } from '../../facts/book/membership.ts';
+import { keptGroupKey } from '../../facts/book/kept-groups.ts';
+import { groupsLeft, joinedAfter, labsLeft } from '../../facts/book/membership.ts';
 import { pushHistory } from '../../facts/tables/push-history.ts';
 import { forLogin } from '../../facts/tables/releases.ts';
 import { type SubmissionRow, TRUST } from '../../facts/tables/submissions.ts';
@@ -28,7 +31,8 @@ export function changedGroups(one: StudentLab, book: Book): Found[] {
     if (isRemedied && assessment.daysLate === 0) return [];
     const reason = `For the work in ${other}`;
     const text = `the group of ${login} has changed, so the work of ${other} no longer counts; ${standing(one)}`;
-    const remedies: Remedy[] = book.isOwner(lab, other) ? [] : [{ type: 'rename', old: other, new: owner }];
+    const remedies = keepingGroup(book, login, lab, other);
+    if (!book.isOwner(lab, other)) remedies.push({ type: 'rename', old: other, new: owner });
     remedies.push(...againstLateDays(one, book, other, reason));
     // Points that were released have their own finding, which offers to keep them.
     if (!hasWork && forLogin(release?.scores, login)?.points === undefined)
@@ -43,6 +47,15 @@ export function changedGroups(one: StudentLab, book: Book): Found[] {
   if (!joinedAfter(book, lab, owner, login, assessment.counted.submission?.first.at)) return found;
   const text = `the work of ${owner} that counts was pushed before ${login} was known as a member; ${standing(one)}`;
   return [...found, { kind: 'group-changed', subject: owner, text }];
+}
+
+/** One button for all labs that are over. */
+function keepingGroup(book: Book, login: string, lab: string, group: string): Remedy[] {
+  const labs = labsLeft(book, login, group);
+  if (!labs.includes(lab)) return [];
+  const isAlone = sameName(group, login) && !book.isOwner(lab, group);
+  const label = `Keep ${isAlone ? `${login} alone` : `the old group ${group}`} for ${labNames(labs.map((id) => ({ id })))}`;
+  return [{ type: 'confirm', finding: keptGroupKey(group), label }];
 }
 
 /** Whether a row gives points in place of work: no result counted when it was recorded, and it answers no regrade request. */

@@ -12,7 +12,8 @@ import { groupBy } from '../../../lookup.ts';
 import { needsAttention } from '../../cases/finding.ts';
 import { type StudentEntry, type StudentLabEntry, termOf } from '../../cases/term/term.ts';
 import type { Book } from '../../facts/book/book.ts';
-import { changeFolder } from '../../facts/tables/change.ts';
+import { keptGroupIn } from '../../facts/book/kept-groups.ts';
+import { changeFolder } from '../../facts/change/change.ts';
 import {
   type Difference,
   differences,
@@ -21,6 +22,7 @@ import {
   standingOf,
 } from '../../grades/what-if.ts';
 import { membersOf } from '../adjust.ts';
+import type { Values } from '../remedies/action.ts';
 import { aimOf } from './no-effect.ts';
 import type { Medium } from './row-changes.ts';
 import { changedRows, describeRows, type RowChange } from './row-changes.ts';
@@ -31,6 +33,8 @@ export interface Subject {
   readonly lab: string;
   /** For a revocation, the id of its target, which can be about more students than the one it names. */
   readonly id?: string | undefined;
+  /** Those of its step. Keeping an old group touches the members of other groups. */
+  readonly values?: Values | undefined;
 }
 
 export const WHOLE_CLASS: Subject = { name: '', lab: '' };
@@ -101,14 +105,14 @@ export function withEffects<T>(
 }
 
 /** The members of a group share their submissions, so a decision about one can touch the others. */
-function studentsOf(book: Book, { name, lab, id }: Subject): readonly StudentEntry[] {
+function studentsOf(book: Book, { name, lab, id, values }: Subject): readonly StudentEntry[] {
   const { students } = termOf(book);
   const isAboutOthers =
     id && !book.decisions.all.some((one) => one.adjustment && `${one.id}-`.startsWith(`${id}-`));
-  if (name === '' || isAboutOthers) return students;
+  if (name === '' || isAboutOthers || keptGroupIn(values?.finding) !== undefined) return students;
   // The decision itself reports an unknown name.
   const named = unlessInvalid(() => membersOf(book, name, lab || undefined)) ?? [];
-  const partners = named.flatMap((login) => book.workOf(login).find((one) => one.lab === lab)?.members ?? []);
+  const partners = named.flatMap((login) => book.workOf(login).flatMap(({ members }) => members));
   return students.filter(({ student: { login } }) => named.includes(login) || partners.includes(login));
 }
 

@@ -26,10 +26,12 @@ export function aimOf(change: RowChange): LabAim | GeneralAim {
   return adjustment === undefined ? aimOfTable(change) : aimOfAdjustment(adjustment);
 }
 
-function aimOfTable({ type, decision: { table } }: RowChange): LabAim | GeneralAim {
+function aimOfTable({ type, decision: { table, lab } }: RowChange): LabAim | GeneralAim {
   switch (table) {
     case 'extensions.csv':
-      return { value: 'deadline', whyNot: whySameDeadline };
+      return lab === undefined
+        ? { whyNot: 'it covers no lab that is in the course now, or other extensions last as long' }
+        : { value: 'deadline', whyNot: whySameDeadline };
     case 'exemptions.csv':
       return atScore(type !== 'revoked' ? 'the student was already exempt' : 'the row did not count');
     case 'choices.csv':

@@ -12,6 +12,7 @@ export const FIELDS = [
   'repository',
   'from',
   'until',
+  'days',
   'replaces',
   'cap',
   'id',
@@ -60,6 +61,11 @@ export interface Action {
 
 /** The ids of the new records. A release has none, because students may have seen it, so that it can't be taken back. */
 export type Taken = readonly string[] | 'released';
+
+/** Whether a step is about an extension for all labs. */
+export function isStanding({ type, lab }: Pick<Step, 'type' | 'lab'>): boolean {
+  return type === 'extension' && lab === '';
+}
 
 /** Throws `UsageError` if the step lacks the value. */
 export function required({ values }: Step, field: Field): string {

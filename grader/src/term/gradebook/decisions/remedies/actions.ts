@@ -1,13 +1,14 @@
 import { UsageError } from '../../../../usage-error.ts';
 import type { Book } from '../../facts/book/book.ts';
-import { changeFolder } from '../../facts/tables/change.ts';
+import { changeFolder } from '../../facts/change/change.ts';
 import type { Author } from '../record.ts';
 import { takeBack } from '../take-back.ts';
 import type { Taken } from './action.ts';
-import { type Action, type Step, subjectsOf } from './action.ts';
+import { type Action, isStanding, type Step, subjectsOf } from './action.ts';
 import { isRepeated, keyOf } from './basis.ts';
 import { CONFIRM, DISMISS, LIFT, MISCONDUCT, POINTS, RELEASE, RESIT, REVOKE } from './decisions.ts';
-import { EXEMPTION, EXTENSION } from './favors.ts';
+import { EXEMPTION } from './exemption.ts';
+import { EXTENSION } from './extension.ts';
 import { LEFT, LOGIN, RENAME, SET_ASIDE, USE_FILE } from './names.ts';
 import { CHOOSE, MOODLE_TIMES, REPOSITORY, SUBMISSION, TIME } from './submissions.ts';
 
@@ -51,7 +52,7 @@ export function perform(folder: string, read: () => Book, step: Step, author: Au
     const { apply, scope } = ACTIONS[step.type];
     const book = read();
     // Reading a record checks its choices. One that matches nothing can be replaced.
-    if (scope === 'work' && step.type !== 'choose')
+    if (scope === 'work' && step.type !== 'choose' && !isStanding(step))
       for (const login of subjectsOf(book, step).work.members) book.recordOf(login);
     if (isRepeated(book, step)) return [];
     const taken = apply?.(book, step, { ...author, key: keyOf(step) ?? author.key }) ?? [];

@@ -15,7 +15,7 @@ import { casesOfButton } from '../../facts/book/case-names.ts';
 import { resultName } from '../../facts/book/result-name.ts';
 import { adjustmentsOf } from '../../facts/book/rows-of.ts';
 import type { OwnerWork } from '../../facts/book/work.ts';
-import { changeFolder } from '../../facts/tables/change.ts';
+import { changeFolder } from '../../facts/change/change.ts';
 import { folderName } from '../../facts/tables/submissions.ts';
 import type { Recorded } from '../adjust.ts';
 import { decide } from '../decide.ts';

@@ -5,13 +5,15 @@ import { formatResit } from '../../../../course/policy/resits.ts';
 import type { Finding } from '../../cases/finding.ts';
 import { termOf } from '../../cases/term/term.ts';
 import type { Book } from '../../facts/book/book.ts';
+import { keptGroupIn, keptGroupKey } from '../../facts/book/kept-groups.ts';
+import { labsLeft } from '../../facts/book/membership.ts';
 import { CONFIRMATIONS } from '../../facts/records/decided-tables.ts';
 import { requireDecidedRules } from '../../grades/age/rules.ts';
 import { needsRelease, release, wasRevealed } from '../../release/release.ts';
 import { membersOf } from '../adjust.ts';
 import { confirmationsFor, confirmationsOf, dismissalsFor, openAnomalies } from '../confirm.ts';
 import { decide, parseRequestName } from '../decide.ts';
-import type { Author } from '../record.ts';
+import type { Author, NewDecision } from '../record.ts';
 import { record } from '../record.ts';
 import { newRows, removals } from '../replace-rows.ts';
 import { findDecision, takeBack } from '../take-back.ts';
@@ -104,6 +106,8 @@ export const CONFIRM: Action = {
       const old = confirmationsOf(book, logins, lab).filter(({ cells }) => isMeant(cells.anomaly ?? ''));
       return record(book, removals(book, CONFIRMATIONS, old, values.reason || 'Removed'), author);
     }
+    const group = keptGroupIn(values.finding);
+    if (group !== undefined) return record(book, [keptGroupRows(book, step, group)], author);
     const open = (login: string): Finding[] =>
       openAnomalies(book, login, lab).filter(({ key }) => isMeant(key));
     const { by, at } = author;
@@ -111,6 +115,17 @@ export const CONFIRM: Action = {
     return record(book, newRows(CONFIRMATIONS, rows), author);
   },
 };
+
+/** Puts all who have left a group back into it, for each lab that is over. They are one decision. */
+function keptGroupRows(book: Book, step: Step, group: string): NewDecision {
+  if (!subjectsOf(book, step).logins.some((login) => labsLeft(book, login, group).includes(step.lab)))
+    return [];
+  const about = { anomaly: keptGroupKey(group), reason: required(step, 'reason') };
+  const rows = book.students.flatMap(({ login }) =>
+    labsLeft(book, login, group).map((lab) => ({ lab, login, ...about })),
+  );
+  return newRows(CONFIRMATIONS, rows).flat();
+}
 
 export const DISMISS: Action = {
   scope: 'lab',

@@ -4,6 +4,7 @@ import type { Remedy } from '../../cases/remedy.ts';
 import type { Book } from '../../facts/book/book.ts';
 import { memberName } from '../adjust.ts';
 import type { Field, Step, Values } from './action.ts';
+import { isStanding } from './action.ts';
 import { ACTIONS } from './actions.ts';
 import { basisOfStep } from './basis.ts';
 
@@ -71,9 +72,12 @@ function labelOf(remedy: Remedy, { submissions }: Case['one']['work']): string {
 }
 
 /** The values that staff still have to give. A removal or correction needs no new reason. */
-export function missingFields({ type, values }: Step): Field[] {
+export function missingFields(step: Step): Field[] {
+  const { type, values } = step;
   if (values.remove) return [];
-  return ACTIONS[type].fields.filter((field) => !values[field] && !(field === 'reason' && values.replaces));
+  const fields: readonly Field[] =
+    values.days || isStanding(step) ? ['days', 'reason'] : ACTIONS[type].fields;
+  return fields.filter((field) => !values[field] && !(field === 'reason' && values.replaces));
 }
 
 /** Where a reason is optional, the text of the button is recorded. Students can read that of a choice, so it has its own. */

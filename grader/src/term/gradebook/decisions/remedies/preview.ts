@@ -12,6 +12,7 @@ import {
 } from '../../../../course/policy/what-if/edits.ts';
 import { parseArrival } from '../../../../files/times.ts';
 import type { Book } from '../../facts/book/book.ts';
+import { keptGroupIn } from '../../facts/book/kept-groups.ts';
 import { rowsOfferedFor } from '../../facts/book/searches.ts';
 import { describeScores } from '../../grades/what-if.ts';
 import type { Step } from './action.ts';
@@ -37,7 +38,7 @@ function recordAfter(
   const isGraded = named !== undefined && other === undefined;
   switch (type) {
     case 'confirm':
-      return record;
+      return keptGroupIn(values.finding) === undefined ? record : undefined;
     case 'points':
       return withRow('points', values.points ?? '');
     case 'choose':
@@ -63,7 +64,7 @@ function recordAfter(
     case 'lift':
       return withRow('lift-limit', commit);
     case 'extension':
-      return remove ? withoutExtension(record, lab, until) : undefined;
+      return remove && until ? withoutExtension(record, lab, until) : undefined;
     default:
       return undefined;
   }

@@ -1,7 +1,6 @@
 /** Who can use which repository, as GitHub last showed it, and since when. */
 
 import { type AdjustmentKind, inForce } from '../../../../course/policy/adjustments.ts';
-import { dueDatesOf } from '../../../../course/policy/grades/due-dates.ts';
 import { isPractice } from '../../../../course/policy/grades/lab-grade.ts';
 import { daysLate } from '../../../../course/policy/lateness.ts';
 import { byLogin, groupBy } from '../../../lookup.ts';
@@ -122,7 +121,7 @@ export function lateStart(book: Book, lab: string, login: string): { at: string;
     .map(({ startedAt = '' }) => startedAt)
     .sort();
   if (!at || isPractice(course, lab)) return undefined;
-  const { deadline } = dueDatesOf(course, lab, book.extensionsOf(login));
+  const { deadline } = book.datesOf(login, lab);
   const days = daysLate(deadline, at);
   return days === 0 || hasAdjustment(book, lab, login, 'late-registration') ? undefined : { at, days };
 }

@@ -1,5 +1,7 @@
 import { join } from 'node:path';
 import type { DatedCourse } from '../../../../course/policy/course.ts';
+import type { DueDates } from '../../../../course/policy/grades/assessment.ts';
+import { dueDatesOf } from '../../../../course/policy/grades/due-dates.ts';
 import type { Extension, StudentRecord } from '../../../../course/policy/grades/grades.ts';
 import { passMarkOf } from '../../../../course/policy/pass-mark.ts';
 import { now } from '../../../../files/times.ts';
@@ -19,6 +21,7 @@ import { Decisions } from './decisions.ts';
 import { type Facts, openFacts, readAll } from './facts.ts';
 import { ignoredOf, notesOf, type Warning, warningsOf } from './notes.ts';
 import { checkChoices, recordsOf } from './records.ts';
+import { schedulesOf } from './schedules.ts';
 import { unusedRows } from './unused-rows.ts';
 import { matchResults, OwnerWork, type Submitted } from './work.ts';
 
@@ -45,7 +48,12 @@ export interface Book
   readonly rowsOf: (lab: string, owner: string) => readonly SubmissionRow[];
   /** Those that staff typed, and that count for no one. */
   readonly unusedRows: () => readonly SubmissionRow[];
+  /** With the time at which each ends, also if it is given in days or comes from a partner. */
   readonly extensionsOf: (login: string) => readonly Extension[];
+  /** A student's dates, without reading her work. Days that staff forgave don't move the cutoff here. */
+  readonly datesOf: (login: string, lab: string) => DueDates;
+  /** The labs that staff release with `--early`. */
+  readonly earlyLabs?: readonly string[];
   /** Open issues in the students' repositories. */
   readonly regradeRequests: readonly RegradeRequest[];
   /** What `collect` found, first under today's name and then under earlier ones. */
@@ -136,8 +144,11 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
       ]),
     ]),
   );
+  const openedAt = now();
+  const scheduleOf = schedulesOf(facts, openedAt);
   const recordWith = recordsOf(
     withChoices ? facts : { ...facts, choices: [] },
+    scheduleOf,
     (lab) => codeByLab.get(lab)?.() ?? [],
   );
   const ignored = (): string[] => [
@@ -151,7 +162,7 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
   const assignedRepository: Book['assignedRepository'] = (lab, owner) => assignedTo(lab, owner)[0]?.name;
   return {
     ...facts,
-    now: now(),
+    now: openedAt,
     decisions,
     students: roster.students,
     work,
@@ -165,7 +176,8 @@ function bookOf(facts: Facts, withChoices: boolean): Book {
       bookOf({ ...facts, choices: facts.choices.filter((row) => row.lab !== lab) }, withChoices),
     rowsOf: (lab, owner) => index().rowsOf(lab, owner),
     unusedRows: unused,
-    extensionsOf: byLogin(facts.extensions),
+    extensionsOf: (login) => scheduleOf(login).extensions,
+    datesOf: (login, lab) => dueDatesOf(course, lab, scheduleOf(login)),
     regradeRequests: readRegradeRequests(folder).map(withOwnerNow),
     searchesOf,
     assignedRepository,

@@ -1,8 +1,9 @@
 /** What a decision says, in the words of a person. Pages, commands and findings all use these. */
 
 import type { Adjustment } from '../../../../course/policy/adjustments.ts';
-import { localTime, plainTime } from '../../../../course/policy/dates.ts';
-import { parseLocalTime } from '../../../../files/times.ts';
+import { dayCount, localTime, plainTime } from '../../../../course/policy/dates.ts';
+import { formatDate } from '../../../../course/rules/rules.ts';
+import { parseDateOrTime, parseLocalTime } from '../../../../files/times.ts';
 import { formatCount } from '../../../../plain-text.ts';
 import { FILE_EDITS, rowInEdit } from '../records/decided-tables.ts';
 import type { Cells } from '../records/records.ts';
@@ -34,14 +35,12 @@ export function decisionText(decision: Decision, timeZone: string): string {
 }
 
 function detailsOf({ table, cells }: Decision, timeZone: string): string {
-  const { anomaly = '', until = '', commit = '', repository = '', submittedat = '', file, movedto } = cells;
+  const { anomaly = '', commit = '', repository = '', submittedat = '', file, movedto } = cells;
   switch (table) {
     case 'confirmations.csv':
       return `of “${anomaly.replace(/ .*/, '').replaceAll('-', ' ')}”`;
-    case 'extensions.csv': {
-      const local = parseLocalTime(until, timeZone).value;
-      return `until ${local === undefined ? until : plainTime(local)}`;
-    }
+    case 'extensions.csv':
+      return extensionText(cells, timeZone);
     case 'choices.csv':
       return `of ${commit.slice(0, 7)}`;
     case 'repositories.csv':
@@ -59,6 +58,13 @@ function detailsOf({ table, cells }: Decision, timeZone: string): string {
     default:
       return '';
   }
+}
+
+function extensionText({ lab, until = '', days = '', from = '' }: Cells, timeZone: string): string {
+  const local = parseLocalTime(until, timeZone).value;
+  if (until !== '') return `until ${local === undefined ? until : plainTime(local)}`;
+  const first = lab ? undefined : parseDateOrTime(from).value?.slice(0, 10);
+  return `of ${dayCount(Number.parseInt(days, 10))}${first === undefined ? '' : ` from ${formatDate(first)} on`}`;
 }
 
 function changedCells(cells: Cells): string {

@@ -115,8 +115,10 @@ export class Decisions {
   }
 
   /** A new name that is no student's is about the members of that group in all labs. */
-  #studentsIn({ login = '', new: name }: Cells): string[] {
+  #studentsIn({ lab, login = '', new: name }: Cells): string[] {
     const own = this.#loginsOf(name ?? login);
+    // An extension can name a group.
+    if (lab && login && own.length === 0) return [...this.#membersOf(parseLabId(lab), login)];
     if (name === undefined || own.length > 0) return own;
     return [...new Set(this.#facts.course.labs.flatMap(({ id }) => this.#membersOf(id, name)))];
   }

@@ -29,6 +29,8 @@ import {
   readConfirmations,
 } from '../tables/decisions.ts';
 import { type Enrollment, loginIn, readEnrollment } from '../tables/enrollment.ts';
+import type { ExtensionRow } from '../tables/extensions.ts';
+import { EXTENSIONS, parseGrant, readExtensions } from '../tables/extensions.ts';
 import { placeholderGroups, readGroups } from '../tables/groups.ts';
 import { type Marks, readMarks } from '../tables/marks.ts';
 import { type Owner, ownersOf, unknownOwner } from '../tables/owners.ts';
@@ -36,16 +38,11 @@ import { forLogin, type Release, readReleases } from '../tables/releases.ts';
 import { currentName, withCurrentLogins } from '../tables/renames.ts';
 import { type Roster, readRoster } from '../tables/roster.ts';
 import { overruledGroups, rosterGroups } from '../tables/roster-groups.ts';
-import {
-  type ChoiceRow,
-  type KnownNames,
-  readChoices,
-  readExemptions,
-  readExtensions,
-} from '../tables/rows.ts';
+import { type ChoiceRow, type KnownNames, readChoices, readExemptions } from '../tables/rows.ts';
 import { readSubmissions, type SubmissionRow } from '../tables/submissions.ts';
 import { titlesOfStudents } from '../tables/title-rows.ts';
 import { waiversOfOldFolder } from '../upgrade/waivers.ts';
+import { withKeptGroups } from './kept-groups.ts';
 
 /** Columns that the exports of GitHub Classroom always have. */
 const OF_CLASSROOM =
@@ -61,7 +58,9 @@ export interface Facts {
   readonly groupTitles: readonly string[];
   /** The lab's groups come from a table without a column `lab`, so an edit for a later lab changes them too. */
   readonly hasGroupsForAllLabs: (lab: string) => boolean;
-  readonly extensions: ReturnType<typeof readExtensions>;
+  readonly extensions: readonly ExtensionRow[];
+  /** The standing extensions of students who left. Their partners keep that time. */
+  readonly formerExtensions: readonly ExtensionRow[];
   readonly exemptions: ReturnType<typeof readExemptions>;
   readonly adjustments: readonly Adjustment[];
   readonly choices: readonly ChoiceRow[];
@@ -130,12 +129,16 @@ export function openFacts(
   const known = { course, students: enrollment.byLogin };
   type Parse<T> = (table: Table, names: KnownNames, errors: ValidationErrors) => T;
   const formerRows: Facts['formerRows'][number][] = [];
+  const formerExtensions: ExtensionRow[] = [];
   const ofCurrentStudents = (file: string, typed: Table, found: ValidationErrors): Table => {
     found.push(...titlesOfStudents(typed, (name) => enrollment.byLogin.has(ids.loginFor(name))));
     const table = ids.withLogins(enrollment.questions.asMeant(file, typed), found);
     for (const row of table.rows.filter((one) => isFormer(loginIn(one)))) {
       const group = ownerName(row.cell('group')).toLowerCase();
       formerRows.push({ login: loginIn(row), source: row.source, group });
+      const grant = file === EXTENSIONS ? parseGrant(row, known, []) : undefined;
+      if (grant !== undefined && grant.lab === undefined)
+        formerExtensions.push({ login: loginIn(row), ...grant });
     }
     return { ...table, rows: table.rows.filter((row) => !isFormer(loginIn(row))) };
   };
@@ -154,7 +157,7 @@ export function openFacts(
     errors,
   );
   const inRoster = rosterGroups(course, roster, listed, () => tableOf('submissions.csv', []));
-  const groups = listed.concat(
+  const today = listed.concat(
     inRoster.groups.flatMap((group) => {
       for (const login of group.members.filter(isFormer))
         formerRows.push({ login: login.toLowerCase(), source: 'roster.csv', group: group.owner });
@@ -162,6 +165,9 @@ export function openFacts(
       return members.length === 0 ? [] : { ...group, members };
     }),
   );
+  const confirmationErrors: ValidationErrors = [];
+  const confirmations = readStudentRows('confirmations.csv', readConfirmations, confirmationErrors);
+  const groups = withKeptGroups(today, confirmations, enrollment);
   const releasesNow = renames.size === 0 ? releases : releases.map((one) => withCurrentLogins(one, loginNow));
   const isReleased = ({ lab, members }: Owner): boolean =>
     releasesNow.some(
@@ -213,9 +219,18 @@ export function openFacts(
   };
   const labs = course.labs.map(({ id }) => id);
   const age = ({ lab, owner }: Search): number => (isOwner(lab, owner) ? 0 : 1);
-  const extensions = readStudentRows('extensions.csv', readExtensions);
+  const membersOf = (name: string, lab: string | undefined): readonly string[] | undefined => {
+    const isIn = (id: string): boolean =>
+      isOwner(id, withOwnerNow({ lab: id, owner: ownerName(name) }).owner);
+    if (lab === undefined) return labs.some(isIn) ? [] : undefined;
+    const { owner } = withOwnerNow({ lab, owner: ownerName(name) });
+    const hasLeft = formerRows.some(({ group }) => group === owner.toLowerCase());
+    return ownersNamed()(lab, owner)[0]?.members ?? (hasLeft ? [] : undefined);
+  };
+  const extensions = readStudentRows(EXTENSIONS, (table) => readExtensions(table, known, membersOf, errors));
   const exemptions = readStudentRows('exemptions.csv', readExemptions);
   const adjustments = readStudentRows(ADJUSTMENTS, readAdjustments);
+  errors.push(...confirmationErrors);
   return {
     folder,
     course,
@@ -223,14 +238,15 @@ export function openFacts(
     groups,
     groupTitles,
     hasGroupsForAllLabs: (lab) =>
-      (written.columns.includes('lab') ? inRoster.groups : groups).some((one) => one.lab === lab),
+      (written.columns.includes('lab') ? inRoster.groups : today).some((one) => one.lab === lab),
     extensions,
+    formerExtensions,
     exemptions,
     adjustments,
     choices: readOwnerRows('choices.csv', readChoices).map(withBasis).map(withOwnerNow).filter(hasOwner),
     marks: readValidMarks(),
     marksErrors,
-    confirmations: readStudentRows('confirmations.csv', readConfirmations),
+    confirmations,
     assigned: readOwnerRows('repositories.csv', readAssignedRepositories).map(withOwnerNow).filter(hasOwner),
     releases: releasesNow,
     waivers,

@@ -1,10 +1,13 @@
 /** Who was in which group, and when. */
 
+import { lastInstant } from '../../../../course/policy/lateness.ts';
+import { isBy } from '../../../../course/policy/submissions.ts';
 import { byLogin } from '../../../lookup.ts';
 import { sameName } from '../../../names.ts';
 import type { Owner } from '../tables/owners.ts';
 import { readUploads } from '../tables/uploads.ts';
 import type { Book } from './book.ts';
+import { hasKeptGroup } from './kept-groups.ts';
 import { oncePerLab } from './once-per-lab.ts';
 import { workOfUpload } from './rows-of.ts';
 
@@ -35,6 +38,7 @@ const uploadsByAuthor = oncePerLab((book, lab) =>
 
 /** The other groups that had work while a member of `owner` was in them. */
 export function groupsLeft(book: Book, lab: string, owner: string, login: string): string[] {
+  if (hasKeptGroup(book.confirmations, lab, login)) return [];
   // If the repository was renamed with its group, no work is lost.
   const id = book.searchesOf(lab, owner)[0]?.repository?.id;
   const authoredBy = searchesByAuthor(book, lab);
@@ -45,6 +49,15 @@ export function groupsLeft(book: Book, lab: string, owner: string, login: string
   if (book.hasGroupsForAllLabs(lab))
     others.push(...uploadsByAuthor(book, lab)(login).map((one) => one.owner));
   return [...new Set(others)].filter((other) => !sameName(other, owner));
+}
+
+/** The labs that are over, in which a student has left `group`. */
+export function labsLeft(book: Book, login: string, group: string): string[] {
+  return book
+    .workOf(login)
+    .filter(({ lab }) => !isBy(book.now, lastInstant(book.datesOf(login, lab).usual)))
+    .filter(({ lab, owner }) => groupsLeft(book, lab, owner, login).some((one) => sameName(one, group)))
+    .map(({ lab }) => lab);
 }
 
 /** Whether a student, under any of their logins, was first seen in a group only after `at`. */

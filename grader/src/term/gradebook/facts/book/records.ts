@@ -1,5 +1,6 @@
 import { isSanction } from '../../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../../course/policy/course.ts';
+import type { Schedule } from '../../../../course/policy/grades/assessment.ts';
 import {
   dueDatesOf,
   type LabSubmissions,
@@ -15,9 +16,9 @@ import type { OwnerWork } from './work.ts';
 /** Returns a function that collects everything that determines a student's grades for some work. */
 export function recordsOf(
   facts: Facts,
+  scheduleOf: (login: string) => Schedule,
   codeOfClass: NonNullable<StudentRecord['codeOfClass']>,
 ): (login: string, work: readonly OwnerWork[]) => StudentRecord {
-  const extensionsOf = byLogin(facts.extensions);
   const exemptionsOf = byLogin(facts.exemptions);
   const adjustmentsOf = byLogin(facts.adjustments);
   const marksOf = byLogin(facts.marks);
@@ -31,7 +32,7 @@ export function recordsOf(
     return {
       login,
       work: new Map(labs),
-      extensions: extensionsOf(login),
+      ...scheduleOf(login),
       exemptions: exemptionsOf(login),
       adjustments: adjustmentsOf(login),
       marks: marks?.points ?? new Map(),
@@ -47,11 +48,11 @@ export function checkChoices(
   errors: ValidationErrors,
 ): void {
   const found = new Set<string>();
-  for (const { work, extensions } of records) {
-    for (const [lab, { submissions, choice }] of work) {
+  for (const record of records) {
+    for (const [lab, { submissions, choice }] of record.work) {
       if (choice === undefined) continue;
       try {
-        countedSubmission(submissions, firstAttempt(dueDatesOf(course, lab, extensions)), choice.commit);
+        countedSubmission(submissions, firstAttempt(dueDatesOf(course, lab, record)), choice.commit);
       } catch (error) {
         if (!(error instanceof RangeError)) throw error;
         // A set, because the choice of a group is checked for each member.

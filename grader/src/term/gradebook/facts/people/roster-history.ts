@@ -29,6 +29,12 @@ const Line = z.strictObject({
 });
 type Line = z.infer<typeof Line>;
 
+/** The tool saw this cell in the column `section` for the first time. Only a course with dates for sections has such lines. */
+const SectionLine = z.strictObject({ login: z.string(), section: z.string(), at: z.iso.datetime() });
+export type SectionLine = z.infer<typeof SectionLine>;
+
+const AnyLine = z.union([Line, SectionLine]);
+
 /** With the changes that are not noted yet. `accounts` are from `collected.json`, and stand in for rows that the history lacks. */
 export function readRosterHistory(
   folder: Folder,
@@ -146,13 +152,24 @@ function entriesOf(lines: readonly Line[]): PastEntry[] {
 }
 
 /** One command reads the file many times. */
-let last: { readonly text: string; readonly lines: readonly Line[] } = { text: '', lines: [] };
+let last: { readonly text: string; readonly lines: readonly (Line | SectionLine)[] } = {
+  text: '',
+  lines: [],
+};
 
 function readLines(folder: Folder): readonly Line[] {
+  return readAllLines(folder).filter((line) => 'version' in line);
+}
+
+export function readSectionLines(folder: Folder): readonly SectionLine[] {
+  return readAllLines(folder).filter((line) => 'section' in line);
+}
+
+function readAllLines(folder: Folder): readonly (Line | SectionLine)[] {
   const text = textOf(folder, HISTORY_FILE);
   if (text === last.text) return last.lines;
   const lines = text.split('\n').flatMap((one, index) => {
-    const line = one.trim() === '' ? [] : parseValidJson(one.trim(), Line);
+    const line = one.trim() === '' ? [] : parseValidJson(one.trim(), AnyLine);
     if (line === undefined)
       throw new UsageError(
         `${join(folder.path, HISTORY_FILE)}, line ${index + 1} is damaged. Restore it from git or a backup, or delete this line.`,

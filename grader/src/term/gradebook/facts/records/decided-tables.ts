@@ -13,6 +13,8 @@ interface Columns {
   readonly matter: readonly string[];
   /** What it decides. */
   readonly value: readonly string[];
+  /** What it decides if the columns of `value` are empty. */
+  readonly otherValue?: readonly string[];
   /** Further columns that only `record` fills. */
   readonly details?: readonly string[];
   /** Whether a matter can have only one such row. */
@@ -43,9 +45,10 @@ export const FILE_EDITS = 'file-edits.csv';
 export const DECIDED_TABLES: Readonly<Record<string, Columns>> = {
   'confirmations.csv': { header: CONFIRMATION_COLUMNS, matter: ['lab', 'login', 'anomaly'], value: [] },
   'extensions.csv': {
-    header: ['lab', 'login', 'until', 'reason'],
+    header: ['lab', 'login', 'until', 'reason', 'days', 'from'],
     matter: ['lab', 'login'],
     value: ['until'],
+    otherValue: ['days', 'from'],
   },
   'exemptions.csv': { header: ['lab', 'login', 'reason'], matter: ['lab', 'login'], value: [] },
   'choices.csv': {
@@ -90,13 +93,18 @@ export function meaningOf(file: string, cells: Cells): Meaning {
       columns.map((name) => {
         const text = cells[name]?.trim() ?? '';
         if (name === 'lab') return parseLabId(text);
-        if (name !== 'until' && name !== 'submittedat') return text.toLowerCase();
+        if (!['until', 'from', 'submittedat'].includes(name)) return text.toLowerCase();
         return parseDateOrTime(text).value?.replace(/(?<=T\d\d:\d\d):00$/, '') ?? text;
       }),
     );
   const matter = `${file} ${textOf(DECIDED_TABLES[file]?.matter)}`;
-  const value = textOf(DECIDED_TABLES[file]?.value);
+  const value = textOf(valueColumns(file, cells));
   return { cells, matter, value, decision: `${matter} ${value}` };
+}
+
+function valueColumns(file: string, cells: Cells): readonly string[] {
+  const { value = [], otherValue = value } = DECIDED_TABLES[file] ?? {};
+  return value.some((name) => cells[name]) ? value : otherValue;
 }
 
 /** The filled cells of a row, as the columns `before` and `after` of `FILE_EDITS` have them. */
@@ -106,7 +114,8 @@ export function rowInEdit(text = ''): Cells {
 
 /** The cells that say what a row decides, and why. */
 export function meaningCells({ table, cells }: Pick<DecisionRecord, 'table' | 'cells'>): Cells {
-  const { matter = [], value = [] } = DECIDED_TABLES[table] ?? {};
+  const { matter = [] } = DECIDED_TABLES[table] ?? {};
+  const value = valueColumns(table, cells);
   return Object.fromEntries(
     Object.entries(cells).filter(([name]) => [...matter, ...value, 'reason'].includes(name)),
   );

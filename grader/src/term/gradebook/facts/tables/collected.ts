@@ -1,10 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
-import { parseJson, writeJson } from '../../../../files/json.ts';
+import { parseJson } from '../../../../files/json.ts';
 import { readText } from '../../../../files/text.ts';
 import { sameName } from '../../../names.ts';
-import { changeFolder } from './change.ts';
 
 export const COLLECTED_FILE = 'collected.json';
 
@@ -118,7 +117,7 @@ export function isSameRepository(a: Named, b: Named): boolean {
   return a.id === undefined || b.id === undefined ? sameName(a.name, b.name) : a.id === b.id;
 }
 
-const Collected = z.object({
+export const Collected = z.object({
   accounts: z.array(Account),
   searches: z.array(Search),
   access: z.array(RepositoryAccess).optional(),
@@ -135,32 +134,4 @@ export function readCollected(folder: string): Collected {
   const text = readText(path, 'json');
   if (text !== last?.text) last = { text, collected: parseJson(text, path, Collected, { advice }) };
   return last.collected;
-}
-
-/** Adds or replaces entries. They are sorted, so that git can merge the file. Returns whether it has changed. */
-export function storeCollected(
-  folder: string,
-  { accounts = [], searches = [], access = [] }: Partial<Collected>,
-): boolean {
-  return changeFolder(folder, () => {
-    const old = readCollected(folder);
-    const allAccess = [...(old.access ?? []), ...access];
-    const next = Collected.parse({
-      accounts: lastOfEach([...old.accounts, ...accounts], ({ login }) => login),
-      searches: lastOfEach(
-        [...old.searches, ...searches],
-        ({ lab, owner }) => `${lab} ${owner.toLowerCase()}`,
-      ),
-      access: allAccess.length === 0 ? undefined : lastOfEach(allAccess, ({ id, name }) => `${id ?? name}`),
-    });
-    const isNew = JSON.stringify(next) !== JSON.stringify(old);
-    if (isNew) writeJson(join(folder, COLLECTED_FILE), next);
-    return isNew;
-  });
-}
-
-function lastOfEach<T>(all: readonly T[], keyOf: (one: T) => string): T[] {
-  return [...new Map(all.map((one) => [keyOf(one), one]))]
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([, one]) => one);
 }

@@ -1,8 +1,7 @@
 import type { Course } from '../../../../course/policy/course.ts';
-import type { Choice, Exemption, Extension } from '../../../../course/policy/grades/grades.ts';
+import type { Choice, Exemption } from '../../../../course/policy/grades/grades.ts';
 import { LAB_ID, parseLabId } from '../../../../course/policy/lab-id.ts';
 import { columnKey, type Row, type Table, type ValidationErrors } from '../../../../files/csv.ts';
-import { parseLocalTime } from '../../../../files/times.ts';
 import { NameMap, ownerName } from '../../../names.ts';
 import { reportMissingLab } from '../../folder/folder-errors.ts';
 import type { Student } from './roster.ts';
@@ -53,23 +52,6 @@ export function parseLab(row: Row, { course }: KnownNames, errors: ValidationErr
   if (LAB_ID.test(lab)) reportMissingLab(errors, lab, row.source);
   else errors.push(`${row.source}: "${row.cell('lab')}" is not a lab of this course`);
   return undefined;
-}
-
-type ExtensionRow = Extension & { readonly login: string };
-
-export function readExtensions(table: Table, known: KnownNames, errors: ValidationErrors): ExtensionRow[] {
-  if (!hasColumns(table, ['lab', 'login', 'until', 'reason'], errors)) return [];
-  return table.rows.flatMap((row) => {
-    const login = parseStudent(row, known, errors);
-    const lab = parseLab(row, known, errors);
-    const { value: until, problem } = parseLocalTime(row.cell('until'), known.course.timeZone);
-    if (until === undefined) {
-      errors.push(`${row.source}: until ${problem}`);
-    } else if (login !== undefined && lab !== undefined) {
-      return [{ login, lab, until, reason: row.cell('reason'), source: row.source }];
-    }
-    return [];
-  });
 }
 
 type ExemptionRow = Exemption & { readonly login: string };

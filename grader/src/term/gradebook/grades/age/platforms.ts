@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Platform } from '../../../../course/rules/platform.ts';
-import { isOtherCourse } from '../../facts/tables/policy.ts';
+import { isOtherCourse } from '../../facts/rules/policy.ts';
 import { readUploads } from '../../facts/tables/uploads.ts';
 
 /** GitHub once the term has an organization, and Canvas or Moodle once it has a download of theirs. */

@@ -15,7 +15,7 @@ import { conditionsOf, differences, hasOtherRules } from '../../facts/results/co
 import { originalsOf, unpack } from '../../facts/results/originals.ts';
 import { parseResultFile, readResultFile, resultFilesIn } from '../../facts/results/result-file.ts';
 import type { Graded } from '../../facts/results/results.ts';
-import { isOtherTerm } from '../../facts/tables/policy.ts';
+import { isOtherTerm } from '../../facts/rules/policy.ts';
 import { forLogin } from '../../facts/tables/releases.ts';
 import { readSecrets } from '../../facts/tables/seeds.ts';
 import { isArchive } from '../../folder/folder-format.ts';

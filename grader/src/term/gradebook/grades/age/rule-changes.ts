@@ -5,6 +5,7 @@ import * as z from 'zod';
 import type { DatedCourse } from '../../../../course/policy/course.ts';
 import { plainTime } from '../../../../course/policy/dates.ts';
 import { byLabNumber, labName } from '../../../../course/policy/lab-id.ts';
+import { formatTimes } from '../../../../course/policy/sections.ts';
 import { DEFAULTS } from '../../../../course/policy/settings.ts';
 import { type Fields, isFields } from '../../../../files/formats/fields.ts';
 
@@ -49,6 +50,9 @@ export function formatChange(change: RuleChange): string {
 }
 
 function formatValue(value: unknown): string {
-  const time = z.iso.datetime({ local: true }).safeParse(value);
-  return time.success ? plainTime(time.data) : (JSON.stringify(value) ?? 'none');
+  const time = z.iso.datetime({ local: true });
+  const deadline = z
+    .union([time, z.record(z.string(), time).refine((all) => Object.keys(all).length > 0)])
+    .safeParse(value);
+  return deadline.success ? formatTimes(deadline.data, plainTime) : (JSON.stringify(value) ?? 'none');
 }

@@ -1,12 +1,14 @@
 /** Finds the file of rules that students get: the one that grades them. */
 
+import { join } from 'node:path';
 import { commandLine } from '../../../../course/command-line.ts';
 import { FILE, textHere } from '../../../../course/course-here.ts';
 import { type Course, hasDates, readCourse } from '../../../../course/policy/course.ts';
 import { readText } from '../../../../files/text.ts';
 import { now } from '../../../../files/times.ts';
 import { plainText } from '../../../../plain-text.ts';
-import { hasSavedRules, isOtherTerm, ownPolicyFile } from '../../facts/tables/policy.ts';
+import { hasSavedRules, heldEdit, isOtherTerm, ownPolicyFile } from '../../facts/rules/policy.ts';
+import { TERM_RECORD } from '../../folder/term-record.ts';
 import { changesBetween } from './rule-changes.ts';
 import { formatChanges, readEditedRules } from './rules.ts';
 
@@ -21,6 +23,8 @@ export interface TermRules {
  * has another term, whose rules won't grade the students of this course.
  */
 export function termRules(folder: string): TermRules | undefined {
+  const held = heldEdit(folder);
+  if (held !== undefined) return { path: join(folder, TERM_RECORD), ...held.policy };
   const path = ownPolicyFile(folder);
   if (path === undefined) return undefined;
   const text = readText(path, 'json');
@@ -40,8 +44,8 @@ export function announceTermRules(folder: string): TermRules | undefined {
   if (rules === undefined) return undefined;
   const { path, course } = rules;
   console.error(formatRulesNote(path));
-  const edits = hasDates(course) ? readEditedRules({ folder, course, now: now() }).undecided : [];
-  if (edits.length > 0)
+  const edits = hasDates(course) ? readEditedRules({ folder, course, now: now() }) : undefined;
+  if (edits !== undefined && edits.undecided.length > 0)
     console.error(
       `${formatChanges(edits)}\nTo apply this, run \`${commandLine('deadline')}\` in a terminal, and repeat this command.`,
     );

@@ -2,8 +2,11 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Course } from '../../../../course/policy/course.ts';
+import { hasSections } from '../../../../course/policy/sections.ts';
 import type { ValidationErrors } from '../../../../files/csv.ts';
 import { writeJson } from '../../../../files/json.ts';
+import { now } from '../../../../files/times.ts';
 import { writeFile } from '../../../../files/write.ts';
 import { WRITTEN_FILE } from '../../../../files/written.ts';
 import { UsageError } from '../../../../usage-error.ts';
@@ -11,14 +14,15 @@ import { FORMAT, FORMAT_FILE, hasCurrentFormat, isArchive } from '../../folder/f
 import { isChanging, JOURNAL, withJournal } from '../../folder/journal.ts';
 import { CRON_LOG, EXPORTS } from '../../folder/output.ts';
 import { HISTORY_FILE, rosterChanges } from '../people/roster-history.ts';
+import { sectionChanges } from '../people/section-history.ts';
 import { readDecidedTable, tablesIn } from '../records/decided.ts';
 import { DECIDED_TABLES } from '../records/decided-tables.ts';
 import { migrateResults } from '../results/migrate.ts';
 import { WAIVERS_FILE } from '../results/waivers.ts';
+import { DECLINED_RULES, keepReleasedCourse, noteCourse } from '../rules/policy.ts';
+import { readRoster } from '../tables/roster.ts';
 import { LOG_FILE } from '../upgrade/decision-log.ts';
 import { waiversOfOldFolder } from '../upgrade/waivers.ts';
-import { DECLINED_RULES, keepReleasedCourse, noteCourse } from './policy.ts';
-import { readRoster } from './roster.ts';
 
 /** With these lines, git keeps the rows that both sides added, and shares no locks, reports or logs. */
 const GIT_SETTINGS: Readonly<Record<string, readonly string[]>> = {
@@ -60,8 +64,7 @@ export function changeFolder<T>(folder: string, work: () => T): T {
     // Git must ignore the journal before it has personal data.
     for (const [name, lines] of Object.entries(GIT_SETTINGS)) addLines(join(folder, name), lines);
     if (!hasCurrentFormat(folder)) upgrade(folder);
-    noteCourse(folder);
-    noteRoster(folder);
+    noteRoster(folder, noteCourse(folder));
     return work();
   });
 }
@@ -83,11 +86,16 @@ function upgrade(folder: string): void {
 }
 
 /** An invalid roster is not noted. Its reader reports the errors. */
-function noteRoster(folder: string): void {
+function noteRoster(folder: string, course: Course | undefined): void {
   const errors: ValidationErrors = [];
   const { students } = readRoster(readDecidedTable(folder, 'roster.csv', errors), errors);
-  if (errors.length === 0 && students.length > 0)
-    addLines(join(folder, HISTORY_FILE), rosterChanges(tablesIn(folder), students));
+  if (errors.length > 0 || students.length === 0) return;
+  const tables = tablesIn(folder);
+  const sections = course && hasSections(course) ? sectionChanges(tables, students, now()) : [];
+  addLines(join(folder, HISTORY_FILE), [
+    ...rosterChanges(tables, students),
+    ...sections.map((line) => JSON.stringify(line)),
+  ]);
 }
 
 /** Adds the lines that a file lacks. */

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { Temporal } from 'temporal-polyfill';
 import { manualPage } from '../../../../course/command-line.ts';
 import { FILE, readCourseHere, textHere } from '../../../../course/course-here.ts';
@@ -10,6 +11,7 @@ import {
   readCourse,
   readDatedCourse,
 } from '../../../../course/policy/course.ts';
+import { spanOf, timesIn } from '../../../../course/policy/sections.ts';
 import { formatJson, writeJson } from '../../../../files/json.ts';
 import { readText } from '../../../../files/text.ts';
 import { UsageError, unlessInvalid } from '../../../../usage-error.ts';
@@ -17,8 +19,10 @@ import { COURSE_ID_FILE, readCourseId } from '../../folder/course-id.ts';
 import { undoInterruptedChange } from '../../folder/journal.ts';
 import { readTermRecord, SYNTHETIC_MARKER, TERM_RECORD, writeTermRecord } from '../../folder/term-record.ts';
 import { readDecidedTable } from '../records/decided.ts';
-import { readReleases } from './releases.ts';
-import { readSubmissions, type SubmissionRow } from './submissions.ts';
+import { readReleases } from '../tables/releases.ts';
+import { readSubmissions, type SubmissionRow } from '../tables/submissions.ts';
+import type { Harm } from './harm.ts';
+import { harmOf } from './harm.ts';
 
 /** The dates and rules of a term at its first release, unless the folder has its own `course.json`. */
 export const RELEASED_COURSE = 'released-course.json';
@@ -35,6 +39,11 @@ export interface Policy {
 export function readPolicy(folder: string): Policy {
   // The report's server outlives other commands, and each of its requests starts here.
   undoInterruptedChange(folder);
+  const written = writtenPolicy(folder);
+  return heldEditOf(folder, written.course)?.policy ?? written;
+}
+
+function writtenPolicy(folder: string): Policy {
   const own = ownPolicyFile(folder);
   // Stored rules aren't compared with today's labs, so that an old term always opens.
   if (own !== undefined) return policyOf(readText(own, 'json'), own);
@@ -53,8 +62,56 @@ function policyOf(text: string, path: string): Policy {
 
 /** The course of a private folder, for commands that need no dates. */
 export function readCourseOf(folder: string): Course {
-  if (ownPolicyFile(folder) !== undefined) return readPolicy(folder).course;
-  return rulesLeftBehind(folder)?.course ?? readCourseHere();
+  const course = writtenCourse(folder);
+  return heldEditOf(folder, course)?.policy.course ?? course;
+}
+
+function writtenCourse(folder: string): Course {
+  if (ownPolicyFile(folder) === undefined) return rulesLeftBehind(folder)?.course ?? readCourseHere();
+  undoInterruptedChange(folder);
+  return writtenPolicy(folder).course;
+}
+
+/** An edit that makes collected work worse off. The term keeps the rules that it last used, until a person says yes. */
+export interface HeldEdit {
+  readonly policy: Policy;
+  /** The edited file, and its rules. */
+  readonly file: string;
+  readonly edited: DatedCourse;
+  readonly harms: readonly Harm[];
+}
+
+/** Undefined for a term with saved rules, which follows no edit by itself. */
+export function heldEdit(folder: string): HeldEdit | undefined {
+  const course = unlessInvalid(() => writtenCourse(folder));
+  return course && heldEditOf(folder, course);
+}
+
+function heldEditOf(folder: string, edited: Course): HeldEdit | undefined {
+  const policy = replacedPolicy(folder, edited);
+  if (policy === undefined || !hasDates(edited)) return undefined;
+  const harms = harmOf(folder, policy.course, edited) ?? [];
+  return harms.length === 0 ? undefined : { policy, file: ownPolicyFile(folder) ?? FILE, edited, harms };
+}
+
+/** The rules that the term last used, if they aren't those that it would follow now. */
+function replacedPolicy(folder: string, written: Course): Policy | undefined {
+  if (hasSavedRules(folder)) return undefined;
+  const { rules } = readTermRecord(folder);
+  if (isDeepStrictEqual(rules, asStored(written))) return undefined;
+  if (rules !== undefined) return policyOf(formatJson(rules), join(folder, TERM_RECORD));
+  // Staff have added a course.json to a term with saved rules.
+  const saved = join(folder, RELEASED_COURSE);
+  return existsSync(saved) ? policyOf(readText(saved, 'json'), saved) : undefined;
+}
+
+function asStored(course: Course): unknown {
+  return JSON.parse(formatJson(course));
+}
+
+/** Makes these the rules that the term last used. */
+export function acceptRules(folder: string, course: DatedCourse): void {
+  writeTermRecord(folder, { ...readTermRecord(folder), rules: asStored(course) });
 }
 
 /** Until its first release, a term follows `labs/course.json`. Returns the rules that it last used, if that file is now another term's. */
@@ -74,22 +131,33 @@ function hasWorkIn(folder: string, course: DatedCourse): boolean {
   );
 }
 
-/** Notes the course that uses a folder, and its rules. Another course, or the dates of a later term, leave no trace. */
-export function noteCourse(folder: string): void {
-  if (isOtherCourse(folder)) return;
-  const { courseId = readCourseId(), rules } = readTermRecord(folder);
+/**
+ * Notes the course that uses a folder, and its rules, and returns them. Another course, the dates of a later term, and an edit that
+ * may need a person's yes leave no trace.
+ */
+export function noteCourse(folder: string): Course | undefined {
   // The commands that need the rules report their errors.
-  const course = unlessInvalid(() => readCourseOf(folder));
-  if (course === undefined || unlessInvalid(() => isPastTerm(course)) !== false) return;
-  const used = hasDates(course) ? JSON.parse(formatJson(course)) : rules;
-  writeTermRecord(folder, { courseId, rules: ownPolicyFile(folder) === undefined ? used : undefined });
+  const course = unlessInvalid(() => writtenCourse(folder));
+  if (isOtherCourse(folder) || course === undefined) return course;
+  const isOwn = ownPolicyFile(folder) !== undefined;
+  const isPast = unlessInvalid(() => isPastTerm(course)) !== false;
+  if (isPast && !isOwn) return course;
+  const last = readTermRecord(folder);
+  const courseId = last.courseId ?? (isPast ? undefined : readCourseId());
+  const replaced = replacedPolicy(folder, course);
+  const isAccepted = hasDates(course) && (!replaced || harmOf(folder, replaced.course, course)?.length === 0);
+  const rules = isAccepted ? asStored(course) : last.rules;
+  writeTermRecord(folder, { courseId, rules: hasSavedRules(folder) ? undefined : rules });
+  return course;
 }
 
 /** Whether the checkout has the dates of a later term, and so its checks. */
 export function isPastTerm({ lastDay }: Course): boolean {
   return (
     lastDay !== undefined &&
-    readCourse(textHere(), FILE).labs.every(({ deadline = '' }) => deadline > lastDay)
+    readCourse(textHere(), FILE)
+      .labs.flatMap(({ deadline }) => timesIn(deadline))
+      .every(({ time = '' }) => time > lastDay)
   );
 }
 
@@ -168,7 +236,8 @@ function requireSameTerm(folder: string, course: DatedCourse): void {
   const releases = readReleases(folder, course, []);
   if (releases.length === 0) return;
   const rows = submissionsIn(folder, course);
-  for (const { id, deadline } of course.labs) {
+  for (const { id, deadline: written } of course.labs) {
+    const deadline = spanOf(written).first;
     const scores = Object.values(releases.findLast(({ lab }) => lab === id)?.scores ?? {});
     const times = rows.flatMap(({ lab, submittedAt }) => (lab === id ? (submittedAt ?? []) : []));
     const due = instantOf(deadline, course);
