@@ -95,6 +95,7 @@ export const SLOW_FILES: Readonly<Record<string, number>> = {
   'grader/test/styles/law.guard.test.ts': 140,
   'grader/test/term-model/laws/laws.guard-isolated.test.ts': 620,
   'grader/test/term-model/laws/one-course.guard-isolated.test.ts': 40,
+  'grader/test/term-model/laws/own-dates.guard-isolated.test.ts': 120,
   'grader/test/term-model/lazy/lazy.guard-isolated.test.ts': 430,
   'grader/test/term-model/terms.guard-isolated.test.ts': 200,
   'grader/test/term-model/transcripts/transcripts.guard-isolated.test.ts': 90,

@@ -76,6 +76,7 @@ const forTeachers = [
   'course-json',
   'oral-exams',
   'private-folder',
+  'dates',
   'common-tasks',
 ].map((name) => `docs/for-teachers/${name}.md`);
 const others = [

@@ -1,6 +1,7 @@
 import '../term-model/mocks.ts';
 import { expect, it } from 'vitest';
 import { editions } from '../term-model/editions.ts';
+import { readPages } from './pages.ts';
 import { SampleTerm } from './sample-term.ts';
 import { followPage } from './shown-output.ts';
 
@@ -28,6 +29,16 @@ it('github.md shows the early news and a regrade request', async () => {
   }
   const reader = term.reader(['deadline', () => {}], ['deadline', request]);
   await followPage('docs/for-teachers/github.md', reader, (heading) => heading !== 'Hand out a lab');
+});
+
+it('dates.md shows sections, a mixed group and extensions', async () => {
+  const term = new SampleTerm();
+  const page = 'docs/for-teachers/dates.md';
+  const [, deadline] = /^"deadline": (.*)$/m.exec(readPages(page)[0].text);
+  const course = JSON.parse(editions.course);
+  course.labs.find(({ id }) => id === 'lab3').deadline = JSON.parse(deadline);
+  editions.course = JSON.stringify(course);
+  await followPage(page, term.reader());
 });
 
 it('common-tasks.md shows what each decision does', async () => {

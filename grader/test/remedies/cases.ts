@@ -150,7 +150,8 @@ export const VARIANTS = {
 } as const;
 
 export const KINDS_WITH_REMEDIES = (Object.keys(KINDS) as FindingKind[]).filter(
-  (kind) => !traitsOf(kind).isNote,
+  // Only an edit of the roster gives a student a section.
+  (kind) => !traitsOf(kind).isNote && kind !== 'unknown-section',
 );
 
 export const CASES: Record<string, FileContents> = {

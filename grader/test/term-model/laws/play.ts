@@ -19,6 +19,7 @@ import {
   revisionOf,
   type Sender,
   STUDENTS,
+  type Standing,
   type Term,
   timed,
   timeOf,
@@ -40,6 +41,7 @@ export class Play {
   readonly world: World;
   readonly works: Work[] = [];
   readonly extensions: Extension[] = [];
+  readonly standing: Standing[] = [];
   readonly due = { ...DUE };
   readonly faults = new Set<Fault>();
   writesUntilKill = Infinity;
@@ -59,7 +61,15 @@ export class Play {
     this.#writeRoster();
   }
 
-  #writeRules(rules: object) {
+  #writeRules(given: Term['rules']) {
+    const { sections } = this.term;
+    const timesOf = (lab: LabId) => ({
+      A: localTime(this.due[lab]),
+      B: localTime(this.due[lab] + sections.days * DAY),
+    });
+    const rules = sections
+      ? { ...given, labs: given.labs.map((lab) => ({ ...lab, deadline: timesOf(lab.id) })) }
+      : given;
     if (this.term.hasRulesInCheckout) editions.course = JSON.stringify(rules);
     else this.office.write('course.json', JSON.stringify(rules));
   }
@@ -91,7 +101,8 @@ export class Play {
       'name,studentId,login,email,section,canvasId',
       listed.map((who) => {
         const canvasId = term.platform === 'canvas' ? userIdOf(term, who) : '';
-        return `${NAMES[who]},s-${who},${who in marks ? who : ''},${emailOf(who)},A,${canvasId}`;
+        const section = term.sections?.inB.includes(who as Login) ? 'b' : 'A';
+        return `${NAMES[who]},s-${who},${who in marks ? who : ''},${emailOf(who)},${section},${canvasId}`;
       }),
     );
     if (term.labs.includes('lab4'))
@@ -101,6 +112,17 @@ export class Play {
         STUDENTS.map((who) => `lab4,${this.ownerOf(who, 'lab4')},${who}`),
       );
     this.writeMarks();
+  }
+
+  #writeExtensions() {
+    const header = `lab,login,until,reason${this.standing.length > 0 ? ',days,from' : ''}`;
+    const padding = this.standing.length > 0 ? ',,' : '';
+    this.office.writeTable('extensions.csv', header, [
+      ...this.extensions.map((one) => `${one.lab},${one.who},${localTime(endOf(one))},ill${padding}`),
+      ...this.standing.map(
+        (one) => `,${one.who},,accommodation,${one.days},${localTime(timeOf(one)).slice(0, 10)}`,
+      ),
+    ]);
   }
 
   ownerOf(who: Sender, lab: LabId, at: number = this.world.now): string {
@@ -195,11 +217,10 @@ export class Play {
         return;
       case 'extension':
         this.extensions.push(event);
-        return this.office.writeTable(
-          'extensions.csv',
-          'lab,login,until,reason',
-          this.extensions.map((one) => `${one.lab},${one.who},${localTime(endOf(one))},ill`),
-        );
+        return this.#writeExtensions();
+      case 'standing':
+        this.standing.push(event);
+        return this.#writeExtensions();
       case 'request': {
         const { requests } = this.repositoryOf(event);
         return requests.push({

@@ -57,6 +57,8 @@ export type Work = By<
   Sender
 >;
 export type Extension = By<'extension', { until: number }>;
+/** A standing extension, which staff enter on its day. */
+export type Standing = By<'standing', { days: number }>;
 /** If it `isEnteredLate`, it was agreed on its day, and staff enter it after its end. */
 export type Resit = By<'resit', { days: number; cap: number | undefined; isEnteredLate: boolean }>;
 export type Points = By<'points', { points: number }>;
@@ -93,6 +95,7 @@ export type Event =
   | RosterChange
   | Work
   | Extension
+  | Standing
   | Decision
   | Mark
   | Merge
@@ -164,6 +167,8 @@ export interface Term {
   readonly hasRowWithoutLogin?: boolean;
   /** Staff keep the rules in `labs/course.json`, and not in the private folder. */
   readonly hasRulesInCheckout?: boolean;
+  /** Section B is due this many days after section A. Without it, the class has one deadline. */
+  readonly sections?: { readonly inB: readonly Login[]; readonly days: number };
   readonly events: readonly Event[];
 }
 

@@ -17,7 +17,12 @@ export function schedulesOf(facts: Facts, now: string): (login: string) => Sched
   const grantsOf = byLogin(grants);
   const sections = once(() =>
     hasSections(course)
-      ? readSectionHistory(tablesIn(folder), roster.students, enrollment.loginNow, now)
+      ? readSectionHistory(
+          tablesIn(folder),
+          [...roster.students, ...enrollment.listedButLeft],
+          enrollment.loginNow,
+          now,
+        )
       : undefined,
   );
   const attendee = (login: string): Attendee => ({
