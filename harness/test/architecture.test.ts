@@ -250,7 +250,7 @@ const LAYERS = {
   'grader/src/judging': 'explain remember score judge load plan hints points result',
   'grader/src/term': 'report pages status exam grade-report similarity grading gradebook',
   'grader/src/term/gradebook': 'personal-data decisions release cases grades facts folder',
-  'grader/src/term/gradebook/facts': 'book tables records people upgrade results',
+  'grader/src/term/gradebook/facts': 'store rules book tables records people upgrade results',
   'harness/src':
     'programs judge diagnose cluster interactive run guarantees checks explore evidence sim sockets linearizability host load node system',
 };

@@ -169,6 +169,9 @@ const VARIANTS = {
   'labs.work': [{}, labsWith({ work: 'individual' })],
   'labs.grading': ['pass-fail', 'practice'].map((grading) => labsWith({ grading, weight: undefined })),
   'labs.weight': [{}, labsWith({ weight: 1 })],
+  'labs.deadline.NAME': ['Monday', 'Friday'].map((day) =>
+    labsWith({ deadline: { A: `week 9, ${day} 12:00` } }),
+  ),
   'labs.deadline': [{}, labsWith({ deadline: 'week 9, Monday 12:00' })],
   'labs.passAt': [{}, labsWith({ passAt: 80 })],
   lastDay: [{}, { lastDay: 'week 17, Monday 12:00' }],

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { readFailure } from '../../src/judging/result/saved-failures.ts';
 import { readDraftFile } from '../../src/term/exam/saved-drafts.ts';
 import { readPacket } from '../../src/term/exam/saved-packet.ts';
-import { upgradeFolder } from '../../src/term/gradebook/facts/change/change.ts';
 import { formatScores, readResultFile } from '../../src/term/gradebook/facts/results/result-file.ts';
+import { upgradeFolder } from '../../src/term/gradebook/facts/store/change.ts';
 import { formatVersionOf } from '../../src/term/gradebook/folder/folder-format.ts';
 import { folderWith, resultOf } from '../gradebook/folders.ts';
 

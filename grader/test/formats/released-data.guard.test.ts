@@ -24,7 +24,7 @@ import {
 } from '../../src/term/gradebook/facts/results/result-file.ts';
 import { readComparison } from '../../src/term/gradebook/facts/results/saved-pairs.ts';
 import { readPolicy } from '../../src/term/gradebook/facts/rules/policy.ts';
-import { readSecrets } from '../../src/term/gradebook/facts/tables/seeds.ts';
+import { readSecrets } from '../../src/term/gradebook/facts/store/seeds.ts';
 import { solutionOf } from '../cli/submissions.ts';
 import { runCommand } from '../run-command.ts';
 import { lostFields, unpack } from './releases.ts';

@@ -15,7 +15,7 @@ import { keepHandedOut, keepStarterCode } from '../../src/submissions/starter-hi
 import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
 import { openAnomalies } from '../../src/term/gradebook/decisions/confirm.ts';
 import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
-import { readSeen } from '../../src/term/gradebook/facts/tables/seen.ts';
+import { readSeen } from '../../src/term/gradebook/facts/store/seen.ts';
 import { folderWith, writeInto } from '../gradebook/folders.ts';
 import { course2020, daysAfter, POLICY_2020 } from '../gradebook/records.ts';
 import { root } from '../handout/handout.ts';

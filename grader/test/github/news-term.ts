@@ -1,6 +1,6 @@
 import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
-import { storeCollected } from '../../src/term/gradebook/facts/change/store.ts';
-import { recordSeen } from '../../src/term/gradebook/facts/tables/seen.ts';
+import { storeCollected } from '../../src/term/gradebook/facts/store/from-github.ts';
+import { recordSeen } from '../../src/term/gradebook/facts/store/seen.ts';
 import { release } from '../../src/term/gradebook/release/release.ts';
 import { COURSE, Uploads } from '../gradebook/doubt.ts';
 import { resultFiles, writeInto } from '../gradebook/folders.ts';

@@ -7,7 +7,7 @@ import { requestsIn } from '../../src/platforms/github/requests.ts';
 import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
 import { decide } from '../../src/term/gradebook/decisions/decide.ts';
 import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
-import { writeRegradeRequests } from '../../src/term/gradebook/facts/change/store.ts';
+import { writeRegradeRequests } from '../../src/term/gradebook/facts/store/from-github.ts';
 import { needsRelease, release } from '../../src/term/gradebook/release/release.ts';
 import { serveReport } from '../../src/term/report/serve.ts';
 import { folderWith, ROSTER, resultFiles, resultOf, writeInto } from '../gradebook/folders.ts';

@@ -7,7 +7,7 @@ import type { GitHub, PushEvent } from '../../src/platforms/github/client.ts';
 import { Clone } from '../../src/platforms/github/clone.ts';
 import { collectOne } from '../../src/platforms/github/pushes.ts';
 import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
-import { storeCollected } from '../../src/term/gradebook/facts/change/store.ts';
+import { storeCollected } from '../../src/term/gradebook/facts/store/from-github.ts';
 import { addLines } from '../../src/term/grading/submissions-file.ts';
 import { folderWith, ROSTER } from '../gradebook/folders.ts';
 import { course2020, daysAfter } from '../gradebook/records.ts';

@@ -3,7 +3,7 @@ import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
 import { adjust, membersOf } from '../../src/term/gradebook/decisions/adjust.ts';
 import { openAnomalies } from '../../src/term/gradebook/decisions/confirm.ts';
 import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
-import { storeCollected } from '../../src/term/gradebook/facts/change/store.ts';
+import { storeCollected } from '../../src/term/gradebook/facts/store/from-github.ts';
 import { misnamedFiles } from '../../src/term/gradebook/folder/misnamed-files.ts';
 import { termFiles } from '../../src/term/gradebook/personal-data/archive.ts';
 import { needsRelease, release } from '../../src/term/gradebook/release/release.ts';

@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { settleRules } from '../../src/cli/staff/term/edited-rules.ts';
-import { changeFolder } from '../../src/term/gradebook/facts/change/change.ts';
-import { readPolicy } from '../../src/term/gradebook/facts/rules/policy.ts';
+import { heldEdit, readPolicy } from '../../src/term/gradebook/facts/rules/policy.ts';
+import { changeFolder } from '../../src/term/gradebook/facts/store/change.ts';
 import { editedRules } from '../../src/term/gradebook/grades/age/rules.ts';
 import { release } from '../../src/term/gradebook/release/release.ts';
-import { A, course, LATE, NOW, ON_TIME, result, rows, termIn, termWith } from '../remedies/cases.ts';
+import { A, course, LATE, NOW, ON_TIME, result, roster, rows, termIn, termWith } from '../remedies/cases.ts';
 import { COURSE } from './doubt.ts';
-import { writeInto } from './folders.ts';
+import { folderWith, writeInto } from './folders.ts';
 
 const log = vi.fn();
 beforeEach(() => {
@@ -45,6 +45,11 @@ describe('an edit of the rules', () => {
       { ...result(), ...result({ lab: 'lab4', points: 100 }) },
       withLab3({ weight: 3 }),
     ],
+    [
+      'the final grade so far falls',
+      { ...result({ points: 90 }), 'marks.csv': 'login,exam\nada,90\n' },
+      { letters: { A: 95, C: 50, F: 0 } },
+    ],
   ])('waits for a yes if %s', (harm, work, settings) => {
     const folder = termOf(work);
     const before = readPolicy(folder).course;
@@ -64,6 +69,23 @@ describe('an edit of the rules', () => {
     const folder = edit(termOf(work), settings);
     expect(readPolicy(folder).course).toMatchObject(settings);
     expect(editedRules(termIn(folder).book).undecided).toEqual([]);
+  });
+
+  it('is noticed if the tables fit only the new rules', () => {
+    const folder = termOf(result());
+    writeInto(folder, { 'groups.csv': 'lab,group,login\n4,north,ada\n' });
+    const [lab3, lab4] = dueOn('04').labs;
+    edit(folder, { labs: [lab3, { ...lab4, work: 'group' }] });
+    expect(heldEdit(folder).harms).toMatchObject([{ text: 'late days 0 → 2' }]);
+  });
+
+  it('in a course.json is noticed after a release, but not in a stored term that had both files', () => {
+    const saved = { 'released-course.json': course({ labs: COURSE.labs })['course.json'] };
+    const stored = termWith({ ...saved, ...course(dueOn('04')), ...result() });
+    expect(harmsIn(stored)).toEqual([]);
+    const running = folderWith({ ...saved, ...roster('Ada,1,ada,,'), ...result() });
+    changeFolder(running, () => {});
+    expect(harmsIn(edit(running, dueOn('04')))).toEqual(['late days 0 → 2']);
   });
 
   it('is compared with the last one that applied', () => {

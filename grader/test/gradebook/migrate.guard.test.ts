@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { changeFolder } from '../../src/term/gradebook/facts/change/change.ts';
+import { changeFolder } from '../../src/term/gradebook/facts/store/change.ts';
 import { sweep } from '../kill-sweep/sweep.ts';
 import { readResults } from '../read-results.ts';
 import { folderWith, ROSTER, resultFiles } from './folders.ts';

@@ -8,14 +8,15 @@ import { readAnnouncedCourse } from '../../src/course/rules/announced-course.ts'
 import { courseRules } from '../../src/course/rules/rules.ts';
 import { formatDeadline } from '../../src/feedback/terminal/score-text.ts';
 import { latenessNow } from '../../src/judging/score/lateness-now.ts';
-import { labPages } from '../../src/platforms/feedback/lab-pages.ts';
+import { decideTime } from '../../src/platforms/downloads/times.ts';
+import { labPages, verdictPage } from '../../src/platforms/feedback/lab-pages.ts';
 import { needsAttention } from '../../src/term/gradebook/cases/finding.ts';
-import { changeFolder } from '../../src/term/gradebook/facts/change/change.ts';
+import { changeFolder } from '../../src/term/gradebook/facts/store/change.ts';
 import { release } from '../../src/term/gradebook/release/release.ts';
 import { personJson } from '../../src/term/report/person.ts';
 import { scoresPage } from '../../src/term/status/personal/scores-page.ts';
-import { course, findingsIn, offersOf, result, roster, termIn, termWith } from '../remedies/cases.ts';
-import { Desk, UNDO } from '../remedies/desk.ts';
+import { course, findingsIn, offersOf, result, roster, rows, termIn, termWith } from '../remedies/cases.ts';
+import { Desk, scoreIn, UNDO } from '../remedies/desk.ts';
 import { COURSE } from './doubt.ts';
 import { writeInto } from './folders.ts';
 import { oslo } from './records.ts';
@@ -46,6 +47,17 @@ const collected = (...searches) => ({
     })),
   }),
 });
+function uploaded(owner: string, authors: string[], at = oslo('2020-02-03T12:00')) {
+  const repository = `uploads/lab3/${owner}/000000000000`;
+  const note = { lab: 'lab3', repository, key: 'k', uploader: 'u', authors, times: [], at };
+  const uploads = [{ ...note, isTimeAssumed: false, isLate: false, isDraft: false }];
+  return {
+    'uploads.json': JSON.stringify({ uploads, recipients: [] }),
+    [`${repository}/a.ts`]: '',
+    ...rows(`3,${owner},${repository},,${at},push,0`),
+    ...result({ owner, folder: repository, at, files: 'k' }),
+  };
+}
 const term = (files = {}) => termWith({ ...course({ labs: LABS }), ...inSections('Tue'), ...files });
 
 /** The days of February on which Labs 3 and 4 are due. */
@@ -87,6 +99,13 @@ describe('a section', () => {
     };
     on('12');
     expect([heldWith('04'), heldWith('05')]).toEqual([[], ['unknown-section']]);
+  });
+
+  it("that is unknown doesn't make a punctual upload late once it is known", () => {
+    on('10');
+    const { book } = termIn(term(inSections('')));
+    const { at } = decideTime(book, 'lab3', { platform: 'Canvas' }, { work: book.workOf('ada')[0] }, [], []);
+    expect(Date.parse(at)).toBe(Date.parse(oslo('2020-02-04T23:59')));
   });
 
   it("gives a mixed group the latest of its members' deadlines", () => {
@@ -253,6 +272,21 @@ describe("a student's first score", () => {
     expect(pageOf(folder, 'North')).not.toMatch(/[48] February/);
   });
 
+  it('leaves her group its early verdict, without the date of her wait', () => {
+    on('07');
+    const files = {
+      ...course({ labs: LABS, earlyVerdict: true }),
+      ...NORTH,
+      ...work,
+      ...typed('3,ada,,1,,why'),
+    };
+    const all = termIn(term(files));
+    const north = all.labs[0].owners.find((one) => one.work.owner === 'North');
+    expect(verdictPage(all, all.labs[0], north, { type: 'folder' }, undefined)).toMatch(
+      /passes so far.*follow after your slip days/,
+    );
+  });
+
   it("doesn't wait for them with --early", () => {
     on('09');
     expect(released(term({ ...NORTH, ...work, ...typed('3,ada,,4,,why') }), true)).toContain('ada');
@@ -308,6 +342,36 @@ describe('a student who leaves a group', () => {
     writeInto(folder, { 'groups.csv': groups });
     desk.send(UNDO);
     expect(groupsOf(folder)).toEqual(['South', 'South']);
+  });
+
+  it('keeps uploaded work and a typed extension of a group that has dissolved', () => {
+    on('12');
+    const folder = term({ ...uploaded('North', ['ada', 'bob']), ...typed('3,North,,2,,why') });
+    const findings = findingsIn(folder, 'group-changed');
+    expect(findings.map(({ owners, isBlocking }) => [owners, isBlocking])).toEqual([
+      [['ada'], true],
+      [['bob'], true],
+    ]);
+    const [{ type, lab, name, values }] = offersOf(findings[0]);
+    new Desk(folder).send({ action: type, lab, owner: name, ...values });
+    expect([groupsOf(folder), dueDays(folder, 'bob'), scoreIn(folder, 'bob')]).toEqual([
+      ['North', 'bob'],
+      [6, 18],
+      '80 points',
+    ]);
+  });
+
+  it("doesn't move the deadline of her new group in a collected lab", () => {
+    on('12');
+    const folder = term({
+      ...inSections('Thu'),
+      'groups.csv': 'group,login\nSouth,ada\nNorth,bob\nSouth,eve\n',
+      ...collected({ lab: 'lab3' }, { lab: 'lab3', owner: 'South', authors: ['eve'] }),
+    });
+    expect([dueDays(folder, 'eve'), dueDays(folder, 'bob')]).toEqual([
+      [4, 20],
+      [6, 18],
+    ]);
   });
 
   it("is shown as her partner's former partner if they have common code later", () => {

@@ -9,7 +9,7 @@ import { adjust } from '../../src/term/gradebook/decisions/adjust.ts';
 import { WHOLE_CLASS, withEffects } from '../../src/term/gradebook/decisions/effects/effects.ts';
 import { perform, undo } from '../../src/term/gradebook/decisions/remedies/actions.ts';
 import { findStudent } from '../../src/term/gradebook/facts/book/book.ts';
-import { changeFolder } from '../../src/term/gradebook/facts/change/change.ts';
+import { changeFolder } from '../../src/term/gradebook/facts/store/change.ts';
 import { termFiles } from '../../src/term/gradebook/personal-data/archive.ts';
 import { planPurge, purge } from '../../src/term/gradebook/personal-data/purge.ts';
 import { release } from '../../src/term/gradebook/release/release.ts';

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { parseArrival } from '../../src/files/times.ts';
 import { adjust } from '../../src/term/gradebook/decisions/adjust.ts';
 import { ACTIONS } from '../../src/term/gradebook/decisions/remedies/actions.ts';
-import { upgradeFolder } from '../../src/term/gradebook/facts/change/change.ts';
+import { upgradeFolder } from '../../src/term/gradebook/facts/store/change.ts';
 import { planPurge } from '../../src/term/gradebook/personal-data/purge.ts';
 import { addLines } from '../../src/term/grading/submissions-file.ts';
 import {

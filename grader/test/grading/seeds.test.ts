@@ -1,7 +1,7 @@
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { drawSeeds, readSecrets } from '../../src/term/gradebook/facts/tables/seeds.ts';
+import { drawSeeds, readSecrets } from '../../src/term/gradebook/facts/store/seeds.ts';
 import { scratchFolder } from '../scratch-folder.ts';
 
 let folder = '';

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { basisOfStep } from '../../src/term/gradebook/decisions/remedies/basis.ts';
 import { commandOf } from '../../src/term/gradebook/decisions/remedies/command.ts';
 import { basisOfChoice } from '../../src/term/gradebook/facts/book/choice-basis.ts';
-import { readSeen, recordSeen } from '../../src/term/gradebook/facts/tables/seen.ts';
+import { readSeen, recordSeen } from '../../src/term/gradebook/facts/store/seen.ts';
 import { archive } from '../../src/term/gradebook/personal-data/archive.ts';
 import { planPurge, purge } from '../../src/term/gradebook/personal-data/purge.ts';
 import { siteOf } from '../../src/term/pages/site.ts';

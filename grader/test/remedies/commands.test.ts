@@ -233,10 +233,10 @@ describe('enter', () => {
     const edits = correct();
     const [header, ...lines] = text.trim().split('\r\n');
     expect(tablesIn(folder)['extensions.csv'].split('\r\n')).toEqual([
-      `${header};revokes;id;by;at;partOf;saw;settles;key`,
+      `${header};days;from;revokes;id;by;at;partOf;saw;settles;key`,
       ...lines,
-      expect.stringMatching(/^called;ada;3;2020-02-09T12:00;ill;;d1-/),
-      expect.stringMatching(/^called;ada;3;2021-02-09 12:00;Replaced;same row;d2-/),
+      expect.stringMatching(/^called;ada;3;2020-02-09T12:00;ill;;;;d1-/),
+      expect.stringMatching(/^called;ada;3;2021-02-09 12:00;Replaced;;;same row;d2-/),
       '',
     ]);
     undo(folder, read, edits, author);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { perform } from '../../src/term/gradebook/decisions/remedies/actions.ts';
 import { previewOf } from '../../src/term/gradebook/decisions/remedies/preview.ts';
-import { changeFolder } from '../../src/term/gradebook/facts/change/change.ts';
+import { changeFolder } from '../../src/term/gradebook/facts/store/change.ts';
 import { FORMAT } from '../../src/term/gradebook/folder/folder-format.ts';
 import { personJson } from '../../src/term/report/person.ts';
 import { writeInto } from '../gradebook/folders.ts';

@@ -1,4 +1,4 @@
-import { appendFileSync, readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { planPurge } from '../../src/term/gradebook/personal-data/purge.ts';
@@ -51,11 +51,18 @@ it('counts a row that is typed below the revocation of an equal one, and asks ab
   expect([extended(folder), findingsIn(folder, 'double-decision').length]).toEqual([['ada'], 1]);
 });
 
-it('names a comma that puts part of a reason into the column revokes', () => {
+it('names a comma that puts part of a reason into another column', () => {
   const folder = termWith(TERM);
   new Desk(folder).send(EXTEND);
-  appendFileSync(join(folder, 'extensions.csv'), `3,bob,${UNTIL},ill,1 week\n`);
-  expect(() => termIn(folder)).toThrow('row 3: "1 week" in the column revokes');
+  const path = join(folder, 'extensions.csv');
+  const text = readFileSync(path, 'utf8');
+  for (const [commas, column] of [
+    [',', 'days'],
+    [',,,', 'revokes'],
+  ]) {
+    writeFileSync(path, `${text}3,bob,${UNTIL},ill${commas}1 week\n`);
+    expect(() => termIn(folder)).toThrow(`row 3: "1 week" in the column ${column}`);
+  }
 });
 
 it('takes any decision back by its id, and restores it by that of the revocation', async () => {

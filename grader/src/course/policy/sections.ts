@@ -33,12 +33,16 @@ export function mapTimes<Time extends string | undefined, Other>(
     : change(deadline, undefined);
 }
 
-/** The times of the first and the last section. Local times in ISO 8601 can be compared as strings. */
-export function spanOf(deadline: LabDeadline<string>): { readonly first: string; readonly last: string } {
+/** The times of the sections in order. Local times in ISO 8601 can be compared as strings. */
+export function spanOf(deadline: LabDeadline<string>): {
+  readonly first: string;
+  readonly later: readonly string[];
+  readonly last: string;
+} {
   const [first = '', ...later] = timesIn(deadline)
     .map(({ time }) => time)
     .sort();
-  return { first, last: later.at(-1) ?? first };
+  return { first, later, last: later.at(-1) ?? first };
 }
 
 export function hasSections({ labs }: { readonly labs: readonly { readonly deadline: unknown }[] }): boolean {

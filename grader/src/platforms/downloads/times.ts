@@ -1,9 +1,10 @@
 /** When an upload was made. The times of the files in a download are those of the download. */
+
 import { sectionDatesOf } from '../../course/policy/grades/due-dates.ts';
 import { lastInstant } from '../../course/policy/lateness.ts';
 import { isBy } from '../../course/policy/submissions.ts';
 import { parseArrival, parseInstant, parseLocalTime } from '../../files/times.ts';
-import { type Book, type UploadNote, wasCompleted } from '../../term/gradebook/gradebook.ts';
+import { type Book, knowsDeadline, type UploadNote, wasCompleted } from '../../term/gradebook/gradebook.ts';
 import type { Author } from './authors.ts';
 import type { Upload } from './layout.ts';
 
@@ -54,7 +55,10 @@ export function decideTime(
   // Staff are asked only about work that has an owner.
   const isUnasked = platform === 'Folder' && work === undefined;
   if (platform === 'Moodle' || isLate || mayBeResit || isAfterEnd || isUnasked) return NO_TIME;
-  const deadlines = (work?.members ?? []).map((login) => datesOf(login, lab).deadline.local);
+  // Punctual work must stay so when staff fill in a student's section.
+  const deadlines = (work?.members ?? []).map((login) =>
+    knowsDeadline(book, login, lab) ? datesOf(login, lab).deadline.local : usual.local,
+  );
   const due = parseInstant(deadlines.sort()[0] ?? usual.local, course.timeZone).value ?? now;
   return { times: [], at: Date.parse(due) < Date.parse(now) ? due : now, isTimeAssumed: true };
 }

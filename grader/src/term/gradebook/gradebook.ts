@@ -80,8 +80,6 @@ export { adjustmentsOf, marksOf, workOfUpload } from './facts/book/rows-of.ts';
 export { lastSearch, offeredTimes, unmergedBranches } from './facts/book/searches.ts';
 export { sourceOf } from './facts/book/source.ts';
 export { OwnerWork } from './facts/book/work.ts';
-export { changeFolder, upgradeFolder } from './facts/change/change.ts';
-export { forgetRegradeRequest, storeCollected, writeRegradeRequests } from './facts/change/store.ts';
 export type { Identity, IdentityField } from './facts/people/identity.ts';
 export { readSectionLines } from './facts/people/roster-history.ts';
 export { EMAIL_COLUMNS, ID_COLUMNS, identifierIn, readTermTable } from './facts/people/student-column.ts';
@@ -128,6 +126,10 @@ export {
   requireOwnCourse,
   wayBackToTerm,
 } from './facts/rules/policy.ts';
+export { changeFolder, upgradeFolder } from './facts/store/change.ts';
+export { forgetRegradeRequest, storeCollected, writeRegradeRequests } from './facts/store/from-github.ts';
+export { drawSeeds, type LabSeeds, readSecrets } from './facts/store/seeds.ts';
+export { isSource, readSeen, recordSeen, type Seen, type Source } from './facts/store/seen.ts';
 export {
   ADJUSTMENT_COLUMNS,
   adjustmentErrors,
@@ -171,8 +173,6 @@ export {
 } from './facts/tables/regrades.ts';
 export { forLogin, Release, ReleasedScore, releaseFor } from './facts/tables/releases.ts';
 export { readRoster, type Student } from './facts/tables/roster.ts';
-export { drawSeeds, type LabSeeds, readSecrets } from './facts/tables/seeds.ts';
-export { isSource, readSeen, recordSeen, type Seen, type Source } from './facts/tables/seen.ts';
 export {
   folderKey,
   folderName,

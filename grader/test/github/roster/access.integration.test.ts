@@ -9,7 +9,7 @@ import { termOf } from '../../../src/term/gradebook/cases/term/term.ts';
 import { openAnomalies } from '../../../src/term/gradebook/decisions/confirm.ts';
 import { perform, undo } from '../../../src/term/gradebook/decisions/remedies/actions.ts';
 import { readBook } from '../../../src/term/gradebook/facts/book/book.ts';
-import { storeCollected } from '../../../src/term/gradebook/facts/change/store.ts';
+import { storeCollected } from '../../../src/term/gradebook/facts/store/from-github.ts';
 import { Agenda } from '../../../src/term/status/agenda.ts';
 import { rosterGaps, toWithdraw } from '../../../src/term/status/roster-gaps.ts';
 import { folderWith, resultFiles, writeInto } from '../../gradebook/folders.ts';

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { upgradeFolder } from '../../../src/term/gradebook/facts/change/change.ts';
-import { recordSeen } from '../../../src/term/gradebook/facts/tables/seen.ts';
+import { upgradeFolder } from '../../../src/term/gradebook/facts/store/change.ts';
+import { recordSeen } from '../../../src/term/gradebook/facts/store/seen.ts';
 import { completionKey } from '../../../src/term/gradebook/grades/age/sources.ts';
 import { release } from '../../../src/term/gradebook/release/release.ts';
 import { confirm } from '../confirm.ts';

@@ -395,7 +395,7 @@ it('sees a folder as it is today, so that old files do not delay the release', a
   expect(stdout).not.toMatch(/Moodle|Canvas/);
 });
 
-it('says whose pages must be sent again, and shows an extension beside the deadline', async () => {
+it('says whose pages must be sent again, and shows an extension in place of the deadline', async () => {
   const term = termWith().at('2020-02-20T12:00');
   await collect(term, { ...work('ada/'), ...work('bo/', 70) }, 'login,submittedAt\nbo,2020-02-08 08:00\n');
   await term.run('release', '--lab', '3', '--by', 'ta');
@@ -417,6 +417,6 @@ it('says whose pages must be sent again, and shows an extension beside the deadl
   await term.run('release', '--lab', '3', '--by', 'ta');
   expect(await publish()).toContain('Only these have changed, so send them: bo\n');
   expect(term.read('feedback/lab3/sources/bo/lab3.md')).toContain(
-    '23:59, extended to Sun 9 February 2020 12:00. Submitted',
+    '\n\nDeadline extended to Sun 9 February 2020 12:00. Submitted',
   );
 });

@@ -14,8 +14,8 @@ import { Desk } from '../../remedies/desk.ts';
 import { makeTerm } from '../exam/term.ts';
 
 const disk = vi.hoisted(() => ({ code: '' }));
-vi.mock('../../../src/term/gradebook/facts/change/change.ts', async (original) => {
-  const real = await original<typeof import('../../../src/term/gradebook/facts/change/change.ts')>();
+vi.mock('../../../src/term/gradebook/facts/store/change.ts', async (original) => {
+  const real = await original<typeof import('../../../src/term/gradebook/facts/store/change.ts')>();
   const changeFolder = (...given: Parameters<typeof real.changeFolder>) => {
     if (disk.code)
       throw Object.assign(new Error(`${disk.code}: write`), { code: disk.code, syscall: 'write' });

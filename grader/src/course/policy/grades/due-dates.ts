@@ -1,7 +1,7 @@
 import { Temporal } from 'temporal-polyfill';
 import type { DatedCourse } from '../course.ts';
 import { daysLate, deadlineAt, lastInstant } from '../lateness.ts';
-import { spanOf, timesIn } from '../sections.ts';
+import { spanOf } from '../sections.ts';
 import type { Submission } from '../submissions.ts';
 import type { DueDates, Extension, Schedule } from './assessment.ts';
 
@@ -47,9 +47,7 @@ export function dueDatesOf(
 export function sectionDatesOf(course: DatedCourse, lab: string): [DueDates, ...DueDates[]] {
   const datesAt = (time: string): DueDates =>
     dueDatesOf(course, lab, { deadlines: new Map([[lab, time]]), extensions: [] });
-  const [first = '', ...later] = timesIn(labIn(course, lab).deadline)
-    .map(({ time }) => time)
-    .sort();
+  const { first, later } = spanOf(labIn(course, lab).deadline);
   return [datesAt(first), ...later.map(datesAt)];
 }
 

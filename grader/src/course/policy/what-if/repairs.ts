@@ -224,7 +224,7 @@ export interface Offer {
   readonly rivals: readonly string[];
 }
 
-/** The `failed` labs are repaired together with this one only if it is due and has failed too. Otherwise, she can repair them first. */
+/** The `failed` labs are repaired together with this one only once it is due. Until then, she can repair them first. */
 export function offerFor(
   course: DatedCourse,
   record: StudentRecord,
@@ -233,6 +233,6 @@ export function offerFor(
   now: string,
 ): Offer {
   const isDue = !isBy(now, lastInstant(attemptsOf(course, record, lab).dueDates.deadline));
-  const rivals = isDue && failed.includes(lab) ? rivalsOf(course, record, lab, failed) : [];
+  const rivals = isDue ? rivalsOf(course, record, lab, failed) : [];
   return { rivals, repairs: repairsOf(course, record, lab, rivals) };
 }

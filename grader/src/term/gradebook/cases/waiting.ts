@@ -6,7 +6,7 @@
 import { byOwner } from '../../lookup.ts';
 import type { Book } from '../facts/book/book.ts';
 import { oncePerBook, oncePerLab } from '../facts/book/once-per-lab.ts';
-import { readSeen } from '../facts/tables/seen.ts';
+import { readSeen } from '../facts/store/seen.ts';
 import { awaitedBy } from '../grades/age/awaited.ts';
 import { firstDueAt, isDueFor } from '../grades/age/moments.ts';
 import type { StudentLab } from '../grades/student-lab.ts';

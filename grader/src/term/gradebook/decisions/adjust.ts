@@ -12,7 +12,7 @@ import { UsageError } from '../../../usage-error.ts';
 import { isCalled, sameName } from '../../names.ts';
 import { type Book, findStudent, type OwnerWork, openBook } from '../facts/book/book.ts';
 import { NO_RESULT, resultName } from '../facts/book/result-name.ts';
-import { changeFolder } from '../facts/change/change.ts';
+import { changeFolder } from '../facts/store/change.ts';
 import { cellsOfAdjustment } from '../facts/tables/adjustment-records.ts';
 import { ADJUSTMENTS, adjustmentErrors, isImported, timeErrors } from '../facts/tables/adjustment-rows.ts';
 import { forLogin } from '../facts/tables/releases.ts';

@@ -7,7 +7,7 @@ import { UsageError } from '../../../usage-error.ts';
 import { isCalled } from '../../names.ts';
 import { answersTo, answerTo, requestsOf, unnamedSince } from '../facts/book/answers.ts';
 import { type Book, type OwnerWork, openBook } from '../facts/book/book.ts';
-import { changeFolder } from '../facts/change/change.ts';
+import { changeFolder } from '../facts/store/change.ts';
 import { isAttempt, plainValue } from '../facts/tables/adjustment-rows.ts';
 import type { RegradeRequest } from '../facts/tables/regrades.ts';
 import { adjust, membersOf, type NewAdjustment, type Recorded } from './adjust.ts';

@@ -15,7 +15,7 @@ const SCHEMA = 'lab-term/12';
 export interface TermRecord {
   /** Of the first course with an id that used the folder. */
   readonly courseId?: string | undefined;
-  /** The rules as the term last used them. Missing while it has saved rules. */
+  /** The rules as the term last used them. An edit is compared with them. */
   readonly rules?: unknown;
 }
 

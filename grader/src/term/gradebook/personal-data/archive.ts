@@ -5,7 +5,7 @@ import { shareWithGroup } from '../../../files/sharing.ts';
 import { writeFolder } from '../../../files/staging.ts';
 import { makeFolder, writeTree } from '../../../files/write.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { changeFolder } from '../facts/change/change.ts';
+import { changeFolder } from '../facts/store/change.ts';
 import { FORMAT_FILE, isArchive } from '../folder/folder-format.ts';
 import { outsideRepository } from '../folder/location.ts';
 

@@ -41,7 +41,7 @@ export function verdictText(book: Book, one: StudentLabEntry, notice: Notice, kn
 
 function stateText(book: Book, one: StudentLabEntry, { state, submission }: Notice, known: Known): string {
   const { course } = book;
-  const { work, release, assessment, score } = one;
+  const { work, assessment, score } = one;
   const bold = (text: string): string => `**${labName(work.lab)}: ${text}.**`;
   if (state === 'open' || state === 'held') return bold('no score yet');
   const need = needText(course, known, work.lab);
@@ -66,17 +66,23 @@ function stateText(book: Book, one: StudentLabEntry, { state, submission }: Noti
       : `${whose} ${course.counts === 'best' || assessment.resits.length > 0 ? 'work up to the ' : ''}push of ${dayOf(course, at)}`;
   const headline = bold(`${name} ${VERBS[state]}`);
   if (state === 'failed') return `${headline} ${need}`;
-  const free = ownFreeUntil(course, assessment);
-  const isFirst =
-    release === undefined &&
-    (book.releases.every(({ lab }) => lab !== work.lab) || waitsForOwnDays(book, one));
-  const when = isFirst ? `from ${dayOf(course, toUtc(free + 1))}` : 'with the next release';
   const result = work.resultOf(submission)?.result;
-  const follows = `Your score and the details follow ${when}.`;
+  const follows = `Your score and the details follow ${whenReleased(book, one)}.`;
   if (state !== 'fails') return `${headline} That includes the hidden checks. ${follows}`;
   const check = `To see the public checks, run \`${studentCommandLine(work.lab, '--check')}\`.`;
   const deducted = Rational.ZERO.exceeds(assessment.adjustment.points) ? ['Staff have deducted points.'] : [];
   return [headline, need, ...deducted, ...(result ? [publicText(result), check] : []), follows].join(' ');
+}
+
+function whenReleased(book: Book, one: StudentLabEntry): string {
+  const { course, releases, datesOf } = book;
+  const { work, release, assessment } = one;
+  const isFirst = releases.every(({ lab }) => lab !== work.lab);
+  const waits = new Set(work.members.map((login) => datesOf(login, work.lab).freeUntil.epochMilliseconds));
+  // A date would tell the group of one member's extension.
+  if (release === undefined && waits.size > 1) return 'after your slip days';
+  if (release !== undefined || !(isFirst || waitsForOwnDays(book, one))) return 'with the next release';
+  return `from ${dayOf(course, toUtc(ownFreeUntil(course, assessment) + 1))}`;
 }
 
 /** It depends on the late days, and never on hidden points. */

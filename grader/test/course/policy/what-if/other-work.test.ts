@@ -118,7 +118,7 @@ describe('a choice', () => {
     await choose(term, 45, 'north');
     await run(term, 'enter extension --until 2020-02-12T23:59', 'north');
     await term
-      .at('2020-02-13T09:00')
+      .at('2020-02-15T09:00')
       .collect(
         { 'alderada_11_3_a.ts': '100', 'birchbo_22_4_a.ts': '100' },
         'login,submittedAt\nada,2020-02-11 10:00\nbo,2020-02-11 10:05\n',

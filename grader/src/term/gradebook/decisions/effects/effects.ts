@@ -13,7 +13,7 @@ import { needsAttention } from '../../cases/finding.ts';
 import { type StudentEntry, type StudentLabEntry, termOf } from '../../cases/term/term.ts';
 import type { Book } from '../../facts/book/book.ts';
 import { keptGroupIn } from '../../facts/book/kept-groups.ts';
-import { changeFolder } from '../../facts/change/change.ts';
+import { changeFolder } from '../../facts/store/change.ts';
 import {
   type Difference,
   differences,

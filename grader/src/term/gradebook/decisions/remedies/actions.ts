@@ -1,6 +1,6 @@
 import { UsageError } from '../../../../usage-error.ts';
 import type { Book } from '../../facts/book/book.ts';
-import { changeFolder } from '../../facts/change/change.ts';
+import { changeFolder } from '../../facts/store/change.ts';
 import type { Author } from '../record.ts';
 import { takeBack } from '../take-back.ts';
 import type { Taken } from './action.ts';
@@ -51,10 +51,10 @@ export function perform(folder: string, read: () => Book, step: Step, author: Au
   return changeFolder(folder, () => {
     const { apply, scope } = ACTIONS[step.type];
     const book = read();
+    if (isRepeated(book, step)) return [];
     // Reading a record checks its choices. One that matches nothing can be replaced.
     if (scope === 'work' && step.type !== 'choose' && !isStanding(step))
       for (const login of subjectsOf(book, step).work.members) book.recordOf(login);
-    if (isRepeated(book, step)) return [];
     const taken = apply?.(book, step, { ...author, key: keyOf(step) ?? author.key }) ?? [];
     if (taken !== 'released') requireValidAfter(read, taken);
     return taken;

@@ -7,15 +7,15 @@ import { commandLine } from '../../../../course/command-line.ts';
 import { notRevoked, traitsOfKind } from '../../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../../course/policy/course.ts';
 import { sha256 } from '../../../../files/hash.ts';
-import { UsageError } from '../../../../usage-error.ts';
-import { isCalled, sameName } from '../../../names.ts';
+import { UsageError, unlessInvalid } from '../../../../usage-error.ts';
+import { isCalled, ownerName, sameName } from '../../../names.ts';
 import type { Book } from '../../facts/book/book.ts';
 import { openBook } from '../../facts/book/book.ts';
 import { casesOfButton } from '../../facts/book/case-names.ts';
 import { resultName } from '../../facts/book/result-name.ts';
 import { adjustmentsOf } from '../../facts/book/rows-of.ts';
 import type { OwnerWork } from '../../facts/book/work.ts';
-import { changeFolder } from '../../facts/change/change.ts';
+import { changeFolder } from '../../facts/store/change.ts';
 import { folderName } from '../../facts/tables/submissions.ts';
 import type { Recorded } from '../adjust.ts';
 import { decide } from '../decide.ts';
@@ -74,6 +74,12 @@ export function isRepeated(book: Book, step: Step): boolean {
   if (recordedWith(book, key).some(({ state }) => state !== 'revoked')) return true;
   const isAboutWork = step.name !== '' && step.type !== 'revoke';
   if (isAboutWork && step.lab === '') throw new UsageError('--basis requires --lab.');
+  // Keeping an old group can leave the new one without members.
+  const wasGroup =
+    book.course.labs.some(({ id }) => id === step.lab) &&
+    book.groupTitles.some((title) => isCalled(ownerName(title), step.name));
+  if (isAboutWork && wasGroup && unlessInvalid(() => subjectsOf(book, step)) === undefined)
+    throw outdated(undefined, 'the members changed');
   requireCurrent(book, step, isAboutWork ? subjectsOf(book, step) : { logins: [] });
   return false;
 }

@@ -33,7 +33,7 @@ import type { ExtensionRow } from '../tables/extensions.ts';
 import { EXTENSIONS, parseGrant, readExtensions } from '../tables/extensions.ts';
 import { placeholderGroups, readGroups } from '../tables/groups.ts';
 import { type Marks, readMarks } from '../tables/marks.ts';
-import { type Owner, ownersOf, unknownOwner } from '../tables/owners.ts';
+import { isGroupLab, type Owner, ownersOf, unknownOwner } from '../tables/owners.ts';
 import { forLogin, type Release, readReleases } from '../tables/releases.ts';
 import { currentName, withCurrentLogins } from '../tables/renames.ts';
 import { type Roster, readRoster } from '../tables/roster.ts';
@@ -42,6 +42,7 @@ import { type ChoiceRow, type KnownNames, readChoices, readExemptions } from '..
 import { readSubmissions, type SubmissionRow } from '../tables/submissions.ts';
 import { titlesOfStudents } from '../tables/title-rows.ts';
 import { waiversOfOldFolder } from '../upgrade/waivers.ts';
+import { authorsOfWork } from './authors.ts';
 import { withKeptGroups } from './kept-groups.ts';
 
 /** Columns that the exports of GitHub Classroom always have. */
@@ -165,9 +166,9 @@ export function openFacts(
       return members.length === 0 ? [] : { ...group, members };
     }),
   );
-  const confirmationErrors: ValidationErrors = [];
-  const confirmations = readStudentRows('confirmations.csv', readConfirmations, confirmationErrors);
-  const groups = withKeptGroups(today, confirmations, enrollment);
+  // Its errors are reported below, with those of the other decisions.
+  const confirmed = readConfirmations(readDecidedTable(folder, 'confirmations.csv', []), known, []);
+  const groups = withKeptGroups(today, confirmed, enrollment);
   const releasesNow = renames.size === 0 ? releases : releases.map((one) => withCurrentLogins(one, loginNow));
   const isReleased = ({ lab, members }: Owner): boolean =>
     releasesNow.some(
@@ -224,13 +225,16 @@ export function openFacts(
       isOwner(id, withOwnerNow({ lab: id, owner: ownerName(name) }).owner);
     if (lab === undefined) return labs.some(isIn) ? [] : undefined;
     const { owner } = withOwnerNow({ lab, owner: ownerName(name) });
-    const hasLeft = formerRows.some(({ group }) => group === owner.toLowerCase());
-    return ownersNamed()(lab, owner)[0]?.members ?? (hasLeft ? [] : undefined);
+    const isGone = (): boolean =>
+      formerRows.some(({ group }) => group === owner.toLowerCase()) ||
+      authorsOfWork({ folder, course, enrollment, searches: collected.searches, withOwnerNow }).some(
+        (one) => one.lab === lab && sameName(one.owner, owner),
+      );
+    return ownersNamed()(lab, owner)[0]?.members ?? (isGone() ? [] : undefined);
   };
   const extensions = readStudentRows(EXTENSIONS, (table) => readExtensions(table, known, membersOf, errors));
   const exemptions = readStudentRows('exemptions.csv', readExemptions);
   const adjustments = readStudentRows(ADJUSTMENTS, readAdjustments);
-  errors.push(...confirmationErrors);
   return {
     folder,
     course,
@@ -238,7 +242,9 @@ export function openFacts(
     groups,
     groupTitles,
     hasGroupsForAllLabs: (lab) =>
-      (written.columns.includes('lab') ? inRoster.groups : today).some((one) => one.lab === lab),
+      written.columns.includes('lab')
+        ? inRoster.groups.some((one) => one.lab === lab)
+        : isGroupLab(course, lab),
     extensions,
     formerExtensions,
     exemptions,
@@ -246,7 +252,7 @@ export function openFacts(
     choices: readOwnerRows('choices.csv', readChoices).map(withBasis).map(withOwnerNow).filter(hasOwner),
     marks: readValidMarks(),
     marksErrors,
-    confirmations,
+    confirmations: readStudentRows('confirmations.csv', readConfirmations),
     assigned: readOwnerRows('repositories.csv', readAssignedRepositories).map(withOwnerNow).filter(hasOwner),
     releases: releasesNow,
     waivers,

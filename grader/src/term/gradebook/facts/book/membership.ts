@@ -6,6 +6,8 @@ import { byLogin } from '../../../lookup.ts';
 import { sameName } from '../../../names.ts';
 import type { Owner } from '../tables/owners.ts';
 import { readUploads } from '../tables/uploads.ts';
+import type { Authorship } from './authors.ts';
+import { authorsOfUpload } from './authors.ts';
 import type { Book } from './book.ts';
 import { hasKeptGroup } from './kept-groups.ts';
 import { oncePerLab } from './once-per-lab.ts';
@@ -26,15 +28,26 @@ const uploadsByAuthor = oncePerLab((book, lab) =>
     readUploads(book.folder)
       .uploads.filter((note) => note.lab === lab)
       .flatMap((note) => {
-        const work = workOfUpload(book, note);
-        if (work === undefined) return [];
-        return note.authors.map((login) => ({
-          login: book.enrollment.byLogin.get(login)?.login ?? '',
-          owner: work.owner,
-        }));
+        const owner = workOfUpload(book, note)?.owner;
+        if (owner !== undefined)
+          return note.authors.map((name) => ({
+            login: book.enrollment.byLogin.get(name)?.login ?? '',
+            owner,
+          }));
+        // A group that has no members now. The upload of a single student has its own finding.
+        return authorsOfUpload(book, note).filter(
+          (one) => !book.enrollment.byLogin.has(one.owner) && !isSettled(book, one),
+        );
       }),
   ),
 );
+
+/** Whether staff have already let a released score go with its group. */
+function isSettled({ confirmations }: Book, { lab, login }: Authorship): boolean {
+  return confirmations.some(
+    (row) => row.lab === lab && row.login === login && row.anomaly.startsWith('vanished-score '),
+  );
+}
 
 /** The other groups that had work while a member of `owner` was in them. */
 export function groupsLeft(book: Book, lab: string, owner: string, login: string): string[] {

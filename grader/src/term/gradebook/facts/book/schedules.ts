@@ -34,15 +34,27 @@ export function schedulesOf(facts: Facts, now: string): (login: string) => Sched
   const groupsOf = once(() =>
     byLogin(facts.groups.flatMap((group) => group.members.map((login) => ({ login, group })))),
   );
-  const authorsOf = once(() => byOwner(authorsOfWork(facts)));
-  // A member who leaves after the work was collected doesn't make it late.
+  const authors = once(() => {
+    const all = authorsOfWork(facts);
+    return { ofOwner: byOwner(all), ofLogin: byLogin(all) };
+  });
+  // Once a group's work is collected, its deadline stays if a member leaves, or if one comes from another group.
   const partnersOf = (login: string, lab: string): string[] => {
     const { owner = login, members = [] } =
       groupsOf()(login).find(({ group }) => group.lab === lab)?.group ?? {};
-    const former = authorsOf()(lab, owner)
-      .map((author) => author.login)
-      .filter((author) => !hasKeptGroup(confirmations, lab, author));
-    return [...new Set([...members, ...former])].filter((other) => other !== login);
+    const own = authors()
+      .ofOwner(lab, owner)
+      .map((author) => author.login);
+    const hasOtherWork = (member: string): boolean =>
+      authors()
+        .ofLogin(member)
+        .some((one) => one.lab === lab);
+    const isKept = (member: string): boolean => hasKeptGroup(confirmations, lab, member);
+    const partners = [
+      ...own.filter((author) => !isKept(author)),
+      ...members.filter((member) => own.length === 0 || isKept(member) || !hasOtherWork(member)),
+    ];
+    return [...new Set(partners)].filter((other) => other !== login);
   };
 
   const known = new Map<string, Schedule>();

@@ -4,12 +4,14 @@ import type { SeenSection } from '../../../../course/policy/grades/schedule.ts';
 import { sectionKey } from '../../../../course/policy/sections.ts';
 import { toUtc } from '../../../../files/times.ts';
 import { groupBy } from '../../../lookup.ts';
-import type { Student } from '../tables/roster.ts';
 import type { Folder } from './personal-rows.ts';
 import type { SectionLine } from './roster-history.ts';
 import { readSectionLines } from './roster-history.ts';
+
+type Listed = Pick<SectionLine, 'login' | 'section'>;
+
 /** The lines that the roster's history lacks. */
-export function sectionChanges(folder: Folder, students: readonly Student[], now: string): SectionLine[] {
+export function sectionChanges(folder: Folder, students: readonly Listed[], now: string): SectionLine[] {
   const linesOf = groupBy(inOrder(readSectionLines(folder)), ({ login }) => login.toLowerCase());
   return students.flatMap(({ login, section }) => {
     const last = linesOf.get(login.toLowerCase())?.at(-1);
@@ -23,7 +25,7 @@ export function sectionChanges(folder: Folder, students: readonly Student[], now
 /** By today's login in lowercase, oldest first, with the changes that are not noted yet. */
 export function readSectionHistory(
   folder: Folder,
-  students: readonly Student[],
+  students: readonly Listed[],
   loginNow: (login: string) => string,
   now: string,
 ): ReadonlyMap<string, readonly SeenSection[]> {

@@ -2,12 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { DatedCourse } from '../../../../course/policy/course.ts';
-import type {
-  Grades,
-  LabAssessment,
-  LabSubmissions,
-  StudentRecord,
-} from '../../../../course/policy/grades/assessment.ts';
+import type { Grades, LabSubmissions, StudentRecord } from '../../../../course/policy/grades/assessment.ts';
 import { gradesOf, scoreOf } from '../../../../course/policy/grades/grades.ts';
 import { highestFailing, passMarkOf } from '../../../../course/policy/pass-mark.ts';
 import { Rational } from '../../../../course/policy/rational.ts';
@@ -20,39 +15,59 @@ import { openBook } from '../book/book.ts';
 import { pendingRows } from '../book/pending.ts';
 export interface Harm {
   readonly login: string;
-  /** Undefined for the lab grade. */
+  /** Undefined for a grade of the whole term. */
   readonly lab: string | undefined;
   /** Such as `late days 0 → 7`. */
   readonly text: string;
 }
 
-/** Undefined if the term's tables don't fit the `next` rules. Tables that fit only these leave nothing to compare. */
+/** Undefined if the term's tables don't fit the `next` rules. */
 export function harmOf(folder: string, old: DatedCourse, next: DatedCourse): Harm[] | undefined {
-  // The tables may already have rows for a new lab.
-  const added = next.labs.filter(({ id }) => old.labs.every((lab) => lab.id !== id));
-  const after = unlessInvalid(() => openBook(folder, next));
-  const before = after && unlessInvalid(() => openBook(folder, { ...old, labs: [...old.labs, ...added] }));
-  if (after === undefined) return undefined;
-  if (before === undefined) return [];
-  return unlessInvalid(() => before.students.flatMap(({ login }) => harmTo(before, after, login)));
+  return unlessInvalid(() => {
+    const after = openBook(folder, next);
+    const before =
+      unlessInvalid(() => openBook(folder, old)) ??
+      unlessInvalid(() => openBook(folder, withLabsOf(next, old)));
+    return after.students.flatMap(({ login }) => {
+      if (before !== undefined) return harmTo(before, after, login);
+      const text = "the effect is unknown, because the tables don't fit the earlier rules";
+      return collectedLabs(after, login).map((lab) => ({ login, lab, text }));
+    });
+  });
+}
+
+/** The tables may already have rows for a new lab, or for new group work. */
+function withLabsOf(next: DatedCourse, old: DatedCourse): DatedCourse {
+  const labs = next.labs.map((lab) => ({
+    ...(old.labs.find(({ id }) => id === lab.id) ?? lab),
+    work: lab.work,
+  }));
+  return { ...old, labs };
+}
+
+function collectedLabs(book: Book, login: string): string[] {
+  return book
+    .workOf(login)
+    .flatMap(({ lab, pushes, graded }) => (pushes.length + graded.length > 0 ? lab : []));
 }
 
 function harmTo(before: Book, after: Book, login: string): Harm[] {
-  const collected = before.workOf(login).filter(({ pushes, graded }) => pushes.length + graded.length > 0);
-  if (collected.length === 0) return [];
-  const labs = collected.map(({ lab }) => lab);
-  const isPending = collected.some(({ ungraded }) => ungraded.length > 0);
+  const labs = collectedLabs(before, login);
+  if (labs.length === 0) return [];
+  const isPending = before.workOf(login).some(({ ungraded }) => ungraded.length > 0);
   // Work that isn't graded yet may get full points, or just enough.
   const cases: readonly (Supposed | undefined)[] = isPending
     ? [undefined, () => FULL, (lab) => highestFailing(passMarkOf(before.course, lab)) + 1]
     : [undefined];
-  const found = cases.flatMap((points) => {
+  const found = cases.flatMap((points): Omit<Harm, 'login'>[] => {
     const supposed = points === undefined ? new Map() : supposedWork(before, login, points);
-    return differences(
-      gradesWith(before, login, labs, supposed),
-      gradesWith(after, login, labs, supposed),
-      labs,
-    );
+    const [old, now] = [gradesWith(before, login, labs, supposed), gradesWith(after, login, labs, supposed)];
+    const ofLabs = labs.flatMap((lab) => {
+      const text = harmInLab(old, now, lab);
+      return text === undefined ? [] : { lab, text };
+    });
+    const text = ofLabs.length === 0 ? harmInTerm(old, now, after.course) : undefined;
+    return text === undefined ? ofLabs : [{ lab: undefined, text }];
   });
   const regraded: Omit<Harm, 'login'>[] = labs
     .filter((lab) => isGradedDifferently(before.course, after.course, lab))
@@ -112,22 +127,18 @@ function recordOf(book: Book, login: string): StudentRecord {
   );
 }
 
-function differences(before: Grades, after: Grades, labs: readonly string[]): Omit<Harm, 'login'>[] {
-  const ofLabs = labs.flatMap((lab) => {
-    const [old, now] = [before, after].map((grades) => grades.labs.find((one) => one.lab === lab));
-    const text = old && (now === undefined ? 'is no longer in the course' : harmIn(old, now));
-    return text === undefined ? [] : { lab, text };
-  });
-  if (ofLabs.length > 0) return ofLabs;
-  const [old, now] = [before.grade, after.grade];
-  if (old.grade && now.grade && old.grade.exceeds(now.grade))
-    return [{ lab: undefined, text: 'the lab grade so far falls' }];
-  return old.passed && now.passed === false
-    ? [{ lab: undefined, text: 'the lab grade so far no longer passes' }]
-    : [];
+function harmInTerm(old: Grades, now: Grades, { letters = {} }: DatedCourse): string | undefined {
+  if (now.grade.grade && old.grade.grade?.exceeds(now.grade.grade)) return 'the lab grade so far falls';
+  const isLower = (letters[old.letter ?? ''] ?? 0) > (letters[now.letter ?? ''] ?? Infinity);
+  if (isLower || (now.final && old.final?.exceeds(now.final))) return 'the final grade so far falls';
+  const isLost =
+    (old.grade.passed && now.grade.passed === false) || (old.finalPassed && now.finalPassed === false);
+  return isLost ? 'the grade so far no longer passes' : undefined;
 }
 
-function harmIn(old: LabAssessment, now: LabAssessment): string | undefined {
+function harmInLab(before: Grades, after: Grades, lab: string): string | undefined {
+  const [old, now] = [before, after].map(({ labs }) => labs.find((one) => one.lab === lab));
+  if (old === undefined || now === undefined) return 'is no longer in the course';
   const [was, is] = [old.line.ledger, now.line.ledger];
   if (old.counted.submission && !now.counted.submission && !now.exemption) return 'the work no longer counts';
   if (is.days > was.days) return `late days ${was.days} → ${is.days}`;

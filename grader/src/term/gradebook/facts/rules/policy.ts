@@ -98,11 +98,8 @@ function heldEditOf(folder: string, edited: Course): HeldEdit | undefined {
 function replacedPolicy(folder: string, written: Course): Policy | undefined {
   if (hasSavedRules(folder)) return undefined;
   const { rules } = readTermRecord(folder);
-  if (isDeepStrictEqual(rules, asStored(written))) return undefined;
-  if (rules !== undefined) return policyOf(formatJson(rules), join(folder, TERM_RECORD));
-  // Staff have added a course.json to a term with saved rules.
-  const saved = join(folder, RELEASED_COURSE);
-  return existsSync(saved) ? policyOf(readText(saved, 'json'), saved) : undefined;
+  if (rules === undefined || isDeepStrictEqual(rules, asStored(written))) return undefined;
+  return policyOf(formatJson(rules), join(folder, TERM_RECORD));
 }
 
 function asStored(course: Course): unknown {
@@ -146,8 +143,7 @@ export function noteCourse(folder: string): Course | undefined {
   const courseId = last.courseId ?? (isPast ? undefined : readCourseId());
   const replaced = replacedPolicy(folder, course);
   const isAccepted = hasDates(course) && (!replaced || harmOf(folder, replaced.course, course)?.length === 0);
-  const rules = isAccepted ? asStored(course) : last.rules;
-  writeTermRecord(folder, { courseId, rules: hasSavedRules(folder) ? undefined : rules });
+  writeTermRecord(folder, { courseId, rules: isAccepted ? asStored(course) : last.rules });
   return course;
 }
 

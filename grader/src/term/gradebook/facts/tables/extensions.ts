@@ -38,6 +38,11 @@ export function readExtensions(
     if (members !== undefined && lab === undefined)
       errors.push(`${row.source}: ${name} is a group; add its lab, or name a student`);
     const logins = members ?? [parseStudent(row, known, errors) ?? []].flat();
+    // Staff may have had a column `days` for their own notes, but not with `from` beside it.
+    if (row.cell('until') !== '' && table.columns.includes('from') && /^[^\d]|\D$/.test(row.cell('days')))
+      errors.push(
+        `${row.source}: "${row.cell('days')}" in the column days is no number; if it is part of another cell, put quotes around that cell`,
+      );
     const grant = parseGrant(row, known, errors);
     return grant === undefined ? [] : logins.map((login) => ({ login, ...grant }));
   });

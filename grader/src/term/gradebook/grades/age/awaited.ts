@@ -3,7 +3,7 @@
 import { isInTime } from '../../../../course/policy/submissions.ts';
 import type { Book } from '../../facts/book/book.ts';
 import type { OwnerWork } from '../../facts/book/work.ts';
-import type { Source } from '../../facts/tables/seen.ts';
+import type { Source } from '../../facts/store/seen.ts';
 import { isUpload, timesOf } from '../../facts/tables/submissions.ts';
 import type { StudentLab } from '../student-lab.ts';
 import {

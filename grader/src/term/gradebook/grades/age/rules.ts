@@ -26,7 +26,6 @@ import { plainText } from '../../../../plain-text.ts';
 import { UsageError, unlessInvalid } from '../../../../usage-error.ts';
 import { type Book, readBook } from '../../facts/book/book.ts';
 import { oncePerBook } from '../../facts/book/once-per-lab.ts';
-import { addLines, changeFolder } from '../../facts/change/change.ts';
 import type { Harm } from '../../facts/rules/harm.ts';
 import {
   acceptRules,
@@ -38,6 +37,7 @@ import {
   RELEASED_COURSE,
   readPolicy,
 } from '../../facts/rules/policy.ts';
+import { addLines, changeFolder } from '../../facts/store/change.ts';
 import { upgradeDeclinedRule } from '../../facts/upgrade/decisions.ts';
 import { changesBetween, formatChange, type RuleChange, withChanges } from './rule-changes.ts';
 
@@ -145,6 +145,6 @@ export function applyChanges(folder: string, changes: readonly RuleChange[]): vo
       throw new UsageError(`The rules were not changed, because this would follow:\n${error.message}`);
     }
     if (hasSavedRules(folder)) writeFile(join(folder, RELEASED_COURSE), text);
-    else acceptRules(folder, readDatedCourse(text, RELEASED_COURSE));
+    acceptRules(folder, readDatedCourse(text, RELEASED_COURSE));
   });
 }

@@ -10,9 +10,9 @@ import { byLogin, byOwner } from '../../../lookup.ts';
 import type { Book } from '../../facts/book/book.ts';
 import { oncePerBook, oncePerLab } from '../../facts/book/once-per-lab.ts';
 import type { OwnerWork } from '../../facts/book/work.ts';
+import type { Source } from '../../facts/store/seen.ts';
+import { isSighting, isSource, readSeen } from '../../facts/store/seen.ts';
 import { isFromPlatform } from '../../facts/tables/push-history.ts';
-import type { Source } from '../../facts/tables/seen.ts';
-import { isSighting, isSource, readSeen } from '../../facts/tables/seen.ts';
 import { isUpload, timesOf } from '../../facts/tables/submissions.ts';
 import type { StudentLab } from '../student-lab.ts';
 

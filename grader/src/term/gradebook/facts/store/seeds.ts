@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import * as z from 'zod';
 import { readJson, writeJson } from '../../../../files/json.ts';
 import { hasCurrentFormat } from '../../folder/folder-format.ts';
-import { changeFolder } from '../change/change.ts';
+import { changeFolder } from './change.ts';
 
 const Seed = z
   .int()

@@ -7,8 +7,8 @@ import { parseValidJson } from '../../../../files/json.ts';
 import { readInput } from '../../../../files/limits.ts';
 import { writeFile } from '../../../../files/write.ts';
 import { UsageError } from '../../../../usage-error.ts';
-import { changeFolder } from '../change/change.ts';
 import { SNAPSHOTS } from '../upgrade/waivers.ts';
+import { changeFolder } from './change.ts';
 
 export const SEEN_FILE = 'seen.jsonl';
 
