@@ -11,6 +11,7 @@ import { latenessNow } from '../../src/judging/score/lateness-now.ts';
 import { decideTime } from '../../src/platforms/downloads/times.ts';
 import { labPages, verdictPage } from '../../src/platforms/feedback/lab-pages.ts';
 import { needsAttention } from '../../src/term/gradebook/cases/finding.ts';
+import { knowsDeadline } from '../../src/term/gradebook/cases/people/sections.ts';
 import { changeFolder } from '../../src/term/gradebook/facts/store/change.ts';
 import { release } from '../../src/term/gradebook/release/release.ts';
 import { personJson } from '../../src/term/report/person.ts';
@@ -99,6 +100,12 @@ describe('a section', () => {
     };
     on('12');
     expect([heldWith('04'), heldWith('05')]).toEqual([[], ['unknown-section']]);
+  });
+
+  it('that is unknown leaves the date open for a partner, unless his own is the last', () => {
+    const isKnownIn = (section: string) =>
+      knowsDeadline(termIn(term({ ...inSections('', section), ...NORTH })).book, 'bob', 'lab3');
+    expect([isKnownIn('Tue'), isKnownIn('Thu')]).toEqual([false, true]);
   });
 
   it("that is unknown doesn't make a punctual upload late once it is known", () => {
@@ -346,7 +353,11 @@ describe('a student who leaves a group', () => {
 
   it('keeps uploaded work and a typed extension of a group that has dissolved', () => {
     on('12');
-    const folder = term({ ...uploaded('North', ['ada', 'bob']), ...typed('3,North,,2,,why') });
+    const covered = {
+      'seen.jsonl': `{"lab":"lab3","what":"covered","at":"2020-02-11T10:00:00Z","hash":"h"}\n`,
+    };
+    const folder = term({ ...uploaded('North', ['ada', 'bob']), ...typed('3,North,,2,,why'), ...covered });
+    expect(findingsIn(folder, 'missing-upload').flatMap(({ owners }) => owners)).toEqual(['eve']);
     const findings = findingsIn(folder, 'group-changed');
     expect(findings.map(({ owners, isBlocking }) => [owners, isBlocking])).toEqual([
       [['ada'], true],
@@ -377,7 +388,7 @@ describe('a student who leaves a group', () => {
   it("is shown as her partner's former partner if they have common code later", () => {
     const hashes = { files: 'f', code: 'c', checks: 'c'.repeat(64), tool: 't'.repeat(64) };
     const folder = term({
-      'groups.csv': 'lab,group,login\n3,North,ada\n3,North,bob\n',
+      ...collected({ lab: 'lab3' }),
       ...Object.assign(
         {},
         ...['ada', 'bob'].map((owner) => result({ lab: 'lab4', owner, grading: { hashes } })),

@@ -16,6 +16,7 @@ export { areGapsWaived } from './cases/holds/waived-findings.ts';
 export { type Copy, comparisonOf, formerPartners, identicalCopies } from './cases/inquiries/copying.ts';
 export { type FindingKind, traitsOf } from './cases/kinds.ts';
 export { isNote, type ListedFinding, listedAs, listFindings } from './cases/list.ts';
+export { hasOpenGroupChange } from './cases/people/groups.ts';
 export { knowsDeadline } from './cases/people/sections.ts';
 export { type Rule, setPlatformRules } from './cases/platform-rules.ts';
 export { enterCopy, enterWork, type Remedy } from './cases/remedy.ts';

@@ -110,7 +110,9 @@ export class UndoLog {
     if (step?.type === 'extension') message = groupExtension(book, step)?.text;
     if (step?.type === 'release')
       message = `Released, but students don't see it yet. \`${commandLine('deadline')}\` publishes it.`;
-    const about = [subject.name, subject.lab && labName(subject.lab)].filter(Boolean).join(', ');
+    const about = [subject.name.replace(/^@/, ''), subject.lab && labName(subject.lab)]
+      .filter(Boolean)
+      .join(', ');
     const text = `${about && `${about}: `}${step?.label ?? 'Record the attempt'}`;
     const change = { id: randomUUID(), text, effects: lines, canUndo: taken !== 'released' };
     this.#done.set(change.id, { ...change, step, subject, ids: taken === 'released' ? [] : taken });

@@ -15,6 +15,7 @@ import { plainText } from '../../../plain-text.ts';
 import {
   type Book,
   findStudent,
+  knowsDeadline,
   ledgerText,
   openBook,
   releaseFor,
@@ -59,6 +60,8 @@ function costLines(book: Book, login: string, lab: string, now: Temporal.Instant
   const { labs } = gradesOf(course, record);
   const own = labs.find((one) => one.lab === lab);
   if (own === undefined || own.exemption !== undefined) return ['exempt'];
+  if (!knowsDeadline(book, login, lab))
+    return ['This date is not certain: correct the column section of the roster.'];
   if (isPractice(course, lab))
     return [`practice: ${course.slipDays.free === 0 ? 'late days cost nothing' : 'uses no slip days'}`];
   if (lastAdjustment(own).setTo !== undefined) return ['staff have fixed the score'];

@@ -6,6 +6,7 @@ import {
   type Book,
   type Found,
   freeUntil,
+  hasOpenGroupChange,
   hasRepository,
   isConfirmed,
   isFromPlainFolder,
@@ -49,7 +50,8 @@ function gapOf(book: Book, one: StudentLab): Gap | undefined {
 /** Assistants may each download their own group, so any download since the deadline, or since the slip days, will do. */
 export function leftOutOfDownload(one: StudentLab, book: Book): Found[] {
   const gap = gapOf(book, one);
-  if (gap === undefined) return [];
+  // The download covered her old group, and the change has its own finding.
+  if (gap === undefined || hasOpenGroupChange(one, book)) return [];
   const { lab, pushes } = one.work;
   const passed = [
     lastInstant(one.assessment.dueDates.usual).epochMilliseconds,

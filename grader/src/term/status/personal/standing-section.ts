@@ -95,7 +95,8 @@ function deadlineText(
   { login, assessment: { lab, dueDates, exemption } }: StudentLabEntry,
 ): string {
   if (exemption) return 'exempt';
-  if (!knowsDeadline(book, login, lab)) return "depends on your section, which we don't know. Talk to us.";
+  if (!knowsDeadline(book, login, lab))
+    return 'depends on a section that is missing in our list. Talk to us.';
   const { deadline, extension } = dueDates;
   const remark = extension?.isOfPartner ? ' (extended for your group)' : ' (your extension)';
   return plainTime(deadline.local) + (extension ? remark : '');

@@ -4,7 +4,7 @@ import { daysLateOf } from '../../../course/policy/grades/due-dates.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { GOING_BACK } from '../../../course/rules/time-rule.ts';
 import { formatCount } from '../../../plain-text.ts';
-import { type Book, pendingRows, type StudentLabEntry } from '../../gradebook/gradebook.ts';
+import { type Book, knowsDeadline, pendingRows, type StudentLabEntry } from '../../gradebook/gradebook.ts';
 import { canSubmit } from './late-work-text.ts';
 import { isRequired, lastWork } from './notices.ts';
 
@@ -20,6 +20,7 @@ export function usedDays(book: Book, one: StudentLabEntry): UsedDays | undefined
   const { course } = book;
   const { lab, dueDates, resits, adjustment, submissions, choice } = one.assessment;
   if (!isRequired(book, one) || !canSubmit(book, one) || !one.awaited || resits.length > 0) return undefined;
+  if (!knowsDeadline(book, one.login, lab)) return undefined;
   const [last] = lastWork(book, one);
   if (!last?.trusted || pendingRows(course, one.assessment, one.work).length > 0) return undefined;
   const late = daysLateOf(dueDates, last);

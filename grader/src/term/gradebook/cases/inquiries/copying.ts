@@ -3,6 +3,7 @@ import { byLabNumber } from '../../../../course/policy/lab-id.ts';
 import { labNames } from '../../../../course/rules/conditions.ts';
 import { byOwner, groupBy } from '../../../lookup.ts';
 import type { Book, OwnerWork } from '../../facts/book/book.ts';
+import { groupsLeft } from '../../facts/book/membership.ts';
 import { oncePerLab } from '../../facts/book/once-per-lab.ts';
 import { workOfOwners } from '../../facts/book/rows-of.ts';
 import { findIdentical, formatIdentical } from '../../facts/results/identical.ts';
@@ -92,20 +93,27 @@ function sharedCode(
 
 /** Such as `ada and bob were partners in Lab 3`. Their common code may come from that lab. */
 export function formerPartners(book: Book, lab: string, groups: readonly (readonly string[])[]): string[] {
+  const earlier = book.course.labs.filter(({ id, work }) => work === 'group' && byLabNumber(id, lab) < 0);
   return groups.flatMap((members, index) =>
     members.flatMap((login) =>
       groups
         .slice(index + 1)
         .flat()
         .flatMap((other) => {
-          const labs = book
-            .workOf(login)
-            .filter((work) => byLabNumber(work.lab, lab) < 0 && work.members.includes(other))
-            .map((work) => ({ id: work.lab }));
+          const labs = earlier.filter(({ id }) =>
+            groupsIn(book, id, login).some((group) => groupsIn(book, id, other).includes(group)),
+          );
           return labs.length === 0 ? [] : `${login} and ${other} were partners in ${labNames(labs)}`;
         }),
     ),
   );
+}
+
+/** The groups in which she did a lab, even if groups.csv now has another. */
+function groupsIn(book: Book, lab: string, login: string): string[] {
+  const owner = book.workOf(login).find((work) => work.lab === lab)?.owner ?? login;
+  const left = groupsLeft(book, lab, owner, login);
+  return left.length > 0 ? left : [owner];
 }
 
 const identicalIn = oncePerLab((book, lab) => {

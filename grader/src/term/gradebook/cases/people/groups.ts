@@ -9,6 +9,7 @@ import { parseLocalTime } from '../../../../files/times.ts';
 import { formatCount } from '../../../../plain-text.ts';
 import { sameName } from '../../../names.ts';
 import type { Book } from '../../facts/book/book.ts';
+import { isConfirmed } from '../../facts/book/confirmed.ts';
 import { keptGroupKey } from '../../facts/book/kept-groups.ts';
 import { groupsLeft, joinedAfter, labsLeft } from '../../facts/book/membership.ts';
 import { pushHistory } from '../../facts/tables/push-history.ts';
@@ -47,6 +48,17 @@ export function changedGroups(one: StudentLab, book: Book): Found[] {
   if (!joinedAfter(book, lab, owner, login, assessment.counted.submission?.first.at)) return found;
   const text = `the work of ${owner} that counts was pushed before ${login} was known as a member; ${standing(one)}`;
   return [...found, { kind: 'group-changed', subject: owner, text }];
+}
+
+/** Whether staff have yet to decide about a group that she has left. */
+export function hasOpenGroupChange(one: StudentLab, book: Book): boolean {
+  const { login, work } = one;
+  return (
+    groupsLeft(book, work.lab, work.owner, login).length > 0 &&
+    changedGroups(one, book).some(
+      ({ kind, subject }) => !isConfirmed(book, login, work.lab, `${kind} ${subject}`),
+    )
+  );
 }
 
 /** One button for all labs that are over. */

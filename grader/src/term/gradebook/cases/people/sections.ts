@@ -31,8 +31,15 @@ export function unknownSections({ login, work, assessment }: StudentLab, book: B
   });
 }
 
-/** False if the roster doesn't say which of the lab's deadlines is hers. */
-export function knowsDeadline({ course, enrollment }: Book, login: string, lab: string): boolean {
-  const section = enrollment.byLogin.get(login)?.section ?? '';
-  return course.labs.every(({ id, deadline }) => id !== lab || timesFor(deadline, section).length === 1);
+/** False if the roster doesn't say which of the lab's deadlines is hers, or her partner's may be later. */
+export function knowsDeadline(
+  { course, enrollment, datesOf, workOf }: Book,
+  login: string,
+  lab: string,
+): boolean {
+  const deadline = course.labs.find(({ id }) => id === lab)?.deadline;
+  if (deadline === undefined || !isBySection(deadline)) return true;
+  const isLast = datesOf(login, lab).usual.local === spanOf(deadline).last;
+  const members = isLast ? [login] : (workOf(login).find((work) => work.lab === lab)?.members ?? []);
+  return members.every((one) => timesFor(deadline, enrollment.byLogin.get(one)?.section ?? '').length === 1);
 }

@@ -29,9 +29,13 @@ export function aimOf(change: RowChange): LabAim | GeneralAim {
 function aimOfTable({ type, decision: { table, lab } }: RowChange): LabAim | GeneralAim {
   switch (table) {
     case 'extensions.csv':
-      return lab === undefined
-        ? { whyNot: 'it covers no lab that is in the course now, or other extensions last as long' }
-        : { value: 'deadline', whyNot: whySameDeadline };
+      if (lab !== undefined) return { value: 'deadline', whyNot: whySameDeadline };
+      return {
+        whyNot:
+          type === 'revoked'
+            ? 'it set no deadline'
+            : 'it covers only labs that are due from today on, and moves none of them; for an earlier lab, add --lab',
+      };
     case 'exemptions.csv':
       return atScore(type !== 'revoked' ? 'the student was already exempt' : 'the row did not count');
     case 'choices.csv':
