@@ -223,6 +223,8 @@ describe('an extension in days', () => {
     [',ada,2020-02-21 23:59,,,why', 'the lab is missing'],
     [',North,,2,,why', 'North is a group'],
     ['3,South,,2,,why', 'is not in the roster'],
+    ['3,eve?,,2,,why', 'is not in the roster'],
+    ['3,ada,,,,why', 'fill in until or days'],
   ])('is refused in the row %s', (row, message) => {
     expect(() => termIn(term({ ...NORTH, ...typed(row) }))).toThrow(message);
   });

@@ -221,16 +221,15 @@ export function openFacts(
   const labs = course.labs.map(({ id }) => id);
   const age = ({ lab, owner }: Search): number => (isOwner(lab, owner) ? 0 : 1);
   const membersOf = (name: string, lab: string | undefined): readonly string[] | undefined => {
-    const isIn = (id: string): boolean =>
-      isOwner(id, withOwnerNow({ lab: id, owner: ownerName(name) }).owner);
-    if (lab === undefined) return labs.some(isIn) ? [] : undefined;
-    const { owner } = withOwnerNow({ lab, owner: ownerName(name) });
-    const isGone = (): boolean =>
-      formerRows.some(({ group }) => group === owner.toLowerCase()) ||
+    const isCalled = (group: Pick<Owner, 'lab' | 'owner'>): boolean =>
+      group.lab === (lab ?? group.lab) &&
+      sameName(group.owner, withOwnerNow({ ...group, owner: ownerName(name) }).owner);
+    const wasGroup = (): boolean =>
+      formerRows.some(({ group }) => group === ownerName(name).toLowerCase()) ||
       authorsOfWork({ folder, course, enrollment, searches: collected.searches, withOwnerNow }).some(
-        (one) => one.lab === lab && sameName(one.owner, owner),
+        (one) => isCalled(one) && !known.students.has(one.owner),
       );
-    return ownersNamed()(lab, owner)[0]?.members ?? (isGone() ? [] : undefined);
+    return groups.find(isCalled)?.members ?? (wasGroup() ? [] : undefined);
   };
   const extensions = readStudentRows(EXTENSIONS, (table) => readExtensions(table, known, membersOf, errors));
   const exemptions = readStudentRows('exemptions.csv', readExemptions);

@@ -52,7 +52,8 @@ export function parseGrant(row: Row, known: KnownNames, errors: ValidationErrors
   const { cell, source } = row;
   const about = { reason: cell('reason'), source };
   const fail = (problem: string): undefined => void errors.push(`${source}: ${problem}`);
-  if (cell('until') !== '' || cell('days') === '') {
+  if (cell('until') === '' && cell('days') === '') return fail('the time is missing; fill in until or days');
+  if (cell('until') !== '') {
     const lab =
       cell('lab') === ''
         ? fail('the lab is missing; add it, or for all labs write days instead of until')
