@@ -330,7 +330,10 @@ describe('a student who leaves a group', () => {
     const at = oslo('2020-02-03T12:00');
     return term({
       'groups.csv': 'group,login\nNorth,ada\nSouth,bob\nSouth,eve\n',
-      ...collected({ lab: 'lab3' }, { lab: 'lab4' }),
+      ...collected(
+        { lab: 'lab3', members: [{ login: 'bob', since: oslo('2020-02-24T12:00') }] },
+        { lab: 'lab4' },
+      ),
       ...Object.assign({}, ...['lab3', 'lab4'].map((lab) => result({ lab, owner: 'North', at }))),
     });
   };

@@ -47,6 +47,8 @@ export class Play {
   writesUntilKill = Infinity;
   readonly #outages: Outage[] = [];
   #movedAt = Infinity;
+  /** When staff put Bob back into his old group. */
+  #keptAt = Infinity;
 
   constructor(
     readonly term: Term,
@@ -126,7 +128,8 @@ export class Play {
   }
 
   ownerOf(who: Sender, lab: LabId, at: number = this.world.now): string {
-    return ownerOf(who === 'Bob' && lab === 'lab4' && at >= this.#movedAt ? 'cyd' : who, lab);
+    const hasMoved = who === 'Bob' && lab === 'lab4' && this.#movedAt <= at && at < this.#keptAt;
+    return ownerOf(hasMoved ? 'cyd' : who, lab);
   }
 
   setTime(time: number) {
@@ -145,6 +148,7 @@ export class Play {
   async run(...args: string[]): Promise<Ran> {
     const ran = await this.watch(() => this.office.run(...args), this, args);
     this.commands.push(ran);
+    if (ran.exitCode === 0 && args.includes('old-group team-a')) this.#keptAt = this.world.now;
     return ran;
   }
 

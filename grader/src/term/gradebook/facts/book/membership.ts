@@ -75,6 +75,7 @@ export function labsLeft(book: Book, login: string, group: string): string[] {
 
 /** Whether a student, under any of their logins, was first seen in a group only after `at`. */
 export function joinedAfter(book: Book, lab: string, owner: string, login: string, at = ''): boolean {
+  if (hasKeptGroup(book.confirmations, lab, login)) return false;
   const own = book
     .searchesOf(lab, owner)
     .flatMap(({ members = [] }) => members)
