@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { STAFF_SCRIPTS } from '../../src/course/command-list.ts';
 import { sha256 } from '../../src/files/hash.ts';
+import { acceptRules, heldEdit } from '../../src/term/gradebook/facts/rules/policy.ts';
 import { undoInterruptedChange } from '../../src/term/gradebook/folder/journal.ts';
 import { serveReport } from '../../src/term/report/serve.ts';
 import { Play } from '../term-model/laws/play.ts';
@@ -114,6 +115,8 @@ const SCRIPTS: Record<string, [Term['platform'], Script]> = {
       "enter extension --student Bob --lab 3 --until '2020-12-01 12:00' --reason ill",
       '!confirm --student Bob --lab 3 --reason checked',
       edit('course.json', '"slipDays"', '"approval":{"attempts":3},"slipDays"'),
+      // A new condition needs a person's yes.
+      ({ office }) => acceptRules(office.folder, heldEdit(office.folder).edited),
       `!approve ${ANN} --reject`,
     ],
   ],
