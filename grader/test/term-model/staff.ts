@@ -6,7 +6,12 @@ import { deadlineCommand } from '../../src/cli/staff/term/deadline.ts';
 import { slipText } from '../../src/cli/staff/term/slip.ts';
 import { decide } from '../../src/term/gradebook/decisions/decide.ts';
 import { openBook } from '../../src/term/gradebook/facts/book/book.ts';
-import { type Policy, readPolicy } from '../../src/term/gradebook/facts/rules/policy.ts';
+import {
+  acceptRules,
+  heldEdit,
+  type Policy,
+  readPolicy,
+} from '../../src/term/gradebook/facts/rules/policy.ts';
 import { ADJUSTMENT_COLUMNS } from '../../src/term/gradebook/facts/tables/adjustment-rows.ts';
 import { batch } from '../../src/term/grading/batch.ts';
 import { confirm } from '../gradebook/confirm.ts';
@@ -51,6 +56,9 @@ export class Staff {
     rules.safetyLimit = !rules.safetyLimit;
     this.#hasNewRules = existsSync(join(this.folder, 'submissions.csv'));
     this.#write('course.json', [JSON.stringify(rules)]);
+    // Staff say yes if the new limit may lower collected work.
+    const held = heldEdit(this.folder);
+    if (held) acceptRules(this.folder, held.edited);
     this.#policy = readPolicy(this.folder);
   }
 
