@@ -292,7 +292,7 @@ describe("a student's first score", () => {
     const all = termIn(term(files));
     const north = all.labs[0].owners.find((one) => one.work.owner === 'North');
     expect(verdictPage(all, all.labs[0], north, { type: 'folder' }, undefined)).toMatch(
-      /passes so far.*follow after your slip days/,
+      /passes so far.*follow from Sun 9 February/,
     );
   });
 

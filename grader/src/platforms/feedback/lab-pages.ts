@@ -80,7 +80,7 @@ export function verdictPage(
     owner.members.map((member) => {
       const one = member.labs.find(({ work }) => work.lab === lab.id);
       const notice = one && noticeOf(book, one);
-      return notice ? verdictText(book, one, notice, knownTo(book, member)) : '';
+      return notice ? verdictText(book, one, notice, knownTo(book, member), owner.labs) : '';
     }),
   );
   return `${[

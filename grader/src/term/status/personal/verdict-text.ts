@@ -32,14 +32,26 @@ const VERBS = {
   failed: "doesn't pass",
 } as const;
 
-export function verdictText(book: Book, one: StudentLabEntry, notice: Notice, known: Known): string {
+export function verdictText(
+  book: Book,
+  one: StudentLabEntry,
+  notice: Notice,
+  known: Known,
+  readers: readonly StudentLabEntry[] = [one],
+): string {
   const holds = ownHolds(book, one).map(
     ({ text, advice }) => `Please check: ${escapeInline(text)}. ${advice}`,
   );
-  return [stateText(book, one, notice, known), ...holds].join('\n\n');
+  return [stateText(book, one, notice, known, readers), ...holds].join('\n\n');
 }
 
-function stateText(book: Book, one: StudentLabEntry, { state, submission }: Notice, known: Known): string {
+function stateText(
+  book: Book,
+  one: StudentLabEntry,
+  { state, submission }: Notice,
+  known: Known,
+  readers: readonly StudentLabEntry[],
+): string {
   const { course } = book;
   const { work, assessment, score } = one;
   const bold = (text: string): string => `**${labName(work.lab)}: ${text}.**`;
@@ -67,22 +79,24 @@ function stateText(book: Book, one: StudentLabEntry, { state, submission }: Noti
   const headline = bold(`${name} ${VERBS[state]}`);
   if (state === 'failed') return `${headline} ${need}`;
   const result = work.resultOf(submission)?.result;
-  const follows = `Your score and the details follow ${whenReleased(book, one)}.`;
+  const follows = `Your score and the details follow ${whenReleased(book, one, readers)}.`;
   if (state !== 'fails') return `${headline} That includes the hidden checks. ${follows}`;
   const check = `To see the public checks, run \`${studentCommandLine(work.lab, '--check')}\`.`;
   const deducted = Rational.ZERO.exceeds(assessment.adjustment.points) ? ['Staff have deducted points.'] : [];
   return [headline, need, ...deducted, ...(result ? [publicText(result), check] : []), follows].join(' ');
 }
 
-function whenReleased(book: Book, one: StudentLabEntry): string {
-  const { course, releases, datesOf } = book;
-  const { work, release, assessment } = one;
-  const isFirst = releases.every(({ lab }) => lab !== work.lab);
-  const waits = new Set(work.members.map((login) => datesOf(login, work.lab).freeUntil.epochMilliseconds));
-  // A date would tell the group of one member's extension.
-  if (release === undefined && waits.size > 1) return 'after your slip days';
-  if (release !== undefined || !(isFirst || waitsForOwnDays(book, one))) return 'with the next release';
-  return `from ${dayOf(course, toUtc(ownFreeUntil(course, assessment) + 1))}`;
+/** Several readers get the earliest of their dates, since a later one would tell of an extension. */
+function whenReleased(
+  book: Book,
+  { work: { lab }, release }: StudentLabEntry,
+  readers: readonly StudentLabEntry[],
+): string {
+  const isFirst = book.releases.every((one) => one.lab !== lab);
+  if (release !== undefined || !(isFirst || readers.every((one) => waitsForOwnDays(book, one))))
+    return 'with the next release';
+  const end = Math.min(...readers.map(({ assessment }) => ownFreeUntil(book.course, assessment)));
+  return `from ${dayOf(book.course, toUtc(end + 1))}`;
 }
 
 /** It depends on the late days, and never on hidden points. */
