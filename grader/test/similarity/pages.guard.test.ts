@@ -42,7 +42,7 @@ const comparison = compare(
   tokensOf,
   THRESHOLD,
 );
-const pages = new Map(similarityPages('lab4', 'Paxos', comparison, ['south: missing']));
+const pages = new Map(similarityPages('lab4', 'Paxos', comparison, ['south: missing'], () => []));
 
 let browser: Browser;
 const folder = scratchFolder();
