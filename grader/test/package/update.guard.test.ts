@@ -9,6 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { execaSync } from 'execa';
 import fc from 'fast-check';
@@ -484,4 +485,15 @@ it('follows a file that we moved and rewrote, and keeps the bytes of those that 
   expect(existsSync(join(course, before))).toBe(false);
   expect(read(course, after)).toBe('edited\nb\nsomething that is much longer\n');
   expect(readFileSync(join(course, own), 'latin1')).toBe("import './support/old.ts'; // blå");
+});
+
+it("refuses a clone without its history, which would undo a fork's edit", async () => {
+  const [ours, fork] = checkouts();
+  writeInto(fork, { [HIDDEN]: 'stricter\n' });
+  commit(fork);
+  const course = await courseOf(fork);
+  const shallow = scratchFolder();
+  git(ours, ['clone', '-q', '--depth=1', pathToFileURL(ours).href, shallow]);
+  await expect(update(course, shallow)).rejects.toThrow('git fetch --unshallow');
+  expect(read(course, HIDDEN)).toBe('stricter\n');
 });

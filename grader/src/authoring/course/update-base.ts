@@ -56,6 +56,11 @@ export function baseOf(root: string, staff: string | undefined, next: CourseFile
 
   // The course may have come with edits that this clone never had, as from a fork. With those in the base, the merge would undo them.
   const history = clone === undefined ? undefined : historyOf(clone);
+  const isReplaced = [...received].some(([path, text]) => !after.get(path)?.equals(text));
+  if (clone !== undefined && history === undefined && isReplaced)
+    throw new UsageError(
+      `Nothing was written, because ${clone} has only a part of its history. All of it is needed to tell your edits from ours. Run \`git fetch --unshallow\` there first.`,
+    );
   const common = clone && commit && commonCommit(clone, commit);
   const isOtherBranch = recorded !== undefined && (commit === undefined || common !== commit);
   // A text from before the common commit is an edit too: it undoes one of our changes.
